@@ -9,8 +9,8 @@ import (
 // Claim tells other processes that a file is being written or replaced, until release is called. It fails with ErrLocked if
 // somebody else has claimed the file. release is never nil.
 //
-// Without locks, every claim succeeds. So it does on Windows, where a lock would keep readers out, and an open file cannot be
-// replaced anyway.
+// Without locks, every claim succeeds. So it does on Windows, where a lock would keep readers out. There, a file counts as claimed
+// while it is open for writing.
 func Claim(file *os.File) (release func(), err error) {
 	release = func() {}
 	if runtime.GOOS == "windows" {
@@ -29,7 +29,10 @@ func Claim(file *os.File) (release func(), err error) {
 // ClaimPath is Claim for a file that is not open. It also fails if the path has just got another file. A file that cannot be opened
 // cannot be claimed, and that is no failure.
 func ClaimPath(path string) (release func(), err error) {
-	if runtime.GOOS == "windows" { // the caller could not replace the open file
+	if hasWriter(path) {
+		return func() {}, ErrLocked
+	}
+	if runtime.GOOS == "windows" { // there is no lock to hold
 		return func() {}, nil
 	}
 	file, opened, err := OpenRegular(path)

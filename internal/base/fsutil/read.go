@@ -14,7 +14,7 @@ import (
 // ErrIrregular is the error for a folder, a pipe, a socket or a device.
 var ErrIrregular = errors.New("it is not a regular file")
 
-// OpenRegular opens a regular file for reading. Its errors do not name the path.
+// OpenRegular is OpenShared for a regular file. Its errors do not name the path.
 func OpenRegular(path string) (*os.File, fs.FileInfo, error) {
 	return open(path, fs.FileMode.IsRegular, ErrIrregular)
 }
@@ -28,7 +28,7 @@ func open(path string, is func(fs.FileMode) bool, wrongType error) (*os.File, fs
 	if !is(info.Mode()) {
 		return nil, nil, wrongType
 	}
-	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	f, err := openShared(path, syscall.O_NONBLOCK)
 	if err != nil {
 		return nil, nil, Reason(err)
 	}

@@ -16,23 +16,45 @@ func Draft(path string) string {
 	return freeName(path, ".new")
 }
 
+const asideTag = ".old"
+
 // SetAside gives a file the name run.old.rsc, or else run.old-2.rsc and so on, and returns that name. If the file system has
 // hard links, the file also keeps its old name, so that path is never empty before its replacement arrives.
 func SetAside(path string) (aside string, err error) {
-	aside = freeName(path, ".old")
+	aside = freeName(path, asideTag)
 	return aside, moveNew(path, aside)
 }
 
-// freeName returns an unused name next to path, with a tag before its extension.
+// Asides returns the regular files that have one of SetAside's names for a path, in the order of their numbers.
+func Asides(path string) (found []string) {
+	const gapMax = 100 // the user may have deleted some
+	for n, last := 1, 0; n-last <= gapMax; n++ {
+		name := taggedName(path, asideTag, n)
+		if info, err := os.Lstat(name); err == nil && info.Mode().IsRegular() {
+			found = append(found, name)
+			last = n
+		}
+	}
+	return found
+}
+
+// freeName returns the first taggedName that is unused.
 func freeName(path, tag string) string {
-	ext := filepath.Ext(path)
-	stem := strings.TrimSuffix(path, ext) + tag
-	for n, name := 2, stem+ext; ; n++ {
+	for n := 1; ; n++ {
+		name := taggedName(path, tag, n)
 		if _, err := os.Lstat(name); err != nil {
 			return name
 		}
-		name = fmt.Sprintf("%s-%d%s", stem, n, ext)
 	}
+}
+
+// taggedName puts a tag before the extension of a path, with a number unless that is 1.
+func taggedName(path, tag string, n int) string {
+	if n > 1 {
+		tag = fmt.Sprintf("%s-%d", tag, n)
+	}
+	ext := filepath.Ext(path)
+	return strings.TrimSuffix(path, ext) + tag + ext
 }
 
 // Place moves a draft to the path that it was made for. Without force, it fails with fs.ErrExist if there is a file.
@@ -41,6 +63,8 @@ func Place(draft, path string, force bool) error {
 		return err
 	}
 
-	os.Remove(draft) // a hard link has left it
+	if Overwrites(draft, path) { // a hard link has left it. After a rename, the name may be another writer's
+		Remove(draft)
+	}
 	return nil
 }

@@ -13,6 +13,8 @@ import (
 // WriteFile makes a file that appears at path when it is complete. Until then, it is in a hidden folder next to path, under the name that
 // File passes to create. If create fails or the process is killed, an existing file stays as it was. File fails with fs.ErrExist if
 // there is a file and force is not set, with the error of create, or with an error of the system. The errors do not name the file.
+//
+// With force, it replaces a symbolic link itself. If the user has chosen the path, call [FollowLink] first.
 func WriteFile(path string, force bool, create func(name string) error) error {
 	return WithDraft(path, force, func(name string) error {
 		if err := create(name); err != nil {
@@ -40,13 +42,14 @@ func mayWrite(path string, force bool) error {
 	if path == "" {
 		return errors.New("missing file name")
 	}
-	switch info, err := os.Lstat(path); {
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return errors.New("not a regular file")
+	}
+	switch _, err := os.Lstat(path); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
 		return reason(err, path)
-	case !info.Mode().IsRegular() && info.Mode().Type() != fs.ModeSymlink:
-		return errors.New("not a regular file")
 	case !force:
 		return fs.ErrExist
 	}
@@ -84,24 +87,20 @@ func WhyNotCreated(path string, err error) error {
 
 // place renames a file or a folder. After a crash of the system, path has either the old contents or the new ones.
 func place(name, path string, force bool) error {
-	move := os.Rename
-	if !force {
-		move = moveNew
+	move := moveNew
+	if force {
+		move = Rename
+		InheritAccess(name, path)
 	}
-	syncPath(name)
+
+	if err := syncAll(name); err != nil {
+		return err
+	}
 	if err := move(name, path); err != nil {
 		return err
 	}
-	syncPath(filepath.Dir(path))
+	syncFolder(filepath.Dir(path))
 	return nil
-}
-
-// syncPath ignores errors. Some systems cannot sync a folder, and the files are there even if nobody may read it.
-func syncPath(path string) {
-	if f, err := os.Open(path); err == nil {
-		f.Sync()
-		f.Close()
-	}
 }
 
 // moveNew renames a file. It fails with fs.ErrExist if somebody has created path in the meantime.

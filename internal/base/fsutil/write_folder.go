@@ -50,6 +50,9 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 		return false, fs.ErrExist
 	}
 	for _, name := range names {
+		if force && isLink(filepath.Join(path, name)) { // its target could not change together with the others
+			return false, fmt.Errorf("%s is a link, expected a file", name)
+		}
 		if err := mayWrite(filepath.Join(path, name), force); err != nil {
 			return false, fmt.Errorf("%s: %w", name, err)
 		}
@@ -80,6 +83,7 @@ func placeAll(work, path string, names []string, force bool) (err error) {
 		if err := mayWrite(old, force); err != nil { // a folder may have appeared there
 			return fmt.Errorf("%s: %w", names[i], err)
 		}
+		InheritAccess(filepath.Join(work, names[i]), old)
 		if err := os.Rename(old, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

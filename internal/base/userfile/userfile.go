@@ -99,7 +99,7 @@ func Tail(path string, bytesMax int64) ([]string, error) {
 // Write replaces a file, and creates its folder if necessary. Readers see either the old file
 // or the new one. If the file is a symbolic link, it replaces the target.
 func Write(path string, lines []string) error {
-	if to, err := filepath.EvalSymlinks(path); err == nil {
+	if to, err := fsutil.FollowLink(path); err == nil {
 		path = to
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
