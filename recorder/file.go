@@ -36,7 +36,7 @@ type FileOptions struct {
 	Payload Payload // how much user data is kept
 	// Force replaces an existing file, and allows special files like devices.
 	// Without it, Create refuses both. The old file is gone at once: to keep it until the
-	// new one is complete, record under another name and rename.
+	// new one is complete, record under another name and rename. A symbolic link is followed.
 	Force bool
 	// Plain leaves out the compression. Readers refuse a file with much more content than its size suggests. Only a run
 	// that repeats itself exactly can be like that, such as an imported trace that a program made up.
@@ -122,17 +122,18 @@ func (f claimedFile) Close() error {
 func create(path string, force bool) (*os.File, error) {
 	const flags = os.O_WRONLY | os.O_APPEND
 	if force {
-		switch info, err := os.Lstat(path); {
-		case errors.Is(err, fs.ErrNotExist):
-		case err != nil:
-			return nil, err
-		case info.Mode().IsRegular(), info.Mode().Type() == fs.ModeSymlink:
-			if err := os.Remove(path); err != nil {
-				return nil, err
-			}
-		default:
+		if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 			return os.OpenFile(path, flags, 0)
 		}
+
+		target, err := fsutil.FollowLink(path)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		if err := fsutil.Remove(target); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+		path = target
 	}
 	file, err := os.OpenFile(path, flags|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {

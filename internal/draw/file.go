@@ -50,7 +50,7 @@ func Save(path string, s *Scene, look Look, force bool) (warning string, err err
 	} else {
 		warning = boxes(s.Missing())
 	}
-	err = fsutil.WriteBytes(path, force, picture.Bytes(), 0o666)
+	err = writePicture(path, force, picture.Bytes())
 	if errors.Is(err, fs.ErrExist) {
 		if old, _ := os.ReadFile(path); bytes.Equal(old, picture.Bytes()) {
 			return warning, nil // the same command was run before
@@ -60,6 +60,21 @@ func Save(path string, s *Scene, look Look, force bool) (warning string, err err
 		return "", &fs.PathError{Op: "write", Path: path, Err: err}
 	}
 	return warning, nil
+}
+
+// writePicture follows a symbolic link, but only to a picture. So a picture never takes the place of a recording.
+func writePicture(path string, force bool, picture []byte) error {
+	if force {
+		target, err := fsutil.FollowLink(path)
+		if err != nil {
+			return err
+		}
+		if _, err := IsPNG(target); err != nil {
+			return fmt.Errorf("it is a link: %w", err)
+		}
+		path = target
+	}
+	return fsutil.WriteBytes(path, force, picture, 0o666)
 }
 
 // IsPNG reports whether Save writes a file as PNG, and not as SVG. It fails if the extension is

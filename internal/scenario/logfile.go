@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -86,7 +87,7 @@ func SaveLogs(ctx context.Context, dir string, run replay.View, opt LogOptions) 
 		if err != nil {
 			return paths, err
 		}
-		if err := errors.Join(WriteLog(ctx, file, run, node, opt), file.Close()); err != nil {
+		if err := errors.Join(WriteLog(ctx, file, run, node, opt), fsutil.Sync(file), file.Close()); err != nil {
 			return paths, err
 		}
 		paths = append(paths, path)

@@ -90,7 +90,7 @@ func prune() {
 		total += info.Size()
 		hasNoRoom := i > 0 && total > CacheBytesMax // the newest one may be in use
 		if hasNoRoom || time.Since(info.ModTime()) > cacheAgeMax {
-			os.Remove(filepath.Join(folder, info.Name()))
+			fsutil.Remove(filepath.Join(folder, info.Name()))
 		}
 	}
 }

@@ -59,6 +59,14 @@ func (c *Copies) Real(path string) string {
 	return path
 }
 
+// Sources returns the paths of the archives and other files that have a copy.
+func (c *Copies) Sources() (paths []string) {
+	for _, p := range c.places {
+		paths = append(paths, p.shown)
+	}
+	return paths
+}
+
 // Within reports whether a path is a folder, or below it.
 func Within(path, folder string) bool {
 	rest, err := filepath.Rel(folder, path)
