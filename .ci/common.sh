@@ -14,6 +14,9 @@ step() { printf '\n== %s (%d s so far)\n' "$*" "$SECONDS"; }
 # build makes $raftscope.
 build() { [ -x "$raftscope" ] || go build -o "$raftscope" ./cmd/raftscope; }
 
+# test_race is go test with the race detector. It compiles faster without debug information.
+test_race() { go test -race -vet=off -gcflags=all=-dwarf=false "$@"; }
+
 finish() {
   if pgrep -f "$raftscope" > /dev/null; then
     echo "a process of raftscope is still running"

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -79,11 +80,12 @@ func TestStories(t *testing.T) {
 	}
 	hostile := filepath.Join(t.TempDir(), "hostile.rsc")
 	writeHistory(t, hostile, hostileEvents())
-	for i, file := range files {
+	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".txtar")
 		t.Run(name, func(t *testing.T) {
 			needsRealTime := name == "wall" || name == "follow"
-			tier.QuickIf(t, tier.Has(i) && !needsRealTime)
+			tier.QuickIf(t, !needsRealTime)
+			tier.SlowIf(t, !slices.Contains(mainStories, name))
 			t.Parallel()
 			o := stories(t)
 			o.Env = append(o.Env, "HOSTILE="+hostile)
@@ -93,3 +95,6 @@ func TestStories(t *testing.T) {
 		})
 	}
 }
+
+// mainStories show the main job from end to end, so the quick tier plays them.
+var mainStories = []string{"write", "truncation", "guide"}

@@ -31,11 +31,12 @@ func TestOtherSystems(t *testing.T) {
 func checkTypes(t *testing.T, module, system string) {
 	goos, goarch, _ := strings.Cut(system, "/")
 	all, err := packages.Load(&packages.Config{
-		Mode:      packages.LoadAllSyntax,
-		Dir:       module,
-		Env:       append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
-		Tests:     true,
-		ParseFile: parseDeclarations,
+		Mode:       packages.LoadAllSyntax,
+		Dir:        module,
+		Env:        append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
+		BuildFlags: []string{"-tags=slow"},
+		Tests:      true,
+		ParseFile:  parseDeclarations,
 	}, "./...")
 	if err != nil || len(all) == 0 {
 		t.Fatalf("%s: got %d packages in %s: %v", system, len(all), module, err)

@@ -1,5 +1,10 @@
-// Package tier selects how much the tests try. By default, long sweeps run a fixed sample of their cases. With
-// RAFTSCOPE_TESTS=full, everything runs. See docs/dev/testing.md.
+// Package tier selects how much the tests try. Each tier includes the one before it:
+//
+//   - The quick tier is the default. It skips slow tests, and long sweeps run a fixed sample of their cases.
+//   - The slow tier, with -tags slow, adds the tests that call [Slow], and the files with that build tag. CI runs it.
+//   - The full tier, with RAFTSCOPE_TESTS=full as well, runs every case.
+//
+// See docs/dev/testing.md.
 package tier
 
 import (

@@ -99,3 +99,37 @@ func TestPatienceFollowsTheTimeout(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheQuickTierSkipsSlowTests(t *testing.T) {
+	actual := buildTags
+	defer func() { buildTags = actual }()
+
+	for name, c := range map[string]struct {
+		tags, value, args string
+		skips             bool
+		rounds            int
+	}{
+		"default":     {skips: true, rounds: 2},
+		"another tag": {tags: "slower", skips: true, rounds: 2},
+		"named test":  {args: "-test.run=TestA", rounds: 2},
+		"tag":         {tags: "netgo slow", rounds: 6},
+		"variable":    {value: "full", rounds: 6},
+		"own flag":    {args: "-update", rounds: 6},
+	} {
+		t.Run(name, func(t *testing.T) {
+			invoke(t, c.value, c.args)
+			buildTags = strings.Fields(c.tags)
+
+			test := &spy{TB: t, name: "TestA"}
+			SlowIf(test, false)
+			if test.skipped {
+				t.Error("a quick case is skipped")
+			}
+
+			Slow(test)
+			if test.skipped != c.skips || Rounds(6) != c.rounds {
+				t.Errorf("skipped: %t, with %d rounds; expected %t and %d", test.skipped, Rounds(6), c.skips, c.rounds)
+			}
+		})
+	}
+}
