@@ -251,7 +251,7 @@ func TestAppRepeats(t *testing.T) {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	line, opt := withApp(t), SessionOptions{Checkpoints: NewCheckpoints()}
-	opt.Checkpoints.Every, opt.Checkpoints.Patience = time.Millisecond, time.Minute
+	opt.Checkpoints.Every, opt.Checkpoints.Patience = time.Millisecond, tier.Patience()
 	t.Cleanup(opt.Checkpoints.Close)
 	if hashKeyErr() != nil {
 		expectMapsAreBlamed(t, line)

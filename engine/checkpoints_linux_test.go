@@ -8,6 +8,9 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"reflect"
+	"runtime"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"syscall"
@@ -52,7 +55,7 @@ func withCheckpoints(t *testing.T) SessionOptions {
 	t.Helper()
 	privateData(t)
 	cs := NewCheckpoints()
-	cs.Every, cs.Patience = time.Millisecond, time.Minute
+	cs.Every, cs.Patience = time.Millisecond, tier.Patience()
 	t.Cleanup(func() {
 		cs.Close()
 		cs.Close()
@@ -173,11 +176,11 @@ func TestCopyIsOrdinary(t *testing.T) {
 	}
 	t.Run("interrupt and kill", func(t *testing.T) {
 		s := newCopy(t)
-		time.AfterFunc(20*time.Millisecond, s.Interrupt)
+		duringNextCommand(s, s.Interrupt)
 		if err := fails(t, s, "advance 24h"); !errors.Is(err, ErrInterrupted) {
 			t.Errorf("got %v, expected an interrupt", err)
 		}
-		time.AfterFunc(20*time.Millisecond, s.Kill)
+		duringNextCommand(s, s.Kill)
 		dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
 	})
 	t.Run("fault", func(t *testing.T) {
@@ -284,6 +287,15 @@ func TestCheckpointsAreShared(t *testing.T) {
 	}
 }
 
+// waitsForCopy reports whether a session is starting a copy of a checkpoint.
+func waitsForCopy() bool {
+	var stacks strings.Builder
+	pprof.Lookup("goroutine").WriteTo(&stacks, 1)
+
+	startCopy := runtime.FuncForPC(reflect.ValueOf((*Session).startCopy).Pointer())
+	return strings.Contains(stacks.String(), startCopy.Name())
+}
+
 func TestResumeFromCheckpointIsCanceled(t *testing.T) {
 	opt := withCheckpoints(t)
 	j, err := JournalOf(quietRun(t, opt))
@@ -291,9 +303,16 @@ func TestResumeFromCheckpointIsCanceled(t *testing.T) {
 		t.Fatal(err)
 	}
 	signalCheckpoints(t, syscall.SIGSTOP, opt.Checkpoints.list()...)
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+
+	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := Resume(ctx, j, opt); !errors.Is(err, context.DeadlineExceeded) || opt.Checkpoints.failures > 0 {
+	go func() {
+		defer cancel()
+		for ctx.Err() == nil && !waitsForCopy() {
+			runtime.Gosched()
+		}
+	}()
+	if _, err := Resume(ctx, j, opt); !errors.Is(err, context.Canceled) || opt.Checkpoints.failures > 0 {
 		t.Errorf("got %v and %d failures, expected the context's error and none", err, opt.Checkpoints.failures)
 	}
 }

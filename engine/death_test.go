@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 )
 
 // If a debuggee dies while it waits, the next command reports it.
@@ -26,7 +27,7 @@ func TestDeathBySignal(t *testing.T) {
 				t.Fatal(err)
 			}
 			var err error
-			for end := time.Now().Add(goneAfter); err == nil && time.Now().Before(end); {
+			for end := time.Now().Add(tier.Patience()); err == nil && time.Now().Before(end); {
 				err = s.Do(grammar.Advance{Duration: time.Minute}) // while one thread dies, the others continue
 			}
 			dead(t, s, err, reason)
@@ -39,30 +40,35 @@ func TestDeathBySignal(t *testing.T) {
 
 func TestDeathWhileRunning(t *testing.T) {
 	s := beforeDeath(t, SessionOptions{})
-	time.AfterFunc(200*time.Millisecond, func() { s.process.Kill() }) // 24 hours take a minute
+	duringNextCommand(s, func() { s.process.Kill() })
 	dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
 }
 
 // An interrupt ends a command even if somebody has stopped the debuggee, and the run can continue.
 func TestInterruptWhileStopped(t *testing.T) {
-	s := beforeDeath(t, SessionOptions{stuck: 10 * time.Second})
+	s := beforeDeath(t, SessionOptions{stuck: tier.Patience()})
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
-	time.AfterFunc(100*time.Millisecond, s.Interrupt)
-	if err := fails(t, s, "advance 24h"); !errors.Is(err, ErrInterrupted) {
+	if err := s.send("advance 24h"); err != nil {
+		t.Fatal(err)
+	}
+
+	s.Interrupt()
+	if err := s.wait(); !errors.Is(err, ErrInterrupted) {
 		t.Fatalf("got %v, expected %v", err, ErrInterrupted)
 	}
 	do(t, s, "write leader set x 2 wait")
 }
 
 func TestStopped(t *testing.T) {
-	s := beforeDeath(t, SessionOptions{stuck: 300 * time.Millisecond})
+	s := beforeDeath(t, SessionOptions{})
+	s.opt.stuck = 300 * time.Millisecond // only now, because a busy machine can take longer to start it
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
 	var err error
-	for end := time.Now().Add(goneAfter); err == nil && time.Now().Before(end); {
+	for end := time.Now().Add(tier.Patience()); err == nil && time.Now().Before(end); {
 		err = s.Do(grammar.Advance{Duration: time.Second}) // until all its threads have ended
 	}
 	if !errors.Is(err, ErrStuck) || !errors.Is(err, ErrDied) || !strings.Contains(err.Error(), "not responded for 300ms") {

@@ -25,7 +25,7 @@ func lookedAt(t *testing.T, lines ...string) (*Session, *Looker) {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	opt := SessionOptions{Checkpoints: NewCheckpoints()}
-	opt.Checkpoints.Every, opt.Checkpoints.Patience = 4*time.Millisecond, time.Minute
+	opt.Checkpoints.Every, opt.Checkpoints.Patience = 4*time.Millisecond, tier.Patience()
 	t.Cleanup(opt.Checkpoints.Close)
 	s, l := start(t, "cluster seed=1 leader=n1", opt), NewLooker(opt)
 	t.Cleanup(l.Close)

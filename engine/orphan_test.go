@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/testing/tier"
 )
 
 // The test runs itself again, as the parent of an app that never returns.
@@ -49,7 +50,7 @@ func TestLoopingAppEndsWithItsParent(t *testing.T) {
 
 func loopForever(t *testing.T, inCopy bool) {
 	line, opt := withApp(t), SessionOptions{Checkpoints: NewCheckpoints()}
-	opt.Checkpoints.Every, opt.Checkpoints.Patience = time.Millisecond, time.Minute
+	opt.Checkpoints.Every, opt.Checkpoints.Patience = time.Millisecond, tier.Patience()
 	s := start(t, line, opt)
 	do(t, s, "run until leader", "advance 20s", "advance 20s")
 	if inCopy {

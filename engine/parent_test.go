@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -174,15 +175,12 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// goneAfter is how long a debuggee may outlive its parent on a busy machine.
-const goneAfter = 30 * time.Second
-
 // eventually polls, because nothing reports the end of a process that is not a child.
 func eventually(t *testing.T, what string, is func() bool) {
 	t.Helper()
-	for end := time.Now().Add(goneAfter); !is(); time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(tier.Patience()); !is(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Errorf("not within %v: %s", goneAfter, what)
+			t.Errorf("not within %v: %s", tier.Patience(), what)
 			return
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -152,6 +153,15 @@ func TestInterrupt(t *testing.T) {
 	do(t, s, "advance 1s", "advance 1s")
 }
 
+// duringNextCommand calls act when the first events of the next command arrive.
+func duringNextCommand(s *Session, act func()) {
+	var once sync.Once
+	s.opt.Out = sink(func([]sm.Event) error {
+		once.Do(act)
+		return nil
+	})
+}
+
 // A context only interrupts its own command.
 func TestDoContext(t *testing.T) {
 	s := start(t, "cluster nodes=3", SessionOptions{})
@@ -163,8 +173,9 @@ func TestDoContext(t *testing.T) {
 	if err := s.DoContext(over, advance(time.Second)); !errors.Is(err, ErrInterrupted) || s.Timeline().Events() != before {
 		t.Errorf("a context that is over: %v, %d events more", err, s.Timeline().Events()-before)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
+	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+	duringNextCommand(s, cancel)
 	if err := s.DoContext(ctx, advance(24*time.Hour)); !errors.Is(err, ErrInterrupted) {
 		t.Errorf("a context that ends: %v", err)
 	}

@@ -294,8 +294,23 @@ func TestReadersAreInterrupted(t *testing.T) {
 	}
 	for _, args := range [][]string{{"run", "-"}, {"run", fifo}} {
 		p := startProgram(t, "", args...)
-		time.Sleep(50 * time.Millisecond) // it prints nothing when it waits for input
-		p.tty.Write([]byte{3})            // Ctrl-C
+		input := p.tty
+		if args[1] == fifo {
+			var err error
+			input, err = os.OpenFile(fifo, os.O_WRONLY, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer input.Close()
+		}
+
+		// The program prints nothing while it waits. But no pipe or terminal holds this much, so it has begun to read.
+		comment := strings.Repeat("#", 127) + "\n"
+		if _, err := input.WriteString(strings.Repeat(comment, 1024)); err != nil {
+			t.Fatal(err)
+		}
+
+		p.tty.Write([]byte{3}) // Ctrl-C
 		p.wait()
 		status := p.cmd.ProcessState.Sys().(syscall.WaitStatus)
 		if !status.Signaled() || status.Signal() != syscall.SIGINT {

@@ -30,9 +30,9 @@ func TestProgressLine(t *testing.T) {
 	const line = "\rraftscope: reading: "
 	erased := "\r" + strings.Repeat(" ", len(line+"25%^C")) + "\r"
 	for takes, want := range map[time.Duration]string{
-		slowAfter - 1: "",
-		slowAfter + 1: line + "25%" + erased,
-		time.Minute:   line + "25%" + line + "50%" + line + "75%" + erased,
+		slowAfter - 1:  "",
+		slowAfter + 1:  line + "25%" + erased,
+		60 * slowAfter: line + "25%" + line + "50%" + line + "75%" + erased,
 	} {
 		screen, terminal, err := pty.Open()
 		if err != nil {
@@ -47,7 +47,22 @@ func TestProgressLine(t *testing.T) {
 		}
 	}
 	var pipe strings.Builder
-	if progressOf(t, &pipe, time.Minute); pipe.Len() > 0 {
+	if progressOf(t, &pipe, 60*slowAfter); pipe.Len() > 0 {
 		t.Errorf("a pipe got %q", &pipe)
+	}
+}
+
+func TestOnlySlowWorkIsAnnounced(t *testing.T) {
+	for takes, want := range map[time.Duration]string{slowAfter - 1: "", slowAfter + 1: "raftscope: reading. Ctrl-C stops\n"} {
+		synctest.Test(t, func(t *testing.T) {
+			var got strings.Builder
+			done := sayIfSlow(&got, "reading")
+			<-time.After(takes)
+			done()
+
+			if got.String() != want {
+				t.Errorf("after %s: got %q, expected %q", takes, &got, want)
+			}
+		})
 	}
 }

@@ -206,8 +206,8 @@ func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
 	return nil
 }
 
-// slowAfter is how long a user waits without a word.
-const slowAfter = time.Second
+// slowAfter is how long a user waits without a word. Tests raise it.
+var slowAfter = time.Second
 
 // sayIfSlow says what the program is doing, unless done is called soon.
 func sayIfSlow(w io.Writer, doing string) (done func()) {

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/charmbracelet/x/term"
 
@@ -37,6 +38,7 @@ const (
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
 	maybeWatchdog()
+	slowAfter = 24 * time.Hour // or else a busy machine adds lines of progress to the output
 	if cockpit := os.Getenv(cockpitEnv); cockpit != "" {
 		s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, watched: true}
 		if cockpit == scriptedCockpit {

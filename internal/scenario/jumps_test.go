@@ -36,7 +36,7 @@ func TestJumpsBack(t *testing.T) {
 			c, cluster := newCommander(seed)
 			opt := engine.SessionOptions{Checkpoints: engine.NewCheckpoints()}
 			defer opt.Checkpoints.Close()
-			opt.Checkpoints.Every, opt.Checkpoints.Patience = 2*time.Millisecond, time.Minute
+			opt.Checkpoints.Every, opt.Checkpoints.Patience = 2*time.Millisecond, tier.Patience()
 			s, err := engine.Start(enginetest.Cluster(t, cluster), opt)
 			if err != nil {
 				t.Fatal(err)
