@@ -1,3 +1,5 @@
+//go:build slow
+
 package lint
 
 import (
@@ -11,12 +13,6 @@ import (
 
 	"raftscope/internal/testing/golden"
 )
-
-// offered are the packages that docs/reference/compatibility.md offers to other programs, and those whose types they expose.
-var offered = []string{
-	"engine/probe", "engine/record", "engine/store", "recorder", "replay", "replay/cond", "replay/cond/words",
-	"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog",
-}
 
 // Each exported name of an offered package is a promise. The golden file makes a new one show in the diff.
 func TestOfferedNames(t *testing.T) {

@@ -104,3 +104,9 @@ func stringsIn(f *ast.File) (all []string) {
 	})
 	return all
 }
+
+// offered are the packages that docs/reference/compatibility.md offers to other programs, and those whose types they expose.
+var offered = []string{
+	"engine/probe", "engine/record", "engine/store", "recorder", "replay", "replay/cond", "replay/cond/words",
+	"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog",
+}

@@ -1,4 +1,4 @@
-package cond
+package cond_test
 
 import (
 	"errors"
@@ -7,13 +7,15 @@ import (
 	"testing"
 	"time"
 	"unicode"
+
+	"raftscope/replay/cond"
 )
 
 // scope has three nodes and a few kinds.
-func scope() Scope {
-	return Scope{
+func scope() cond.Scope {
+	return cond.Scope{
 		Nodes: []string{"n1", "n2", "n3"},
-		Kinds: []Kind{
+		Kinds: []cond.Kind{
 			{Name: "exec", States: []string{"start", "await-fsm", "DONE", "FAILED"}},
 			{Name: "append", States: []string{"start", "pending", "writing", "DONE", "FAILED"}},
 			{Name: "entry", States: []string{"created", "committed", "TRUNCATED"}},
@@ -23,68 +25,68 @@ func scope() Scope {
 }
 
 func TestParse(t *testing.T) {
-	exec1 := Ref{Form: ByID, Kind: "exec", ID: 1}
-	entry := Ref{Form: EntryAt, Kind: "entry", Node: "n3", Term: 2, Index: 4}
+	exec1 := cond.Ref{Form: cond.ByID, Kind: "exec", ID: 1}
+	entry := cond.Ref{Form: cond.EntryAt, Kind: "entry", Node: "n3", Term: 2, Index: 4}
 	tests := []struct {
 		text  string
-		want  Cond
+		want  cond.Cond
 		print string // empty: text
 	}{
-		{text: "leader", want: Leader{}},
-		{text: "leader n2", want: Leader{Node: "n2"}},
-		{text: "state n1 follower", want: NodeState{Node: "n1", Role: "follower"}},
-		{text: "state n1 CRASHED", want: NodeState{Node: "n1", Role: "CRASHED"}},
-		{text: "commit n2 >= 5", want: Index{What: Commit, Node: "n2", Op: GreaterEqual, N: 5}},
-		{text: "commit n2>=5", want: Index{What: Commit, Node: "n2", Op: GreaterEqual, N: 5}, print: "commit n2 >= 5"},
-		{text: "applied all != 0", want: Index{What: Applied, Node: AllNodes, Op: NotEqual}},
-		{text: "last n1 < 007", want: Index{What: Last, Node: "n1", Op: Less, N: 7}, print: "last n1 < 7"},
-		{text: "term n1 = 18446744073709551615", want: Index{What: Term, Node: "n1", Op: Equal, N: 1<<64 - 1}},
-		{text: "exec#1 DONE", want: MachineIs{Machine: exec1, State: "DONE"}},
-		{text: "exec#1 done", want: MachineIs{Machine: exec1, State: "done"}},
-		{text: "exec@last await-fsm", want: MachineIs{Machine: Ref{Form: Newest, Kind: "exec"}, State: "await-fsm"}},
-		{text: "exec@3 DONE", want: MachineIs{Machine: Ref{Form: Nth, Kind: "exec", N: 3}, State: "DONE"}},
-		{text: "append@n2 writing", want: MachineIs{Machine: Ref{Form: NewestOn, Kind: "append", Node: "n2"}, State: "writing"}},
-		{text: "append@n2@3 writing", want: MachineIs{Machine: Ref{Form: NthOn, Kind: "append", Node: "n2", N: 3}, State: "writing"}},
-		{text: "entry n3:2/4 truncated", want: MachineIs{Machine: entry, State: "truncated"}},
-		{text: "n3:2/4 truncated", want: MachineIs{Machine: entry, State: "truncated"}, print: "entry n3:2/4 truncated"},
-		{text: "append-follower@n3 anything", want: MachineIs{Machine: Ref{Form: NewestOn, Kind: "append-follower", Node: "n3"}, State: "anything"}},
-		{text: "logs equal", want: LogsEqual{}},
-		{text: "states equal", want: StatesEqual{}},
-		{text: "attr append-follower@n3 new-entries = 10", want: Attr{Machine: Ref{Form: NewestOn, Kind: "append-follower", Node: "n3"}, Key: "new-entries", Op: Equal, Value: Number(10)}},
-		{text: "attr exec#1 n > -3", want: Attr{Machine: exec1, Key: "n", Op: Greater, Value: Number(-3)}},
-		{text: "attr exec#1 told = ok", want: Attr{Machine: exec1, Key: "told", Op: Equal, Value: Text("ok")}},
-		{text: `attr exec#1 told != "not the leader; (or so) #"`, want: Attr{Machine: exec1, Key: "told", Op: NotEqual, Value: Text("not the leader; (or so) #")}},
-		{text: `attr exec#1 result = "10"`, want: Attr{Machine: exec1, Key: "result", Op: Equal, Value: Text("10")}},
-		{text: `attr exec#1 result = ""`, want: Attr{Machine: exec1, Key: "result", Op: Equal, Value: Text("")}},
-		{text: `attr exec#1 result = "a=b"`, want: Attr{Machine: exec1, Key: "result", Op: Equal, Value: Text("a=b")}},
-		{text: "count append = 3", want: Count{Kind: "append", Op: Equal, N: 3}},
-		{text: "count append n2 <= 3", want: Count{Kind: "append", Node: "n2", Op: LessEqual, N: 3}},
-		{text: "count append DONE > 3", want: Count{Kind: "append", State: "DONE", Op: Greater, N: 3}},
-		{text: "count append n2 DONE>3", want: Count{Kind: "append", Node: "n2", State: "DONE", Op: Greater, N: 3}, print: "count append n2 DONE > 3"},
-		{text: "told exec#1 error", want: Told{Machine: exec1, What: ToldError}},
-		{text: "told exec#1 nothing", want: Told{Machine: exec1, What: ToldNothing}},
-		{text: "spent exec#1 leader-disk>=1s", want: Spent{Machine: exec1, Part: LeaderDisk, Op: GreaterEqual, Time: time.Second}, print: "spent exec#1 leader-disk >= 1s"},
-		{text: "spent exec#1 quorum < 1.5us", want: Spent{Machine: exec1, Part: Quorum, Op: Less, Time: 1500}},
-		{text: "fate exec#1 never-stored", want: Fate{Machine: exec1, Fate: "never-stored"}},
-		{text: "answered", want: Answered{}},
-		{text: "idle", want: Idle{}},
+		{text: "leader", want: cond.Leader{}},
+		{text: "leader n2", want: cond.Leader{Node: "n2"}},
+		{text: "state n1 follower", want: cond.NodeState{Node: "n1", Role: "follower"}},
+		{text: "state n1 CRASHED", want: cond.NodeState{Node: "n1", Role: "CRASHED"}},
+		{text: "commit n2 >= 5", want: cond.Index{What: cond.Commit, Node: "n2", Op: cond.GreaterEqual, N: 5}},
+		{text: "commit n2>=5", want: cond.Index{What: cond.Commit, Node: "n2", Op: cond.GreaterEqual, N: 5}, print: "commit n2 >= 5"},
+		{text: "applied all != 0", want: cond.Index{What: cond.Applied, Node: cond.AllNodes, Op: cond.NotEqual}},
+		{text: "last n1 < 007", want: cond.Index{What: cond.Last, Node: "n1", Op: cond.Less, N: 7}, print: "last n1 < 7"},
+		{text: "term n1 = 18446744073709551615", want: cond.Index{What: cond.Term, Node: "n1", Op: cond.Equal, N: 1<<64 - 1}},
+		{text: "exec#1 DONE", want: cond.MachineIs{Machine: exec1, State: "DONE"}},
+		{text: "exec#1 done", want: cond.MachineIs{Machine: exec1, State: "done"}},
+		{text: "exec@last await-fsm", want: cond.MachineIs{Machine: cond.Ref{Form: cond.Newest, Kind: "exec"}, State: "await-fsm"}},
+		{text: "exec@3 DONE", want: cond.MachineIs{Machine: cond.Ref{Form: cond.Nth, Kind: "exec", N: 3}, State: "DONE"}},
+		{text: "append@n2 writing", want: cond.MachineIs{Machine: cond.Ref{Form: cond.NewestOn, Kind: "append", Node: "n2"}, State: "writing"}},
+		{text: "append@n2@3 writing", want: cond.MachineIs{Machine: cond.Ref{Form: cond.NthOn, Kind: "append", Node: "n2", N: 3}, State: "writing"}},
+		{text: "entry n3:2/4 truncated", want: cond.MachineIs{Machine: entry, State: "truncated"}},
+		{text: "n3:2/4 truncated", want: cond.MachineIs{Machine: entry, State: "truncated"}, print: "entry n3:2/4 truncated"},
+		{text: "append-follower@n3 anything", want: cond.MachineIs{Machine: cond.Ref{Form: cond.NewestOn, Kind: "append-follower", Node: "n3"}, State: "anything"}},
+		{text: "logs equal", want: cond.LogsEqual{}},
+		{text: "states equal", want: cond.StatesEqual{}},
+		{text: "attr append-follower@n3 new-entries = 10", want: cond.Attr{Machine: cond.Ref{Form: cond.NewestOn, Kind: "append-follower", Node: "n3"}, Key: "new-entries", Op: cond.Equal, Value: cond.Number(10)}},
+		{text: "attr exec#1 n > -3", want: cond.Attr{Machine: exec1, Key: "n", Op: cond.Greater, Value: cond.Number(-3)}},
+		{text: "attr exec#1 told = ok", want: cond.Attr{Machine: exec1, Key: "told", Op: cond.Equal, Value: cond.Text("ok")}},
+		{text: `attr exec#1 told != "not the leader; (or so) #"`, want: cond.Attr{Machine: exec1, Key: "told", Op: cond.NotEqual, Value: cond.Text("not the leader; (or so) #")}},
+		{text: `attr exec#1 result = "10"`, want: cond.Attr{Machine: exec1, Key: "result", Op: cond.Equal, Value: cond.Text("10")}},
+		{text: `attr exec#1 result = ""`, want: cond.Attr{Machine: exec1, Key: "result", Op: cond.Equal, Value: cond.Text("")}},
+		{text: `attr exec#1 result = "a=b"`, want: cond.Attr{Machine: exec1, Key: "result", Op: cond.Equal, Value: cond.Text("a=b")}},
+		{text: "count append = 3", want: cond.Count{Kind: "append", Op: cond.Equal, N: 3}},
+		{text: "count append n2 <= 3", want: cond.Count{Kind: "append", Node: "n2", Op: cond.LessEqual, N: 3}},
+		{text: "count append DONE > 3", want: cond.Count{Kind: "append", State: "DONE", Op: cond.Greater, N: 3}},
+		{text: "count append n2 DONE>3", want: cond.Count{Kind: "append", Node: "n2", State: "DONE", Op: cond.Greater, N: 3}, print: "count append n2 DONE > 3"},
+		{text: "told exec#1 error", want: cond.Told{Machine: exec1, What: cond.ToldError}},
+		{text: "told exec#1 nothing", want: cond.Told{Machine: exec1, What: cond.ToldNothing}},
+		{text: "spent exec#1 leader-disk>=1s", want: cond.Spent{Machine: exec1, Part: cond.LeaderDisk, Op: cond.GreaterEqual, Time: time.Second}, print: "spent exec#1 leader-disk >= 1s"},
+		{text: "spent exec#1 quorum < 1.5us", want: cond.Spent{Machine: exec1, Part: cond.Quorum, Op: cond.Less, Time: 1500}},
+		{text: "fate exec#1 never-stored", want: cond.Fate{Machine: exec1, Fate: "never-stored"}},
+		{text: "answered", want: cond.Answered{}},
+		{text: "idle", want: cond.Idle{}},
 		{text: "order exec#1 start < n3:2/4 committed < exec#1 DONE",
-			want:  Order{Steps: []Step{{exec1, "start"}, {entry, "committed"}, {exec1, "DONE"}}},
+			want:  cond.Order{Steps: []cond.Step{{exec1, "start"}, {entry, "committed"}, {exec1, "DONE"}}},
 			print: "order exec#1 start < entry n3:2/4 committed < exec#1 DONE"},
-		{text: "not leader", want: Not{Leader{}}},
-		{text: "not not idle", want: Not{Not{Idle{}}}},
-		{text: "not(leader n1)and idle", want: And{Not{Leader{"n1"}}, Idle{}}, print: "not leader n1 and idle"},
-		{text: "leader and idle or answered", want: Or{And{Leader{}, Idle{}}, Answered{}}},
-		{text: "leader or idle and answered", want: Or{Leader{}, And{Idle{}, Answered{}}}},
-		{text: "(leader or idle) and answered", want: And{Or{Leader{}, Idle{}}, Answered{}}},
-		{text: "leader and (idle and answered)", want: And{Leader{}, And{Idle{}, Answered{}}}},
-		{text: "leader and idle and answered", want: And{And{Leader{}, Idle{}}, Answered{}}},
-		{text: "leader or (idle or answered)", want: Or{Leader{}, Or{Idle{}, Answered{}}}},
-		{text: "not (leader and idle)", want: Not{And{Leader{}, Idle{}}}},
-		{text: "\tleader   n1  # a comment", want: Leader{"n1"}, print: "leader n1"},
+		{text: "not leader", want: cond.Not{cond.Leader{}}},
+		{text: "not not idle", want: cond.Not{cond.Not{cond.Idle{}}}},
+		{text: "not(leader n1)and idle", want: cond.And{cond.Not{cond.Leader{"n1"}}, cond.Idle{}}, print: "not leader n1 and idle"},
+		{text: "leader and idle or answered", want: cond.Or{cond.And{cond.Leader{}, cond.Idle{}}, cond.Answered{}}},
+		{text: "leader or idle and answered", want: cond.Or{cond.Leader{}, cond.And{cond.Idle{}, cond.Answered{}}}},
+		{text: "(leader or idle) and answered", want: cond.And{cond.Or{cond.Leader{}, cond.Idle{}}, cond.Answered{}}},
+		{text: "leader and (idle and answered)", want: cond.And{cond.Leader{}, cond.And{cond.Idle{}, cond.Answered{}}}},
+		{text: "leader and idle and answered", want: cond.And{cond.And{cond.Leader{}, cond.Idle{}}, cond.Answered{}}},
+		{text: "leader or (idle or answered)", want: cond.Or{cond.Leader{}, cond.Or{cond.Idle{}, cond.Answered{}}}},
+		{text: "not (leader and idle)", want: cond.Not{cond.And{cond.Leader{}, cond.Idle{}}}},
+		{text: "\tleader   n1  # a comment", want: cond.Leader{"n1"}, print: "leader n1"},
 	}
 	for _, tt := range tests {
-		got, err := Parse(1, tt.text, scope())
+		got, err := cond.Parse(1, tt.text, scope())
 		if err != nil {
 			t.Errorf("Parse(%q): %v", tt.text, err)
 			continue
@@ -99,7 +101,7 @@ func TestParse(t *testing.T) {
 		if got.String() != print {
 			t.Errorf("Parse(%q) prints %q, want %q", tt.text, got, print)
 		}
-		again, err := Parse(1, got.String(), scope())
+		again, err := cond.Parse(1, got.String(), scope())
 		if err != nil || !reflect.DeepEqual(again, got) {
 			t.Errorf("Parse(%q) again = %#v, %v", got, again, err)
 		}
@@ -179,8 +181,8 @@ func TestParseErrors(t *testing.T) {
 		{"leader \u202e", 8, "control character U+202E"},
 	}
 	for _, tt := range tests {
-		c, err := Parse(7, tt.text, scope())
-		var e *Error
+		c, err := cond.Parse(7, tt.text, scope())
+		var e *cond.Error
 		if !errors.As(err, &e) {
 			t.Errorf("Parse(%q) = %v, %v; want an *Error", tt.text, c, err)
 			continue
@@ -196,33 +198,33 @@ func TestParseBoundsNesting(t *testing.T) {
 		strings.Repeat("(", 60000), strings.Repeat("not ", 16000) + "idle",
 		"idle" + strings.Repeat(" and idle", 7000), "order exec#1 DONE" + strings.Repeat(" < exec#1 DONE", 4000),
 	} {
-		if _, err := Parse(1, text, Scope{}); err == nil || !strings.Contains(err.Error(), "more than 250 parts") {
+		if _, err := cond.Parse(1, text, cond.Scope{}); err == nil || !strings.Contains(err.Error(), "more than 250 parts") {
 			t.Errorf("Parse(%.20q...): %v", text, err)
 		}
 	}
-	if _, err := Parse(1, "idle"+strings.Repeat(" and idle", PartsMax-1), Scope{}); err != nil {
-		t.Errorf("Parse of %d parts: %v", PartsMax, err)
+	if _, err := cond.Parse(1, "idle"+strings.Repeat(" and idle", cond.PartsMax-1), cond.Scope{}); err != nil {
+		t.Errorf("Parse of %d parts: %v", cond.PartsMax, err)
 	}
 }
 
 func TestParseRef(t *testing.T) {
 	for _, text := range []string{"exec#57", "exec@last", "exec@3", "append@n2", "append@n2@3", "entry n3:2/4", "append-rpc@server-a", "entry x.y:1/2"} {
-		r, err := ParseRef(1, text, Scope{})
+		r, err := cond.ParseRef(1, text, cond.Scope{})
 		if err != nil || r.String() != text {
 			t.Errorf("ParseRef(%q) = %q, %v", text, r, err)
 		}
 	}
 	for _, text := range []string{"", "exec", "exec#1 x", "Exec#1", "#1", "@n1", ":1/2", "exec@last@1", `"exec#1"`, "exec@leader"} {
-		if r, err := ParseRef(1, text, Scope{}); err == nil {
+		if r, err := cond.ParseRef(1, text, cond.Scope{}); err == nil {
 			t.Errorf("ParseRef(%q) = %q, want an error", text, r)
 		}
 	}
 }
 
 func TestScopeAdmitsForeignNodes(t *testing.T) {
-	s := Scope{Nodes: []string{"10.0.0.1:7000", "b"}}
+	s := cond.Scope{Nodes: []string{"10.0.0.1:7000", "b"}}
 	for _, text := range []string{"leader 10.0.0.1:7000", "entry 10.0.0.1:7000:2/4 DONE", "append@10.0.0.1:7000@2 DONE", "count append b = 1"} {
-		c, err := Parse(1, text, s)
+		c, err := cond.Parse(1, text, s)
 		if err != nil || c.String() != text {
 			t.Errorf("Parse(%q) = %v, %v", text, c, err)
 		}
@@ -230,13 +232,13 @@ func TestScopeAdmitsForeignNodes(t *testing.T) {
 }
 
 func TestCompare(t *testing.T) {
-	want := map[Op][3]bool{ // compares 1, 2 and 3 with 2
-		Equal: {false, true, false}, NotEqual: {true, false, true}, Less: {true, false, false},
-		LessEqual: {true, true, false}, Greater: {false, false, true}, GreaterEqual: {false, true, true}, 0: {},
+	want := map[cond.Op][3]bool{ // compares 1, 2 and 3 with 2
+		cond.Equal: {false, true, false}, cond.NotEqual: {true, false, true}, cond.Less: {true, false, false},
+		cond.LessEqual: {true, true, false}, cond.Greater: {false, false, true}, cond.GreaterEqual: {false, true, true}, 0: {},
 	}
 	for op, w := range want {
 		for i, b := range w {
-			if Compare(i+1, op, 2) != b {
+			if cond.Compare(i+1, op, 2) != b {
 				t.Errorf("Compare(%d %v 2) = %v", i+1, op, !b)
 			}
 		}
@@ -251,22 +253,22 @@ func FuzzParse(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, s := range []Scope{{}, scope()} {
-			if c, err := ParseFilter(1, text, s); err != nil {
+		for _, s := range []cond.Scope{{}, scope()} {
+			if c, err := cond.ParseFilter(1, text, s); err != nil {
 				checkPrintable(t, err.Error())
 			} else if c != nil {
-				again, err := ParseFilter(1, c.String(), s)
+				again, err := cond.ParseFilter(1, c.String(), s)
 				if err != nil || !reflect.DeepEqual(again, c) {
 					t.Errorf("filter %q prints as %q, which parses to %#v, %v", text, c, again, err)
 				}
 			}
-			c, err := Parse(1, text, s)
+			c, err := cond.Parse(1, text, s)
 			if err != nil {
 				checkPrintable(t, err.Error())
 				continue
 			}
 			checkPrintable(t, c.String())
-			again, err := Parse(1, c.String(), s)
+			again, err := cond.Parse(1, c.String(), s)
 			if err != nil || !reflect.DeepEqual(again, c) {
 				t.Errorf("%q prints as %q, which parses to %#v, %v", text, c, again, err)
 			}

@@ -1,4 +1,4 @@
-package cond
+package cond_test
 
 import (
 	"errors"
@@ -7,58 +7,59 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
 func TestParseAtoms(t *testing.T) {
-	kind, node, writing := KindIs{"append"}, NodeIs{"n2"}, StateIs{"writing"}
+	kind, node, writing := cond.KindIs{"append"}, cond.NodeIs{"n2"}, cond.StateIs{"writing"}
 	tests := []struct {
 		text  string
-		want  Cond
+		want  cond.Cond
 		print string // empty: text
 	}{
 		{text: "node:n2", want: node},
 		{text: "kind:append", want: kind},
 		{text: "state:writing", want: writing},
-		{text: "state:Truncated", want: StateIs{"Truncated"}},
-		{text: "move:pending>writing", want: MoveIs{"pending", "writing"}},
-		{text: "move:pending>", want: MoveIs{From: "pending"}},
-		{text: "move:>writing", want: MoveIs{To: "writing"}},
-		{text: "(move:pending>)", want: MoveIs{From: "pending"}, print: "move:pending>"},
-		{text: "move:pending> kind:append", want: And{MoveIs{From: "pending"}, kind}},
-		{text: "type:fail", want: TypeIs{sm.Failed}},
-		{text: "type:moved", want: TypeIs{sm.Moved}, print: "type:move"},
-		{text: "slow>5ms", want: Slow{5 * time.Millisecond}},
-		{text: "slow > 1500us", want: Slow{1500 * time.Microsecond}, print: "slow>1.5ms"},
-		{text: "slow>7us", want: Slow{7 * time.Microsecond}},
-		{text: "attr:new-entries>5", want: HasAttr{"new-entries", Greater, Number(5)}, print: "attr:new-entries > 5"},
-		{text: `attr:told = "leadership lost"`, want: HasAttr{"told", Equal, Text("leadership lost")}},
-		{text: "text:lost", want: Says{"lost"}},
-		{text: `text:"no space"`, want: Says{"no space"}},
-		{text: `text:"n3>n1"`, want: Says{"n3>n1"}},
-		{text: `text:"lost"`, want: Says{"lost"}, print: "text:lost"},
-		{text: "(text:n3>n1) text:=", want: And{Says{"n3>n1"}, Says{"="}}, print: `text:"n3>n1" text:"="`},
-		{text: "text:kind:append", want: Says{"kind:append"}},
-		{text: "kind:append node:n2 state:writing", want: And{And{kind, node}, writing}},
-		{text: "kind:append and node:n2", want: And{kind, node}, print: "kind:append node:n2"},
-		{text: "kind:append node:n2 and leader n1", want: And{And{kind, node}, Leader{"n1"}}},
-		{text: "leader kind:append node:n2", want: And{And{Leader{}, kind}, node}, print: "leader and kind:append node:n2"},
-		{text: "idle and (kind:append node:n2)", want: And{Idle{}, And{kind, node}}},
+		{text: "state:Truncated", want: cond.StateIs{"Truncated"}},
+		{text: "move:pending>writing", want: cond.MoveIs{"pending", "writing"}},
+		{text: "move:pending>", want: cond.MoveIs{From: "pending"}},
+		{text: "move:>writing", want: cond.MoveIs{To: "writing"}},
+		{text: "(move:pending>)", want: cond.MoveIs{From: "pending"}, print: "move:pending>"},
+		{text: "move:pending> kind:append", want: cond.And{cond.MoveIs{From: "pending"}, kind}},
+		{text: "type:fail", want: cond.TypeIs{sm.Failed}},
+		{text: "type:moved", want: cond.TypeIs{sm.Moved}, print: "type:move"},
+		{text: "slow>5ms", want: cond.Slow{5 * time.Millisecond}},
+		{text: "slow > 1500us", want: cond.Slow{1500 * time.Microsecond}, print: "slow>1.5ms"},
+		{text: "slow>7us", want: cond.Slow{7 * time.Microsecond}},
+		{text: "attr:new-entries>5", want: cond.HasAttr{"new-entries", cond.Greater, cond.Number(5)}, print: "attr:new-entries > 5"},
+		{text: `attr:told = "leadership lost"`, want: cond.HasAttr{"told", cond.Equal, cond.Text("leadership lost")}},
+		{text: "text:lost", want: cond.Says{"lost"}},
+		{text: `text:"no space"`, want: cond.Says{"no space"}},
+		{text: `text:"n3>n1"`, want: cond.Says{"n3>n1"}},
+		{text: `text:"lost"`, want: cond.Says{"lost"}, print: "text:lost"},
+		{text: "(text:n3>n1) text:=", want: cond.And{cond.Says{"n3>n1"}, cond.Says{"="}}, print: `text:"n3>n1" text:"="`},
+		{text: "text:kind:append", want: cond.Says{"kind:append"}},
+		{text: "kind:append node:n2 state:writing", want: cond.And{cond.And{kind, node}, writing}},
+		{text: "kind:append and node:n2", want: cond.And{kind, node}, print: "kind:append node:n2"},
+		{text: "kind:append node:n2 and leader n1", want: cond.And{cond.And{kind, node}, cond.Leader{"n1"}}},
+		{text: "leader kind:append node:n2", want: cond.And{cond.And{cond.Leader{}, kind}, node}, print: "leader and kind:append node:n2"},
+		{text: "idle and (kind:append node:n2)", want: cond.And{cond.Idle{}, cond.And{kind, node}}},
 		{text: "kind:append or node:n2 idle", want: nil},
-		{text: "kind:append (state:writing or state:pending)", want: And{kind, Or{writing, StateIs{"pending"}}},
+		{text: "kind:append (state:writing or state:pending)", want: cond.And{kind, cond.Or{writing, cond.StateIs{"pending"}}},
 			print: "kind:append and (state:writing or state:pending)"},
-		{text: "(kind:append or idle) not node:n2", want: And{Or{kind, Idle{}}, Not{node}}, print: "(kind:append or idle) and not node:n2"},
-		{text: "kind:append not state:writing not not node:n2", want: And{And{kind, Not{writing}}, Not{Not{node}}}},
-		{text: "not kind:append node:n2", want: And{Not{kind}, node}},
-		{text: "not (kind:append node:n2)", want: Not{And{kind, node}}},
-		{text: `(text:"a b" or text:c)`, want: Or{Says{"a b"}, Says{"c"}}, print: `text:"a b" or text:c`},
-		{text: "kind:append or kind:exec", want: Or{kind, KindIs{"exec"}}},
-		{text: "kind:append not kind:exec", want: And{kind, Not{KindIs{"exec"}}}},
-		{text: "kind:append kind:append", want: And{kind, kind}},
-		{text: "state:truncated or kind:append state:done", want: Or{StateIs{"truncated"}, And{kind, StateIs{"done"}}}},
+		{text: "(kind:append or idle) not node:n2", want: cond.And{cond.Or{kind, cond.Idle{}}, cond.Not{node}}, print: "(kind:append or idle) and not node:n2"},
+		{text: "kind:append not state:writing not not node:n2", want: cond.And{cond.And{kind, cond.Not{writing}}, cond.Not{cond.Not{node}}}},
+		{text: "not kind:append node:n2", want: cond.And{cond.Not{kind}, node}},
+		{text: "not (kind:append node:n2)", want: cond.Not{cond.And{kind, node}}},
+		{text: `(text:"a b" or text:c)`, want: cond.Or{cond.Says{"a b"}, cond.Says{"c"}}, print: `text:"a b" or text:c`},
+		{text: "kind:append or kind:exec", want: cond.Or{kind, cond.KindIs{"exec"}}},
+		{text: "kind:append not kind:exec", want: cond.And{kind, cond.Not{cond.KindIs{"exec"}}}},
+		{text: "kind:append kind:append", want: cond.And{kind, kind}},
+		{text: "state:truncated or kind:append state:done", want: cond.Or{cond.StateIs{"truncated"}, cond.And{kind, cond.StateIs{"done"}}}},
 	}
 	for _, tt := range tests {
-		got, err := Parse(1, tt.text, scope())
+		got, err := cond.Parse(1, tt.text, scope())
 		if tt.want == nil {
 			if err == nil {
 				t.Errorf("Parse(%q) = %v, want an error", tt.text, got)
@@ -76,15 +77,15 @@ func TestParseAtoms(t *testing.T) {
 		if got.String() != print {
 			t.Errorf("Parse(%q) prints %q, want %q", tt.text, got, print)
 		}
-		if again, err := Parse(1, got.String(), scope()); err != nil || !reflect.DeepEqual(again, got) {
+		if again, err := cond.Parse(1, got.String(), scope()); err != nil || !reflect.DeepEqual(again, got) {
 			t.Errorf("Parse(%q) again = %#v, %v", got, again, err)
 		}
-		if !AboutEvent(got) {
+		if !cond.AboutEvent(got) {
 			t.Errorf("%q is about no event", tt.text)
 		}
 	}
 	for _, text := range []string{"leader", "not idle", "commit n1 > 1 and (idle or exec#1 DONE)"} {
-		if c, err := Parse(1, text, scope()); err != nil || AboutEvent(c) {
+		if c, err := cond.Parse(1, text, scope()); err != nil || cond.AboutEvent(c) {
 			t.Errorf("%q is about an event, or %v", text, err)
 		}
 	}
@@ -133,18 +134,18 @@ func TestParseAtomErrors(t *testing.T) {
 		{`"kind:append"`, "expected a condition"},
 	}
 	for _, tt := range tests {
-		c, err := Parse(1, tt.text, scope())
-		var e *Error
+		c, err := cond.Parse(1, tt.text, scope())
+		var e *cond.Error
 		if !errors.As(err, &e) || !strings.Contains(err.Error(), tt.message) {
 			t.Errorf("Parse(%q) = %v, %v; want %s", tt.text, c, err, tt.message)
 		}
 	}
-	if _, err := Parse(1, "state:exotic", scope()); err != nil {
+	if _, err := cond.Parse(1, "state:exotic", scope()); err != nil {
 		t.Errorf("a kind whose states nobody knows may have any: %v", err)
 	}
 	known := scope()
 	known.Kinds = known.Kinds[:3]
-	if _, err := Parse(1, "state:comitted", known); err == nil ||
+	if _, err := cond.Parse(1, "state:comitted", known); err == nil ||
 		err.Error() != `1:7: unknown word "comitted". Did you mean "committed"?` {
 		t.Errorf("a state that no kind has: %v", err)
 	}
@@ -178,7 +179,7 @@ func TestParseFilter(t *testing.T) {
 		{text: "kind:append)", print: `got ")", expected "and", "or" or nothing more`, wrong: true},
 	}
 	for _, tt := range tests {
-		c, err := ParseFilter(1, tt.text, scope())
+		c, err := cond.ParseFilter(1, tt.text, scope())
 		switch {
 		case tt.wrong:
 			if err == nil || !strings.Contains(err.Error(), tt.print) {
@@ -193,7 +194,7 @@ func TestParseFilter(t *testing.T) {
 		case c.String() != tt.print:
 			t.Errorf("ParseFilter(%q) prints %q, want %q", tt.text, c, tt.print)
 		default:
-			again, err := Parse(1, c.String(), scope())
+			again, err := cond.Parse(1, c.String(), scope())
 			if err != nil || !reflect.DeepEqual(again, c) {
 				t.Errorf("%q as a condition: %#v, %v", c, again, err)
 			}

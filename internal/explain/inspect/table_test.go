@@ -1,9 +1,13 @@
-package inspect
+package inspect_test
 
-import "testing"
+import (
+	"testing"
+
+	"raftscope/internal/explain/inspect"
+)
 
 func TestNarrowTableCutsNothing(t *testing.T) {
-	table := Table{
+	table := inspect.Table{
 		{Name: "field", Cells: []string{"n1", "n2"}},
 		{Name: "after entry", Cells: []string{"7", "7"}},
 		{Name: "Owner", Cells: []string{"a long name", "a long game"}, Differs: true},

@@ -18,18 +18,6 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// If a detector also claims another finding's violation, it would claim those of new bugs too.
-func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
-	for i, f := range knownbugs.All() {
-		if len(f.Rules) == 0 || !tier.Has(i) {
-			continue
-		}
-		if got := knownbugs.Claims(scenariotest.Run(t, f.Name).View()); !slices.Equal(got, []string{f.Name}) {
-			t.Errorf("the scenario %s is explained by %v", f.Name, got)
-		}
-	}
-}
-
 // oldLeader leaves n3 with entries 4 to 6, which the others have replaced.
 const oldLeader = `
 run until leader n3

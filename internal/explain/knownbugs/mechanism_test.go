@@ -1,3 +1,5 @@
+//go:build slow
+
 package knownbugs_test
 
 import (
@@ -7,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -71,6 +74,18 @@ func setAttr(key string, value int64) edit {
 	return func(e *sm.Event, _ replay.MachineView) {
 		if e.Type == sm.Attributed && e.Key == key {
 			e.Num = value
+		}
+	}
+}
+
+// If a detector also claims another finding's violation, it would claim those of new bugs too.
+func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
+	for i, f := range knownbugs.All() {
+		if len(f.Rules) == 0 || !tier.Has(i) {
+			continue
+		}
+		if got := knownbugs.Claims(scenariotest.Run(t, f.Name).View()); !slices.Equal(got, []string{f.Name}) {
+			t.Errorf("the scenario %s is explained by %v", f.Name, got)
 		}
 	}
 }

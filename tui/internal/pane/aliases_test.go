@@ -1,8 +1,10 @@
-package pane
+package pane_test
 
 import (
 	"strings"
 	"testing"
+
+	"raftscope/tui/internal/pane"
 )
 
 func TestAliases(t *testing.T) {
@@ -13,7 +15,7 @@ func TestAliases(t *testing.T) {
 		"consul-server-eu-west-1a consul-server-eu-west-1b":                         "…-west-1a …-west-1b",
 		"consul-server-1.dc1.internal consul-server-2.dc1.internal and-a-short-one": "n1 n2 n3",
 	} {
-		if got := NewAliases(strings.Fields(names)).In(names); got != want {
+		if got := pane.NewAliases(strings.Fields(names)).In(names); got != want {
 			t.Errorf("%s: got %s, want %s", names, got, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package pane
+package pane_test
 
 import (
 	"context"
@@ -9,6 +9,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
+
+	"raftscope/tui/internal/pane"
 )
 
 // model quits after the first message for which last returns true.
@@ -28,7 +30,7 @@ func (m model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 func TestEndsBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		p := NewProgram(ctx, model{func(tea.Msg) bool { return false }}, nil, tea.WithInput(nil), tea.WithOutput(io.Discard))
+		p := pane.NewProgram(ctx, model{func(tea.Msg) bool { return false }}, nil, tea.WithInput(nil), tea.WithOutput(io.Discard))
 		cancel()
 		synctest.Wait()
 		if _, err := p.Run(); err != nil {
@@ -40,7 +42,7 @@ func TestEndsBeforeItStarts(t *testing.T) {
 func TestKeyBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		isKey := func(msg tea.Msg) bool { key, ok := msg.(tea.KeyPressMsg); return ok && key.Text == "q" }
-		if _, err := NewProgram(t.Context(), model{isKey}, nil, tea.WithInput(strings.NewReader("q")), tea.WithOutput(io.Discard)).Run(); err != nil {
+		if _, err := pane.NewProgram(t.Context(), model{isKey}, nil, tea.WithInput(strings.NewReader("q")), tea.WithOutput(io.Discard)).Run(); err != nil {
 			t.Error(err)
 		}
 	})
@@ -55,7 +57,7 @@ func TestNoColor(t *testing.T) {
 			return ok
 		}}
 		env := []string{"TTY_FORCE=1", "TERM=xterm-256color", "CLICOLOR_FORCE=1", "NO_COLOR=" + value}
-		if _, err := NewProgram(t.Context(), m, env, tea.WithInput(nil), tea.WithOutput(io.Discard)).Run(); err != nil {
+		if _, err := pane.NewProgram(t.Context(), m, env, tea.WithInput(nil), tea.WithOutput(io.Discard)).Run(); err != nil {
 			t.Fatal(err)
 		}
 		if (got >= colorprofile.ANSI) != colors {
