@@ -9,10 +9,13 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/testing/tier"
 )
 
 // The test runs itself again, in a process that has given up ptrace.
 func TestAppWithoutPtrace(t *testing.T) {
+	tier.Slow(t)
 	const inner = "RAFTSCOPE_TEST_NO_PTRACE"
 	if os.Getenv(inner) == "" {
 		cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")

@@ -162,6 +162,7 @@ func expectLine(t *testing.T, f source.Frame, end string) {
 }
 
 func TestAppIsBlamed(t *testing.T) {
+	tier.Slow(t)
 	for command, want := range map[string]struct {
 		cause source.Cause
 		stuck bool

@@ -116,6 +116,7 @@ func signalCheckpoints(t *testing.T, sig os.Signal, all ...*checkpoint) {
 
 // A copy from the middle of a command has the same future as a process that was never copied.
 func TestCopyContinues(t *testing.T) {
+	tier.Slow(t)
 	const cluster = "cluster seed=3 SnapshotThreshold=50 SnapshotInterval=500ms TrailingLogs=10"
 	const before = "run until leader ; client rate=100 ; advance 2s"
 	const after = "crash n2 ; advance 1s ; restart n2 ; snapshot leader wait ; client stop ; advance 100s ; run until states equal"
@@ -215,6 +216,7 @@ func TestCopyIsOrdinary(t *testing.T) {
 }
 
 func TestCheckpointsFail(t *testing.T) {
+	tier.Slow(t)
 	for name, spoil := range map[string]func(*testing.T, *Checkpoints, replay.View){
 		"silent": func(t *testing.T, cs *Checkpoints, _ replay.View) {
 			cs.Patience = 20 * time.Millisecond
@@ -269,6 +271,7 @@ func TestCheckpointMemoryIsBounded(t *testing.T) {
 
 // One session adds and drops checkpoints while others start from them.
 func TestCheckpointsAreShared(t *testing.T) {
+	tier.Slow(t)
 	opt := withCheckpoints(t)
 	run := quietRun(t, opt)
 	live, advance := onCopy(t, run, opt), make(chan error)
@@ -379,6 +382,7 @@ func processesIn(dir string) (found []string) {
 }
 
 func TestCheckpointInTheMiddleOfASnapshot(t *testing.T) {
+	tier.Slow(t)
 	opt := withCheckpoints(t)
 	s := start(t, "cluster leader=n1 TrailingLogs=2 snapshot-size=1GB bandwidth=100Mbit disk-rate=1GB/s", opt)
 	do(t, s, "run until leader ; crash n3 ; write n1 set a 1 x4 wait ; snapshot n1 wait ; restart n3 ; advance 3s ; client concurrency=2 rate=5 size=40KB")

@@ -81,6 +81,7 @@ func expectEqualRuns(t *testing.T, cluster string, lines ...string) replay.View 
 }
 
 func TestRunsDrawEqually(t *testing.T) {
+	tier.Slow(t)
 	for i := range 40 {
 		seed := uint64(i + 1)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -105,6 +106,7 @@ func TestRunsDrawEqually(t *testing.T) {
 
 // A repetition has the commands of a plan, but does not plan. With short windows, planning collects garbage.
 func TestTruncationDrawsEqually(t *testing.T) {
+	tier.Slow(t)
 	t.Setenv(window.SizeEnv, "2000")
 	expectEqualRuns(t, "cluster SnapshotInterval=1s SnapshotThreshold=40",
 		"run until leader", "client rate=10", "advance 5s", "truncate", "advance 20s")
@@ -144,6 +146,7 @@ func (m *jsonMachine) Restore(r io.ReadCloser) error {
 }
 
 func TestAppWithJSONDrawsEqually(t *testing.T) {
+	tier.Slow(t)
 	line := withOwnApp(t, app.App{
 		New:     func(_, _ string) (raft.FSM, error) { return &jsonMachine{map[string]int{}}, nil },
 		Command: func(*rand.Rand) []byte { return []byte(`"k"`) },

@@ -36,6 +36,7 @@ func longRun(t *testing.T, opt SessionOptions) *Session {
 }
 
 func TestLongRunResumesAnywhere(t *testing.T) {
+	tier.Slow(t)
 	s := longRun(t, SessionOptions{})
 	var a Ahead
 	defer a.Close()
@@ -66,6 +67,7 @@ func TestLongRunResumesAnywhere(t *testing.T) {
 }
 
 func TestLongRunHasOldStacks(t *testing.T) {
+	tier.Slow(t)
 	s, l := longRun(t, SessionOptions{}), NewLooker(SessionOptions{})
 	defer l.Close()
 	early, err := s.Run().At(t.Context(), 2000)
@@ -79,6 +81,7 @@ func TestLongRunHasOldStacks(t *testing.T) {
 }
 
 func TestOldTimelinesAreGarbage(t *testing.T) {
+	tier.Slow(t)
 	s, l := longRun(t, SessionOptions{}), NewLooker(SessionOptions{})
 	defer l.Close()
 	var a Ahead
@@ -102,6 +105,7 @@ func TestOldTimelinesAreGarbage(t *testing.T) {
 }
 
 func TestFullDiskPauses(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
 	s := start(t, "cluster seed=7", SessionOptions{})
 	blocked := filepath.Join(t.TempDir(), "file")

@@ -86,6 +86,7 @@ func TestStacksOfEvents(t *testing.T) {
 }
 
 func TestWhatGoroutinesWaitFor(t *testing.T) {
+	tier.Slow(t)
 	const write = " ; write n1 set x 1 ; advance 200ms"
 	for _, test := range []struct{ lines, node, goroutine, function, words string }{
 		{"hold append n2" + write, "n2", "main", "appendEntries", "disk: write entry 3 (held)"},
@@ -155,6 +156,7 @@ func TestLookingForwardAndBack(t *testing.T) {
 }
 
 func TestSteppingBackWithoutCheckpoints(t *testing.T) {
+	tier.Slow(t)
 	s, direct := lookedAt(t, "client rate=100 ; advance 200ms ; write n1 set x 1 wait ; advance 100ms")
 	l := NewLooker(SessionOptions{})
 	defer l.Close()

@@ -13,6 +13,7 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
@@ -124,6 +125,7 @@ func TestBothKilled(t *testing.T) {
 
 // Processes that start at the same time do not remove each other's folders.
 func TestStartsTogether(t *testing.T) {
+	tier.Slow(t)
 	for round := range 3 {
 		parents := make(chan *exec.Cmd, 4)
 		for range cap(parents) {

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -108,6 +109,7 @@ func TestOldRecordingsOfWindowsRepeat(t *testing.T) {
 
 // These recordings show errors of their release. They open, and run again up to the error.
 func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled || !strings.HasPrefix(runtime.Version(), "go1.26") {
 		t.Skip("select picks differently than in the recordings")
 	}
@@ -133,6 +135,7 @@ func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
 }
 
 func TestEndlessWaitGivesUpAndRepeats(t *testing.T) {
+	tier.Slow(t)
 	s := start(t, "cluster disk-rate=1MB/s snapshot-size=10TB", SessionOptions{})
 	do(t, s, "run until leader ; write leader set x 1 wait")
 	err := s.Do(grammar.Snapshot{Node: s.Timeline().View().Leader(), Wait: true})

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -42,6 +43,7 @@ func playOn(t *testing.T, cluster grammar.Cluster, text string) *engine.Session 
 }
 
 func TestTruncateRefuses(t *testing.T) {
+	tier.Slow(t)
 	const settled = "run until leader ; write leader set x 0 wait ; run until states equal ; run until idle"
 	for _, c := range []struct {
 		name    string
@@ -105,6 +107,7 @@ const (
 // TestTruncateRefusesMembers: only voters count, and a node that is not a member has nothing to
 // truncate.
 func TestTruncateRefusesMembers(t *testing.T) {
+	tier.Slow(t)
 	settled := memberSettled
 	for _, c := range []struct{ name, cluster, before, command, want string }{
 		{"outside", "nodes=4 voters=3", settled, "truncate n4", "n4 is not a member of the cluster, so no leader sends it entries. Add it first"},
@@ -129,6 +132,7 @@ func TestTruncateRefusesMembers(t *testing.T) {
 
 // TestTruncateWithMembers: a plan depends on who votes.
 func TestTruncateWithMembers(t *testing.T) {
+	tier.Slow(t)
 	settled := memberSettled
 	for _, c := range []struct {
 		name, cluster, before, command string

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -66,6 +67,7 @@ func startOf(j *Journal, prefix string) sm.Time {
 const quickElection = "HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms"
 
 func TestVariationKeepsTimes(t *testing.T) {
+	tier.Slow(t)
 	const text = "cluster leader=n1; run until leader; client rate=50 set=1; step 7; break kind:append; advance 1s; delete 1; advance 90ms; crash n2; advance 200ms"
 	for options, late := range map[string]bool{quickElection: false, "HeartbeatTimeout=3s ElectionTimeout=3s": true} {
 		v, got := vary(t, options, text)
@@ -90,6 +92,7 @@ func TestVariationKeepsAFaultWithItsCondition(t *testing.T) {
 }
 
 func TestVariationMisfits(t *testing.T) {
+	tier.Slow(t)
 	const leads = "cluster leader=n2; run until leader; run until idle; "
 	for _, tt := range []struct{ options, text, want string }{
 		{"leader=n1", "crash n2; advance 1ms; restart n2", `"crash n2" was about the leader, but here n1 leads.`},

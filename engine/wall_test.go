@@ -13,6 +13,7 @@ import (
 
 // On the wall clock, a node wins its election although no command runs.
 func TestFollow(t *testing.T) {
+	tier.Slow(t)
 	t.Setenv(datadir.Env, t.TempDir())
 	s := start(t, "cluster clock=wall nodes=1 HeartbeatTimeout=50ms LeaderLeaseTimeout=50ms", SessionOptions{Checkpoints: NewCheckpoints()})
 	ctx, cancel := context.WithTimeout(t.Context(), tier.Patience())

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -170,6 +171,7 @@ func TestTooLarge(t *testing.T) {
 }
 
 func TestLargeStringsSplit(t *testing.T) {
+	tier.Slow(t)
 	var w writes
 	enc := recorder.NewEncoder(&w)
 	events := make([]sm.Event, 20)

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -14,6 +15,7 @@ import (
 // TestBrokenWhereverCut appends a run in parts of different lengths. The same rules must be broken
 // at the same events, and the answers of a view must never change.
 func TestBrokenWhereverCut(t *testing.T) {
+	tier.Slow(t)
 	files, err := filepath.Glob("../testdata/violations/*.rsc")
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)

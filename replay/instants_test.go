@@ -122,6 +122,7 @@ func orNone(next int, ok bool) int {
 }
 
 func TestNextVisible(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(3)) {
 		tl := restless(t, seed)
 		s, rnd := newSlow(tl), rand.New(rand.NewPCG(seed, 6))
@@ -161,6 +162,7 @@ func TestNextVisibleThereAndBack(t *testing.T) {
 }
 
 func TestNextMove(t *testing.T) {
+	tier.Slow(t)
 	tl := restless(t, 1)
 	s, rnd := newSlow(tl), rand.New(rand.NewPCG(2, 6))
 	all := tl.View().ByKind(catalog.Append)
@@ -178,6 +180,7 @@ func TestNextMove(t *testing.T) {
 
 // A machine comes to rest at the first instant after which it is never open again.
 func TestRestOf(t *testing.T) {
+	tier.Slow(t)
 	tl := restless(t, 3)
 	s := newSlow(tl)
 	rested := 0

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -14,6 +15,7 @@ import (
 // TestPendingIsAll: what is listed as under way or held is what every machine,
 // asked one by one, says of itself, at any moment.
 func TestPendingIsAll(t *testing.T) {
+	tier.Slow(t)
 	rnd := rand.New(rand.NewPCG(8, 9))
 	s := recordertest.New()
 	node, life := s.Born("node", "n1", 1, "", "n1", ""), uint32(1)

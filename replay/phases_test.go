@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -264,6 +265,7 @@ func addUp(t *testing.T, v replay.View, exec *replay.Machine) {
 }
 
 func TestPhasesAlwaysAddUp(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(9, 9))
 	whole := append(restarted(t).Events, recordertest.Workload(900)...)
 	for range 60 {

@@ -83,6 +83,7 @@ func TestNonsenseIsCounted(t *testing.T) {
 // TestAnythingIsSurvived throws mutilated histories at a timeline and asks all
 // questions of what came of it.
 func TestAnythingIsSurvived(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(5, 6))
 	whole := append(truncated(t, false).Events, recordertest.Workload(300)...)
 	for range tier.Size(300) {

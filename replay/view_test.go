@@ -155,6 +155,7 @@ func sameAt(t *testing.T, tl *replay.Timeline, n int) {
 
 // TestEveryMomentOfSmallRuns: a view is what a timeline fed up to there says.
 func TestEveryMomentOfSmallRuns(t *testing.T) {
+	tier.Slow(t)
 	for name, h := range map[string]*history{"truncated": truncated(t, false), "crashed": crashed(t), "restarted": restarted(t)} {
 		t.Run(name, func(t *testing.T) {
 			tl := h.timeline()
@@ -184,6 +185,7 @@ func restarted(t *testing.T) *history {
 }
 
 func TestMomentsOfALongRun(t *testing.T) {
+	tier.Slow(t)
 	tl := build(t, [][]sm.Event{recordertest.Workload(6000)})
 	r := rand.New(rand.NewPCG(1, 1))
 	for range tier.Size(25) {
@@ -193,6 +195,7 @@ func TestMomentsOfALongRun(t *testing.T) {
 
 // TestMomentsOfNonsense does the same to mutilated histories.
 func TestMomentsOfNonsense(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(7, 8))
 	whole := append(restarted(t).Events, recordertest.Workload(300)...)
 	for range tier.Size(40) {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestStuckServersAreFound(t *testing.T) {
+	tier.Slow(t)
 	for i, bug := range service.Stuck() {
 		t.Run(bug.App.Name, func(t *testing.T) {
 			sampleServer(t, i)
@@ -43,6 +44,7 @@ func TestDeadLeaderLoopIsShrunk(t *testing.T) {
 }
 
 func TestPatientServersPass(t *testing.T) {
+	tier.Slow(t)
 	for i, a := range service.Patient() {
 		t.Run(a.Name, func(t *testing.T) {
 			sampleServer(t, i)
@@ -54,6 +56,7 @@ func TestPatientServersPass(t *testing.T) {
 
 // A handler may wait for as long as a fault lasts: in raft, behind a lock, or in a raft that has crashed.
 func TestWaitingDuringAFaultIsNoHang(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	v := run(t, "cluster app="+register(t, public(service.Named("mutex"))).Name+` leader=n1
 run until leader n1

@@ -46,6 +46,7 @@ func withHandler(kind string, barrier bool) App {
 }
 
 func TestHandlersOfEveryKindOfStateMachine(t *testing.T) {
+	tier.Slow(t)
 	const calls = `write n1 apply "add k0 1 r1" wait; write n1 apply "get k0" wait
 		write n1 apply "add k0 2 r2"; write n1 apply "add k1 3 r3"; write n1 apply "get k1"; advance 100ms
 		crash n3; restart n3; advance 500ms; write n1 apply "get k0" wait
@@ -163,6 +164,7 @@ func readingAtAppliedIndex() App {
 }
 
 func TestSearchLetsAConnectedFollowerLag(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	s := &search{app: register(t, readingAtAppliedIndex()), first: 1}
 	if err := s.run(t.Context(), time.Minute); s.failure == nil || s.failure.Class.Rule != catalog.RuleOneServer {

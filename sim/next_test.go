@@ -15,6 +15,7 @@ import (
 
 	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -69,6 +70,7 @@ func TestNextUsesAnAnswer(t *testing.T) {
 
 // A scenario has the commands, and must repeat its trial without calling Next.
 func TestNextDoesNotChangeTheRun(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	noisy, plain := leases(false), leases(false)
 	plain.Next = nil

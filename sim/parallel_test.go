@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 )
 
 // outcome searches with so many jobs, and returns all that a report is made from.
@@ -28,6 +29,7 @@ func outcome(t *testing.T, a *app.Registered, length time.Duration, jobs func() 
 }
 
 func TestJobsMakeNoDifference(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	t.Parallel()
 	for name, c := range map[string]struct {

@@ -99,6 +99,7 @@ func TestCorrectAppsPass(t *testing.T) {
 
 // These bugs give a correct state machine wrong entries or wrong data.
 func TestRaftsBugsAreNotTheApps(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	name := register(t, correct()).Name
 	for _, bug := range []string{"wrong-commit", "stale-entries", "failed-install", "lost-restore"} {

@@ -16,6 +16,7 @@ import (
 
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/planted/service"
+	"raftscope/internal/testing/tier"
 )
 
 // table is a state machine whose commands are keys. Each gets a lease of a minute.
@@ -73,6 +74,7 @@ const (
 )
 
 func TestIgnore(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		ignore      []string
 		want, never string
@@ -106,6 +108,7 @@ func TestStateKeepsTheRuleForFieldsOfANode(t *testing.T) {
 }
 
 func TestStateThatReadsTheClock(t *testing.T) {
+	tier.Slow(t)
 	const outage = "crash n3; advance 2m; restart n3; advance 15s"
 	a := leasing()
 	a.Ignore = []string{"[*].local"}
@@ -179,6 +182,7 @@ func TestReportHasTheLabelsOfCommands(t *testing.T) {
 }
 
 func TestLeakIsNotShrunk(t *testing.T) {
+	tier.Slow(t)
 	saveInto(t)
 	for _, bug := range service.Stuck() {
 		if bug.App.Name == "loop-without-ctx" {

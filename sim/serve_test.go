@@ -46,6 +46,7 @@ func TestBugsOfServersAreFound(t *testing.T) {
 }
 
 func TestCorrectServersPass(t *testing.T) {
+	tier.Slow(t)
 	for i, a := range service.Correct() {
 		t.Run(a.Name, func(t *testing.T) {
 			sampleServer(t, i)
@@ -67,6 +68,7 @@ func TestCorrectServersPass(t *testing.T) {
 
 // Raft answers VerifyLeader in the order of a map by address, and blocks under a lock at 64 calls.
 func TestServedRunsRepeat(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	for i, name := range []string{"global-metrics", "forward", "mutex"} {
 		t.Run(name, func(t *testing.T) {

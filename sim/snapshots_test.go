@@ -155,6 +155,7 @@ func TestAnOwnSnapshotStorePasses(t *testing.T) {
 }
 
 func TestAnOwnSnapshotStoreIsChecked(t *testing.T) {
+	tier.Slow(t)
 	const (
 		writes   = "write n1 apply \"add k0 1 r1\" wait\nwrite n1 apply \"add k0 2 r2\" wait\n"
 		snapshot = writes + "snapshot n1 wait\n"

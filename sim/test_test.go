@@ -50,6 +50,7 @@ func wantError(t *testing.T, err error, patterns ...string) {
 }
 
 func TestFailure(t *testing.T) {
+	tier.Slow(t)
 	dir := saveInto(t)
 	buggy := public(planted.Named("alias"))
 	buggy.Name = "shop"
@@ -119,6 +120,7 @@ func TestShrinkingShortensAnOutage(t *testing.T) {
 
 // Each call has an app that fails in words of its own, so a cluster with the wrong app would show.
 func TestEachCallGetsItsApp(t *testing.T) {
+	tier.Slow(t)
 	check := func(t *testing.T, word string) {
 		a := correct()
 		a.New = func(string, string) (raft.FSM, error) { return panicking(word), nil }
@@ -145,6 +147,7 @@ func (p panicking) Snapshot() (raft.FSMSnapshot, error) { panic(string(p)) }
 func (p panicking) Restore(io.ReadCloser) error         { panic(string(p)) }
 
 func TestNoAllClear(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		change func(*App)
 		want   string
@@ -194,6 +197,7 @@ func TestOwnArgs(t *testing.T) {
 
 // What sim imports ends up in the go.mod of its users.
 func TestNoTerminalOrExportLibrary(t *testing.T) {
+	tier.Slow(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "-f", "{{if not .Standard}}{{.ImportPath}}{{end}}", ".").Output()
 	if err != nil || !strings.Contains(string(out), "hashicorp/raft") {
 		t.Fatalf("go list: %v\n%s", err, out)

@@ -15,6 +15,7 @@ import (
 )
 
 func TestBadUpgradesAreFound(t *testing.T) {
+	tier.Slow(t)
 	for i, bug := range planted.Upgrades() {
 		for seed := range uint64(*seeds) {
 			t.Run(fmt.Sprint(bug.App.Name, "/", seed+1), func(t *testing.T) {
@@ -39,6 +40,7 @@ func TestBadUpgradesAreFound(t *testing.T) {
 }
 
 func TestCorrectUpgradePassesAndFinishes(t *testing.T) {
+	tier.Slow(t)
 	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true}
 	s, finished := &search{app: register(t, public(planted.CorrectUpgrade())), first: 1}, 0
 	opt.Cluster.App = s.app.Name
@@ -69,6 +71,7 @@ func TestShrinkingKeepsANeededUpgrade(t *testing.T) {
 }
 
 func TestShrinkingDropsANeedlessUpgrade(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	clock := public(planted.Named("clock"))
 	clock.Old = clock.New

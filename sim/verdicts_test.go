@@ -66,6 +66,7 @@ func startingLate(a App, how string, takes time.Duration) App {
 }
 
 func TestSingleServerWaitsUntilReady(t *testing.T) {
+	tier.Slow(t)
 	for _, how := range []string{"fails", "blocks", "sleeps"} {
 		for _, takes := range []time.Duration{time.Microsecond, 300 * time.Millisecond, 6 * time.Second} {
 			t.Run(fmt.Sprint(how, "-", takes, "-correct"), func(t *testing.T) {
@@ -81,10 +82,12 @@ func TestSingleServerWaitsUntilReady(t *testing.T) {
 }
 
 func TestNoPassWithoutACheckedCall(t *testing.T) {
+	tier.Slow(t)
 	wantError(t, test(t, served("known-nodes-only"), time.Second), "no answer of the handler was checked", "fails on a single server")
 }
 
 func TestKnownBugIsRecognizedWhoeverVerifies(t *testing.T) {
+	tier.Slow(t)
 	const replaced = add + get + `advance 200ms; transfer n2; run until state n2 candidate; cut n1 n4 | n2 n3; run until leader n2
 		write n2 apply "add k0 1" wait; write %s apply "get k0" wait`
 	const known, own = "raftscope bug nonvoter-read", "your code"
@@ -127,6 +130,7 @@ func TestVerdictFitsTheService(t *testing.T) {
 }
 
 func TestAdviceNamesNoOptionThatIsSet(t *testing.T) {
+	tier.Slow(t)
 	all := App{
 		State:     func(fsm raft.FSM) any { return fsm },
 		Answer:    func(answer any) any { return answer },

@@ -219,6 +219,7 @@ func TestFlushWhileRecording(t *testing.T) {
 }
 
 func TestLargeInstantLeavesNoMemory(t *testing.T) {
+	tier.Slow(t)
 	const moves, allowed = 100_000, 1 << 20
 	tracker, m := benchMachine(t, &stepClock{})
 	before := heaptest.Live()

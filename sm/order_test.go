@@ -6,12 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
 // The recorded order does not depend on the scheduler.
 func TestOrderIsCanonical(t *testing.T) {
-	for seed := range uint64(4) {
+	for seed := range uint64(tier.Rounds(4)) {
 		h := generate(seed, 80)
 		rnd := rand.New(rand.NewPCG(seed, 2))
 		want, digest := h.shuffled(t, rnd)

@@ -45,6 +45,7 @@ func (c *cockpit) hasJournal(want string) {
 const bothWrites = "write leader set x 1 wait ; write leader set y 2 wait ; run until idle"
 
 func TestKeysActInThePast(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for keys, want := range map[string]string{
 		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
@@ -122,6 +123,7 @@ func TestPrintInThePast(t *testing.T) {
 
 // The events do not say that a command was refused, and a cut has no events either.
 func TestUndoSkipsEarlierRefusals(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := sevenSource(t)
 	first := writtenOn(t, src, 120, 36)
@@ -174,6 +176,7 @@ func threeBranches(t *testing.T, w, h int) *cockpit {
 }
 
 func TestListOfBranches(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	var screens []string
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
@@ -185,6 +188,7 @@ func TestListOfBranches(t *testing.T) {
 }
 
 func TestDropBranches(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := threeBranches(t, 120, 36)
 	c.keys("|", "up", "D").shows("Branch 2 is not saved", "branch 3 of 3")
@@ -198,6 +202,7 @@ func TestDropBranches(t *testing.T) {
 }
 
 func TestQuitWithThreeBranches(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	c := threeBranches(t, 80, 24)
 	c.keys("q").shows("3 branches are not saved", "save it as run-7.rsc")
@@ -242,6 +247,7 @@ func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
 }
 
 func TestMarksAreNotLost(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	c := written(t, 120, 36)
 	c.keys("u", "m", "enter", "U", "q", "s").shows("Only a scenario keeps what you have marked", "story.txt")
@@ -254,6 +260,7 @@ func TestMarksAreNotLost(t *testing.T) {
 
 // A command does not run on another branch than the one that it was typed for.
 func TestCommandsStayOnTheirBranch(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := threeBranches(t, 120, 36)
 	c.submit("print nodes ; crash n3")
@@ -312,6 +319,7 @@ func TestActWhileNothingHappens(t *testing.T) {
 }
 
 func TestUndoTakesBackWhatWasTyped(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	for _, line := range []string{"slow n2", "kill n1 n3", "restart n2"} {
@@ -322,6 +330,7 @@ func TestUndoTakesBackWhatWasTyped(t *testing.T) {
 }
 
 func TestDroppingABranchStopsItsCluster(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := sevenSource(t)
 	c := writtenOn(t, src, 120, 36).types("undo ; heal ; branch 1 drop ; undo ; heal")

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/save"
+	"raftscope/internal/testing/tier"
 )
 
 // plain returns the cockpit that raftscope opens without arguments.
@@ -49,6 +50,7 @@ func TestUndoKeepsBreakpoints(t *testing.T) {
 }
 
 func TestTypedWordsComeBack(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types("break election").keys("B")
 	c.matches(`1 .*election`)

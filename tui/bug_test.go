@@ -55,6 +55,7 @@ func healthy(v replay.View) string {
 
 // Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
 func TestEveryBug(t *testing.T) {
+	tier.Slow(t)
 	for i, f := range knownbugs.All() {
 		t.Run(f.Name, func(t *testing.T) {
 			tier.Sample(t, i)
@@ -98,6 +99,7 @@ func TestEveryBug(t *testing.T) {
 }
 
 func TestBugScreens(t *testing.T) {
+	tier.Slow(t)
 	var all strings.Builder
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
 		c := bugCockpit(t, "torn-vote", size[0], size[1])
@@ -120,6 +122,7 @@ func TestBugStaleRead(t *testing.T) {
 
 // After the damage, the scenario continues as in raftscope run.
 func TestBugContinues(t *testing.T) {
+	tier.Slow(t)
 	c := bugCockpit(t, "phantom-configuration", 80, 24)
 	for c.keys("s"); !c.walk().Over(); {
 		c.page().isFine()
@@ -140,6 +143,7 @@ func TestPageAfterTheBug(t *testing.T) {
 }
 
 func TestActBeforeTheBug(t *testing.T) {
+	tier.Slow(t)
 	c := bugCockpit(t, "wrong-commit", 80, 24)
 	first := c.screen()
 	c.command("cut n2 | n3 ; transfer n1 wait ; run until states equal ; expect violations = 0")

@@ -72,6 +72,7 @@ func TestDerivedScreens(t *testing.T) {
 }
 
 func TestDerivedKeys(t *testing.T) {
+	tier.Slow(t)
 	story := splitLogs(t)
 	story.Server("vault-2").Clock = serverlog.Clock{Reference: "vault-0", Offset: 1200 * time.Millisecond, Error: time.Second} // its terms do not tell
 	c := derivedCockpit(t, story)

@@ -20,6 +20,7 @@ func (c *cockpit) showsWinner() {
 }
 
 func TestElectionEndsOnTheWinner(t *testing.T) {
+	tier.Slow(t)
 	for seed := 1; seed <= 6; seed++ {
 		for i, nodes := range []int{3, 5} {
 			for j, keys := range [][]string{{"space"}, {"s"}, {"P", "space"}} {
@@ -43,6 +44,7 @@ func TestElectionEndsOnTheWinner(t *testing.T) {
 }
 
 func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, line := range []string{"", "elect n1 ; elect n2", "elect n2 ; elect n1"} {
 		c := newCockpit(t, lessonSource(t, shippedLesson(t, "election")), 120, 36)
@@ -61,6 +63,7 @@ func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
 
 // Without a quorum, one election follows the other. The next key must still be about the node that the user has selected.
 func TestLostElectionsLeaveTheSelection(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36).types("crash n2 ; crash n1 ; advance 3s").keys("tab")
 	node, first := c.scene().Node, c.scene().Subject

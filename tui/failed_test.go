@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // downTo moves the cursor down until the screen has a text.
@@ -16,6 +18,7 @@ func (c *cockpit) downTo(text string) *cockpit {
 }
 
 func TestStoryFailedWrites(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
 		c := liveCockpit(t, "cluster leader=n1", size[0], size[1], "run until leader")

@@ -39,6 +39,7 @@ func TestMenuOffersTheLateMessage(t *testing.T) {
 }
 
 func TestTabGoesFromTopToBottom(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	press := func(c *cockpit, key string, want ...region) {
 		t.Helper()

@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/grammar/habit"
 	"raftscope/internal/kv"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 )
 
 // hintCase is a line that gets a hint, after before has run.
@@ -252,6 +253,7 @@ func madeOf(message, text string) bool {
 }
 
 func TestEveryHintNamesALineThatWorks(t *testing.T) {
+	tier.Slow(t)
 	var messages []string
 	cases := slices.Concat(hintCases, habitCases())
 	for _, h := range cases {

@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/testing/tier"
 )
 
 // The first hit is on the screen while you type. esc goes back, and enter stays there.
 func TestSearch(t *testing.T) {
+	tier.Slow(t)
 	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
 	c.command("goto event 300")
 	before, selected := c.at().Events(), c.scene().Selected
@@ -40,6 +43,7 @@ func TestSearch(t *testing.T) {
 
 // n and N visit every hit, also those of the same instant, and continue at the other end.
 func TestNextHit(t *testing.T) {
+	tier.Slow(t)
 	for _, view := range []string{"1", "5"} {
 		c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
 		c.keys(view, "home", "/", "set b", "enter")
@@ -55,6 +59,7 @@ func TestNextHit(t *testing.T) {
 
 // In a long run, the hit is on the screen before all are counted.
 func TestSearchCounts(t *testing.T) {
+	tier.Slow(t)
 	c := longRun(t, 20_000).keys("home", "/").slowDown()
 	c.update(tea.PasteMsg{Content: "key7"})
 	c.until(func() bool { return strings.Contains(c.screen(), "1 of ") })
@@ -64,6 +69,7 @@ func TestSearchCounts(t *testing.T) {
 }
 
 func TestSearchPrefersKeys(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types(`put answers 1 wait ; put answer 42 wait ; put term 1 wait ; put "a b" 2 wait ; put a 3 wait ; del answer wait`)
 	for typed, want := range map[string]string{

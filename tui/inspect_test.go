@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
 
 // The explanation takes the cursor at every width and in every view, and gives it back.
 func TestInspectorTakesTheCursor(t *testing.T) {
+	tier.Slow(t)
 	for _, size := range []struct {
 		w, h int
 		hint string
@@ -82,6 +84,7 @@ func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
 
 // Between two changes of the live view's figures, the fields of a node agree with its row.
 func TestFieldsOfANodeInTheLiveView(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36).keys("tab", "i")
 	want := c.matches(`log 1–(\d+)`)
 	before := c.at().Node("n1").Last

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 )
 
 // joinedCockpit opens some of the recordings that package servertest keeps.
@@ -21,6 +22,7 @@ func joinedCockpit(t *testing.T, numbers string) *cockpit {
 }
 
 func TestJoinedScreens(t *testing.T) {
+	tier.Slow(t)
 	for name, screen := range map[string]struct {
 		files string
 		keys  []string

@@ -60,6 +60,7 @@ func TestUndoAtAQuestion(t *testing.T) {
 
 // The page continues with the command that was running, however often the learner branches there.
 func TestActInTheMiddleOfAPage(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const text = "# One.\ncluster seed=2\nrun until leader n3\n\n# Two.\nadvance 1s\nwrite n3 set x 1 wait\ncrash n2\n\n# Three.\nstep\n"
 	for _, at := range []struct{ name, place string }{
@@ -94,6 +95,7 @@ func TestUndoInsideATask(t *testing.T) {
 
 // What the learner did before the last action is still in the run, so the author's solution needs a new start.
 func TestUndoASolution(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 7)
 	c.command("crash n3 ; crash n1")
@@ -128,6 +130,7 @@ func TestUndoInTheAuthorsSolution(t *testing.T) {
 
 // After an undo of the lesson's own command, the lesson repeats it, and its task counts as before.
 func TestUndoBeforeATask(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := lessonAt(t, "three-crashes", 8)
 	c.shows("Your task")
@@ -144,6 +147,7 @@ func TestUndoBeforeATask(t *testing.T) {
 const backTask = "Your task: Go back and save set x 1."
 
 func TestTaskStaysOpenInThePast(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := lessonAt(t, "second-chance", 3)
 	c.keys("home").shows(backTask)
@@ -182,6 +186,7 @@ func TestGoBackAndSaveTheWrite(t *testing.T) {
 }
 
 func TestSolutionGoesBack(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := lessonAt(t, "second-chance", 3)
 	c.keys("home").command("solution")
@@ -202,6 +207,7 @@ func TestSolutionGoesBack(t *testing.T) {
 }
 
 func TestBackTasksOfOtherAuthors(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const text = "# One.\ncluster seed=2\ncrash n1\n\n# Two.\ncrash n2\n#! Spare n2.\n%s\n#< expect not state n2 CRASHED and leader\n"
 	for solution, want := range map[string]string{

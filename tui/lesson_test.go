@@ -85,6 +85,7 @@ func TestEveryLesson(t *testing.T) {
 			for k, right := range []bool{true, false} {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
 					tier.Sample(t, i+2*j+k) // each lesson in one of its four variants
+					tier.SlowIf(t, i > 0)
 					t.Parallel()
 					playLesson(newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, name))), size[0], size[1]), right)
 				})
@@ -252,6 +253,7 @@ func TestClickOnAChoice(t *testing.T) {
 
 // Starting a page again keeps earlier solutions in the run, and a run stops at the goal.
 func TestTwoTasks(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := smallSource(t, 7)
 	src.Course.Next = func() {}
@@ -305,6 +307,7 @@ func TestProgressCannotBeSaved(t *testing.T) {
 
 // Whatever a learner presses, and however fast, the page can be started again and the lesson finished.
 func TestImpatientLearner(t *testing.T) {
+	tier.Slow(t)
 	keys := strings.Fields("space space space space 1 2 3 enter enter r { } } [ [ u u U | home end esc tab s w x p X z W backspace down e")
 	lines := []string{"solution", "crash n1", "crash n3", "break kind:append", "again ; step"}
 	seeds := 4

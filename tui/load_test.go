@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -28,6 +29,7 @@ func (c *cockpit) wantActions(want ...string) {
 
 // Start load on the first screen, change it, stop it, and undo that.
 func TestStoryLoad(t *testing.T) {
+	tier.Slow(t)
 	file := filepath.Join(t.TempDir(), "settings")
 	c := newCockpit(t, sevenSource(t), 80, 24, withSettings(file))
 	c.shows("L load")
@@ -58,6 +60,7 @@ func TestLoadBeforeALeader(t *testing.T) {
 
 // In the past, the menu is about the load of that moment, and starts a branch.
 func TestLoadInThePast(t *testing.T) {
+	tier.Slow(t)
 	c := seven(t, 120, 36)
 	c.command("advance 50ms ; client rate=7 ; client rate=30 ; advance 100ms ; client stop 1 ; advance 100ms ; client stop ; advance 100ms")
 	c.hides("load 3")
@@ -81,6 +84,7 @@ func TestLoadThatEndsByItself(t *testing.T) {
 }
 
 func TestLoadOnTheWallClock(t *testing.T) {
+	tier.Slow(t)
 	c := liveCockpit(t, "cluster clock=wall", 120, 36)
 	c.keys("L", "1", "L", "4")
 	if header := c.line(0); !strings.Contains(header, "wall clock  load 25/s") || c.running() {
@@ -89,6 +93,7 @@ func TestLoadOnTheWallClock(t *testing.T) {
 }
 
 func TestWritesOfAPeriodOnTheWallClock(t *testing.T) {
+	tier.Slow(t)
 	c := liveCockpit(t, "cluster clock=wall HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=100ms", 120, 36, "run until leader", "write leader set x 1 wait").keys("4")
 	shows := func(text string) func() bool { return func() bool { return strings.Contains(c.screen(), text) } }
 	c.until(shows("enter list writes"))

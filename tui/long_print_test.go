@@ -30,6 +30,7 @@ func TestLongRunPrintsLikeAWholeOne(t *testing.T) {
 }
 
 func TestLongRunExpectsAndCancels(t *testing.T) {
+	tier.Slow(t)
 	c := slowCockpit(t).keys("end")
 	c.keys(":", "expect exec@20 done", "enter").shows("yes")
 	c.keys(":", "print data n2", "enter").shows("checked against its state hash")

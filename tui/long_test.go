@@ -240,6 +240,7 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 }
 
 func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
+	tier.Slow(t)
 	isThere := func(c *cockpit) {
 		t.Helper()
 		c.shows("this write took 3", "Most writes of the run take")
@@ -302,6 +303,7 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 }
 
 func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
+	tier.Slow(t)
 	c := slowCockpit(t).keys(":", "goto 14s", "enter")
 	c.hides("the last 30 s")
 	c.shows("slowest of the last 2 s")
@@ -316,6 +318,7 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 }
 
 func TestLastChangeOfAForgottenEntry(t *testing.T) {
+	tier.Slow(t)
 	whole := slowRun(t)
 	short, long := newCockpit(t, runSource(whole), 140, 40), slowCockpit(t)
 	for _, c := range []*cockpit{short, long} {
@@ -344,6 +347,7 @@ func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
 }
 
 func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, tinyWindow)
 	c := liveCockpit(t, "cluster seed=3", 140, 40, "run until leader", "write leader set first 1 wait")
 	line := func(text string) { c.keys(":", text, "enter") }

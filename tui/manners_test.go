@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
 // Writes of clients in the background do not replace the subject.
 func TestBackgroundWritesLeaveTheSubject(t *testing.T) {
+	tier.Slow(t)
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 120, 36, "run until leader", "run until idle")
 	c.command("client rate=100 set=1")
 	c.command("write leader set mine 1")

@@ -148,6 +148,7 @@ func situations(t *testing.T) []situation {
 // Every key of the cockpit and its panes has an effect somewhere: it changes the screen,
 // copies or quits.
 func TestNoDeadKey(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	all := situations(t)
 	maps := []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc()}
@@ -272,6 +273,7 @@ var lines = []string{
 
 // In every mode, each command either works or fails with a useful error.
 func TestEveryCommandInEveryMode(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	has := func(verb string) bool {
 		return slices.ContainsFunc(lines, func(l string) bool { return strings.HasPrefix(l+" ", verb+" ") })

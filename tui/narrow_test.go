@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
 )
 
@@ -34,6 +35,7 @@ func TestValueEndsTheHeadline(t *testing.T) {
 }
 
 func TestSlowWriteIn80Columns(t *testing.T) {
+	tier.Slow(t)
 	c := seven(t, 80, 24)
 	c.command("delay disk n1 by=20ms ; client rate=200 set=1 ; advance 1s")
 	for range 10 {

@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // settled returns a cockpit as a newcomer first sees it. n1 leads.
@@ -20,6 +22,7 @@ func TestEachWriteHasItsOwnValue(t *testing.T) {
 
 // People hold a message, get rid of its sender, and expect the message to wait.
 func TestHeldMessageAndItsSender(t *testing.T) {
+	tier.Slow(t)
 	holding := func() *cockpit {
 		c := settled(t).keys("w", "enter", "s", "s", "s", "3", "x")
 		c.shows("faults on n1's request to")
@@ -56,6 +59,7 @@ func TestFinishWithTheCursorOnANode(t *testing.T) {
 }
 
 func TestQuietBecauseOfAFault(t *testing.T) {
+	tier.Slow(t)
 	c := settled(t)
 	c.command("cut n1 n2 | n3 ; advance 5s")
 	c.keys("e").says("To see the faults, press x")

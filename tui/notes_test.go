@@ -6,9 +6,11 @@ import (
 
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
+	"raftscope/internal/testing/tier"
 )
 
 func TestNotesBelongToTheBranchesThatHaveTheirMoment(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := threeBranches(t, 120, 36)
 	c.command("note late")
@@ -25,6 +27,7 @@ func TestNotesBelongToTheBranchesThatHaveTheirMoment(t *testing.T) {
 }
 
 func TestNoteWithoutCluster(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := derivedCockpit(t, splitLogs(t))
 	c.keys("M", "here", "enter", "home", ")").shows("¶ here")

@@ -34,6 +34,7 @@ func incidentCockpit(t *testing.T) *cockpit {
 
 // TestFilesScreens compares each page with its golden, at three sizes.
 func TestFilesScreens(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name    string
 		files   evidence.Files
@@ -70,6 +71,7 @@ func TestFilesColors(t *testing.T) {
 
 // Whatever the files contain and the user does, the frame stays intact.
 func TestFilesRandomKeys(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	press := strings.Fields("enter enter enter esc backspace tab shift+tab down down up left right pgdown pgup g G R n N y z 1 s ? / : a 0 recover")
 	empty := evidence.Files{Stores: []*evidence.Store{{Path: "empty"}}}
@@ -103,6 +105,7 @@ func TestFilesRandomKeys(t *testing.T) {
 
 // Each key either works with files alone, or says why not. The help only has those that work.
 func TestFilesKeys(t *testing.T) {
+	tier.Slow(t)
 	src := filesSource(incidentFiles())
 	for _, m := range []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc(), filesKeys.doc()} {
 		for _, b := range m.Bindings {
@@ -277,6 +280,7 @@ func longFiles(reads *atomic.Int64) (f evidence.Files) {
 
 // Only the entries around the cursor are read, and never while a frame is drawn.
 func TestFilesReadLittle(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	var reads atomic.Int64
 	c := newCockpit(t, filesSource(longFiles(&reads)), 200, 60)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/tui/internal/prompt"
 )
@@ -116,6 +117,7 @@ func TestStoryLadder(t *testing.T) {
 
 // The pace only decides where the clock stops between commands.
 func TestPaceNeverChangesTheRun(t *testing.T) {
+	tier.Slow(t)
 	const span = sm.Time(60 * time.Millisecond)
 	digest := func(run func(c *cockpit, end sm.Time)) (sum sm.Digest) {
 		c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "client rate=2000")

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 	"raftscope/tui/internal/theme"
 )
@@ -108,6 +109,7 @@ func (p picture) screenOf(c *cockpit) tuitest.Screen {
 
 // TestSteppingDocs compares the first picture of the README with the steps of the first write. Its poster has the majority.
 func TestSteppingDocs(t *testing.T) {
+	tier.Slow(t)
 	p := picture{title: "raftscope steps a write through its tree of state machines", part: allRows}
 	for _, name := range []string{theme.Dark, theme.Light} {
 		c := liveCockpit(t, "cluster seed=1", widthUsual, 30, "run until leader", "run until commit all >= 2", "run until idle")
@@ -131,6 +133,7 @@ func TestSteppingDocs(t *testing.T) {
 
 // TestPictures compares the pictures in the documents with what the cockpit shows.
 func TestPictures(t *testing.T) {
+	tier.Slow(t)
 	for _, p := range pictures {
 		t.Run(p.name, func(t *testing.T) {
 			for _, name := range []string{theme.Dark, theme.Light} {

@@ -12,6 +12,7 @@ import (
 )
 
 func TestPresentFigure8(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {100, 30}, {200, 50}} {
 		c := newCockpit(t, scenarioSource(t, "figure8-overwritten"), size[0], size[1])
@@ -33,6 +34,7 @@ var anyLabel = regexp.MustCompile(`(?m)^ +(page \d+|\(\w\))( +(page \d+|\(\w\)))
 
 // On each page, every node has a row, and a wider window never has fewer pages.
 func TestFigureAtEverySize(t *testing.T) {
+	tier.Slow(t)
 	for i, name := range []string{"figure7", "truncation", "snapshot-install", "config-rollback", "clients"} {
 		t.Run(name, func(t *testing.T) {
 			tier.QuickIf(t, i < 2)
@@ -76,6 +78,7 @@ func TestFirstPageFollowsCover(t *testing.T) {
 }
 
 func TestRemovedEntriesStay(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {100, 30}, {200, 50}} {
 		c := seven(t, size[0], size[1]).keys("X", "3", "f")

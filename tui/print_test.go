@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/pane"
 )
 
@@ -29,6 +30,7 @@ func everyPrint() []string {
 }
 
 func TestCockpitPrintsLikeAScenario(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const cluster = "cluster leader=n1"
 	story := []string{"run until leader", "hold append n3 count=1", "write leader set x 1 wait", "break kind:truncate once ignore=2"}

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 // queueWith returns a queue whose job has started.
@@ -76,6 +77,7 @@ func TestBreakpointDropsOnlyLaterLines(t *testing.T) {
 }
 
 func TestSeekingOutlastsIdleSteps(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	plain(t).keys("e").shows("nothing that matters has happened for")
 }
@@ -107,6 +109,7 @@ func TestKeysWaitForANewBranch(t *testing.T) {
 }
 
 func TestEveryWayToRunStopsAtABreakpoint(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, keys := range [][]string{{"e"}, {"f"}, {"space"}, {":", "continue", "enter"}, {":", "advance 1s", "enter"}} {
 		c := seven(t, 120, 36).types("break commit ; write leader set x 1")

@@ -9,6 +9,7 @@ import (
 )
 
 func TestReverseContinueStopsAtThePreviousHit(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, breakpoint := range []string{"break new-leader", "watch n1 term"} {
 		c := plain(t).types(breakpoint).types("kill leader").types("c")

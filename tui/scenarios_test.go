@@ -23,6 +23,7 @@ var walked = []string{
 // tested. The run has the same events as with raftscope run, even if you look around
 // between the pages.
 func TestWalkEveryScenario(t *testing.T) {
+	tier.Slow(t)
 	files, err := fs.Glob(raftscope.Scenarios, "*.txt")
 	if err != nil || len(files) < 15 {
 		t.Fatalf("%d scenarios, %v", len(files), err)
@@ -69,6 +70,7 @@ func TestWalkEveryScenario(t *testing.T) {
 // You can run other commands between the pages of a scenario. Pages may then fail, but
 // nothing crashes.
 func TestActBetweenLines(t *testing.T) {
+	tier.Slow(t)
 	acts := [][]string{
 		{"w", "mine 1", "enter", "s", "s"}, {":", "crash n2", "enter"}, {"s", "S", "f"}, {":", "cut n1 | n2 n3 ; advance 2s ; heal", "enter"},
 		{":", "restart n2", "enter"}, {":", "client rate=50 calls=20", "enter"}, {":", "clear all ; release all", "enter"},

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 )
@@ -26,6 +27,7 @@ func (c *cockpit) pointsAt(name string) {
 }
 
 func TestSourceFollowsAWrite(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36).lookIntoRaft().keys("6", "w", "enter")
 	var headlines []string
@@ -47,6 +49,7 @@ func TestSourceFollowsAWrite(t *testing.T) {
 }
 
 func TestSourceOfATruncation(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 80, 24).lookIntoRaft().keys("X", "1", "f", "6")
 	for _, size := range [][2]int{{60, 16}, {200, 60}, {80, 24}, {120, 36}} {
@@ -63,6 +66,7 @@ func TestSourceOfATruncation(t *testing.T) {
 }
 
 func TestSourceOfAWatchedField(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").lookIntoRaft().keys("6")
 	for _, line := range []string{"watch n2 commitIndex ; run", "goto 1.5s ; run"} {
@@ -189,6 +193,7 @@ func TestNodesThatHaveNotStarted(t *testing.T) {
 }
 
 func TestPrintReadsTheNodeOfTheSourceView(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).lookIntoRaft().types("watch n1 term").types("kill leader").types("c").keys("6")
 	for line, want := range map[string]string{

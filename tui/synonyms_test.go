@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond/words"
 )
 
@@ -67,6 +68,7 @@ func TestHabits(t *testing.T) {
 }
 
 func FuzzHabits(f *testing.F) {
+	tier.Slow(f)
 	for _, line := range habits(f) {
 		f.Add(line)
 	}
@@ -88,6 +90,7 @@ func checkHabit(t *testing.T, line string) {
 
 // The fuzzer changes bytes, and rarely finds a new order of known words.
 func TestShuffledHabits(t *testing.T) {
+	tier.Slow(t)
 	lines, random := habits(t), rand.New(rand.NewPCG(1, 1))
 	known := strings.Fields(strings.Join(lines, " "))
 	for range 2000 {

@@ -33,6 +33,7 @@ func (c *cockpit) withLoad() *cockpit {
 }
 
 func TestStoryStartLoadAndWatchIt(t *testing.T) {
+	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.shows("L load")
 		c.keys("L", "1").runFor(50 * time.Millisecond)
@@ -42,6 +43,7 @@ func TestStoryStartLoadAndWatchIt(t *testing.T) {
 }
 
 func TestStorySayWhatASlowDiskChanged(t *testing.T) {
+	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().keys("tab", "x", "w", "enter").types("advance 2s")
 		c.says("In the last 2 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
@@ -49,6 +51,7 @@ func TestStorySayWhatASlowDiskChanged(t *testing.T) {
 }
 
 func TestStorySayHowLongWritesStopped(t *testing.T) {
+	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().keys("x", "c").types("advance 5s")
 		c.keys("4").matches(`(?s)the leader n1 crashes.*\n›\d\.\d+–\d\.\d+ +0 +\d+ .*no leader.* wins term 3`)
@@ -56,6 +59,7 @@ func TestStorySayHowLongWritesStopped(t *testing.T) {
 }
 
 func TestStoryNameTheCauseOfTheSlowestWrite(t *testing.T) {
+	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().types("delay append n1 by=80ms count=1 ; advance 1s")
 		write := c.keys("g").matches(`› +(set k\d+ c1-\d+)`)

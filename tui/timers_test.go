@@ -43,6 +43,7 @@ func nextCampaign(v replay.View, node string) sm.Time {
 }
 
 func TestElectionsBeginWhereTheyWereDrawn(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	faults := []string{
 		"crash n1", "cut n1 | n2 n3 n4 n5", "crash n1 ; crash n2 ; crash n3", "stop n1", "freeze n1", "drop message n1>n2", "cut n2>n1 ; advance 3s ; crash n1",
@@ -120,6 +121,7 @@ func TestTimersRunDownBetweenEvents(t *testing.T) {
 }
 
 func TestElectionOfFiveFits(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster nodes=5 seed=1", 80, 24, "run until leader n2 ; advance 200ms").lookIntoRaft().keys("3")
 	c.hides("timer", "more")

@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 )
@@ -122,6 +123,7 @@ func TestGoToLostEvent(t *testing.T) {
 // f on a write that was answered with an error runs until its fate is known, and e until something
 // matters.
 func TestFinishFindsTheFate(t *testing.T) {
+	tier.Slow(t)
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "run until idle", "cut n1 | n2 n3")
 	c.command("write n1 set x 1")
 	c.keys("f").shows("may still take effect")
@@ -153,6 +155,7 @@ func TestBackAfterAQuietTime(t *testing.T) {
 }
 
 func TestGoToTheFutureSaysHowToGetThere(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36)
 	for _, at := range []time.Duration{1500 * time.Millisecond, 1500*time.Millisecond + time.Microsecond, 70 * time.Second} {

@@ -54,6 +54,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 
 // A command of the user is no part of the plan before it, even if the plan has the same one.
 func TestUndoAfterAPlan(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "truncate n2", "truncate plan", "advance 1ms", "cut n3 | n1 n2", "heal")
 	for _, want := range []string{"undid heal", "undid cut n3 | n1 n2", "undid truncate", "nothing to undo"} {
@@ -63,6 +64,7 @@ func TestUndoAfterAPlan(t *testing.T) {
 
 // However many entries go and come, the disk's delete and its write stay on a small screen.
 func TestTruncationUnderLoad(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	begin := func() *cockpit {
 		return liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "client rate=200", "advance 100ms")
@@ -76,6 +78,7 @@ func TestTruncationUnderLoad(t *testing.T) {
 }
 
 func TestNotableSubjects(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, step := range []struct{ first, command, shows string }{
 		{"crash n2 ; write leader set x 1 x20 wait ; snapshot leader wait", "restart n2", "n2 installed n1's snapshot"},
@@ -141,6 +144,7 @@ func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
 
 // The old leader can be rejected, and the new one can win, before a transfer ends.
 func TestOneKeyToTheEndOfATransfer(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for seed := range tier.Size(16) {
 		cluster := fmt.Sprintf("cluster seed=%d", seed+1)
@@ -154,6 +158,7 @@ func TestOneKeyToTheEndOfATransfer(t *testing.T) {
 }
 
 func TestUndoOnEveryPageOfATruncation(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, more := range [][]string{nil, {"[", "[", "["}} {
 		for pages := 0; ; pages++ {

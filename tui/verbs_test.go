@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -145,6 +146,7 @@ func unplaced(c grammar.Command) grammar.Command {
 }
 
 func TestNothingIsShadowed(t *testing.T) {
+	tier.Slow(t)
 	theirs := map[string]bool{}
 	for _, v := range grammar.Verbs() {
 		theirs[v.Name] = true
@@ -271,6 +273,7 @@ func TestCompletionOfCommands(t *testing.T) {
 
 // No prefix of a valid line is wrong, and a candidate leads to the rest of each word, unless it is free text.
 func TestEveryWordOfACommandIsCompleted(t *testing.T) {
+	tier.Slow(t)
 	for _, line := range []string{
 		"quit", "save run.rsc force", "draw a.svg messages force", "draw logs", "goto 1.318s", "goto event 412", "goto home", "goto end", "goto -3.2ms", "find kind:append writing", "find lost",
 		`filter kind:append (node:n2 or state:writing) text:"a b"`, "filter leader n1 and not kind:entry", "view tree", "view logs", "view 6", "root exec@last", "select entry n2:1/3",
@@ -288,6 +291,7 @@ func TestEveryWordOfACommandIsCompleted(t *testing.T) {
 }
 
 func TestHelpBeginsWithCommandsThatWork(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader", "advance 300ms")
 	first := []string{

@@ -3,6 +3,7 @@ package tui
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -14,6 +15,7 @@ func stalled(t *testing.T, w, h int) *cockpit {
 }
 
 func TestStalemateShowsItsRemedies(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
 		c := stalled(t, size[0], size[1])

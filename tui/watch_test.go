@@ -64,6 +64,7 @@ func TestStoryWatchLoad(t *testing.T) {
 }
 
 func TestStorySlowDisk(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	c.command("delay disk n3 by=60ms ; advance 3s")
 	c.matches(`median \d\.\d+ ms`)
@@ -98,6 +99,7 @@ func TestPaceSuitsLoad(t *testing.T) {
 }
 
 func TestStoryCrashUnderLoad(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
@@ -115,6 +117,7 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 }
 
 func TestStoryOpenSlowestWrite(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	c.command("delay append n1 by=80ms count=1 ; advance 3s")
 	took := c.matches(liveTitle + `.*\n +set k\d+ c1-\d+ +(\d\d\.\d ms)`)
@@ -136,6 +139,7 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 
 // While the clock runs, the figures wait for their time. When it stops, they are those of the moment.
 func TestFiguresAreCalm(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	figures := func() replay.View { return c.scene().Traffic.View }
 	c.command("goto -1500ms")
@@ -157,6 +161,7 @@ func TestFiguresAreCalm(t *testing.T) {
 
 // No key waits while many writes are traced, and meanwhile the screen has no figures of another time.
 func TestJumpTracesInTheBackground(t *testing.T) {
+	tier.Slow(t)
 	c := newCockpit(t, runSource(loadedRun(t, 200, "advance 3s")), 120, 36).keys("home")
 	work := c.pressWithoutWork("end")
 	c.shows("Adding up the writes.")
@@ -166,6 +171,7 @@ func TestJumpTracesInTheBackground(t *testing.T) {
 
 // What is stuck comes first, and the newest period still has room.
 func TestStuckComesBeforeThePresent(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 80, 24)
 	c.command("hold append n1 ; advance 3s")
 	wrong := c.scene().Traffic.Wrong
@@ -176,6 +182,7 @@ func TestStuckComesBeforeThePresent(t *testing.T) {
 }
 
 func TestSnapshotInTransitFollowsThePresent(t *testing.T) {
+	tier.Slow(t)
 	c := liveCockpit(t, "cluster leader=n1 bandwidth=1Gbit snapshot-size=10GB TrailingLogs=2", 120, 36, "run until leader")
 	c.command("crash n3; write n1 set a 1 x10 wait; snapshot n1 wait; advance 1s; restart n3; client rate=5 set=1; advance 12s")
 	c.matches(`in flight\)\.\s+n3 is receiving n1's snapshot: [\d.]+ [MG]B of 10 GB`)

@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"raftscope/internal/scenario/lesson"
+	"raftscope/internal/testing/tier"
 )
 
 func TestWithRepeatsAndCompares(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "client rate=100 set=1", "advance 500ms", "crash n2", "advance 10ms")
 	c.keys("[").command("with leader=n1 seed=5 net=20ms") // the whole run, even from its past

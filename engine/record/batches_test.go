@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestWhenBatchesAreCut(t *testing.T) {
@@ -47,6 +48,7 @@ func (discarding) StoreLogs([]*raft.Log) error { return nil }
 
 // Decode refuses a batch that exceeds a limit.
 func TestHugeCallsFitInABatch(t *testing.T) {
+	tier.Slow(t)
 	s := newServer(t, "n1", record.Options{Describe: func([]byte) string { return strings.Repeat("x", 1000) }})
 	logs := s.rec.Wrap(s.conf, s.fsm, discarding{s.store}, s.store, s.snapshots, s.transport).Logs
 	var entries []*raft.Log

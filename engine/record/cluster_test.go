@@ -175,6 +175,7 @@ func TestClusterInMemory(t *testing.T) {
 }
 
 func TestClusterOverTCP(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	recordings := growCluster(t, func(s *server) {
 		s.useDisk()

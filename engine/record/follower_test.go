@@ -15,6 +15,7 @@ import (
 	"raftscope/engine/record"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 // puppet is the transport of a follower whose peers are played by the test.
@@ -191,6 +192,7 @@ func (s *server) inMemory() recording {
 // The audit finds every record that is on the wrong side of a Take or an Answer. Requests wait in line here, so each of the goroutines
 // is sometimes ahead of the others.
 func TestOrderUnderLoad(t *testing.T) {
+	tier.Slow(t)
 	s, p := newFollower(t, record.Options{})
 	s.start()
 	const rounds = 2000

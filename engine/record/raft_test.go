@@ -21,10 +21,12 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // A program that records gets no more than raft, the recorder, and what they import.
 func TestDependencies(t *testing.T) {
+	tier.Slow(t)
 	list := func(packages ...string) []string {
 		out, err := exec.Command("go", append([]string{"list", "-deps", "-f", "{{if not .Standard}}{{.ImportPath}}{{end}}"}, packages...)...).Output()
 		must(t, err)

@@ -8,6 +8,7 @@ import (
 	"raftscope/engine/record"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 )
 
 // indexesIn returns the indexes that a server has stored, sent to a peer, and applied.
@@ -32,6 +33,7 @@ func indexesIn(r recording) (stored, applied map[uint64]bool, sent map[calls.Ser
 
 // One follower is so slow that it gets each block long after the leader has applied it.
 func TestAllServersSampleTheSameWrites(t *testing.T) {
+	tier.Slow(t)
 	paths := servertest.Record(t, servertest.Options{Index: 1000, Term: 1, Record: record.Options{Sample: 4}}, func(c *servertest.Cluster) {
 		c.Sleep(2 * time.Second)
 		c.Servers[2].SlowDisk(10 * time.Millisecond)
@@ -93,6 +95,7 @@ func TestSamplingKeepsElectionsAndErrors(t *testing.T) {
 }
 
 func TestRestartsAndSwitchingCauseNoViolations(t *testing.T) {
+	tier.Slow(t)
 	for _, o := range []record.Options{{}, {Off: true}, {Sample: 2}} {
 		paths := servertest.Record(t, servertest.Options{Index: 700, Term: 1, TrailingLogs: 20, Tell: true, Record: o}, func(c *servertest.Cluster) {
 			for round := range 3 {

@@ -12,12 +12,14 @@ import (
 	"raftscope/engine/record"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // Without a reason for the end of its recording, the next life of a server would prove a crash.
 func TestStoppedRecorderIsNoCrash(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		options record.Options
 		stop    func(*record.Recorder)

@@ -21,6 +21,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 )
 
 // feed gives a twin each of n commands twice, as two nodes do, and returns its violation as "rule: text".
@@ -65,6 +66,7 @@ func expect(t *testing.T, name, got, prefix string) {
 }
 
 func TestTwinOfPlantedApps(t *testing.T) {
+	tier.Slow(t)
 	for name, want := range map[string]string{
 		"memory": "", "bbolt": "", "batching": "", "random": "", // only a cluster finds the last one
 		"alias":   "snapshot-frozen: data.Counts[",

@@ -110,6 +110,7 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 // TestBlame checks that the table of every view names what the writes wait for, and that no view blames a fault that cannot matter.
 // Package experiments checks the causes themselves, in random clusters.
 func TestBlame(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	for i := range 2 * len(blameCases) {
 		c := blameCases[i/2]
@@ -148,6 +149,7 @@ func TestViewsNameTheLimitFirst(t *testing.T) {
 
 // A crash gets no number, and a cleared rule keeps its own.
 func TestViewsSayWhichRule(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	views := viewsOf(t, "cluster leader=n2\nrun until leader; crash n1; hold fsm n3; clear 1; delay disk n2 by=90ms; write n2 set a 1 wait\n")
 	for _, view := range []string{"slow", "report", "html"} {

@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -36,6 +37,7 @@ func tell(t *testing.T, c debugger.Process, line string) debugger.Report {
 
 // Each branch is a complete recording, also if it has lost its process in between. One without a command has no file.
 func TestBranchesAreRecorded(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	os.WriteFile("run-4.rsc", []byte("not ours"), 0o600)
@@ -80,6 +82,7 @@ func TestBranchesAreRecorded(t *testing.T) {
 
 // If the disk refuses a branch, the user can continue with what there is.
 func TestNoRoomForABranch(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	dir := t.TempDir()
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
@@ -168,6 +171,7 @@ func resumeShows(t *testing.T, args []string) (text string) {
 
 // A run that has read a file cannot be repeated with another one.
 func TestForgedFileHasChanged(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	first, _ := os.ReadFile("../../testdata/stores/alpha.db")
 	second, _ := os.ReadFile("../../testdata/stores/beta.db")

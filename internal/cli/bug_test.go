@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // Without a terminal, bug prints. The story bug.txtar shows the cockpit.
@@ -24,6 +25,7 @@ func TestBugPrints(t *testing.T) {
 
 // No golden file may hold raft's source.
 func TestBugSource(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
 )
 
@@ -107,6 +108,7 @@ func TestCheckBadInput(t *testing.T) {
 
 // Lost events must not look like a broken rule.
 func TestCheckLostEvents(t *testing.T) {
+	tier.Slow(t)
 	whole := filepath.Join(t.TempDir(), "whole.rsc")
 	if status, _, errs := command(t, "run", "--record", whole, "../../testdata/scenarios/stress.txt"); status != 0 {
 		if race.Enabled { // then the run is another one, and its expectations may fail

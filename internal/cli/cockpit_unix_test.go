@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/sm"
@@ -260,6 +261,7 @@ func TestReplayFollows(t *testing.T) {
 }
 
 func TestReplayOpensALongRecordingAtATime(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("s.txt", []byte("run until leader\nclient rate=40 set=1\nadvance 8s\n"), 0o600); err != nil {

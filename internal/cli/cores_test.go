@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/frames"
 )
@@ -19,6 +20,7 @@ func onCores(t *testing.T, n int) {
 }
 
 func TestOutputDoesNotDependOnCores(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	path := windowtest.Save(t, scenariotest.Lines(t, borderScenarios[quickScenario]))
 	windowtest.Tiny(t, 1500)
@@ -39,6 +41,7 @@ func TestOutputDoesNotDependOnCores(t *testing.T) {
 }
 
 func TestReadingAheadEndsAtTheFirstError(t *testing.T) {
+	tier.Slow(t)
 	onCores(t, 2)
 	file, err := frames.OpenFile(windowtest.Save(t, scenariotest.Lines(t, windowtest.Faults)))
 	if err != nil {
@@ -62,6 +65,7 @@ func TestReadingAheadEndsAtTheFirstError(t *testing.T) {
 
 // check loads the end of a run while it tests the rules, so it learns late that it cannot.
 func TestCheckDoesWithoutAnIndexThatFailsLate(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	windowtest.Tiny(t, 1500)
 	run := scenariotest.Lines(t, borderScenarios[quickScenario])

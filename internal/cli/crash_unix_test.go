@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/term"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/testing/tier"
 )
 
 // crashFiles returns the files that the program keeps for a crash.
@@ -40,6 +41,7 @@ func hasNote(t *testing.T, file, note string) bool {
 }
 
 func TestCrash(t *testing.T) {
+	tier.Slow(t)
 	for line, says := range map[string]string{
 		"panic":           "raftscope: crashed (panic: a bug)",
 		"panic elsewhere": "raftscope: crashed (panic: a bug)",

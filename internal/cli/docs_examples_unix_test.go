@@ -65,6 +65,7 @@ func examplesIn(page string) (all []example) {
 
 // TestDocsExamples types the raftscope commands of each page into a shell, in order, in a new directory.
 func TestDocsExamples(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	if !golden.Reference() {
 		t.Skip("the manual shows the runs of another release of Go")

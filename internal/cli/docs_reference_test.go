@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // TestDocsClusterOptions compares the table of cluster options with their declarations. With -update, it writes the table.
@@ -31,6 +32,7 @@ func TestDocsClusterOptions(t *testing.T) {
 
 // TestDocsReferenceScenarios runs each example of the scenario language in a cluster of its own.
 func TestDocsReferenceScenarios(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -60,6 +61,7 @@ func filesIn(dir string) (names []string) {
 
 // Each format exports what is intact, and says what is missing.
 func TestExportOddInput(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel() // it mostly waits for the disk
 	in := newExportInputs(t)
 	for _, f := range exportFormats() {
@@ -90,6 +92,7 @@ func TestExportOddInput(t *testing.T) {
 
 // If an export fails, it says why in one line, and changes no file.
 func TestExportFails(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel() // it mostly waits for the disk
 	in, dir := newExportInputs(t), t.TempDir()
 	good, out, before := in.path("unclosed.rsc"), filepath.Join(dir, "out"), filesIn(string(in))

@@ -9,10 +9,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // A limit on the size of files makes writes fail, as a full disk does.
 func TestExportToAFullDisk(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel() // it mostly waits for the disk
 	in := newExportInputs(t)
 	for _, f := range exportFormats() {

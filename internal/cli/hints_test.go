@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 )
 
 // checkCommandLine checks the command, the flags and the number of arguments.
@@ -24,6 +25,7 @@ func checkCommandLine(words []string) error {
 
 // Each line that the cockpit names for a shell is valid. Those that need no terminal run.
 func TestCockpitsHintsForAShell(t *testing.T) {
+	tier.Slow(t)
 	texts := repo.Strings(t, "tui", "engine", "internal/debugger", "internal/grammar", "replay")
 	t.Chdir(t.TempDir())
 	succeeds(t, "run", "--record", "run.rsc", "truncation")

@@ -22,6 +22,7 @@ import (
 	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/scenario"
+	"raftscope/internal/testing/tier"
 )
 
 const (
@@ -83,6 +84,7 @@ func answers(t *testing.T, in, line, want string) (all string) {
 }
 
 func TestTypedFiles(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	saveAs(t, "U\u0308\u3000b.txt", "# Odd name?\nstep\n")
@@ -142,6 +144,7 @@ func packFolder(t *testing.T, path, folder string) string {
 }
 
 func TestArchivesAndStandardInput(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	temporary := t.TempDir()

@@ -165,6 +165,7 @@ func TestBadHomework(t *testing.T) {
 
 // A task that goes back is solved in a branch that has the first page of the lesson, and perhaps nothing else of it.
 func TestHomeworkFromThePast(t *testing.T) {
+	tier.Slow(t)
 	c := newClassroom(t, "homework-past")
 	for _, h := range []struct {
 		name, mark, commands string
@@ -185,6 +186,7 @@ func TestHomeworkFromThePast(t *testing.T) {
 }
 
 func TestHandout(t *testing.T) {
+	tier.Slow(t)
 	c := newClassroom(t, "handout")
 	c.learn(statusOK, "--handout one-write")
 	c.learn(statusOK, "--handout second-chance")

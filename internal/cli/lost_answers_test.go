@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 const (
@@ -31,6 +33,7 @@ func recordAndDamage(t *testing.T, scenario string, damage func([]byte) []byte) 
 }
 
 func TestLostAnswersAreNotStuck(t *testing.T) {
+	tier.Slow(t)
 	recordAndDamage(t, busyCluster+"advance 3s", func(data []byte) []byte {
 		data[len(data)/4] ^= 0x55
 		return data
@@ -67,6 +70,7 @@ func TestLostAnswersAreNotStuck(t *testing.T) {
 
 // Only lost events leave it undecided, and those at the end count too.
 func TestCheckDecidesStuckUnlessEventsAreLost(t *testing.T) {
+	tier.Slow(t)
 	const stuckFollower = busyCluster + "hold append n3; advance 4s"
 	for name, c := range map[string]struct {
 		damage    func([]byte) []byte

@@ -12,11 +12,13 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/tuitest"
 )
 
 func TestNoWorkIsLost(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector, a run cannot be resumed")
 	}
@@ -42,6 +44,7 @@ exit 0
 `
 
 func TestPanicKeepsTheNewestWork(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector, a run cannot be resumed")
 	}
@@ -67,6 +70,7 @@ func TestPanicKeepsTheNewestWork(t *testing.T) {
 }
 
 func TestCommandsNameTheWorkThatTheyLose(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	if status, _, errs := call(t.Context(), "run until leader", "run", "--record", "plain.rsc", "-"); status != statusOK {
 		t.Fatal(errs)

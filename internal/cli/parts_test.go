@@ -124,6 +124,7 @@ func sameLines(t *testing.T, what, whole, inParts string) {
 var changesInJSON = regexp.MustCompile(`"text": "there (is|was) no leader.*`) // the reason may be from before --from
 
 func TestSlowInParts(t *testing.T) {
+	tier.Slow(t)
 	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
 		path := windowtest.Save(t, run)
 		cut := run.At(run.Events() * 3 / 4)
@@ -196,6 +197,7 @@ func TestOnlyTheLastCausesMayDiffer(t *testing.T) {
 }
 
 func TestReportInParts(t *testing.T) {
+	tier.Slow(t)
 	eachRun(t, func(t *testing.T, run *replay.Timeline, size int) {
 		path, v := windowtest.Save(t, run), run.View()
 		t.Chdir(t.TempDir())
@@ -220,6 +222,7 @@ func TestReportInParts(t *testing.T) {
 var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no answer|installs|behind): [^\n]*\n+)*|"p(50|99)": (\{.*?\}|\d+)|\s*"rough": true,`)
 
 func TestDiffInParts(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	const faults = windowtest.Faults
 	quick := borderScenarios[quickScenario]
@@ -249,6 +252,7 @@ func TestDiffInParts(t *testing.T) {
 }
 
 func TestSummaryOfRunInParts(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	for name, lines := range borderScenarios {
 		t.Run(name, func(t *testing.T) {
@@ -392,6 +396,7 @@ func slowOf(t *testing.T, out string) (j slowJSON) {
 }
 
 func TestSlowFromOnlyCountsThatPart(t *testing.T) {
+	tier.Slow(t)
 	path := windowtest.Save(t, scenariotest.Lines(t, "run until leader\nclient rate=20 set=1\nadvance 2s\ncrash leader\nadvance 10s\n"))
 	out := printed(t, []string{"slow --json", "slow --json --to -3s", "slow --json --from -3s"}, path)
 	all, before, after := slowOf(t, out[0]), slowOf(t, out[1]), slowOf(t, out[2])

@@ -96,6 +96,7 @@ func hashesOf(t *testing.T, path string) []string {
 }
 
 func TestPayloadOffLeavesNothing(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("marked.txt", []byte(markedScenario), 0o600); err != nil {
 		t.Fatal(err)
@@ -155,6 +156,7 @@ func verdictOf(t *testing.T, paths ...string) string {
 }
 
 func TestStrippingKeepsVerdicts(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	paths, _ := filepath.Glob(repo.Root + "/testdata/released/*/recordings/*.rsc")
 	paths = slices.DeleteFunc(paths, func(path string) bool { return !tier.Full() && !strings.Contains(path, "payload-off") })

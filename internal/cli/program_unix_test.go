@@ -230,6 +230,7 @@ func TestProgramEnds(t *testing.T) {
 
 // If the program is killed, the cluster's process ends by itself.
 func TestProgramKilled(t *testing.T) {
+	tier.Slow(t)
 	for _, does := range []string{"", "advance 24h"} {
 		p := startProgram(t, "ready")
 		debuggee := p.debuggee()
@@ -245,6 +246,7 @@ func TestProgramKilled(t *testing.T) {
 // If the cluster's process dies, the cockpit continues and says why. The exit status
 // reports it too.
 func TestDebuggeeKilled(t *testing.T) {
+	tier.Slow(t)
 	for sig, reason := range map[syscall.Signal]string{
 		syscall.SIGKILL: "signal: killed", syscall.SIGTERM: "signal: terminated", syscall.SIGQUIT: "SIGQUIT: quit",
 	} {

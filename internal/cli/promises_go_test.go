@@ -50,6 +50,7 @@ func releasedText(t *testing.T, release, name string) string {
 }
 
 func TestPromiseGoNames(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, release := range allReleases {
 		goWith(t, "main.go", releasedText(t, release, "api.go.txt"), "list", "-export") // compiles, but does not link

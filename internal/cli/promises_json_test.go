@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"raftscope/internal/cli/input"
+	"raftscope/internal/testing/tier"
 )
 
 // corrections are the only differences from the JSON that a release printed, by release and file.
@@ -38,6 +39,7 @@ var prose = []string{"doc", "needs", "beyond", "source", "sentence"}
 var advice = []string{"unreached", "unreachedNext"}
 
 func TestPromiseJSON(t *testing.T) {
+	tier.Slow(t)
 	for release, files := range map[string]int{firstRelease: 55, secondRelease: 58} {
 		t.Run(release, func(t *testing.T) {
 			all := releasedJSON(t, release)

@@ -45,6 +45,7 @@ func releasedDigests(t *testing.T, release string) map[string]string {
 }
 
 func TestPromiseRunsRepeat(t *testing.T) {
+	tier.Slow(t)
 	needsReleasedRuns(t)
 	for _, name := range []string{"emptied-log", "options", "remove-leader", "unread-snapshot"} {
 		succeeds(t, "share", released(thirdRelease, "recordings/"+name+".rsc")) // it runs the commands, and compares the events
@@ -61,6 +62,7 @@ func TestPromiseRunsRepeat(t *testing.T) {
 }
 
 func TestPromiseShareLine(t *testing.T) {
+	tier.Slow(t)
 	needsReleasedRuns(t)
 	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease} {
 		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"raftscope/internal/cli/input"
+	"raftscope/internal/testing/tier"
 )
 
 // The releases, by commit hash.
@@ -130,6 +131,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 }
 
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
+	tier.Slow(t)
 	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 5, fourthRelease, "*/*.rsc")...)
@@ -163,6 +165,7 @@ func TestPromiseScenariosParse(t *testing.T) {
 }
 
 func TestPromiseScenariosHold(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	for _, path := range releasedFiles(t, 41, secondRelease, "story.txt", "scenarios/*.txt", "scenarios/*/*.txt") {
 		t.Run(filepath.Base(path), func(t *testing.T) { succeeds(t, "run", path) })

@@ -5,10 +5,12 @@ package cli
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
 
 func TestPromiseCockpit(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Parallel()
 	if err := tuitest.Play("testdata/promises.txtar", stories(t)); err != nil {
@@ -17,6 +19,7 @@ func TestPromiseCockpit(t *testing.T) {
 }
 
 func TestPromiseInvestigation(t *testing.T) {
+	tier.Slow(t)
 	needsReleasedRuns(t)
 	t.Parallel()
 	for _, story := range []string{"testdata/promises-investigation.txtar", "testdata/promises-short-cut.txtar"} {

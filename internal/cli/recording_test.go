@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/testing/tier"
 )
 
 const keptRecording = "../../testdata/recordings/v1.rsc"
@@ -83,6 +84,7 @@ func TestInfoJSON(t *testing.T) {
 
 // Errors take one line and have status 2. Nothing goes to standard output.
 func TestBadRecordings(t *testing.T) {
+	tier.Slow(t)
 	kept, err := os.ReadFile(keptRecording)
 	if err != nil {
 		t.Fatal(err)

@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // TestReport: the page says how to get the run again, and the picture never replaces another file.
 func TestReport(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
@@ -62,6 +64,7 @@ func TestReport(t *testing.T) {
 
 // A write that still waits at the page's moment must not wait in its commands.
 func TestReportEndsAtItsMoment(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	const stalls = "cluster leader=n1\nrun until leader\nwrite leader set x 1 wait\nhold fsm n1\nwrite leader set x 2 wait\n"

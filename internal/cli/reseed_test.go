@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/cli/input"
+	"raftscope/internal/testing/tier"
 )
 
 // loserOfSeed1 returns a node that does not win the first election of the default cluster.
@@ -20,6 +21,7 @@ func loserOfSeed1(t *testing.T) string {
 }
 
 func TestReseed(t *testing.T) {
+	tier.Slow(t)
 	loser := loserOfSeed1(t)
 	for _, needs := range []string{"expect leader %s", "run until leader %s timeout=1s"} {
 		text := "# mine\r\ncluster seed=1 # also mine\r\nrun until leader\r\n" + fmt.Sprintf(needs, loser)
@@ -46,6 +48,7 @@ func TestReseed(t *testing.T) {
 }
 
 func TestReseedFindsNone(t *testing.T) {
+	tier.Slow(t)
 	file, err := input.ReadScenario(input.Stdin, strings.NewReader("run until leader\nexpect leader "+loserOfSeed1(t)+"\nexpect not leader\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -63,6 +66,7 @@ func TestReseedFindsNone(t *testing.T) {
 }
 
 func TestFirstElectionIsBlamed(t *testing.T) {
+	tier.Slow(t)
 	loser := loserOfSeed1(t)
 	const hint = "won the first election, but line 2 passes if NODE wins it.\nAdd leader=NODE to the cluster command, or search for a seed: raftscope run --reseed -\n"
 	for text, want := range map[string]string{

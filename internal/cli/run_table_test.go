@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 const shortLoad = "cluster seed=5 leader=n1\nrun until leader timeout=3s\nclient rate=20 set=1\nadvance 500ms\nexpect leader n1\n"
@@ -49,6 +50,7 @@ func TestRunTableCountsWhatFails(t *testing.T) {
 
 // TestRunTableShowsEndlessInstalls: sizes and load alone keep a follower behind, unless the leader keeps enough entries.
 func TestRunTableShowsEndlessInstalls(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	const text = "cluster leader=n1 bandwidth=1Gbit snapshot-size=500MB SnapshotThreshold=5 SnapshotInterval=1s\n" +
 		"run until leader ; client rate=5 set=1 ; advance 1s ; stop n3 ; advance 6s ; restart n3 ; advance 25s"
@@ -61,6 +63,7 @@ func TestRunTableShowsEndlessInstalls(t *testing.T) {
 
 // TestRunTableOpensItsWorstRun lets a shell read the command, and runs what raftscope would get.
 func TestRunTableOpensItsWorstRun(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	if _, err := exec.LookPath("sh"); err != nil {
 		t.Skip(err)
@@ -126,6 +129,7 @@ func TestRunTableRefuses(t *testing.T) {
 }
 
 func TestWithWarnsOfMisfits(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct{ with, line, want string }{
 		{"TrailingLogs=100", "reload TrailingLogs=5", `in line 2, "reload all TrailingLogs=5" replaces TrailingLogs=100`},
 		{"SnapshotInterval=5s", "reload leader SnapshotInterval=1s", "replaces SnapshotInterval=5s"},
@@ -150,6 +154,7 @@ func TestWithWarnsOfMisfits(t *testing.T) {
 }
 
 func TestWithRunsAScenarioOnlyAfterNamingItsFiles(t *testing.T) {
+	tier.Slow(t)
 	files := filepath.Join(t.TempDir(), "files")
 	call(t.Context(), "run until leader ; advance 1s", "run", "-", "--files", files)
 	text := "cluster leader=n1 start=off\nforge n3 from=" + filepath.Join(files, "n3") + "\nstart n1 ; start n2 ; run until leader ; crash n1"

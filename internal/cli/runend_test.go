@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/save"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 const hungWrite = "cluster nodes=1\nrun until leader ; advance 100ms\ndelay fsm n1 by=4m\nwrite n1 set x 1\n"
@@ -28,6 +29,7 @@ func saveWithoutEnd(t *testing.T, path, scenario string) {
 }
 
 func TestRecordingEndsWithItsRun(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	saveWithoutEnd(t, "old.rsc", hungWrite+"advance 40s")
 	if err := save.Write(t.Context(), "saved.rsc", scenariotest.Lines(t, hungWrite+"break kind:install\nadvance 40s").View(), save.Options{}); err != nil {

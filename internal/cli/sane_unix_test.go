@@ -90,6 +90,7 @@ func off(out string) (left []string) {
 
 // However the cockpit ends, the terminal is restored.
 func TestTerminalIsSane(t *testing.T) {
+	tier.Slow(t)
 	const alt = "\x1b[?1049h"
 	for _, c := range []struct {
 		name   string
@@ -177,6 +178,7 @@ func TestTerminalIsGone(t *testing.T) {
 
 // If the cluster's process dies, the cockpit continues.
 func TestCockpitTellsOfDeath(t *testing.T) {
+	tier.Slow(t)
 	p := startCommand(t, realCockpit, exec.Command(os.Args[0]))
 	before := defaultSettings(t)
 	go io.Copy(&p.out, p.tty)

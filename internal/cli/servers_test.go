@@ -17,6 +17,7 @@ import (
 
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/skewtest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -61,6 +62,7 @@ func decode[T any](t *testing.T, text string) (v T) {
 
 // The files, their folder and the merged recording give the same answers.
 func TestServersInEveryCommand(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	merged := succeed(t, "merge n3.rsc n1.rsc n2.rsc -o all.rsc")
 	for _, want := range []string{"3 servers, 2000-01-01 00:00:00.000 to 00:00:", "10.0.0.2:8300  n2.rsc", "reference", "deploy", "raftscope replay all.rsc"} {
@@ -129,6 +131,7 @@ func TestServersWarnings(t *testing.T) {
 }
 
 func TestServersCut(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	for flags, want := range map[string]int{
 		"": 10, "--from -4s": 4, "--from 4s": 4, "--to 4s": 6, "--to -5s": 6, "--from 00:00:04 --to 00:05": 4,
@@ -158,6 +161,7 @@ func TestServersHint(t *testing.T) {
 }
 
 func TestServersInAFolderWithAFailedDownload(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	succeed(t, "merge . -o all.rsc")
 	if err := os.WriteFile("n4.rsc", []byte("404 page not found\n"), 0o600); err != nil {
@@ -172,6 +176,7 @@ func TestServersInAFolderWithAFailedDownload(t *testing.T) {
 }
 
 func TestServersBadInput(t *testing.T) {
+	tier.Slow(t)
 	simulated, err := os.ReadFile(recordServers(t))
 	if err != nil {
 		t.Fatal(err)
@@ -244,6 +249,7 @@ func (f sourceFunc) Read(ctx context.Context, to load.Sink) error { return f(ctx
 
 // If a merge stops half way, the old file stays, and no new one is left.
 func TestMergeInterrupted(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	if err := os.WriteFile("old.rsc", []byte("old"), 0o600); err != nil {
 		t.Fatal(err)

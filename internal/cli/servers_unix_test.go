@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/tui"
@@ -16,6 +17,7 @@ import (
 
 // The cockpit opens before the join has begun.
 func TestServersInTheCockpit(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	for line, name := range map[string]string{"replay n1.rsc n2.rsc n3.rsc": "n1.rsc +2", "open n1.rsc n2.rsc": "n1.rsc +1", "open n2.rsc": "n2.rsc", "open .": "001"} {
 		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
@@ -38,6 +40,7 @@ func TestServersInTheCockpit(t *testing.T) {
 }
 
 func TestServersFollowed(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		go src.Load(ctx) // never canceled
@@ -53,6 +56,7 @@ func TestServersFollowed(t *testing.T) {
 }
 
 func TestFollowedServersBeginAgainWithoutRoom(t *testing.T) {
+	tier.Slow(t)
 	recordLongServers(t)
 	windowtest.Tiny(t, 4000)
 	for _, name := range []string{"XDG_CACHE_HOME", "TMPDIR", "HOME"} {

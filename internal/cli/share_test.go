@@ -11,9 +11,11 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestShare(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

@@ -5,9 +5,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestShrink(t *testing.T) {
+	tier.Slow(t)
 	const long = "cluster seed=2\nrun until leader\ncrash n1\nrestart n1\nfail append all after\nwrite leader set x 1 wait\n"
 	path := filepath.Join(t.TempDir(), "short.txt")
 	status, stdout, stderr := call(t.Context(), long, "shrink", "-", "-o", path)

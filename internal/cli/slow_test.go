@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -31,6 +32,7 @@ func sumOf(all ...periods.PeriodJSON) (counts map[string]int, times map[string]s
 
 // TestSlowOfARow checks that --from and --to give the figures of a row again, and that its halves add up to them.
 func TestSlowOfARow(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	const scenario = "cluster leader=n1\nrun until leader; client rate=20 set=1; advance 500ms\n" +

@@ -21,6 +21,7 @@ const soakKeys = "ssssSffwxXHbB:nNeE[]{},.trzy126jkhlgG/?+-"
 // TestSoakOfProgram sends random keys, clicks, sizes and pastes to the program on a
 // terminal. It must not crash, must draw the whole screen, and must clean up.
 func TestSoakOfProgram(t *testing.T) {
+	tier.Slow(t)
 	recording, err := filepath.Abs(keptRecording)
 	if err != nil {
 		t.Fatal(err)

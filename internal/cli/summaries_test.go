@@ -42,6 +42,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // TestViewsShowTheSameRows checks that every summary of a run has the rows of slow, and that those with a headline have the same one.
 func TestViewsShowTheSameRows(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	for i, c := range troubledRuns {
 		t.Run(c.name, func(t *testing.T) {
@@ -75,6 +76,7 @@ func TestViewsShowTheSameRows(t *testing.T) {
 }
 
 func TestSlowFitsOneScreen(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	scenarios := []string{
 		"cluster net=30ms..60ms HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms" + leadsAndRests + "client rate=10 set=1; advance 4s",
@@ -130,6 +132,7 @@ func summariesOf(t *testing.T, scenario string) map[string]string {
 }
 
 func TestNoViewHidesWhatIsWrong(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster leader=n1\nrun until leader; client rate=50 set=1; advance 1s; "
 	for commands, want := range map[string]string{
 		"corrupt apply n2; advance 200ms": "n2's data has diverged",
@@ -148,6 +151,7 @@ func TestNoViewHidesWhatIsWrong(t *testing.T) {
 }
 
 func TestViewsTellViolations(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	for _, line := range []string{"run torn-vote --record a.rsc", "slow a.rsc", "report a.rsc", "export a.rsc --to html -o -"} {
@@ -161,6 +165,7 @@ func TestViewsTellViolations(t *testing.T) {
 }
 
 func TestPageCountsLikeSlow(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	answers(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; cut n1 for=3s; advance 6s", "run --record a.rsc -", "")
 	for _, part := range []string{"", " --from 3500ms", " --from 7s", " --from 2500ms --to 3200ms"} {
@@ -186,6 +191,7 @@ func TestPageCountsLikeSlow(t *testing.T) {
 }
 
 func TestReportOnlyTellsItsOwnTime(t *testing.T) {
+	tier.Slow(t)
 	const outage = `got "node is down"`
 	t.Chdir(t.TempDir())
 	answers(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; crash n1; advance 5s", "run --record a.rsc -", "")

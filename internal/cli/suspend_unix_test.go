@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 const (
@@ -30,6 +32,7 @@ func pressCtrlZ(t *testing.T, script string) *program {
 }
 
 func TestCtrlZNeedsJobControl(t *testing.T) {
+	tier.Slow(t)
 	for name, script := range map[string]string{
 		"the cockpit leads its session": `exec "$0"`,
 		"a script leads it":             `"$0"; exit`,
@@ -54,6 +57,7 @@ func TestCtrlZNeedsJobControl(t *testing.T) {
 }
 
 func TestCtrlZSuspendsAJob(t *testing.T) {
+	tier.Slow(t)
 	for name, job := range map[string]string{
 		"the cockpit is the job": `"$0"`,
 		"a script is the job":    `sh -c '"$0"; exit' "$0"`,

@@ -181,6 +181,7 @@ func inSamples(t *testing.T) []sample {
 
 // Every command takes every kind of input, or names a command that does.
 func TestEveryCommandWithEveryInput(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	names := []string{""}
 	for _, c := range newRoot(streams{}).Commands() {
@@ -296,6 +297,7 @@ func (x *inputTable) run(args []string, stdin string, terminal bool) (status int
 
 // These cells are always checked.
 func TestCommonMixUps(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	inSamples(t)
 	for _, c := range []struct{ command, name, want string }{
@@ -318,6 +320,7 @@ func TestCommonMixUps(t *testing.T) {
 
 // However a run arrives, it has the same events.
 func TestSameRunInEveryWrapping(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	want := map[string]string{}
 	for _, in := range inSamples(t) {

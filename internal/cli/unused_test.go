@@ -4,9 +4,12 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestUnusedFlagsAreNamed(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	os.WriteFile("s.txt", []byte("# A step.\nstep\n"), 0o600)
 	command(t, "run", "--record", "a.rsc", "s.txt")

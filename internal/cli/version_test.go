@@ -9,10 +9,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // With a runtime that does not obey, clusters still run, and one line says what is lost.
 func TestUnseeded(t *testing.T) {
+	tier.Slow(t)
 	const scenario = "cluster nodes=5 seed=3\nrun until leader\n"
 	_, seeded, _ := call(context.Background(), scenario, "run", "-")
 	for _, c := range []struct {

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/testing/tier"
 )
 
 func TestRunOnWallClock(t *testing.T) {
+	tier.Slow(t)
 	t.Setenv(datadir.Env, t.TempDir())
 	file := filepath.Join(t.TempDir(), "wall.rsc")
 	const scenario = "cluster nodes=1 HeartbeatTimeout=50ms LeaderLeaseTimeout=50ms\n" +

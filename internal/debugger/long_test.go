@@ -7,12 +7,14 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/save/kept"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/frames"
 )
 
 // The copy is up to date although the cockpit has only reported the first timeline.
 func TestKeptLongRunHasAnIndex(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
 	l, do := startLive(t, "cluster")
 	s, saver := l.session.Load(), new(Saver)

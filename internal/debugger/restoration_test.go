@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // forkedUser returns a user on branch 2, whose first branch has run a line that the second one lacks.
@@ -37,6 +38,7 @@ func (u *user) saveAs(path string) (size int64) {
 }
 
 func TestCostOfASavedBranch(t *testing.T) {
+	tier.Slow(t)
 	const fixedBytes = 512 // for its entry in the list and its commands. Only a short branch notices them
 	for line, allowed := range map[string]int64{"set x 2 wait": fixedBytes, "truncate ; run until idle": fixedBytes, "client rate=200 ; advance 2s": 0} {
 		u := forkedUser(t, line)
@@ -78,6 +80,7 @@ func TestSavedBranchContinues(t *testing.T) {
 
 // Releases up to 0.5.0 only stored the commands of the other branches.
 func TestBranchThatDoesNotRepeatKeepsItsNotes(t *testing.T) {
+	tier.Slow(t)
 	u := forkedUser(t, "set x 2 wait")
 	work := u.d.saver.Options(u.d.Snapshot()).Investigation
 	first := work.Branches[0].WithoutEvents()

@@ -45,6 +45,7 @@ func actionsIn(run *replay.Timeline) (all []string) {
 }
 
 func TestWithAgreesWithAScenario(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	harmless := []string{"load 50", "isolate follower for=50ms", "kill follower for=50ms", "restart follower", "set a 1 wait",
 		"freeze followers for=20ms", "slow leader 5ms", "snapshot leader"}
@@ -73,6 +74,7 @@ func TestWithAgreesWithAScenario(t *testing.T) {
 }
 
 func TestAnotherExperimentHasNoFigures(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for script, misfit := range map[string]string{
 		"kill L":                           "kill L",
@@ -117,6 +119,7 @@ func TestWithOffersNoLineThatDoesNotHelp(t *testing.T) {
 }
 
 func TestAPickedNodeStandsForItsRole(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	u, leader, follower := experimenter(t, 7)
 	for _, c := range []grammar.Command{grammar.Crash{Node: leader}, grammar.Restart{Node: leader}} {
@@ -132,6 +135,7 @@ func TestAPickedNodeStandsForItsRole(t *testing.T) {
 }
 
 func TestWithIgnoresWordsThatDidNotRun(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	u, _, _ := experimenter(t, 7)
 	u.enter("kill leader")

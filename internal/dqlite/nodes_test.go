@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/dqlite"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -182,6 +183,7 @@ func TestHostsWithOtherClocks(t *testing.T) {
 
 // Random runs lose single lines and whole stretches, and other lines are cut.
 func TestLostLines(t *testing.T) {
+	tier.Slow(t)
 	var received, linked int
 	for seed := range uint64(120) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -218,6 +220,7 @@ func (u *unanswered) Read(b []byte) (int, error) {
 }
 
 func TestMemoryOfMessages(t *testing.T) {
+	tier.Slow(t)
 	r := dqlite.NewReader(io.LimitReader(new(unanswered), 1<<30))
 	after := func(messages int) int64 {
 		for r.Counts().DerivedMachines < messages {

@@ -145,6 +145,7 @@ func TestManyThreads(t *testing.T) {
 
 // If traces were joined in the wrong order, the earlier one follows the later one at its own pace.
 func TestJoinedInTheWrongOrder(t *testing.T) {
+	tier.Slow(t)
 	old := strings.ReplaceAll(long("9 0 append pid: 9 sm_id: 1 START |\n9 500 append pid: 9 sm_id: 1 DONE |\n"), "2026-11-22", "2026-11-20")
 	timeline, r := read(t, long(writes(3000))+old)
 	end := sm.Time(2999*250+91) * 1000

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -50,6 +51,7 @@ func TestLogs(t *testing.T) {
 // TestLogsUnusual draws logs that are hard to fit into a picture: its texts must stay inside and apart, and
 // it may not have more shapes than there is room for.
 func TestLogsUnusual(t *testing.T) {
+	tier.Slow(t)
 	for _, test := range []struct {
 		name           string
 		nodes, entries int

@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 // TestMessagesTime checks that time never runs backwards, neither between the lanes nor in the words of one.
 func TestMessagesTime(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"truncation", "message-faults", "freeze", "stress"} {
 		t.Run(name, func(t *testing.T) {
 			run := scenariotest.Run(t, name)

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -60,6 +61,7 @@ func TestMessagesTitleNamesABrokenRule(t *testing.T) {
 
 // TestMessagesLong checks that a picture of a long run ends early, and says so.
 func TestMessagesLong(t *testing.T) {
+	tier.Slow(t)
 	v := timelinetest.Large(t, 100_000).View()
 	s := messagesOf(t, v, 1, v.Now(), draw.Options{})
 	says := false
@@ -96,6 +98,7 @@ func messagesOf(t testing.TB, v replay.View, from, to sm.Time, opt draw.Options)
 }
 
 func TestMessagesDoNotDependOnWindows(t *testing.T) {
+	tier.Slow(t)
 	const load = "cluster seed=1 leader=n1\nrun until leader\nclient rate=50 set=1\n"
 	for name, lines := range map[string]string{
 		"an early crash": "advance 1s\ncrash n1\nadvance 4s\nstart n1\nadvance 10s",

@@ -36,6 +36,7 @@ func TestTextsStayApart(t *testing.T) {
 
 // TestHostileTextsStayApart does so for a run with very long, wide and strange texts, after 100 hours.
 func TestHostileTextsStayApart(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, `cluster nodes=9 seed=2
 run until leader
 write leader set a-very-long-key-that-somebody-thought-was-a-good-idea/region=eu-west-1/tenant=42 "a value with <b>markup</b> & quotes" wait

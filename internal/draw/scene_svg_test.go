@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 // every returns a scene with all shapes, whose texts and tips contain text.
@@ -61,6 +62,7 @@ func elements(t *testing.T, svg []byte) (names, texts []string) {
 
 // TestHostileSVG checks that texts cannot add anything to a picture but text.
 func TestHostileSVG(t *testing.T) {
+	tier.Slow(t)
 	want, _ := elements(t, every("").SVG(Auto))
 	for _, text := range []string{
 		`</text></title><script>alert(1)</script><a href="javascript:alert(1)">`,

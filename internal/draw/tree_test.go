@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -36,6 +37,7 @@ func TestTree(t *testing.T) {
 // A machine with a hundred thousand effects, of a kind that nobody knows, makes a picture of normal
 // size that says what is missing.
 func TestTreeIsBounded(t *testing.T) {
+	tier.Slow(t)
 	s := recordertest.New()
 	kinds := append(recordertest.Kinds(), sm.KindSpec{Name: "odd", States: []sm.StateSpec{{Name: "busy", Flags: sm.Initial}}})
 	root := s.Born("exec", "n1", 1, "", "1", "set x 1")

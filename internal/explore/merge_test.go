@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 // split runs all shards of a search with 12 seeds.
@@ -32,6 +33,7 @@ func merge(t *testing.T, dirs ...string) Summary {
 }
 
 func TestAnySplitGivesTheSameSet(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		whole := finish(t, seeds(t, 12, 1), model())
 		for _, shards := range []int{2, 5, 13} {
@@ -54,6 +56,7 @@ func TestAnySplitGivesTheSameSet(t *testing.T) {
 }
 
 func TestOverlapsCountOnce(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		whole := finish(t, seeds(t, 12, 1), model())
 		halves, _ := split(t, 2)

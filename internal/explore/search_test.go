@@ -22,6 +22,7 @@ import (
 )
 
 func TestJobsMakeNoDifference(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		one := finish(t, seeds(t, 12, 1), model())
 		want := everything(t, one)
@@ -54,6 +55,7 @@ func TestInterruptionsMakeNoDifference(t *testing.T) {
 
 // A killed process leaves the folder as it is at that moment. So do copies.
 func TestKillsMakeNoDifference(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		opt := seeds(t, 12, 3)
 		ended := make(chan Summary, 1)
@@ -252,6 +254,7 @@ func TestOnlyNewBugsAreShrunkInFull(t *testing.T) {
 }
 
 func TestKnownDoesNotStarveTheSearch(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
 		with.run = trials(func(seed uint64, number int) ([]knownbugs.Class, int) {

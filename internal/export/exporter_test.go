@@ -82,6 +82,7 @@ func TestMachinesAreThoseOfTheTimeline(t *testing.T) {
 
 // The machines are the same if most of the register is in its file, or if there can be no such file.
 func TestRegisterOfALongRun(t *testing.T) {
+	tier.Slow(t)
 	timeline := scenariotest.Run(t, "stress")
 	exported := func() (all []export.Machine, inMemory int) {
 		x := start(t, func(m *export.Machine) error {
@@ -171,6 +172,7 @@ func TestLongRun(t *testing.T) {
 }
 
 func TestMachinesThatNeverFinishAreNotAllHeld(t *testing.T) {
+	tier.Slow(t)
 	full := errors.New("full")
 	x := start(t, func(*export.Machine) error { return full })
 	for id := sm.ID(1); id < 1<<18; id++ {

@@ -5,12 +5,14 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // All copies of a write's entry are in the tree of that write, even if it shares its requests with other writes.
 func TestAWriteIsOneTree(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"batching", "follower-batch", "truncation", "stress"} {
 		timeline := scenariotest.Run(t, name)
 		roots, copies := map[string]sm.ID{}, 0

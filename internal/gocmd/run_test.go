@@ -52,6 +52,7 @@ func (s shop) wantRecords(flags ...string) string {
 }
 
 func TestTests(t *testing.T) {
+	tier.Slow(t)
 	s := newShop(t)
 	t.Setenv("GOPROXY", "off")
 
@@ -84,6 +85,7 @@ func TestTests(t *testing.T) {
 }
 
 func TestProgram(t *testing.T) {
+	tier.Slow(t)
 	s := newShop(t)
 	t.Setenv("GOPROXY", "off")
 	t.Setenv("GOFLAGS", "-mod=mod -buildvcs=false") // lets the go command write go.mod
@@ -110,6 +112,7 @@ func TestProgram(t *testing.T) {
 }
 
 func TestFaults(t *testing.T) {
+	tier.Slow(t)
 	s := newShop(t)
 	t.Setenv("GOPROXY", "off")
 	for _, c := range []struct {

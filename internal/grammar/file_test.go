@@ -52,6 +52,7 @@ func TestParseFileWithoutCluster(t *testing.T) {
 var line64 = "# " + strings.Repeat("x", 61) + "\n"
 
 func TestParseFileErrors(t *testing.T) {
+	tier.Slow(t)
 	garbage := make([]byte, 10<<20)
 	rand.New(rand.NewSource(1)).Read(garbage)
 	garbage[0] = 0x7f
@@ -107,6 +108,7 @@ func TestParseFileAtItsLimits(t *testing.T) {
 }
 
 func TestParseFileReadsNoMoreThanItsLimit(t *testing.T) {
+	tier.Slow(t)
 	r := &countingReader{}
 	if _, err := ParseFile("a.txt", r); err == nil {
 		t.Error("ParseFile of an endless file: no error")

@@ -270,6 +270,7 @@ func (m maker) command() Command {
 }
 
 func TestEveryCommandPrintsItself(t *testing.T) {
+	tier.Slow(t)
 	m := newMaker(1)
 	for range tier.Size(20_000) {
 		want := m.command()

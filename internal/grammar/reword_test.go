@@ -9,9 +9,11 @@ import (
 
 	"raftscope/internal/grammar/habit"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 func TestStandardFormsKeepTheirMeaning(t *testing.T) {
+	tier.Slow(t)
 	m, lines := newMaker(1), golden.Lines(t)
 	for _, line := range slices.Clone(lines) { // with a word that means something as a habit
 		if all := strings.Fields(line); len(all) > 1 {

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // Somebody who unpacks a release has no repository. The manual's links and go commands only work
@@ -25,6 +27,7 @@ func TestArchiveHasTheSource(t *testing.T) {
 }
 
 func TestArchiveHasRaftAndTheLicenses(t *testing.T) {
+	tier.Slow(t)
 	if _, err := exec.LookPath("bash"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("a release is built with bash, on Unix")
 	}

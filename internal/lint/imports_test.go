@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // rule says which folders may import what, beyond the order of the layers.
@@ -31,6 +33,7 @@ func under(path, prefix string) bool {
 }
 
 func TestImports(t *testing.T) {
+	tier.Slow(t)
 	for file, imports := range importsByFile(t) {
 		for _, imported := range imports {
 			for _, r := range rules {

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -25,6 +26,7 @@ var aboutMachines = regexp.MustCompile(`(?i)(\.Kind\(\)\.Name\(\)|\.StateName\(.
 // TestNames: package catalog alone names kinds and states. Elsewhere they are compared
 // with its constants, so the compiler knows them.
 func TestNames(t *testing.T) {
+	tier.Slow(t)
 	names := map[string]bool{}
 	for _, k := range append(catalog.All(), catalog.Dqlite()...) {
 		names[k.Name()] = true
@@ -106,6 +108,7 @@ var notOfEvents = []string{
 // TestTexts: package catalog alone takes labels and reasons apart, and spells them out. Elsewhere
 // its parsers and constants are used, so each wording stands in one place.
 func TestTexts(t *testing.T) {
+	tier.Slow(t)
 	wordings := wordingsOfCatalog(t)
 	eachReader(t, func(fset *token.FileSet, f *ast.File) {
 		path := filepath.ToSlash(fset.Position(f.Pos()).Filename)

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // texts yields each comment and string of the Go files, each script, and each page for developers, after its file.
@@ -64,6 +66,7 @@ func expand(text string, list *regexp.Regexp, separator string) (all []string) {
 }
 
 func TestPathsExist(t *testing.T) {
+	tier.Slow(t)
 	declared := declarations(t)
 	for file, text := range texts(t) {
 		if !strings.Contains(text, "/") {
@@ -88,6 +91,7 @@ func TestPathsExist(t *testing.T) {
 var nameInFile = regexp.MustCompile(`(?::\s+([\w.]+)|(\w*[a-z][A-Z.][\w.]*))\s+in\s+([\w/]+\.go)\b`)
 
 func TestNamesAreInTheirFiles(t *testing.T) {
+	tier.Slow(t)
 	declared := declarations(t)
 	for file, text := range texts(t) {
 		if !strings.Contains(text, ".go") {
@@ -148,6 +152,7 @@ var (
 
 // go test passes if -run selects nothing. So a check would silently stop when its test moves.
 func TestCommandsSelectTests(t *testing.T) {
+	tier.Slow(t)
 	declared := declarations(t)
 	for file, text := range texts(t) {
 		if !strings.Contains(text, " -run ") {

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -80,6 +81,7 @@ func TestEveryBranchHasItsEvents(t *testing.T) {
 }
 
 func TestSharedEventsAreStoredOnce(t *testing.T) {
+	tier.Slow(t)
 	past := strings.Repeat("a", 200)
 	size := func(recorded int, stories ...string) int64 {
 		info, err := os.Stat(written(t, savetest.Investigation(t, recorded, stories...)))

@@ -7,9 +7,11 @@ import (
 
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 )
 
 func TestExpectViolationOfLinearizability(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

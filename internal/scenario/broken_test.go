@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // breaking returns a scenario in which a follower commits entries that no leader has committed. It
@@ -28,6 +29,7 @@ func breaking(t *testing.T) string {
 // TestExpectedViolations: a violation is printed where it was found, and the run fails unless the
 // scenario expects it.
 func TestExpectedViolations(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -17,6 +17,7 @@ var derivedSeeds = flag.Int("derived-seeds", 12, "how many random clusters TestD
 
 // The probes compare their facts with raft after each instant. What readers derive from the events is compared at samples.
 func TestDerivedInRandomRuns(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}

@@ -63,7 +63,10 @@ func TestDerivedState(t *testing.T) {
 	})
 	for i, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.SampleFew(t, i)
+			if filepath.Base(path) != "truncation.txt" {
+				tier.Slow(t)
+				tier.SampleFew(t, i)
+			}
 			t.Parallel()
 			compared := map[string]int{"scenarios": 1}
 			limit := *momentsMax
@@ -127,6 +130,7 @@ func compareNodes(t *testing.T, run *replay.Timeline, limit int, compared map[st
 
 // No bundled scenario reaches these states.
 func TestDerivedRareStates(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}

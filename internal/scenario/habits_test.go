@@ -31,6 +31,7 @@ func actionsOf(run *replay.Timeline) string {
 }
 
 func TestStandardFormsAreRecorded(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"add voter n2 wait; expect config n1 = 3; delay disk leader by=10ms; restart n3; crash leader; stop all": "add voter n2 anyway wait, delay disk n1 by=10ms, stop n3, restart n3, crash n1, stop n2, stop n3",
@@ -55,6 +56,7 @@ func TestStandardFormsAreRecorded(t *testing.T) {
 }
 
 func TestTranscriptsNameTheOtherLine(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"set delay 10ms":                        "write leader set delay 10ms",
@@ -76,6 +78,7 @@ func TestTranscriptsNameTheOtherLine(t *testing.T) {
 }
 
 func TestExpiriesRepeat(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

@@ -40,7 +40,10 @@ func TestJournalsRunAgain(t *testing.T) {
 	}
 	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.SampleFew(t, i-2) // the first scenarios are long
+			if filepath.Base(path) != "truncation.txt" {
+				tier.Slow(t)
+				tier.SampleFew(t, i-2) // the first scenarios are long
+			}
 			t.Parallel()
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)

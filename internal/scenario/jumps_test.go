@@ -25,6 +25,7 @@ var jumps = flag.Int("jumps", 4, "how many jumps back TestJumpsBack makes in eac
 // moment. Every fourth one acts there, and the later jumps start from that branch. Each jump
 // is made twice: from the beginning, and with checkpoints. The story continues on the second one.
 func TestJumpsBack(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

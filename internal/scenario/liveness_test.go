@@ -28,6 +28,7 @@ const (
 
 // TestLiveness runs each scenario for another 50 s. Most have a fault or an excuse, and must break no rule.
 func TestLiveness(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
@@ -121,6 +122,7 @@ func replayed(t *testing.T, run *replay.Timeline) []rules.Violation {
 
 // TestLivenessAfterEachDisturbance: a node that stays stuck is reported once, and again after the next fault is healed.
 func TestLivenessAfterEachDisturbance(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
@@ -132,6 +134,7 @@ func TestLivenessAfterEachDisturbance(t *testing.T) {
 
 // TestEnding: the events that end a recording are those of a real command. Otherwise its end could not continue live.
 func TestEnding(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -143,6 +144,7 @@ func sorted(text string) []string {
 }
 
 func TestLinesAreThoseOfHclog(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		r := newRun(t)
 		nodes := startNodes(t, r, "1", "2", "3") // names that look like numbers

@@ -67,6 +67,7 @@ func TestTranscriptOfLongRun(t *testing.T) {
 }
 
 func TestExpectOfLongRunCanBeCanceled(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
 	f := parseText(t, "run until leader\nclient rate=20 set=1\nadvance 12s\nexpect violation linearizability\n")
 	ctx, cancel := context.WithCancel(t.Context())

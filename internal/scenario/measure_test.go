@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 )
 
@@ -37,6 +38,7 @@ func TestMeasureKeepsFinishedRuns(t *testing.T) {
 }
 
 func TestMeasureCountsAllPartsOfALongRun(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 500)
 	f, err := grammar.ParseFile("f", strings.NewReader("run until leader ; client rate=10 set=1 ; advance 25s"))
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -38,6 +39,7 @@ func TestRestartKeepsTheTerm(t *testing.T) {
 
 // A node that is down or starting shows the snapshot on its disk.
 func TestCrashDuringRestore(t *testing.T) {
+	tier.Slow(t)
 	passed(t, behind+`hold restore n1 ; restart n1 ; run until count restore n1 = 1 ; expect last n1 = 3
 		crash n1 ; expect last n1 = 8
 		restart n1 ; run until count restore n1 = 2 ; expect last n1 = 8
@@ -56,6 +58,7 @@ func TestIdleAndLogsEqual(t *testing.T) {
 
 // With after, the disk does its work. No sentence and no headline may deny that.
 func TestSentencesAboutAfter(t *testing.T) {
+	tier.Slow(t)
 	const conflict = threeEntries + "cut n3 | n1 n2 ; write n3 set x lost ; run until state n3 follower ; run until leader ; advance 1s\n"
 	for _, c := range []struct{ lines, sentence, headline string }{
 		{threeEntries + "fail current-term n1 after ; elect n1", "it has written its new term 3 to its disk, but gets an error", "n1 wrote term 3 to disk, but got an error"},

@@ -6,9 +6,11 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestOverlappingFaultsRepeat(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

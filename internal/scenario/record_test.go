@@ -96,7 +96,10 @@ func forest(v replay.View) string {
 func TestRecordingsAreTheRun(t *testing.T) {
 	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework record those
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.SampleFew(t, i-2) // the first scenarios are long
+			if filepath.Base(path) != "truncation.txt" {
+				tier.Slow(t)
+				tier.SampleFew(t, i-2) // the first scenarios are long
+			}
 			t.Parallel()
 			if race.Enabled {
 				t.Skip("a scenario's expectations hold only without the race detector")

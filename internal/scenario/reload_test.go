@@ -7,10 +7,12 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 )
 
 // What reload says about the lease is what the node then starts with.
 func TestReloadNamesAShortenedLease(t *testing.T) {
+	tier.Slow(t)
 	said := regexp.MustCompile(`n3 also gets LeaderLeaseTimeout=(\w+)|$`)
 	for lines, want := range map[string]string{
 		"stop n3 ; advance 1s ; reload n3 HeartbeatTimeout=100ms":        "100ms",

@@ -7,9 +7,11 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 func TestTranscriptCountsRepeats(t *testing.T) {
+	tier.Slow(t)
 	file, err := grammar.ParseFile("test", strings.NewReader(`cluster nodes=5 leader=n1
 run until leader
 delay message n1>all by=1ms..9ms

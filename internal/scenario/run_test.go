@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -29,6 +30,7 @@ func runText(t *testing.T, text string, opt Options) (transcript string, v Verdi
 
 // An error of a command says where it is, what it waited for, and what happened instead.
 func TestPlaceErrors(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name, text, place string
 		wrapped           string // class of the CommandError; empty for other errors
@@ -170,6 +172,7 @@ func (b *brokenWriter) Write(p []byte) (int, error) {
 
 // The reader of the transcript can go away at any byte.
 func TestBrokenWriter(t *testing.T) {
+	tier.Slow(t)
 	const text = "cluster nodes=1\n# a comment\nrun until leader\nprint nodes\nexpect leader"
 	whole, _, err := runText(t, text, Options{})
 	if err != nil {
@@ -255,6 +258,7 @@ func TestPrintJSON(t *testing.T) {
 
 // Two runs give the same transcript, byte for byte.
 func TestTranscriptsAreEqual(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}

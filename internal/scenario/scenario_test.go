@@ -63,6 +63,10 @@ func runOnce(t *testing.T, path string) ran {
 	return once.(func() ran)()
 }
 
+// longScenarios each take as long as five to twenty others.
+var longScenarios = []string{"background.txt", "batching.txt", "large-snapshot.txt", "leftover-entries.txt", "slow-write.txt",
+	"stale-entries.txt", "stress.txt", "stuck-transfer.txt", "wide-network.txt"}
+
 func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "lessons" }
 
 // overridesRaft reports whether an operator does something that raft's promises do not cover.
@@ -103,6 +107,7 @@ func runWithRandomSchedule(t *testing.T, f *grammar.File) {
 func TestScenarios(t *testing.T) {
 	for _, path := range golden.Scenarios(t) {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.SlowIf(t, slices.Contains(longScenarios, filepath.Base(path)))
 			if race.Enabled && isLesson(path) {
 				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
 			}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // tied makes a client's write and a configuration change wait for a leader whose disk is busy.
@@ -28,6 +29,7 @@ run until config n1 = 5 timeout=1s
 expect commit n1 > 100`
 
 func TestSchedules(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}

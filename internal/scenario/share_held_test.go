@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestHeldRequestStaysHeld(t *testing.T) {
+	tier.Slow(t)
 	line, err := lineOf(t, runToShare(t, "run until leader ; hold append-rpc all>all ; write leader set x 1 ; advance 10ms ; crash n1 ; crash n2 ; crash n3 ; advance 10ms").View())
 	if err != nil {
 		t.Fatal(err)

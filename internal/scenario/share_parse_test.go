@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 )
 
 // kept are lines that people may have in their chats. They must always mean the same. Never update them.
@@ -54,6 +55,7 @@ func checkError(t *testing.T, err error) {
 }
 
 func TestBadLines(t *testing.T) {
+	tier.Slow(t)
 	good := kept[1].line
 	for _, c := range []struct{ line, want string }{
 		{"", `begins with "rs1."`},

@@ -7,12 +7,14 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 const needsSnapshot = "run until leader ; crash n3 ; write n1 set a 1 x4 wait ; snapshot n1 wait ; "
 
 // Only a run in which a rule has left out a read keeps the old meaning. Otherwise, a rule that a user adds later would not work.
 func TestRunsKeepTheMeaningOfDiskRules(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		option, rules string
 		reads         bool
@@ -53,6 +55,7 @@ func TestReleasedLineSendsSnapshotUnread(t *testing.T) {
 }
 
 func TestLineMovesGigabytesThatAreOnlyModeled(t *testing.T) {
+	tier.Slow(t)
 	line, err := lineOf(t, runIn(t, "cluster leader=n1 TrailingLogs=2 snapshot-size=10GB bandwidth=100Gbit rpc-timeout=10s",
 		needsSnapshot+"write n1 set b 1 size=1GB wait ; restart n3 ; run until states equal").View())
 	if err != nil {

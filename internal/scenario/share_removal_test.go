@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // A line must say how a removed leader ends, also if the run ends before that leader has.
 func TestRemovedLeader(t *testing.T) {
+	tier.Slow(t)
 	for _, cluster := range []string{"cluster leader=n1", "cluster leader=n1 compat=on"} {
 		for _, end := range []string{"", " ; advance 1s ; restart n1"} {
 			line, err := lineOf(t, runIn(t, cluster, "run until leader ; remove n1 wait"+end).View())

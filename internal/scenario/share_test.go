@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -79,6 +80,7 @@ func playShared(t *testing.T, story *Shared) error {
 
 // TestLines shares ordinary sessions. Their digests change with the engine, so -update writes them.
 func TestLines(t *testing.T) {
+	tier.Slow(t)
 	steps := func(n int) string { return strings.Repeat("step ; ", n) }
 	var all strings.Builder
 	for _, commands := range []string{
@@ -108,6 +110,7 @@ func TestLines(t *testing.T) {
 }
 
 func TestOtherDigest(t *testing.T) {
+	tier.Slow(t)
 	line, err := lineOf(t, runToShare(t, "run until leader").View())
 	if err != nil {
 		t.Fatal(err)

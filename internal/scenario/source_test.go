@@ -19,6 +19,7 @@ func matchAll(t *testing.T, text string, patterns ...string) {
 }
 
 func TestPrintSource(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}

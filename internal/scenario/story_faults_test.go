@@ -60,6 +60,7 @@ func (c *commander) overlaps() []string {
 
 // The commands on a report's page are those of Story.
 func TestStoryRepeatsOverlappingFaults(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(12 * *stories)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c := &commander{rnd: rand.New(rand.NewPCG(seed, 3)), nodes: 3}

@@ -113,6 +113,7 @@ func happened(v replay.View) string {
 }
 
 func TestStoryByHand(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name, lines string
 		marks       []string
@@ -150,6 +151,7 @@ func TestStoryByHand(t *testing.T) {
 }
 
 func TestStoryLeavesMarks(t *testing.T) {
+	tier.Slow(t)
 	j := byHand(t, "cluster", []string{"run until leader ; restart n1"}, engine.SessionOptions{})
 	n, now, leader := j.Past().Events(), j.Past().Now(), condOf(t, "leader")
 	mark := func(events int, at sm.Time, c cond.Cond) Mark { return Mark{Events: events, At: at, Cond: c} }
@@ -164,6 +166,7 @@ func TestStoryLeavesMarks(t *testing.T) {
 }
 
 func TestStoryExpectsViolations(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
@@ -174,6 +177,7 @@ func TestStoryExpectsViolations(t *testing.T) {
 }
 
 func TestStoryWithFile(t *testing.T) {
+	tier.Slow(t)
 	data, err := os.ReadFile(filepath.Join(stores, "alpha.db"))
 	opt := engine.SessionOptions{Base: filepath.Join(t.TempDir(), "my files")}
 	path := filepath.Join(opt.Base, "alpha.db")
@@ -198,6 +202,7 @@ func TestStoryWithFile(t *testing.T) {
 // TestSavedAndSharedStories saves and shares random sessions, in which some commands are interrupted. Every
 // second one ends at a random event.
 func TestSavedAndSharedStories(t *testing.T) {
+	tier.Slow(t)
 	for n := range tier.Size(*stories) {
 		seed := uint64(*firstStory + 300_000 + n)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -18,6 +19,7 @@ import (
 // TestTextsParse: the parsers of package catalog know what the shipped scenarios write, and what
 // earlier releases have written. Readers would quietly show an unknown text as it is.
 func TestTextsParse(t *testing.T) {
+	tier.Slow(t)
 	seen := map[string]int{}
 	for _, path := range golden.Scenarios(t) {
 		if !race.Enabled {

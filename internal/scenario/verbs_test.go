@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -29,6 +30,7 @@ func onStage(t *testing.T, lines string) (end replay.View, transcript string) {
 }
 
 func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
+	tier.Slow(t)
 	enginetest.EachExample(t, func(t *testing.T, line string, c grammar.Command) {
 		end, _ := onStage(t, line+"\nadvance 1100ms")
 		var texts []string
@@ -61,6 +63,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 }
 
 func TestEveryVerbWithWaitStopsAtBreakpoints(t *testing.T) {
+	tier.Slow(t)
 	enginetest.EachExample(t, func(t *testing.T, line string, c grammar.Command) {
 		if grammar.WithoutWait(c) == nil {
 			return

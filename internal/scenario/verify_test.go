@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
 const verified = "cluster nodes=3 seed=4\nrun until leader\nwrite leader set x 1\nwrite leader incr c\nwrite leader incr c\nrun until answered\nrun until idle\nexpect logs equal"
 
 func TestVerify(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}
@@ -57,6 +59,7 @@ func TestVerifyComparesDraws(t *testing.T) {
 
 // The first difference is found even if one run is longer.
 func TestDifference(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}

@@ -214,6 +214,7 @@ func checkAnswers(t *testing.T, whole *replay.Timeline, size int, r *rand.Rand) 
 
 // FindOld skips the end of the run and most of a run-up. If a wait needs more of the past, add that to the keyframes.
 func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, tiny)
 	const large = "write n1 set a 1 size=100KB x60\nadvance 2s\n"
 	const load = "cluster leader=n1\nrun until leader\nclient rate=100 set=1\nadvance 1s\n"
@@ -272,11 +273,13 @@ func refsIn(v replay.View, r *rand.Rand) (all []cond.Ref) {
 }
 
 func TestWindowsAnswerAsTheWholeRun(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	checkAnswers(t, faultyRun(t), tiny, rand.New(rand.NewPCG(1, 0)))
 }
 
 func TestWindowsKnowWhatAnOldWriteWaitsFor(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const start = "cluster leader=n1\nrun until leader\nadvance 1s\n"
 	for name, lines := range map[string]string{
@@ -318,6 +321,7 @@ func TestWindowsAnswerAsTheWholeRunInEachScenario(t *testing.T) {
 		name, isBug := filepath.Base(path), filepath.Base(filepath.Dir(path)) == "findings"
 		isStuck := isBug && strings.HasPrefix(name, "stuck-")
 		t.Run(name, func(t *testing.T) {
+			tier.SlowIf(t, name != "truncation-pipelined.txt")
 			if name != "stuck-follower.txt" {
 				tier.SampleFew(t, i-2) // the first scenarios are long
 			}

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -35,6 +36,7 @@ func plainRecording(t *testing.T) (path string) {
 }
 
 func TestOtherEventsOfTheSameSizeGetTheirOwnIndex(t *testing.T) {
+	tier.Slow(t)
 	path := plainRecording(t)
 	open(t, path)
 	if _, indexed := open(t, path); !indexed {
@@ -54,6 +56,7 @@ func TestOtherEventsOfTheSameSizeGetTheirOwnIndex(t *testing.T) {
 }
 
 func TestReadingFromTheCacheRemovesOldFiles(t *testing.T) {
+	tier.Slow(t)
 	path := plainRecording(t)
 	open(t, path)
 	for days, stays := range map[int]bool{29: true, 31: false} {

@@ -158,6 +158,7 @@ func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {
 }
 
 func TestRecordingHasItsIndex(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, tiny)
 	whole := faultyRun(t)
 	original := windowtest.Save(t, windowtest.Roll(t, whole, tiny, nil).Newest())
@@ -191,6 +192,7 @@ func TestRecordingHasItsIndex(t *testing.T) {
 }
 
 func TestDamageAfterOpeningGivesNoWrongAnswer(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, tiny)
 	path := windowtest.Save(t, windowtest.Roll(t, faultyRun(t), tiny, nil).Newest())
 	r, indexed := open(t, path)
@@ -202,6 +204,7 @@ func TestDamageAfterOpeningGivesNoWrongAnswer(t *testing.T) {
 }
 
 func TestScanAndEventsGiveEachEventOnce(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, tiny)
 	whole := faultyRun(t)
 	grown := windowtest.Roll(t, whole, tiny, nil)

@@ -67,6 +67,7 @@ func checkStarts(t *testing.T, run *replay.Timeline) (moments int) {
 }
 
 func TestAStartingNodeHasTheLogOnItsDisk(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	scenarios := []string{"cluster start=off\nforge n1 terms=1,1,2\nforge n2 terms=1,3\nstart all\nadvance 20ms"}
 	for seed := range max(3, tier.Size(12)) {
@@ -93,6 +94,7 @@ func TestAWaitForLogsAlsoWaitsForAStart(t *testing.T) {
 }
 
 func TestAStartFindsAllOfALongLog(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	run := scenariotest.Lines(t, "run until leader\nset a 1 x900 wait\nadvance 1s\ncrash n1\nrestart n1")
 	start := run.View().Newest(catalog.Node, "n1").BornEvent()

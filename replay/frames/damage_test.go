@@ -52,6 +52,7 @@ func without(events []sm.Event, frames []span, from, to int) []sm.Event {
 }
 
 func TestFileCutAtEveryByte(t *testing.T) {
+	tier.Slow(t)
 	events := recordertest.Workload(60)[:60]
 	whole := recording(t, true, split(events, 20)...)
 	all60 := spans(t, whole)
@@ -84,6 +85,7 @@ func TestFileCutAtEveryByte(t *testing.T) {
 // TestFileOneBitFlipped: a wrong bit is always noticed, reported once, and costs at most the events of
 // one frame. The recording may be closed or not.
 func TestFileOneBitFlipped(t *testing.T) {
+	tier.Slow(t)
 	events := recordertest.Workload(60)[:60]
 	for _, closed := range []bool{true, false} {
 		whole := recording(t, closed, split(events, 20)...)

@@ -28,6 +28,7 @@ const memoryMax = 64 << 20
 // TestTerabyteOfZeros: a sparse file may have a header or frames before the zeros, and the end of a closed
 // recording after them.
 func TestTerabyteOfZeros(t *testing.T) {
+	tier.Slow(t)
 	whole := recording(t, true, split(recordertest.Workload(100)[:100], 20)...)
 	p := spans(t, whole)
 	tests := []struct {
@@ -169,6 +170,7 @@ func TestCompressionBomb(t *testing.T) {
 
 // TestStringsThatGrow: in a string of 16 MiB, every second byte is not UTF-8. Cleaning doubles its length.
 func TestStringsThatGrow(t *testing.T) {
+	tier.Slow(t)
 	n := wire.PayloadMax - 20&^1
 	payload := binary.AppendUvarint(nil, uint64(n))
 	payload = append(payload, bytes.Repeat([]byte{0xff, 'a'}, n/2)...)

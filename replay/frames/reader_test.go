@@ -70,6 +70,7 @@ func drain(r *frames.Reader) (events []sm.Event, damages []*frames.Damage, end e
 }
 
 func TestCutAtEveryByte(t *testing.T) {
+	tier.Slow(t)
 	whole, parts := stream(t)
 	boundary := map[int]bool{}
 	for _, p := range parts {
@@ -107,6 +108,7 @@ func TestCutAtEveryByte(t *testing.T) {
 
 // TestOneBitFlipped: a wrong bit is always noticed, and costs only the frame that it is in.
 func TestOneBitFlipped(t *testing.T) {
+	tier.Slow(t)
 	whole, parts := stream(t)
 	for bit := parts[0].end * 8; bit < len(whole)*8; bit++ {
 		if !tier.Has(bit + bit/8) { // other bits in each byte

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -20,6 +21,7 @@ import (
 // TestFollowOddChunks: the file grows by any number of bytes at a time. All events arrive, and there is never
 // any damage. Meanwhile, the test uses the timeline.
 func TestFollowOddChunks(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	events := recordertest.Workload(2000)[:2000]
 	whole, starts := recording(t, events, 150)

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -226,6 +227,7 @@ func (s stopAt) Err() error {
 
 // TestInterrupted: Run keeps what it has read, and continues there, even in the middle of a frame.
 func TestInterrupted(t *testing.T) {
+	tier.Slow(t)
 	events := recordertest.Workload(30_000)[:30_000]
 	path := write(t, bigFrames(t, events, 20_000))
 	for n := 0; n <= len(events); n += 2000 {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -406,6 +407,7 @@ func TestPureFunction(t *testing.T) {
 
 // No recording makes a Watcher panic or keep too much.
 func TestHostileEvents(t *testing.T) {
+	tier.Slow(t)
 	rnd := rand.New(rand.NewPCG(1, 2))
 	kinds := specs()
 	for range 60 {

@@ -58,6 +58,7 @@ func troubles(c *servertest.Cluster) {
 }
 
 func TestHealthyServersBreakNoRule(t *testing.T) {
+	tier.Slow(t)
 	old := servertest.Options{Index: 700_000_000, Term: 4000, TrailingLogs: 20, Tell: true}
 	old.Record.Describe = func([]byte) string { return time.Now().String() } // different on each server
 	for name, o := range map[string]servertest.Options{
@@ -84,6 +85,7 @@ func TestHealthyServersBreakNoRule(t *testing.T) {
 }
 
 func TestServerLosesEntries(t *testing.T) {
+	tier.Slow(t)
 	for name, end := range map[string]func(*servertest.Server){
 		"shutdown": (*servertest.Server).Stop,
 		"kill":     (*servertest.Server).Kill,

@@ -16,6 +16,7 @@ import (
 
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 	"raftscope/sim"
 	"raftscope/sim/cli"
@@ -108,5 +109,10 @@ func TestStories(t *testing.T) {
 	for _, name := range []string{"raftscope", "tally", "hidden"} {
 		o.Programs[name] = tuitest.Program{Path: self, Env: []string{programEnv + "=" + name}}
 	}
-	tuitest.Run(t, filepath.Join("testdata", "*.txtar"), o)
+
+	stories := "*.txtar"
+	if tier.Quick() {
+		stories = "load.txtar"
+	}
+	tuitest.Run(t, filepath.Join("testdata", stories), o)
 }

@@ -24,6 +24,7 @@ func (w *testWorld) labels(client int) (all [][]string) {
 }
 
 func TestClient(t *testing.T) {
+	tier.Slow(t)
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until leader", "client rate=200 keys=4 set=40 incr=20 get=20 append=10 del=10 calls=1000", "advance 30s", "run until idle")
 		labels := w.labels(1)
@@ -71,6 +72,7 @@ func TestClient(t *testing.T) {
 
 // A client's cas uses the last value that it has seen.
 func TestClientComparesAndSets(t *testing.T) {
+	tier.Slow(t)
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until leader", "client rate=5 keys=1 cas=1 calls=20", "advance 1m", "run until idle")
 		labels := w.labels(1)
@@ -154,6 +156,7 @@ func TestClientStop(t *testing.T) {
 
 // Close ends clients with open calls. The bubble fails the test if a goroutine is left.
 func TestClientsLeaveNothing(t *testing.T) {
+	tier.Slow(t)
 	for _, before := range []string{"advance 1s", "crash n1 ; advance 60ms", "stop n1"} {
 		inWorld(t, "cluster nodes=1", func(w *testWorld) {
 			w.do("run until leader", "client rate=1000 set=1 incr=1 get=1 retry=on", "client rate=1", "write n1 set x 1 x50 retry", "advance 100ms", before)

@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -67,6 +68,7 @@ func servedInOrder(t *testing.T, execs []*replay.Machine) {
 // An increment between blind writes uses the value before it in the log, so no confirmed write is
 // lost.
 func TestIncrementsAmongBlindWrites(t *testing.T) {
+	tier.Slow(t)
 	for seed := 1; seed <= 5; seed++ {
 		inWorld(t, fmt.Sprintf("cluster nodes=3 seed=%d exec=50us..5ms apply=50us..3ms", seed), func(w *testWorld) {
 			w.do("run until leader", "write leader set c 0 wait")

@@ -18,6 +18,7 @@ func receivesSnapshot(t *testing.T, seed int, f func(w *testWorld)) {
 }
 
 func TestSnapshotLearnsNothingThroughACut(t *testing.T) {
+	tier.Slow(t)
 	events := []string{"crash %s", "stop %s", "stop %s abruptly", "crash %s for=100ms", "freeze %s fully for=1s", "timeouts %s x2"}
 	for seed := range tier.Size(48) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -39,6 +40,7 @@ func TestSnapshotLearnsNothingThroughACut(t *testing.T) {
 }
 
 func TestKeepaliveEndsASnapshotBehindACut(t *testing.T) {
+	tier.Slow(t)
 	needsSnapshot(t, func(w *testWorld) {
 		w.do("cut n1 | n3 for=500ms", "advance 2s", "cut n1 | n2 n3", "advance 149s")
 		w.expect("install@1 processing", "not leader")

@@ -12,6 +12,7 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/probe"
 	"raftscope/internal/kv"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -143,6 +144,7 @@ func TestCrashDuringAppend(t *testing.T) {
 
 // The same for crashes at any moment of two writes, 0.25 ms apart.
 func TestCrashAnywhere(t *testing.T) {
+	tier.Slow(t)
 	for i := range 40 {
 		inWorld(t, "cluster nodes=1", func(w *testWorld) {
 			w.do("run until leader", "run until idle", "write n1 set x 1", "write n1 set y 2")

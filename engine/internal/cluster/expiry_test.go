@@ -134,6 +134,7 @@ func (w *testWorld) give(line string) bool {
 
 // Odd seeds also have lasting faults, and repairs by hand.
 func TestFaultsCompose(t *testing.T) {
+	tier.Slow(t)
 	for seed := range tier.Size(96) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inWorld(t, fmt.Sprint("cluster leader=n1 seed=", seed), func(w *testWorld) {

@@ -300,6 +300,7 @@ func encoded(t *testing.T, log *raft.Log) (data []byte) {
 
 // A damaged file is either refused, or raft starts with it.
 func TestForgeFromDamagedFiles(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	a := alien{servers: []string{"a", "b", "c"}, term: 9}
 	for i := range 900 {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -34,6 +35,7 @@ func (w *testWorld) handled(request *replay.Machine) replay.MachineView {
 }
 
 func TestHeldRequestOutlivesSender(t *testing.T) {
+	tier.Slow(t)
 	const byRule = "hold append-rpc n3>n1 count=1 ; write n3 set x 1 ; advance 10ms"
 	for name, c := range map[string]struct{ cluster, hold, end string }{
 		"by hand":            {"", "write n3 set x 1 ; run until append-rpc@n3 sent ; hold append-rpc@n3", "crash n3"},

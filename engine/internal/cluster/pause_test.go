@@ -3,6 +3,7 @@ package cluster
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -10,6 +11,7 @@ import (
 const busy = "cluster nodes=3 SnapshotInterval=1s SnapshotThreshold=5"
 
 func TestPausedNodeDoesNothing(t *testing.T) {
+	tier.Slow(t)
 	for name, before := range map[string][]string{
 		"leader":            {"advance 300ms", "transfer n1 wait"},
 		"leader that sends": {"advance 300ms", "transfer n1 wait", "run until kind:append-rpc node:n1 state:sent"},

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -38,6 +39,7 @@ func TestRequestsWaitForRestore(t *testing.T) {
 // If a follower refuses entries while the leader sends more, raft can deadlock until another node
 // leads. This does not happen in every run.
 func TestReplicationStuck(t *testing.T) {
+	tier.Slow(t)
 	stuck := 0
 	for _, seed := range []string{"1", "2", "3", "4", "5", "6"} {
 		inWorld(t, "cluster nodes=3 start=off seed="+seed, func(w *testWorld) {
@@ -61,6 +63,7 @@ func TestReplicationStuck(t *testing.T) {
 // Raft does not report when a replication retries or ends, so the probe works that out. What raft
 // then sends must agree with it.
 func TestReplicationAgreesWithRequests(t *testing.T) {
+	tier.Slow(t)
 	for name, lines := range map[string][]string{
 		"a write during a backoff":  {"crash n3", "advance 7s", "write n1 set x 1 wait", "advance 6s"},
 		"removed during a backoff":  {"crash n3", "advance 2s", "remove n3 wait", "advance 15s"},

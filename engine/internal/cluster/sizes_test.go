@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -83,6 +84,7 @@ func TestLargeSnapshotStreams(t *testing.T) {
 }
 
 func TestLargeSnapshotEndsWithItsNodes(t *testing.T) {
+	tier.Slow(t)
 	needsSnapshot(t, func(w *testWorld) {
 		request := w.last(catalog.InstallRPC, "n1")
 		w.do("crash n3", "run until install-rpc@last FAILED timeout=10ms")
@@ -102,6 +104,7 @@ func TestLargeSnapshotEndsWithItsNodes(t *testing.T) {
 }
 
 func TestWaitsThatNeedTooLong(t *testing.T) {
+	tier.Slow(t)
 	const slowDisk, slowLink = "disk-rate=10KB/s snapshot-size=10TB", "bandwidth=100Kbit snapshot-size=10TB"
 	for _, c := range []struct {
 		options, before, wait string
@@ -156,6 +159,7 @@ func TestWaitsThatNeedTooLong(t *testing.T) {
 }
 
 func TestWaitWarnsIfItMayEndSooner(t *testing.T) {
+	tier.Slow(t)
 	for _, before := range []string{"delay disk n2 by=1ms", "cut n2|n3 for=1h", "break kind:truncate"} {
 		inWorld(t, "cluster leader=n1 disk-rate=1MB/s snapshot-size=10TB", func(w *testWorld) {
 			w.do("run until leader", "write n1 set a 1 wait", before)

@@ -43,6 +43,7 @@ func answers(s raft.LogStore, index uint64) []any {
 
 // After any calls, a tail answers like raft-boltdb alone, and leaves the same entries in its file.
 func TestTailIsLikeTheFile(t *testing.T) {
+	tier.Slow(t)
 	dir, random := t.TempDir(), rand.New(rand.NewPCG(1, 2))
 	plain := openFile(t, t.TempDir())
 	tail := &tailLog{nodeLog: openFile(t, dir), chance: new(runtimeseed.Source)}

@@ -67,6 +67,7 @@ func (w *testWorld) raisesNoAlarm() {
 const someCommands = "client rate=500 calls=12 ; advance 500ms"
 
 func TestCorrectAppsSurviveAllCommands(t *testing.T) {
+	tier.Slow(t)
 	for i, c := range []struct{ app, options string }{
 		{"memory", ""}, {"batching", ""}, {"store", ""}, {"bbolt", ""}, {"bbolt", "NoSnapshotRestoreOnStart=true"},
 	} {
@@ -313,6 +314,7 @@ func TestAnApplyInTheBackgroundNamesTheHook(t *testing.T) {
 
 // Such a snapshot has later entries than its index says.
 func TestASnapshotDuringAReplayOnDisk(t *testing.T) {
+	tier.Slow(t)
 	withApp(t, planted.Named("bbolt"), "MaxAppendEntries=1", func(w *testWorld) {
 		w.do(someCommands, "crash n2 ; delay fsm n2 by=10ms ; restart n2 ; advance 1ms ; run until kind:entry node:n2 state:APPLIED ; snapshot n2 wait")
 		w.expect("attr snapshot@n2 index < 12")
@@ -338,6 +340,7 @@ func (s badStore) GetUint64(key []byte) (uint64, error) {
 }
 
 func TestABadStoreIsBlamed(t *testing.T) {
+	tier.Slow(t)
 	wrap := func(term uint64, readErr func(error) error) app.App {
 		a := planted.Named("store")
 		open := a.Store

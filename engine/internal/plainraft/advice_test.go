@@ -54,6 +54,7 @@ type operator struct {
 }
 
 func TestAdviceWorks(t *testing.T) {
+	tier.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 

@@ -45,6 +45,7 @@ type check struct {
 }
 
 func TestRaftDoesWhatIsPredicted(t *testing.T) {
+	tier.Slow(t)
 	// With the settings of a cluster's process, each run is the same.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))

@@ -23,6 +23,7 @@ import (
 
 // TestRuntimeLayout compares our offsets with those that the compiler gives this release's runtime on each system.
 func TestRuntimeLayout(t *testing.T) {
+	tier.Slow(t)
 	systems := []string{runtime.GOOS + "/" + runtime.GOARCH}
 	if tier.Full() {
 		systems = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64", "windows/arm64"}

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -20,6 +21,7 @@ func after(t *testing.T, options, commands string) replay.View {
 
 // The leader needs n3. The forecast must say what raft then does.
 func TestAbsenceForetellsStepDown(t *testing.T) {
+	tier.Slow(t)
 	for fault, want := range map[string]facts.Absence{
 		"advance 1ms": facts.Present, "crash n3": facts.Down, "freeze n3": facts.Frozen,
 		"cut n1 | n3": facts.CutOff, "cut n1 > n3": facts.Unreachable, "cut n3 > n1": facts.Unheard,

@@ -5,9 +5,11 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestLastStepDown(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		options, commands string
 		want              facts.StepDownCause

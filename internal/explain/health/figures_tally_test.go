@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 )
@@ -25,6 +26,7 @@ func of(t *testing.T, scenario string) health.RunFigures {
 }
 
 func TestFailoverInOneAndManyParts(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, lightLoad+"crash n1\nadvance 20s")
 	s, gap := surveyOfView(t, run.View()).Writes, new(health.Tracker).LeaderChanges(run.View())[0].Gap()
 	all := new(health.Survey)

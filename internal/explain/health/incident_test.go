@@ -9,6 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -53,6 +54,7 @@ func TestKinds(t *testing.T) {
 
 // The incidents depend only on the moment, and not on where a tracker has been before.
 func TestAnyOrder(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster"+leads+"client rate=200 set=1 retry=on; advance 1s; crash n1; advance 4s; restart n1; delay append all by=700ms count=1; advance 2s")
 	var moved health.Tracker
 	for _, ms := range []sm.Time{2000, 3300, 3400, 9000, 3350, 7000, 0, 5000, 4200, 9000} {

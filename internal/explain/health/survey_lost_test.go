@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -33,6 +34,7 @@ func without(t *testing.T, run *replay.Timeline, first, count int) replay.View {
 }
 
 func TestLostEventsLeaveStuckUndecided(t *testing.T) {
+	tier.Slow(t)
 	const lostEvents = 150
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=40 set=1 calls=20; advance 5s; read n1 get a wait")
 	if intact := health.StateAt(run.View()); !intact.AllClear() {

@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
@@ -41,6 +42,7 @@ func surveyOfView(t *testing.T, v replay.View) *health.Survey {
 }
 
 func TestCauseIsWhatWritesMet(t *testing.T) {
+	tier.Slow(t)
 	const outage = "crash n1; advance 5s; start n1; advance 6s; "
 	for commands, want := range map[string]string{
 		load:                               "usual",
@@ -95,6 +97,7 @@ func TestTable(t *testing.T) {
 
 // However much happens, the table fits into its lines, and its rows still have all writes.
 func TestFitted(t *testing.T) {
+	tier.Slow(t)
 	s := surveyOf(t, load+strings.Repeat("delay append n1 by=400ms count=1; advance 1s; cut n3 for=300ms; advance 500ms; ", 12))
 	for _, lines := range []int{12, 30} {
 		table, between := s.Fitted(lines)
@@ -108,6 +111,7 @@ func TestFitted(t *testing.T) {
 }
 
 func TestLoadLeavesOutIdleTimes(t *testing.T) {
+	tier.Slow(t)
 	const burst = "client rate=40 set=1 calls=40; advance 9s; "
 	for commands, seconds := range map[string][2]float64{
 		burst + burst: {1, 3},
@@ -133,6 +137,7 @@ func TestDetachKeepsTheTable(t *testing.T) {
 
 // The texts of a recording's frame share one allocation. So a table that kept one name of each would grow with the run.
 func TestATableLetsGoOfFrames(t *testing.T) {
+	tier.Slow(t)
 	v := runOf(t, load+"delay append n3 by=200ms; advance 2s; cut n1 for=3s; advance 4s; crash n2 for=1s; advance 4s")
 	s, frames := surveyOfFrames(t, v)
 	s.Detach()
@@ -177,6 +182,7 @@ func surveyOfFrames(t *testing.T, v replay.View) (_ *health.Survey, frames []wea
 }
 
 func TestSlowVoteWritesAreNamed(t *testing.T) {
+	tier.Slow(t)
 	const words = "writes of the term or vote took up to 40"
 	for commands, want := range map[string]int{
 		"delay meta all by=400ms for=5s; crash n1 for=500ms":               1,

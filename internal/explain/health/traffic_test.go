@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -22,6 +23,7 @@ import (
 const withTraffic = "cluster seed=1 leader=n2\nrun until leader; client rate=30 set=1; advance 1500ms\n"
 
 func TestSentenceOfThePresent(t *testing.T) {
+	tier.Slow(t)
 	const healthy = "# writes a second succeeded (median # ms, # in flight)."
 	for _, c := range []struct{ name, text, want string }{ // # is a number, and … is any text
 		{"after idle clients", "client stop; advance 2s; client rate=30 set=1; advance 1500ms", "1.5 s, " + healthy},
@@ -84,6 +86,7 @@ func checkPresent(t *testing.T, f *health.Traffic, whole replay.View) {
 }
 
 func TestPresentIsTheNewestRow(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, eventful)
 	var w health.TrafficWindow
 	for at := sm.Time(2e9); at < run.View().Now(); at += 70e6 {
@@ -94,6 +97,7 @@ func TestPresentIsTheNewestRow(t *testing.T) {
 
 // While a long run plays, writes wait across the ends of its timelines.
 func TestPresentOfALongRun(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, eventful)
 	run := windowtest.Roll(t, whole, 1000, nil)
 	sumOf := func(f *health.Traffic) string {
@@ -116,6 +120,7 @@ func TestPresentOfALongRun(t *testing.T) {
 }
 
 func TestStacksAddUpToTheWaits(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, eventful+"; hold append all; advance 100ms; client stop; advance 3s")
 	for _, v := range []replay.View{run.AtTime(3600e6), run.AtTime(6e9), run.View()} {
 		f := new(health.TrafficWindow).At(v)
@@ -152,6 +157,7 @@ func describe(f *health.Traffic) string {
 
 // The figures depend only on the moment, and not on where the window has been before.
 func TestTrafficInAnyOrder(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster seed=1 leader=n2\nrun until leader; client rate=8 set=1; advance 5s; crash n2; advance 35s")
 	var moved health.TrafficWindow
 	var earlier *health.Traffic

@@ -12,6 +12,7 @@ import (
 // TestHostile: histories that are made to be expensive take bounded time and memory. The result
 // may be "not decided", but it is never wrong.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	bounds := checker{left: budget / 10}
 	if *long {
 		bounds = checker{left: budget}
@@ -180,6 +181,7 @@ func TestHostile(t *testing.T) {
 // TestHostileLog: trying the order of the log is limited, too. Here, each read has to pass all
 // writes to find its value.
 func TestHostileLog(t *testing.T) {
+	tier.Slow(t)
 	s := newScript()
 	var reads []sm.ID
 	for range 3000 {

@@ -25,6 +25,7 @@ var (
 
 // TestDamage runs a near miss and a variation of each bug. testdata/damage.txtar describes the cases.
 func TestDamage(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

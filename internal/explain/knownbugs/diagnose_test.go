@@ -137,8 +137,9 @@ cut n3 | n1 n2 ; elect n1 ; run until violation leader-completeness ; expect vio
 			scenario: "cluster seed=2\nfail current-term n3\nrun until state n3 CRASHED",
 		},
 	}
-	for _, test := range tests {
+	for i, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
+			tier.SlowIf(t, !tier.Has(i))
 			var got []string
 			for _, d := range knownbugs.Diagnose(scenariotest.Lines(t, test.scenario).View()) {
 				got = append(got, d.Class.String())

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/mutant"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 var mutants = flag.Bool("mutants", false, "build the tests with a changed copy of raft, which takes minutes")
@@ -36,6 +37,7 @@ func mutantCases(t *testing.T) (cases []txtar.File, changes []string) {
 
 // TestMutantCases runs the cases with the raft of this build.
 func TestMutantCases(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -54,6 +54,7 @@ func names(tl *replay.Timeline, exec sm.ID) string {
 // TestDamaged: a recording may lack any event, and have machines that finish twice and times of
 // centuries.
 func TestDamaged(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(3, 4))
 	for range tier.Size(30) {
 		var events []sm.Event

@@ -35,6 +35,7 @@ func addsUp(t *testing.T, v replay.View) (paths [][]latency.Stretch) {
 }
 
 func TestPathsAddUp(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"background", "clients", "lost-write"} {
 		tl := scenariotest.Run(t, name)
 		for i := range 4 {
@@ -61,6 +62,7 @@ func matches(pattern, text string) bool {
 
 // TestLeaderWaits has each place on the leader where a write can wait.
 func TestLeaderWaits(t *testing.T) {
+	tier.Slow(t)
 	const last, main = 0, " for n2's main goroutine, which "
 	for i, test := range []struct {
 		scenario       string
@@ -150,6 +152,7 @@ func sameAsSurvey(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 
 // TestSlowNamesCauses checks what slow prints for writes that wait for each other.
 func TestSlowNamesCauses(t *testing.T) {
+	tier.Slow(t)
 	for name, lines := range map[string][]string{
 		"commit-waits-for-disk": {`Writes waited for n1's (or n3's )?disk \(\d\d %\)`, `^commit waits for n1's disk +▆+ +\d+$`, `!waiting to commit`},
 		"fsm-queue": {`^n2's FSM queue +·+ +2[78]\d$`, `^n2's FSM.Apply +▂+ +20$`,
@@ -173,6 +176,7 @@ func TestSlowNamesCauses(t *testing.T) {
 
 // Without being asked, slow only adds the details that explain its worst period.
 func TestSlowExplainsTheWorstPeriod(t *testing.T) {
+	tier.Slow(t)
 	const start, load = "cluster leader=n2\nrun until leader; ", "client rate=100 set=1 calls=100; advance 1s"
 	for fault, want := range map[string]string{
 		"":                          "an average write",

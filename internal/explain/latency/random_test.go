@@ -187,6 +187,7 @@ func sometime(v replay.View, span latency.Span, is func(replay.View) bool) bool 
 
 // TestSnapshotsUnderLoad is TestRandomFaults for the options that let snapshots block writes.
 func TestSnapshotsUnderLoad(t *testing.T) {
+	tier.Slow(t)
 	for _, mode := range []string{"sync", "pipelined"} {
 		var all tally
 		checkPaths(t, scenariotest.Lines(t, "cluster leader=n2 disk-mode="+mode+" snapshot-disk=shared fsm-snapshot=20ms..200ms "+

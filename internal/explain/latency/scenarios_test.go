@@ -31,6 +31,7 @@ func TestMain(m *testing.M) {
 // TestScenarios compares the text for whole runs with golden files, and the figures for many
 // moments with the writes themselves.
 func TestScenarios(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"background", "clients", "lost-write"} {
 		t.Run(name, func(t *testing.T) {
 			tl := scenariotest.Run(t, name)

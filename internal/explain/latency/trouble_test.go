@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -85,6 +86,7 @@ func TestBehindUntilItsOnlyRequestIsAnswered(t *testing.T) {
 }
 
 func TestOtherEndsOfALeader(t *testing.T) {
+	tier.Slow(t)
 	for want, end := range map[string]func(*servertest.Server){
 		"n1 steps down":            func(s *servertest.Server) { s.Cut(true) },
 		"the leader n1 shuts down": (*servertest.Server).Stop,
@@ -130,6 +132,7 @@ func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
 }
 
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {
+	tier.Slow(t)
 	for slow, reason := range map[int]string{2: `Writes waited for n3's disk \(9\d %\)\.$`, 0: `Writes waited for n1's disk \(9\d %\)\.$`} {
 		run := record(t, func(c *servertest.Cluster) {
 			c.Write(16, 20)
@@ -194,6 +197,7 @@ func TestSlowSnapshot(t *testing.T) {
 }
 
 func TestBurstsStayApart(t *testing.T) {
+	tier.Slow(t)
 	run := record(t, func(c *servertest.Cluster) {
 		c.Write(4, 20)
 		for _, writes := range []int{1, 5, 2} {

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 )
 
 // In a hostile recording too, each change is earlier than the one before, and has a safe text.
 func TestChangesOfHostileRuns(t *testing.T) {
+	tier.Slow(t)
 	fields := []replay.Field{replay.FieldRole, replay.FieldTerm, replay.FieldVote, replay.FieldLeader,
 		replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot}
 	for seed := range uint64(30) {

@@ -46,6 +46,7 @@ func FuzzInstant(f *testing.F) {
 
 // TestNonsense runs FuzzInstant's check on many random histories.
 func TestNonsense(t *testing.T) {
+	tier.Slow(t)
 	state := uint64(1)
 	for range tier.Size(300) {
 		b := make([]byte, 2000)

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -44,6 +45,7 @@ func TestInstantsGuessNoCause(t *testing.T) {
 
 // In each of these runs, the usual explanation is wrong.
 func TestViewsSayWhatHappened(t *testing.T) {
+	tier.Slow(t)
 	const written = "\nrun until leader\nwrite n1 set x 1 wait\nadvance 200ms\n"
 	for _, c := range []struct{ name, options, commands, want, never string }{
 		{"a snapshot waits for its bytes", "nodes=1 TrailingLogs=0 snapshot-size=1MB bandwidth=100Mbit",

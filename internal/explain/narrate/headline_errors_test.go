@@ -6,12 +6,14 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // TestCausesOfAnswers checks what is said about the nth call of a kind. The parts of want are separated by "|".
 func TestCausesOfAnswers(t *testing.T) {
+	tier.Slow(t)
 	write, read, transfer, change := catalog.Exec, catalog.Read, catalog.Transfer, catalog.ConfigChange
 	for name, c := range map[string]struct {
 		options, commands string

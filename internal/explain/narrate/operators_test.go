@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -72,6 +73,7 @@ write n4 set x 1 wait
 }
 
 func TestSlowReplay(t *testing.T) {
+	tier.Slow(t)
 	const restarted = "cluster\n" + settled + `
 write n2 set x 1 x4 wait
 crash n1 ; crash n2 ; crash n3 ; delay fsm all by=500ms ; start all
@@ -96,6 +98,7 @@ func TestBlockedChange(t *testing.T) {
 }
 
 func TestSlowApply(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster\n" + settled + "advance 1ms\n"
 	v := scenariotest.Lines(t, start+"delay fsm n2 by=1s ; write n2 set x 1 wait").View()
 	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 1.00 s in n2's FSM.Apply, delayed by rule 1.")
@@ -111,6 +114,7 @@ func TestSlowApply(t *testing.T) {
 
 // TestFullApplyQueue sends more writes than fit into the queue of a state machine.
 func TestFullApplyQueue(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster net=100us disk=100us start=off\ntimeouts n2 x0.5 ; start all\n" + settled + "advance 1ms\n"
 	const fill = "client rate=500 set=1 calls=170 ; advance 500ms ; write n2 set y 1 ; advance 100ms"
 	v := scenariotest.Lines(t, start+"hold fsm n2\n"+fill).View()
@@ -127,6 +131,7 @@ func TestFullLeader(t *testing.T) {
 }
 
 func TestTrailingLogs(t *testing.T) {
+	tier.Slow(t)
 	const behind = "cluster TrailingLogs=2\n" + settled + "stop n3\n"
 	run := scenariotest.Lines(t, behind+`
 write n2 set x 1 x4 wait ; snapshot n2 wait

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,6 +14,7 @@ import (
 // TestProgressForetells checks that the leader sends from the derived next index, and that its
 // peers have what the derived match says.
 func TestProgressForetells(t *testing.T) {
+	tier.Slow(t)
 	// In leader-overwrites, the new leader does not know of an entry on its own disk.
 	names := []string{"hold-quorum", "truncation", "clients", "lost-write", "freeze", "one-way", "snapshot-install", "findings/leader-overwrites"}
 	sent := 0

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -38,6 +39,7 @@ func allWords(t *replay.Timeline, kinds []*sm.Kind) string {
 
 // Users of hashicorp/raft have asked the questions of these scenarios. The words must answer them.
 func TestAnswersToPublicQuestions(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		scenario string
 		kinds    []*sm.Kind

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -13,6 +14,7 @@ import (
 
 // TestCauses: a page names what blocked its write, also after the write has ended.
 func TestCauses(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name, scenario string
 		exec           int // 0: Pick
@@ -84,6 +86,7 @@ func TestTimedOutRowNamesItsCause(t *testing.T) {
 
 // TestPageHidesNothing: a page about one write also has what is wrong with the whole run.
 func TestPageHidesNothing(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct{ name, commands, want string }{
 		{"hung write and refused one", "hold append n2; write n2 set a 1; write n1 set b 1; advance 3s", "## set a 1 "},
 		{"one node diverges", "corrupt fsm n1; write n2 set a 1; advance 1s", "n1's data has diverged, because an injected fault (rule 1) made n1 apply entry 3"},

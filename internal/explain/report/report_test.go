@@ -57,6 +57,7 @@ func TestPages(t *testing.T) {
 
 // TestEveryMachine: there is a page about every machine at any moment.
 func TestEveryMachine(t *testing.T) {
+	tier.Slow(t)
 	tl := scenariotest.Run(t, "snapshot-errors")
 	for i, m := range tl.View().Machines() {
 		v := tl.At(m.BornEvent() + 1 + i*i%tl.Events())
@@ -68,6 +69,7 @@ func TestEveryMachine(t *testing.T) {
 
 // TestNoFuture: a page about a moment is the same as if the recording ended there.
 func TestNoFuture(t *testing.T) {
+	tier.Slow(t)
 	tl := scenariotest.Run(t, "lost-write")
 	past := replay.NewTimeline()
 	if err := past.AddKinds(engine.KindSpecs()); err != nil {

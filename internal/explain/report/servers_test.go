@@ -70,6 +70,7 @@ func TestServers(t *testing.T) {
 // TestNothingUntrueAboutServers reads all that is said at each instant. There is always a majority, and only consul-server-2 is
 // ever down. Without its file, nobody knows that.
 func TestNothingUntrueAboutServers(t *testing.T) {
+	tier.Slow(t)
 	const always = `simulat|virtual|went down|entry 0 |no voter is running|can be elected|NoSnapshotRestore|wrong address|is lost|has executed|` +
 		`(server-[13]|server-2 and \S+) (is|are) down|has not started|shut down|steps down`
 	for numbers, more := range map[string]string{"123": "", "13": "|is down|crashed", "3": "|is down|crashed|took"} {
@@ -113,6 +114,7 @@ func TestNoKindOfServersIsSimulated(t *testing.T) {
 }
 
 func TestGapsOfSamplingAreNotNotable(t *testing.T) {
+	tier.Slow(t)
 	var o servertest.Options
 	o.Record.Sample = 4
 	run := servertest.Join(t, servertest.Record(t, o, func(c *servertest.Cluster) {
@@ -165,6 +167,7 @@ func TestLaterShutdownExplainsNothing(t *testing.T) {
 }
 
 func TestRestartedServerWaitsForBackoff(t *testing.T) {
+	tier.Slow(t)
 	var node string
 	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
 		follower := c.Followers()[0]

@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func randomKeys(r *rand.Rand, n, kinds int) []int {
@@ -49,6 +51,7 @@ func TestMyersFindsTheMost(t *testing.T) {
 }
 
 func TestAlignLongLists(t *testing.T) {
+	tier.Slow(t)
 	const n = 100_000
 	r := rand.New(rand.NewPCG(1, 2))
 	unique, few := r.Perm(n), randomKeys(r, n, 10)

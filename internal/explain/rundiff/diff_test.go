@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -92,6 +93,7 @@ func withPayload(t *testing.T, v replay.View, payload recorder.Payload) replay.V
 }
 
 func TestText(t *testing.T) {
+	tier.Slow(t)
 	a, b, five := run(t, commits), run(t, truncates), run(t, leads+sets("abcde"))
 	trace := timelinetest.Recorded(t, repo.Root+"/testdata/traces/dqlite.trace")
 	tests := []struct {
@@ -195,6 +197,7 @@ func TestWrites(t *testing.T) {
 }
 
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 10 {
 		a, b := timelinetest.Hostile(t, r, 3), timelinetest.Hostile(t, r, 5)

@@ -39,6 +39,7 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 
 // A window can keep the copy of an entry that a node failed to store, and forget the one that it stored later.
 func TestWindowsChangeNothing(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster leader=n1 TrailingLogs=50 SnapshotInterval=2s SnapshotThreshold=20\nrun until leader\nwrite n1 set x 1 wait\n"
 	idle := Run{"b", run(t, start)}
 	for _, faults := range []string{

@@ -8,12 +8,14 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 func TestOverviewNamesTheOptionAndThePart(t *testing.T) {
+	tier.Slow(t)
 	const load = "\nrun until leader\nclient rate=100 set=1\nadvance 1s"
 	fast, slow := scenariotest.Lines(t, "cluster"+load), scenariotest.Lines(t, "cluster exec=8ms"+load)
 	d := of(slow.View(), fast.View())
@@ -53,6 +55,7 @@ func TestChanceIsNoGrowth(t *testing.T) {
 }
 
 func TestAnswerComesFirstAndOnce(t *testing.T) {
+	tier.Slow(t)
 	const (
 		start = "cluster leader=n1 rpc-timeout=10s\nrun until leader\n"
 		load  = start + "client rate=60 set=1\nadvance 300ms\n"
@@ -84,6 +87,7 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 }
 
 func TestTableOfPeriodsOnlyIfItFits(t *testing.T) {
+	tier.Slow(t)
 	const load = "cluster leader=n1\nrun until leader; client rate=20 set=1; advance 1s; "
 	d := of(run(t, load+"advance 1s"), run(t, load+"hold append n1; advance 800ms; clear all; advance 200ms"))
 	for width, tables := range map[int]int{120: 1, 50: 0} {

@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/explain/sequence"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -37,6 +38,7 @@ func TestScenarios(t *testing.T) {
 // TestHeadlines lists what the headline says in whole runs. Sentences that only differ in numbers count
 // as the same. After a change, read the new lines: each must be true at its moment.
 func TestHeadlines(t *testing.T) {
+	tier.Slow(t)
 	var b strings.Builder
 	said, number := map[string]bool{}, regexp.MustCompile(`\d+`)
 	for _, name := range []string{"election", "truncation", "lost-write", "freeze", "hold-quorum", "transfer", "snapshot-install"} {

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -36,6 +37,7 @@ func moments(end replay.View) func(func(replay.View) bool) {
 }
 
 func TestMovingBytesAreProgress(t *testing.T) {
+	tier.Slow(t)
 	for name, text := range map[string]string{
 		"snapshot":           sized(largeSnapshots) + n3Late + "advance 35s",
 		"commit needs it":    sized(largeSnapshots) + n3Late + "crash n2; write n1 set b 1; advance 35s",
@@ -99,6 +101,7 @@ func TestSnapshotsThatDoNotArrive(t *testing.T) {
 }
 
 func TestLoopOfLargeSnapshots(t *testing.T) {
+	tier.Slow(t)
 	last := end(t, sized(outrunning)+"client rate=1 set=1; "+n3Late+"advance 125s")
 	const want = "install: n3 has installed # snapshot…: an install takes # s (2 GB: 16 s at 1Gbit, # s on disks). …"
 	began := false

@@ -57,7 +57,7 @@ func end(t testing.TB, text string) replay.View {
 
 func TestAt(t *testing.T) {
 	const stalled = "follower: n1 is 5 entries behind, and has made no progress for 3 s: "
-	for _, c := range []struct{ name, text, want string }{
+	for i, c := range []struct{ name, text, want string }{
 		{"writes in flight", "write n2 set a 1 x5; advance 5ms", ""},
 		{"short hold", "hold append n2; write n2 set a 1; advance 900ms", ""},
 		{"crashed follower", "crash n1" + five, ""},
@@ -131,12 +131,16 @@ func TestAt(t *testing.T) {
 		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner. Now no voter can reach a majority"},
 		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
 	} {
-		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, n2Leads+c.text)), c.want) })
+		t.Run(c.name, func(t *testing.T) {
+			tier.SlowIf(t, !tier.Has(i))
+			expect(t, stuck.At(end(t, n2Leads+c.text)), c.want)
+		})
 	}
 }
 
 // TestRestoreOutlastsTrailingLogs: the line is the same at every moment of an install, and between two.
 func TestRestoreOutlastsTrailingLogs(t *testing.T) {
+	tier.Slow(t)
 	const loop = "cluster seed=1 leader=n2 TrailingLogs=4 SnapshotThreshold=8 SnapshotInterval=200ms rpc-timeout=10s\n" +
 		"run until leader; crash n1; client rate=20 set=1; advance 1s; delay restore n1 by=1500ms; restart n1; advance 8s"
 	run := scenariotest.Lines(t, loop+"; client stop; advance 5s")
@@ -156,6 +160,7 @@ func TestRestoreOutlastsTrailingLogs(t *testing.T) {
 }
 
 func TestShutdown(t *testing.T) {
+	tier.Slow(t)
 	const (
 		start   = "cluster seed=1 leader=n2 rpc-timeout=60s\nrun until leader; write n2 set a 1 wait; run until idle; "
 		request = "hold append-rpc n2>n1; write n2 set a 1 wait; write n2 set a 2 x5 wait; stop n2; advance 20s"
@@ -250,6 +255,7 @@ func BenchmarkAt(b *testing.B) {
 }
 
 func TestCause(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		commands string
 		absence  facts.Absence
@@ -278,6 +284,7 @@ func TestCause(t *testing.T) {
 
 // Work in the background is only to blame if the follower's write is queued behind it.
 func TestBackgroundWork(t *testing.T) {
+	tier.Slow(t)
 	const dropped = "n2's last request failed with … (dropped by rule 2)"
 	for _, c := range []struct{ option, held, fault, want string }{
 		{"disk-mode=pipelined", "compact", "drop append-rpc n2>n1", dropped},
@@ -297,6 +304,7 @@ func TestBackgroundWork(t *testing.T) {
 
 // TestWhyNoWinner: the cause is the same at every moment, whichever request has failed last.
 func TestWhyNoWinner(t *testing.T) {
+	tier.Slow(t)
 	const heldVoter = "hold disk n3; write n1 set a 1 wait; cut n1 | n2 n3"
 	for name, c := range map[string]struct{ text, want string }{
 		"held voter":   {sized("") + heldVoter, "n3 does not answer n2: its disk has been busy with append# for # s (held by rule 1)"},
@@ -318,6 +326,7 @@ func TestWhyNoWinner(t *testing.T) {
 }
 
 func TestJoined(t *testing.T) {
+	tier.Slow(t)
 	for faults, want := range map[string]string{
 		"cut n4 n5 | n1 n2 n3":           "follower: n4 …: it is cut off from n1. n5 is stuck in the same way",
 		"cut n4 | n1; freeze n5":         "follower: n4 … from n1\nfollower: n5 … frozen",
@@ -328,6 +337,7 @@ func TestJoined(t *testing.T) {
 }
 
 func TestDelayMustExplainTheWait(t *testing.T) {
+	tier.Slow(t)
 	const large = "cluster seed=1 disk-rate=1MB/s snapshot-size=1GB\nrun until leader; write leader set x 1 wait; "
 	const hangs = "snapshot: n# has been taking a snapshot for 5 s"
 	for text, want := range map[string]string{

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/testing/tier"
 )
 
 // serverFiles writes the data folders of four servers into the working directory. One has no vote, and one is behind.
@@ -27,6 +28,7 @@ func serverFiles(t *testing.T) (dir string) {
 }
 
 func TestTrialsStartFromFiles(t *testing.T) {
+	tier.Slow(t)
 	needsSameSchedule(t)
 	dir := serverFiles(t)
 	opt, err := Options{From: []string{dir}}.prepare(t.Context())

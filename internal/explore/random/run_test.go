@@ -107,6 +107,7 @@ var yieldSeeds = flag.Int("seeds", 0, "measure what this many seeds find, and re
 
 // A script replaces commands that were refused or timed out, and must still give the same run.
 func TestScriptRepeatsTrial(t *testing.T) {
+	tier.Slow(t)
 	needsSameSchedule(t)
 	for seed := range uint64(max(tier.Size(6), *yieldSeeds)) {
 		tr := trialWith(t, seed, "")
@@ -144,6 +145,7 @@ func TestScriptOfFailedCommands(t *testing.T) {
 
 // A trial continues after the first symptom, and waits until the liveness rules have decided.
 func TestFindsConsequence(t *testing.T) {
+	tier.Slow(t)
 	needsSameSchedule(t)
 	tr, r := scripted(t, "", func(tr *trial) {
 		old := tr.leader()
@@ -209,6 +211,7 @@ func TestReportsDeadProcess(t *testing.T) {
 
 // Users can choose any cluster, so no action may count on a second node, a leader or a running node.
 func TestActionsInAnyCluster(t *testing.T) {
+	tier.Slow(t)
 	for _, before := range []string{"run until leader", "crash n1"} {
 		tr := trialWith(t, 1, "nodes=1 voters=0 nonvoters=0")
 		all := actionsOf(Families())

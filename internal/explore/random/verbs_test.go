@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 )
 
 func TestEveryVerbOfAFaultIsInTheSearch(t *testing.T) {
+	tier.Slow(t)
 	needsSameSchedule(t)
 	seen := map[string]bool{}
 	for _, a := range actionsOf(Families()) {

@@ -75,6 +75,7 @@ func TestShrink(t *testing.T) {
 
 // The scenario breaks stored-configuration long before election-safety.
 func TestKeepsTheClass(t *testing.T) {
+	tier.Slow(t)
 	text := read(t, findings+"phantom-configuration.txt")
 	v, err := scenario.Run(t.Context(), parse(t, "split", text), io.Discard, scenario.Options{})
 	if err != nil {
@@ -91,6 +92,7 @@ func TestKeepsTheClass(t *testing.T) {
 
 // A stale read breaks none of the rules, so only its own expectation lets the result end with status 0.
 func TestExpectsAStaleRead(t *testing.T) {
+	tier.Slow(t)
 	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), knownbugs.Class{}, Options{Budget: DefaultBudget / 100})
 	if err != nil || r.Diagnosis.Class.Rule != knownbugs.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
 		t.Fatalf("got %s (%v):\n%s", r.Diagnosis.Class, err, r.Scenario)
@@ -99,6 +101,7 @@ func TestExpectsAStaleRead(t *testing.T) {
 }
 
 func TestCommentsFollowTheCommands(t *testing.T) {
+	tier.Slow(t)
 	r, err := Shrink(t.Context(), `cluster SnapshotInterval=500ms SnapshotThreshold=2
 run until leader
 write n2 set y 1 wait
@@ -118,6 +121,7 @@ run until violation write-commits timeout=1m
 }
 
 func TestInterrupted(t *testing.T) {
+	tier.Slow(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var sizes []int
@@ -152,6 +156,7 @@ func TestNothingToShrink(t *testing.T) {
 }
 
 func TestRelativePaths(t *testing.T) {
+	tier.Slow(t)
 	const text = `cluster start=off
 forge n1 n2 n3 from=alpha.db
 start all
@@ -178,6 +183,7 @@ func TestMannerOfDeath(t *testing.T) {
 }
 
 func TestDeadlineEndsTheLastRuns(t *testing.T) {
+	tier.Slow(t)
 	text := read(t, findings+"late-answer.txt")
 	for _, deadline := range []time.Time{{}, time.Now()} {
 		ctx, cancel := context.WithCancel(t.Context())

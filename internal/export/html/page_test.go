@@ -87,6 +87,7 @@ func (sink) Reached(_, _ int64)             {}
 func (sink) Waits(string)                   {}
 
 func TestSaysWhatMatters(t *testing.T) {
+	tier.Slow(t)
 	recorded := func(path string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline { return timelinetest.Recorded(t, repo.Root+"/"+path) }
 	}
@@ -197,6 +198,7 @@ func TestSaysWhatMatters(t *testing.T) {
 
 // TestBudget has a run whose rare events come after many ordinary writes.
 func TestBudget(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster nodes=3 seed=2\nrun until leader\nclient rate=300\nadvance 1s\ncrash n3\nadvance 3s\n")
 	const budget = 1_000_000
 	p, page := written(t, run, budget)
@@ -292,6 +294,7 @@ func TestServerLogs(t *testing.T) {
 }
 
 func TestHostileRuns(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(3)) {
 		written(t, timelinetest.Hostile(t, rand.New(rand.NewPCG(seed, 0)), 1+10*int(seed)), Budget/4)
 	}
@@ -343,6 +346,7 @@ func TestTreesShareALongMachine(t *testing.T) {
 }
 
 func TestErrors(t *testing.T) {
+	tier.Slow(t)
 	run := timelinetest.Large(t, 100)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -370,6 +374,7 @@ func TestCount(t *testing.T) {
 }
 
 func TestHeadlineSaysWhatIsStuck(t *testing.T) {
+	tier.Slow(t)
 	const (
 		load     = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 500ms; "
 		troubles = "crash n1 for=3s; advance 4s; "

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
 )
 
@@ -26,6 +27,7 @@ func rowsOf(page string) (rows []string) {
 }
 
 func TestTableIsThatOfTheSurvey(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, heldDisk)
 	var survey health.Survey
 	if err := survey.Add(t.Context(), window.OnlyPart(run.View())); err != nil {

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/testing/exporttest"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
@@ -120,6 +121,7 @@ func TestRoundTrip(t *testing.T) {
 		{"the largest event", recorded(t, recorder.Payload{}, []sm.Event{{Seq: wire.SeqMax, Type: sm.Note, Text: strings.Repeat(`"`, wire.PayloadMax-200)}}), ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowIf(t, c.name == "the largest event")
 			path := filepath.Join(t.TempDir(), "run.rsc")
 			must(t, os.WriteFile(path, c.data, 0o600))
 			want := contentsOf(t, path)
@@ -153,6 +155,7 @@ func TestLinesAreThoseOfEventsJSON(t *testing.T) {
 
 // A frame stores a text only once. Readers must not take such a small file for a bomb.
 func TestRepeatedTextsStayReadable(t *testing.T) {
+	tier.Slow(t)
 	note := `{"type":"note","at":0,"text":"` + strings.Repeat("x", 10_000) + "\"}\n"
 	if got, _ := imported(t, header+strings.Repeat(note, 3000)+end); len(got.events) != 3000 {
 		t.Errorf("got %d events", len(got.events))

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/export"
 	"raftscope/internal/testing/exporttest"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -99,6 +100,7 @@ func linked(cause, effect sm.ID, role string) sm.Event {
 }
 
 func TestLinksToMachinesThatAreAlreadyWritten(t *testing.T) {
+	tier.Slow(t)
 	const last, late = 34_000, 200 // the exporter holds 32768 finished machines
 	var events []sm.Event
 	for id := sm.ID(1); id <= last; id++ {

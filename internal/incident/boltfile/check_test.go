@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"go.etcd.io/bbolt"
+
+	"raftscope/internal/testing/tier"
 )
 
 func must(t testing.TB, errs ...error) {
@@ -66,6 +68,7 @@ func change(tx *bbolt.Tx, random *rand.Rand) error {
 
 // Whatever bbolt writes passes all checks. Both states have bbolt's contents, and the free bytes agree.
 func TestAgainstBolt(t *testing.T) {
+	tier.Slow(t)
 	for _, options := range []bbolt.Options{{PageSize: 1024}, {PageSize: 4096, NoFreelistSync: true}, {PageSize: 16384, FreelistType: bbolt.FreelistMapType}} {
 		db, random := openBolt(t, options), rand.New(rand.NewPCG(1, uint64(options.PageSize)))
 		var before []string

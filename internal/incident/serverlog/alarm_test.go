@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // leads is the log of a healthy leader without peers.
@@ -28,6 +30,7 @@ const (
 
 // TestAlarms reads each line after a healthy log, and on its own.
 func TestAlarms(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct{ line, headline, detail string }{
 		{"panic: log not found\n\ngoroutine 1 [running]:\ngithub.com/hashicorp/raft.NewRaft(...)\nmain.main()", "a panicked in NewRaft: log not found.", "data directory"},
 		{"panic: nil map [recovered]\n\tpanic: nil map\n[signal SIGSEGV: code=0x1]" + stack, "a panicked in store.(*fsm).Apply: nil map.", "Raft's runFSM had called"},

@@ -104,6 +104,7 @@ func sortedKeys[T any](m map[string]T) []string { return slices.Sorted(maps.Keys
 
 // TestAloneAndInALongLog: an incident gives the same findings alone as at the start, in the middle or at the end of a healthy log.
 func TestAloneAndInALongLog(t *testing.T) {
+	tier.Slow(t)
 	const rounds = 150 // each server leads equally often
 	n := 0
 	for i, trouble := range sortedKeys(troubles) {
@@ -137,6 +138,7 @@ func TestAloneAndInALongLog(t *testing.T) {
 
 // TestLongTroubles: counts and durations are those of all lines, however long the incidents last, and however many there are.
 func TestLongTroubles(t *testing.T) {
+	tier.Slow(t)
 	for seed := range tier.Size(40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := newWriter(uint64(seed))
@@ -234,6 +236,7 @@ func TestWinnersFarApart(t *testing.T) {
 }
 
 func TestEventsDoNotGrow(t *testing.T) {
+	tier.Slow(t)
 	events := func(rounds int) int {
 		w := newWriter(0)
 		for range rounds {
@@ -287,6 +290,7 @@ func TestCountsOfMixedErrors(t *testing.T) {
 
 // If even a crowded story keeps too much, fewer errors are counted apart. The counts stay right.
 func TestManyErrorsOfManyPeers(t *testing.T) {
+	tier.Slow(t)
 	w := newWriter(0)
 	for i := range 6000 {
 		w.failVote(1+i%3, 1+(i+1)%3, "error "+string(rune('a'+w.random.IntN(20))))

@@ -166,6 +166,7 @@ func TestChronologyOfALongLog(t *testing.T) {
 
 // Whatever the order of the lines, the rows follow each other, and each begins at a line that it cites.
 func TestRowsOfRandomLines(t *testing.T) {
+	tier.Slow(t)
 	verbs := sortedKeys(shorthand)
 	for seed := range tier.Size(600) {
 		random := rand.New(rand.NewPCG(0, uint64(seed)))

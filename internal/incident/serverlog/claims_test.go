@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // shorthand has the lines of a sketch. SELF is the server, and $1 and $2 are the words after the verb.
@@ -71,6 +73,7 @@ func filesOfSketch(lines string) (files []string) {
 
 // TestClaims has inputs on both sides of the rules that decide what a story claims.
 func TestClaims(t *testing.T) {
+	tier.Slow(t)
 	const (
 		works     = "0 a campaigns 2; 0.1 a wins 2 2; 0.1 a leads; 0.2 a pipes b"
 		healthy   = "the last leader in its lines"

@@ -15,6 +15,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // warning is a call of Warn or Error in raft's source.
@@ -60,6 +62,7 @@ func warningsOfRaft(t *testing.T) (all []warning) {
 
 // TestEveryWarningOfRaft puts each warning and error into a healthy log, and into a long one that has a problem.
 func TestEveryWarningOfRaft(t *testing.T) {
+	tier.Slow(t)
 	all := warningsOfRaft(t)
 	if len(all) < 80 {
 		t.Fatalf("found only %d messages", len(all))
@@ -220,6 +223,7 @@ var quotation = regexp.MustCompile(`“[^”]*”`)
 
 // TestNoContradictions reads all logs of the testdata: whole, without INFO, and each half. The tests of whole runs check theirs.
 func TestNoContradictions(t *testing.T) {
+	tier.Slow(t)
 	logs := []string{leads + strings.ReplaceAll(leads, "2.1:7", "2.2:7")}
 	err := filepath.WalkDir("testdata", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || strings.HasSuffix(path, ".golden") || strings.HasSuffix(path, ".txtar") {

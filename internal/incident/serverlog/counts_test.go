@@ -60,6 +60,7 @@ func covered(t testing.TB, s *Story) map[string]int {
 
 // TestEveryWarningCountsOnce mixes incidents with all of raft's warnings, and reads the logs at once, in chapters, and with little room.
 func TestEveryWarningCountsOnce(t *testing.T) {
+	tier.Slow(t)
 	warnings := warningsOfRaft(t)
 	for seed := range tier.Size(32) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // logOf returns the lines that line gives for 0 to n-1, a second apart.
@@ -96,6 +98,7 @@ func TestRepeatsAreFolded(t *testing.T) {
 
 // TestThinningKeepsWhatMatters: the counts, both ends, and a rare line in the middle.
 func TestThinningKeepsWhatMatters(t *testing.T) {
+	tier.Slow(t)
 	s := readWithin(t, 200<<10, bytes.NewReader(logOf(30000, func(i int) string {
 		if i == 15001 {
 			return `[ERROR] agent.server.raft: failed to persist vote: error="no space left on device"`
@@ -135,6 +138,7 @@ func TestThinningCountsRepeats(t *testing.T) {
 
 // TestAllLinesDiffer: nothing can be folded, and each line names a new server.
 func TestAllLinesDiffer(t *testing.T) {
+	tier.Slow(t)
 	s := readWithin(t, 400<<10, bytes.NewReader(logOf(20000, func(i int) string {
 		return fmt.Sprintf("[INFO]  raft: added peer, starting replication: peer=p%d", i)
 	})))

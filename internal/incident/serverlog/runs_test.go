@@ -68,6 +68,7 @@ func TestScenarios(t *testing.T) {
 		"transfer":        TopicHealthy,
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowIf(t, name != "lost-write")
 			run := scenariotest.Run(t, name)
 			s := storyOf(t, run, scenario.LogOptions{Level: "INFO"})
 			if got := s.Findings[0].Topic; got != first {

@@ -7,10 +7,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // Lines with only a time of day keep their intervals, also across midnight and between files, and get no date.
 func TestTimesOfDay(t *testing.T) {
+	tier.Slow(t)
 	const dated = "2006-01-02T15:04:05.000Z07:00"
 	for seed := range 60 {
 		random := rand.New(rand.NewPCG(0, uint64(seed)))

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 )
 
@@ -62,6 +63,7 @@ func replaced(t *testing.T, name string, opt Options, old, next func(string) err
 
 // The old file stays exactly if one of its stories begins none of the new ones, whatever their numbers and parents are.
 func TestOldFileStaysIfABranchWouldBeGone(t *testing.T) {
+	tier.Slow(t)
 	stays := 0
 	const seeds = 120
 	for seed := range uint64(seeds) {

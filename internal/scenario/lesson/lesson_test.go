@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 const example = `# What does a client know?
@@ -134,6 +135,7 @@ func TestCourse(t *testing.T) {
 
 // A task begins after the lesson's own commands, and only what the learner does from then on counts.
 func TestWhereTasksBegin(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster seed=2\nrun until leader\n"
 	const crashes = "#! One.\ncrash n1\nexpect state n1 CRASHED\n#! Two.\ncrash n2\nexpect state n2 CRASHED"
 	for _, c := range []struct{ lesson, run, last string }{

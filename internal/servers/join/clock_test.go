@@ -43,6 +43,7 @@ func wantWarnings(t *testing.T, r *Run, want ...string) {
 }
 
 func TestSkewAndDrift(t *testing.T) {
+	tier.Slow(t)
 	for i, c := range []struct {
 		name         string
 		ahead        time.Duration
@@ -72,6 +73,7 @@ func TestSkewAndDrift(t *testing.T) {
 
 // No line fits these clocks: NTP slews one back and forth.
 func TestDriftChanges(t *testing.T) {
+	tier.Slow(t)
 	w, n1, n2, n3 := three(t, 121*sec)
 	n2.warp = func(at time.Duration) time.Duration { return scale(3*ms, math.Sin(at.Seconds()/10)) }
 	w.lead(n1, 2, 20*ms, 40*sec, 20*ms, n2, n3)
@@ -105,6 +107,7 @@ func TestAsymmetricDelay(t *testing.T) {
 }
 
 func TestIdleClusterWithJitter(t *testing.T) {
+	tier.Slow(t)
 	w, n1, n2, n3 := three(t, 121*sec)
 	w.there, w.back, w.jitter = 10*ms, 10*ms, 3*ms
 	w.lead(n1, 2, 20*ms, 120*sec, 0, n2, n3)
@@ -114,6 +117,7 @@ func TestIdleClusterWithJitter(t *testing.T) {
 
 // n3 never talks to n1's second life or to n4, and the first leader dies.
 func TestLeadersChange(t *testing.T) {
+	tier.Slow(t)
 	w, n1, n2, n3 := three(t, 91*sec)
 	n1.dead = 30 * sec
 	again := w.restart(n1, 45*sec, 91*sec)
@@ -138,6 +142,7 @@ func TestLeadersChange(t *testing.T) {
 }
 
 func TestPausedMachine(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name        string
 		who         int
@@ -197,6 +202,7 @@ func TestSampledRecordings(t *testing.T) {
 
 // The follower's file is a short part of the time that the leader's covers, and the leader's anchors are thinned.
 func TestShortDumpOfLongRun(t *testing.T) {
+	tier.Slow(t)
 	w, n1, n2, _ := three(t, 301*sec)
 	w.lead(n1, 2, 20*ms, 300*sec, 4*ms, n2)
 	r := open(t, write(t, "n1.rsc", encode(t, w.batches(n1)...)), write(t, "n2.rsc", encode(t, w.batches(n2)[1000:1005]...)))
@@ -228,6 +234,7 @@ func TestSlowRequestDoesNotSpoilClocks(t *testing.T) {
 
 // TestRandomHistories has five servers with random clocks. Between terms, some restart, and some are cut off.
 func TestRandomHistories(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(6)) {
 		const terms, length = 6, 6 * sec
 		w := newWorld(t, seed, "n1", "n2", "n3", "n4", "n5")

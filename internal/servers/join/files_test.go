@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 )
@@ -42,6 +43,7 @@ func wantError(t *testing.T, want string, paths ...string) {
 }
 
 func TestHowBatchesAreSpreadDoesNotMatter(t *testing.T) {
+	tier.Slow(t)
 	w, n1, n2, n3 := busy(t)
 	whole := w.files()
 	want := w.verify(open(t, whole...))

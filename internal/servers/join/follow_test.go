@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // serve writes the batches of p when they end in the world, which begins at start. Each is written in two parts. It rotates the
@@ -73,6 +74,7 @@ func shutDown(procs ...*proc) {
 }
 
 func TestFollowThroughRotationAndRestart(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w, n1, n2, n3 := three(t, 30*sec)
 		n2.ahead, n3.ahead, n3.dead = time.Hour, -time.Hour, 8*sec
@@ -116,6 +118,7 @@ func TestFollowFindsRotatedFiles(t *testing.T) {
 
 // The files of n2 no longer grow, but it still answers.
 func TestFollowDoesNotWaitForSilentServer(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w, n1, n2, n3 := three(t, 20*sec)
 		w.lead(n1, 2, 20*ms, 20*sec, 20*ms, n2, n3)

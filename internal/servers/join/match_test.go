@@ -15,6 +15,7 @@ var retried = calls.Request{Term: 2, Position: calls.Position{Term: 2, Index: 90
 // TestTwins plays equal requests at about 10 s, in a cluster whose clocks are known. Each case returns the Receives that must be
 // linked, and those that must not.
 func TestTwins(t *testing.T) {
+	tier.Slow(t)
 	type (
 		ops     = []calls.Op
 		send    = func(at, answered time.Duration, err string) calls.Op
@@ -78,6 +79,7 @@ func TestTwins(t *testing.T) {
 
 // TestLossyNetworks loses requests, responses and batches at random. No link may be wrong, and few may be missing.
 func TestLossyNetworks(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(18)) {
 		w := newWorld(t, seed, "n1", "n2")
 		n1, n2 := w.start(0, 0, 20*sec), w.start(1, 0, 20*sec)

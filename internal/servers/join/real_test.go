@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/servers/join"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/skewtest"
+	"raftscope/internal/testing/tier"
 )
 
 // end names a Send or a Receive.
@@ -40,6 +41,7 @@ func links(t *testing.T, paths []string) (map[end]end, []join.Server) {
 
 // Real servers write, idle, lose their leader, and write again. All have the same clock, until the test changes their files.
 func TestRealServersWithWrongClocks(t *testing.T) {
+	tier.Slow(t)
 	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
 		c.Write(4, 50)
 		c.Sleep(20 * time.Second)

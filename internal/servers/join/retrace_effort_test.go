@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -26,6 +27,7 @@ func commands(first uint64, n int) (all []calls.Entry) {
 }
 
 func TestLargeBatchesReachTheSinkInSmallPortions(t *testing.T) {
+	tier.Slow(t)
 	s := &script{}
 	b := s.begin("b", calls.Follower)
 	for op := range calls.Op(50) {
@@ -64,6 +66,7 @@ func TestSnapshotsNextToALongLogAreAccepted(t *testing.T) {
 }
 
 func TestEndlessRestoresAreRefused(t *testing.T) {
+	tier.Slow(t)
 	s := &script{}
 	b := s.begin("b", calls.Follower)
 	s.call(b, calls.Store{Op: 1, Entries: commands(10, 4000)}, calls.Done{Op: 1})
@@ -76,6 +79,7 @@ func TestEndlessRestoresAreRefused(t *testing.T) {
 }
 
 func TestUnansweredRequestsHoldFewEntries(t *testing.T) {
+	tier.Slow(t)
 	events := func(requests calls.Op) int {
 		s := &script{}
 		b := s.begin("b", calls.Follower)

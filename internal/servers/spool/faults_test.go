@@ -24,6 +24,7 @@ func on(d *disktest.Disk, o Options) Options {
 const large = 1_000_000
 
 func TestDiskFailsAndRecovers(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		fault disktest.Fault
 		want  error
@@ -63,6 +64,7 @@ func TestDiskFailsAndRecovers(t *testing.T) {
 }
 
 func TestSlowDiskLeavesLongStretches(t *testing.T) {
+	tier.Slow(t)
 	bubble(t, func(t *testing.T, _, path string) {
 		var d disktest.Disk
 		s := start(t, path, on(&d, Options{}))

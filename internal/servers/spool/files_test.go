@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 func TestRestartAppends(t *testing.T) {
@@ -56,6 +57,7 @@ func TestCompresses(t *testing.T) {
 }
 
 func TestRestartCutsTornFrame(t *testing.T) {
+	tier.Slow(t)
 	first, second := frame(1, 100), frame(2, 100)
 	file := slices.Concat([]byte(calls.Magic), first, second)
 	bubble(t, func(t *testing.T, _, path string) {
@@ -121,6 +123,7 @@ func TestOtherFileStays(t *testing.T) {
 }
 
 func TestSecondSpoolWaitsForTheFirst(t *testing.T) {
+	tier.Slow(t)
 	bubble(t, func(t *testing.T, dir, path string) {
 		first := start(t, path, Options{})
 		second, err := tryStart(t, path, Options{})
@@ -175,6 +178,7 @@ func TestNamesSortAfterClockStepsBack(t *testing.T) {
 }
 
 func TestDiskMax(t *testing.T) {
+	tier.Slow(t)
 	bubble(t, func(t *testing.T, dir, path string) {
 		s := start(t, path, Options{DiskMax: diskMin, MemoryMax: 100_000})
 		put := func(count int) {
@@ -240,6 +244,7 @@ func TestDeletesOnlyItsOwnFiles(t *testing.T) {
 }
 
 func TestLeavesRoomOnTheDisk(t *testing.T) {
+	tier.Slow(t)
 	bubble(t, func(t *testing.T, dir, path string) {
 		const size, others = 10 << 20, 7 << 20
 		s := start(t, path, Options{space: func(string) (int64, int64) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 func wantRecent(t *testing.T, s *server, after Cursor, want string) Cursor {
@@ -100,6 +101,7 @@ func TestLargeDumpKeepsItsEnd(t *testing.T) {
 }
 
 func TestManySmallDumps(t *testing.T) {
+	tier.Slow(t)
 	bubble(t, func(t *testing.T, dir, path string) {
 		s := start(t, path, Options{OnlyDumps: true})
 		s.put(1, 100)

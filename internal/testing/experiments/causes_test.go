@@ -20,6 +20,7 @@ const (
 // TestCauses removes what each claim blames, and expects half the wait. The claims must also name nine of ten faults and limits
 // that matter, or else saying nothing would pass. The judge must reject nine of ten wrong blames, or else saying anything would.
 func TestCauses(t *testing.T) {
+	tier.Slow(t)
 	var matter, named int
 	claims := tally{}
 	controls := tally{}
@@ -207,6 +208,7 @@ func (e *trial) names(fault []factor) bool {
 
 // TestRareClusters has seeds with coincidences that the first 200 lack.
 func TestRareClusters(t *testing.T) {
+	tier.Slow(t)
 	for i, seed := range []int{6041, 5030, 5074, 6155, 6161, 7027, 7089, 7187, 8068, 9141, 9146, 9183, 10188, 11092, 12026, 13075, 14125, 14175, 15039} {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SampleFew(t, i)
@@ -228,6 +230,7 @@ func (e *trial) checkClaims() {
 
 // TestMisleadingClusters has waits that overlap something slow, which is not their cause.
 func TestMisleadingClusters(t *testing.T) {
+	tier.Slow(t)
 	joining := func(limits ...factor) cluster {
 		return cluster{
 			leader: "n1", options: "nodes=1 TrailingLogs=5 rpc-timeout=10s snapshot-size=100MB", client: "rate=5", length: 10 * time.Second,

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -16,6 +17,7 @@ import (
 
 // TestClaims shares one run of each cluster between the experiments on figures, periods, health, windows and the past.
 func TestClaims(t *testing.T) {
+	tier.Slow(t)
 	eachCluster(t, func(t *testing.T, c cluster) {
 		c.length += time.Second // so that the last fault can get stuck
 		end := c.run(t)
@@ -26,6 +28,7 @@ func TestClaims(t *testing.T) {
 
 // TestClaimsInRareRuns has what the generator does not draw.
 func TestClaimsInRareRuns(t *testing.T) {
+	tier.Slow(t)
 	const (
 		load = "\nrun until leader; client rate=10 set=1; advance 1s; "
 		thin = "bandwidth=100Mbit rpc-timeout=10s"

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/rundiff"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -56,6 +57,7 @@ func allSaid(t *testing.T, v replay.View) string {
 
 // With retries, the write that begins first need not end first.
 func TestSlowWritesAreWithinTheirTime(t *testing.T) {
+	tier.Slow(t)
 	v := runScenario(t, "cluster leader=n1\nrun until leader\nclient rate=15 set=1 retry=on; advance 1s; crash n1 n2 for=2s; advance 8s")
 	r := readRun(t, v)
 	slow := r.Writes.Slow[0]

@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftscope"
@@ -14,19 +15,29 @@ import (
 	"raftscope/replay"
 )
 
-// Run returns the timeline of a scenario that ships with raftscope. It skips the test under the race
-// detector, which makes runs differ.
+// shipped has the timelines that Run has returned, by name.
+var shipped sync.Map
+
+// Run returns the timeline of a scenario that ships with raftscope. A package's tests share it, so they must not change it.
+// It skips the test under the race detector, which makes runs differ.
 func Run(t testing.TB, name string) *replay.Timeline {
 	t.Helper()
+	if known, ok := shipped.Load(name); ok {
+		return known.(*replay.Timeline)
+	}
+
 	in, err := raftscope.Scenarios.Open(name + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer in.Close()
-	return run(t, name, in)
+
+	timeline := run(t, name, in)
+	shipped.Store(name, timeline)
+	return timeline
 }
 
-// Lines is Run for the text of a scenario.
+// Lines is Run for the text of a scenario. Each call makes a new timeline.
 func Lines(t testing.TB, text string) *replay.Timeline {
 	t.Helper()
 	return run(t, "test", strings.NewReader(text))

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 var inTmux = flag.Bool("tmux", false, "play the stories in tmux")
@@ -30,6 +31,7 @@ func play(t *testing.T, story string, tmux bool) error {
 
 // TestStoriesFail plays stories that must not pass.
 func TestStoriesFail(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	tests := []struct{ name, story, want string }{
 		{"unknown command", "strat keys\n", `line 1: got "strat", expected a command: one of await `},

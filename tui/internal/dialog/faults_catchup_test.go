@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
 func TestNeedSnapshot(t *testing.T) {
+	tier.Slow(t)
 	for lines, possible := range map[string]bool{
 		"run until idle":                true,
 		"client rate=300; advance 1s":   true,

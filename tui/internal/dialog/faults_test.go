@@ -235,6 +235,7 @@ func TestCopyIsNoRequest(t *testing.T) {
 
 // What the menu says about an election comes true.
 func TestElections(t *testing.T) {
+	tier.Slow(t)
 	said := map[string]int{}
 	for _, lines := range []string{
 		"run until idle",

@@ -40,6 +40,7 @@ func hostileDialogs(text string) []Dialog {
 
 // All lines of a dialog have the right width, and none of them controls the terminal.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	colors := &theme.New(theme.Dark).Palette
 	for _, text := range hostile {
 		for n, d := range hostileDialogs(text) {

@@ -16,6 +16,7 @@ import (
 
 	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -120,6 +121,7 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 }
 
 func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
+	tier.Slow(t)
 	titles := regexp.MustCompile(`(?m)^ +name( \(1–6 of 19\))?  +clusters  +commands(  +scenario)?(  +what goes wrong)? *$`)
 	for _, found := range [][]random.Found{{{Name: "x"}}, slices.Repeat([]random.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
 		for w := widthMin; w < 100; w++ {
@@ -144,6 +146,7 @@ func TestGrowth(t *testing.T) {
 
 // The folder of a search can come from anywhere.
 func TestHostileTextsAtAllSizes(t *testing.T) {
+	tier.Slow(t)
 	bad := "\x1b[2J\u202e\a\xff世界" + strings.Repeat("x", 1000)
 	p := recorded(t)
 	p.Dir, p.Shard, p.Coverage[0].Fault, p.Coverage[1].Covered = bad, bad, bad, 1<<40

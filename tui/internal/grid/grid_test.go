@@ -24,6 +24,9 @@ func TestScreenKeepsItsShape(t *testing.T) {
 		for i, text := range hostile {
 			for x := -3; x < size[0]+2; x++ {
 				isHuge, atEdge := len(text) > 1000, x == -1 || x == 0 || x == size[0]-1
+				if isHuge && tier.Quick() {
+					continue
+				}
 				if isHuge && !atEdge && !tier.Full() {
 					continue
 				}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane/cluster"
@@ -151,6 +152,7 @@ func TestSelectedCellIsUnderlined(t *testing.T) {
 
 // Under load, both views have room for the contents, and say how far a lagging log reaches.
 func TestLoad(t *testing.T) {
+	tier.Slow(t)
 	s := sceneAt(t, run(t, "cluster seed=1\nrun until leader n2\nclient rate=400\nrun until last n3 >= 120\ncut n3 | n1 n2\nadvance 300ms\n"), "")
 	for _, w := range []int{80, 120} {
 		got := drawn(s, w, 20)

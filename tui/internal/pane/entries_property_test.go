@@ -89,6 +89,7 @@ func TestEveryFaultVerbIsTried(t *testing.T) {
 
 // All faults are visible together, at each step and width. Then each one is gone with its end.
 func TestActiveFaultsAreVisible(t *testing.T) {
+	tier.Slow(t)
 	const together = 6
 	for first := 0; first < len(lastingFaults); first += together {
 		faults := lastingFaults[first:min(first+together, len(lastingFaults))]
@@ -132,6 +133,7 @@ func TestActiveFaultsAreVisible(t *testing.T) {
 
 // A fault of few operations is visible until these have ended.
 func TestPassingFaults(t *testing.T) {
+	tier.Slow(t)
 	for _, test := range []struct{ before, after, words string }{
 		{"drop append-rpc n1>n2 count=1", "write n1 set x 1 wait ; advance 15s", "drops append-rpc to n2"},
 		{"delay append n2 by=1s count=1 ; write n1 set x 1 wait ; advance 50ms", "advance 2s", "slow disk"},
@@ -213,6 +215,7 @@ var (
 
 // Entries at which the nodes differ are folded last, and a wider window never shows fewer entries.
 func TestDifferencesAreFoldedLast(t *testing.T) {
+	tier.Slow(t)
 	for i, size := range []struct{ nodes, writes int }{{3, 7}, {5, 3}, {9, 5}, {3, 30}, {5, 12}, {7, 1}} {
 		t.Run(fmt.Sprint(size.nodes, "x", size.writes), func(t *testing.T) {
 			tier.QuickIf(t, i < 2)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -100,6 +101,7 @@ func TestLostStart(t *testing.T) {
 
 // TestAnySize draws and uses the panes at many sizes. Exactly one row may have the cursor.
 func TestAnySize(t *testing.T) {
+	tier.Slow(t)
 	verbs := []keys.Verb{pane.Up, pane.Fold, pane.PageUp, pane.Top, pane.Open, pane.Down, pane.Unfold, pane.PageDown, pane.Bottom}
 	tl := timelinetest.Of(t, script([]string{"n1", "n2", "n3"}, 104, 9_998, "set x=1", "set x=2", "set x=3", strings.Repeat("x", 1<<20)).Events)
 	for _, part := range []int{0, 1, 3, 4} {

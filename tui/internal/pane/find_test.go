@@ -101,6 +101,7 @@ func TestNext(t *testing.T) {
 // An index finds all matches, including those of later events, wherever the first request
 // was.
 func TestIndex(t *testing.T) {
+	tier.Slow(t)
 	events := recordertest.Workload(6000)
 	for _, text := range filters {
 		for _, near := range []int{0, 2500, 4999} {

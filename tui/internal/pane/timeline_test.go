@@ -80,6 +80,7 @@ func TestClick(t *testing.T) {
 
 // Nothing in a recording leaves the row, at any size.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	s := recordertest.New()
 	for i, name := range []string{strings.Repeat("節", 1<<16), "\x1b[31mred", "", "é́"} {
 		node := s.Born("node", name, 1, "", name, "")

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
@@ -42,6 +43,7 @@ func TestJoin(t *testing.T) {
 
 // TestSplitIsTheGrammars checks that SplitLine finds as many commands as the grammar.
 func TestSplitIsTheGrammars(t *testing.T) {
+	tier.Slow(t)
 	for _, line := range golden.Lines(t) {
 		checkSplit(t, line)
 	}

@@ -206,6 +206,7 @@ func (m maker) command() grammar.Command {
 
 // TestGeneratedLines types random commands, each verb several times.
 func TestGeneratedLines(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	m := maker{rand.New(rand.NewSource(7))}
 	seen, tried := map[string]int{}, map[string]bool{}
@@ -221,6 +222,7 @@ func TestGeneratedLines(t *testing.T) {
 }
 
 func TestEveryVerbIsCompleted(t *testing.T) {
+	tier.Slow(t)
 	tried := map[string]bool{}
 	for _, v := range grammar.Verbs() {
 		commands := strings.Split(v.Example, " ; ")

@@ -38,6 +38,7 @@ func corpus(t testing.TB) (lines []string) {
 // be an error. At each position, a candidate must lead to the rest of the word, unless it is free
 // text.
 func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	lines := corpus(t)
 	if len(lines) < 300 {
@@ -58,6 +59,7 @@ func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 
 // A group of nodes is completed wherever it is valid, and nowhere else.
 func TestGroupsAreCompleted(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, before := range []string{"crash ", "stop ", "restart ", "freeze ", "snapshot ", "cut ", "cut n1 | ", "elect ", "transfer ", "print ", "step "} {
 		for _, group := range []string{"all", "followers", "majority", "minority"} {
@@ -154,6 +156,7 @@ func texts(r Completions) (out []string) {
 
 // TestWhatIsOfferedParses builds lines from candidates only.
 func TestWhatIsOfferedParses(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	rnd := rand.New(rand.NewSource(1))
 	whole := map[string]int{}

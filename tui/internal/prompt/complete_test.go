@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -238,6 +239,7 @@ func wrongAt(p grammar.Parser, line string) error {
 }
 
 func TestKindIsOnlyOfferedIfOneFits(t *testing.T) {
+	tier.Slow(t)
 	for line, want := range map[string]bool{
 		"break move:RELEASED>leader ":       false,
 		"break state:leader move:>writing ": false,

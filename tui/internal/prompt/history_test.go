@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestPrevAndNext(t *testing.T) {
@@ -65,6 +67,7 @@ func TestPrevAndNext(t *testing.T) {
 }
 
 func TestBounds(t *testing.T) {
+	tier.Slow(t)
 	h := &History{}
 	for i := range historyMax + 50 {
 		h.Add(fmt.Sprint("step ", i))

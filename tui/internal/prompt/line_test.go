@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/grid"
 )
@@ -72,6 +73,7 @@ func TestReplace(t *testing.T) {
 
 // TestRandomEditing checks that the rows are always clean and contain the cursor.
 func TestRandomEditing(t *testing.T) {
+	tier.Slow(t)
 	rnd := rand.New(rand.NewSource(3))
 	keys := strings.Fields("left right home end bs del ^w ^u ^k ^y alt-b alt-f alt-d space a b é 日 \u0301 \U0001f468 \u200d \U0001f1e9 \ufe0f \" ; \u05d0")
 	l := &Line{}

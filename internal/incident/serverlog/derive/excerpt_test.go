@@ -367,6 +367,7 @@ func (x *excerpt) judgeCounts(story *serverlog.Story, verdict verdictFunc) {
 
 // TestExcerptsTellTheTruth cuts random spans, servers and levels out of the logs of runs. No finding may contradict its run.
 func TestExcerptsTellTheTruth(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -193,6 +193,7 @@ func TestMouse(t *testing.T) {
 
 // In a long run, keys and drawings do not wait until the filter has seen all events.
 func TestLong(t *testing.T) {
+	tier.Slow(t)
 	tl := timelinetest.Large(t, 1<<15)
 	s := scene(tl.View())
 	s.Filter = filter(t, tl, "set key1 1")
@@ -217,6 +218,7 @@ func TestLong(t *testing.T) {
 
 // Whatever a recording contains, it stays in its cells and is no escape sequence.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	script := recordertest.New()
 	for _, text := range []string{"set \x1b[31mred", "e\u0301\u202eevil\u2066", "漢字 set 値", strings.Repeat("x", 1<<20), "\xff\xfe", "a\tb\nc"} {
 		id := script.Born("append", text, 1, "", text, text)
@@ -308,6 +310,7 @@ func TestSelectLate(t *testing.T) {
 // The cockpit only asks for more work after a message. So once the view is not busy, drawing must not make it busy again.
 // That depends on the slice in which the last events are checked, so the runs have many lengths.
 func TestNothingLeftForDrawing(t *testing.T) {
+	tier.Slow(t)
 	all := recordertest.Workload(6000)
 	for i := range tier.Size(40) {
 		n := 4000 + 50*i

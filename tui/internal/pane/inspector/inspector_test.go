@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -108,6 +109,7 @@ func TestScroll(t *testing.T) {
 
 // Whatever a recording contains, the result is a text without control characters, of any size.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	const text = "a\x1b[31mb\tc\u202ed\u0301e漢字👩‍👩‍👧\xff\"\n"
 	sc := recordertest.New()
 	root := sc.Born("exec", strings.Repeat("n", 90), 1, "", "48210377", strings.Repeat("漢", 1<<18))

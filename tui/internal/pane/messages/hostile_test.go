@@ -14,6 +14,7 @@ import (
 
 // TestHostile draws runs that make no sense in all sizes, while keys are pressed. Exactly one row is marked.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	verbs := slices.Concat(Keys.Bindings, pane.Motion.Bindings)
 	for seed := range uint64(tier.Size(10)) {
 		r := rand.New(rand.NewPCG(seed, 0))

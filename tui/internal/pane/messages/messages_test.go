@@ -75,6 +75,7 @@ func TestClock(t *testing.T) {
 
 // TestCrossings checks that two messages between the same nodes cross in the picture exactly if they do so in time.
 func TestCrossings(t *testing.T) {
+	tier.Slow(t)
 	found := 0
 	for _, m := range moments {
 		tl := scenariotest.Run(t, m.scenario)

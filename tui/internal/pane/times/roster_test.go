@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -65,6 +66,7 @@ func writesIn(v replay.View, span latency.Span) (all []sm.ID) {
 }
 
 func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, troubled)
 	long := windowtest.Roll(t, whole, 500, nil).Newest()
 	if window.Has(long.View(), whole.AtTime(4e9).Events()) {
@@ -147,6 +149,7 @@ func TestLongListSaysThatItIsBounded(t *testing.T) {
 
 // The cursor can reach every row at every size, and a click on its row keeps it there.
 func TestCursorIsAlwaysVisible(t *testing.T) {
+	tier.Slow(t)
 	s := scene(scenariotest.Lines(t, troubled).View())
 	for _, size := range [][2]int{{60, 5}, {60, 7}, {80, 14}, {100, 18}, {200, 30}} {
 		p := &times.Pane{}

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -65,6 +66,7 @@ func hostile(tb testing.TB) *replay.Timeline {
 // Whatever a recording contains, and whatever the size, the result is a screen without control
 // characters.
 func TestHostile(t *testing.T) {
+	tier.Slow(t)
 	tl := hostile(t)
 	verbs := []keys.Verb{pane.Down, pane.Unfold, pane.Bottom, pane.Unfold, pane.Open, pane.PageUp, pane.Fold, pane.Fold, pane.Fold, pane.PageDown}
 	for _, id := range []sm.ID{0, 1, 2, 3, 700, 1003, 1504, 1 << 40} {
@@ -94,6 +96,7 @@ func TestHostile(t *testing.T) {
 
 // Of a machine with a hundred thousand effects, a few are rows. You can ask for more.
 func TestManyEffects(t *testing.T) {
+	tier.Slow(t)
 	sc := recordertest.New()
 	root := sc.Born("exec", "n1", 1, "", "1", "set x 1")
 	for range 100_000 {

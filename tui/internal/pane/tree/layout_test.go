@@ -27,6 +27,7 @@ func eachStep(t *testing.T, do func(t *testing.T, s *pane.Scene, step int)) {
 	for seed := range 20 {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.Sample(t, seed)
+			tier.SlowIf(t, seed > 0)
 			tl := scenariotest.Lines(t, scenariotest.Troubled(uint64(seed)))
 			end := tl.View()
 			roots := slices.Concat(end.ByKind(catalog.Exec), end.ByKind(catalog.Election), end.ByKind(catalog.Node)[:1])
@@ -184,6 +185,7 @@ var sizes = [...][2]int{{80, 7}, {80, 11}, {87, 12}, {100, 12}, {100, 17}, {113,
 
 // Every mark on the axis stands at the time of its event, and nothing covers a bar.
 func TestAxisOnlyHasTime(t *testing.T) {
+	tier.Slow(t)
 	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
 		size := sizes[step%len(sizes)]
 		d := drawingOf(s, size[0], size[1])
@@ -229,6 +231,7 @@ func TestRowsHaveNamesAndStates(t *testing.T) {
 
 // No row has fewer words in a wider pane, the axis is no shorter, and from the full width on the words stay the same.
 func TestWiderShowsNoLess(t *testing.T) {
+	tier.Slow(t)
 	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
 		if step%3 != 1 { // each takes dozens of drawings
 			return

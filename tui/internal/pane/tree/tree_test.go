@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -163,6 +164,7 @@ func TestCursor(t *testing.T) {
 
 // A tree that was drawn at other moments looks like a new one.
 func TestEveryMoment(t *testing.T) {
+	tier.Slow(t)
 	tl := timelinetest.Recorded(t, "../testdata/truncation.rsc")
 	v := tl.View()
 	for _, m := range []*replay.Machine{v.Exec(5).Machine, v.Nth(catalog.Truncate, 1).Machine, v.Nth(catalog.Election, 2).Machine, nil} {
