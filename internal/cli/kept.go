@@ -6,9 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
-	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/save/kept"
@@ -16,9 +14,7 @@ import (
 
 func keptRuns() kept.Dir { return kept.Dir(userfile.State("runs")) }
 
-func isKept(path string) bool {
-	return kept.Dir(filepath.Dir(fsutil.Absolute(path))) == keptRuns()
-}
+func isKept(path string) bool { return keptRuns().Has(path) }
 
 const keptTime = "Jan 2 15:04"
 

@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"slices"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
@@ -77,11 +77,12 @@ func sameBranches(a, b save.Investigation) bool {
 // previous ends the name that the old copy has until the new one is complete.
 const previous = ".old"
 
-// replace starts the file again. The old copy moves aside and the new one never moves, because Windows cannot rename an open file.
+// replace starts the file again. The old copy moves aside and the new one never moves, because Windows cannot rename a file
+// that is being written.
 func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	c.Close()
 	opt := c.From.Options(work)
-	os.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
+	fsutil.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
 	file, err := save.Begin(c.Path, work.Main().Run.Timeline(), opt)
 	if err == nil {
 		c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
@@ -90,12 +91,12 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	if err != nil {
 		c.Close()
 		if file != nil { // a part of the events, without the notes, would only take the room of other runs
-			os.Remove(c.Path)
+			fsutil.Remove(c.Path)
 		}
 		RestoreBackup(c.Path)
 		return err
 	}
-	os.Remove(c.Path + previous)
+	fsutil.Remove(c.Path + previous)
 	return nil
 }
 
@@ -118,7 +119,7 @@ func (c *Copy) checkSize() error {
 }
 
 // RestoreBackup puts the last complete copy back at path, if a Copy was interrupted while it wrote another one.
-func RestoreBackup(path string) { os.Rename(path+previous, path) }
+func RestoreBackup(path string) { fsutil.Rename(path+previous, path) }
 
 // Close closes the file. A later Update starts it again.
 func (c *Copy) Close() {

@@ -36,45 +36,71 @@ const (
 	Discarded
 )
 
-// Dir is the folder with the runs of the last cockpits. It is empty if the user has no home.
+// Dir is the folder with the runs of the last cockpits. It is empty if the user has no home. While nothing can be written there,
+// the user's runs in the temporary folder count as its own.
 type Dir string
+
+// temporaryPrefix begins the names of a slot's files in the temporary folder.
+const temporaryPrefix = "raftscope-"
 
 // Slot is the place of one cockpit's run.
 type Slot struct {
-	Path string
-	in   Dir // empty in the temporary folder
-	lock *os.File
+	Path        string
+	of          Dir
+	isTemporary bool
+	lock        *os.File
 }
 
 // NewSlot reserves a place for a run. If the folder is unusable, that is in the temporary one.
 func (k Dir) NewSlot() (*Slot, error) {
-	name := time.Now().Format("20060102-150405") + "-*" + lockEnd
-	os.MkdirAll(string(k), 0o700) // CreateTemp notices a failure
 	k.prune()
-	lock, err := os.CreateTemp(string(k), name)
+
+	folder := string(k)
+	name := time.Now().Format("20060102-150405") + "-*" + lockEnd
+	isTemporary := !k.isWritable()
+	if isTemporary {
+		folder = os.TempDir()
+		name = temporaryPrefix + name
+	}
+
+	lock, err := os.CreateTemp(folder, name)
 	if err != nil {
-		if lock, err = os.CreateTemp("", "raftscope-"+name); err != nil {
-			return nil, err
-		}
-		k = ""
+		return nil, err
 	}
 	fsutil.Lock(lock.Fd()) // without locks, the run counts as the newest kept one
-	return &Slot{Path: strings.TrimSuffix(lock.Name(), lockEnd) + unsavedEnd, in: k, lock: lock}, nil
+	return &Slot{Path: stem(lock.Name()) + unsavedEnd, of: k, isTemporary: isTemporary, lock: lock}, nil
+}
+
+// isWritable creates the folder if necessary, and reports whether it takes a new file.
+func (k Dir) isWritable() bool {
+	probe, err := fsutil.CreateNameless(string(k))
+	if err != nil {
+		return false
+	}
+	probe.Close()
+	return true
+}
+
+// Has reports whether a path is in the folder, or is that of a run in the temporary one.
+func (k Dir) Has(path string) bool {
+	folder := filepath.Dir(fsutil.Absolute(path))
+	isTemporary := folder == fsutil.Absolute(os.TempDir()) && isSlotName(filepath.Base(path), temporaryPrefix, unsavedEnd)
+	return isTemporary || Dir(folder) == k
 }
 
 // Release turns the run into a kept one, or removes it.
 func (s *Slot) Release(exit Exit) {
 	switch {
-	case exit == Discarded, exit == Quit && s.in == "":
-		os.Remove(s.Path)
+	case exit == Discarded, exit == Quit && s.isTemporary:
+		fsutil.Remove(s.Path)
 	case exit == Quit:
-		os.Rename(s.Path, stem(s.Path)+savedEnd)
+		fsutil.Rename(s.Path, stem(s.Path)+savedEnd)
 	}
 	fsutil.Unlock(s.lock.Fd())
 	if s.lock.Close(); !exists(s.Path) {
 		os.Remove(s.lock.Name())
 	}
-	s.in.prune()
+	s.of.prune()
 }
 
 // Run is the run of a cockpit that has ended.
@@ -106,14 +132,33 @@ func (k Dir) Runs() (runs []Run, open int) {
 func (r Run) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
 
 // files returns the files of all slots with one end. It leaves out those that the user has put there.
-func (k Dir) files(end string) (paths []string) {
-	entries, _ := os.ReadDir(string(k))
+func (k Dir) files(end string) []string {
+	paths := slotFiles(string(k), "", end)
+	temporary := slices.DeleteFunc(slotFiles(os.TempDir(), temporaryPrefix, end), isOfAnotherUser)
+	if len(temporary) == 0 || k.isWritable() {
+		return paths
+	}
+	return append(paths, temporary...)
+}
+
+func slotFiles(folder, prefix, end string) (paths []string) {
+	entries, _ := os.ReadDir(folder)
 	for _, e := range entries {
-		if ours, _ := filepath.Match("[0-9]???????-??????-[0-9]*"+end, e.Name()); ours && e.Type().IsRegular() {
-			paths = append(paths, filepath.Join(string(k), e.Name()))
+		if e.Type().IsRegular() && isSlotName(e.Name(), prefix, end) {
+			paths = append(paths, filepath.Join(folder, e.Name()))
 		}
 	}
 	return paths
+}
+
+func isSlotName(name, prefix, end string) bool {
+	matches, _ := filepath.Match(prefix+"[0-9]???????-??????-[0-9]*"+end, name)
+	return matches
+}
+
+func isOfAnotherUser(path string) bool {
+	info, err := os.Lstat(path)
+	return err != nil || !fsutil.IsMine(info)
 }
 
 // stem returns the path of a slot's file without its end.

@@ -82,3 +82,43 @@ func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
 		t.Errorf("got %v, want %d runs with %s", runs, RunsMax, first)
 	}
 }
+
+func TestRunsWithoutAWritableHome(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "file")
+	os.WriteFile(file, nil, 0o600) // even root cannot create a folder in it
+
+	for name, k := range map[string]Dir{"no home": "", "unwritable": Dir(filepath.Join(file, "runs"))} {
+		t.Run(name, func(t *testing.T) {
+			temporary := t.TempDir()
+			t.Setenv("TMPDIR", temporary)
+			t.Setenv("TMP", temporary)
+
+			newest := ""
+			for i := range RunsMax + 2 {
+				s, err := k.NewSlot()
+				if err != nil {
+					t.Fatal(err)
+				}
+				ended := time.Now().Add(time.Duration(i) * time.Minute)
+				os.WriteFile(s.Path, []byte("x"), 0o600)
+				os.Chtimes(s.Path, ended, ended)
+				s.Release(Interrupted)
+				newest = s.Path
+			}
+
+			if runs, _ := k.Runs(); len(runs) != RunsMax || runs[0].Path != newest || !k.Has(newest) {
+				t.Errorf("got %v, want %d runs that begin with %s", runs, RunsMax, newest)
+			}
+			if k.Has(filepath.Join(temporary, "mine.rsc")) {
+				t.Error("the user's own file counts as a kept run")
+			}
+
+			if err := os.Chown(newest, os.Geteuid()+1, -1); err != nil {
+				return // only root may give a file away
+			}
+			if runs, _ := k.Runs(); len(runs) != RunsMax-1 {
+				t.Errorf("got %v, although another user owns %s", runs, newest)
+			}
+		})
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/save"
 )
 
@@ -24,13 +25,13 @@ func (k Dir) Expiring() []Surplus {
 }
 
 // Warned starts the run's Grace. If that fails, the run stays, and Expiring returns it again.
-func (r Surplus) Warned() { os.WriteFile(stem(r.Path)+warnedEnd, nil, 0o600) }
+func (r Surplus) Warned() { fsutil.WriteBytes(stem(r.Path)+warnedEnd, true, nil, 0o600) }
 
 // prune removes the runs beyond the limits that may go, and the files that belong to no run.
 func (k Dir) prune() {
 	for _, r := range k.surplus() {
 		if r.Has.Empty() || isOlder(stem(r.Path)+warnedEnd, Grace) {
-			os.Remove(r.Path)
+			fsutil.Remove(r.Path)
 		}
 	}
 	for _, path := range append(k.files(lockEnd), k.files(warnedEnd)...) {
