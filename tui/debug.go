@@ -46,7 +46,7 @@ func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) 
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
 func (m *Model) suspendFor(d debugger.Delve, then sequel) {
-	m.spawn(tea.Exec(&foreground{ctx: m.ctx, delve: d}, func(err error) tea.Msg {
+	m.spawn(pane.Exec(&foreground{ctx: m.ctx, delve: d}, func(err error) tea.Msg {
 		return resumeMsg(func() {
 			switch {
 			case errors.Is(err, context.Canceled):

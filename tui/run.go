@@ -27,7 +27,8 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
 	m.stats.on = opt.Stats != nil
-	_, err = pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond)).Run()
+	p := pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond))
+	err = pane.RunAsJob(p, opt.Out)
 	if errors.Is(err, tea.ErrProgramPanic) {
 		m.keep() // Update may have added notes or branches before it panicked
 	}

@@ -6,7 +6,10 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 
 	"raftscope/internal/testing/tier"
@@ -65,6 +68,36 @@ func TestCtrlZSuspendsAJob(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := pressCtrlZ(t, "set -m; "+job+"; echo in the shell; read line; fg")
 			p.await("in the shell")
+
+			p.typed("")
+			until(t, "the screen to return", func() bool { return strings.Count(p.out.String(), entersScreen) > 1 })
+
+			p.quits()
+			p.ended(statusOK)
+		})
+	}
+}
+
+func TestSignalsSuspendAJob(t *testing.T) {
+	const script = `set -m; sh -c 'echo $$ > pid; exec "$0"' "$0"; stty sane; echo in the shell; read line; fg`
+	for name, stop := range map[string]syscall.Signal{"TSTP": syscall.SIGTSTP, "STOP": syscall.SIGSTOP} {
+		t.Run(name, func(t *testing.T) {
+			cmd := exec.Command("sh", "-c", script, os.Args[0])
+			cmd.Dir = t.TempDir()
+			p := startCommand(t, realCockpit, cmd)
+			go io.Copy(&p.out, p.tty)
+			p.await(entersScreen)
+
+			text, _ := os.ReadFile(filepath.Join(cmd.Dir, "pid"))
+			pid, err := strconv.Atoi(strings.TrimSpace(string(text)))
+			if err != nil {
+				t.Fatal(err)
+			}
+			syscall.Kill(pid, stop)
+			p.await("in the shell")
+			if stop == syscall.SIGTSTP && !strings.Contains(p.out.String(), leavesScreen) {
+				t.Error("the shell has got the cockpit's screen")
+			}
 
 			p.typed("")
 			until(t, "the screen to return", func() bool { return strings.Count(p.out.String(), entersScreen) > 1 })

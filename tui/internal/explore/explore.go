@@ -47,7 +47,7 @@ func Run(ctx context.Context, progress func() random.Progress, done <-chan struc
 		}
 	}()
 	p := pane.NewProgram(ctx, newModel(progress, opt), os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFPS(20))
-	if _, err := p.Run(); err != nil && !(errors.Is(err, tea.ErrProgramKilled) && ctx.Err() != nil) {
+	if err := pane.RunAsJob(p, opt.Out); err != nil && !(errors.Is(err, tea.ErrProgramKilled) && ctx.Err() != nil) {
 		return fmt.Errorf("show the search: %w", err)
 	}
 	return nil

@@ -2,6 +2,7 @@ package pane
 
 import (
 	"errors"
+	"sync/atomic"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -14,5 +15,19 @@ func Suspend() (tea.Cmd, error) {
 	if !hasJobControl() {
 		return nil, errNoJobControl
 	}
-	return tea.Suspend, nil
+	return suspend, nil
+}
+
+// terminalIsLent is set while a command of Exec runs. It is global, like the signals that depend on it.
+var terminalIsLent atomic.Bool
+
+// Exec is tea.Exec for a program that may handle job control. Such a program gets no messages while the command runs.
+func Exec(c tea.ExecCommand, done tea.ExecCallback) tea.Cmd { return tea.Exec(borrower{c}, done) }
+
+type borrower struct{ tea.ExecCommand }
+
+func (b borrower) Run() error {
+	terminalIsLent.Store(true)
+	defer terminalIsLent.Store(false)
+	return b.ExecCommand.Run()
 }
