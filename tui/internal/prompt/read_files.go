@@ -24,7 +24,7 @@ func ReadSave(r *grammar.Reader) debugger.SaveRequest {
 	r.OfferFree(file, words.AnyText)
 	r.Take()
 	s := debugger.SaveRequest{
-		File:  file.Text,
+		File:  expandHome(file.Text),
 		All:   r.Word(allWord, "each branch, with its number in the name"),
 		Force: r.Word(forceWord, "replace an existing file"),
 	}
@@ -66,7 +66,7 @@ func ReadDrawing(r *grammar.Reader) (d Drawing) {
 	case !isPicture(file.Text):
 		r.Err = r.Unknown(file, strings.Join(draw.Views(), ", ")+" or a file that ends in .svg or .png", draw.Views())
 	default:
-		d.File = r.Take().Text
+		d.File = expandHome(r.Take().Text)
 		rest()
 	}
 	return d
