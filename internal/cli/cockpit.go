@@ -71,6 +71,7 @@ const hungAfter = 5 * time.Second
 // leaves the terminal usable.
 func (p *cockpit) show(ctx context.Context, src tui.Source) error {
 	if src.Saver != nil {
+		src.Saver.IsOriginal = p.s.files.IsOriginal
 		defer src.Saver.ListSaved(p.s.out)
 	}
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
@@ -166,6 +167,10 @@ func (r liveRun) base() string {
 // showLive starts a cluster and shows it until the user quits. Then it stops all clusters
 // and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
+	if err := p.s.checkNotOriginal("record", run.record.Path); err != nil {
+		return err
+	}
+
 	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file

@@ -43,10 +43,7 @@ func (j *exportJob) toFile(ctx context.Context, fill func(w io.Writer) error) er
 		if err != nil {
 			return writing(err)
 		}
-		if err = buffered(file, fill); err == nil {
-			err = writing(file.Sync())
-		}
-		return cmp.Or(err, writing(file.Close()))
+		return cmp.Or(buffered(file, fill), writing(file.Close()))
 	})
 }
 
@@ -55,7 +52,7 @@ func (j *exportJob) toPath(ctx context.Context, create func(name string) error) 
 	if err := j.checkOutput(j.output); err != nil {
 		return err
 	}
-	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
+	// A link is most likely /dev/stdout, for which there is a better way.
 	switch info, err := os.Lstat(j.output); {
 	case input.Of(j.output).IsFolder():
 		return fmt.Errorf("--output: %s is a directory, expected a file", human.Clean(j.output))
@@ -69,7 +66,7 @@ func (j *exportJob) toPath(ctx context.Context, create func(name string) error) 
 			unread = err
 		}
 		return err
-	})
+	}, j.in.file)
 	switch {
 	case unread != nil:
 		return unread // it already names the file
@@ -92,7 +89,7 @@ func (j *exportJob) checkOutput(path string) error {
 	if fsutil.Overwrites(path, slices.Concat(j.in.paths, j.in.servers, j.in.traces, []string{j.in.file})...) {
 		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
-	return nil
+	return j.s.checkNotOriginal("output", path)
 }
 
 // outputError says why the file of --output could not be written.

@@ -74,7 +74,7 @@ func (f tableFormat) fill(ctx context.Context, j *exportJob, folder string, name
 		return f.encoder(buffers[slices.Index(names, t.Name+f.extension)], t)
 	}))
 	for i := 0; err == nil && i < len(files); i++ {
-		err = writing(cmp.Or(buffers[i].Flush(), files[i].Sync()))
+		err = writing(buffers[i].Flush())
 	}
 	return err
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -167,7 +168,7 @@ func findImported(ctx context.Context, s streams, path string, want input.Kind, 
 	if err == nil && fsutil.Overwrites(to, append(s.real(in.Files), path)...) {
 		err = fmt.Errorf("--output: %s is the %s, expected another file", to, map[input.Kind]string{input.Trace: "trace", input.NDJSON: "input"}[want])
 	}
-	return in, err
+	return in, cmp.Or(err, s.checkNotOriginal("output", to))
 }
 
 // writeCounts says in sentences what was imported, and what to do with it.

@@ -97,7 +97,7 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 	case input.IsServer(to) || fsutil.Overwrites(to, args...):
 		return nil, fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
 	}
-	return in, nil
+	return in, s.checkNotOriginal("output", to)
 }
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.

@@ -87,3 +87,57 @@ func TestFailedHandoutKeepsOldPictures(t *testing.T) {
 		}
 	}
 }
+
+// withRunAndExport changes to a folder with a.rsc, and its export a.ndjson.
+func withRunAndExport(t *testing.T) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	saveAs(t, "a.txt", "step\n")
+	succeed(t, "run a.txt --record a.rsc")
+	succeed(t, "export a.rsc --to ndjson -o a.ndjson")
+}
+
+func TestForceKeepsAnInputArchive(t *testing.T) {
+	withRunAndExport(t)
+	packed := packFolder(t, "all.tgz", ".")
+	os.Symlink("all.tgz", "link")
+
+	for _, line := range []string{
+		"export all.tgz/a.rsc --to html -o all.tgz",
+		"export link/a.rsc --to recording -o ./all.tgz",
+		"import ndjson all.tgz/a.ndjson -o link",
+		"run all.tgz/a.txt --record all.tgz",
+		"shrink all.tgz/a.txt -o all.tgz",
+	} {
+		status, _, errs := command(t, strings.Fields(line+" --force")...)
+		now, _ := os.ReadFile("all.tgz")
+		if status != statusInput || !strings.Contains(errs, "this command reads") || string(now) != packed {
+			t.Fatalf("%s: status %d, %s", line, status, errs)
+		}
+	}
+}
+
+func TestForceFollowsALink(t *testing.T) {
+	withRunAndExport(t)
+	os.Symlink("target.svg", "link.svg")
+
+	for _, line := range []string{"run a.txt --record", "import ndjson a.ndjson -o", "draw a.rsc --view logs -o"} {
+		for _, isDangling := range []bool{false, true} {
+			saveAs(t, "target.svg", "old")
+			if isDangling {
+				os.Remove("target.svg")
+			}
+
+			succeed(t, line+" link.svg --force")
+			wantFiles(t, "target.svg", false, "a.ndjson", "a.rsc", "a.txt", "link.svg", "target.svg")
+			if _, err := os.Readlink("link.svg"); err != nil {
+				t.Fatalf("%s: %v", line, err)
+			}
+		}
+	}
+
+	os.Symlink("a.rsc", "run.svg")
+	if status, _, errs := command(t, "draw", "a.rsc", "--view", "logs", "-o", "run.svg", "--force"); status != statusInput {
+		t.Errorf("a picture over a recording: status %d, %s", status, errs)
+	}
+}

@@ -115,7 +115,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	if len(file.Commands()) == 0 {
 		say(s.err, "warning: %s has no commands, so nothing is checked", file.Name)
 	}
-	if err := f.record.checkInputs(file); err != nil {
+	if err := cmp.Or(f.record.checkInputs(file), s.checkNotOriginal("record", f.record.Path)); err != nil {
 		return err
 	}
 	reachOf(c.Context(), file).name(s.err)

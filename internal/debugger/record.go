@@ -27,7 +27,8 @@ import (
 type Target struct {
 	Path    string // empty: the run is not recorded
 	Payload recorder.Payload
-	Force   bool // overwrite the file
+	Force   bool   // overwrite the file
+	Resumes string // the recording that the run continues, or empty
 }
 
 // File is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
@@ -35,6 +36,7 @@ type File struct {
 	*recorder.File
 	path    string // where it is
 	target  string // where it belongs
+	resumes string // see Target
 	payload recorder.Payload
 	writer  *save.Writer
 	created os.FileInfo // tells it from a file that takes its name
@@ -72,7 +74,7 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 		return nil
 	}
 
-	aside, err := replace.With(context.Background(), r.path, r.target, replace.Options{Force: true})
+	aside, err := replace.With(context.Background(), r.path, r.target, replace.Options{Force: true, Reads: []string{r.resumes}})
 	if err != nil {
 		return fmt.Errorf("cannot replace %s: %w. The new recording is %s", target, err, draft)
 	}
@@ -85,17 +87,13 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 // Create starts a recording. If it stops early, failed is called once, and the run
 // continues.
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
-	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
+	rec = &File{path: t.Path, target: t.Path, resumes: t.Resumes, payload: t.Payload}
+	opt := recorder.FileOptions{Header: recorder.Header{Seed: seed, Versions: engine.Versions()}, Payload: t.Payload, Failed: failed}
 	if t.Force {
-		if err := replace.Check(t.Path); err != nil {
-			return nil, fmt.Errorf("--record: cannot replace %s: %w", human.Clean(t.Path), err)
-		}
-		rec.path = fsutil.Draft(t.Path)
+		err = rec.createOver(t.Path, opt)
+	} else {
+		rec.File, err = recorder.Create(t.Path, opt)
 	}
-	rec.File, err = recorder.Create(rec.path, recorder.FileOptions{
-		Header:  recorder.Header{Seed: seed, Versions: engine.Versions()},
-		Payload: t.Payload, Force: t.Force && rec.path == t.Path, Failed: failed,
-	})
 	if errors.Is(err, fs.ErrExist) {
 		return nil, fsutil.ExistsError("record", rec.path)
 	}
@@ -108,6 +106,29 @@ func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, e
 		return nil, errors.Join(err, rec.Close())
 	}
 	return rec, nil
+}
+
+// createOver creates the file of a recording that may overwrite a path. If another run takes the name first, it tries the next one.
+func (r *File) createOver(path string, opt recorder.FileOptions) (err error) {
+	const attemptsMax = 100
+	for range attemptsMax {
+		r.target, err = fsutil.FollowLink(path)
+		if err == nil {
+			err = replace.Check(context.Background(), r.target)
+		}
+		if err != nil {
+			return fmt.Errorf("--record: cannot replace %s: %w", human.Clean(path), err)
+		}
+
+		info, missing := os.Stat(r.target)
+		opt.Force = missing == nil && !info.Mode().IsRegular() // a device or a pipe needs no draft
+		r.path = fsutil.Draft(r.target)
+		r.File, err = recorder.Create(r.path, opt)
+		if !errors.Is(err, fs.ErrExist) {
+			break
+		}
+	}
+	return err
 }
 
 // recording is the recording of a run in the cockpit. Nothing else may write to the

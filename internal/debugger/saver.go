@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -31,6 +30,8 @@ type Saver struct {
 	Opened  Opened
 	payload recorder.Payload
 	work    work
+
+	IsOriginal func(path string) bool // reports an input that must not be replaced, such as an archive. It may be nil
 
 	busy    sync.Mutex  // held while it works
 	says    []string    // how to open each file
@@ -142,11 +143,6 @@ func (s *Saver) isStored(b save.Branch) bool {
 // annotate stores the notes in the opened file.
 func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 	file := s.Opened.File
-	path, err := filepath.EvalSymlinks(file.Path)
-	if err != nil {
-		return fsutil.Reason(err)
-	}
-
 	work = s.Allowed(work)
 	base := s.annotated
 	if len(base.Branches) == 0 {
@@ -157,13 +153,13 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 	}
 
 	wasUnchanged := s.openedIsUnchanged()
-	err = s.replace(ctx, path, true, func(draft string) error { return file.Annotate(ctx, draft, base, work) })
+	err := s.replace(ctx, file.Path, true, func(draft string) error { return file.Annotate(ctx, draft, base, work) })
 	if err != nil {
 		return err
 	}
 
 	s.annotated = withoutRuns(work)
-	if info, err := os.Stat(path); err == nil && wasUnchanged { // so that a Check need not decode a long recording
+	if info, err := os.Stat(file.Path); err == nil && wasUnchanged { // so that a Check need not decode a long recording
 		s.annotatedFile.Store(&info)
 	}
 	return nil
@@ -171,7 +167,14 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 
 // replace is replace.File, and tells the user of a file that is set aside.
 func (s *Saver) replace(ctx context.Context, path string, force bool, write func(draft string) error) error {
+	if s.IsOriginal != nil && s.IsOriginal(path) {
+		return errors.New("this run is read from that file. Save a copy under another name")
+	}
+
 	opt := replace.Options{Force: force, Removed: s.work.removals()}
+	if s.Opened.File != nil {
+		opt.Reads = []string{s.Opened.File.Path}
+	}
 	if !s.knows(path, func(f knownFile) bool { return f.only == 0 }) { // its branches may have other numbers
 		opt.Removed.Branches = nil
 	}

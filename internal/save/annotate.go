@@ -37,8 +37,8 @@ func (f *File) CanAnnotate() error {
 }
 
 // Annotate writes a draft of the file with other notes, breakpoints and positions: those of ours, whose branches must be the file's.
-// base is ours as it was opened or last saved. The draft has the file's mode, all of its other frames, and the notes that others
-// have saved meanwhile.
+// base is ours as it was opened or last saved. The draft has the file's mode, group and owner, all of its other frames, and the
+// notes that others have saved meanwhile.
 func (f *File) Annotate(ctx context.Context, draft string, base, ours Investigation) error {
 	now, err := Open(f.Path)
 	if err != nil || !now.Header.Start.Equal(f.Header.Start) || f.ending.Complete && now.ending != f.ending {
@@ -64,7 +64,7 @@ func (f *File) Annotate(ctx context.Context, draft string, base, ours Investigat
 	if err != nil {
 		return err
 	}
-	return cmp.Or(copyFrames(ctx, out, old, frame), out.Chmod(now.info.Mode().Perm()), out.Sync(), out.Close())
+	return cmp.Or(copyFrames(ctx, out, old, frame), fsutil.CopyAccess(out, now.info), out.Close())
 }
 
 // merge adds the notes of ours, and removes those that only base has. ok is false if ours has a branch that v lacks.

@@ -29,6 +29,7 @@ type Resolver struct {
 	Busy     func(arg string) (done func()) // if it is set, it is called around work that can take long
 
 	piped bool
+	read  []string // see NoteRead
 }
 
 // Input is what an argument stands for.
@@ -92,6 +93,7 @@ func (r *Resolver) Resolve(ctx context.Context, arg string, want ...Kind) (in In
 		arg = line
 	}
 	name := NameOf(arg)
+	r.NoteRead(name)
 	if outer := r.archiveAround(name); outer != "" {
 		if in, err = r.Resolve(ctx, outer); err != nil || in.Kind == Unreadable {
 			return in, err

@@ -61,36 +61,60 @@ func mayBeRecording(path string) bool {
 	return isWreck || bytes.HasPrefix(head, []byte(wire.Magic)) || bytes.Contains(head, []byte(wire.FrameMagic))
 }
 
-// whyKeep says why the file at a path must stay if a draft replaces it, or returns "". In doubt, the file stays.
-// draft is the result of readBack.
-func whyKeep(ctx context.Context, draft *save.File, path string, removed save.Inventory) string {
-	const unreadable = "this raftscope cannot read it"
+// loss is what would be gone if a draft replaced a file.
+type loss struct {
+	because string // see Aside
+	values  bool
+	isPlain bool // the file only has an intact run
+}
+
+const unreadable = "this raftscope cannot read it"
+
+// lossOf compares the file at a path with the result of readBack. In doubt, it reports a loss.
+func lossOf(ctx context.Context, draft *save.File, path string, removed save.Inventory) loss {
 	old, err := save.Open(path)
 	switch {
 	case errors.Is(err, wire.ErrServer):
-		return "it is the recording of a server"
+		return loss{because: "it is the recording of a server"}
 	case err != nil:
-		return unreadable
+		return loss{because: unreadable}
+	}
+
+	lost := loss{values: draft != nil && draft.CutsMoreThan(old)}
+	switch {
 	case !old.Intact():
-		return "it is damaged" // a later release, or a person, may get more out of it
+		lost.because = "it is damaged" // a later release, or a person, may get more out of it
 	case !old.Complete():
-		return "it is not closed" // its writer may be a release that claims no files
-	case draft == nil:
+		lost.because = "it is not closed" // its writer may be a release that claims no files
+	default:
+		lost.because, err = whyKeep(ctx, draft, old, removed)
+		lost.isPlain = err == nil && isPlain(old)
+	}
+
+	if err != nil {
+		lost.because = unreadable
+	}
+	return lost
+}
+
+// whyKeep says why an intact recording must stay if a draft replaces it, apart from its payload, or returns "".
+func whyKeep(ctx context.Context, draft, old *save.File, removed save.Inventory) (string, error) {
+	if draft == nil {
 		all := old.Inventory()
 		all.Run = len(all.Branches) == 0
-		return "it has " + all.Brief()
+		return "it has " + all.Brief(), nil
 	}
 
 	gone, err := draft.Lacks(ctx, old)
 	if err != nil {
-		return unreadable
+		return "", err
 	}
 	if gone := gone.Without(removed); !gone.Empty() {
-		return "it has " + gone.Brief()
+		return "it has " + gone.Brief(), nil
 	}
 
 	if demotes, err := draft.DemotesRunOf(ctx, old); demotes || err != nil {
-		return "another build has recorded it"
+		return "another build has recorded it", nil
 	}
-	return ""
+	return "", nil
 }

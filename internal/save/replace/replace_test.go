@@ -3,7 +3,6 @@ package replace
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"math/rand/v2"
 	"os"
@@ -12,7 +11,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
@@ -148,7 +149,6 @@ func TestReasons(t *testing.T) {
 		"a branch":             {old: with(save.Options{}, 1, "a", "b"), next: story(t, "a"), want: "it has branch 2"},
 		"other commands":       {old: onlyCommands("5 1 cluster"), next: onlyCommands("5 2 cluster"), want: "it has branch 2"},
 		"a longer run":         {old: story(t, "ab"), next: story(t, "a"), want: "it has another run"},
-		"less payload":         {old: story(t, "a"), next: with(stripped, 1, "a"), want: "it has another run"},
 		"a scenario":           {file: "story.txt", old: noted, next: text("heal"), want: `it has another run and the note "keep me"`},
 		"only as a branch":     {old: with(otherBuild, 1, "a"), next: with(save.Options{}, 2, "a", "b"), want: "another build has recorded it"},
 		"a text":               {old: text("mine"), next: story(t, "a")},
@@ -199,9 +199,6 @@ func TestRefusalsChangeNothing(t *testing.T) {
 		{opt: forced, write: torn, want: errUnreadable},
 		{opt: forced, ctx: canceled, want: context.Canceled},
 	} {
-		if c.want == ErrBusy && runtime.GOOS == "windows" {
-			continue // the system refuses the rename instead
-		}
 		dir := t.TempDir()
 		path := filepath.Join(dir, "run.rsc")
 		var before []byte
@@ -235,37 +232,145 @@ func TestRefusalsChangeNothing(t *testing.T) {
 	}
 }
 
-func TestEachOldFileGetsItsOwnName(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "run.rsc")
-	var names []string
-	for _, letters := range []string{"a", "b", "c"} {
-		aside, err := File(t.Context(), path, forced, story(t, letters))
-		if err != nil {
-			t.Fatal(err)
-		}
-		names = append(names, filepath.Base(aside.Path))
-	}
-
-	if got := fmt.Sprint(names[1:]); got != "[run.old.rsc run.old-2.rsc]" {
-		t.Errorf("got %s", got)
+func must(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
 	}
 }
 
-// The new file is private, whatever it replaces. A link is replaced, and not the file that it leads to.
+func TestOldValuesAreNamed(t *testing.T) {
+	const values = "has the keys and values that the new file leaves out"
+	whole := recorder.Payload{}
+	off := recorder.PayloadPrefix(0)
+	short := recorder.PayloadPrefix(2)
+	long := recorder.PayloadPrefix(10)
+
+	for _, c := range []struct {
+		old, next      recorder.Payload
+		oldStory, want string
+	}{
+		{whole, off, "a", "it " + values},
+		{whole, short, "a", "it " + values},
+		{long, short, "a", "it " + values},
+		{short, off, "a", "it " + values},
+		{whole, off, "ab", "it has another run. It also " + values},
+		{off, off, "ab", "it has another run"},
+		{off, whole, "ab", "it has another run"},
+		{short, long, "a", ""},
+	} {
+		old := recordingOf(t, savetest.Investigation(t, 1, c.oldStory), save.Options{Payload: c.old})
+		next := recordingOf(t, savetest.Investigation(t, 1, "a"), save.Options{Payload: c.next})
+		if _, got, _ := strings.Cut(replaced(t, "run.rsc", forced, old, next).String(), ", because "); got != c.want {
+			t.Errorf("%s over %s: got %q, want %q", c.next, c.old, got, c.want)
+		}
+	}
+}
+
+// Each file is held open, as by a cockpit.
+func TestOnlyTheLatestPlainRunStays(t *testing.T) {
+	t.Chdir(t.TempDir())
+	must(t, story(t, "a")("run.rsc"))
+
+	var readers []*os.File
+	for i, letters := range []string{"b", "c", "d"} {
+		before, _ := os.ReadFile("run.rsc")
+		reader, err := fsutil.OpenShared("run.rsc")
+		must(t, err)
+		readers = append(readers, reader)
+
+		aside, err := File(t.Context(), "run.rsc", forced, story(t, letters))
+		kept, _ := os.ReadFile("run.old.rsc")
+		if err != nil || aside.Path != "run.old.rsc" || aside.Superseded != (i > 0) || !slices.Equal(kept, before) {
+			t.Errorf("%s: got %#v and %v", letters, aside, err)
+		}
+	}
+
+	for _, reader := range readers {
+		reader.Close()
+	}
+	if files, _ := os.ReadDir("."); len(files) != 2 {
+		t.Errorf("got the files %v", files)
+	}
+}
+
+func TestOtherOldFilesAllStay(t *testing.T) {
+	noted := savetest.Investigation(t, 1, "x")
+	noted.Branches[0].Notes = notes.List{{Text: "keep me"}}
+	watched := savetest.Investigation(t, 1, "x")
+	watched.Branches[0].Breaks = []breaks.State{{Cond: "commit"}}
+	damaged := func(path string) error {
+		err := story(t, "x")(path)
+		data, _ := os.ReadFile(path)
+		data[len(data)*2/3] ^= 2
+		return errors.Join(err, os.WriteFile(path, data, 0o600))
+	}
+
+	for name, c := range map[string]struct {
+		write func(string) error
+		reads []string
+	}{
+		"a note":       {write: recordingOf(t, noted, save.Options{})},
+		"a breakpoint": {write: recordingOf(t, watched, save.Options{})},
+		"branches":     {write: recordingOf(t, savetest.Investigation(t, 1, "x", "y"), save.Options{})},
+		"not closed":   {write: recordingOf(t, savetest.Investigation(t, 1, "x"), save.Options{Partial: true})},
+		"damage":       {write: damaged},
+		"a text":       {write: text("mine")},
+		"read-only":    {write: func(path string) error { return errors.Join(story(t, "x")(path), os.Chmod(path, 0o400)) }},
+		"an input":     {write: story(t, "x"), reads: []string{"run.old.rsc"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			must(t, c.write("run.old.rsc"), story(t, "a")("run.rsc"))
+			before, _ := os.ReadFile("run.old.rsc")
+
+			for _, letters := range []string{"b", "c"} {
+				aside, err := File(t.Context(), "run.rsc", Options{Force: true, Reads: c.reads}, story(t, letters))
+				after, _ := os.ReadFile("run.old.rsc")
+				if err != nil || aside.Path != "run.old-2.rsc" || !slices.Equal(after, before) {
+					t.Errorf("%s: got %#v and %v", letters, aside, err)
+				}
+			}
+		})
+	}
+}
+
+func TestReplacementsTakeTurns(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("only a recorder claims a file there")
+	}
+	t.Chdir(t.TempDir())
+	must(t, story(t, "a")("run.rsc"))
+
+	synctest.Test(t, func(t *testing.T) {
+		release, err := tryClaim("run.rsc")
+		must(t, err)
+		if err := Check(t.Context(), "run.rsc"); !errors.Is(err, ErrBusy) {
+			t.Errorf("if the other one never ends: got %v, want %v", err, ErrBusy)
+		}
+
+		result := make(chan error)
+		go func() { result <- Check(t.Context(), "run.rsc") }()
+		synctest.Wait()
+		release()
+		must(t, <-result)
+	})
+}
+
+// A link stays, and the old file is set aside next to its target. The new file is private, even if everybody could read the old one.
 func TestLink(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("it needs modes and symbolic links")
 	}
-	dir := t.TempDir()
-	target, link := filepath.Join(dir, "target.rsc"), filepath.Join(dir, "link.rsc")
-	if err := errors.Join(os.WriteFile(target, []byte("mine"), 0o644), os.Symlink(target, link)); err != nil {
-		t.Fatal(err)
-	}
+	t.Chdir(t.TempDir())
+	const target = "runs/run.rsc"
+	must(t, os.Mkdir("runs", 0o700), story(t, "a")(target), os.Chmod(target, 0o644), os.Symlink(target, "link.rsc"))
 
-	aside, err := File(t.Context(), link, forced, story(t, "a"))
-	mine, _ := os.ReadFile(target)
-	info, _ := os.Lstat(link)
-	if err != nil || aside != (Aside{}) || string(mine) != "mine" || info.Mode() != 0o600 {
-		t.Errorf("got %v, %+v, %q and the mode %v", err, aside, mine, info.Mode())
+	aside, err := File(t.Context(), "link.rsc", forced, story(t, "b"))
+	must(t, err)
+	leadsTo, _ := os.Readlink("link.rsc")
+	info, _ := os.Stat(target)
+	if aside.Path != "runs/run.old.rsc" || leadsTo != target || info.Mode() != 0o600 {
+		t.Errorf("got %#v, a link to %q and the mode %v", aside, leadsTo, info.Mode())
 	}
 }
