@@ -148,3 +148,31 @@ func TestRecoverHidesNothing(t *testing.T) {
 		t.Errorf("unread: got %s, expected %s", got, want)
 	}
 }
+
+func TestRecoverFindsCleanSnapshot(t *testing.T) {
+	db, err := os.ReadFile("../../testdata/stores/gamma.db")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	saveAs(t, "all/gamma/raft.db", string(db))
+	if out := succeeds(t, "recover", "all"); strings.Contains(out, "clean_snapshot") {
+		t.Errorf("got the step without the file:\n%s", out)
+	}
+
+	saveAs(t, "all/gamma/clean_snapshot", `{"size": 4096}`)
+	packFolder(t, "all.tar", "all")
+	for _, paths := range []string{"all", "all.tar", "all/gamma/raft.db", "all/gamma/raft.db all/gamma/clean_snapshot"} {
+		for flag, want := range map[string]string{
+			"--text":  "If you keep gamma, and first delete the file clean_snapshot on gamma, you keep",
+			"--peers": "raftscope: Then delete the file clean_snapshot on gamma,",
+			"--json":  `"delete_first": [{"server": "gamma", "file": "clean_snapshot"}]`,
+		} {
+			status, out, errs := command(t, append([]string{"recover", flag}, strings.Fields(paths)...)...)
+			unspaced := strings.NewReplacer(" ", "", "\n", "").Replace
+			if status != statusOK || !strings.Contains(unspaced(out+errs), unspaced(want)) {
+				t.Errorf("%s %s: status %d, want %q in\n%s%s", paths, flag, status, want, out, errs)
+			}
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -47,6 +48,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	}
 	files := evidence.Files{Names: map[string]string{}}
 	readPeers(&files, copies, takePeers(&found))
+	files.CleanSnapshots = takeCleanSnapshots(copies, &found)
 	addOthers(&files, found)
 	var failed error
 	for _, path := range found.Stores {
@@ -124,6 +126,23 @@ func takePeers(found *store.Found) []string {
 	found.Texts = slices.DeleteFunc(found.Texts, take)
 	found.Others = slices.DeleteFunc(found.Others, func(o store.Other) bool { return take(o.Path) })
 	return all
+}
+
+// takeCleanSnapshots returns the stores that have an evidence.CleanSnapshot, and removes these files from found.
+// It looks for them itself, because the user may only have named a raft.db.
+func takeCleanSnapshots(copies *archive.Copies, found *store.Found) map[string]bool {
+	stores := map[string]bool{}
+	for _, path := range found.Stores {
+		marker := filepath.Join(filepath.Dir(path), evidence.CleanSnapshot)
+		if _, err := os.Lstat(copies.Real(marker)); err != nil {
+			continue
+		}
+
+		stores[path] = true
+		found.Texts = slices.DeleteFunc(found.Texts, func(text string) bool { return text == marker })
+		found.Others = slices.DeleteFunc(found.Others, func(o store.Other) bool { return o.Path == marker })
+	}
+	return stores
 }
 
 // hasUnusableLog reports whether the raft.db next to a folder of snapshots cannot be opened.

@@ -81,7 +81,7 @@ func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
 	for _, o := range alternatives {
 		avoidsRisk := r.Risk != "" && len(all) == 0 // one way to do that is enough
 		if o.Leaders[0].history == r.Keep[0].history && len(all) < choicesMax && (r.lost(o) < limit || avoidsRisk) {
-			all = append(all, Choice{o.Leaders, r.advantage(o, limit)})
+			all = append(all, r.choice(o, r.advantage(o, limit)))
 		}
 	}
 	return all
@@ -94,10 +94,18 @@ func (r *Recovery) bestOfEachHistory(alternatives []Outcome) (all []Choice) {
 
 	for _, h := range histories {
 		if i := slices.IndexFunc(alternatives, func(o Outcome) bool { return h.Servers.has(o.Leaders[0]) }); i >= 0 {
-			all = append(all, Choice{alternatives[i].Leaders, r.sideAdvantage(alternatives[i])})
+			all = append(all, r.choice(alternatives[i], r.sideAdvantage(alternatives[i])))
 		}
 	}
 	return all
+}
+
+// choice returns the servers of an outcome. What their advantage depends on comes before it.
+func (r *Recovery) choice(o Outcome, advantage string) Choice {
+	if skipping := r.cluster.skippingRestore(o.Leaders); len(skipping) > 0 {
+		advantage = "Before a recovery, " + deleteCleanSnapshot(skipping) + ". " + advantage
+	}
+	return Choice{o.Leaders, advantage}
 }
 
 // advantage says why an outcome is better than one that loses up to limit.

@@ -21,6 +21,8 @@ type Files struct {
 
 	Unreadable []Unused // stores and the like, with the error
 	BadPeers   []Unused // files that are meant as a peers.json, likewise
+
+	CleanSnapshots map[string]bool // by Store.Path: the file CleanSnapshot is next to it
 }
 
 // LeaveOut adds a file to Unused.
@@ -68,6 +70,8 @@ type Cluster struct {
 	Peers    []Peers
 	Unused   []Unused
 
+	cleanSnapshots map[string]bool // see Files
+
 	unreadable []Unused
 	badPeers   []Unused
 	histories  []Side // at least one, unless there are no servers
@@ -111,6 +115,7 @@ type Server struct {
 // become Unused, with a finding that says why.
 func New(f Files) *Cluster {
 	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers}
+	c.cleanSnapshots = f.CleanSnapshots
 	for _, store := range f.Stores {
 		c.Servers = append(c.Servers, newServer(store))
 	}

@@ -126,6 +126,10 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Promoted   []Stretch `json:"newly_committed,omitempty"`
 		Uncompared []Stretch `json:"not_compared,omitempty"`
 	}
+	type file struct {
+		Server string `json:"server"`
+		File   string `json:"file"`
+	}
 	out := struct {
 		Doubts   []string   `json:"doubts,omitempty"`
 		Unread   []Unused   `json:"unread,omitempty"`
@@ -136,12 +140,16 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Start    []string   `json:"start,omitempty"`
 		Needless bool       `json:"needless"`
 		Unseen   bool       `json:"absent_majority"`
+		Delete   []file     `json:"delete_first,omitempty"`
 		Peers    []Member   `json:"peers"`
 		Warnings []string   `json:"warnings,omitempty"`
 	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
 		Risk: r.Risk, Start: names(r.Start), Warnings: slices.Concat(r.Doubts, r.Advice(""), r.Warnings)}
 	for _, o := range r.Outcomes {
 		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted, o.Uncompared})
+	}
+	for _, s := range r.skipRestore {
+		out.Delete = append(out.Delete, file{s.Name, CleanSnapshot})
 	}
 	for _, choice := range r.Better {
 		out.Better = append(out.Better, names(choice.Keep))

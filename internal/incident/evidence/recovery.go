@@ -36,8 +36,9 @@ type Recovery struct {
 	// Command is the command line that has named the files. If the caller sets it, better choices come with their commands.
 	Command string
 
-	cluster *Cluster
-	unit    unit
+	cluster     *Cluster
+	unit        unit
+	skipRestore Group // see skippingRestore
 }
 
 // Outcome is the result of a recovery if one of some servers leads.
@@ -67,6 +68,7 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	r.Unseen = c.absentSuffice(c.Configuration) || c.absentSuffice(c.configurationOf(kept[0]))
 	r.Start = c.startable(kept)
 	r.Needless = len(r.Start) > 0 && len(c.Sides) == 0
+	r.skipRestore = c.skippingRestore(kept)
 	r.doubt()
 
 	alternatives := c.alternatives()
@@ -294,6 +296,10 @@ func (r *Recovery) writePeers() {
 
 func (r *Recovery) warn() {
 	r.warnf("Stop all servers, and back up their data directories. A recovery cannot be undone.")
+	if step := r.FirstStep(); step != "" {
+		r.warnf("Then %s, before you use the peers.json. It is next to raft.db. "+
+			"Otherwise rqlite keeps its old database, and silently loses the writes after its last snapshot.", step)
+	}
 	if len(r.Keep) < len(r.cluster.Servers) || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
 		r.warnf("Other servers must join again empty, so move their data away. With their old raft logs, they can form a second cluster, or keep entries that this one lacks.")
 	}

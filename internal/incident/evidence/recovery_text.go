@@ -26,6 +26,9 @@ func (r *Recovery) Headline() (text, more string) {
 	}
 
 	text = "If you keep " + list(r.Keep) + ", "
+	if step := r.FirstStep(); step != "" {
+		text += "and first " + step + ", "
+	}
 	loses := "you lose "
 	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return r.lost(o) < r.lost(most) }) {
 		loses = "you can lose "
@@ -47,6 +50,7 @@ func (r *Recovery) Headline() (text, more string) {
 		text += "you lose nothing that was committed."
 	}
 
+	more += r.rqliteCaveats()
 	if r.Unseen && losesNothing {
 		more += " Servers whose raft logs are not here may have committed more."
 	}
@@ -75,7 +79,14 @@ func (r *Recovery) anyway() string {
 	if r.Risk != "" {
 		return "Do not recover them together: their raft logs differ."
 	}
-	return "If you recover " + verb(r.Keep, "it", "them") + " anyway, you lose nothing that was committed."
+
+	text := "If you recover " + verb(r.Keep, "it", "them") + " anyway, "
+	if step := r.FirstStep(); step != "" {
+		text += "first " + step + ". Only then do you keep all that was committed."
+	} else {
+		text += "you lose nothing that was committed."
+	}
+	return text + r.rqliteCaveats()
 }
 
 // withoutRecovery says what a plain start does, if the headline is no all-clear.

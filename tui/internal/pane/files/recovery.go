@@ -55,9 +55,13 @@ func (p *View) showRecovery(r recovery, h narrate.Headline) {
 	*page.recovery, page.headline, page.copy, page.words = r, h, func() string { return "" }, nil
 	if r.result != nil {
 		page.copy = r.result.PeersJSON
+		begin := "To recover, "
+		if step := r.result.FirstStep(); step != "" {
+			begin += "first " + step + ". Next, "
+		}
 		page.words = []string{
 			"This is a prediction: your files stay as they are.",
-			"To recover, put this peers.json into the directory called raft of each kept server. Then start them, and unseal them if they are Vault.",
+			begin + "put this peers.json into the directory called raft of each kept server. Then start them, and unseal them if they are Vault.",
 		}
 	}
 	p.relay()
