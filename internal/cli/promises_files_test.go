@@ -21,9 +21,11 @@ func recordedDigest(t *testing.T, path string) string {
 // options.txt has the short forms of its release. A share line has only their standard forms.
 func TestPromiseShortFormsKeepTheirMeaning(t *testing.T) {
 	needsReleasedRuns(t)
-	want := recordedDigest(t, released(fourthRelease, "recordings/options.rsc"))
-	if out := succeeds(t, "run", released(fourthRelease, "options.txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
-		t.Errorf("want the digest %s:\n%s", want, out)
+	for _, release := range []string{fourthRelease, sixthRelease} {
+		want := recordedDigest(t, released(release, "recordings/options.rsc"))
+		if out := succeeds(t, "run", released(release, "options.txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
+			t.Errorf("want the digest %s:\n%s", want, out)
+		}
 	}
 }
 
@@ -42,7 +44,7 @@ func TestPromiseOptionRestoresALossyCut(t *testing.T) {
 }
 
 func TestPromiseStrippedRunIsTheSame(t *testing.T) {
-	for _, release := range []string{fourthRelease, fifthRelease} {
+	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease} {
 		succeeds(t, "diff", released(release, "recordings/options.rsc"), released(release, "recordings/stripped.rsc"))
 	}
 }
@@ -50,12 +52,18 @@ func TestPromiseStrippedRunIsTheSame(t *testing.T) {
 // A recording with a release's keyframes must look like a new recording of the same scenario.
 func TestPromiseKeyframes(t *testing.T) {
 	needsReleasedRuns(t)
-	old, fresh := released(fourthRelease, "recordings/windows.rsc"), filepath.Join(t.TempDir(), "windows.rsc")
-	succeeds(t, "run", "--record", fresh, released(fourthRelease, "windows.txt"))
+	checkKeyframes(t, fourthRelease, "4s", "12s")
+	checkKeyframes(t, sixthRelease, "3s", "6s")
+}
+
+func checkKeyframes(t *testing.T, release string, moments ...string) {
+	t.Helper()
+	old, fresh := released(release, "recordings/windows.rsc"), filepath.Join(t.TempDir(), "windows.rsc")
+	succeeds(t, "run", "--record", fresh, released(release, "windows.txt"))
 	if got, want := recordedDigest(t, fresh), recordedDigest(t, old); got != want {
 		t.Fatalf("got the digest %s, want %s", got, want)
 	}
-	for _, at := range []string{"4s", "12s"} {
+	for _, at := range moments {
 		got := succeeds(t, "nodes", "--json", "--at", at, old)
 		if want := succeeds(t, "nodes", "--json", "--at", at, fresh); got != want {
 			t.Errorf("at %s: got\n%swant\n%s", at, got, want)
@@ -75,4 +83,16 @@ func TestPromiseImportKeepsTheDigest(t *testing.T) {
 	if got, want := recordedDigest(t, imported), releasedDigests(t, fourthRelease)["leader-write"]; got != want {
 		t.Errorf("got the digest %s, want %s", got, want)
 	}
+}
+
+// raftscope go test leaves a recording of each server, without compression.
+func TestPromiseRecordingsOfATestJoin(t *testing.T) {
+	dir := released(sixthRelease, "gotest/counter/TestThreeWrites")
+	if events := strings.Count(succeeds(t, "events", "--json", dir), "\n"); events != 721 {
+		t.Errorf("got %d events, want 721", events)
+	}
+	if out := succeeds(t, "slow", dir); !strings.Contains(out, "3 writes: all ok") {
+		t.Errorf("want the three writes of the test:\n%s", out)
+	}
+	succeeds(t, "check", dir)
 }

@@ -50,8 +50,10 @@ func TestPromiseRunsRepeat(t *testing.T) {
 	for _, name := range []string{"emptied-log", "options", "remove-leader", "unread-snapshot"} {
 		succeeds(t, "share", released(thirdRelease, "recordings/"+name+".rsc")) // it runs the commands, and compares the events
 	}
-	for _, path := range releasedFiles(t, 3, fifthRelease, "recordings/options.rsc", "recordings/investigation.rsc", "kept/*.rsc") {
-		succeeds(t, "share", path)
+	for _, release := range []string{fifthRelease, sixthRelease} {
+		for _, path := range releasedFiles(t, 3, release, "recordings/options.rsc", "recordings/investigation.rsc", "kept/*.rsc") {
+			succeeds(t, "share", path)
+		}
 	}
 	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {
 		if out := succeeds(t, "learn", "--check", lesson, released(thirdRelease, "homework/majority.rsc")); !strings.Contains(out, "solved with 3 actions") {
@@ -64,7 +66,7 @@ func TestPromiseRunsRepeat(t *testing.T) {
 func TestPromiseShareLine(t *testing.T) {
 	tier.Slow(t)
 	needsReleasedRuns(t)
-	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease} {
+	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease} {
 		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
 		if err != nil {
 			t.Fatalf("%s: %v", release, err)

@@ -23,9 +23,10 @@ const (
 	thirdRelease  = "4fd448ac" // 0.3.0
 	fourthRelease = "eb760cf2" // 0.4.0
 	fifthRelease  = "40f5e4f1" // 0.5.0, with the Go names and the digests of 0.4.0
+	sixthRelease  = "173a02dd" // 0.6.0, with the digests of 0.4.0
 )
 
-var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}
+var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease}
 
 // released returns the path of a file that a release made.
 func released(release, name string) string {
@@ -136,6 +137,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 5, fourthRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 4, fifthRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 8, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

@@ -22,8 +22,8 @@ func TestPromiseInvestigation(t *testing.T) {
 	tier.Slow(t)
 	needsReleasedRuns(t)
 	t.Parallel()
-	for _, story := range []string{"testdata/promises-investigation.txtar", "testdata/promises-short-cut.txtar"} {
-		if err := tuitest.Play(story, stories(t)); err != nil {
+	for _, story := range []string{"investigation", "short-cut", "branches"} {
+		if err := tuitest.Play("testdata/promises-"+story+".txtar", stories(t)); err != nil {
 			t.Error(err)
 		}
 	}
