@@ -28,6 +28,8 @@ type File struct {
 
 	// LossyCuts means that the file's cuts lose messages that TCP would retransmit, without its having asked for that.
 	LossyCuts bool
+	// TimedCutLine is the line that turns retransmission on for the whole file, by giving a cut a length. It is 0 if none does.
+	TimedCutLine int
 
 	text string // as it was read if it is UTF-8 and its lines end with LF, or else decoded
 }

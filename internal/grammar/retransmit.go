@@ -28,8 +28,13 @@ func (c Cluster) withoutRetransmission() Cluster {
 // A cut of a stated length asks what such an outage does, so it gets TCP's answer. A cut that lasts until something has happened
 // is a way to make a node miss messages. Scenarios rely on that, so it keeps the meaning that it had up to 0.5.0.
 func (f *File) chooseRetransmission() {
+	if !f.Cluster.Retransmits() {
+		return
+	}
+
 	commands := f.Commands()
-	if !f.Cluster.Retransmits() || hasTimedCut(commands) {
+	if c := firstCutLength(commands); c != nil {
+		f.TimedCutLine = c.Position().Line
 		return
 	}
 
@@ -37,26 +42,29 @@ func (f *File) chooseRetransmission() {
 	f.LossyCuts = slices.ContainsFunc(commands, isCut)
 }
 
-// hasTimedCut reports whether a cut has "for=", or an advance comes between a cut and a heal.
-func hasTimedCut(commands []Command) bool {
-	var cut, advanced bool
+// firstCutLength returns the first command that gives a cut a length, or nil: a cut with "for=", or an advance between a cut and a heal.
+func firstCutLength(commands []Command) Command {
+	var cut bool
+	var advance Command
 	for _, c := range commands {
 		switch Plain(c).(type) {
 		case Cut:
 			if isTimed(c) {
-				return true
+				return c
 			}
 			cut = true
 		case Advance:
-			advanced = cut
+			if cut && advance == nil {
+				advance = c
+			}
 		case Heal:
-			if advanced {
-				return true
+			if advance != nil {
+				return advance
 			}
 			cut = false
 		}
 	}
-	return false
+	return nil
 }
 
 func isCut(c Command) bool {

@@ -80,3 +80,19 @@ func TestScenarioRetransmitsIfACutHasALength(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherOptionsKeepTheTimedCut(t *testing.T) {
+	f, err := ParseFile("scenario", strings.NewReader("cluster rpc-timeout=5s\ncut n1 for=1s"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for options, want := range map[string]int{"seed=7": 2, "retransmit=off": 0, "rpc-timeout=500ms": 0} {
+		cluster, err := f.Cluster.With(options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if changed, err := f.WithCluster(cluster); err != nil || changed.TimedCutLine != want {
+			t.Errorf("%s: got %+v, %v, want line %d", options, changed, err, want)
+		}
+	}
+}

@@ -204,11 +204,17 @@ func (r *runner) typed(cmd grammar.Command, reworded bool) error {
 	return err
 }
 
+const retransmitHint = "Because line %d gives a cut a length, TCP retransmits messages after all cuts. To lose them, use retransmit=off."
+
 func (r *runner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
 		if r.file.LossyCuts {
 			r.w.say("No cut has a stated length, so cuts lose messages. To let TCP retransmit them, add retransmit=on.")
+		}
+		if line := r.file.TimedCutLine; line > 0 {
+			r.w.hint = fmt.Sprintf(retransmitHint, line)
+			r.w.say("%s", r.w.hint)
 		}
 		r.narrate()
 		return nil
@@ -383,6 +389,7 @@ func (r *runner) visible(e sm.Event) bool {
 // transcript writes the output of a run. It keeps the writer's first error.
 type transcript struct {
 	failure string // of the first expectation that failed
+	hint    string // about a default that may explain a failure
 	w       io.Writer
 	err     error
 }
@@ -418,7 +425,15 @@ func (t *transcript) stopped(err error) {
 		t.printf("= interrupted\n")
 		return
 	}
+	t.repeatHint()
 	t.summary("stopped: " + err.Error())
+}
+
+// repeatHint puts the hint next to a failure at the end of the transcript.
+func (t *transcript) repeatHint() {
+	if t.hint != "" {
+		t.summary(t.hint)
+	}
 }
 
 // summary writes lines above the verdict.
@@ -439,6 +454,7 @@ func (t *transcript) end(v Verdict) {
 	}
 	verdict += brokenText(v)
 	if t.failure != "" { // it may be hundreds of lines above
+		t.repeatHint()
 		t.summary(t.failure)
 	}
 	t.printf("= %s; %d events, digest %s\n", verdict, v.Events, v.Digest)
