@@ -41,10 +41,13 @@ type failure struct {
 	knownbugs.Diagnosis
 	app      *app.Registered
 	seed     uint64
+	trial    int // its number within the seed
 	scenario string
 	run      *replay.Timeline
 	ignored  []string // the paths of App.Ignore that have matched so far
 	shrunk   string   // what came of shrinking, as a clause
+
+	unrepeated error // why it could not run again without other clusters
 }
 
 // headline names the broken rule and the violation.
@@ -55,7 +58,12 @@ func (f *failure) headline() string {
 // announce tells of the failure at once, in case the test is killed while it shrinks.
 func (f *failure) announce(t *testing.T) {
 	t.Helper()
-	text := fmt.Sprintf("found with %s=%d: %s", seedEnv, f.seed, f.headline())
+	logNow(t, fmt.Sprintf("found with %s=%d: %s", seedEnv, f.seed, f.headline()))
+}
+
+// logNow prints a line at once, also if the test passes.
+func logNow(t *testing.T, text string) {
+	t.Helper()
 	if testing.Verbose() {
 		t.Log(text)
 		return
@@ -105,6 +113,10 @@ func (f *failure) shrink(ctx context.Context) {
 func (f *failure) report(t *testing.T) string {
 	var b strings.Builder
 	fmt.Fprintln(&b, f.headline())
+	if f.unrepeated != nil {
+		fmt.Fprintf(&b, "It ran next to other clusters, and was not repeated alone (%v). "+
+			"If your code uses a fixed port or path, run go test -cpu 1.\n", f.unrepeated)
+	}
 	if unmatched := f.app.Unmatched(f.ignored); unmatched != "" {
 		fmt.Fprintln(&b, unmatched)
 	}

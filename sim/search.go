@@ -29,10 +29,15 @@ type search struct {
 	failure  *failure
 }
 
-// run searches for so much virtual time. A failure is no error.
-func (s *search) run(ctx context.Context, length time.Duration) error {
+func (s *search) options() random.Options {
 	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true, Jobs: s.jobs}
 	opt.Cluster.App = s.app.Name
+	return opt
+}
+
+// run searches for so much virtual time. A failure is no error.
+func (s *search) run(ctx context.Context, length time.Duration) error {
+	opt := s.options()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	for seed := s.first; s.virtual < length; seed++ {
@@ -71,10 +76,21 @@ func (s *search) take(seed uint64, t random.Trial) {
 		if !d.Class.New() {
 			s.known, damaged = append(s.known, d), true
 		} else if d.Class.InApp() || !damaged {
-			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, scenario: t.Scenario, run: t.Run, ignored: s.ignored}
+			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, trial: t.Number, scenario: t.Scenario, run: t.Run, ignored: s.ignored}
 			return
 		}
 	}
+}
+
+// unchecked returns an error if a search without a failure is no all-clear.
+func (s *search) unchecked() error {
+	if s.calls.NoneChecked() {
+		return fmt.Errorf("no answer of the handler was checked in %s", s)
+	}
+	if unmatched := s.app.Unmatched(s.ignored); unmatched != "" {
+		return fmt.Errorf("%s. There was no bug in %s", unmatched, s)
+	}
+	return nil
 }
 
 // String says what was searched.

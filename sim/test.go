@@ -25,7 +25,8 @@ const seedEnv = "RAFTSCOPE_SEED"
 // With -race, runs do not repeat exactly, so the scenario may stay longer.
 //
 // It runs up to GOMAXPROCS clusters at once, and reports the same failure with any number of them.
-// If your code uses a fixed port or path, run go test -cpu 1.
+// It repeats a failed cluster alone before it reports it. If that passes, as with a fixed port or path,
+// it says so, and continues with one cluster at a time. Parallel tests must not share a port or a path.
 //
 // Each cluster's process runs the calling test again, up to this call. So the test must have the same
 // name each time, and make its calls of Test in the same order.
@@ -55,7 +56,8 @@ func test(t *testing.T, a App, length time.Duration) error {
 	searching.Add(1)
 	defer searching.Add(-1)
 	s := &search{app: registered, first: seed, jobs: jobsFor(registered)}
-	switch err := s.run(ctx, length); {
+	say := func(text string) { logNow(t, text) }
+	switch err := s.runConfirmed(ctx, length, say); {
 	case s.failure != nil:
 		s.failure.announce(t)
 		s.failure.shrink(ctx)
@@ -64,10 +66,8 @@ func test(t *testing.T, a App, length time.Duration) error {
 		return fmt.Errorf("the test is about to time out, after %s. Raise go test -timeout, or shorten the search", s)
 	case err != nil:
 		return err
-	case s.calls.NoneChecked():
-		return fmt.Errorf("no answer of the handler was checked in %s", s)
-	case registered.Unmatched(s.ignored) != "":
-		return fmt.Errorf("%s. There was no bug in %s", registered.Unmatched(s.ignored), s)
+	case s.unchecked() != nil:
+		return s.unchecked()
 	}
 	t.Logf("no bug in %s", s)
 	return nil

@@ -42,6 +42,21 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if err != nil {
 		return err
 	}
+	return newPool(ctx, opt.Jobs, player(seed, &opt)).spend(length, &opt, each)
+}
+
+// Repeat runs one trial of a seed on its own. It fails like Run.
+func Repeat(ctx context.Context, seed uint64, number int, opt Options) (Trial, error) {
+	opt, err := opt.prepare(ctx)
+	if err != nil {
+		return Trial{}, err
+	}
+	result := player(seed, &opt)(ctx, number)
+	return result.Trial, result.err
+}
+
+// player returns the function that runs the trials of a seed. The options must be prepared.
+func player(seed uint64, opt *Options) func(ctx context.Context, number int) played {
 	families, _ := chosen(opt.Families) // prepare has looked at them
 	if opt.app != nil {
 		families = forApp(families)
@@ -50,14 +65,13 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		families = append(families, callsFamily)
 	}
 
-	trials := newPool(ctx, opt.Jobs, func(ctx context.Context, number int) played {
-		t := newTrial(ctx, &opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
+	return func(ctx context.Context, number int) played {
+		t := newTrial(ctx, opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
 		t.lingers = opt.serves() && number%lingerEvery == 1
 		result, err := t.run()
 		result.Number = number
 		return played{Trial: result, err: err, proves: err == nil && opt.app != nil && t.provesVisible(result)}
-	})
-	return trials.spend(length, &opt, each)
+	}
 }
 
 // spend takes trials in their order until they have used up length, and then closes the pool.
