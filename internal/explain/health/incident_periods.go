@@ -21,6 +21,9 @@ func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
 	add := func(kind Kind, node string, p periods.Period, count int) {
 		x := Incident{Kind: kind, Span: p.Span, Open: p.To == end, Node: node, Count: count}
 		x.Restated = t.Sentence(&p)
+		if kind == Lag {
+			x.Restated = p.LagSentence()
+		}
 		all = append(all, x)
 	}
 

@@ -146,6 +146,8 @@ func StateAt(v replay.View) State {
 		return s
 	}
 
+	s.Stuck = stuck.WithLags(end, s.Stuck, periods.BehindIn)
+
 	due := end.Now() - end.Overdue()
 	for _, write := range end.Unfinished(catalog.Exec) {
 		if write.Born() <= due && v.Of(write.Machine).StateName() != catalog.Done {

@@ -182,6 +182,20 @@ func (t *Table) Sentence(p *Period) string {
 	return "From " + seconds(p.From) + " to " + seconds(p.To) + " s, " + t.Clauses(p)
 }
 
+// LagSentence restates a period that Lags: "From 2.415 to 3.415 s, n3 was up to 80 entries behind."
+func (p *Period) LagSentence() string {
+	furthest := p.Behind[0]
+	text := furthest.Node + " was up to " + human.Count(furthest.Entries, "entry") + " behind"
+	for _, lag := range p.Behind[1:] {
+		own := shapeOf(p)
+		own.behind = lag.Entries
+		if own.lags() {
+			text += ", and " + lag.Node + " up to " + human.Thousands(lag.Entries)
+		}
+	}
+	return "From " + seconds(p.From) + " to " + seconds(p.To) + " s, " + human.Clean(text) + "."
+}
+
 // Clauses is Sentence without the time, for a view that says it in another way. It begins without a capital.
 func (t *Table) Clauses(p *Period) string {
 	text := answersClause(p)

@@ -21,7 +21,7 @@ func (m moment) follows(v replay.View, node string) bool {
 	return facts.Follows(v, m.View, m.leader, node)
 }
 
-// follower reports a member that lacks entries which its leader has had for long, and stores none. One that is only slow is not stuck.
+// follower reports a member that lacks entries which its leader has had for long, and stores none. For one that is only slow, see WithLags.
 func (m moment) follower(node string) []Item {
 	if !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return nil

@@ -31,11 +31,12 @@ const (
 	StateMachine Kind = "state-machine" // it applies nothing, or ever less of what is committed
 	Install      Kind = "install"       // a follower gets snapshot after snapshot
 	Follower     Kind = "follower"      // it stores nothing
+	Lag          Kind = "lag"           // a follower stores entries, but falls further behind
 	Snapshot     Kind = "snapshot"      // a node cannot take one
 )
 
 // worstFirst puts what stops all clients before what only weakens the cluster. A shutdown can be the root of all the others.
-var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Snapshot}
+var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Lag, Snapshot}
 
 // Item is one thing that is stuck.
 type Item struct {
@@ -75,7 +76,7 @@ const again = 2
 const reasonMax = 120
 
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
-// length of the run. After lost events it returns nothing, which is no all-clear: see facts.MayLackAnswers.
+// length of the run. After lost events it returns nothing, which is no all-clear: see facts.MayLackAnswers. WithLags adds the kind Lag.
 func At(v replay.View) []Item {
 	m, ok := momentOf(v)
 	if !ok {
@@ -94,6 +95,11 @@ func At(v replay.View) []Item {
 	for i := range all {
 		all[i].Line = human.Clean(all[i].Line)
 	}
+	return ranked(all)
+}
+
+// ranked sorts items, the worst first.
+func ranked(all []Item) []Item {
 	slices.SortStableFunc(all, func(a, b Item) int {
 		return cmp.Or(cmp.Compare(slices.Index(worstFirst, a.Kind), slices.Index(worstFirst, b.Kind)), cmp.Compare(a.Since, b.Since))
 	})

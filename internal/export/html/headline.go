@@ -85,7 +85,7 @@ func stuckSubject(all []stuck.Item) string {
 	switch x := all[0]; x.Kind {
 	case stuck.Elections, stuck.Writes, stuck.Requests:
 		return string(x.Kind) + " were"
-	case stuck.Install, stuck.Follower:
+	case stuck.Install, stuck.Follower, stuck.Lag:
 		return "replication to " + x.Node + " was"
 	default:
 		return x.Node + "'s " + strings.ReplaceAll(string(x.Kind), "-", " ") + " was"

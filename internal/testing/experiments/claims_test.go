@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -57,7 +56,7 @@ func checkClaims(t *testing.T, end replay.View) {
 		var tracker health.Tracker
 		for v, n := range moments(t, end) {
 			checkIncidents(t, n, v.Nodes(), tracker.At(v))
-			checkStuck(t, n, stuck.At(v))
+			checkStuck(t, n, health.StateAt(v).Stuck)
 		}
 		checkTotals(t, naiveAt(end), whole)
 	})

@@ -83,6 +83,10 @@ func checkStuck(t *testing.T, n *naive, items []stuck.Item) {
 				equal(t, x.Line, x.Count, n.lacks(x.Node, n.now))
 				checkNoProgress(t, n, x)
 			}
+		case stuck.Lag:
+			equal(t, x.Line, x.Count, n.lacks(x.Node, n.now))
+			before := min(n.lacks(x.Node, then), n.lacks(x.Node, n.now-2*second))
+			within(t, "a second or two before "+x.Line, before, 0, x.Count-1)
 		case stuck.StateMachine:
 			if n.leader(n.now).node != "" { // otherwise, no node may know the commit index
 				equal(t, x.Line, x.Count, n.unapplied(x.Node, n.now))
