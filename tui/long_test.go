@@ -20,7 +20,6 @@ import (
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
-	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -377,12 +376,12 @@ func TestDamageStopsALoad(t *testing.T) {
 	tier.FullOnly(t)
 	windowtest.Tiny(t, tinyWindow)
 	path := windowtest.Save(t, newSlowRun(t))
-	l, err := load.Open(path, load.Options{})
+	l, err := window.Open(path, window.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	tail, err := window.NewReader(l, path, window.Options{}).Run().Tail(t.Context())
+	tail, err := l.Run().Tail(t.Context())
 	if err != nil || window.RunOf(tail).Newest() != nil {
 		t.Fatalf("it does not open by its index: %v", err)
 	}

@@ -28,15 +28,10 @@ import (
 // The safety rules always get every event. Liveness, what is stuck and known bugs also need timelines, which cost twice as much as
 // all the rest. If the run has an index, that has already paid for them. Otherwise the events go through one window after the other.
 func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
-	got, err := (&checker{watcher: rules.NewWatcher()}).check(ctx, in, warn)
-	if errors.Is(err, errNoEnd) {
-		return (&checker{watcher: rules.NewWatcher(), ignoresIndex: true}).check(ctx, in, warn)
-	}
-	return got, err
+	return window.Retry(verified.Options, func(opt window.Options) (*checkJSON, error) {
+		return (&checker{watcher: rules.NewWatcher(), ignoresIndex: opt.Fresh}).check(ctx, in, warn)
+	})
 }
-
-// errNoEnd says that the index of a run has turned out to be stale.
-var errNoEnd = errors.New("the end of the run cannot be loaded")
 
 func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	ctx, cancel := context.WithCancel(ctx)
@@ -60,7 +55,7 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 
 	c.loading.Wait()
 	if c.isIndexed && c.end.Timeline() == nil {
-		return nil, cmp.Or(ctx.Err(), errNoEnd)
+		return nil, cmp.Or(ctx.Err(), window.ErrStale)
 	}
 
 	got := &c.got
@@ -100,7 +95,7 @@ type checker struct {
 // useIndex begins to load c.end if the run has an index, or needs one to find the part that --from and --to keep.
 func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
 	if in.cutsLater() {
-		r, err := in.readWith(ctx, "", verified, warn)
+		r, err := in.open(ctx, "", verified, warn)
 		if err != nil {
 			return err
 		}
@@ -115,18 +110,15 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 	if c.ignoresIndex || in.servers != nil && in.joinedBefore() == "" || in.traces != nil {
 		return nil
 	}
-	l, err := in.reader(false, verified, warn)
+	l, err := in.reader(verified.Options, warn)
 	if err != nil {
 		return nil // the stream says what is wrong
 	}
 
-	c.isIndexed = l.Run().Newest() == nil
-	c.loading.Go(func() {
-		defer l.Close()
-		if c.isIndexed {
-			c.end, _ = l.Run().End(ctx) // see errNoEnd
-		}
-	})
+	c.isIndexed = l.Indexed()
+	if c.isIndexed {
+		c.loading.Go(func() { c.end, _ = l.Run().End(ctx) }) // without an end, the index counts as stale
+	}
 	return nil
 }
 
@@ -165,7 +157,7 @@ func (c *checker) Take(events []sm.Event) error {
 	for i := range events {
 		e := &events[i]
 		if c.last > 0 && e.Seq > c.last {
-			return errEnough
+			return window.ErrEnough
 		}
 		if c.watcher != nil {
 			c.watcher.Take(e)

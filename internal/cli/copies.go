@@ -21,6 +21,8 @@ func (s streams) withFiles(parent context.Context, run func(context.Context, str
 	s.files = &input.Resolver{Stdin: s.in, Err: s.err, Terminal: isTerminal(s.out)}
 	s.files.Busy = s.sayReading
 	defer s.files.Close()
+	s.held = new(openFiles)
+	defer s.held.close()
 	s.files.BeforeFirst = func() {
 		signaled, _ := s.signals(ctx) // it ends with ctx
 		context.AfterFunc(signaled, func() { cancel(context.Cause(signaled)) })

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"os"
 	"runtime"
 	"testing"
@@ -37,29 +36,6 @@ func TestOutputDoesNotDependOnCores(t *testing.T) {
 			t.Errorf("%s differs", line)
 			sameLines(t, line, onOne[i], onFour[i])
 		}
-	}
-}
-
-func TestReadingAheadEndsAtTheFirstError(t *testing.T) {
-	tier.Slow(t)
-	onCores(t, 2)
-	file, err := frames.OpenFile(windowtest.Save(t, scenariotest.Lines(t, windowtest.Faults)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer file.Close()
-	if file.Frames() < 2 {
-		t.Fatalf("the recording has %d frames", file.Frames())
-	}
-
-	calls := 0
-	err = eachFrameAhead(t.Context(), file, func(frames.Frame) error {
-		calls++
-		return errEnough
-	})
-
-	if calls != 1 || !errors.Is(err, errEnough) {
-		t.Errorf("%d calls, and then %v", calls, err)
 	}
 }
 

@@ -74,7 +74,7 @@ func debugged(ctx context.Context, s streams, paths []string) (r *recording, bas
 		r, err = runSilently(ctx, s, term, paths[0])
 		return r, filepath.Dir(paths[0]), err
 	}
-	if r, err = s.readSimulated(ctx, paths, ""); err != nil {
+	if r, err = s.openRun(ctx, paths, readFlags{}, repeatable); err != nil {
 		return nil, "", err
 	}
 	reach := r.in.reach()

@@ -29,7 +29,7 @@ func newDiff(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]rundiff.Run
 			for i, path := range args {
-				r, err := s.readUnjoined(c.Context(), []string{path}, "", errRealDiff)
+				r, err := s.openRun(c.Context(), []string{path}, readFlags{}, needs{noServers: errRealDiff})
 				if err != nil {
 					return err
 				}

@@ -59,15 +59,11 @@ func newDraw(s streams) *cobra.Command {
 			if f.files == nil && isTerminal(s.out) {
 				return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
 			}
-			r, err := s.readRecording(c.Context(), paths, readFlags{})
-			if err != nil {
+			var picture *draw.Scene
+			r, err := s.openRun(c.Context(), paths, readFlags{}, needs{load: func(r *recording) (err error) {
+				picture, err = f.draw(c.Context(), r, root)
 				return err
-			}
-			if f.view != draw.TreeView && !r.timeline.HasRoles() {
-				return r.noRoles()
-			}
-			f.options.File = r.in.String()
-			picture, err := f.draw(c.Context(), r, root)
+			}})
 			if err != nil {
 				return err
 			}
@@ -138,6 +134,14 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 
 // draw makes the picture.
 func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.Scene, error) {
+	if err := r.seek(ctx); err != nil {
+		return nil, err
+	}
+	if f.view != draw.TreeView && !r.timeline.HasRoles() {
+		return nil, r.noRoles()
+	}
+
+	f.options.File = r.in.String()
 	if r.view.Events() == 0 {
 		return nil, fmt.Errorf("%s has no events: there is nothing to draw", human.Clean(f.options.File))
 	}

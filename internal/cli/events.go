@@ -41,7 +41,7 @@ func newEvents(s streams) *cobra.Command {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
 				return misuse(err)
 			}
-			r, err := s.readParts(c.Context(), args, f.read)
+			r, err := s.openRun(c.Context(), args, f.read, verified)
 			if err != nil {
 				return err
 			}

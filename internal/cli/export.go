@@ -16,9 +16,9 @@ import (
 	"raftscope/internal/export"
 	"raftscope/internal/strip"
 	"raftscope/internal/strip/clip"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -180,7 +180,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	}
 	shown, erase := showProgress(j.s.err, "exporting", sink)
 	defer erase()
-	switch path := j.in.file; {
+	switch {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
 	case j.in.cutsLater():
@@ -195,7 +195,10 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 			got.complete, err = true, traces.Read(ctx, shown)
 		}
 	default:
-		if sink.run.Header, err = recordedHeader(path); err == nil {
+		var file *window.File
+		file, err = j.in.heldFile()
+		if err == nil {
+			sink.run.Header = file.Header()
 			got, err = j.in.stream(ctx, shown, nil)
 		}
 	}
@@ -220,15 +223,6 @@ func (j *exportJob) noEvents(damaged bool) error {
 		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.words())
 	}
 	return fmt.Errorf("%s has no events to export", j.in)
-}
-
-func recordedHeader(path string) (recorder.Header, error) {
-	file, err := frames.OpenFile(path)
-	if err != nil {
-		return recorder.Header{}, err // it already names the file
-	}
-	defer file.Close()
-	return file.Header(), nil
 }
 
 // warn says what is missing from a recording.

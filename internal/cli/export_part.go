@@ -38,7 +38,7 @@ func (f *formatOrEnd) Type() string { return "string" }
 // readPart finds the part of a whole run that --from and --to keep. It does that only once.
 func (j *exportJob) readPart(ctx context.Context) (r *recording, err error) {
 	if j.part == nil {
-		j.part, err = j.in.readWith(ctx, "", verified, j.s.err)
+		j.part, err = j.in.open(ctx, "", verified, j.s.err)
 	}
 	return j.part, err
 }

@@ -127,7 +127,7 @@ func TestExportFails(t *testing.T) {
 		if quiet := status == 128+int(syscall.SIGPIPE) && errs.Len() == 0; !quiet && !strings.Contains(errs.String(), "expected a directory") {
 			t.Errorf("%s to a closed pipe: status %d, errors %q", f.name, status, &errs)
 		}
-		if _, err := recordedHeader(good); err != nil || len(filesIn(dir)) > 0 || len(filesIn(string(in))) != len(before) {
+		if err := checkRun(good); err != nil || len(filesIn(dir)) > 0 || len(filesIn(string(in))) != len(before) {
 			t.Fatalf("%s leaves %v and %v, and its input has the error %v", f.name, filesIn(dir), filesIn(string(in)), err)
 		}
 	}

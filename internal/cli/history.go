@@ -20,7 +20,7 @@ func newHistory(s streams) *cobra.Command {
 		Example: "  raftscope history run.rsc",
 		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := withCluster(s.readParts(c.Context(), args, read))
+			r, err := withCluster(s.openRun(c.Context(), args, read, verified))
 			if err != nil {
 				return err
 			}

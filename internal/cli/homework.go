@@ -46,7 +46,7 @@ func checkClass(ctx context.Context, s streams, l *lesson.Lesson, paths []string
 
 // checkHomework prints a line for each task of a lesson. It fails with errFailed unless the recording solves all of them.
 func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string) error {
-	r, err := withCluster(s.readSimulated(ctx, []string{path}, ""))
+	r, err := withCluster(s.openRun(ctx, []string{path}, readFlags{}, repeatable))
 	if err != nil {
 		return err
 	}

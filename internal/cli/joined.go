@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/load"
 	"raftscope/sm/catalog"
 )
 
@@ -26,28 +25,24 @@ const (
 
 // joinReader is reader for the recordings of servers. It caches a long run as one recording, because a join takes far longer than
 // loading a window.
-func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writer) (*window.Reader, error) {
+func (in *runFiles) joinReader(opt window.Options, terminal io.Writer) *window.Reader {
 	usable := []string{in.cachedJoin(false, opt)} // the whole run is better than its end
 	if !in.streams {
 		in.writesMax, usable = openWritesMax, append(usable, in.cachedJoin(true, opt))
 	}
 	for _, path := range usable {
-		if follow || !hasJoin(path, opt) {
+		if opt.Follow || !hasJoin(path, opt) {
 			continue
 		}
-		if l, err := load.Open(path, load.Options{}); err == nil {
-			return window.NewReader(withinMemory(l), path, opt), nil
+		if r, err := window.Open(path, opt); err == nil {
+			return r
 		}
 	}
-	l, err := in.loader(follow, terminal)
-	if err != nil {
-		return nil, err
-	}
-	r := window.NewReader(l, "", opt)
+	r := window.OpenSource(in.source(opt.Follow, terminal), opt)
 	r.Keep = func(ctx context.Context, end replay.View) {
 		cached := in.cachedJoin(in.shortened, opt)
 		haveChanged := !slices.Contains(usable, cached) // the files, while they were joined
-		if follow || haveChanged || end.Events() > window.CacheBytesMax/bytesPerEvent {
+		if opt.Follow || haveChanged || end.Events() > window.CacheBytesMax/bytesPerEvent {
 			return
 		}
 		// Without it, the next command joins the files again.
@@ -55,12 +50,12 @@ func (in *runFiles) joinReader(follow bool, opt window.Options, terminal io.Writ
 			return cmp.Or(file.WriteKinds(catalog.JoinedSpecs()), window.Events(ctx, end, 0, save.NewWriter(file).Take), window.Attach(file, end))
 		})
 	}
-	return r, nil
+	return r
 }
 
 // joinedBefore returns the intact recording in the cache that has the whole run of the servers, or "".
 func (in *runFiles) joinedBefore() string {
-	if path := in.cachedJoin(false, verified); in.servers != nil && hasJoin(path, verified) {
+	if path := in.cachedJoin(false, verified.Options); in.servers != nil && hasJoin(path, verified.Options) {
 		return path
 	}
 	return ""

@@ -53,7 +53,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 			return printEntries(c, args)
 		}
 		opt.JSON, _ = flags.GetBool("json")
-		r, err := withCluster(s.readParts(c.Context(), args, *read))
+		r, err := withCluster(s.openRun(c.Context(), args, *read, verified))
 		if err != nil {
 			return err
 		}
@@ -79,7 +79,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
 		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := s.readRecording(c.Context(), args, *read)
+			r, err := s.openRun(c.Context(), args, *read, needs{})
 			if err != nil {
 				return err
 			}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/window"
@@ -54,55 +53,12 @@ func (f *readFlags) add(c *cobra.Command) {
 	f.cut.add(c)
 }
 
-// readRecording loads a run: see findInput. It skips damaged parts, and prints a warning about them
-// or a missing end.
-func (s streams) readRecording(ctx context.Context, paths []string, f readFlags) (*recording, error) {
-	in, err := s.findInput(ctx, paths, f.cut)
-	if err != nil {
-		return nil, err
-	}
-	return in.read(ctx, f.at, s.err)
-}
-
-// read is readRecording for an input that is already found.
-func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
-	r, err := in.index(ctx, window.Options{}, warn, (*window.Reader).Read)
-	if err != nil {
-		return nil, err
-	}
-	return r.seekOrReopen(ctx, at)
-}
-
-// seekOrReopen is seek. If the index turns out to be stale, it returns the same run without it.
-func (r *recording) seekOrReopen(ctx context.Context, at string) (*recording, error) {
-	err := r.seek(ctx, at)
-	if errors.Is(err, window.ErrStale) {
-		return r.in.readWith(ctx, at, verified, r.warn)
-	}
-	return r, err
-}
-
-// verified is for readers that must not meet a stale index.
-var verified = window.Options{Verify: true}
-
-func (in *runFiles) readWith(ctx context.Context, at string, opt window.Options, warn io.Writer) (*recording, error) {
-	r, err := in.index(ctx, opt, warn, (*window.Reader).Read)
-	if err != nil {
-		return nil, err
-	}
-	if err := r.seek(ctx, at); err != nil {
-		return nil, err
-	}
-	return r, nil
-}
-
 // index opens a run and reads it, but not at any moment yet.
 func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Writer, read func(*window.Reader, context.Context) error) (*recording, error) {
-	l, err := in.reader(false, opt, warn)
+	l, err := in.reader(opt, warn)
 	if err != nil {
 		return nil, err
 	}
-	defer l.Close()
 	erase := showIndexing(warn, in, l)
 	err = read(l, ctx)
 	if erase(); err != nil {
@@ -119,12 +75,13 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 }
 
 // seek goes to the moment of --at, or else to that of --to, or to the end.
-func (r *recording) seek(ctx context.Context, at string) (err error) {
+func (r *recording) seek(ctx context.Context) (err error) {
+	at := r.at
 	var to replay.View
 	if r.from, to, err = r.part(ctx); err != nil {
 		return err
 	}
-	if r.view, r.at = to, at; at != "" || to.Timeline() == nil {
+	if r.view = to; at != "" || to.Timeline() == nil {
 		if r.view, err = r.viewAt(ctx, "at", at); err != nil {
 			return err
 		}
@@ -145,9 +102,8 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 		return nil, err
 	}
 	in.streams = true
-	opt := verified // do cannot begin again
 	if f.at != "" || in.cutsLater() {
-		r, err := in.readWith(ctx, f.at, opt, s.err)
+		r, err := in.open(ctx, f.at, verified, s.err)
 		if err != nil {
 			return nil, err
 		}
@@ -159,7 +115,7 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 		}))
 	}
 	var last window.Part
-	r, err := in.index(ctx, opt, s.err, func(l *window.Reader, ctx context.Context) error {
+	r, err := in.index(ctx, verified.Options, s.err, func(l *window.Reader, ctx context.Context) error {
 		return l.Scan(ctx, func(p window.Part) error {
 			if last = p; p.Last { // the warnings come first
 				return nil
@@ -195,40 +151,6 @@ var errNoRoles = errors.New("this recording does not contain roles, terms, logs 
 
 // errTraced: a trace has nodes, but a question needs more.
 var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs")
-
-// readUnjoined is readRecording for a command that refuses real servers, for a reason.
-func (s streams) readUnjoined(ctx context.Context, paths []string, at string, why error) (*recording, error) {
-	in, err := s.findInput(ctx, paths, cutFlags{})
-	if err != nil {
-		return nil, err
-	}
-	if in.servers != nil { // that spares the user the wait for a join
-		return nil, in.unfit(why)
-	}
-	r, err := in.read(ctx, at, s.err)
-	if err == nil && r.timeline.Joined() {
-		return nil, in.unfit(why)
-	}
-	return r, err
-}
-
-// readSimulated is readRecording for a command that runs the cluster again. It refuses real servers, traces and logs.
-func (s streams) readSimulated(ctx context.Context, paths []string, at string) (*recording, error) {
-	r, err := s.readUnjoined(ctx, paths, at, engine.ErrReal)
-	if err == nil && (r.timeline.Traced() || r.timeline.Derived()) {
-		return withCluster(r, nil)
-	}
-	return r, err
-}
-
-// readParts is readRecording for a command that then prints as it reads on. It cannot begin again, so damage must show first.
-func (s streams) readParts(ctx context.Context, paths []string, f readFlags) (*recording, error) {
-	in, err := s.findInput(ctx, paths, f.cut)
-	if err != nil {
-		return nil, err
-	}
-	return in.readWith(ctx, f.at, verified, s.err)
-}
 
 // leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
 func (r *recording) leave() (events int) {
@@ -322,13 +244,6 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 // find is root for a name that is parsed.
 func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
 	v, whole, err := window.With(ctx, r.view, ref)
-	if errors.Is(err, window.ErrStale) {
-		var again *recording
-		if again, err = r.in.readWith(ctx, r.at, verified, r.warn); err == nil {
-			*r = *again
-			v, whole, err = window.With(ctx, r.view, ref)
-		}
-	}
 	if err != nil {
 		return nil, err
 	}

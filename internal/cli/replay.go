@@ -96,14 +96,10 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	if src.OpenAt, err = in.opening(ctx, p.s.err); err != nil {
 		return err
 	}
-	l, end, err := in.openAtEnd(ctx, src.Follow, window.Options{})
-	if errors.Is(err, window.ErrStale) {
-		l, end, err = in.openAtEnd(ctx, src.Follow, verified)
-	}
+	l, end, err := in.openAtEnd(ctx, src.Follow)
 	if err != nil {
 		return err
 	}
-	closeFile := sync.OnceValue(l.Close)
 	ctx, leave := context.WithCancelCause(ctx)
 	defer leave(nil)
 	wanted, stop := context.WithCancel(ctx)
@@ -111,7 +107,6 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	read := func(shown context.Context) error {
 		reading.Lock()
 		defer reading.Unlock()
-		defer closeFile() // Windows cannot save notes into an open file
 		defer context.AfterFunc(shown, stop)()
 		err := l.Read(wanted)
 		if src.Follow && in.canBeginAgain(err, l.Timeline()) {
@@ -134,7 +129,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	}
 	if file != nil {
 		if src.Saved, err = p.readSaved(ctx, file, l, src.Follow); err != nil {
-			return errors.Join(err, closeFile())
+			return err
 		}
 		outside.others = src.Saved.Runs()
 		src.Notice = sentences(src.Notice, savedNotice(file, &src.Saved, in))
@@ -153,7 +148,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	if failed := l.Progress().Err; err == nil && !errors.Is(failed, context.Canceled) {
 		err = in.explain(failed, l.Timeline())
 	}
-	return errors.Join(err, closeFile())
+	return err
 }
 
 // readSaved returns the investigation of a recording. If that has other branches, it reads all of the recording first, because
@@ -177,19 +172,15 @@ func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Read
 }
 
 // openAtEnd returns a reader that has not run yet, and a function for the newest view of its run.
-func (in *runFiles) openAtEnd(ctx context.Context, follow bool, opt window.Options) (*window.Reader, func() replay.View, error) {
-	l, err := in.reader(follow, opt, nil)
-	if err != nil {
-		return nil, nil, err
-	}
-	if l.Run().Newest() != nil {
-		return l, func() replay.View { return l.Run().Newest().View() }, nil
-	}
-	tail, err := l.Run().Tail(ctx)
-	if err != nil {
-		return nil, nil, errors.Join(err, l.Close())
-	}
-	return l, tail.View, nil
+func (in *runFiles) openAtEnd(ctx context.Context, follow bool) (l *window.Reader, end func() replay.View, err error) {
+	tail, err := window.Retry(window.Options{Follow: follow}, func(opt window.Options) (*replay.Timeline, error) {
+		l, err = in.reader(opt, nil)
+		if err != nil || !l.Indexed() {
+			return nil, err
+		}
+		return l.Run().Tail(ctx)
+	})
+	return l, func() replay.View { return cmp.Or(tail, l.Run().Newest()).View() }, err
 }
 
 // opening returns the time of --from, or else of --to. It is nil without them, and if the join of servers leaves the rest out.

@@ -12,7 +12,10 @@ import (
 // saved returns what the input has besides its events, and warns if that is unreadable. It is empty for traces and the
 // recordings of servers.
 func (in *runFiles) saved(warn io.Writer) (file *save.File, v save.Investigation) {
-	file, err := save.Open(in.file)
+	held, err := in.heldFile()
+	if err == nil {
+		file, err = save.Of(held)
+	}
 	if err != nil {
 		return nil, v
 	}

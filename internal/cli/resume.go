@@ -72,7 +72,7 @@ type resumeFlags struct {
 // resume continues a recording in the cockpit. notice is the first message.
 func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, notice string) error {
 	var run liveRun
-	r, err := s.readSimulated(ctx, paths, f.at)
+	r, err := s.openRun(ctx, paths, readFlags{at: f.at}, repeatable)
 	switch {
 	case err == nil:
 		run, err = resumed(ctx, r, s.err)

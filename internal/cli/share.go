@@ -33,7 +33,7 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := withCluster(s.readSimulated(c.Context(), args, at))
+				r, err := withCluster(s.openRun(c.Context(), args, readFlags{at: at}, repeatable))
 				if err != nil {
 					return err
 				}

@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -41,7 +40,12 @@ func newTree(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			v, then, id, err := s.readTree(c.Context(), paths, name, read)
+			var v, then replay.View
+			var id sm.ID
+			_, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) (err error) {
+				v, then, id, err = r.loadTree(c.Context(), name)
+				return err
+			}})
 			if err != nil {
 				return err
 			}
@@ -82,24 +86,16 @@ func newTree(s streams) *cobra.Command {
 	return c
 }
 
-// readTree finds the root of a tree. v has the tree at the moment of the flags, and during has what happened while the root ran.
+// loadTree finds the root of a tree. v has the tree at the moment of the flags, and during has what happened while the root ran.
 // They only differ in a long run.
-func (s streams) readTree(ctx context.Context, paths []string, name string, f readFlags) (v, during replay.View, root sm.ID, err error) {
-	in, err := s.findInput(ctx, paths, f.cut)
-	if err != nil {
-		return v, v, 0, err
-	}
-	r, err := in.index(ctx, window.Options{}, s.err, (*window.Reader).Read)
-	if err != nil {
-		return v, v, 0, err
-	}
-	if ref, err := cond.ParseRef(1, name, cond.Scope{}); err == nil && f.at == "" && !in.cutsLater() {
+func (r *recording) loadTree(ctx context.Context, name string) (v, during replay.View, root sm.ID, err error) {
+	if ref, err := cond.ParseRef(1, name, cond.Scope{}); err == nil && r.at == "" && !r.in.cutsLater() {
 		if old, ok := r.run.FindOld(ctx, ref); ok {
-			warnOfJoin(s.err, old.End.Timeline().Join())
+			warnOfJoin(r.warn, old.End.Timeline().Join())
 			return old.End, old.During, old.End.Find(ref).ID(), nil
 		}
 	}
-	if r, err = r.seekOrReopen(ctx, f.at); err != nil {
+	if err := r.seek(ctx); err != nil {
 		return v, v, 0, err
 	}
 	m, err := r.root(ctx, name)

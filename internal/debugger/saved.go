@@ -183,6 +183,8 @@ func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string
 		if err != nil {
 			continue
 		}
+		defer file.Close() // there are only a few
+
 		all.newest = file.Investigation.Notes()
 		all.notes = all.notes.With(all.newest...)
 

@@ -122,8 +122,9 @@ func (s *Saver) opened(file *save.File, work save.Investigation) {
 }
 
 // onlyAnnotates reports whether an investigation has no other events than the opened recording, and has dropped none of them.
+// The recording must still be at its path.
 func (s *Saver) onlyAnnotates(work save.Investigation) bool {
-	if s.Opened.File == nil || s.Opened.Run == nil {
+	if s.Opened.File == nil || s.Opened.Run == nil || s.Opened.File.Replaced() {
 		return false
 	}
 	if len(work.Branches) == 1 && len(s.work.removals().Branches) == 0 {

@@ -2,6 +2,7 @@ package loader
 
 import (
 	"raftscope/replay"
+	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -18,6 +19,7 @@ type Target interface {
 type Switch struct {
 	target Target
 	skips  bool
+	file   *frames.File
 }
 
 // Loader is a *load.Loader.
@@ -36,3 +38,9 @@ func Skip(l Loader) { l.diversion().skips = true }
 
 // Skips reports whether Skip was called.
 func Skips(l Loader) bool { return l.diversion().skips }
+
+// SetFile sets what FileOf returns. Only package load calls it.
+func SetFile(l Loader, file *frames.File) { l.diversion().file = file }
+
+// FileOf returns the recording that a loader has opened, or nil if it reads a source.
+func FileOf(l Loader) *frames.File { return l.diversion().file }

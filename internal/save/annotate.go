@@ -21,6 +21,30 @@ var (
 	errReplaced = errors.New("the file has another run now")
 )
 
+// Replaced reports whether the file's path no longer leads to its run. Storing notes makes a new file, but that has the same run.
+func (f *File) Replaced() bool {
+	now, err := f.reopen()
+	if err == nil {
+		now.Close()
+	}
+	return err != nil
+}
+
+// reopen opens what is at the file's path now. It fails unless that has the same run.
+func (f *File) reopen() (*File, error) {
+	now, err := Open(f.Path)
+	if err != nil {
+		return nil, errReplaced
+	}
+
+	endsElsewhere := f.ending.Complete && now.ending != f.ending
+	if !now.Header.Start.Equal(f.Header.Start) || endsElsewhere {
+		now.Close()
+		return nil, errReplaced
+	}
+	return now, nil
+}
+
 // CanAnnotate says why Annotate cannot work, or returns nil.
 func (f *File) CanAnnotate() error {
 	switch info, err := os.Stat(f.Path); {
@@ -40,10 +64,11 @@ func (f *File) CanAnnotate() error {
 // base is ours as it was opened or last saved. The draft has the file's mode, group and owner, all of its other frames, and the
 // notes that others have saved meanwhile.
 func (f *File) Annotate(ctx context.Context, draft string, base, ours Investigation) error {
-	now, err := Open(f.Path)
-	if err != nil || !now.Header.Start.Equal(f.Header.Start) || f.ending.Complete && now.ending != f.ending {
-		return errReplaced
+	now, err := f.reopen()
+	if err != nil {
+		return err
 	}
+	defer now.Close()
 
 	merged, ok := now.Investigation.merge(base, ours)
 	if !ok {

@@ -2,7 +2,6 @@ package save
 
 import (
 	"context"
-	"errors"
 	"sort"
 
 	"raftscope/internal/window"
@@ -49,16 +48,13 @@ func (b Branch) events(ctx context.Context, in span, do func([]sm.Event) error) 
 	}
 
 	skip := min(run.AtSeq(in.after).Events(), b.Run.Events())
-	return ignoreEnough(window.Events(ctx, b.Run, skip, func(events []sm.Event) error { return in.pass(events, do) }))
+	return window.IgnoreEnough(window.Events(ctx, b.Run, skip, func(events []sm.Event) error { return in.pass(events, do) }))
 }
 
 // span is the events after one number, up to and including another one.
 type span struct{ after, last uint64 }
 
-// errEnough ends a loop over events.
-var errEnough = errors.New("enough")
-
-// pass calls do with those of some events that are in the span. It returns errEnough if no later ones can be.
+// pass calls do with those of some events that are in the span. It returns window.ErrEnough if no later ones can be.
 func (in span) pass(events []sm.Event, do func([]sm.Event) error) error {
 	from := sort.Search(len(events), func(i int) bool { return events[i].Seq > in.after })
 	to := sort.Search(len(events), func(i int) bool { return events[i].Seq > in.last })
@@ -69,14 +65,7 @@ func (in span) pass(events []sm.Event, do func([]sm.Event) error) error {
 	}
 
 	if to < len(events) {
-		return errEnough
+		return window.ErrEnough
 	}
 	return nil
-}
-
-func ignoreEnough(err error) error {
-	if errors.Is(err, errEnough) {
-		return nil
-	}
-	return err
 }

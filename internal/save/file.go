@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/wire"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -16,13 +15,14 @@ import (
 	"raftscope/replay/frames"
 )
 
-// File is what a recording had besides its events when it was opened. It holds no open file.
+// File is what a recording had besides its events when it was opened.
 type File struct {
 	Path          string
 	Header        recorder.Header
 	Investigation Investigation // without journals and events, until ReadBranches
 	Unreadable    error         // why the investigation is missing or outdated, or nil
 
+	held     *window.File
 	info     fs.FileInfo
 	ending   recorder.Ending
 	last     uint64 // number of the last event
@@ -33,19 +33,40 @@ type File struct {
 var (
 	errDamaged           = errors.New("the recording is damaged")
 	errDamagedAttachment = errors.New("they are damaged")
-	errChanged           = errors.New("the file has changed")
 )
 
-// Open reads the investigation in a recording. It fails like frames.OpenFile.
+// Open reads the investigation in a recording, and holds that open until Close. It fails like frames.OpenFile.
 func Open(path string) (*File, error) {
-	info, _ := os.Stat(path) // OpenFile has the better error
-	rec, err := frames.OpenFile(path)
+	held, err := window.OpenFile(path)
 	if err != nil {
 		return nil, err
 	}
-	defer rec.Close()
 
-	f := &File{Path: path, Header: rec.Header(), info: info, last: rec.Last(), damaged: rec.Damaged() > 0, attached: wire.Attached(rec)}
+	f, err := Of(held)
+	if err != nil {
+		held.Close()
+	}
+	return f, err
+}
+
+// Close closes the recording. Its branches have no events then.
+func (f *File) Close() error { return f.held.Close() }
+
+// Of is Open for a recording that is open already.
+func Of(held *window.File) (*File, error) {
+	info, err := held.Stat()
+	if err != nil {
+		return nil, err
+	}
+	rec, err := held.Frames()
+	if err != nil {
+		return nil, err
+	}
+
+	f := &File{
+		Path: held.Path(), Header: rec.Header(),
+		held: held, info: info, last: rec.Last(), damaged: rec.Damaged() > 0, attached: wire.Attached(rec),
+	}
 	f.ending.Digest, f.ending.Complete = rec.Digest()
 	if err := f.readInvestigation(); err != nil {
 		f.Unreadable = fmt.Errorf("cannot read its notes and branches: %w", err)
@@ -62,12 +83,7 @@ func (f *File) readInvestigation() error {
 		return nil
 	}
 
-	r, err := f.reader()
-	if err != nil {
-		return err
-	}
-	defer r.Close()
-
+	r := f.reader()
 	all := f.framesOf(wire.FrameInvestigation)
 	slices.Reverse(all)
 	for age, frame := range all[:min(len(all), 1+supersededTried)] {
@@ -92,12 +108,7 @@ func (f *File) framesOf(kind wire.FrameKind) []wire.Located {
 
 // Damage returns the damaged frames of the investigation, which a reader of the events does not look at.
 func (f *File) Damage() (all []frames.Damage) {
-	r, err := f.reader()
-	if err != nil {
-		return nil
-	}
-	defer r.Close()
-
+	r := f.reader()
 	for _, frame := range f.attached {
 		if _, err := r.payload(frame); err != nil {
 			all = append(all, frames.Damage{Offset: frame.Offset, What: contentsOf(frame) + " cannot be read", Expected: "an intact frame"})
@@ -120,10 +131,7 @@ func contentsOf(frame wire.Located) string {
 func (f *File) Complete() bool { return f.ending.Complete }
 
 // Intact reports whether the file has no damage. It reads all of the file.
-func (f *File) Intact() bool {
-	_, intact := window.Fingerprint(f.Path, true)
-	return intact && !f.damaged
-}
+func (f *File) Intact() bool { return !f.damaged && f.held.Intact() }
 
 // Is reports whether a path leads to the file.
 func (f *File) Is(path string) bool {
@@ -145,27 +153,15 @@ func (f *File) endingOf(v replay.View) recorder.Ending {
 
 // attachedReader reads the attached frames of a file.
 type attachedReader struct {
-	*os.File
-	size     int64
+	io.ReaderAt
 	unpacker wire.Unpacker
 }
 
-// reader opens the file again. It fails if the path leads to another one now, in which the offsets mean nothing.
-func (f *File) reader() (*attachedReader, error) {
-	file, info, err := fsutil.OpenRegular(f.Path)
-	if err != nil {
-		return nil, err
-	}
-	if !os.SameFile(info, f.info) {
-		file.Close()
-		return nil, errChanged
-	}
-	return &attachedReader{File: file, size: info.Size()}, nil
-}
+func (f *File) reader() *attachedReader { return &attachedReader{ReaderAt: f.held} }
 
 // payload returns the uncompressed contents of a frame, which are valid until the next call.
 func (r *attachedReader) payload(at wire.Located) ([]byte, error) {
-	h, frame, err := readFrame(io.NewSectionReader(r, at.Offset, r.size-at.Offset))
+	h, frame, err := readFrame(io.NewSectionReader(r, at.Offset, int64(at.Length)))
 	if err != nil || wire.EntryOf(h) != at.IndexEntry {
 		return nil, errDamaged
 	}

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -31,12 +32,7 @@ func (f *File) ReadBranches() error {
 		return err
 	}
 
-	r, err := f.reader()
-	if err != nil {
-		return err
-	}
-	defer r.Close()
-
+	r := f.reader()
 	found := f.findBranches(r, kinds)
 	if len(f.Investigation.Branches) == 0 && len(found) > 0 {
 		f.Investigation = f.listOf(found)
@@ -49,12 +45,10 @@ func (f *File) ReadBranches() error {
 }
 
 func (f *File) kinds() ([]sm.KindSpec, error) {
-	rec, err := frames.OpenFile(f.Path)
+	rec, err := f.held.Frames()
 	if err != nil {
 		return nil, err
 	}
-	defer rec.Close()
-
 	return rec.Kinds()
 }
 
@@ -166,9 +160,6 @@ func (f *File) readJournals(r *attachedReader) error {
 	return nil
 }
 
-// contentSlack is how many times more content a branch may have than frames.Room allows: it is not all in memory at once.
-const contentSlack = 4
-
 // events is Branch.events.
 func (s *stored) events(ctx context.Context, in span, do func([]sm.Event) error) error {
 	if s.base == nil {
@@ -183,16 +174,11 @@ func (s *stored) events(ctx context.Context, in span, do func([]sm.Event) error)
 	if in.last <= s.fork.Shared {
 		return nil
 	}
-	return ignoreEnough(s.ownEvents(ctx, in, do))
+	return window.IgnoreEnough(s.ownEvents(ctx, in, do))
 }
 
 func (s *stored) ownEvents(ctx context.Context, in span, do func([]sm.Event) error) error {
-	r, err := s.file.reader()
-	if err != nil {
-		return err
-	}
-	defer r.Close()
-
+	r := s.file.reader()
 	var room frames.Room
 	decoder := newFrameDecoder()
 	for _, at := range s.frames {
@@ -205,7 +191,7 @@ func (s *stored) ownEvents(ctx context.Context, in span, do func([]sm.Event) err
 			continue
 		}
 
-		if err := cmp.Or(room.Take(&frame, contentSlack*r.size, 0), ctx.Err()); err != nil {
+		if err := cmp.Or(room.Take(&frame, window.StreamSlack*s.file.info.Size(), 0), ctx.Err()); err != nil {
 			return err
 		}
 		if err := in.pass(frame.Events, do); err != nil {
@@ -217,23 +203,7 @@ func (s *stored) ownEvents(ctx context.Context, in span, do func([]sm.Event) err
 
 // events is Branch.events for the recorded branch.
 func (f *File) events(ctx context.Context, in span, do func([]sm.Event) error) error {
-	rec, err := frames.OpenFile(f.Path)
-	if err != nil {
-		return err
-	}
-	defer rec.Close()
-
-	if !rec.Header().Start.Equal(f.Header.Start) {
-		return errChanged
-	}
-
-	var room frames.Room
-	return ignoreEnough(rec.EachFrame(in.after+1, func(frame frames.Frame) error {
-		if err := cmp.Or(room.Take(&frame, contentSlack*rec.Size(), 0), ctx.Err()); err != nil {
-			return err
-		}
-		return in.pass(frame.Events, do)
-	}))
+	return f.held.Events(ctx, in.after, func(events []sm.Event) error { return in.pass(events, do) })
 }
 
 func (r *attachedReader) branchFrame(at wire.Located) (fork wire.Fork, inner []byte, err error) {

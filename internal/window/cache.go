@@ -30,8 +30,8 @@ func Cached(facts ...any) string {
 }
 
 // cachedIndex returns the path for the index of a recording. It stays the same if the file moves or gets notes.
-func cachedIndex(path string, file *frames.File) string {
-	events, _ := Fingerprint(path, false)
+func cachedIndex(held *File, file *frames.File) string {
+	events, _ := held.Fingerprint(false)
 	digest, complete := file.Digest()
 	return Cached(headerText(file.Header()), events, digest, complete, wire.EndOf(file), file.Damaged())
 }

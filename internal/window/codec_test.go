@@ -17,18 +17,17 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/replay"
-	"raftscope/replay/load"
 	"raftscope/sm/catalog"
 )
 
 // indexed returns a recording in windows of 20 events.
 func indexed(t testing.TB, path string) state {
-	l, err := load.Open(path, load.Options{})
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	r, err := Open(path, Options{Size: 20})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.Close()
-	r := NewReader(l, "", Options{Size: 20})
+	defer r.Close()
 	if err := r.Read(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +36,6 @@ func indexed(t testing.TB, path string) state {
 
 // If the golden file changes, indexes in users' files are stale. Then raise indexVersion, before you update the file.
 func TestIndexVersion(t *testing.T) {
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	released, _ := filepath.Glob(filepath.Join(repo.Root, "testdata/released/b9ca0549/recordings/*.rsc"))
 	violations, _ := filepath.Glob(filepath.Join(repo.Root, "testdata/violations/*.rsc"))
 	sum, windows := sha256.New(), 0

@@ -52,11 +52,11 @@ func (c *Cursor) seek(i int) {
 	c.next, c.stop = iter.Pull(func(yield func([]sm.Event) bool) {
 		err := Events(c.ctx, c.t.At(keyframe.First(c.t)), i, func(events []sm.Event) error {
 			if !yield(events) {
-				return errEnough
+				return ErrEnough
 			}
 			return nil
 		})
-		if !errors.Is(err, errEnough) {
+		if !errors.Is(err, ErrEnough) {
 			c.err = err
 		}
 	})

@@ -13,9 +13,13 @@
 // entries, so Timeline.Machine can be nil for any event.
 //
 // A [Roller] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
-// timeline to the next. A [Reader] does that for a recording or a source, unless it finds an index: the summaries and keyframes
-// in the recording, or in the cache. Then it reads nothing until somebody asks:
+// timeline to the next.
 //
+// [Open] and [OpenSource] are the only ways in which raftscope opens a run. A recording is held open as a [File], so nothing that
+// happens to its name harms the run. The [Reader] feeds a roller, unless it finds an index: the summaries and keyframes in the
+// recording, or in the cache. Then it reads nothing until somebody asks, and [Retry] handles an index that turns out to be stale.
+//
+//   - [File.Stream] gives all events, and builds no timeline.
 //   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
 //   - [With] adds old machines to a moment, with their trees.
 //   - [Run.FindOld] gives only the tree of a write, without loading a moment first.

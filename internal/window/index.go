@@ -1,14 +1,9 @@
 package window
 
 import (
-	"cmp"
+	"context"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"hash/fnv"
-	"io"
-	"os"
-	"slices"
+	"math"
 
 	"raftscope/internal/base/wire"
 	"raftscope/recorder"
@@ -17,142 +12,78 @@ import (
 	"raftscope/sm"
 )
 
-// recording is a file with the events of a run, its index, or both. It is only open while it is read, because Windows cannot
-// save notes into an open file.
+// recording is a file with the events of a run, its index, or both.
 type recording struct {
-	path    string
-	header  string
-	damage  int    // places, when it was first opened; -1 if it may have more
+	*File
+	damage  int    // places, when it was opened, or anyDamage
 	suspect string // what to pass to markSuspect if it has more
 }
 
-func headerText(h wire.Header) string {
-	return fmt.Sprint(h.Seed, h.Start.UnixNano(), h.Payload, h.Versions)
-}
+// anyDamage is for a run that was built from the intact events, so that its positions fit them.
+const anyDamage = math.MaxInt
 
-func (r *recording) open() (*frames.File, error) {
-	file, err := frames.OpenFile(r.path)
-	if err == nil && headerText(file.Header()) != r.header {
-		return nil, errors.Join(ErrStale, file.Close())
-	}
-	return file, err
-}
-
-func (r *recording) each(after uint64, do func([]sm.Event) error) error {
-	file, err := r.open()
+func (r *recording) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+	listed, err := r.Frames()
 	if err != nil {
 		return err
 	}
-	defer file.Close()
-	var room frames.Room
-	isDamaged := func() bool { return r.damage >= 0 && file.Damaged() > r.damage }
-	err = file.EachFrame(after+1, func(f frames.Frame) error {
-		if err := room.Take(&f, file.Size(), 0); err != nil || isDamaged() {
-			return cmp.Or(err, ErrStale)
+
+	err = listed.EachFrame(after+1, bounded(ctx, listed.Size(), func(f frames.Frame) error {
+		if listed.Damaged() > r.damage {
+			return ErrStale
 		}
 		return do(f.Events)
-	})
-	if isDamaged() {
+	}))
+	if listed.Damaged() > r.damage {
 		markSuspect(r.suspect)
 		return ErrStale
 	}
 	return err
 }
 
-// Fingerprint identifies the events in a recording, or the calls in that of a server, by the checksums of their frames. It reads
-// only the frames' headers, unless verify is set. Then damage changes the sum too, and intact is false. A cut is no damage.
-func Fingerprint(path string, verify bool) (sum uint64, intact bool) {
-	file, err := os.Open(path)
+func (r *recording) payload(kind wire.FrameKind, window int) ([]byte, error) {
+	listed, err := r.Frames()
 	if err != nil {
-		return 0, false
+		return nil, err
 	}
-	defer file.Close()
-	hash, head := fnv.New64a(), make([]byte, wire.FrameHeaderLen)
-	var payload []byte
-	intact = true
-	for at := int64(0); ; {
-		if _, err := file.ReadAt(head, at); err != nil {
-			return hash.Sum64(), intact && errors.Is(err, io.EOF)
-		}
-		if skip, err := wire.ParseHeaderLen(head); err == nil || errors.Is(err, wire.ErrServer) { // a server's files can be appended
-			at += int64(max(skip, wire.HeaderFixedLen))
-			continue
-		}
-		h, err := wire.ParseFrameHeader(head)
-		if err != nil {
-			return hash.Sum64(), false
-		}
-		if h.Kind == wire.FrameEvents || h.Kind == wire.FrameKinds || h.Kind == wire.FrameCalls {
-			hash.Write(head)
-		}
-		at += wire.FrameHeaderLen
-		if verify {
-			payload = slices.Grow(payload[:0], int(h.Length))[:h.Length]
-			if _, err := file.ReadAt(payload, at); !errors.Is(err, io.EOF) && wire.Checksum(payload) != h.PayloadCRC {
-				hash.Write(payload)
-				intact = false
-			}
-		}
-		at += int64(h.Length)
-	}
-}
-
-func isIntact(path string) bool {
-	_, intact := Fingerprint(path, true)
-	return intact
-}
-
-func (r *recording) payload(kind wire.FrameKind, window int) (payload []byte, err error) {
-	err = r.withIndex(func(file *os.File, all []wire.Located) error {
-		payload, err = readPayload(file, all, kind, window)
-		return err
-	})
-	return payload, err
-}
-
-func (r *recording) withIndex(use func(*os.File, []wire.Located) error) error {
-	listed, err := r.open()
-	if err != nil {
-		return err
-	}
-	defer listed.Close()
-	file, err := os.Open(r.path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	return use(file, wire.WindowFrames(listed))
+	return readPayload(r, wire.WindowFrames(listed), kind, window)
 }
 
 // summaries returns the summaries of an index for the events up to a number. It fails unless the whole index is intact.
 func (r *recording) summaries(last uint64) (windows []Summary, err error) {
-	err = r.withIndex(func(file *os.File, all []wire.Located) error {
-		byWindow := map[int][]wire.Located{}
-		for _, at := range all {
-			if _, _, err := readFrame(file, at); err != nil {
-				return err
-			}
-			byWindow[int(at.Count)] = append(byWindow[int(at.Count)], at)
+	listed, err := r.Frames()
+	if err != nil {
+		return nil, err
+	}
+
+	byWindow := map[int][]wire.Located{}
+	for _, at := range wire.WindowFrames(listed) {
+		if _, _, err := readFrame(r, at); err != nil {
+			return nil, err
 		}
-		for before := (Summary{}); !before.Final; {
-			var s Summary
-			own := byWindow[len(windows)]
-			payload, err := readPayload(file, own, wire.FrameSummary, len(windows))
-			if err != nil || decodeJSON(payload, &s) != nil || !s.follows(before) {
-				return ErrStale
-			}
-			hasKeyframe := own[len(own)-1].Kind == wire.FrameKeyframe
-			if !s.Final && !hasKeyframe { // the next window could not be loaded
-				return ErrStale
-			}
-			windows, before = append(windows, s), s
+		byWindow[int(at.Count)] = append(byWindow[int(at.Count)], at)
+	}
+
+	for before := (Summary{}); !before.Final; {
+		var s Summary
+		own := byWindow[len(windows)]
+		payload, err := readPayload(r, own, wire.FrameSummary, len(windows))
+		if err != nil || decodeJSON(payload, &s) != nil || !s.follows(before) {
+			return nil, ErrStale
 		}
-		if windows[len(windows)-1].To.Seq != last {
-			return ErrStale
+
+		hasKeyframe := own[len(own)-1].Kind == wire.FrameKeyframe
+		if !s.Final && !hasKeyframe { // the next window could not be loaded
+			return nil, ErrStale
 		}
-		return nil
-	})
-	return windows, err
+		windows = append(windows, s)
+		before = s
+	}
+
+	if windows[len(windows)-1].To.Seq != last {
+		return nil, ErrStale
+	}
+	return windows, nil
 }
 
 // follows reports whether s can be the summary after another one.

@@ -97,7 +97,7 @@ func (p *pins) each(window int, do func(*sm.Event)) error {
 	return p.run.each(p.ctx, w.From.Seq, func(events []sm.Event) error {
 		for i := range events {
 			if events[i].Seq > w.To.Seq {
-				return errEnough
+				return ErrEnough
 			}
 			do(&events[i])
 		}

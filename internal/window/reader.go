@@ -3,13 +3,12 @@ package window
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math"
-	"path/filepath"
+	"slices"
 
-	"raftscope/internal/loader"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 )
@@ -20,6 +19,9 @@ type Options struct {
 	Fresh  bool // ignore any index, and check the rules again
 	Verify bool // look for damage in all of a large recording before trusting its index. Otherwise it shows as ErrStale later
 	Forget bool // see RollerOptions. Only Scan makes sense then
+
+	Follow bool          // see load.Options. A growing recording has no use for an index
+	Kinds  []sm.KindSpec // see load.Options
 
 	Garbage func() // see RollerOptions
 
@@ -32,6 +34,8 @@ type Options struct {
 type Reader struct {
 	*load.Loader
 	run    *Run
+	file   *File   // nil for a source
+	cached *File   // the index in the cache, or nil
 	roller *Roller // nil if there is an index
 	cache  string  // where a new index belongs, or ""
 
@@ -39,69 +43,24 @@ type Reader struct {
 	Keep func(ctx context.Context, end replay.View)
 }
 
-// NewReader takes over a loader that has not run yet. path is that of its recording, or empty for a source. A recording that is
-// followed has no use for an index, so pass Options.Fresh.
-func NewReader(l *load.Loader, path string, opt Options) *Reader {
-	r := &Reader{Loader: l}
-	events := r.useIndex(path, opt)
-	if r.run != nil {
-		r.run.garbage = opt.Garbage
-		r.run.growth = opt.Growth
-		r.run.loadsAhead = true
-		loader.Skip(l)
-		return r
-	}
-	r.roller = NewRoller(RollerOptions{Size: opt.Size, Forget: opt.Forget, Garbage: opt.Garbage})
-	if r.run = r.roller.run; events != nil {
-		r.roller.recorded, r.run.events = true, events
-	}
-	loader.Divert(l, storing{r.roller})
-	return r
+// File returns the recording, or nil for a source.
+func (r *Reader) File() *File { return r.file }
+
+// Files returns all that Close closes. Unlike the reader, they keep no timeline in memory.
+func (r *Reader) Files() []*File {
+	return slices.DeleteFunc([]*File{r.file, r.cached}, func(f *File) bool { return f == nil })
 }
 
-// HasIndex reports whether there is a recording at a path, with an index that a Reader would use.
-func HasIndex(path string, opt Options) bool {
-	var r Reader
-	opt.Fresh = false
-	r.useIndex(path, opt)
-	return r.run != nil
+// Close closes the files of the run. The timelines that are loaded stay valid.
+func (r *Reader) Close() (err error) {
+	for _, file := range r.Files() {
+		err = errors.Join(err, file.Close())
+	}
+	return err
 }
 
-// VerifiedMax is the size in bytes up to which checking all of a recording takes no noticeable time.
-const VerifiedMax = 64 << 20
-
-// useIndex sets r.run if a recording has an index. It returns the recording, or nil if path is something else.
-func (r *Reader) useIndex(path string, opt Options) *recording {
-	file, err := frames.OpenFile(path)
-	if err != nil {
-		return nil
-	}
-	defer file.Close()
-	path, _ = filepath.Abs(path) // it is opened again later
-	events := &recording{path: path, header: headerText(file.Header()), damage: file.Damaged()}
-	kinds, err := file.Kinds()
-	// Lost events move all later positions. A cut after the last frame does not.
-	if _, cut := file.Tail(); err == nil && len(kinds) > 0 && (file.Damaged() == 0 || cut && file.Damaged() == 1) {
-		r.cache = cachedIndex(path, file)
-	}
-	for _, index := range []*recording{events, {path: r.cache, header: events.header}} {
-		if opt.Fresh || r.cache == "" {
-			break
-		}
-		windows, err := index.summaries(file.Last())
-		if err == nil && (opt.Verify || file.Size() <= VerifiedMax || isSuspect(r.cache)) && !isIntact(path) {
-			break
-		}
-		if err == nil {
-			events.suspect = r.cache
-			Used(r.cache)
-			r.run = &Run{size: sizeOf(opt.Size), state: state{kinds: kinds, windows: windows, events: events, index: index}}
-			return events
-		}
-	}
-	events.damage = -1
-	return events
-}
+// Indexed reports whether the run is opened by its index.
+func (r *Reader) Indexed() bool { return r.roller == nil }
 
 // storing is a roller that fails if the disk does. Unlike a cluster, a reader can begin again.
 type storing struct{ *Roller }

@@ -21,7 +21,6 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/frames"
-	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -44,12 +43,11 @@ func faultyRun(t *testing.T) *replay.Timeline {
 // open reads a recording, and reports whether it had a usable index.
 func open(t *testing.T, path string) (r *window.Reader, indexed bool) {
 	t.Helper()
-	l, err := load.Open(path, load.Options{})
+	r, err := window.Open(path, window.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.Close()
-	r = window.NewReader(l, path, window.Options{})
+	t.Cleanup(func() { r.Close() })
 	if err := r.Read(t.Context()); err != nil {
 		t.Fatal(err)
 	}

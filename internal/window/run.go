@@ -13,13 +13,10 @@ import (
 	"raftscope/sm"
 )
 
-// ErrStale means that an index does not fit its recording after all. Open the recording again, with Options.Verify.
+// ErrStale means that an index does not fit its recording after all. See [Retry].
 var ErrStale = errors.New("this part of the recording is damaged, or the file has changed. To see all that is intact, open it again")
 
-// errEnough ends a loop over events.
-var errEnough = errors.New("enough")
-
-// Run is a whole run. Most of it may be on disk. Any goroutine may use it, even while it grows. You need not close it.
+// Run is a whole run. Most of it may be on disk. Any goroutine may use it, even while it grows.
 type Run struct {
 	garbage    func()                           // see RollerOptions
 	growth     func(bytes int64, replaces bool) // see Options
@@ -42,7 +39,7 @@ type state struct {
 // eventFile has the events of the windows on disk.
 type eventFile interface {
 	// each calls do with the events after a number, until do fails or they end.
-	each(after uint64, do func([]sm.Event) error) error
+	each(ctx context.Context, after uint64, do func([]sm.Event) error) error
 }
 
 // indexFile has their keyframes.
@@ -137,7 +134,7 @@ func (s state) upTo(v replay.View) []Summary {
 	return append(s.windows, summarize(s.stored(), v, true))
 }
 
-// each calls do with the events after a number, up to the newest one, or until do fails. errEnough is no failure.
+// each calls do with the events after a number, up to the newest one, or until do fails. ErrEnough is no failure.
 func (r *Run) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
 	take := func(events []sm.Event) error {
 		if err := ctx.Err(); err != nil || len(events) == 0 {
@@ -146,18 +143,14 @@ func (r *Run) each(ctx context.Context, after uint64, do func([]sm.Event) error)
 		after = events[len(events)-1].Seq
 		return do(events)
 	}
-	err := r.eachInOrder(&after, take)
-	if errors.Is(err, errEnough) {
-		return nil
-	}
-	return err
+	return IgnoreEnough(r.eachInOrder(ctx, &after, take))
 }
 
 // eachInOrder is each. take keeps after up to date.
-func (r *Run) eachInOrder(after *uint64, take func([]sm.Event) error) error {
+func (r *Run) eachInOrder(ctx context.Context, after *uint64, take func([]sm.Event) error) error {
 	s := r.now()
 	if end := s.stored().Seq; *after < end {
-		err := s.events.each(*after, func(events []sm.Event) error {
+		err := s.events.each(ctx, *after, func(events []sm.Event) error {
 			n := sort.Search(len(events), func(i int) bool { return events[i].Seq > end })
 			if err := take(events[:n]); err != nil || *after < end && n == len(events) {
 				return err
@@ -202,7 +195,7 @@ func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) er
 				}
 			}
 			if n < len(events) {
-				return errEnough
+				return ErrEnough
 			}
 			return nil
 		})

@@ -3,6 +3,7 @@ package window
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"io"
 	"sort"
@@ -94,7 +95,7 @@ func (s *scratch) payload(kind wire.FrameKind, window int) ([]byte, error) {
 	return readPayload(s.file, all, kind, window)
 }
 
-func (s *scratch) each(after uint64, do func([]sm.Event) error) error {
+func (s *scratch) each(_ context.Context, after uint64, do func([]sm.Event) error) error {
 	s.mu.Lock()
 	all, size := s.events, s.size
 	s.mu.Unlock()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 
+	"raftscope/internal/base/openfile"
 	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
@@ -13,6 +14,8 @@ import (
 type File struct {
 	//lint:ignore U1000 package wire calls its method
 	runEnd
+	//lint:ignore U1000 package openfile calls its method
+	onDisk
 
 	src       source
 	size      int64 // of src, when it was last checked
@@ -99,6 +102,9 @@ type runEnd = wire.RunEnd
 
 // attached does the same for the frames that are not part of the run.
 type attached = wire.Attachments
+
+// onDisk does the same for the open file.
+type onDisk = openfile.Holder[*File]
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

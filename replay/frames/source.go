@@ -7,6 +7,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/openfile"
 )
 
 // source is where a File reads from. It can change at any time.
@@ -49,16 +52,24 @@ func openFile(path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := os.Open(path)
+	file, err := fsutil.OpenShared(path)
 	if err != nil {
 		return nil, err
 	}
-	f, err := open(&diskFile{file, full})
+	disk := &diskFile{file, full}
+	f, err := open(disk)
 	if err != nil {
 		return nil, errors.Join(err, file.Close())
 	}
+
+	openfile.Bind(f, openfile.Handle[*File]{File: file, NewReader: func() (*File, error) { return open(borrowed{disk}) }})
 	return f, nil
 }
+
+// borrowed is a source that another File closes.
+type borrowed struct{ source }
+
+func (borrowed) Close() error { return nil }
 
 type diskFile struct {
 	*os.File

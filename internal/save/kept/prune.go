@@ -101,6 +101,8 @@ func (r Run) inspect() (has save.Inventory, failed bool) {
 	if err != nil {
 		return has, oversized
 	}
+	defer file.Close()
+
 	interrupted := len(file.Investigation.Branches) == 0 // the investigation follows the events
 	return file.Inventory(), oversized || interrupted
 }

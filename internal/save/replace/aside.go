@@ -81,7 +81,12 @@ func moveOverPlainRun(from, to string) (moved bool) {
 	}
 
 	earlier, err := save.Open(to)
-	if err != nil || !isPlain(earlier) || !earlier.Intact() {
+	if err != nil {
+		return false
+	}
+	defer earlier.Close()
+
+	if !isPlain(earlier) || !earlier.Intact() {
 		return false
 	}
 	return fsutil.Rename(from, to) == nil

@@ -62,5 +62,10 @@ func tryClaim(path string) (release func(), err error) {
 
 func isClosed(path string) bool {
 	file, err := save.Open(path)
-	return err == nil && file.Complete()
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+
+	return file.Complete()
 }

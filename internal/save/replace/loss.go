@@ -31,7 +31,10 @@ func readBack(draft string) (*save.File, error) {
 	switch {
 	case errors.Is(err, wire.ErrServer):
 		return nil, nil
-	case err != nil, run.Unreadable != nil:
+	case err != nil:
+		return nil, errUnreadable
+	case run.Unreadable != nil:
+		run.Close()
 		return nil, errUnreadable
 	}
 	return run, nil
@@ -79,6 +82,7 @@ func lossOf(ctx context.Context, draft *save.File, path string, removed save.Inv
 	case err != nil:
 		return loss{because: unreadable}
 	}
+	defer old.Close()
 
 	lost := loss{values: draft != nil && draft.CutsMoreThan(old)}
 	switch {

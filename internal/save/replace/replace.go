@@ -47,6 +47,9 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 	if err != nil {
 		return Aside{}, err
 	}
+	if written != nil {
+		defer written.Close()
+	}
 
 	info, err := os.Lstat(path)
 	switch {
