@@ -152,12 +152,17 @@ func Resumable(v replay.View) error {
 // Past returns the run that the journal gives.
 func (j *Journal) Past() replay.View { return j.past }
 
-// FirstLeader returns the node that led first. It returns "" if none did in the first window, or if that cannot be read.
+// FirstLeader returns the node that led first. It returns "" if none did, or if the run cannot be read.
 func (j *Journal) FirstLeader(ctx context.Context) (leader string) {
-	first, err := window.LoadBetween(ctx, j.past, 0, 1)
-	for n := 1; err == nil && leader == "" && n <= first.Events(); n++ {
-		leader = first.Timeline().At(n).NewestLeader()
-	}
+	window.Scan(ctx, j.past, func(p window.Part) error {
+		for n := p.From + 1; n <= p.Events(); n++ {
+			leader = p.Timeline().At(n).NewestLeader()
+			if leader != "" {
+				return window.ErrEnough
+			}
+		}
+		return nil
+	})
 	return leader
 }
 

@@ -3,8 +3,10 @@ package tui
 import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
 
@@ -20,8 +22,9 @@ type branch struct {
 
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 
-	writes perMoment[string]          // what became of them
-	rules  perMoment[[]debugger.Rule] // in the past
+	writes    perMoment[string]             // what became of them
+	allWrites pane.Scan[rundiff.WriteTally] // the same for all of a long run
+	rules     perMoment[[]debugger.Rule]    // in the past
 }
 
 // branches has the screen's state for the branches that it has shown or listed.

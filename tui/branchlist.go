@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 )
 
@@ -31,12 +32,44 @@ func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth i
 		rows = append(rows, dialog.Branch{
 			Number: b.Number(), Depth: depth, Here: b == m.current(),
 			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.End().Now(), 3),
-			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writes.of(b.End(), rundiff.Writes),
+			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writesText(),
 			Unsaved: m.lacksRun(saved, b) || saved.LacksMarks(b) || saved.LacksNotes(b.Notes()),
 		})
 		rows = append(rows, m.branchRows(saved, b, depth+1)...)
 	}
 	return rows
+}
+
+// writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
+func (b *branch) writesText() string {
+	if b.countWrites().Of == nil && b.allWrites.Err() == nil && b.allWrites.Result() != nil {
+		return b.allWrites.Result().String()
+	}
+	return b.writes.of(b.of.End(), rundiff.Writes)
+}
+
+// countWrites returns the next step toward the writes of a long branch.
+func (b *branch) countWrites() pane.Step {
+	if !b.of.Whole().Long() {
+		return pane.Step{}
+	}
+	return b.allWrites.Toward(b.of.End())
+}
+
+// scanBranches returns the next step for the list of branches, if that is open. It shows what is counted so far.
+func (m *Model) scanBranches() (step pane.Step) {
+	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
+	if !isOpen {
+		return step
+	}
+
+	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return b.Whole().Long() }) {
+		list.SetWrites(b.Number(), m.branches.of(b).writesText())
+		if step.Of == nil {
+			step = m.branches.of(b).countWrites()
+		}
+	}
+	return step
 }
 
 // branchName returns the current branch as the header of a screen shows it. It is empty if there is only one.

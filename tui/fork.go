@@ -148,9 +148,11 @@ func (m *Model) showFocus() {
 	m.subjects().chosen = focus.Subject
 	m.look()
 
-	if focus.Node != "" || m.scene.View.Machine(focus.Selected).Known() {
-		m.scene.Choose(pane.Select{Machine: focus.Selected, Node: focus.Node})
-	}
+	m.whenLoaded(func() {
+		if focus.Node != "" || m.scene.View.Machine(focus.Selected).Known() {
+			m.scene.Choose(pane.Select{Machine: focus.Selected, Node: focus.Node})
+		}
+	})
 }
 
 // prepare tells the pool where the user may act soon. It runs nothing for a user who only looks at what a file has.

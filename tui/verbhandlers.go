@@ -67,8 +67,7 @@ func onMachine(show func(*Model, sm.ID)) action {
 		w := m.scene.View.Find(which)
 		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window().Part())
 		if m.current().Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
-			m.take(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }))
-			then()
+			m.travel(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }), then)
 			return
 		}
 		if !w.Known() {
@@ -80,7 +79,7 @@ func onMachine(show func(*Model, sm.ID)) action {
 			m.look()
 		}
 		show(m, w.ID())
-		then()
+		m.whenLoaded(then)
 	})
 }
 

@@ -79,7 +79,7 @@ func (d *Debugger) Switch(to *Branch) {
 	if d.current.empty() || d.current.onTrial {
 		d.takeBack(d.current)
 	}
-	d.current, d.window = to, Window{branch: to}
+	d.current, d.window = to, newWindow(to)
 	d.window.Look()
 }
 

@@ -1,7 +1,6 @@
 package debugger
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -76,7 +75,7 @@ func New(c Config) *Debugger {
 	if b.report.Dead == nil && !isFromFile { // a dead one is the evidence of a crash
 		b.MarkReproducible()
 	}
-	d.current, d.window = b, Window{branch: b}
+	d.current, d.window = b, newWindow(b)
 	d.restoreBranches(c.Saved, c.Return)
 	return d
 }
@@ -113,7 +112,7 @@ func (d *Debugger) Reading() bool { return d.reading }
 func (d *Debugger) Cursor() Cursor {
 	b := d.current
 	return Cursor{
-		Views: d.window.views, Moment: b.moment, Part: cmp.Or(d.window.part, b.run), Run: b.run,
+		Views: d.window.views, Moment: b.moment, Part: d.window.part, Run: b.run,
 		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.reading,
 	}
 }

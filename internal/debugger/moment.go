@@ -60,9 +60,6 @@ func Ended(t *replay.Timeline, m *replay.Machine) int {
 
 // covers reports whether a timeline answers for a moment of a run. end has the end of that.
 func covers(t, end *replay.Timeline, at Moment) bool {
-	if t == nil {
-		return false
-	}
 	last := end.Events()
 	if !at.End {
 		last = min(last, at.Events)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/replay"
@@ -33,7 +34,8 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 			b.misfits[0].Of, b.misfits[0].Fair = from.number, d.pool.fairOptions(ctx, old.View, options, typed)
 		}
 		return d.enter(b.process, "", func() *Branch {
-			b.parent = from // they have no event in common
+			b.parent = from                            // they have no event in common
+			b.notes = from.notes.Until(notes.Moment{}) // but both have the moment before the first one
 			for _, inherited := range from.misfits {
 				b.misfits = append(b.misfits, save.Misfit{Text: inherited.Text})
 			}

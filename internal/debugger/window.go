@@ -21,7 +21,7 @@ type Views struct {
 // lack it until a client has run the leg from Around.
 type Window struct {
 	views  Views            // as of the last Look
-	part   *replay.Timeline // nil until the first one is loaded
+	part   *replay.Timeline // never nil
 	failed bool             // loading has failed or was canceled. Nothing is loaded until the moment changes
 
 	branch *Branch
@@ -30,10 +30,17 @@ type Window struct {
 	shown  Moment // that of views.At
 }
 
+// newWindow begins with the end of a branch, which is always loaded.
+func newWindow(b *Branch) Window {
+	w := Window{branch: b}
+	w.Show(b.run)
+	return w
+}
+
 // Views returns the views as of the last Look.
 func (w *Window) Views() Views { return w.views }
 
-// Part returns the timeline that is loaded. It is nil until the first one is.
+// Part returns the timeline that is loaded. While the moment is loading, that is the one before, or else the end of the run.
 func (w *Window) Part() *replay.Timeline { return w.part }
 
 // Failed reports whether loading has failed or was canceled. Nothing is loaded until the moment changes.
@@ -89,7 +96,7 @@ func (w *Window) Show(t *replay.Timeline) {
 
 // Lacks reports whether the tree of a machine needs a load.
 func (w *Window) Lacks(id sm.ID) bool {
-	return w.part != nil && !w.failed && id != w.pinned && lacks(w.part, id)
+	return !w.failed && id != w.pinned && lacks(w.part, id)
 }
 
 // NearsBorder reports whether it is time to load ahead. playing means that the moment keeps moving forward.

@@ -2,6 +2,8 @@ package rundiff
 
 import (
 	"cmp"
+	"context"
+	"maps"
 	"strconv"
 	"strings"
 
@@ -26,20 +28,49 @@ func Writes(v replay.View) string {
 	if v.Timeline() == nil {
 		return "none"
 	}
-	recent, counts := window.OnlyPart(v), resultCounts{}
-	for _, kind := range v.Timeline().Kinds() {
-		if kind.Ordinary() != catalog.Exec {
-			continue
-		}
-		for _, m := range recent.Born(v.ByKind(kind)) {
-			counts[resultOfAttempt(v.Of(m), v.Outcome(m))]++
-		}
-	}
+
+	recent := window.OnlyPart(v)
+	text := WriteTally{}.with(recent).String()
 	if recent.From > 0 {
-		return counts.String() + " since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1)
+		text += " since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1)
 	}
-	return counts.String()
+	return text
 }
+
+// WriteTally is Writes for all of a run that comes in parts. The zero value has no writes.
+type WriteTally struct {
+	counts resultCounts
+	open   window.Backlog[string]
+}
+
+// With returns the tally after the next part. It never fails.
+func (t WriteTally) With(_ context.Context, next window.Part) (WriteTally, error) {
+	return t.with(next), nil
+}
+
+func (t WriteTally) with(next window.Part) WriteTally {
+	var born []*replay.Machine
+	for _, kind := range next.Timeline().Kinds() {
+		if kind.Ordinary() == catalog.Exec {
+			born = append(born, next.Born(next.ByKind(kind))...)
+		}
+	}
+
+	counts := resultCounts{}
+	maps.Copy(counts, t.counts)
+	t.counts = counts
+
+	t.open.AddAll(born)
+	t.open.Settle(next, func(m replay.MachineView, result *string) (final bool) {
+		o := next.Outcome(m.Machine)
+		*result = resultOfAttempt(m, o)
+		return o.Answered && facts.IsFinal(o.Fate)
+	}, func(result string) { counts[result]++ })
+	return t
+}
+
+// String returns the counts as Writes does.
+func (t WriteTally) String() string { return t.counts.String() }
 
 // resultCounts counts writes by resultOfAttempt.
 type resultCounts map[string]int

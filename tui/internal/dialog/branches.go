@@ -77,6 +77,15 @@ func (d *Branches) Set(all []Branch) {
 	d.set(rows)
 }
 
+// SetWrites changes what one branch says about its writes.
+func (d *Branches) SetWrites(number int, writes string) {
+	i := slices.IndexFunc(d.all, func(b Branch) bool { return b.Number == number })
+	if i >= 0 && d.all[i].Writes != writes {
+		d.all[i].Writes = writes
+		d.Set(d.all)
+	}
+}
+
 // Key implements Dialog.
 func (d *Branches) Key(key, _ string) Result {
 	v, b := branchesKeys.Verb(key), d.all[d.cursor.At]
