@@ -15,6 +15,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -54,6 +55,26 @@ func TestSoakLive(t *testing.T) {
 func TestSoakRecording(t *testing.T) {
 	path := recordedTruncation(t)
 	soak(t, soakLength(), *soakSeed+1, func(t testing.TB) Source { return recordingSource(t, path) })
+}
+
+// TestSoakEveryKindOfRun does not wait for loads, so it also draws frames while a moment is missing.
+func TestSoakEveryKindOfRun(t *testing.T) {
+	if race.Enabled {
+		t.Skip("resuming needs equal runs")
+	}
+
+	for i, kind := range runtest.Kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			tier.SlowIf(t, kind != runtest.Replayed)
+			input := kind.Source(t)
+			for _, inWindows := range []bool{false, true} {
+				runtest.Sized(t, inWindows, func(t *testing.T) {
+					inputs := min(soakLength(), 2000)
+					soak(t, inputs, *soakSeed+3+uint64(i), func(t testing.TB) Source { return sourceOf(t, kind, input, i) })
+				})
+			}
+		})
+	}
 }
 
 // TestSoakHostile presses random keys on recordings with wrong texts, times, states and

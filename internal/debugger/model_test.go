@@ -11,9 +11,12 @@ import (
 
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -23,30 +26,68 @@ import (
 // The model test does what a user might do, in a random order and without a terminal. Its model is what that user knows: the notes
 // and breakpoints that were set, and have not been named as gone.
 
-var modelSeeds = flag.Int("model-seeds", 12, "how many investigations TestModel tries")
+var modelSeeds = flag.Int("model-seeds", 9, "how many investigations TestModel tries on each kind of run")
 
 func TestModel(t *testing.T) {
 	if race.Enabled {
 		t.Skip("going back needs equal runs")
 	}
+
+	for _, kind := range runtest.Kinds {
+		source := kind.Source(t)
+		for seed := range *modelSeeds {
+			t.Run(kind.Name(seed), func(t *testing.T) {
+				tier.SampleFew(t, seed)
+				runtest.Compare(t, func(s *runtest.Session) {
+					u := userOf(s.T, kind, source, uint64(seed))
+					if long := u.d.current.Whole().Long(); long != (s.InWindows && kind.Splits()) {
+						s.Fatalf("the run is long: %t", long)
+					}
+					u.investigate(tier.Rounds(60), s.Sees)
+				})
+			})
+		}
+	}
+}
+
+// TestModelFromTheStart forks and undoes around the first election, which is only a small part of the runs of TestModel.
+func TestModelFromTheStart(t *testing.T) {
+	if race.Enabled {
+		t.Skip("going back needs equal runs")
+	}
+
 	for seed := range *modelSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Slow(t)
 			tier.Sample(t, seed)
-			t.Parallel()
-			u := newUser(t, uint64(seed))
-			for range 60 {
-				move := pickOf(u, moves...)
-				u.t.Logf("%s, on branch %d at %+v", move.name, u.d.current.number, u.d.current.moment)
-				onlyLooks, before := move.looks == always || move.looks == inThePast && !u.d.current.AtPresent(), u.runs()
-				move.do(u)
-				u.settle()
-				if after := u.runs(); onlyLooks && after != before {
-					t.Fatalf("looking has changed a run:%s", golden.Difference(after, before))
-				}
-				u.checkInvariants()
-				u.checkKnowledge()
-			}
+			t.Chdir(t.TempDir())
+			newUser(t, uint64(seed)).investigate(60, func(string) {})
 		})
+	}
+}
+
+// investigate makes random moves, checks the model after each, and passes on what the user sees then.
+func (u *user) investigate(steps int, sees func(facts string)) {
+	moves := readingMoves
+	if u.canAct() {
+		moves = slices.Concat(readingMoves, actingMoves)
+	}
+
+	for range steps {
+		move := pickOf(u, moves...)
+		u.t.Logf("%s, on branch %d at %+v", move.name, u.d.current.number, u.d.current.moment)
+		onlyLooks := move.looks == always || move.looks == inThePast && !u.d.current.AtPresent()
+		before := u.runs()
+
+		move.do(u)
+		u.settle()
+
+		if after := u.runs(); onlyLooks && after != before {
+			u.t.Fatalf("looking has changed a run:%s", golden.Difference(after, before))
+		}
+		u.checkInvariants()
+		u.checkKnowledge()
+		sees(u.investigation() + runtest.Moment(u.d.window.views.At))
 	}
 }
 
@@ -65,31 +106,42 @@ type move struct {
 	do    func(*user)
 }
 
-var moves = []move{
-	{"write", never, types("set x 1", "write leader set y 2 wait")},
-	{"write and wait", never, types("set x 3 ; advance 100ms")},
-	{"fault", never, types("kill leader", "kill n1 n2", "restart n1", "isolate follower", "heal", "add n4")},
+// readingMoves need no cluster.
+var readingMoves = []move{
 	{"wait", inThePast, types("advance 50ms", "advance 2s", "step 3")},
 	{"step", inThePast, func(u *user) { u.take(u.d.Cursor().Step()) }},
 	{"step back", always, func(u *user) { u.take(u.d.Cursor().Hop(-1)) }},
 	{"goto", always, (*user).goAnywhere},
 	{"goto end", always, func(u *user) { u.take(Trip{Moves: true, To: Moment{End: true}}) }},
+	{"another write", always, func(u *user) { u.take(u.d.Cursor().ToWrite(pickOf(u, -1, 1))) }},
 	{"break", inThePast, (*user).setBreakpoint},
 	{"amend", inThePast, (*user).amendBreakpoint},
 	{"continue", inThePast, (*user).continueRun},
+	{"reverse-continue", always, (*user).continueBack},
 	{"rewind, break, continue", always, func(u *user) {
 		if u.goAnywhere(); !u.d.current.AtPresent() {
 			u.setBreakpoint()
 			u.continueRun()
 		}
 	}},
+	{"note", always, (*user).note},
+	{"goto a note", always, (*user).goToNote},
+	{"save over the file", always, (*user).saveOver},
+	{"save and replay", always, (*user).saveAndReplay},
+	{"rename the file", always, (*user).renameFile},
+	{"replace the file", always, (*user).replaceFile},
+}
+
+var actingMoves = []move{
+	{"write", never, types("set x 1", "write leader set y 2 wait")},
+	{"write and wait", never, types("set x 3 ; advance 100ms")},
+	{"fault", never, types("kill leader", "kill n1 n2", "restart n1", "isolate follower", "heal", "add n4")},
 	{"rewind, break, write, continue", never, func(u *user) { // the new branch's process has never heard of the breakpoint
 		u.goAnywhere()
 		u.setBreakpoint()
 		u.enter("set x 4")
 		u.continueRun()
 	}},
-	{"note", always, (*user).note},
 	{"undo", never, func(u *user) { u.try(u.d.Undo(1 + u.random.IntN(2))) }},
 	{"redo", never, func(u *user) { u.try(u.d.Redo()) }},
 	{"with", never, func(u *user) { u.try(u.d.With(pickOf(u, "disk=5ms", "HeartbeatTimeout=800ms"), new(Comparison))) }},
@@ -137,7 +189,7 @@ func (u *user) continueRun() {
 	past := !b.AtPresent()
 	u.stop = nil
 	u.enter("run timeout=1s")
-	got, want := -1, firstHit(b.run, from, list)
+	got, want := -1, firstHit(u.whole(b), from, list)
 	if u.stop != nil {
 		got = u.stop.Event
 	}
@@ -146,6 +198,14 @@ func (u *user) continueRun() {
 	}
 	if at := u.d.window.views.At.Events(); past && want >= 0 && at != want+1 {
 		u.t.Fatalf("the moment has %d events, want %d", at, want+1)
+	}
+}
+
+// continueBack never stays before the first event, where no branch can begin.
+func (u *user) continueBack() {
+	u.take(u.d.ReverseContinue())
+	if u.d.window.views.At.Events() == 0 {
+		u.take(u.d.Cursor().Jump(1))
 	}
 }
 
@@ -172,6 +232,51 @@ func (u *user) note() {
 	note, err := u.d.AddNote(fmt.Sprint("note ", u.random.Uint32()), u.d.window.views.At)
 	u.must(err)
 	u.notes[note] = true
+}
+
+func (u *user) goToNote() {
+	if len(u.d.current.notes) == 0 {
+		return
+	}
+
+	note := pickOf(u, u.d.current.notes...)
+	u.take(u.d.Cursor().ToNote(note))
+	if at := notes.MomentOf(u.d.window.views.At); at != note.Moment {
+		u.t.Fatalf("it is at %v, want %v", at, note.Moment)
+	}
+}
+
+// ownFile is the file that a user opens first, and saves over.
+const ownFile = "run.rsc"
+
+func (u *user) saveOver() {
+	task, err := u.d.Save(SaveRequest{File: ownFile, Force: true})
+	u.must(err)
+	u.try(task, nil)
+	if !u.mayQuit() {
+		u.t.Fatal("quitting still needs a question")
+	}
+}
+
+func (u *user) saveAndReplay() {
+	u.saveOver()
+	before := u.investigation()
+	u.must(u.replay(ownFile))
+	if after := u.investigation(); after != before {
+		u.t.Fatalf("it is another investigation:%s", golden.Difference(after, before))
+	}
+}
+
+func (u *user) renameFile() {
+	if exists(ownFile) {
+		u.must(os.Rename(ownFile, UnusedName("renamed.rsc", nil)))
+	}
+}
+
+// replaceFile puts another run in its place, as run --record --force does.
+func (u *user) replaceFile() {
+	u.renameFile()
+	u.must(save.Write(u.t.Context(), ownFile, timelinetest.Large(u.t, 10).View(), save.Options{}))
 }
 
 func (u *user) drop() {
@@ -216,6 +321,20 @@ func (u *user) runs() (text string) {
 	return text
 }
 
+// whole returns all of a branch in one timeline.
+func (u *user) whole(b *Branch) *replay.Timeline {
+	run, err := b.Whole().Load(u.t.Context(), 0, b.run.Events())
+	u.must(err)
+	return run
+}
+
+// momentOf is notes.MomentOf for a view whose time may not be loaded.
+func (u *user) momentOf(v replay.View) notes.Moment {
+	v, err := loaded(u.t.Context(), v)
+	u.must(err)
+	return notes.MomentOf(v)
+}
+
 func (u *user) digest(v replay.View) sm.Digest {
 	digest, err := window.Digest(u.t.Context(), v)
 	u.must(err)
@@ -231,7 +350,7 @@ func (u *user) investigation() string {
 	for _, b := range u.d.branches {
 		at := notes.MomentOf(b.End())
 		if !b.moment.End {
-			at = notes.MomentOf(b.moment.In(b.run))
+			at = u.momentOf(b.moment.In(b.run))
 		}
 		text += fmt.Sprintf("branch %d is at %v (end: %t), with the notes %v and the words %v\n", b.number, at, b.moment.End, b.notes, b.typed)
 		if b.parent != nil {

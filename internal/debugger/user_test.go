@@ -17,8 +17,8 @@ import (
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/save/kept"
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/window"
-	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
 )
@@ -38,11 +38,42 @@ type user struct {
 
 // newUser opens a cluster that has a leader.
 func newUser(t *testing.T, seed uint64) *user {
-	u := &user{t: t, random: rand.New(rand.NewPCG(seed, 0)), notes: map[notes.Note]bool{}, breakpoints: map[int]string{}}
-	t.Cleanup(u.close)
+	u := idleUser(t, seed)
 	u.must(u.start(seed, Target{}))
 	return u
 }
+
+// idleUser has opened nothing yet.
+func idleUser(t *testing.T, seed uint64) *user {
+	u := &user{t: t, random: rand.New(rand.NewPCG(seed, 0)), notes: map[notes.Note]bool{}, breakpoints: map[int]string{}}
+	t.Cleanup(u.close)
+	return u
+}
+
+// userOf opens a run of some kind that has a past. source is that of the kind.
+func userOf(t *testing.T, kind runtest.Kind, source load.Source, seed uint64) *user {
+	u := idleUser(t, seed*uint64(len(runtest.Kinds))+uint64(slices.Index(runtest.Kinds, kind)))
+	if source != nil {
+		r := reading{reader: window.OpenSource(source, window.Options{})}
+		u.must(r.readRun(t.Context()))
+		u.show(r)
+		return u
+	}
+
+	u.must(u.start(seed, Target{}))
+	u.enter(strings.Join(runtest.Past, " ; "))
+	switch kind {
+	case runtest.Replayed:
+		u.saveOver()
+		u.must(u.replay(ownFile))
+	case runtest.Resumed:
+		u.saveOver()
+		u.must(u.resume(ownFile))
+	}
+	return u
+}
+
+func (u *user) canAct() bool { return u.d.CanFork(u.d.current.End()) == nil }
 
 // start opens a new cluster. It fails if that cannot be recorded.
 func (u *user) start(seed uint64, record Target) error {
@@ -83,24 +114,31 @@ func (u *user) close() {
 
 // reading is a recording with all that is intact of its investigation.
 type reading struct {
-	file  *save.File
-	run   *replay.Timeline
-	saved Restoration
+	reader *window.Reader
+	file   *save.File       // nil for a source
+	run    *replay.Timeline // has its end
+	saved  Restoration
 }
 
 func read(ctx context.Context, path string) (r reading, err error) {
-	l, err := load.Open(path, load.Options{Kinds: engine.KindSpecs()})
+	r.reader, err = window.Open(path, window.Options{})
 	if err != nil {
 		return r, err
 	}
-	defer l.Close()
 
-	r.run = l.Timeline()
-	r.file, err = save.Open(path)
-	if err := cmp.Or(err, l.Run(ctx)); err != nil {
+	r.file, err = save.Of(r.reader.File())
+	if err := cmp.Or(err, r.readRun(ctx)); err != nil {
 		return r, err
 	}
 	return r, r.saved.Read(ctx, r.file)
+}
+
+func (r *reading) readRun(ctx context.Context) (err error) {
+	if err := r.reader.Read(ctx); err != nil {
+		return err
+	}
+	r.run, err = r.reader.Run().Tail(ctx)
+	return err
 }
 
 // resume replaces the investigation with the one in a file. It fails if the file cannot be read, or cannot continue.
@@ -141,14 +179,15 @@ func (u *user) replay(path string) error {
 		return errors.New("there is nothing to look at")
 	}
 
-	pool := NewPool(Options{Seed: r.file.Header.Seed, Origin: Origin(r.file.Header)})
-	pool.Opened = Opened{
-		File: r.file, Run: window.RunOf(r.run),
-		Header:  func() recorder.Header { return r.file.Header },
-		Loading: func() load.Progress { return load.Progress{Complete: r.file.Complete()} },
-	}
-	u.open(Config{Timeline: r.run, Pool: pool, Saved: r.saved})
+	u.show(r)
 	return nil
+}
+
+func (u *user) show(r reading) {
+	header := r.reader.Header()
+	pool := NewPool(Options{Seed: header.Seed, Origin: Origin(header)})
+	pool.Opened = Opened{File: r.file, Run: r.reader.Run(), Header: r.reader.Header, Loading: r.reader.Progress}
+	u.open(Config{Timeline: r.run, Pool: pool, Saved: r.saved})
 }
 
 // mayQuit reports whether a cockpit would end without a question.
@@ -159,10 +198,26 @@ func (u *user) mayQuit() bool {
 
 // settle does what follows each change. The kept copy is written at once, and not on a timer.
 func (u *user) settle() {
-	u.d.window.Look()
+	u.look()
 	u.must(u.d.Keep())
 	work, _ := u.d.saver.work.newest()
 	u.must(u.kept.Update(u.t.Context(), work))
+}
+
+// look loads the moment. A client draws frames meanwhile, so the window must always have a part.
+func (u *user) look() {
+	w := u.d.Window()
+	if w.Look() {
+		return
+	}
+
+	if w.Part() == nil {
+		u.t.Error("the window has no part")
+	}
+	u.must(w.Arrive(w.Around(0, false)(u.t.Context()), false))
+	if !w.Look() {
+		u.t.Fatalf("a load has not brought the moment %+v", u.d.current.moment)
+	}
 }
 
 func (u *user) must(err error) {
