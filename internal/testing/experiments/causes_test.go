@@ -17,6 +17,13 @@ const (
 	noticeable = 4 * healthy
 )
 
+// excusedClaims says how many claims of a seed the judge may reject. It removes one rival at a time, so it cannot tell three
+// causes apart that each suffice.
+var excusedClaims = map[int]int{
+	74:  1, // a cut, on top of full disks and a slow network
+	115: 1, // a cut, on top of failing appends, a frozen follower and a slow network
+}
+
 // TestCauses removes what each claim blames, and expects half the wait. The claims must also name nine of ten faults and limits
 // that matter, or else saying nothing would pass. The judge must reject nine of ten wrong blames, or else saying anything would.
 func TestCauses(t *testing.T) {
@@ -26,13 +33,18 @@ func TestCauses(t *testing.T) {
 	controls := tally{}
 	eachCluster(t, func(t *testing.T, c cluster) {
 		e := newTrial(t, c)
+		rejections := 0
 		for _, x := range e.claims {
 			v := e.check(x)
 			claims[v]++
 			if v == rejected {
-				t.Logf("rejected: %s\n%s", e.describe(x), c.scenario())
+				rejections++
+				t.Logf("rejected: %s", e.describe(x))
 			}
 			e.judgeWrongBlames(x, controls)
+		}
+		if rejections > excusedClaims[c.seed] {
+			t.Errorf("%d claims are rejected, and %d are excused", rejections, excusedClaims[c.seed])
 		}
 
 		for _, fault := range grouped(e.suspects()) {
@@ -49,14 +61,11 @@ func TestCauses(t *testing.T) {
 	})
 
 	t.Logf("%d claims: %v. They name %d of %d causes that matter", claims.total(), claims, named, matter)
-	if claims[rejected] > claims.total()/100 { // the judge cannot tell three causes apart that each suffice
-		t.Error("expected that 99 of 100 claims hold")
-	}
-	if named < matter*9/10 {
+	if named*10 < matter*9 {
 		t.Error("expected that nine of ten causes are named")
 	}
 	t.Logf("%d wrong blames: %v", controls.total(), controls)
-	if controls[rejected] < controls.total()*9/10 {
+	if controls[rejected]*10 < controls.total()*9 {
 		t.Error("expected that nine of ten wrong blames are rejected")
 	}
 }

@@ -73,6 +73,7 @@ func (f factor) String() string {
 
 // cluster is a scenario with one client, whose writes do not wait for each other.
 type cluster struct {
+	seed      int      // from which it was drawn
 	leader    string   // the first one
 	followers []string // the other voters
 	nonvoter  string
@@ -158,6 +159,7 @@ type generator struct {
 // drawCluster returns a cluster with 3 to 5 voters, a nonvoter, and up to three faults. Each of these can hit several nodes.
 func drawCluster(seed int) cluster {
 	g := generator{random: rand.New(rand.NewPCG(uint64(seed), 0))}
+	g.seed = seed
 	g.drawMembers(seed)
 	g.drawLoad()
 	g.drawLimits()

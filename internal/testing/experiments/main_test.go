@@ -17,7 +17,7 @@ import (
 
 var (
 	firstSeed = flag.Int("from", 0, "the seed of the first cluster")
-	seedCount = flag.Int("seeds", 16, "how many clusters each experiment tries")
+	seedCount = flag.Int("seeds", 32, "how many clusters each experiment tries")
 )
 
 func TestMain(m *testing.M) {
