@@ -10,6 +10,19 @@ func Open(src interface {
 	return open(memory{src, src.Size})
 }
 
+// OnSizeCheck calls act whenever the size of the file has been read.
+func (f *File) OnSizeCheck(act func()) { f.src = watched{f.src, act} }
+
+type watched struct {
+	source
+	act func()
+}
+
+func (w watched) length() (int64, error) {
+	defer w.act()
+	return w.source.length()
+}
+
 type memory struct {
 	io.ReaderAt
 	size func() int64

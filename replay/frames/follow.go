@@ -6,6 +6,8 @@ import "fmt"
 // not damage: a later call may find the rest. Follow fails with ErrShrunk if frames were cut off,
 // and with ErrReplaced if this is no longer the same recording.
 func (f *File) Follow() error {
+	// The old file may grow until it is replaced, so its size is only final if it is read afterwards.
+	moved := f.src.moved()
 	size, err := f.src.length()
 	switch {
 	case err != nil:
@@ -13,7 +15,7 @@ func (f *File) Follow() error {
 	case size < f.end:
 		return ErrShrunk
 	case size == f.size:
-		return f.src.moved() // only now, because the old file may have grown before it was replaced
+		return moved
 	}
 	sum, err := f.sumHeader()
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"sync"
 	"testing"
 
 	"raftscope/internal/base/wire"
@@ -145,5 +146,28 @@ func TestFileThatIsReplaced(t *testing.T) {
 		if tail, ok := f.Tail(); ok != (test.name == "grown") || ok && tail.Offset < int64(len(mine)) {
 			t.Errorf("%s: tail %v, %v", test.name, tail, ok)
 		}
+	}
+}
+
+// A writer can finish and remove its file between two system calls of Follow.
+func TestFollowReadsWhatWasWrittenJustBeforeARemoval(t *testing.T) {
+	whole := recording(t, true, split(recordertest.Workload(60)[:60], 20)...)
+	path := filepath.Join(t.TempDir(), "run.rsc")
+	if err := os.WriteFile(path, whole[:spans(t, whole)[0].start], 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := frames.OpenFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+
+	f.OnSizeCheck(sync.OnceFunc(func() {
+		if err := errors.Join(os.WriteFile(path, whole, 0o600), os.Remove(path)); err != nil {
+			t.Fatal(err)
+		}
+	}))
+	if err := errors.Join(f.Follow(), f.Follow()); err != nil || !f.Complete() {
+		t.Errorf("got %v and %d events, expected the complete recording", err, f.Last())
 	}
 }
