@@ -24,10 +24,12 @@ type Progress struct {
 	Stored    Milestone // on the leader's disk
 	Sent      Milestone
 	Majority  Milestone // on the disks of a majority. The leader learns that later
+	Safe      Milestone // its point of no return
 	Committed Milestone
 	Applied   Milestone // by the leader. If that has gone down or dropped its entry, by any node
 	Ended     Milestone // the client has its answer
 
+	Risk    Risk            // now. A committed entry is safe
 	Alone   bool            // the leader has nobody to send to
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
@@ -58,6 +60,7 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 	if entry := v.Of(p.Entry); entry.Known() {
 		p.followEntry(v, entry)
 	}
+	p.assessRisk(v)
 	return p, true
 }
 
