@@ -17,7 +17,7 @@ func (l lifeView) disk() lifeView {
 	return l
 }
 
-func (t asWindow) OnlyReadLogs() { t.onlyReadLogs.Store(true) }
+func (t asWindow) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
 
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
 func (t *Timeline) leaveLog(l, old *life, event uint32) {

@@ -73,9 +73,17 @@ func (r *Reader) prefixedIndex(prefix, what string) uint64 {
 	return r.number(v, what+",", 1, IndexMax)
 }
 
-// truncate reads [NODE] [from=INDEX] [entries=N [distinct]] [plan].
+// truncate reads [NODE] [from=INDEX] [entries=N [distinct]] [plan], or MACHINE [plan].
 func (r *Reader) truncate() Command {
 	c := Truncate{Pos: r.At}
+	w := r.Peek()
+	mayBeMachine := w.Typed() != "" && !slices.Contains(r.script.scope.Nodes, w.Text) // at first, machines would hide the nodes
+	if mayBeMachine && r.atMachine(words.Machine, "") {
+		c.Machine = r.ref()
+		c.Plan = r.Word(planWord, "only show the plan")
+		return c
+	}
+
 	end := func() {
 		const what = "the first index to truncate"
 		if v, ok := r.prefixed(fromPrefix, "INDEX", what); ok {

@@ -46,7 +46,7 @@ type Window interface {
 	Owner() any
 	SetOwner(any)
 	// OnlyReadLogs makes the log of a node that starts count as empty until the node has read it.
-	OnlyReadLogs()
+	OnlyReadLogs(on bool)
 
 	// Only the goroutine that appends may call these.
 

@@ -36,6 +36,8 @@ func NamedBy(cmd grammar.Command) []cond.Ref {
 		ref = c.Machine
 	case grammar.Fault:
 		ref = c.Machine
+	case grammar.Truncate:
+		ref = c.Machine
 	case grammar.Release:
 		ref = c.Machine
 	}

@@ -109,7 +109,7 @@ func (p *past) read() (*replay.Timeline, error) {
 		err = p.pin()
 	}
 	t = cmp.Or(p.pinned, t)
-	keyframe.Of(t).OnlyReadLogs() // a wait for a node's log also waits for its start. Recorded runs depend on that
+	keyframe.Of(t).OnlyReadLogs(true) // a wait for a node's log also waits for its start. Recorded runs depend on that
 	return t, err
 }
 

@@ -1,6 +1,9 @@
 package cluster
 
 import (
+	"fmt"
+
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -39,12 +42,41 @@ type plannedCluster struct {
 	Nodes    []string // all of them, members or not
 	IsCut    func(from, to string) bool
 	IsFrozen func(node string) bool
+	IsFull   func(node string) bool
+	InTheWay error // a rule or a held operation that would spoil any plan, or nil
 	PreVote  bool
 	Rules    int // fault rules made so far: the next one gets the next number
 }
 
 // planTruncation plans how to carry out a command. The error says why there is no plan.
 func planTruncation(c plannedCluster, cmd grammar.Truncate) (plan, error) {
+	if cmd.Machine.Form != 0 {
+		return planLoss(c, cmd.Machine)
+	}
+
+	pl, err := planForNode(c, cmd)
+	entry, exists := entryFrom(c, cmd)
+
+	// Scenarios depend on the plans of planForNode. But one that waits for equal logs fails if that commits the entry at from=.
+	leader := c.View.Leader()
+	_, leaderHas := facts.TermAt(c.View, leader, cmd.From)
+	wouldCommit := pl.Incomplete && leaderHas && c.healthy(c.Nodes)
+
+	switch {
+	case exists && (err != nil || wouldCommit):
+		return planLoss(c, entry)
+	case wouldCommit && cmd.Node != "" && !cmd.Plan:
+		return plan{}, fmt.Errorf("%s does not have entry %d yet. To lose it, type: truncate %s from=%[2]d", cmd.Node, cmd.From, leader)
+	}
+	return pl, err
+}
+
+// planForNode plans for the node of a command, or else for the one with the shortest plan.
+func planForNode(c plannedCluster, cmd grammar.Truncate) (plan, error) {
+	if c.InTheWay != nil {
+		return plan{}, c.InTheWay
+	}
+
 	node, from := cmd.Node, cmd.From
 	p := planner{plannedCluster: c, config: c.View.Configuration(), entries: uint64(max(1, cmd.Entries))}
 	p.busy = cmd.Entries > 0 && c.View.RunningClients() > 0 // without a number, scenarios keep their plans and digests

@@ -45,7 +45,7 @@ func (p *planner) forNode(node string, from uint64) (plan, error) {
 		return plan{}, fmt.Errorf("background clients decide what is at index %d. Leave out from=, or type: client stop", from)
 	}
 	if last := p.View.Node(node).Last; from != 0 && from <= last {
-		return plan{}, fmt.Errorf("entry %d of %s may still be committed, so it cannot be truncated", from, node)
+		return plan{}, fmt.Errorf("the log of %s has entry %d already, and ends at %d. Use entries=%d", node, from, last, last+1-from)
 	}
 	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
 		return plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
@@ -72,17 +72,20 @@ func (p *planner) possible(node string, from uint64) error {
 	if err := p.electable(node); err != nil {
 		return err
 	}
-	var commit uint64
-	for _, name := range p.Nodes {
-		commit = max(commit, p.View.Node(name).Commit)
-	}
 	switch last := p.View.Node(node).Last; {
-	case from != 0 && from <= commit:
+	case from != 0 && from <= p.highestCommit():
 		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)
 	case from > last+1+fillMax:
 		return fmt.Errorf("the log of %s ends at %d. A plan writes at most %d entries, which is too few to reach %d", node, last, fillMax, from)
 	}
 	return nil
+}
+
+func (p *planner) highestCommit() (commit uint64) {
+	for _, name := range p.Nodes {
+		commit = max(commit, p.View.Node(name).Commit)
+	}
+	return commit
 }
 
 // rest returns the other nodes.
@@ -129,7 +132,7 @@ func (p *planner) isolated(node string) bool {
 }
 
 // healthy reports whether nothing is cut between the nodes.
-func (p *planner) healthy(names []string) bool {
+func (p plannedCluster) healthy(names []string) bool {
 	for _, a := range names {
 		for _, b := range names {
 			if a != b && p.IsCut(a, b) {
@@ -157,12 +160,7 @@ const planPatience = time.Minute
 // someLeader holds if one of the nodes leads.
 func someLeader(names []string) (c cond.Cond) {
 	for _, name := range names {
-		one := cond.Leader{Node: name}
-		if c == nil {
-			c = one
-		} else {
-			c = cond.Or{A: c, B: one}
-		}
+		c = either(c, cond.Leader{Node: name})
 	}
 	return c
 }

@@ -17,6 +17,9 @@ const stagesMax = 6
 // journal gives the same run.
 func (w *World) truncate(cmd grammar.Truncate) error {
 	done := w.Timeline().View().Count(catalog.Truncate, catalog.Done)
+	if m := w.Timeline().View().Find(cmd.Machine); m.Known() {
+		cmd.Machine = m.Ref() // under load, exec@last is another write in the next stage
+	}
 	for range stagesMax {
 		p, err := w.plan(cmd)
 		if err != nil {
@@ -63,13 +66,13 @@ func (w *World) leave(rest []grammar.Command) error {
 	return err
 }
 
-// clear refuses to plan while a fault would get in the way.
+// clear names a fault that would get in the way of a plan, or returns nil.
 func (w *World) clear() error {
 	if op := w.faults.Holding(nil); op != nil {
-		return refuse("%s is held. Release it first", w.nameOf(op))
+		return fmt.Errorf("%s is held. Release it first", w.nameOf(op))
 	}
 	if r, ok := w.faults.InTheWay(); ok {
-		return refuse("rule %d (%s) is in the way. Clear it first", r.N, r.Text)
+		return fmt.Errorf("rule %d (%s) is in the way. Clear it first", r.N, r.Text)
 	}
 	return nil
 }
@@ -83,16 +86,14 @@ func (w *World) nameOf(op *fault.Op) string {
 }
 
 func (w *World) plan(cmd grammar.Truncate) (plan, error) {
-	if err := w.clear(); err != nil {
-		return plan{}, err
-	}
 	v, err := window.WithLogs(w.past.context(), w.Timeline().View())
 	if err != nil {
 		return plan{}, err
 	}
 	p, err := planTruncation(plannedCluster{
-		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
-		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
+		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
+		InTheWay: w.clear(),
+		PreVote:  !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	if cmd.Distinct {
 		p.Distinguish()

@@ -1,0 +1,141 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
+)
+
+// This file plans the loss of an entry that exists already. The other plans write the entries that they lose.
+
+// planLoss plans for the write or the entry that a command names.
+func planLoss(c plannedCluster, named cond.Ref) (plan, error) {
+	// A node that is just starting has its entries, although it has not read them yet.
+	logs := keyframe.Of(c.View.Timeline())
+	logs.OnlyReadLogs(false)
+	defer logs.OnlyReadLogs(true)
+
+	p := planner{plannedCluster: c, config: c.View.Configuration()}
+	m := p.View.Find(named)
+	if !m.Known() {
+		return plan{}, fmt.Errorf("there is no %s", named)
+	}
+
+	switch stake, ok := facts.StakeOf(p.View, m); {
+	case !ok:
+		return plan{}, fmt.Errorf("%s has no entry of its own, expected a write like exec@1, or an entry like n1:2/3", named)
+	case !stake.InLogs():
+		return plan{}, fmt.Errorf("there is nothing to truncate: the entry of %s was %s", named, stake.Fate)
+	case stake.Entry == nil:
+		return plan{Commands: []grammar.Command{p.awaitEntry(stake.Call)}, Incomplete: true}, p.InTheWay
+	default:
+		return p.lose(stake)
+	}
+}
+
+// awaitEntry takes a call one step toward its entry. A leader that is cut off before that could step down without storing it.
+func (p *planner) awaitEntry(call replay.MachineView) grammar.Command {
+	for l := range call.EffectsBack {
+		if proposal := p.View.Of(l.Machine); facts.Is(proposal, catalog.Apply) && proposal.Open() {
+			return grammar.Step{Machine: proposal.Ref()}
+		}
+	}
+	return grammar.Step{Machine: call.Ref()}
+}
+
+// lose lets a node without an entry take over.
+func (p *planner) lose(stake facts.Stake) (pl plan, err error) {
+	t, err := facts.TakeoverOf(p.View, stake.Entry)
+	if err := cmp.Or(err, p.InTheWay); err != nil {
+		return pl, err
+	}
+	for _, name := range slices.Concat(t.Electors, t.Losers) {
+		if p.IsFull(name) {
+			return pl, fmt.Errorf("the disk of %s is full. Heal it first: disk %[1]s heal", name)
+		}
+	}
+
+	if stake.Fate != replay.FateLost { // else another entry is committed in its place already
+		p.takeOver(&pl, t)
+	}
+	if len(pl.Commands) > 0 || !p.healthy(p.Nodes) {
+		pl.add(grammar.Heal{})
+	}
+	pl.add(runUntil(p.removed(stake.Entry, t.Losers)))
+	return pl, nil
+}
+
+// takeOver waits for a commit, not only for a leader. Until then, a node with the entry could win the next election.
+func (p *planner) takeOver(pl *plan, t facts.Takeover) {
+	if !p.healthy(t.Electors) {
+		pl.add(grammar.Heal{})
+	}
+	if len(t.CutOff) > 0 {
+		pl.add(grammar.Cut{Left: t.CutOff, Right: p.rest(t.CutOff...)})
+	}
+	for _, name := range t.Crashed {
+		pl.add(grammar.Crash{Node: name}, grammar.Restart{Node: name})
+	}
+
+	var commits cond.Cond
+	for _, name := range t.Candidates {
+		commits = either(commits, cond.Index{What: cond.Commit, Node: name, Op: cond.Greater, N: p.highestCommit()})
+	}
+	pl.add(runUntil(someLeader(t.Candidates)), runUntil(commits))
+}
+
+// removed holds once no node has an entry on its disk. Usually they have truncated it, but a snapshot can also replace it.
+func (p *planner) removed(entry *replay.Machine, nodes []string) (all cond.Cond) {
+	term, index, _ := entry.Position()
+	for _, name := range nodes {
+		ref := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: name, Term: term, Index: index}
+		isNot := func(state string) cond.Cond {
+			return cond.Not{C: cond.MachineIs{Machine: ref, State: state}}
+		}
+
+		if own := p.View.Find(ref); !own.Known() || own.StateName() == catalog.Created { // its disk may be slower than the election
+			all = both(all, isNot(catalog.Created))
+		}
+		all = both(all, isNot(catalog.Stored))
+	}
+	return all
+}
+
+// either joins two conditions. The first may be nil.
+func either(a, b cond.Cond) cond.Cond {
+	if a == nil {
+		return b
+	}
+	return cond.Or{A: a, B: b}
+}
+
+// both is like either.
+func both(a, b cond.Cond) cond.Cond {
+	if a == nil {
+		return b
+	}
+	return cond.And{A: a, B: b}
+}
+
+// entryFrom returns the entry that from= names, if a log has it already, with as many after it as entries= asks for.
+func entryFrom(c plannedCluster, cmd grammar.Truncate) (entry cond.Ref, ok bool) {
+	nodes := []string{cmd.Node}
+	if cmd.Node == "" {
+		nodes = slices.Concat([]string{c.View.NewestLeader()}, c.Nodes)
+	}
+
+	for _, name := range nodes {
+		term, has := facts.TermAt(c.View, name, cmd.From)
+		if has && c.View.LogSpan(name).Last+1 >= cmd.From+uint64(cmd.Entries) {
+			return cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: name, Term: term, Index: cmd.From}, true
+		}
+	}
+	return entry, false
+}
