@@ -92,7 +92,7 @@ func TestPagesAgreeOnTheNumberOfEntries(t *testing.T) {
 func TestMenusNameTheirKeys(t *testing.T) {
 	t.Parallel()
 	c := settled(t)
-	for key, want := range map[string]string{"L": "digit choose", "X": "digit choose", "x": "letter choose"} {
+	for key, want := range map[string]string{"L": "digit choose", "X": "1-9 how many new entries", "x": "letter choose"} {
 		c.keys(key).shows(want)
 		c.keys("esc")
 	}

@@ -64,7 +64,7 @@ func init() {
 		{keys: "x", short: "faults", is: acts | onRequest, do: offers(faultsKey),
 			help: "cause a fault on the selected node, message, disk write or request"},
 		{keys: "X", short: "truncate", is: acts, notOnWall: grammar.NotOnWallClock(grammar.Truncate{}), do: offers(func(m *Model) *dialog.Menu { return dialog.TruncationMenu(&m.scene) }),
-			help: "make the selected node truncate some entries, step by step"},
+			help: "lose this write, or new entries, by a truncation"},
 		{keys: "b", is: usesCluster | onSelected | onRequest, notOnWall: errWallBreak, do: func(m *Model) { m.prompt(breakLike(m.scene.Machine())) },
 			help: "set a breakpoint on operations like the selected one"},
 		{keys: "B", is: usesCluster, notOnWall: errWallBreak, do: func(m *Model) { m.display.dialogs.open(dialog.NewBreaks(m.scene.Breaks)) },

@@ -84,7 +84,7 @@ var (
 	}
 	actingInputs = []string{
 		":set x 1", ":set y 2 ; step 3", ":goto TIME ; set z 3", ":goto TIME ; crash follower", ":crash leader", ":restart n1",
-		":isolate leader", ":heal", ":truncate", ":hold append n2", ":clear all", "u", "U", ":undo 2", ":with disk=5ms",
+		":isolate leader", ":heal", ":truncate", "X enter f", "w enter s s X enter f", ":hold append n2", ":clear all", "u", "U", ":undo 2", ":with disk=5ms",
 		":branch 1", ":branch NUMBER", ":branch NUMBER drop", ":branch NUMBER drop ; note dropped", ":branch 1 ; goto TIME", "| up enter", ":diff",
 		":save story.txt force",
 	}

@@ -128,6 +128,8 @@ func (m *Model) act(a pane.Action) {
 		m.save(debugger.SaveRequest{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
 	case pane.Load:
 		m.setLoad(a.Client)
+	case pane.Lose:
+		m.whenIdle(func() { m.lose(a.Machine) })
 	case pane.Truncate:
 		m.here(func() { m.beginPlan(a.Goal) })
 	}

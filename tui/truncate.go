@@ -1,10 +1,14 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/walk"
 )
@@ -15,6 +19,34 @@ import (
 func (m *Model) beginPlan(goal grammar.Truncate) {
 	m.branch().beforePlan = m.current().Run().Events()
 	m.stageTruncation(goal, nothing)
+}
+
+// lose makes a write or an entry the subject, and begins the plan that truncates it. The menu's verdict may be outdated by now.
+func (m *Model) lose(id sm.ID) {
+	if stake, ok := facts.StakeOf(m.scene.View, m.scene.View.Machine(id)); ok && stake.Call.Known() {
+		m.openSubject(stake.Call.ID())
+	} else {
+		m.openSubject(id)
+	}
+
+	m.whenLoaded(func() {
+		v := m.scene.View
+		named := v.Machine(id)
+		stake, ok := facts.StakeOf(v, named)
+		begin := func(goal *replay.Machine) {
+			m.here(func() { m.beginPlan(grammar.Truncate{Machine: goal.Ref()}) })
+		}
+
+		switch {
+		case !ok:
+			m.message.fail(errMoved)
+		case !stake.IsSafe(v):
+			begin(named.Machine)
+		default:
+			first := cmp.Or(stake.Call.Machine, facts.FirstCopy(v, stake.Entry)) // a follower's copy may not exist yet
+			m.travel(m.cursor().ToLastChance(stake.Entry), func() { begin(first) })
+		}
+	})
 }
 
 // undoPlan is undo on a page of a truncation. That counts as an action even before it has changed the cluster.
@@ -72,7 +104,7 @@ func (m *Model) finishPlan() {
 // truncate runs a whole plan, shows what it has removed, and calls then.
 func (m *Model) truncate(goal grammar.Truncate, then func(debugger.Result)) {
 	scripted, before := m.walk().Busy(), m.current().Run().Events() // a page must do the same as a run of its scenario
-	if m.pace.on = false; !scripted && m.scene.End.RunningClients() > 0 {
+	if m.pace.on = false; !scripted && goal.Machine.Form == 0 && m.scene.End.RunningClients() > 0 {
 		goal.Entries = max(1, goal.Entries) // else the plan waits for equal logs
 	}
 	if !scripted {

@@ -162,7 +162,7 @@ func TestUndoOnEveryPageOfATruncation(t *testing.T) {
 	t.Parallel()
 	for _, more := range [][]string{nil, {"[", "[", "["}} {
 		for pages := 0; ; pages++ {
-			c := plain(t).keys("w", "enter", "f", "X", "enter")
+			c := plain(t).keys("w", "enter", "f", "X", "1")
 			for range pages {
 				c.page()
 			}
@@ -181,6 +181,6 @@ func TestUndoOnEveryPageOfATruncation(t *testing.T) {
 
 func TestUndoCountsATruncationThatHasNotBegun(t *testing.T) {
 	t.Parallel()
-	c := plain(t).types("set a 1 wait").types("set b 2 wait").keys("X", "enter")
+	c := plain(t).types("set a 1 wait").types("set b 2 wait").keys("X", "1")
 	c.types("undo 2").says("undid set b 2 wait.")
 }

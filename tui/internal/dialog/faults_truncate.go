@@ -2,18 +2,78 @@ package dialog
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
+	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
-// TruncationMenu returns the menu that asks how many entries the selected node is to lose. Without one, the cluster
-// chooses the node.
+// TruncationMenu returns the menu that asks what to truncate: the write or the entry at the cursor, or new entries on a node.
 func TruncationMenu(s *pane.Scene) *Menu {
 	b := &builder{View: s.View, alias: s.Alias}
-	return NewMenu(b.truncations(s.Node))
+
+	var items []Item
+	if stake, ok := stakeAt(s); ok {
+		it := b.loss(stake)
+		it.times = b.newEntries(s.Node).times
+		items = append(items, it)
+	} else if s.Node == "" {
+		items = append(items, b.newEntries(""))
+	}
+
+	marked := 0
+	for _, name := range b.Roster() {
+		if name == s.Node {
+			marked = len(items)
+		}
+		items = append(items, b.newEntries(name))
+	}
+
+	alignRemarks(items)
+	menu := NewMenu(Page{Title: "truncate what?", Columns: []Column{{Items: items}}})
+	menu.at = marked
+	return menu
+}
+
+// alignRemarks moves the remarks of some items into a column after their labels.
+func alignRemarks(items []Item) {
+	width := 0
+	for _, it := range items {
+		width = max(width, grid.Width(it.Label))
+	}
+
+	for i, it := range items {
+		items[i].Label += strings.Repeat(" ", width-grid.Width(it.Label)+footGap) + it.remark
+	}
+}
+
+// newEntries offers to make a node lose one new entry, or as many as a digit says. Without a name, the cluster chooses the node.
+func (b *builder) newEntries(name string) Item {
+	it := b.truncation(name, 1)
+	it.Key = ""
+	it.Label = "new entries on " + b.name(name)
+	it.times = func(n int) Item { return b.truncation(name, n) }
+
+	// A follower is cut off together with the leader, so the other voters must be a majority.
+	leader, members := b.leader()
+	mustLead := members.Of(name) == replay.Voter && len(members.Voters)-2 < majority.Of(len(members.Voters))
+	switch {
+	case name == "":
+		it.Label = "new entries"
+		it.remark = "on the node with the shortest plan"
+	case name == leader:
+		it.Label += " " + string(theme.Leader)
+	case mustLead && it.Refused == "":
+		it.remark = fmt.Sprintf("with %d voters, it must lead first", len(members.Voters))
+	}
+	return it
 }
 
 // truncate offers to make a node truncate its log.

@@ -3,6 +3,7 @@ package dialog
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/grid"
@@ -21,7 +22,9 @@ type Item struct {
 	Action  pane.Action // or
 	Menu    *Menu       // a menu that it opens
 
-	does grammar.Command // what Command says, if that is a single fault; else nil
+	remark string           // see alignRemarks
+	times  func(n int) Item // what the digits choose while it is marked; may be nil
+	does   grammar.Command  // what Command says, if that is a single fault; else nil
 }
 
 // Column is a group of choices under a heading.
@@ -108,13 +111,16 @@ func (d *Menu) items() (all []Item) {
 
 // find returns the item with this key, or -1.
 func (d *Menu) find(key string) int {
-	return slices.IndexFunc(d.items(), func(it Item) bool { return it.Key == key })
+	return slices.IndexFunc(d.items(), func(it Item) bool { return key != "" && it.Key == key })
 }
 
 // Key implements Dialog.
 func (d *Menu) Key(key, _ string) Result {
 	if i := d.find(key); i >= 0 {
 		return d.press(i)
+	}
+	if n, err := strconv.Atoi(key); err == nil && n > 0 && d.takesCount() {
+		return d.count(n)
 	}
 	v := menuKeys.Verb(key)
 	if v == "" && d.openMenuWith(key) {
@@ -140,6 +146,16 @@ func (d *Menu) Key(key, _ string) Result {
 		d.turn(-1)
 	default:
 		d.at = d.laid.move(d.at, v)
+	}
+	return Result{}
+}
+
+// takesCount reports whether the digits say how many of the marked item the user wants.
+func (d *Menu) takesCount() bool { return len(d.items()) > 0 && d.items()[d.at].times != nil }
+
+func (d *Menu) count(n int) Result {
+	if it := d.items()[d.at].times(n); it.Refused == "" {
+		return Result{Close: true, Action: it.Action}
 	}
 	return Result{}
 }
@@ -203,6 +219,8 @@ func (d *Menu) Keys() *keys.Map {
 	switch {
 	case len(d.pages) > 1:
 		return &menuKeys
+	case d.takesCount():
+		return &countKeys
 	case slices.ContainsFunc(d.items(), func(it Item) bool { return it.Key < "0" || it.Key > "9" }):
 		return &onePageKeys
 	}
@@ -216,6 +234,12 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
 	bind("choose", "choose", "digit"),
 }, onePageKeys.Bindings[1:])}
+
+// countKeys are onePageKeys for the menu of truncations.
+var countKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
+	bind("do", "do it", "enter"),
+	bind("choose", "how many new entries", "1-9"),
+}, onePageKeys.Bindings[2:])}
 
 // menuDrawn is where a menu was last drawn.
 type menuDrawn struct {

@@ -70,6 +70,8 @@ type (
 	Load struct{ Client *grammar.Client }
 	// Truncate makes a node truncate its log, step by step.
 	Truncate struct{ Goal grammar.Truncate }
+	// Lose is Truncate for a write or an entry. If it is too late for that, it goes back to the last step at which it was not.
+	Lose struct{ Machine sm.ID }
 )
 
 func (Select) action()       {}
@@ -87,6 +89,7 @@ func (Search) action()       {}
 func (Copy) action()         {}
 func (Load) action()         {}
 func (Quit) action()         {}
+func (Lose) action()         {}
 func (Truncate) action()     {}
 
 // SelectNode returns the action that selects a node.

@@ -22,6 +22,9 @@ func OfPlan(t *replay.Timeline, goal grammar.Truncate, plan catalog.Plan) *Walk 
 		}
 		for _, c := range commands {
 			words := planWords(c, max(1, goal.Entries))
+			if goal.Machine.Form != 0 {
+				words = lossWords(c)
+			}
 			if n := len(w.pages); n > 0 && w.pages[n-1].addWrite(c) {
 				continue
 			}
@@ -99,4 +102,22 @@ func waitWords(c cond.Cond, n int) string {
 		return fmt.Sprintf("The leader has another entry at this index. Watch how %s removes its own.", c.Node)
 	}
 	return "" // until the entry is stored
+}
+
+// lossWords is planWords for a plan that loses an entry that exists. See engine/internal/cluster/plan_loss.go.
+func lossWords(c grammar.Command) string {
+	switch c := c.(type) {
+	case grammar.Step:
+		return "First, wait until the leader gives the write a place in its log."
+	case grammar.Cut:
+		return fmt.Sprintf("Cut %s off, so that no other node gets the entry.", human.JoinAnd(c.Left))
+	case grammar.Crash:
+		return fmt.Sprintf("Crash and restart %s. It forgets what is not on its disk yet, so it can vote for a node without the entry.", c.Node)
+	case grammar.RunUntil:
+		switch c.Cond.(type) {
+		case cond.Not, cond.And:
+			return "The new leader's log conflicts with the entry. Watch how raft removes it."
+		}
+	}
+	return planWords(c, 1)
 }

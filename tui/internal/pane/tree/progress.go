@@ -1,6 +1,7 @@
 package tree
 
 import (
+	"slices"
 	"strconv"
 
 	"raftscope/internal/base/human"
@@ -15,13 +16,13 @@ import (
 
 // progressLine shows how far a write has got:
 //
-//	✓ n2's disk ── ✓ sent ── ✓ majority 2/3 at 7.51 ms ── ○ committed ── ○ applied ── ○ client told
+//	✓ n2's disk ── ✓ sent ── ✓ majority 2/3 at 7.51 ms ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
 type progressLine []stop
 
 // stop is a place on that line.
 type stop struct {
 	sign        sign
-	name        string
+	who, name   string
 	count, when string
 	at          sm.Time // when it was reached; 0 if that is unknown
 }
@@ -29,6 +30,7 @@ type stop struct {
 // How much a line says. Each level adds to the one before it.
 const (
 	withWhen = iota
+	withClient
 	withCount
 	withLinks
 )
@@ -65,17 +67,45 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 		if p.IsGone() {
 			add("lost", facts.Milestone{}).sign = removed
 		} else {
+			line = line.withSafe(p, began)
 			add("committed", p.Committed)
 			add("applied", p.Applied)
 		}
 	}
 
-	told := add("client told", p.Ended)
+	told := add("told", p.Ended)
+	told.who = "client "
 	if p.Answered && p.Told != catalog.ToldOK {
 		told.sign = failed
-		told.name = "client error"
+		told.name = "error"
 	}
 	return line
+}
+
+// withSafe adds the point of no return to a line that ends with the majority. It adds nothing if the risk is unknown.
+func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine {
+	if p.Risk == facts.UnknownRisk {
+		return line
+	}
+
+	safe := stop{sign: notYet, name: "safe", at: p.Safe.At}
+	if p.Safe.Reached {
+		safe.sign = reached
+	}
+	if p.Safe.At > 0 && p.Safe.At != p.Majority.At {
+		safe.when = " " + human.Duration(p.Safe.At-began)
+	}
+
+	// Half of the voters can block an election, so with an even number of them it comes first. Figure 8 is the exception.
+	at := len(line)
+	followsMajority := p.Majority.Reached && (!p.Safe.Reached || p.Majority.At > 0 && p.Safe.At > p.Majority.At)
+	if p.Voters%2 == 0 && !followsMajority {
+		at--
+	}
+	for p.Safe.Reached && at > 0 && line[at-1].sign != reached {
+		at--
+	}
+	return slices.Insert(line, at, safe)
 }
 
 // majorityWords says how many voters have the entry, and since when they are a majority. Each is empty if the events do not say.
@@ -98,6 +128,13 @@ func link(level int) string {
 	return "  "
 }
 
+func (s stop) title(level int) string {
+	if level >= withClient {
+		return s.who + s.name
+	}
+	return s.name
+}
+
 // words returns what follows the name of a stop.
 func (s stop) words(level int) string {
 	switch {
@@ -113,7 +150,7 @@ func (s stop) words(level int) string {
 func (line progressLine) width(level int) int {
 	w := 1 + grid.Width(link(level))*(len(line)-1)
 	for _, s := range line {
-		w += 2 + grid.Width(s.name) + grid.Width(s.words(level))
+		w += 2 + grid.Width(s.title(level)) + grid.Width(s.words(level))
 	}
 	return w
 }
@@ -141,7 +178,7 @@ func (line progressLine) draw(c grid.Canvas, now sm.Time) {
 			style = theme.Strong
 		}
 		x = s.sign.draw(c, x, 0)
-		x = c.Text(x+1, 0, style, s.name)
+		x = c.Text(x+1, 0, style, s.title(level))
 		x = c.Text(x, 0, style, s.words(level))
 	}
 }

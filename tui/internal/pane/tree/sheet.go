@@ -72,7 +72,7 @@ func (t *Tree) FullWidth(s *pane.Scene, height int) int {
 	}
 	t.size.H = height
 	t.prepare(s)
-	return max(fullWidth(s, t.need), t.milestones.width(withLinks), t.lost.width())
+	return max(fullWidth(s, t.need), t.milestones.width(withCount), t.lost.width())
 }
 
 // Rows of the trees that people step through.
