@@ -86,10 +86,7 @@ func (b *builder) truncate(name string) Item {
 }
 
 func (b *builder) truncations(name string) Page {
-	p := Page{Title: "truncate a log", About: "how many entries?"}
-	if name != "" {
-		p.Title = "truncate the log of " + b.name(name)
-	}
+	p := Page{Title: "truncate the log of " + b.name(name), About: "how many entries?"}
 	p.Columns = make([]Column, 3)
 	for i := range 9 {
 		c := &p.Columns[i/3]
