@@ -19,6 +19,9 @@ type Options struct {
 	All   bool     // every effect, even if Story is set
 
 	Waits []TreeWait // the first rows below the root. UpTree and Kinds leave them out
+
+	// Words, if set, says what the text calls a machine. The names then get a column of their own, and states are in lowercase.
+	Words func(*Machine) (what, detail string)
 }
 
 // TreeWait is time in which the root of a tree waited for something other than its own steps.
@@ -35,7 +38,9 @@ type Tree struct {
 	root    *branch  // nil if the machine was not born yet
 	size    int      // machines
 	leftOut []string // what Options.All adds to a story
+	partial bool     // see TreeWalk
 	waits   []TreeWait
+	words   func(*Machine) (what, detail string)
 }
 
 // branch is a row with those below it. The past of an older machine counts as Omitted, so Outside only has entries of other writes.
@@ -48,8 +53,8 @@ type branch struct {
 
 // Tree returns the tree of root's effects, in order of the links.
 func (v View) Tree(root *Machine, o Options) *Tree {
-	tr := v.tree(root, o, MachineView.Effects)
-	if o.All = true; tr.leftOut != nil && v.tree(root, o, MachineView.Effects).size <= tr.size {
+	tr := v.tree(root, o, false)
+	if o.All = true; tr.leftOut != nil && v.tree(root, o, false).size <= tr.size {
 		tr.leftOut = nil // the depth or the kinds would leave it out anyway
 	}
 	if len(o.Kinds) == 0 {
@@ -58,13 +63,17 @@ func (v View) Tree(root *Machine, o Options) *Tree {
 	return tr
 }
 
-// UpTree returns the tree of root's causes, in order of the links.
+// UpTree returns the tree of root's causes, in order of the links. It follows those of TreeCauses.
 func (v View) UpTree(root *Machine, o Options) *Tree {
 	o.Story = false
-	return v.tree(root, o, MachineView.Causes)
+	return v.tree(root, o, true)
 }
 
-func (v View) tree(root *Machine, o Options, links func(MachineView) []Link) *Tree {
+func (v View) tree(root *Machine, o Options, up bool) *Tree {
+	links := MachineView.Effects
+	if up {
+		links = MachineView.Causes
+	}
 	if o.Depth <= 0 || o.Depth > DepthMax {
 		o.Depth = DepthMax
 	}
@@ -75,6 +84,7 @@ func (v View) tree(root *Machine, o Options, links func(MachineView) []Link) *Tr
 	w := TreeWalk{
 		All:   func(int) bool { return o.All },
 		links: func(m MachineView) []Link { return distinct(links(m)) },
+		up:    up,
 	}
 	w.Place = func(at int, _ MachineView, _ int) Placement {
 		if w.Rows[at].Depth == o.Depth {
@@ -87,8 +97,10 @@ func (v View) tree(root *Machine, o Options, links func(MachineView) []Link) *Tr
 	}
 	w.Walk(m)
 	tr := v.branches(w.Rows, o)
+	tr.partial = w.Partial
+	tr.words = o.Words
 	if o.Story {
-		tr.leftOut = w.LeftOut()
+		tr.leftOut = w.outsidePhrases()
 	}
 	return tr
 }

@@ -29,6 +29,7 @@ type jsonBranch struct {
 	Others   int            `json:"others,omitempty"` // entries of other writes that were left out
 	Waits    []jsonWait     `json:"waits,omitempty"`  // only of the root
 	Children []*jsonBranch  `json:"children,omitempty"`
+	Derived  []*jsonBranch  `json:"derived,omitempty"` // children whose link no event states
 }
 
 type jsonWait struct {
@@ -92,7 +93,11 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 		}
 	}
 	for _, c := range b.children {
-		j.Children = append(j.Children, c.json(s, root))
+		if c.derived {
+			j.Derived = append(j.Derived, c.json(s, root))
+		} else {
+			j.Children = append(j.Children, c.json(s, root))
+		}
 	}
 	return j
 }

@@ -31,15 +31,18 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 	if tr.root == nil {
 		return nil
 	}
-	p := treePrinter{style: s, start: tr.root.Born(), waits: tr.waits}
+	p := treePrinter{style: s, start: tr.root.Born(), waits: tr.waits, words: tr.words}
 	if len(tr.waits) > 0 {
 		p.blocker = slices.MaxFunc(tr.waits, func(a, b TreeWait) int { return cmp.Compare(a.Took, b.Took) }).Cause
 	}
 	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
-	p.table.Add("operation", "about", "node", "state", "start", "took", "real", "")
+	p.table.Add("operation", "about", "node", "state", "start", "took", "real", "id", "")
 	p.branch(tr.root, "", "")
 	if tr.leftOut != nil {
 		p.table.AddLine("Not shown: " + human.JoinAnd(tr.leftOut) + ". --all shows them.")
+	}
+	if tr.partial {
+		p.table.AddLine("Not shown: " + notLoaded + ".")
 	}
 	return p.table.Print(w)
 }
@@ -49,6 +52,7 @@ type treePrinter struct {
 	style Style
 	start sm.Time
 	waits []TreeWait // that are not printed yet
+	words func(*Machine) (what, detail string)
 
 	blocker string // the cause of the root's longest wait
 }
@@ -57,11 +61,17 @@ type treePrinter struct {
 // lines below.
 func (p *treePrinter) branch(b *branch, first, rest string) {
 	m := b.MachineView
+	what, about, id := p.name(m.Machine, cmp.Or(m.About(), m.newEntries()))
 	if b.above {
-		p.table.Add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
+		p.table.Add(first+what+" (above)", "", "", "", "", "", "", id, "")
 		return
 	}
-	p.table.Add(first+m.Name(), cmp.Or(m.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark(p.blocker))
+
+	state := p.state(m.StateName())
+	if p.words != nil && m.IsHeld() && m.Open() {
+		state = catalog.AttrHeld
+	}
+	p.table.Add(first+what, about, m.Node(), state, human.Plus(m.Born()-p.start), b.how(), p.real(m), id, b.remark(p.blocker))
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -79,17 +89,42 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 	}
 }
 
+// name returns the cells that say which machine a line has. subject is what it is about, unless there are words.
+func (p *treePrinter) name(m *Machine, subject string) (what, about, id string) {
+	if p.words == nil {
+		return m.Name(), subject, ""
+	}
+
+	most := aboutMax
+	if catalog.IsDerived(m.model()) { // the words are all that it has
+		most = reasonMax
+	}
+	what, about = p.words(m)
+	return human.Clip(what, most), human.Clip(about, most), m.Name()
+}
+
+// state returns the name of a state as the text has it.
+func (p *treePrinter) state(name string) string {
+	if p.words == nil {
+		return name
+	}
+	return strings.ToLower(name)
+}
+
 // printWaits prints the waits of the root. more says that other rows follow them.
 func (p *treePrinter) printWaits(more bool) {
 	for i, w := range p.waits {
-		name, about, node := "├─ wait", "", ""
+		var what, about, node, id string
+		name := "├─ wait"
 		if !more && i == len(p.waits)-1 {
 			name = "└─ wait"
 		}
 		if w.On != nil {
-			name, about, node = name+" for "+w.On.Name(), w.On.About(), w.On.Node()
+			what, about, id = p.name(w.On, w.On.About())
+			name += " for " + what
+			node = w.On.Node()
 		}
-		p.table.Add(name, about, node, "", human.Plus(w.From-p.start), human.Exact(w.Took), "", human.Clean(w.Text))
+		p.table.Add(name, about, node, "", human.Plus(w.From-p.start), human.Exact(w.Took), "", id, human.Clean(w.Text))
 	}
 	p.waits = nil
 }
@@ -98,7 +133,7 @@ func (p *treePrinter) printWaits(more bool) {
 func (p *treePrinter) moves(m MachineView, indent string) {
 	line := indent
 	for _, mv := range m.Moves() {
-		word := m.group.kind.StateName(mv.State) + " " + human.Plus(mv.At-m.Born())
+		word := p.state(m.group.kind.StateName(mv.State)) + " " + human.Plus(mv.At-m.Born())
 		if line != indent && utf8.RuneCountInString(line)+2+utf8.RuneCountInString(word) > textWidth {
 			p.table.AddLine(line)
 			line = indent
@@ -198,11 +233,17 @@ func (b *branch) remark(blocker string) string {
 	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
+	if source, _ := b.Source(); source != "" {
+		parts = append(parts, "("+source+")")
+	}
 	if _, inferred := catalog.PlainRole(b.role); inferred {
 		parts = append(parts, "(inferred link)")
 	}
 	if b.Outside > 0 {
 		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.Outside))
+	}
+	if b.Reloaded > 0 {
+		parts = append(parts, fmt.Sprintf("(+%d reloaded)", b.Reloaded))
 	}
 	if b.Omitted > 0 {
 		parts = append(parts, fmt.Sprintf("(%d below)", b.Omitted))

@@ -3,6 +3,7 @@ package replay
 import (
 	"math"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"raftscope/internal/keyframe"
@@ -19,6 +20,7 @@ type origin struct {
 	keyframe.Point
 	unborn []keyframe.IDs // before it
 	owner  atomic.Value
+	trees  sync.Map // its keys are the IDs of SetHasTree
 }
 
 // unbornMax limits the gaps between machines that a timeline remembers. Only a damaged recording has any.

@@ -42,6 +42,10 @@ type Window interface {
 	OutcomeRow(events int, call sm.ID) calls.Row
 	// Findings returns what the rules have found since the start of the run.
 	Findings() []Finding
+	// LacksTree reports whether the keyframe may have left out a part of a machine's tree.
+	LacksTree(root sm.ID) bool
+	// SetHasTree says that it has not.
+	SetHasTree(root sm.ID)
 	// Owner returns what SetOwner has set, or nil.
 	Owner() any
 	SetOwner(any)

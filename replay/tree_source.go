@@ -1,0 +1,91 @@
+package replay
+
+import (
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// source is what a row must say about where its machine comes from.
+type source uint8
+
+const (
+	sourcePlain      source = iota // the rows around it say that
+	sourceReloaded                 // an earlier life of its node has written it
+	sourceFound                    // it was on the disk, and no event says who wrote it
+	sourceUnrecorded               // no event says who sent it
+	sourceNotLoaded                // the events that may say it are in another part of a long run
+)
+
+// sourceOf returns the source of a row's machine.
+func (w *TreeWalk) sourceOf(m MachineView) source {
+	if !m.isRaftEntry() && m.model() != catalog.Restore && m.model() != catalog.InstallRPC {
+		return sourcePlain
+	}
+
+	h := w.derived.source(m)
+	isTraced := h.from != nil && h.role != linkUntraced
+	wasOnDisk := h.role == linkReloaded || h.role == linkResent || m.isLoaded()
+	switch {
+	case isTraced && h.role == linkReloaded:
+		return sourceReloaded
+	case isTraced, !wasOnDisk && h.role == "" && !m.cause(catalog.Brings).Known():
+		return sourcePlain
+	case w.Partial:
+		return sourceNotLoaded
+	case wasOnDisk:
+		return sourceFound
+	}
+	return sourceUnrecorded
+}
+
+// Source says where an entry or a snapshot comes from, if no recorded link does: "reloaded after a restart". brief has at most
+// three words. Both are empty for other rows.
+func (r *TreeRow) Source() (long, brief string) {
+	switch r.source {
+	case sourceReloaded:
+		return "reloaded after a restart", "reloaded"
+	case sourceFound:
+		return "found on disk, write not recorded", "found on disk"
+	case sourceUnrecorded:
+		return "its way here is not recorded", "way not recorded"
+	case sourceNotLoaded:
+		return "its way here is not loaded", "way not loaded"
+	}
+	return "", ""
+}
+
+// LacksTree implements keyframe.Window.
+func (t asWindow) LacksTree(root sm.ID) bool {
+	if t.First() == 0 {
+		return false
+	}
+	if _, has := t.origin.trees.Load(root); has {
+		return false
+	}
+
+	m := t.machine(root)
+	switch {
+	case m == nil:
+		return t.isForgotten(root)
+	case m.model() == catalog.Node, m.model() == catalog.Replication: // their trees only have the newest effects
+		return false
+	case m.BornEvent() < t.First():
+		return true
+	case m.isRaftEntry():
+		return !t.hasOriginalOf(m)
+	}
+	h := m.Now().snapshotHop()
+	return h.role != "" && h.from == nil
+}
+
+// hasOriginalOf reports whether a leader has created an entry after the keyframe. Then all of its copies are here.
+func (t asWindow) hasOriginalOf(entry *Machine) bool {
+	var oldest MachineView
+	for c := range t.View().eachCopy(entry) {
+		oldest = c
+	}
+	return oldest.Known() && oldest.BornEvent() >= t.First() && oldest.isOriginal()
+}
+
+// SetHasTree implements keyframe.Window.
+func (t asWindow) SetHasTree(root sm.ID) { t.origin.trees.Store(root, true) }
