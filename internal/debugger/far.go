@@ -141,8 +141,11 @@ func (c Cursor) WithSelected(subject sm.ID) Trip {
 
 // lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
 func lacks(t *replay.Timeline, id sm.ID) bool {
+	if !IsOlder(id, t) {
+		return keyframe.Of(t).LacksTree(id) // a new copy of an old entry
+	}
 	m := t.Machine(id)
-	return IsOlder(id, t) && (m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication)
+	return m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication
 }
 
 // lastVisible returns the end of the last visible instant up to a number of events, if that is loaded.

@@ -47,13 +47,17 @@ func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ re
 		if err != nil {
 			return v, false, err
 		}
-		p.add(id, causes|effects)
+		p.addRoot(id)
 	}
 	if err := p.follow(); err != nil {
 		return v, false, err
 	}
 	v, err = p.load()
-	return v, len(p.order) < PinnedMax, err
+	whole = len(p.order) < PinnedMax
+	if err == nil && whole {
+		p.setHasTrees(v)
+	}
+	return v, whole, err
 }
 
 // direction says which links of a machine lead to more pins.
@@ -62,6 +66,7 @@ type direction uint8
 const (
 	causes direction = 1 << iota
 	effects
+	delivery // only the effects by which a snapshot arrives, and not the entries that it replaces
 )
 
 // pins finds the events of old machines.
@@ -71,11 +76,15 @@ type pins struct {
 	view    replay.View
 	windows []Summary
 
-	links   map[sm.ID]direction
-	order   []sm.ID // each time that one was added, or got a direction
-	entries map[catalog.Position]bool
-	bare    bool          // only births and moves are needed
-	graphs  map[int]graph // by window
+	roots  []sm.ID
+	links  map[sm.ID]direction
+	order  []sm.ID        // each time that one was added, or got a direction
+	bare   bool           // only births and moves are needed
+	graphs map[int]*graph // by window
+
+	families map[content]*family
+	changes  int            // how often a family was added, or got a direction
+	dropped  map[sm.ID]bool // the pins in graph.dropped
 }
 
 func newPins(ctx context.Context, v replay.View) *pins {
@@ -87,7 +96,8 @@ func newPins(ctx context.Context, v replay.View) *pins {
 func (r *Run) pinsIn(ctx context.Context, windows []Summary, v replay.View) *pins {
 	return &pins{
 		ctx: ctx, run: r, view: v, windows: windows,
-		links: map[sm.ID]direction{}, entries: map[catalog.Position]bool{}, graphs: map[int]graph{},
+		links: map[sm.ID]direction{}, graphs: map[int]*graph{},
+		families: map[content]*family{}, dropped: map[sm.ID]bool{},
 	}
 }
 
@@ -201,6 +211,21 @@ func (p *pins) firstWith(has func(*Summary) bool) []int {
 	return []int{n, n + 1}[:min(2, len(p.windows)-n)]
 }
 
+// addRoot pins a machine with its trees.
+func (p *pins) addRoot(id sm.ID) {
+	p.roots = append(p.roots, id)
+	p.add(id, causes|effects)
+}
+
+// setHasTrees tells the timeline that carries the pins which trees are complete.
+func (p *pins) setHasTrees(v replay.View) {
+	for _, id := range p.roots {
+		if v.Machine(id).Known() {
+			keyframe.Of(v.Timeline()).SetHasTree(id)
+		}
+	}
+}
+
 // add pins a machine, and reports whether that is news.
 func (p *pins) add(id sm.ID, d direction) bool {
 	had, pinned := p.links[id]
@@ -259,105 +284,72 @@ func (p *pins) addMeanwhile(write sm.ID) error {
 	return nil
 }
 
-// follow pins all that the pins lead to. It reads a window again if a later one has led back to it.
+// follow pins all that the pins lead to.
 func (p *pins) follow() error {
-	asked := make([]int, len(p.windows)) // how many of p.order each window has been read for
-	copies := make([]int, len(p.windows))
+	read := make([]progress, len(p.windows))
+	if err := p.followLinks(read); err != nil {
+		return err
+	}
+	if err := p.addDeliveries(); err != nil {
+		return err
+	}
+	return p.followLinks(read)
+}
+
+// progress says for how many pins and changes of families a window has been read.
+type progress struct{ pins, changes int }
+
+// followLinks pins what links and families lead to. It reads a window again if a later one has led back to it.
+func (p *pins) followLinks(read []progress) error {
 	for more := true; more; {
 		more = false
 		for n := range p.windows {
-			w := &p.windows[n]
-			mayCopy := copies[n] < len(p.entries) && p.hasEntryIn(w.Entries)
-			if mayCopy || slices.ContainsFunc(p.order[asked[n]:], w.IsAbout) {
+			mayCopy := read[n].changes < p.changes && p.mayHaveFamily(n)
+			if mayCopy || slices.ContainsFunc(p.order[read[n].pins:], p.windows[n].IsAbout) {
 				if err := p.followIn(n); err != nil {
 					return err
 				}
 				more = true
 			}
-			asked[n], copies[n] = len(p.order), len(p.entries)
+			read[n] = progress{len(p.order), p.changes}
 		}
 	}
 	return nil
 }
 
-func (p *pins) hasEntryIn(r catalog.Range) bool {
-	for at := range p.entries {
-		if r.Has(at.Index) {
-			return true
-		}
-	}
-	return false
-}
-
-// graph has all that leads from one machine to another in a window.
-type graph struct {
-	links   []link
-	entries []entry
-	calls   map[string]sm.ID // by ordinal
-}
-
-type link struct {
-	cause, effect sm.ID
-	back          direction // what the cause leads to
-}
-
-type entry struct {
-	id sm.ID
-	at catalog.Position
-}
-
-// graphsMax is how many graphs pins keep. A tree that crosses a border leads back and forth between its windows.
-const graphsMax = 4
-
-func (p *pins) graphOf(window int) (graph, error) {
-	g, known := p.graphs[window]
-	if known {
-		return g, nil
-	}
-	g.calls = map[string]sm.ID{}
-	err := p.each(window, func(e *sm.Event) {
-		switch {
-		case e.Type == sm.Linked && e.Key == catalog.RetriedAs: // an attempt's entry decides what a retry means
-			g.links = append(g.links, link{e.Other, e.Machine, causes | effects})
-		case e.Type == sm.Linked:
-			g.links = append(g.links, link{e.Other, e.Machine, causes})
-		case e.Type != sm.Born:
-		case isCall(e.Kind):
-			g.calls[e.Key] = e.Machine
-		default:
-			if at, ok := entryOf(e); ok {
-				g.entries = append(g.entries, entry{e.Machine, at})
-			}
-		}
-	})
-	if len(p.graphs) < graphsMax {
-		p.graphs[window] = g
-	}
-	return g, err
-}
-
 func (p *pins) followIn(window int) error {
 	g, err := p.graphOf(window)
-	for more := err == nil; more; {
-		more = false
+	if err != nil {
+		return err
+	}
+
+	for more := true; more; {
+		p.addLinked(g)
+		more = p.addFamilies(g)
+	}
+	for _, id := range g.dropped {
+		if _, pinned := p.links[id]; pinned {
+			p.dropped[id] = true
+		}
+	}
+	return nil
+}
+
+// addLinked pins what the recorded links of a window lead to.
+func (p *pins) addLinked(g *graph) {
+	for before := -1; before < len(p.order); {
+		before = len(p.order)
 		for _, l := range g.links {
-			more = p.links[l.cause]&effects != 0 && p.add(l.effect, effects) || more
+			if d := p.links[l.cause] & l.forth; d != 0 {
+				p.add(l.effect, d)
+			}
 		}
 		for _, l := range slices.Backward(g.links) {
-			more = p.links[l.effect]&causes != 0 && p.add(l.cause, l.back) || more
+			if p.links[l.effect]&causes != 0 {
+				p.add(l.cause, l.back)
+			}
 		}
 	}
-	for _, e := range g.entries {
-		if _, pinned := p.links[e.id]; pinned {
-			p.entries[e.at] = true
-		}
-	}
-	for _, e := range g.entries {
-		if p.entries[e.at] {
-			p.add(e.id, 0)
-		}
-	}
-	return err
 }
 
 // load returns the view in a timeline whose keyframe also carries the pins.

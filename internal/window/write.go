@@ -32,13 +32,14 @@ func (r *Run) FindOld(ctx context.Context, ref cond.Ref) (w OldWrite, ok bool) {
 		return w, false
 	}
 	p.windows = s.windows
-	p.add(id, causes|effects)
+	p.addRoot(id)
 	if p.follow() != nil || len(p.order) >= PinnedMax {
 		return w, false
 	}
 	if w.End, err = p.loadEnd(); err != nil || !w.End.Find(ref).Known() {
 		return w, false
 	}
+	p.setHasTrees(w.End)
 	write := w.End.Machine(id)
 	events := write.Events()
 	end := int(events[len(events)-1]) + 1
@@ -76,7 +77,7 @@ func (p *pins) loadEnd() (replay.View, error) {
 	k.Events, k.Instants = k.Carried[len(k.Carried)-1].Position+1, 0
 	t, err := begin(s.kinds, k, nil)
 	isJoined := p.windows[final].Born[catalog.Join.Name()] != nil // its trees depend on what the servers have recorded
-	if err == nil && !isJoined && !needsMore(t.View()) {
+	if err == nil && !isJoined && !p.hasViolation() && !needsMore(t.View()) {
 		return t.View().Later(k.At), nil
 	}
 	if k, err = s.keyframeBefore(final); err == nil {
@@ -92,13 +93,28 @@ func (p *pins) loadEnd() (replay.View, error) {
 }
 
 // needsMore reports whether the row of a machine depends on other events. Commands change the rate of a link, and other entries
-// decide the fate of a write without an ok.
+// decide the fate of a write without an ok. Backups and recoveries decide what a snapshot has.
 func needsMore(v replay.View) bool {
 	return slices.ContainsFunc(v.Machines(), func(m *replay.Machine) bool {
 		if m.Kind().Model() != catalog.Exec {
-			return v.Of(m).Number(catalog.AttrRate) > 0
+			return v.Of(m).Number(catalog.AttrRate) > 0 || m.Kind().Model() == catalog.Install
 		}
 		o := v.Outcome(m)
 		return o.Entry != nil && o.Told != catalog.ToldOK
 	})
+}
+
+// hasViolation reports whether a pin has broken an invariant. The headline of the tree may say that.
+func (p *pins) hasViolation() bool {
+	for _, f := range p.run.now().findings() {
+		if f.Violation == nil {
+			continue
+		}
+		for _, id := range f.Violation.Machines {
+			if _, pinned := p.links[id]; pinned {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -1,0 +1,193 @@
+package window
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Trees also follow links that no event states: see replay/tree_links.go. This file pins both ends of these. It may pin more.
+
+// content names an entry, or a snapshot on one node.
+type content struct {
+	catalog.Position        // a snapshot only has the index
+	snapshotOn       string // empty for an entry
+}
+
+// holder is a copy of an entry, or an operation that writes, restores or sends a snapshot.
+type holder struct {
+	id   sm.ID
+	node string
+	content
+}
+
+// family has the pinned holders of the same content. Derived links only lead from older ones to younger ones.
+type family struct {
+	nodes       map[sm.ID]string // by holder
+	effectsFrom sm.ID            // the oldest one whose effects are needed, or 0
+	causesUntil sm.ID            // the youngest one whose causes are needed, or 0
+	installedOn []string         // the nodes whose first snapshot with the entry is pinned
+}
+
+// direction returns which links of a holder are needed.
+func (f *family) direction(id sm.ID) (d direction) {
+	if f.effectsFrom != 0 && id >= f.effectsFrom {
+		d |= effects
+	}
+	if id <= f.causesUntil {
+		d |= causes
+	}
+	return d
+}
+
+// install is a snapshot that a node has received.
+type install struct {
+	id, message sm.ID
+	node        string
+	index       uint64
+	done        bool // within its window
+}
+
+// join adds a pinned holder to its family.
+func (p *pins) join(h holder, d direction) {
+	f := p.families[h.content]
+	if f == nil {
+		f = &family{nodes: map[sm.ID]string{}}
+		p.families[h.content] = f
+		p.changes++
+	}
+	f.nodes[h.id] = h.node
+
+	news := d &^ f.direction(h.id)
+	if news&effects != 0 {
+		f.effectsFrom = h.id
+		p.changes++
+	}
+	if news&causes != 0 {
+		f.causesUntil = h.id
+		p.changes++
+	}
+
+	// The tree of an entry has all of its copies, even the older ones.
+	if h.snapshotOn == "" && f.effectsFrom > 1 && slices.Contains(p.roots, h.id) {
+		f.effectsFrom = 1
+		p.changes++
+	}
+}
+
+// addFamilies pins the holders in a window that have the content of a pin. It reports whether there are new links to follow.
+func (p *pins) addFamilies(g *graph) (more bool) {
+	for _, h := range g.holders {
+		if d, pinned := p.links[h.id]; pinned {
+			p.join(h, d)
+		}
+	}
+
+	for _, h := range g.holders {
+		if f := p.families[h.content]; f != nil {
+			f.nodes[h.id] = h.node
+			d := f.direction(h.id)
+			isNews := p.add(h.id, d)
+			more = more || isNews && d != 0
+		}
+	}
+	return more
+}
+
+// mayHaveFamily reports whether a window may have a holder that a pin leads to.
+func (p *pins) mayHaveFamily(window int) bool {
+	w := &p.windows[window]
+	for c, f := range p.families {
+		if c.snapshotOn == "" {
+			if w.Entries.Has(c.Index) {
+				return true
+			}
+			continue
+		}
+
+		reads := p.hasBirth(window, catalog.Restore, c.snapshotOn) || p.hasBirth(window, catalog.InstallRPC, c.snapshotOn)
+		if reads && f.direction(w.To.Machine)&effects != 0 {
+			return true
+		}
+		if w.From.Machine < f.causesUntil && p.hasBirth(window, catalog.Snapshot, c.snapshotOn) && p.hasReached(window, c.Index) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasBirth reports whether a machine of a kind is born on a node in a window.
+func (p *pins) hasBirth(window int, kind *sm.Kind, node string) bool {
+	before := 0
+	if window > 0 {
+		before = p.windows[window-1].Born[kind.Name()][node]
+	}
+	return p.windows[window].Born[kind.Name()][node] > before
+}
+
+// hasReached reports whether a snapshot in a window can end at an index. That of a backup comes just before its first entry.
+func (p *pins) hasReached(window int, index uint64) bool {
+	soFar := p.windows[:min(window+2, len(p.windows))]
+	return slices.ContainsFunc(soFar, func(w Summary) bool { return w.Entries.Last >= index })
+}
+
+// addDeliveries pins the snapshots that have taken a pinned entry to a node without a copy. It needs all copies.
+func (p *pins) addDeliveries() error {
+	for n := range p.windows {
+		if !p.mayDeliver(n) {
+			continue
+		}
+		g, err := p.graphOf(n)
+		if err != nil {
+			return err
+		}
+
+		for _, in := range g.installs {
+			for c, f := range p.families {
+				if c.Index > in.index || !p.awaits(c, in.node, in.id, in.id) {
+					continue
+				}
+				p.add(cmp.Or(in.message, in.id), delivery)
+				if in.done {
+					f.installedOn = append(f.installedOn, in.node)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// mayDeliver reports whether a node that lacks a pinned entry receives a snapshot in a window.
+func (p *pins) mayDeliver(window int) bool {
+	w := &p.windows[window]
+	for node := range w.Born[catalog.Install.Name()] {
+		if node == "" || !p.hasBirth(window, catalog.Install, node) {
+			continue
+		}
+		for c := range p.families {
+			if p.awaits(c, node, w.From.Machine, w.To.Machine) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// awaits reports whether a node lacks an entry of a tree at some time between the births of two machines.
+func (p *pins) awaits(c content, node string, from, to sm.ID) bool {
+	f := p.families[c]
+	if c.snapshotOn != "" || f.effectsFrom == 0 || slices.Contains(f.installedOn, node) {
+		return false
+	}
+
+	exists := false
+	for id, on := range f.nodes {
+		if on == node && id <= from && !p.dropped[id] {
+			return false
+		}
+		exists = exists || id <= to
+	}
+	return exists
+}

@@ -1,0 +1,108 @@
+package window
+
+import (
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// graph has all that leads from one machine to another in a window.
+type graph struct {
+	links    []link
+	holders  []holder
+	installs []*install
+	dropped  []sm.ID          // the entries that were truncated or not stored, among other machines
+	calls    map[string]sm.ID // by ordinal
+
+	// While it is read:
+	installing map[sm.ID]*install
+	sending    map[sm.ID]bool // the messages with a snapshot
+}
+
+type link struct {
+	cause, effect sm.ID
+	forth         direction // what the effect gets, if the cause has it
+	back          direction // what the cause leads to
+}
+
+// graphsMax is how many graphs pins keep. A tree that crosses a border leads back and forth between its windows.
+const graphsMax = 4
+
+func (p *pins) graphOf(window int) (*graph, error) {
+	if g := p.graphs[window]; g != nil {
+		return g, nil
+	}
+
+	g := &graph{calls: map[string]sm.ID{}, installing: map[sm.ID]*install{}, sending: map[sm.ID]bool{}}
+	err := p.each(window, g.take)
+	if len(p.graphs) < graphsMax {
+		p.graphs[window] = g
+	}
+	return g, err
+}
+
+// take adds the next event of the window.
+func (g *graph) take(e *sm.Event) {
+	switch e.Type {
+	case sm.Born:
+		g.takeBirth(e)
+	case sm.Linked:
+		g.takeLink(e)
+	case sm.Attributed:
+		if e.Key == catalog.AttrIndex || e.Key == catalog.AttrLastIndex {
+			g.takeIndex(e)
+		}
+	case sm.Moved:
+		if e.State == catalog.InstallDone && g.installing[e.Machine] != nil {
+			g.installing[e.Machine].done = true
+			delete(g.installing, e.Machine)
+		}
+	case sm.Failed:
+		g.dropped = append(g.dropped, e.Machine)
+	case sm.Abandoned:
+		if e.State == catalog.EntryCreated {
+			g.dropped = append(g.dropped, e.Machine)
+		}
+	}
+}
+
+func (g *graph) takeBirth(e *sm.Event) {
+	at, isEntry := entryOf(e)
+	switch {
+	case isEntry:
+		g.holders = append(g.holders, holder{e.Machine, e.Node, content{Position: at}})
+	case isCall(e.Kind):
+		g.calls[e.Key] = e.Machine
+	case e.Kind == catalog.Install.Name():
+		in := &install{id: e.Machine, node: e.Node}
+		g.installs = append(g.installs, in)
+		g.installing[in.id] = in
+	case e.Kind == catalog.InstallRPC.Name():
+		g.sending[e.Machine] = true
+	}
+}
+
+func (g *graph) takeLink(e *sm.Event) {
+	l := link{cause: e.Other, effect: e.Machine, forth: effects, back: causes}
+	switch role, _ := catalog.PlainRole(e.Key); role {
+	case catalog.RetriedAs: // an attempt's entry decides what a retry means
+		l.back |= effects
+	case catalog.ArrivesAs, catalog.Writes, catalog.RestoresBy:
+		l.forth |= delivery
+		if in := g.installing[e.Machine]; in != nil {
+			in.message = e.Other
+		}
+	case catalog.Removes:
+		g.dropped = append(g.dropped, e.Machine)
+	}
+	g.links = append(g.links, l)
+}
+
+// takeIndex takes an attribute that may say where a snapshot ends. A snapshot can get it long after its birth.
+func (g *graph) takeIndex(e *sm.Event) {
+	index := uint64(e.Num)
+	if in := g.installing[e.Machine]; in != nil {
+		in.index = index
+	} else if e.Key == catalog.AttrIndex || g.sending[e.Machine] {
+		g.holders = append(g.holders, holder{e.Machine, e.Node, content{catalog.Position{Index: index}, e.Node}})
+	}
+}
