@@ -117,3 +117,9 @@ func RejectionOf(m replay.MachineView) catalog.Rejection {
 
 // IsMove reports whether an event puts a machine into a state.
 func IsMove(t sm.EventType) bool { return t == sm.Born || t == sm.Moved || t == sm.Failed }
+
+// SpreadsEntry reports whether an effect of an entry has stored it somewhere. An entry has few of these, among any number of
+// attempts that have failed.
+func SpreadsEntry(entry, effect replay.MachineView) bool {
+	return Is(entry, catalog.Entry) && (Is(effect, catalog.Entry) || IsIn(effect, catalog.Done))
+}

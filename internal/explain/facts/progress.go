@@ -2,6 +2,7 @@ package facts
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"raftscope/replay"
@@ -22,7 +23,7 @@ type Progress struct {
 	Leader string // the node that took the write
 
 	Stored    Milestone // on the leader's disk
-	Sent      Milestone
+	Sent      Milestone // by any leader, in any life
 	Majority  Milestone // on the disks of a majority. The leader learns that later
 	Safe      Milestone // its point of no return
 	Committed Milestone
@@ -30,7 +31,7 @@ type Progress struct {
 	Ended     Milestone // the client has its answer
 
 	Risk    Risk            // now. A committed entry is safe
-	Alone   bool            // the leader has nobody to send to
+	Alone   bool            // the leader needs no other node, so Sent is no step on the way
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
 	Decider *replay.Machine // the disk write that made the majority, or nil
@@ -52,7 +53,6 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 		p.Leader = p.Entry.Node() // a handler can forward a write
 	}
 	p.Voters = len(v.Voters(p.Leader))
-	p.Alone = len(v.Roster()) == 1
 	if p.Answered {
 		p.Ended = Milestone{true, call.Since()}
 	}
@@ -61,18 +61,26 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 		p.followEntry(v, entry)
 	}
 	p.assessRisk(v)
+
+	// A change of members can leave the leader as the only voter before it has sent anything.
+	wasEnough := p.Majority.Reached && !p.Sent.Reached
+	p.Alone = len(v.Roster()) == 1 || p.Voters == 1 || wasEnough
 	return p, true
 }
 
-// followEntry sets the milestones of the leader's entry.
+// followEntry sets the milestones of an entry, from its copies in all lives of all nodes.
 func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.Stored = entered(entry, catalog.Stored)
-	for l := range entry.EffectsBack {
-		if Is(v.Of(l.Machine), catalog.AppendRPC) {
+	for c := range copiesOf(v, entry) {
+		if c.Node() != p.Leader || wasSent(v, c) {
 			p.Sent.Reached = true
-			break
+		}
+		// A write can reach the disk although it fails or its node crashes. Then a later life finds the entry.
+		if c.Node() == p.Leader && entered(c, catalog.Stored).Reached {
+			p.Stored.Reached = true
 		}
 	}
+	p.Stored.Reached = p.Stored.Reached || p.Sent.Reached // raft only sends what it reads from its log
 	p.findMajority(v, entry)
 
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
@@ -115,6 +123,31 @@ func (p *Progress) findMajority(v replay.View, entry replay.MachineView) {
 	p.Copies, _ = copiesAmongVoters(v, p.Leader, entry)
 }
 
+// copiesOf yields an entry as each life of each node has had it, the newest first.
+func copiesOf(v replay.View, entry replay.MachineView) iter.Seq[replay.MachineView] {
+	term, index, _ := entry.Position()
+	older := func(c replay.MachineView) replay.MachineView {
+		return v.Of(Before(v, c).Entry("", term, index).Machine)
+	}
+	return func(yield func(replay.MachineView) bool) {
+		for c := v.Entry("", term, index); c.Known(); c = older(c) {
+			if replay.SameEntry(c.Machine, entry.Machine) && !yield(c) {
+				return
+			}
+		}
+	}
+}
+
+// wasSent reports whether a node has put its copy of an entry into a message.
+func wasSent(v replay.View, entry replay.MachineView) bool {
+	for l := range entry.EffectsBack {
+		if Is(v.Of(l.Machine), catalog.AppendRPC) {
+			return true
+		}
+	}
+	return false
+}
+
 // storing is the moment at which a node had an entry on its disk.
 type storing struct {
 	copy  replay.MachineView
@@ -123,13 +156,9 @@ type storing struct {
 
 // storingsOf returns when nodes have stored an entry, in order. A restart that finds it on the disk counts too.
 func storingsOf(v replay.View, entry replay.MachineView) (all []storing) {
-	term, index, _ := entry.Position()
-	older := func(c replay.MachineView) replay.MachineView {
-		return v.Of(Before(v, c).Entry("", term, index).Machine)
-	}
-	for c := v.Entry("", term, index); c.Known(); c = older(c) {
+	for c := range copiesOf(v, entry) {
 		stored, _ := c.Kind().State(catalog.Stored)
-		if event, _, ok := c.Entered(stored); ok && replay.SameEntry(c.Machine, entry.Machine) {
+		if event, _, ok := c.Entered(stored); ok {
 			all = append(all, storing{c, event})
 		}
 	}
