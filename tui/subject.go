@@ -333,7 +333,26 @@ func (d *display) showSelected() {
 	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, d.scene.Subject) || d.scene.WaitFor(w.Machine) != nil {
 		return
 	}
-	d.pick(w.ID())
+	if !hasRow(d.scene.View.Machine(d.scene.Subject), w.Machine) {
+		d.pick(w.ID())
+	}
+}
+
+// storyMax is how many rows hasRow checks.
+const storyMax = 500
+
+// hasRow reports whether the story of a root has a machine. Other copies of an entry and the snapshots that carry it do not lead up to it.
+func hasRow(root replay.MachineView, m *replay.Machine) (found bool) {
+	var walk replay.TreeWalk
+	walk.Place = func(_ int, effect replay.MachineView, _ int) replay.Placement {
+		found = found || effect.Machine == m
+		if found || len(walk.Rows) >= storyMax {
+			return replay.PlaceOmit
+		}
+		return replay.PlaceRow
+	}
+	walk.Walk(root)
+	return found
 }
 
 // causesMax is how many causes isBelow checks. A machine that is further below the subject is
@@ -347,7 +366,7 @@ func isBelow(w replay.MachineView, subject sm.ID) bool {
 		if causes[i].ID() == subject {
 			return true
 		}
-		for _, l := range causes[i].Now().Causes() {
+		for _, l := range causes[i].Now().TreeCauses() {
 			if l.Machine != nil {
 				causes = append(causes, l.Machine)
 			}

@@ -168,6 +168,9 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.
 		return nil, err
 	}
 	then, err := report.Near(ctx, r.view, m)
+	if err == nil {
+		then, err = report.WithTree(ctx, r.view, then, m)
+	}
 	if err != nil {
 		return nil, err
 	}

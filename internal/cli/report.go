@@ -63,7 +63,11 @@ func newReport(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			picture, err := savePicture(near, near.Machine(root.ID()).Machine, r.in, force)
+			drawn, err := report.WithTree(c.Context(), r.view, near, root)
+			if err != nil {
+				return err
+			}
+			picture, err := savePicture(drawn, drawn.Machine(root.ID()).Machine, r.in, force)
 			if err != nil {
 				return err
 			}

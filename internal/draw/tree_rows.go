@@ -90,7 +90,7 @@ func (s *steps) place(at int, m replay.MachineView, _ int) replay.Placement {
 
 // joins adds a machine to the row of one that is alike. It reports false if there is none.
 func (s *steps) joins(m replay.MachineView, parent int) bool {
-	if s.opt.Unfold || causes(m) {
+	if s.opt.Unfold || s.walk.Continues(m) {
 		return false
 	}
 	for i := len(s.walk.Rows) - 1; i > parent; i-- {
@@ -105,7 +105,7 @@ func (s *steps) joins(m replay.MachineView, parent int) bool {
 // alike reports whether two machines can share a row: the disk writes of one vote, entries next to each
 // other with the same fate, or attempts to send the same message that failed for the same reason.
 func (s *steps) alike(a, b replay.MachineView) bool {
-	if a.Kind() != b.Kind() || a.State() != b.State() || causes(a) {
+	if a.Kind() != b.Kind() || a.State() != b.State() || s.walk.Continues(a) {
 		return false
 	}
 	switch kind := a.Kind().Ordinary(); {
@@ -117,14 +117,6 @@ func (s *steps) alike(a, b replay.MachineView) bool {
 		return s.fold && term == nextTerm && index+1 == next
 	case catalog.IsMessage(kind):
 		return a.Failed() && a.Reason() == b.Reason() && narrate.LabelOf(s.v, a.Machine) == narrate.LabelOf(s.v, b.Machine)
-	}
-	return false
-}
-
-// causes reports whether a machine has caused anything.
-func causes(m replay.MachineView) bool {
-	for range m.EffectsBack {
-		return true
 	}
 	return false
 }

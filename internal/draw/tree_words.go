@@ -19,7 +19,7 @@ func (t *treePicture) labelOf(i int) narrate.Label {
 	if r.wait != nil {
 		return narrate.Label{What: clean(r.wait.Label())}
 	}
-	l := narrate.LabelOf(t.v, r.Machine)
+	l := narrate.RowLabel(t.v, &r.TreeRow)
 	if r.InferredLink {
 		l.What += narrate.InferredMark
 	}

@@ -41,6 +41,15 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 
+// RowLabel is LabelOf for a row of a tree. Its detail also says where a copy comes from, if the rows above it do not.
+func RowLabel(v replay.View, r *replay.TreeRow) Label {
+	l := LabelOf(v, r.Machine)
+	if _, source := r.Source(); source != "" {
+		l.Detail = strings.TrimPrefix(l.Detail+", "+source, ", ")
+	}
+	return l
+}
+
 func PlainLabel(m replay.MachineView) Label {
 	if l := dqliteLabel(m); l.What != "" {
 		return l

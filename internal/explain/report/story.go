@@ -103,6 +103,31 @@ func Near(ctx context.Context, v replay.View, m *replay.Machine) (replay.View, e
 		return v, nil
 	}
 	_, first, last := subjects(v, m)
+	return loadStory(ctx, v, first, last)
+}
+
+// WithTree returns near, the result of Near, if it has every row of a machine's tree in v. Otherwise it returns a view that does.
+// A restart or a snapshot can add a row long after the story.
+func WithTree(ctx context.Context, v, near replay.View, m *replay.Machine) (replay.View, error) {
+	if window.Has(v, 0) {
+		return near, nil
+	}
+	walk := replay.TreeWalk{Place: func(int, replay.MachineView, int) replay.Placement { return replay.PlaceRow }}
+	walk.Walk(v.Of(m))
+
+	_, first, last := subjects(v, m)
+	for _, row := range walk.Rows {
+		first = min(first, row.BornEvent())
+		last = max(last, row.BornEvent()+1)
+	}
+	if first >= keyframe.First(near.Timeline()) && last <= near.Events() {
+		return near, nil
+	}
+	return loadStory(ctx, v, first, last)
+}
+
+// loadStory returns a view with all events of a range, or v if these are too many.
+func loadStory(ctx context.Context, v replay.View, first, last int) (replay.View, error) {
 	if last-first > window.StoryMax {
 		return v, nil
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -70,8 +72,10 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 // grow makes the rows of a machine and what it caused.
 func (b *builder) grow(t *tree, root replay.MachineView) {
 	var w replay.TreeWalk
-	w.Place = func(at int, _ replay.MachineView, _ int) replay.Placement {
-		if r := &w.Rows[at]; len(w.Rows) == rowsMax || r.Shown == childrenMax || r.Depth == depthMax {
+	w.Place = func(at int, effect replay.MachineView, _ int) replay.Placement {
+		r := &w.Rows[at]
+		isCrowded := r.Shown >= childrenMax && !facts.SpreadsEntry(r.MachineView, effect)
+		if len(w.Rows) == rowsMax || isCrowded || r.Depth == depthMax {
 			return replay.PlaceOmit
 		}
 		return replay.PlaceRow
@@ -79,6 +83,7 @@ func (b *builder) grow(t *tree, root replay.MachineView) {
 	w.Walk(root)
 	for _, step := range w.Rows {
 		r := b.row(step.MachineView, step.Depth)
+		r.Detail = short(narrate.RowLabel(b.v, &step).Detail)
 		r.Omitted = step.Omitted
 		b.read += step.Shown + step.Omitted + step.Outside
 		t.rows = append(t.rows, r)

@@ -74,7 +74,7 @@ func checkTrees(t *testing.T, c *chromium, v replay.View) {
 		checkRow(t, r, v, m)
 		if all[r.Name] = true; r.Parent == "" {
 			roots[m.Kind().Name()]++
-		} else if !slices.ContainsFunc(m.Causes(), func(l replay.Link) bool { return l.Machine.Name() == r.Parent }) {
+		} else if !mayBeBelow(m, machines[r.Parent]) {
 			t.Errorf("%s is below %s, which did not cause it", r.Name, r.Parent)
 		}
 	}
@@ -293,4 +293,14 @@ func openTamperedPage(t *testing.T, c *chromium) {
 	c.expect(t, `!window.attacked && document.querySelector("main").checkVisibility() && await fetch("data:,").then(() => false, () => true)`)
 	c.eval(t, "0", nil)
 	c.events = nil // the browser has reported each violation
+}
+
+// mayBeBelow reports whether a machine has a cause, or is a message whose snapshot covers what its sender has.
+func mayBeBelow(m, parent replay.MachineView) bool {
+	if slices.ContainsFunc(m.TreeCauses(), func(l replay.Link) bool { return l.Machine == parent.Machine }) {
+		return true
+	}
+	_, index, _ := parent.Position()
+	index = max(index, parent.Number(catalog.AttrLastIndex))
+	return m.Kind().Model() == catalog.InstallRPC && m.Node() == parent.Node() && index > 0 && index <= m.Number(catalog.AttrLastIndex)
 }

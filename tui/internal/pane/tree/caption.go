@@ -78,7 +78,12 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
+	source, briefSource := r.Source()
 	switch {
+	case r.Parent < 0 && t.walk.Partial:
+		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
+	case source != "" && c.ending != latency.BarFailed:
+		c.remark = remark{long: source, brief: briefSource, matters: true}
 	case c.isDeciding:
 		c.remark = remark{long: majorityRemark, brief: majorityRemark, matters: true}
 	case why != "" && c.ending != latency.BarHeld:

@@ -25,7 +25,7 @@ const (
 type row = replay.TreeRow
 
 // hidden returns how many effects of a row are folded away.
-func hidden(r *row) int { return r.Omitted + r.Outside }
+func hidden(r *row) int { return r.Omitted + r.Outside + r.Reloaded }
 
 // detail says how much of a tree has rows, unless the user decides.
 type detail uint8
@@ -161,6 +161,8 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 	case asked:
 	case at == 0 && r.Kind().Ordinary() == catalog.AppendFollower && catalog.IsDisk(m.Kind().Ordinary()):
 		limit = newer + 1 // however many entries follow it
+	case len(g.walk.Rows) < rowsMax && facts.SpreadsEntry(r.MachineView, m):
+		limit = newer + 1 // however many attempts follow it
 	default:
 		limit = g.limit(at)
 	}
@@ -169,7 +171,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.detail != full && m.Kind().Ordinary() == catalog.Entry && g.showsEntriesElsewhere(r):
+	case !asked && g.detail != full && m.Kind().Ordinary() == catalog.Entry && g.showsEntriesElsewhere(r) && !g.needsCopy(r, m):
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow
@@ -181,16 +183,33 @@ func (g *grower) showsEntriesElsewhere(r *row) bool {
 	return r.Entry != nil || facts.Truncation(g.v, r.MachineView).Known()
 }
 
+// needsCopy reports whether a copy of the entry above it needs a row even in a small pane: the tree is about that entry, no
+// other row stands for the copy, or its node has sent it on.
+func (g *grower) needsCopy(r *row, m replay.MachineView) bool {
+	if r.Entry == nil {
+		return false
+	}
+	return facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) || r.Machine == r.Entry || g.walk.Continues(m)
+}
+
 // limit returns how many effects of a row are shown unless the user decides.
 func (g *grower) limit(at int) int {
 	r := &g.walk.Rows[at]
 	switch {
 	case at == 0:
 	case at >= rowsMax,
-		g.detail == brief && catalog.IsMessage(r.Kind().Ordinary()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
+		g.detail == brief && catalog.IsMessage(r.Kind().Ordinary()) && !g.staysOpen(r):
 		return 0
 	}
 	return childrenMax
+}
+
+// staysOpen reports whether a message shows its effects even in a brief tree.
+func (g *grower) staysOpen(message *row) bool {
+	if facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) { // its copies are below the messages
+		return true
+	}
+	return message.Machine == g.waited || g.waited == nil && message.Open()
 }
 
 // wanted reports whether the filter selects a machine or something that it caused. If that takes too
@@ -208,7 +227,7 @@ func (g *grower) wanted(m *replay.Machine, depth int) bool {
 	w := g.v.Of(m)
 	g.checked[m] = false // ends circles
 	yes := g.filter.Machine(w)
-	for l := range w.EffectsBack {
+	for l := range g.walk.Effects(w) {
 		if yes {
 			break
 		}
@@ -237,7 +256,7 @@ func (g *grower) reveal(m *replay.Machine) bool {
 		if !w.Known() {
 			continue
 		}
-		for _, l := range w.Causes() {
+		for _, l := range w.TreeCauses() {
 			if l.Machine != nil {
 				steps = append(steps, step{l.Machine, i})
 			}
