@@ -30,11 +30,12 @@ To look at it, type: raftscope replay ` + path + "\n"
 	if status != 0 || out != want || errs != "raftscope: warning: stdin has 1 damaged line, at line 9\n" {
 		t.Errorf("status %d, errors %q, output\n%s", status, errs, out)
 	}
-	want = `operation           node   state      start     took
-exec#2              t7530  DONE          +0  1.428ms
-│  START +0  POLLED +175µs  DONE +1.428ms
-└─ apply-request#3  t7530  COMPLETE  +204µs  1.206ms  (inferred link) (1 below)
-      START +0  COMPLETE +1.206ms
+	want = `The SQL statement took 1.42 ms; most of it was t7530's disk.
+operation      node   state      start     took  id
+SQL statement  t7530  done          +0  1.428ms  exec#2
+│  start +0  polled +175µs  done +1.428ms
+└─ proposal    t7530  complete  +204µs  1.206ms  apply-request#3  (inferred link) (1 below)
+      start +0  complete +1.206ms
 `
 	if _, out, errs = command(t, "tree", path, "exec@1", "--moves", "--depth", "1"); out != want || errs != "" {
 		t.Errorf("errors %q, output\n%s", errs, out)

@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/report"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -19,9 +17,8 @@ import (
 
 func newTree(s streams) *cobra.Command {
 	var read readFlags
-	var up, asJSON bool
-	var options replay.Options
-	var style replay.Style
+	var tree inspect.Tree
+	var options grammar.PrintOptions
 	c := &cobra.Command{
 		Use:   "tree [flags] FILE... [ROOT]",
 		Short: "Print a write, or anything else, with everything it caused",
@@ -40,49 +37,31 @@ func newTree(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			var v, then replay.View
-			var id sm.ID
 			_, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) (err error) {
-				v, then, id, err = r.loadTree(c.Context(), name)
+				tree.View, tree.During, tree.Root, err = r.loadTree(c.Context(), name)
 				return err
 			}})
 			if err != nil {
 				return err
 			}
-			root, running := v.Machine(id).Machine, then.Machine(id).Machine
 			for _, kind := range options.Kinds {
-				if v.Timeline().Kind(kind) == nil {
+				if tree.View.Timeline().Kind(kind) == nil {
 					return fmt.Errorf("--kind: this recording has no kind %q. To list the kinds, type: raftscope kinds", kind)
 				}
 			}
-			options.Story = !asJSON // programs rely on the rows of JSON
-			options.Waits = latency.TreeWaits(then, running)
-			tree := v.Tree(root, options)
-			if up {
-				tree = v.UpTree(root, options)
-			}
-			if asJSON {
-				return tree.JSON(s.out, style)
-			}
-			if err := tree.Text(s.out, style); err != nil || facts.MissedBy(then, then.Of(running)).Writes == 0 {
-				return err
-			}
-			// A read causes nothing, so its rows cannot show what it has missed.
-			h, why := narrate.Describe(then, running, nil)
-			_, err = fmt.Fprintf(s.out, "\n%s\n%s\n", strings.TrimSpace(h.Text+" "+h.More), why)
-			return err
+			return tree.Print(s.out, options)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
 	flags := c.Flags()
-	flags.BoolVar(&up, "up", false, "print what caused it instead")
-	flags.BoolVar(&options.All, "all", false, "print other writes' entries and the past of older ones too")
-	flags.BoolVar(&style.Moves, "moves", false, "print every change of state")
-	flags.BoolVar(&style.Real, "real", false, "print wall-clock durations too")
+	flags.BoolVar(&tree.Up, "up", false, "print what caused it instead")
+	flags.BoolVar(&options.All, "all", false, "add other writes' entries, reloaded copies and older entries' past")
+	flags.BoolVar(&options.Moves, "moves", false, "print every change of state")
+	flags.BoolVar(&options.Real, "real", false, "print wall-clock durations too")
 	addNumber(flags, &options.Depth, "depth", 0, math.MaxInt, "print only `N` levels below the root (default: all)")
 	flags.StringSliceVar(&options.Kinds, "kind", nil, "print only these `KINDS` and the path to them, like exec,append")
-	addJSON(c, &asJSON)
+	addJSON(c, &options.JSON)
 	return c
 }
 

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -30,13 +31,13 @@ run until idle
 		t.Fatal(out, errs)
 	}
 	for _, c := range []struct{ print, args, has, lacks string }{
-		{args: "exec@2", has: others, lacks: "set b=2"},
-		{args: "exec@2 --all", has: "set b=2", lacks: "Not shown"},
+		{args: "exec@2", has: others, lacks: "b=2"},
+		{args: "exec@2 --all", has: "b=2", lacks: "Not shown"},
 		{args: "exec@2 --json", has: "set b=2", lacks: "Not shown"},
 		{args: "exec@2 --kind exec", has: "set a 1", lacks: "Not shown"},
 		{args: "truncate@n1", has: past, lacks: "append-rpc"},
 		{args: "truncate@n1 --all", has: "append-rpc", lacks: "Not shown"},
-		{args: "truncate@n1 --depth 1", has: "set lost=1", lacks: "Not shown"},
+		{args: "truncate@n1 --depth 1", has: "lost=1", lacks: "Not shown"},
 		{args: "truncate@n1 --up", has: "set a 1", lacks: "Not shown"},
 		{print: "truncate@n1", has: past, lacks: "append-rpc"},
 		{print: "truncate@n1 --all", has: "append-rpc", lacks: "Not shown"},
@@ -53,6 +54,43 @@ run until idle
 		}
 		if status != statusOK || !strings.Contains(out, c.has) || strings.Contains(out, c.lacks) {
 			t.Errorf("%+v: status %d\n%s%s", c, status, out, errs)
+		}
+	}
+}
+
+// TestTreeAcrossRestart: only the leader's second life sends the entry. JSON keeps that out of the children.
+func TestTreeAcrossRestart(t *testing.T) {
+	const scenario = `cluster nodes=3 seed=1
+run until leader n2
+advance 200ms
+write n2 set x 1
+run until entry n2:2/3 stored
+crash n2
+restart n2
+elect n2
+advance 1s
+crash n1
+restart n1
+advance 100ms
+`
+	file := filepath.Join(t.TempDir(), "run.rsc")
+	if status, out, errs := call(t.Context(), scenario, "run", "--record", file, "-"); status != statusOK {
+		t.Fatal(out, errs)
+	}
+
+	for _, c := range []struct{ verb, args, want string }{
+		{"tree", "exec@1", `^set x 1 was applied, although the client got an error`},
+		{"tree", "exec@1", `disk write +entry 3 +n3 +done .* append#\d+\n`},
+		{"tree", "exec@1", `n1 +applied .*\(\+1 reloaded\)`},
+		{"tree", "exec@1 --all", `entry 3 +x=1 +n1 .*\(reloaded after a restart\)`},
+		{"tree", "exec@1 --json", `"derived": \[\s+\{\s+"machine": "entry#\d+",\s+"role": "reloaded as"`},
+		{"tree", "n1:2/3 --up", `└─ set x 1 +n2 +failed`},
+		{"tree", "n1:1/1 --up", `write not recorded`},
+		{"draw", "exec@1", `(?s)x=1, reloaded on n2.*disk write entry 3 on n3`},
+	} {
+		_, out, errs := command(t, append([]string{c.verb, file}, strings.Fields(c.args)...)...)
+		if !regexp.MustCompile(c.want).MatchString(out) {
+			t.Errorf("%s %s lacks %s:\n%.3000s%s", c.verb, c.args, c.want, out, errs)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
@@ -244,6 +245,8 @@ func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
 func ofWrite(end, during replay.View, ref cond.Ref) map[string]any {
 	all := ofMachine(end, ref)
 	delete(all, "outcome")
+	tree := inspect.Tree{View: end, During: during, Root: end.Find(ref).ID()}
+	all["printed"] = text(func(w io.Writer) error { return tree.Print(w, grammar.PrintOptions{}) })
 	for i, wait := range latency.TreeWaits(during, during.Find(ref).Machine) {
 		all[fmt.Sprint("wait ", i)] = []any{wait.From, wait.Took, wait.Cause, wait.Text}
 	}

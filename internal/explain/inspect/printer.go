@@ -11,7 +11,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/source"
@@ -119,14 +118,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 	if !root.Known() {
 		return fmt.Errorf("there is no %s", of)
 	}
-	tree := p.View.Tree(root.Machine, replay.Options{
-		Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All, Waits: latency.TreeWaits(p.View, root.Machine),
-	})
-	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
-	if opt.JSON {
-		return tree.JSON(w, style)
-	}
-	return tree.Text(w, style)
+	return Tree{View: p.View, During: p.View, Root: root.ID()}.Print(w, opt)
 }
 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {
