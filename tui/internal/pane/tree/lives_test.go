@@ -1,0 +1,46 @@
+package tree_test
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane/tree"
+)
+
+// After restarts, new leaders and snapshots, the screen and the page have each copy that the text has. At no moment does the
+// progress line have a check mark after an open step.
+func TestTreesAcrossLives(t *testing.T) {
+	tier.Slow(t)
+	disorder := regexp.MustCompile(`○.*✓`)
+	for seed := range 14 {
+		t.Run(strconv.Itoa(seed), func(t *testing.T) {
+			tier.SampleFew(t, seed)
+			run := scenariotest.Lines(t, scenariotest.Lives(uint64(seed)))
+			v := run.View()
+			page := pageOf(t, v)
+			for _, write := range v.ByKind(catalog.Exec) {
+				screen, rows := onScreen(v, write), onPage(page, write)
+				for _, name := range inText(t, v, write, nil) {
+					isCopy := strings.HasPrefix(name, "entry#") || strings.HasPrefix(name, "restore#")
+					if isCopy && !(slices.Contains(screen, name) && slices.Contains(rows, name)) {
+						t.Fatalf("%s is missing. The screen has\n%v, the page\n%v", name, screen, rows)
+					}
+				}
+
+				for after := 1; write.BornEvent()+after < run.Events(); after += 8 + after/4 {
+					then := run.At(run.EndOfInstant(write.BornEvent() + after))
+					line, _, _ := strings.Cut(draw(tree.New(), scene(then, write), 160, 8), "\n")
+					if !strings.Contains(line, "client") || disorder.MatchString(line) {
+						t.Fatalf("%s after %d events: %s", write.Name(), then.Events(), line)
+					}
+				}
+			}
+		})
+	}
+}
