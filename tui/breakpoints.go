@@ -30,6 +30,8 @@ func (m *Model) showStop(stop debugger.Stop) {
 	case !loaded:
 	case !stop.Selects:
 		d.showNewTermAt(stop.Event + 1)
+	case len(stop.Met) > 0 && !d.derived():
+		m.showHit(stop.Event)
 	case t.Event(stop.Event).Machine != 0:
 		m.scene.Choose(pane.Select{Machine: t.Event(stop.Event).Machine})
 		d.showSelected()
@@ -44,6 +46,21 @@ func (m *Model) showStop(stop debugger.Stop) {
 		}
 	}
 	m.message.say(stop.String())
+}
+
+// showHit sets the subject and the selection for a breakpoint's hit at position i, whatever they were before.
+func (m *Model) showHit(i int) {
+	subject, selected := debugger.FocusOfHit(m.dbg.Window().Part(), i)
+	was := *m.subjects()
+	m.display.pick(subject)
+	if subject == was.chosen { // if this election fails, the next one still takes its place
+		m.subjects().awaited = was.awaited
+	}
+
+	if selected != subject {
+		m.scene.Choose(pane.Select{Machine: selected})
+		m.display.showSelected()
+	}
 }
 
 // lostBreaks names the breakpoints that a scenario has taken back. It is empty if there are none.

@@ -1,11 +1,16 @@
 package tui
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/window"
 	"raftscope/sm"
+	"raftscope/tui/internal/grid"
 )
 
 func TestReverseContinueStopsAtThePreviousHit(t *testing.T) {
@@ -63,4 +68,92 @@ func TestReverseContinueVisitsTheHitsOfContinue(t *testing.T) {
 			t.Errorf("%s: rc stops at %v, and c at %v", name, back, forward)
 		}
 	}
+}
+
+// hitScreen returns what must be equal at a hit: the moment, the message, the selection and the subject's pane.
+func (c *cockpit) hitScreen() string {
+	c.screen() // the layout comes from drawing
+	text := fmt.Sprintf("%v: %s\nsubject %d, selected %d\n", c.at().Now(), c.message(), c.scene().Subject, c.scene().Selected)
+	for _, r := range []grid.Rect{c.layout().headline, c.layout().subject} {
+		for y := range r.H {
+			text += c.line(r.Y+y) + "\n"
+		}
+	}
+	return text
+}
+
+// The cluster's own stops are the reference. From either side, the debugger must find each of them once, and show the same.
+func TestAHitLooksTheSameFromEveryDirection(t *testing.T) {
+	for i, breakpoints := range []string{
+		"break election", "break new-leader", "break commit", "break truncate", "watch n2 term", "watch n3 commit",
+		"break kind:append", "break kind:vote-rpc", "break kind:exec", "break kind:node", "break not leader", "break fate exec@last applied",
+		"break kind:exec ; watch n2 role ; break commit",
+	} {
+		t.Run(breakpoints, func(t *testing.T) {
+			tier.Slow(t)
+			tier.Sample(t, i)
+			runtest.Compare(t, func(s *runtest.Session) {
+				c := liveCockpit(s.T, fmt.Sprintf("cluster seed=%d leader=n1", i), 80, 50,
+					"run until leader", "client rate=20 set=1", "advance 1500ms", "client stop", "advance 3s")
+				start := c.at().Events()
+				hits := liveHits(c.types(breakpoints))
+				s.Sees(strings.Join(hits, ""))
+				if long := window.RunOf(c.run()).Long(); long != s.InWindows || len(hits) == 0 {
+					s.Fatalf("there are %d hits, and the run is long: %t", len(hits), long)
+				}
+
+				c.types("save " + ownFile)
+				revisitHits(c, start, hits)
+
+				replayed := newCockpit(s.T, openedSource(s.T, runtest.Replayed, ownFile), 80, 50)
+				revisitHits(replayed, start, hits)
+			})
+		})
+	}
+}
+
+// liveHits runs writes, a truncation and a restart, and returns the screen of each stop.
+func liveHits(c *cockpit) (hits []string) {
+	stops := func(line string) bool {
+		isHit := strings.HasPrefix(c.types(line).message(), "breakpoint ")
+		if isHit {
+			hits = append(hits, c.hitScreen())
+		}
+		return isHit
+	}
+
+	for _, lines := range [][]string{
+		{"write n1 set x 1"}, {"cut n1 | n2 n3", "write n1 set x 2"}, {"heal"}, {"crash n2"}, {"restart n2"}, {"write leader set x 3"},
+	} {
+		for _, line := range lines {
+			stops(line)
+		}
+		for stops("run timeout=4s") {
+		}
+	}
+	return hits
+}
+
+// revisitHits goes back through all hits after the event start, and then forward again.
+func revisitHits(c *cockpit, start int, hits []string) {
+	c.t.Helper()
+	visit := func(line string, i int) {
+		c.t.Helper()
+		if got := c.types(line).hitScreen(); got != hits[i] {
+			c.t.Fatalf("%s to hit %d of %d shows:\n%s\nThe cluster stopped with:\n%s", line, i+1, len(hits), got, hits[i])
+		}
+	}
+
+	c.keys("end")
+	for i := range slices.Backward(hits) {
+		visit("rc", i)
+	}
+	if c.types("rc").at().Events() > start {
+		c.t.Fatalf("rc finds another hit:\n%s", c.screen())
+	}
+
+	for i := range hits {
+		visit("c", i)
+	}
+	c.types("c").says("no breakpoint was met")
 }

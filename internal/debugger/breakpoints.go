@@ -201,15 +201,20 @@ func (k *Breakpoints) pass() *pass {
 	return p
 }
 
-// check returns the first hit among the events from..to-1, or nil. Later events do not count: the next pass gets to them.
-func (p *pass) check(t *replay.Timeline, from, to int) *Stop {
-	for i := from; i < to && p.copies.Active(); i++ {
-		if hit, ok := p.copies.Check(t, i, i+1); ok {
-			missed := func(b breaks.Break) bool { return b.N != hit.N && !slices.Contains(hit.Also, b.N) }
-			return &Stop{Event: i, Selects: true, Why: hit.Why, Met: slices.DeleteFunc(slices.Clone(p.originals), missed)}
-		}
+// checkStep returns the first hit from a position to the end of its step, or nil. As in a cluster, all hits of a step count,
+// and they make one stop.
+func (p *pass) checkStep(t *replay.Timeline, from int) *Stop {
+	hit, ok := p.copies.Check(t, from, stepEnd(t, from))
+	if !ok {
+		return nil
 	}
-	return nil
+
+	stop := &Stop{Event: hit.Event, Selects: true, Why: hit.Why}
+	for _, n := range append([]int{hit.N}, hit.Also...) {
+		i := slices.IndexFunc(p.originals, func(b breaks.Break) bool { return b.N == n })
+		stop.Met = append(stop.Met, p.originals[i])
+	}
+	return stop
 }
 
 // trip ends the pass at a moment.

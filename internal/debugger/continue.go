@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
@@ -22,19 +23,20 @@ func (d *Debugger) Continue(until cond.Cond) Trip {
 		return Trip{}
 	}
 	pass := d.breakpoints.pass()
-	var hit *Stop
-	return c.search(c.At.Events(), search{
+	from := c.At.Events()
+	var stop *Stop
+	return c.search(from, search{
 		dir: 1,
 		meets: func(t *replay.Timeline, i int) bool {
-			hit = pass.check(t, i, i+1)
-			return hit != nil || until != nil && t.At(i+1).Holds(until)
-		},
-		found: func(c Cursor, i int) Trip {
-			if hit != nil {
-				return pass.trip(c.MomentAfter(i+1), hit)
+			if i == from || t.IsSettled(i) {
+				stop = pass.checkStep(t, i)
 			}
-			return pass.trip(c.MomentAfter(instantEnd(c.Part, i+1)), &Stop{Event: i})
+			if stop == nil && until != nil && t.At(i+1).Holds(until) {
+				stop = &Stop{Event: i}
+			}
+			return stop != nil
 		},
+		found: func(c Cursor, _ int) Trip { return pass.trip(c.momentOf(stop), stop) },
 		none: func(c Cursor) Trip {
 			t := pass.trip(c.MomentAfter(c.Run.Events()), nil)
 			switch {
@@ -57,14 +59,24 @@ func (d *Debugger) ReverseContinue() Trip {
 	}
 
 	pass := d.breakpoints.pass()
+	c := d.Cursor()
+	shown := d.shownEvents()
 	var hit *Stop
-	return d.Cursor().search(d.lastEventBefore(), search{
+	return c.search(c.At.Events()-1, search{
 		dir: -1,
 		meets: func(t *replay.Timeline, i int) bool {
-			hit = pass.check(t, i, i+1)
+			if !t.IsSettled(i) {
+				return false
+			}
+
+			end := stepEnd(t, i)
+			if slices.ContainsFunc(shown, func(event int) bool { return i <= event && event < end }) {
+				return false
+			}
+			hit = pass.checkStep(t, i)
 			return hit != nil
 		},
-		found: func(c Cursor, i int) Trip { return pass.trip(c.JumpBack(i+1).To, hit) },
+		found: func(c Cursor, _ int) Trip { return pass.trip(c.momentOf(hit), hit) },
 		none: func(Cursor) Trip {
 			t := pass.trip(Moment{}, nil)
 			t.Say = "no breakpoint was met earlier, so this is the beginning of the run"
@@ -73,26 +85,42 @@ func (d *Debugger) ReverseContinue() Trip {
 	})
 }
 
-// lastEventBefore returns the position of the newest event before the one at which the user stands. It is negative if there is none.
-func (d *Debugger) lastEventBefore() int {
+// shownEvents returns the positions of the events at which the user stands. Going back to their steps would repeat a hit.
+func (d *Debugger) shownEvents() []int {
 	at, b := d.Cursor().At, d.current
 	if momentAt(at).Later > 0 {
-		return at.Events() - 1
+		return nil
 	}
-	if stop := b.report.Stop; stop != nil && stop.Break > 0 && b.moment.End { // the cluster only stops some events after a hit
-		return b.run.AtSeq(stop.Seq).Events() - 2
+
+	shown := []int{at.Events() - 1}
+	if stop := b.report.Stop; stop != nil && stop.Break > 0 && b.moment.End { // a command that cannot stop halfway runs past its hit
+		shown = append(shown, b.run.AtSeq(stop.Seq).Events()-1)
 	}
-	return at.Events() - 2
+	return shown
 }
+
+// stepEnd returns the first moment after the event at position i at which a cluster can pause: the end of the instant, or the
+// next command. The parts of a long run end between instants, so t has the whole step.
+func stepEnd(t *replay.Timeline, i int) (events int) {
+	events = i + 1
+	for !t.IsSettled(events) {
+		events++
+	}
+	return events
+}
+
+// momentOf returns where a cluster would have paused for a stop.
+func (c Cursor) momentOf(stop *Stop) Moment { return c.JumpBack(stepEnd(c.Part, stop.Event)).To }
 
 // Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
 func (d *Debugger) Play(to Moment) Trip {
 	c, pass := d.Cursor(), d.breakpoints.pass()
-	hit := pass.check(c.Part, c.At.Events(), to.Events)
-	if hit != nil {
-		to = Moment{Events: hit.Event + 1}
+	for i := c.At.Events(); i < to.Events && pass.copies.Active(); i = stepEnd(c.Part, i) {
+		if hit := pass.checkStep(c.Part, i); hit != nil {
+			return pass.trip(c.momentOf(hit), hit)
+		}
 	}
-	return pass.trip(c.Skip(to).To, hit)
+	return pass.trip(c.Skip(to).To, nil)
 }
 
 // Skip is [Debugger.Play] without the breakpoints.

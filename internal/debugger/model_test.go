@@ -196,8 +196,12 @@ func (u *user) continueRun() {
 	if got != want {
 		u.t.Fatalf("from event %d, it stops at %d, want %d, with %+v", from, got, want, list)
 	}
-	if at := u.d.window.views.At.Events(); past && want >= 0 && at != want+1 {
-		u.t.Fatalf("the moment has %d events, want %d", at, want+1)
+	if !past || want < 0 {
+		return
+	}
+
+	if at, end := u.d.window.views.At.Events(), stepEnd(u.whole(b), want); at != end {
+		u.t.Fatalf("the moment has %d events, want %d", at, end)
 	}
 }
 
