@@ -1,8 +1,10 @@
 package messages
 
 import (
+	"cmp"
 	"slices"
 
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 )
@@ -24,34 +26,49 @@ type lane struct {
 	x    int
 }
 
-// lanes returns the nodes that fit into w columns, in the cluster's order. If not all fit, it takes those that the
-// user cares about, and fills up with the others from the one that the user has scrolled to. Nodes that get no messages
-// come last.
+// lanes returns the nodes that fit into w columns, in the cluster's order. The lanes get narrow if all nodes then fit, or more of
+// a majority.
 func lanes(s *pane.Scene, w, scrolled int) []lane {
-	names := s.View.Roster()
-	room := max(1, min(len(names), lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
-	if narrow := (w - timeWidth + 1) / max(1, len(names)); room < len(names) && len(names) <= lanesMax && narrow >= pitchNarrow {
-		return spread(names, narrow)
+	show := s.View.Roster()
+	wide := max(1, min(lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
+	narrow := min(lanesMax, (w-timeWidth+1)/pitchNarrow)
+	if len(show) > max(wide, narrow) {
+		room := max(wide, min(narrow, majority.Of(len(show))))
+		show = chosenNodes(s, room, scrolled)
 	}
-	show := names
-	if room < len(names) {
-		show = wanted(s, names)
-		show = show[:min(len(show), room)]
-		leader := s.View.NewestLeader()
-		names = slices.Clone(names)
-		slices.SortStableFunc(names, func(a, b string) int { return silent(s.View, leader, a) - silent(s.View, leader, b) })
-		for i := range names {
-			if name := names[(i+scrolled)%len(names)]; len(show) < room && !slices.Contains(show, name) {
-				show = append(show, name)
-			}
+
+	switch {
+	case len(show) > wide:
+		return spread(show, (w-timeWidth+1)/len(show))
+	case len(show) > 1:
+		return spread(show, min(pitchMax, (w-timeWidth-wordsMin)/(len(show)-1)))
+	}
+	return spread(show, pitchMax)
+}
+
+// chosenNodes takes the nodes that the user cares about, and fills up with the others from the one that the user has scrolled to.
+// Those that made the newest majority come first, and those that get no messages last.
+func chosenNodes(s *pane.Scene, room, scrolled int) []string {
+	leader := s.View.NewestLeader()
+	names := slices.Clone(s.View.Roster())
+	show := wanted(s, names)
+	show = show[:min(len(show), room)]
+
+	var parts map[string]part
+	if !s.Hurried { // else the lanes would change in every frame
+		parts = newestMajority(s.View, leader)
+	}
+	slices.SortStableFunc(names, func(a, b string) int {
+		return cmp.Or(silent(s.View, leader, a)-silent(s.View, leader, b), cmp.Compare(parts[b], parts[a]))
+	})
+
+	for i := range names {
+		if name := names[(i+scrolled)%len(names)]; len(show) < room && !slices.Contains(show, name) {
+			show = append(show, name)
 		}
-		slices.Sort(show)
 	}
-	pitch := pitchMax
-	if len(show) > 1 {
-		pitch = min(pitch, (w-timeWidth-wordsMin)/(len(show)-1))
-	}
-	return spread(show, pitch)
+	slices.Sort(show)
+	return show
 }
 
 func spread(nodes []string, pitch int) (fit []lane) {
