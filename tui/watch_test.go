@@ -73,7 +73,7 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
 	c.says("In the last 3 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
-	c.shows("█ n1's disk")
+	c.shows("█ disk", "most: n1's disk")
 	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
 }
 
@@ -213,4 +213,12 @@ func TestWatchRealServers(t *testing.T) {
 	c.hides("no leader")
 
 	c.keys("end", "4").shows("shuts down")
+}
+
+func TestLegendKeepsItsSigns(t *testing.T) {
+	tier.Slow(t)
+	const legend = "waits:  █ disk  ░ network  ▒ code  · other   most: "
+	c := liveCockpit(t, "cluster seed=1 leader=n2", 80, 24, "run until leader")
+	c.types("client rate=20 set=1 ; delay append-rpc n2>all by=30ms ; advance 1s").shows(legend + "the network to ")
+	c.types("clear all ; delay disk n2 by=50ms ; advance 3s").shows(legend + "n2's disk")
 }

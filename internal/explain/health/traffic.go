@@ -36,7 +36,7 @@ type Traffic struct {
 	Present  periods.Period   // that period. While it is very young, it includes the one before
 	Sentence string           // restates it
 	Parts    []periods.Period // the time of the table, in its shortest periods
-	Layers   []periods.Share  // of each Stack
+	MainWait periods.Share    // of the whole table; zero if nothing stands out
 
 	series []Series
 }
@@ -84,7 +84,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.Table, f.Parts = w.periods(v)
 	f.Present = presentOf(&f.Table)
 	f.Sentence = f.sentence()
-	f.Layers = layersOf(&f.Table)
+	f.MainWait = mainWaitOf(&f.Table)
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))
 	for i, name := range v.Roster() {

@@ -126,7 +126,7 @@ func TestStacksAddUpToTheWaits(t *testing.T) {
 		f := new(health.TrafficWindow).At(v)
 		for _, points := range []int{health.TrafficSlots, health.TrafficSlots / 4} {
 			series, length := f.Series(points), health.TrafficSpan/sm.Time(points)
-			var first float64 // the time of the first layer
+			var charted health.Stack // the time of each class
 			for i, stack := range series.Stacks {
 				from := series.End + sm.Time(i-points)*length
 				span := latency.Span{From: from, To: min(from+length, v.Now())}
@@ -134,20 +134,30 @@ func TestStacksAddUpToTheWaits(t *testing.T) {
 				if got, want := stack.Total()*took, float64(waitedIn(v, span)); math.Abs(got-want) > 1e3 {
 					t.Errorf("%v: the stack has %.0f ns of waiting, want %.0f", span, got, want)
 				}
-				first += stack[0] * took
+				for class, writes := range stack {
+					charted[class] += writes * took
+				}
 			}
 
 			all := periods.Join(f.Table.Periods...)
-			most := all.Shares()[0]
-			if percent := int(math.Round(100 * first / float64(all.Waited()))); percent != most.Percent || f.Layers[0].Name() != most.Name() {
-				t.Errorf("the first layer is %d %% for %s, want %+v", percent, f.Layers[0].Name(), most)
+			var waited health.Stack
+			for _, w := range all.Waits {
+				waited[w.Class()] += float64(w.Took)
+			}
+			for class, want := range waited {
+				if math.Abs(charted[class]-want) > 1e3 {
+					t.Errorf("class %d has %.0f ns of waiting, want %.0f", class, charted[class], want)
+				}
+			}
+			if most := all.Shares()[0]; f.MainWait.Name() != most.Name() {
+				t.Errorf("the main wait is %+v, want %+v", f.MainWait, most)
 			}
 		}
 	}
 }
 
 func describe(f *health.Traffic) string {
-	text := fmt.Sprint(f.Sentence, f.Usual, f.Failed, f.Nodes, f.Wrong.Texts(), f.Table.Text(3), f.Layers, f.Series(health.TrafficSlots/2).Points)
+	text := fmt.Sprint(f.Sentence, f.Usual, f.Failed, f.Nodes, f.Wrong.Texts(), f.Table.Text(3), f.MainWait, f.Series(health.TrafficSlots/2).Points)
 	text += fmt.Sprintf("%.6f", f.Series(health.TrafficSlots/2).Stacks)
 	for _, w := range slices.Concat(f.Slowest, f.Newest) {
 		text += fmt.Sprint(w.Name(), w.Took, w.Brief, w.Full)

@@ -55,7 +55,7 @@ var signs = []helpBlock{
 		{string([]rune{theme.Shaft, theme.Shaft, theme.Head}), theme.Net, "a message in flight"},
 		{string([]rune{theme.Back, theme.Shaft, theme.Shaft}), theme.Net, "a message in flight, to the left"},
 		{string(theme.Levels[2:]), theme.Chart, "in the live view: a figure over the last 30 s"},
-		{string(theme.Layers[:]), theme.Chart, "in the live view: writes in flight, by what they wait for. The legend names them"},
+		{string(theme.Layers[:]), theme.Chart, "in the live view: writes that wait for a disk, the network, code, or anything else"},
 		{string(theme.Fork), theme.Strong, "in the timeline: this branch began here"},
 		{string(theme.Note), theme.Strong, "a note. Press ( or ) to go there"},
 		{bar(theme.Waiting), theme.Soft, "waiting in this state. In the timeline: nobody leads"},

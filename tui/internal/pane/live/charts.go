@@ -18,7 +18,7 @@ type labels struct {
 	inFlight, writes, p50, p99 string
 	reads                      string    // empty without any
 	failed                     [2]string // with their own time: in full, and for a narrow screen
-	layers                     []string
+	mainWait                   string    // empty if nothing stands out
 }
 
 func labelsOf(s *pane.Scene) labels {
@@ -35,8 +35,8 @@ func labelsOf(s *pane.Scene) labels {
 
 	failed, within := human.Thousands(f.Failed), " in "+human.Lasting(time.Duration(f.Counted))
 	l.failed = [2]string{failed + " failed" + within, failed + " " + string(theme.Failed) + within}
-	for _, layer := range f.Layers {
-		l.layers = append(l.layers, s.Shown(layer.Name()))
+	if f.MainWait.Percent > 0 {
+		l.mainWait = "most: " + s.Shown(f.MainWait.Name())
 	}
 	return l
 }

@@ -14,7 +14,7 @@ type layout struct {
 	w int
 
 	points, pointW int  // of a chart, and the columns of each
-	stackH         int  // rows of the chart of the writes in flight
+	stackH         int  // rows of the chart of the writes in flight, with its legend
 	charts, chartH int  // how many others are below it, and the rows of each
 	axis           bool // there is a row for the times below the charts
 	peakAt         int  // 0: no room
@@ -43,7 +43,7 @@ func arrange(w, h, fates int) layout {
 	gap := 0
 	switch {
 	case h >= 13, h >= 10 && fates <= 1:
-		l.stackH = max(health.LayersMax, min(h/4, 10))
+		l.stackH = max(3, min(h/4, 10))
 	case h >= 9: // the lists need the row
 		l.stackH = 2
 	}

@@ -8,9 +8,21 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
+
+// layers are the parts of a stack, from the bottom up. A class keeps its sign and its place, whatever happens in the run.
+var layers = [len(health.Stack{})]struct {
+	class latency.Class
+	name  string
+	sign  rune
+	style grid.Style
+}{
+	{latency.Disk, "disk", theme.Layers[0], theme.Disk},
+	{latency.Network, "network", theme.Layers[1], theme.Net},
+	{latency.Computing, "code", theme.Layers[2], theme.CPU},
+	{latency.Waiting, "other", theme.Layers[3], theme.Spike}, // the gray of the bars would hide the worst stalls
+}
 
 // drawInFlight draws the writes in flight over time, stacked by what they wait for. Its last column is the point that is not complete yet.
 func (p *Pane) drawInFlight(c grid.Canvas) {
@@ -21,7 +33,14 @@ func (p *Pane) drawInFlight(c grid.Canvas) {
 	}
 	full := max(peak, 1) // so that an idle cluster looks low
 
-	named := p.drawLegend(c)
+	top := 0
+	drawColumn := drawLevel
+	if l.stackH > 1 {
+		p.drawLegend(c)
+		top = 1
+		drawColumn = drawStack
+	}
+
 	for i, s := range p.series.Stacks {
 		w := l.pointW
 		if i == len(p.series.Points) {
@@ -29,7 +48,7 @@ func (p *Pane) drawInFlight(c grid.Canvas) {
 		} else if p.series.Points[i].Unknown {
 			continue
 		}
-		p.drawStack(c.Sub(grid.Rect{X: pictureAt + i*l.pointW, W: w, H: l.stackH}), withLayers(s, named), full)
+		drawColumn(c.Sub(grid.Rect{X: pictureAt + i*l.pointW, Y: top, W: w, H: l.stackH - top}), s, full)
 	}
 
 	drawFigure(c, "in flight", p.labels.inFlight)
@@ -41,65 +60,43 @@ func (p *Pane) drawInFlight(c grid.Canvas) {
 	}
 }
 
-// drawLegend names the layers above the chart's label, in their order. It returns how many have room.
-func (p *Pane) drawLegend(c grid.Canvas) (named int) {
-	label := lastRow(c)
-	named = min(len(p.labels.layers), label)
-	entry := func(x, y, w, layer int, name string) {
-		c.Rune(x, y, p.layerStyle(layer), theme.Layers[layer])
-		c.Cut(x+2, y, w-2, theme.Ink, name)
-	}
-	for i, name := range p.labels.layers[:named] {
-		entry(labelAt, label-1-i, figureEnd, i, name)
+// drawLegend explains the signs in the first row, and names the longest wait of the chart's time if there is room.
+func (p *Pane) drawLegend(c grid.Canvas) {
+	if !p.figures.Table.HasCauses {
+		return
 	}
 
-	switch {
-	case named == 0:
-	case named < label:
-		entry(labelAt, label-1-named, figureEnd, health.LayersMax, "other waits")
-	default:
-		entry(p.layout.sideAt, 0, p.layout.w-p.layout.sideAt, health.LayersMax, "other waits")
+	x := c.Text(labelAt, 0, theme.Soft, "waits:")
+	for _, layer := range layers {
+		x = c.Rune(x+2, 0, layer.style, layer.sign)
+		x = c.Text(x+1, 0, theme.Ink, layer.name)
 	}
-	return named
+
+	x += 3
+	if grid.Fits(p.labels.mainWait, p.layout.w-x) {
+		c.Text(x, 0, theme.Soft, p.labels.mainWait)
+	}
 }
 
-// layerStyle returns the color that the bars have for the same cause. Their gray for waiting would hide the worst stalls.
-func (p *Pane) layerStyle(layer int) grid.Style {
-	if layer == health.LayersMax {
-		return theme.Soft
-	}
-	class := latency.Cause{Resource: p.figures.Layers[layer].Resource}.Class()
-	if class == latency.Waiting {
-		return theme.Spike
-	}
-	return pane.BarStyles[class]
-}
-
-// withLayers returns a stack that only tells its first layers apart.
-func withLayers(s health.Stack, layers int) health.Stack {
-	for i := layers; i < health.LayersMax; i++ {
-		s[health.LayersMax] += s[i]
-		s[i] = 0
-	}
-	return s
-}
-
-// drawStack draws a column, whose whole height stands for full writes. A single row has no room for causes, so it only shows the level.
-func (p *Pane) drawStack(c grid.Canvas, s health.Stack, full float64) {
-	w, h := c.Size()
-	cells := cellsOf(s, float64(h)/full)
-	switch {
-	case s.Total() == 0:
-	case h == 1:
+// drawLevel is drawStack for a single row without a legend. It only shows the total.
+func drawLevel(c grid.Canvas, s health.Stack, full float64) {
+	if w, _ := c.Size(); s.Total() > 0 {
 		c.Fill(0, 0, w, theme.Chart, theme.Levels[int(s.Total()/full*float64(len(theme.Levels)-1))])
-	case cells == [len(s)]int{}:
+	}
+}
+
+// drawStack draws a column, whose whole height stands for full writes.
+func drawStack(c grid.Canvas, s health.Stack, full float64) {
+	w, h := c.Size()
+	if s.Total() > 0 { // this stays if they are too few for a cell
 		c.Fill(0, h-1, w, theme.Soft, theme.Levels[0])
-	default:
-		for layer, n := range cells {
-			for range n {
-				h--
-				c.Fill(0, h, w, p.layerStyle(layer), theme.Layers[layer])
-			}
+	}
+
+	cells := cellsOf(s, float64(h)/full)
+	for _, layer := range layers {
+		for range cells[layer.class] {
+			h--
+			c.Fill(0, h, w, layer.style, layer.sign)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/latency"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -15,7 +15,7 @@ import (
 // A column is as high as all its waits together, and each layer is less than a cell from its own height.
 func TestCellsAddUpToTheWaits(t *testing.T) {
 	const height, full = 10, 40.0
-	p := Pane{figures: &health.Traffic{Layers: make([]periods.Share, health.LayersMax)}}
+	signs := map[latency.Class]rune{latency.Disk: '█', latency.Network: '░', latency.Computing: '▒', latency.Waiting: '·'}
 	rnd := rand.New(rand.NewPCG(1, 2))
 	for range 500 {
 		var s health.Stack
@@ -23,10 +23,10 @@ func TestCellsAddUpToTheWaits(t *testing.T) {
 			s[layer] = float64(rnd.IntN(2)) * rnd.Float64() * full / float64(len(s))
 		}
 		g := grid.New(1, height)
-		p.drawStack(g.All(), s, full)
+		drawStack(g.All(), s, full)
 
 		all := 0
-		for layer, sign := range theme.Layers {
+		for layer, sign := range signs {
 			cells := strings.Count(g.Plain(), string(sign))
 			if math.Abs(float64(cells)-s[layer]*height/full) >= 1 {
 				t.Fatalf("%v: layer %d has %d cells", s, layer, cells)
