@@ -240,7 +240,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	switch leader := s.View.Leader(); {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
-		drawOffers(c, head+shown+1, s.NodeName(leader, nameMax), s.View.Timeline().App())
+		drawOffers(c, head+shown+1, s, leader)
 	case r.fresh && shown == 0:
 		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
 	case shown == 0 && (r.group != failedGroup || r.failed.percent == 100):
@@ -248,16 +248,34 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 }
 
-// drawOffers says what to do first in a new cluster.
-func drawOffers(c grid.Canvas, y int, leader, app string) {
+// drawOffers says what to do first in a new cluster, and how to read its logs. A low pane loses the last rows.
+func drawOffers(c grid.Canvas, y int, s *pane.Scene, leader string) {
 	write := "write x = 1"
-	if app != "" {
+	if app := s.View.Timeline().App(); app != "" {
 		write = "send a command to " + grid.CleanFor(app, 40)
 	}
-	for i, offer := range [...][2]string{{"w enter", write + " and follow it"}, {"enter", "see how " + leader + " was elected"}} {
-		c.Text(1, y+i, theme.Strong, offer[0])
-		c.Text(10, y+i, theme.Ink, offer[1])
+
+	offer := func(key, text string) {
+		c.Text(1, y, theme.Strong, key)
+		c.Text(10, y, theme.Ink, text)
+		y++
 	}
+	offer("w enter", write+" and follow it")
+	if !s.View.Timeline().WallClock() { // a truncation needs the virtual clock
+		offer("X", "then lose that write by a truncation")
+	}
+	offer("enter", "see how "+s.NodeName(leader, nameMax)+" was elected")
+
+	const notes = 2
+	if _, h := c.Size(); y+notes < h {
+		y++
+	}
+	x := c.Text(1, y, theme.Soft, "A node knows that the entries before its ")
+	x = c.Rune(x, y, theme.Strong, theme.Committed)
+	c.Text(x, y, theme.Soft, " are committed.")
+
+	x = c.Text(1, y+1, theme.Soft, "For a course on raft, quit and run ")
+	c.Text(x, y+1, theme.Strong, "raftscope learn")
 }
 
 // drawGroups draws the choices. The current one is always visible.
