@@ -60,6 +60,7 @@ var rightAnswers = map[string][]string{
 	"torn-vote":     {"2", "4"},
 	"second-chance": {"2"},
 	"source":        {"2", "3"},
+	"no-return":     {"1", "3"},
 }
 
 // wrongAnswer returns the keys of another answer.
