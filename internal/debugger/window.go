@@ -102,7 +102,10 @@ func (w *Window) Lacks(id sm.ID) bool {
 // NearsBorder reports whether it is time to load ahead. playing means that the moment keeps moving forward.
 func (w *Window) NearsBorder(playing bool) bool {
 	b, here := w.branch, w.views.At.Events()
-	if w.failed || b.moment.End && w.part == b.run || !b.Whole().Long() {
+
+	// At a cluster's present, HasMoment would drop what was loaded ahead, and an old subject would be loaded again, forever.
+	staysAtEnd := b.moment.End && (w.part == b.run || !b.IsRecording())
+	if w.failed || staysAtEnd || !b.Whole().Long() {
 		return false
 	}
 	margin := b.Whole().Margin()
