@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 )
 
@@ -74,7 +76,12 @@ func TestReverseContinueVisitsTheHitsOfContinue(t *testing.T) {
 func (c *cockpit) hitScreen() string {
 	c.screen() // the layout comes from drawing
 	text := fmt.Sprintf("%v: %s\nsubject %d, selected %d\n", c.at().Now(), c.message(), c.scene().Subject, c.scene().Selected)
-	for _, r := range []grid.Rect{c.layout().headline, c.layout().subject} {
+
+	panes := []grid.Rect{c.layout().headline}
+	if !facts.Is(c.subject(), catalog.Node) { // in a long run, a node only lists and counts the operations that are loaded
+		panes = append(panes, c.layout().subject)
+	}
+	for _, r := range panes {
 		for y := range r.H {
 			text += c.line(r.Y+y) + "\n"
 		}
@@ -91,7 +98,7 @@ func TestAHitLooksTheSameFromEveryDirection(t *testing.T) {
 	} {
 		t.Run(breakpoints, func(t *testing.T) {
 			tier.Slow(t)
-			tier.Sample(t, i)
+			tier.QuickIf(t, i == 0 || i == 5) // the second keeps an old subject while a new window begins
 			runtest.Compare(t, func(s *runtest.Session) {
 				c := liveCockpit(s.T, fmt.Sprintf("cluster seed=%d leader=n1", i), 80, 50,
 					"run until leader", "client rate=20 set=1", "advance 1500ms", "client stop", "advance 3s")
