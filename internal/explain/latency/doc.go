@@ -11,6 +11,7 @@
 // Waits adds up a path by Cause, and Parts by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
 // An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.
+// A [DiskOperation] looks the other way, from an operation to those that wait for it.
 //
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
 // wait for a node's main goroutine, disk or state machine to its root.

@@ -30,10 +30,21 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		return found(node + " is " + a.Doing + " " + a.What + butUser(m))
 	}
 	f := found(node + " is about to " + a.Do + " " + a.What + butUser(m))
+	if work, ok := catalog.DiskWorkOf(m.Kind().Model()); ok && ByUser(m) == youHold {
+		f = found("You hold " + node + "'s " + work.Noun + " " + heldObject(v, m))
+	}
 	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
 		f.Why = "Its disk is still busy " + working(other) + "."
 	}
 	return f
+}
+
+// heldObject is what a held operation is about to write, read or remove.
+func heldObject(v replay.View, m replay.MachineView) string {
+	if facts.Is(m, catalog.Meta) {
+		return savedWords(m)
+	}
+	return diskObject(v, m)
 }
 
 // fileAfter is a second sentence about the database after a disk operation, or "" if the run did not

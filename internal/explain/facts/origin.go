@@ -1,0 +1,83 @@
+package facts
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// originMax limits the length of an Origin.
+const originMax = replay.DepthMax
+
+// Origin returns the chain of causes that ends with a machine. It begins with a client's request if one has led to it.
+//
+// A batch has many requests. The chain leads to preferred if that is one of them, and else to the first.
+func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*replay.Machine) {
+	var about catalog.Range // the entries that the chain follows through a batch
+	for m.Known() && len(chain) < originMax && !slices.Contains(chain, m.Machine) {
+		chain = append(chain, m.Machine)
+
+		if first, last, ok := m.Range(); ok && Is(m, catalog.Append) {
+			about = catalog.Range{First: first, Last: last}
+		}
+		if _, index, ok := m.Position(); ok {
+			about = catalog.Range{First: index, Last: index}
+		}
+		m = mainCause(v, m, about, preferred)
+	}
+
+	slices.Reverse(chain)
+	return chain
+}
+
+// mainCause returns the cause through which an Origin continues, or the zero view.
+func mainCause(v replay.View, m replay.MachineView, about catalog.Range, preferred sm.ID) (best replay.MachineView) {
+	bestRank := unrelatedCause
+	for _, link := range m.Causes() {
+		if rank := rankCause(v, link, about, preferred); rank > bestRank {
+			best = v.Of(link.Machine)
+			bestRank = rank
+		}
+	}
+	return best
+}
+
+// causeRank orders the causes of a machine, the worst first.
+type causeRank uint8
+
+const (
+	unrelatedCause causeRank = iota
+	plainCause
+	clientsEntry
+	preferredEntry
+)
+
+func rankCause(v replay.View, link replay.Link, about catalog.Range, preferred sm.ID) causeRank {
+	switch link.Role {
+	case catalog.Removes, catalog.Replaces, catalog.Blocks: // these act on a machine that has another origin
+		return unrelatedCause
+	case catalog.RetriedAs: // each attempt is a request
+		return unrelatedCause
+	}
+	if !v.Of(link.Machine).Known() {
+		return unrelatedCause
+	}
+
+	_, index, isEntry := link.Machine.Position()
+	if !isEntry {
+		return plainCause
+	}
+	if about.Last > 0 && !about.Has(index) {
+		return unrelatedCause
+	}
+
+	switch write := v.Writer(link.Machine); {
+	case !write.Known():
+		return plainCause
+	case write.ID() == preferred:
+		return preferredEntry
+	}
+	return clientsEntry
+}
