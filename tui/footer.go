@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -48,9 +49,20 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 	all := d.screen().likelyKeys(d, st)
 	help := hintFor("?")
 	end := w - hintWidth(help) - 1
-	d.drawHints(c, d.withInspector(all, st, end-2), end-2)
+	if len(d.frame.crumbs) > 0 {
+		all = append(all, hintFor("p"))
+	}
+	if own := d.selectionKeys(st); len(own) > 0 {
+		all = withSelectionKeys(d.withInspector(all, st, math.MaxInt), own, end-2)
+	} else {
+		all = d.withInspector(all, st, end-2)
+	}
+	d.drawHints(c, all, end-2)
 	d.drawHint(c, end, help)
 }
+
+// widthOffer is the width from which the last row offers the inspector. A narrower one only has room for the main keys.
+const widthOffer = 80
 
 // withInspector adds the keys of the explanation if it has the cursor. If it is hidden, the key that shows it takes the last place
 // before column end.
@@ -60,7 +72,6 @@ func (d *display) withInspector(all []hint, st *status, end int) []hint {
 		inspect.does = "back"
 		return slices.Insert(all, 0, hint{"j k", "scroll"}, inspect)
 	}
-	const widthOffer = 80 // a narrower row only has room for the main keys
 	if !d.layout.explain.Empty() || d.size.W < widthOffer || d.scene.Selected == 0 || d.onFiles() || d.derived() || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}

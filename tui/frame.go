@@ -27,6 +27,7 @@ type frame struct {
 	messages drawn // next to the tree
 	tree     drawn // next to the source
 	headline headline
+	crumbs   breadcrumbs
 	stuck    worstStuck
 	keys     []keySpan     // of the last row
 	views    [viewsEnd]int // columns of the views in the header
@@ -59,6 +60,8 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
 	s.files, s.live, s.presents = d.onFiles(), d.showsLive(), d.presents && !d.onFiles() && !d.derived()
 	s.voters = d.showsVoters()
+	d.frame.crumbs = d.breadcrumbs().fit(s.w - 2)
+	s.crumbs = len(d.frame.crumbs) > 0
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}
@@ -134,6 +137,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 // drawRun draws everything between the timeline and the page or the keys.
 func (d *display) drawRun(c grid.Canvas, st *status) {
 	l := &d.layout
+	d.frame.crumbs.draw(c.Sub(l.crumbs))
 	d.frame.headline.draw(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)

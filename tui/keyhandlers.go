@@ -148,9 +148,8 @@ func holdKey(m *Model) {
 		m.message.say("no operation is selected")
 		return
 	}
-	if o := dialog.FaultTarget(m.scene.View, w); o.Known() {
-		w = o
-	} else if !w.IsHeld() {
+	w = holdTarget(m.scene.View, w)
+	if !w.Known() {
 		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")
 		return
 	}

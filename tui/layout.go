@@ -39,6 +39,7 @@ type layout struct {
 	cluster, subject, words grid.Rect
 	page                    grid.Rect // the text of a scenario, above the words
 	headline, explain       grid.Rect
+	crumbs                  grid.Rect // the path to the subject: on the hairline below the cluster, if there is one
 	messages                grid.Rect // next to the tree
 	tree                    grid.Rect // next to the source
 	rules                   []int     // the rows of the hairlines
@@ -58,6 +59,7 @@ type shape struct {
 	reading  bool // there are no words below it
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
+	crumbs   bool // the subject has a path
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
 	figure   bool // the subject is the figure, and the words are only those of the page
@@ -185,6 +187,13 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 		y += l.cluster.H + gap
 		l.rules = append(l.rules, y)
 		y += 1 + gap
+	}
+	switch {
+	case s.crumbs && cluster:
+		l.crumbs = rows(y-1-gap, 1)
+	case s.crumbs && end-y-s.headline-gap > 1:
+		l.crumbs = rows(y, 1)
+		y++
 	}
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap

@@ -40,6 +40,9 @@ func (m *Model) onClick(at tea.Mouse) {
 			}
 		}
 		return
+	case l.crumbs.Contains(at.X, at.Y):
+		m.clickCrumb(at.X)
+		return
 	case l.tree.Contains(at.X, at.Y):
 		m.act(m.display.panes.views[viewTree].Click(at.X, at.Y-l.tree.Y, &m.scene))
 		return

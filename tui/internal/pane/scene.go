@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/source"
@@ -76,7 +77,8 @@ type Scene struct {
 	// if View.Events(), Last.Events() and Version are equal.
 	Version uint64
 
-	paths     [2]Path // see Path
+	paths     [2]Path                  // see Path
+	disks     [2]latency.DiskOperation // see Disk
 	described description
 }
 

@@ -15,6 +15,7 @@ const (
 	Slow      = '▲' // writes took much longer than usual
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
+	LeadsTo   = '›' // the same sign between the steps of a path, where it never begins a row
 	Changed   = 'Δ' // the last step changed this variable
 	NotYet    = '○' // a write has not got this far
 	MovedTo   = '→' // between the state that a machine has just left and its new one

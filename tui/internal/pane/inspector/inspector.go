@@ -103,6 +103,7 @@ func (p *page) write() {
 		p.title(inspect.Title(p.v, m), m)
 		p.fields(inspect.Machine(p.v, m))
 		p.source()
+		p.waiters(m)
 		p.statesOnce(m)
 		p.blockers(m)
 		p.parts(m)

@@ -41,6 +41,8 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 	node := ""
 	for line, y := top, t.head(h); line < t.lines() && y < h; line, y = line+1, y+1 {
 		switch {
+		case line >= t.tableEnd():
+			t.drawDiskLine(c, s, cols, y, t.diskLineAt(line))
 		case line >= t.firstLost():
 			t.lost.drawRow(c, s, y, line-t.firstLost())
 		case line >= t.treeLines():
@@ -64,7 +66,9 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 func (t *Tree) drawHead(c grid.Canvas, cols columns, top int) {
 	_, h := c.Size()
 	y := t.progressRows(h)
-	if y > 0 {
+	if y > 0 && t.disk.isDisk {
+		drawStates(c, t.rows[0].MachineView)
+	} else if y > 0 {
 		t.milestones.draw(c, t.v.Now())
 	}
 	if axisRows(h) == 0 {

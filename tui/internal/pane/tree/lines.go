@@ -1,14 +1,15 @@
 package tree
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 )
 
-// The cursor moves over lines: the root, what it waited for, the other rows, and then the table of lost writes. It skips the
-// lines above that table's first row.
+// The cursor moves over lines: the root, what it waited for, the other rows, the table of lost writes, and the lists of a disk
+// operation. It skips headings and blank lines.
 
 // treeLines returns the number of lines above the table.
 func (g *grower) treeLines() int { return len(g.rows) + len(g.waits) }
@@ -21,13 +22,40 @@ func (g *grower) tableLines() int {
 	return g.tableGap + 1 + len(g.lost.writes)
 }
 
-func (g *grower) lines() int { return g.treeLines() + g.tableLines() }
+func (g *grower) lines() int { return g.tableEnd() + len(g.disk.lines) }
+
+// tableEnd returns the line after the table.
+func (g *grower) tableEnd() int { return g.treeLines() + g.tableLines() }
+
+// diskLineAt returns a line of a disk operation's lists, or nil for other lines.
+func (g *grower) diskLineAt(line int) *diskLine {
+	if line < g.tableEnd() || line >= g.lines() {
+		return nil
+	}
+	return &g.disk.lines[line-g.tableEnd()]
+}
 
 // firstLost returns the line of the first lost write.
-func (g *grower) firstLost() int { return g.lines() - len(g.lost.writes) }
+func (g *grower) firstLost() int { return g.tableEnd() - len(g.lost.writes) }
 
-// isHeading reports whether a line lies between the tree and the first lost write.
-func (g *grower) isHeading(line int) bool { return line >= g.treeLines() && line < g.firstLost() }
+// isHeading reports whether a line is a heading or blank.
+func (g *grower) isHeading(line int) bool {
+	if l := g.diskLineAt(line); l != nil {
+		return !l.canSelect()
+	}
+	return line >= g.treeLines() && line < g.firstLost()
+}
+
+// skipHeadings returns the first line from one on at which the cursor stops. It looks down if dir is 1, and up if it is -1.
+func (g *grower) skipHeadings(line, dir int) int {
+	for g.isHeading(line) {
+		if line == g.lines()-1 {
+			dir = -1
+		}
+		line += dir
+	}
+	return line
+}
 
 // waitAt returns the wait in a line, or nil.
 func (g *grower) waitAt(line int) *latency.WaitRow {
@@ -60,6 +88,9 @@ func (g *grower) lineOf(row int) int {
 func (g *grower) machineAt(line int) *replay.Machine {
 	if w := g.waitAt(line); w != nil && w.Operation() != nil {
 		return w.Operation()
+	}
+	if l := g.diskLineAt(line); l != nil {
+		return cmp.Or(l.machine, g.rows[0].Machine)
 	}
 	if line >= g.firstLost() {
 		return g.lost.writes[line-g.firstLost()].Write.Machine

@@ -32,7 +32,7 @@ var groups = [...]group{
 		catalog.Snapshot, catalog.Restore, catalog.InstallRPC)},
 	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}},
 	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
-	{"disk", "All disk operations", disks},
+	{"disk", "All disk operations", slices.Concat(disks, catalog.WithAliases(catalog.DiskBarrier))},
 	{"messages", "All messages", []*sm.Kind{catalog.AppendRPC, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.Heartbeat,
 		catalog.DqliteAppendFollower}},
 	{"elections", "All elections", []*sm.Kind{catalog.Election}},
@@ -51,6 +51,7 @@ var raftOfDqlite = catalog.WithAliases(catalog.AppendFollower, catalog.Append, c
 // roots is the list of everything that can be the subject.
 type roots struct {
 	group  int
+	diskOf string // the only node whose disk operations are listed, or empty
 	list   pane.List
 	height int  // of the pane, when last drawn
 	fresh  bool // nothing has been written, and the user has not asked for another list
@@ -66,6 +67,9 @@ const filteredMax = 1000
 // sync makes the list for the scene, and moves the cursor to the selected machine.
 func (r *roots) sync(s *pane.Scene) {
 	r.list.At = 0
+	if r.group != diskGroup {
+		r.diskOf = ""
+	}
 	if r.group == failedGroup {
 		r.failed.read(s.Summed())
 		r.list.At, r.fresh = max(0, r.failed.Find(s.Selected)), false
@@ -97,7 +101,7 @@ func (r *roots) readKinds(s *pane.Scene) {
 		r.kinds = append(r.kinds, s.View.Machines())
 	}
 	for _, k := range kinds {
-		r.kinds = append(r.kinds, s.View.ByKind(k))
+		r.kinds = append(r.kinds, s.View.ByKindOn(k, r.diskOf))
 	}
 	if !s.Filter.Empty() {
 		hits := slices.DeleteFunc(r.kinds.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })
@@ -125,6 +129,9 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 		return narrate.HeadlineOf(s.View, nil)
 	}
 	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
+	if r.diskOf != "" {
+		h.Text = "The disk operations of " + r.diskOf + ", newest first."
+	}
 	if keyframe.First(s.View.Timeline()) > 0 {
 		h.More = "The list is complete " + pane.Loaded(s.View) + "."
 	}

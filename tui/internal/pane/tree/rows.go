@@ -54,6 +54,7 @@ type grower struct {
 	hasProgress bool
 	lost        lostTable // if the root has truncated a log
 	tableGap    int       // blank lines above that table
+	disk        diskLists
 
 	lately merged            // memory for the tree of a node
 	newest []*replay.Machine // the same
@@ -68,6 +69,8 @@ func (g *grower) grow(s *pane.Scene, height int) {
 	}
 	g.progress, g.hasProgress = facts.ProgressOf(g.v, root)
 	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
+	g.disk.lines = g.disk.lines[:0]
+	g.disk.isDisk = facts.UsesDisk(root)
 	height = max(1, height-g.progressRows(height)-axisRows(height))
 
 	g.tableGap = 0
@@ -75,12 +78,15 @@ func (g *grower) grow(s *pane.Scene, height int) {
 	if g.lines() < height {
 		g.tableGap = 1
 	}
+	if g.disk.isDisk {
+		g.disk.read(s, root, height-g.lines())
+	}
 }
 
-// progressRows returns how many rows the progress takes in a pane of that height, with the blank one below it.
+// progressRows returns how many rows the progress or the states take in a pane of that height, with the blank one below it.
 func (g *grower) progressRows(height int) int {
 	switch {
-	case !g.hasProgress || height < 5:
+	case !g.hasProgress && !g.disk.isDisk, height < 5:
 		return 0
 	case height <= writeRows:
 		return 1

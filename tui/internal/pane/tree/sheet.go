@@ -62,6 +62,12 @@ func (t *Tree) prepare(s *pane.Scene) {
 		}
 		t.need.add(&t.captions[line])
 	}
+	for i := range t.disk.lines {
+		if l := &t.disk.lines[i]; l.machine != nil {
+			c := t.diskCaption(s, l)
+			t.need.add(&c)
+		}
+	}
 	t.guides = t.guides.of(t.captions)
 }
 
@@ -84,7 +90,7 @@ const (
 // GoodHeight implements pane.Sized.
 func (t *Tree) GoodHeight(s *pane.Scene) int {
 	root := s.View.Machine(s.Subject)
-	if pane.IsWrite(root) {
+	if pane.IsWrite(root) || facts.UsesDisk(root) {
 		return writeRows
 	}
 	if lost := facts.RemovedWrites(s.View, facts.Truncation(s.View, root)); len(lost) > 0 {

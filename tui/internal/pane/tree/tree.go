@@ -3,11 +3,14 @@
 // Each row is a machine, below the one that caused it. Its words and its state are on the left (caption.go). On the right, all
 // bars share one axis that has nothing but time (bar.go), so you see what happened at once, and what waited for what.
 // A write has its progress above the tree (progress.go), and a truncation has the lost writes below it (lost.go).
+// A disk operation has its states above it (states.go), and its waiters and entries below (disk.go).
 package tree
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -20,8 +23,9 @@ type Tree struct {
 	sheet
 	root   *replay.Machine // that folds belong to
 	list   pane.List
-	onWait bool      // the user has moved the cursor to a wait
+	onWait bool      // the user has moved the cursor to a line that is no row of the tree
 	size   grid.Rect // when last drawn
+	origin sm.ID     // where the last path began; see Origin
 	labels labels
 	roots  roots
 }
@@ -39,12 +43,14 @@ func (t *Tree) Move(to *replay.Timeline) {
 	for m, shown := range t.folds {
 		folds[pane.Same(m, to)] = shown
 	}
+	unfolded := t.disk.unfolded
 	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
+	t.disk.unfolded = unfolded
 	t.walk.Place, t.walk.All = t.place, t.asked
 	r := &t.roots
 	t.sheet = sheet{}
 	t.labels = labels{}
-	*r = roots{labels: labels{}, group: r.group, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}}
+	*r = roots{labels: labels{}, group: r.group, diskOf: r.diskOf, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}}
 }
 
 // Headline implements pane.View.
@@ -52,7 +58,11 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 	if s.Subject == 0 {
 		return t.roots.headline(s)
 	}
-	h, _ := s.Describe(s.View.Machine(s.Subject).Machine)
+	root := s.View.Machine(s.Subject)
+	h, _ := s.Describe(root.Machine)
+	if disk := s.Disk(root); disk != nil {
+		return narrate.WithWaiters(s.View, h, root, disk)
+	}
 	return h
 }
 
@@ -70,6 +80,8 @@ func (t *Tree) window() int { return max(1, t.size.H-t.head(t.size.H)) }
 // sync makes the rows for the scene, and moves the list's cursor to the selected machine.
 func (t *Tree) sync(s *pane.Scene) {
 	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
+		t.Origin(s) // keys can follow each other without a frame
+		t.disk.unfolded = nil
 		t.root, t.folds, t.list.Top, t.onWait = root, map[*replay.Machine]int{}, 0, false
 	}
 	t.of = sheetOf{}
@@ -79,7 +91,7 @@ func (t *Tree) sync(s *pane.Scene) {
 		t.list.At = 0
 		return
 	}
-	if t.onWait && t.waitAt(t.list.At) != nil && t.machineAt(t.list.At) == selected {
+	if at := t.list.At; t.onWait && at < t.lines() && !t.isHeading(at) && t.machineAt(at) == selected {
 		return // another line can stand for the same machine
 	}
 	at := t.findLine(selected)
@@ -103,10 +115,8 @@ func (t *Tree) selected() pane.Action {
 	if len(t.rows) == 0 {
 		return nil
 	}
-	if t.isHeading(t.list.At) {
-		t.list.At = t.firstLost()
-	}
-	t.onWait = t.waitAt(t.list.At) != nil
+	t.list.At = t.skipHeadings(t.list.At, 1)
+	t.onWait = !t.isRow(t.list.At)
 	return pane.Select{Machine: t.machineAt(t.list.At).ID()}
 }
 
@@ -121,6 +131,11 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return nil
 	}
 	at := t.list.At
+	if t.IsOnFold() && (v == pane.Open || v == pane.Unfold) {
+		t.disk.unfolded = append(t.disk.unfolded, t.diskLineAt(at).text)
+		t.grow(s, t.size.H)
+		return t.selected()
+	}
 	r, isRow := &t.rows[t.rowAt(at)], t.isRow(at)
 	switch v {
 	case pane.Open:
@@ -146,25 +161,37 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		case r.Parent >= 0:
 			t.list.At = t.lineOf(r.Parent)
 		default:
-			return cause(r)
+			return t.cause(s)
 		}
 	default:
 		t.list.Do(v, t.lines(), t.window())
-		if t.isHeading(t.list.At) && t.list.At < at {
-			t.list.At = t.treeLines() - 1
+		if t.list.At < at {
+			t.list.At = t.skipHeadings(t.list.At, -1)
 		}
 	}
 	return t.selected()
 }
 
 // cause makes the cause of the root the subject.
-func cause(root *row) pane.Action {
-	for _, l := range root.Causes() {
+func (t *Tree) cause(s *pane.Scene) pane.Action {
+	if chain := t.Origin(s); len(chain) > 1 {
+		return pane.Subject{Machine: chain[len(chain)-2].ID()}
+	}
+	for _, l := range t.rows[0].Causes() { // such as an earlier attempt
 		if l.Machine != nil {
 			return pane.Subject{Machine: l.Machine.ID()}
 		}
 	}
 	return nil
+}
+
+// Origin is facts.Origin for the subject. From a batch, it leads back to the write that the user has come from.
+func (t *Tree) Origin(s *pane.Scene) []*replay.Machine {
+	chain := facts.Origin(s.View, s.View.Machine(s.Subject), t.origin)
+	if len(chain) > 0 {
+		t.origin = chain[0].ID()
+	}
+	return chain
 }
 
 // Click implements pane.Pane.

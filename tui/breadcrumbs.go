@@ -1,0 +1,164 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// breadcrumbs are the path from the list of all subjects, through a request, to the subject:
+//
+//	all › set x 1 › proposal › entry 3 › disk write
+type breadcrumbs []crumb
+
+// crumb is a step of that path.
+type crumb struct {
+	machine  sm.ID // 0: the list of all
+	text     string
+	from, to int // its columns, once it is drawn
+}
+
+const (
+	crumbWidth = 28 // at most
+	crumbGap   = 3
+)
+
+// showsTree reports whether the tree of a subject is on the screen.
+func (d *display) showsTree() bool {
+	return d.view == viewTree && d.scene.Subject != 0 && d.panes.views[viewTree] == pane.View(d.panes.tree)
+}
+
+// breadcrumbs returns the path to the subject. There is none for a request, or for anything else at which paths begin.
+func (d *display) breadcrumbs() breadcrumbs {
+	if !d.showsTree() {
+		return nil
+	}
+	s := d.scene
+	chain := d.panes.tree.Origin(s)
+	subject := s.View.Machine(s.Subject)
+	if len(chain) < 2 && !isEntry(subject) && !facts.UsesDisk(subject) {
+		return nil
+	}
+
+	all := breadcrumbs{{text: "all"}}
+	for _, m := range chain {
+		text := m.Name()
+		if !s.Names {
+			text = narrate.LabelOf(s.View, m).What
+		}
+		all = append(all, crumb{machine: m.ID(), text: s.Shown(text)})
+	}
+	return all
+}
+
+func isEntry(m replay.MachineView) bool { return m.Known() && m.Kind().Ordinary() == catalog.Entry }
+
+func (b breadcrumbs) width() int {
+	w := -crumbGap
+	for _, c := range b {
+		w += min(grid.Width(c.text), crumbWidth) + crumbGap
+	}
+	return w
+}
+
+// fit replaces the steps after the request with an ellipsis, until the path fits into w columns. That opens the last of them.
+func (b breadcrumbs) fit(w int) breadcrumbs {
+	const gap = 2 // the place of the ellipsis
+	if b.width() > w && len(b) > gap+1 {
+		b[gap].text = string(grid.Ellipsis)
+	}
+	for b.width() > w && len(b) > gap+2 {
+		b = slices.Delete(b, gap, gap+1)
+		b[gap].text = string(grid.Ellipsis)
+	}
+	return b
+}
+
+// draw draws the path on a canvas of one row, which may have a hairline.
+func (b breadcrumbs) draw(c grid.Canvas) {
+	w, _ := c.Size()
+	c.Fill(0, 0, b.width()+2, theme.Ink, ' ')
+
+	x := 1
+	for i := range b {
+		style := theme.Ink | grid.Underline
+		if i == len(b)-1 {
+			style = theme.Strong
+		}
+		if i > 0 {
+			x = c.Rune(x+1, 0, theme.Soft, theme.LeadsTo) + 1
+		}
+		b[i].from = x
+		x = c.Cut(x, 0, min(crumbWidth, w-1-x), style, b[i].text)
+		b[i].to = x
+	}
+}
+
+// clickCrumb opens the step of the path at a column.
+func (m *Model) clickCrumb(x int) {
+	for _, c := range m.display.frame.crumbs {
+		if c.from <= x && x < c.to {
+			m.openCrumb(c.machine)
+		}
+	}
+}
+
+// openCrumb opens a machine, or the list of all for 0.
+func (m *Model) openCrumb(id sm.ID) {
+	if id != 0 {
+		m.leaveQuestion()
+		m.act(pane.Subject{Machine: id})
+		return
+	}
+	m.display.panes.tree.ListMain()
+	m.showLists()
+}
+
+// showLists shows the lists of all subjects, and remembers the way back.
+func (m *Model) showLists() {
+	m.message.clear()
+	m.leaveQuestion()
+	if m.display.view != viewTree || m.scene.Subject != 0 || m.display.showsLive() {
+		m.subjects().openLists(&m.scene, m.display.view, &m.watch)
+	}
+	m.subjects().roots = true
+	m.display.view = viewTree
+	m.follow()
+	m.display.enter(regionSubject)
+}
+
+// parentKey opens the step of the path before the subject.
+func parentKey(m *Model) {
+	if m.display.derived() {
+		m.back()
+		return
+	}
+	var parent sm.ID
+	if chain := m.display.panes.tree.Origin(&m.scene); len(chain) > 1 {
+		parent = chain[len(chain)-2].ID()
+	}
+	m.openCrumb(parent)
+}
+
+// diskKey lists the disk operations of the selected node, or of the node of what is selected.
+func diskKey(m *Model) {
+	if m.display.derived() {
+		m.message.say("server logs do not show disk operations")
+		return
+	}
+	m.display.selectCursor()
+	node := cmp.Or(m.scene.Node, m.scene.View.NewestLeader())
+	if selected := m.scene.Machine(); selected.Known() {
+		node = selected.Node()
+	}
+	m.display.panes.tree.ListDisk(node)
+	m.showLists()
+}

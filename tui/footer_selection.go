@@ -1,0 +1,123 @@
+package tui
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
+)
+
+// hintGap is the number of columns between two keys of the last row.
+const hintGap = 3
+
+var (
+	openHint    = hint{"enter", "open"}
+	releaseHint = hint{"H", "release"}
+)
+
+// selectionKeys returns the keys that act on the selection or on the subject, as far as they apply.
+func (d *display) selectionKeys(st *status) (own []hint) {
+	showsList := d.view == viewTree && d.subjects.roots && !d.showsLive()
+	showsMachines := d.showsTree() || showsList || d.view == viewLogs && !d.presentsFigure()
+	isGuided := st.stage.Walk.IsLesson() || st.stage.Walk.IsPlan() || st.bug.before || st.bug.after // its keys need the row
+	hasCursor := d.focus == regionCluster || d.focus == regionSubject && showsMachines
+	if !hasCursor || isGuided || st.pace.on || d.onFiles() || d.derived() {
+		return nil
+	}
+
+	s := d.scene
+	selected := s.Machine()
+	isOpened := d.showsTree() && s.Selected == s.Subject && !d.panes.tree.IsOnFold()
+	if selected.Known() && !isOpened {
+		own = append(own, openHint)
+	}
+	if s.Node != "" || d.showsTree() && facts.Is(s.View.Machine(s.Subject), catalog.Node) {
+		own = append(own, hintFor("d"))
+	}
+	if len(d.subjects.trail) > 0 || len(d.frame.crumbs) > 0 {
+		own = append(own, hintFor("backspace"))
+	}
+	if !st.canAct {
+		return own
+	}
+
+	canLose := func(m replay.MachineView) bool { return pane.IsWrite(m) || isEntry(m) }
+	if facts.RecordsOf(s.View.Timeline()).Repeatable && (canLose(selected) || canLose(s.View.Machine(s.Subject))) {
+		own = append(own, hintFor("X"))
+	}
+	switch target := holdTarget(s.View, selected); {
+	case !target.Known():
+	case target.IsHeld():
+		own = slices.Insert(own, 0, releaseHint)
+	default:
+		own = append(own, hintFor("H"))
+	}
+	return own
+}
+
+// holdTarget returns what H holds or releases if a machine is selected. Both may be the zero view.
+func holdTarget(v replay.View, selected replay.MachineView) replay.MachineView {
+	if !selected.Known() {
+		return selected
+	}
+	if target := dialog.FaultTarget(v, selected); target.Known() || !selected.IsHeld() {
+		return target
+	}
+	return selected
+}
+
+// keptLongest are the keys that stay in a crowded row, the most important first. The others give way from the right.
+var keptLongest = []string{"backspace", "enter", "f", "{ }", "end", "x", "i", "[ ]", "s"}
+
+// withSelectionKeys returns a row that ends before column end, and has the keys of the selection. All other keys make room for
+// these, except for the first.
+func withSelectionKeys(all, own []hint, end int) []hint {
+	place := func(key string) int { return slices.IndexFunc(all, func(h hint) bool { return h.key == key }) }
+	all = slices.DeleteFunc(all, func(h hint) bool { return h.does == "" })
+	own = slices.DeleteFunc(own, func(h hint) bool { return place(h.key) >= 0 }) // these say more exactly what they do
+	if len(own) > 0 && own[0] == releaseHint {                                   // nothing else makes the selection continue
+		all = slices.Insert(all, 0, releaseHint)
+		own = own[1:]
+	}
+	after := max(place("space"), place("x"), 0) // the usual keys keep their places
+	all = slices.Insert(all, min(after+1, len(all)), own...)
+
+	rank := func(h hint) int {
+		isFault := h.key == "X" || h.key == "H"
+		if isFault && end < widthMin { // in the narrowest rows, x stands for all faults
+			return len(keptLongest)
+		}
+		if slices.Contains(own, h) {
+			return -1
+		}
+		if i := slices.Index(keptLongest, h.key); i >= 0 {
+			return i
+		}
+		return len(keptLongest)
+	}
+	if i := slices.Index(all, bothWays); i >= 0 && rowEnd(all) > end && end < widthOffer {
+		all[i].does = bothWaysShort
+	}
+	for len(all) > 1 && rowEnd(all) > end {
+		least := 1
+		for i := 2; i < len(all); i++ {
+			if rank(all[i]) >= rank(all[least]) {
+				least = i
+			}
+		}
+		all = slices.Delete(all, least, least+1)
+	}
+	return all
+}
+
+// rowEnd returns the column after some keys.
+func rowEnd(all []hint) int {
+	x := 1 - hintGap
+	for _, h := range all {
+		x += hintGap + hintWidth(h)
+	}
+	return x
+}
