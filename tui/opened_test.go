@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -67,6 +68,27 @@ func TestDiskOperationsOfANode(t *testing.T) {
 		t.Errorf("the subject is %s, want %s", got.Name(), want.Name())
 	}
 	c.keys("backspace").shows("The disk operations of n1")
+}
+
+// The lists are the same whole and in windows: in the present, in the past, and on a branch after a restart.
+func TestOpenedDiskWriteInWindows(t *testing.T) {
+	tier.Slow(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		c := newCockpit(s.T, sourceOf(s.T, runtest.Live, nil, 1), 120, 40)
+		for _, line := range []string{
+			"client rate=200 set=100 ; advance 1s",
+			"goto -500ms",
+			"crash n1 ; restart n1 ; advance 1s",
+		} {
+			c.command(line)
+			c.isFine()
+			for _, node := range c.at().Nodes() {
+				c.command("root " + c.at().Newest(catalog.Append, node).Name())
+				c.shows("all › set k", "it carries")
+				s.Sees(c.line(c.layout().crumbs.Y) + c.underCursor())
+			}
+		}
+	})
 }
 
 // crowdedDisk opens a held disk write for which a thousand writes wait.

@@ -25,7 +25,7 @@ type DiskOperation struct {
 	EntryCount uint64
 
 	Ahead  []facts.DiskWait
-	Writes []facts.DiskWait // that wait or waited for it, the oldest first
+	Writes []facts.DiskWait // that wait or waited for it: those whose entries it stores, and then the others by age
 	Others []facts.DiskWait // the same for everything but writes
 
 	Untraced   int  // writes in flight during the operation that may have waited too
@@ -82,6 +82,7 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 	t := tracer{v: d.v, explains: true}
 	voter := blockedVoterOf(d.v, op)
 
+	var behind []facts.DiskWait
 	for _, write := range d.candidates(op, life) {
 		d.isSettled = d.isSettled && !d.v.Of(write).Open() // its critical path can still change
 
@@ -96,11 +97,17 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 			wait.Lasts = need.Lasts
 			waits = true
 		}
-		if waits {
-			wait.Machine = write
+
+		wait.Machine = write
+		switch {
+		case !waits:
+		case wait.Reason == facts.OwnEntry:
 			d.Writes = append(d.Writes, wait)
+		default:
+			behind = append(behind, wait)
 		}
 	}
+	d.Writes = append(d.Writes, behind...)
 }
 
 // candidates returns the writes to trace, the oldest first, and counts the others that were in flight during an operation.

@@ -97,7 +97,7 @@ var waitWords = [...]string{
 	facts.OwnStep:     "asked for it",
 	facts.DiskBusy:    "queued on the disk",
 	facts.RaftBusy:    "queued behind it",
-	facts.CommitBusy:  "its commit is behind it",
+	facts.CommitBusy:  "to be committed",
 	facts.NeededVoter: "needs this follower",
 	facts.EitherVoter: "this or another disk",
 }
