@@ -70,6 +70,16 @@ func TestDiskOperationsOfANode(t *testing.T) {
 	c.keys("backspace").shows("The disk operations of n1")
 }
 
+func TestPathAfterARestart(t *testing.T) {
+	c := heldDisk(t, 120, 36)
+	c.command("clear all ; advance 100ms ; crash n1 ; restart n1 ; advance 100ms")
+
+	c.keys("tab", "l", "enter").shows("all › set ", "AppendEntries to n1")
+	if c.subject().Number(catalog.AttrLoaded) == 0 {
+		t.Errorf("%s is not from n1's second life", c.subject().Name())
+	}
+}
+
 // The lists are the same whole and in windows: in the present, in the past, and on a branch after a restart.
 func TestOpenedDiskWriteInWindows(t *testing.T) {
 	tier.Slow(t)

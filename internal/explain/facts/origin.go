@@ -35,7 +35,7 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 // mainCause returns the cause through which an Origin continues, or the zero view.
 func mainCause(v replay.View, m replay.MachineView, about catalog.Range, preferred sm.ID) (best replay.MachineView) {
 	bestRank := unrelatedCause
-	for _, link := range m.Causes() {
+	for _, link := range m.TreeCauses() {
 		if rank := rankCause(v, link, about, preferred); rank > bestRank {
 			best = v.Of(link.Machine)
 			bestRank = rank

@@ -65,6 +65,11 @@ func (t Tree) headline() string {
 	}
 	root := v.Machine(t.Root)
 	h, why := narrate.Describe(v, root.Machine, nil)
+	if running := t.During.Machine(t.Root); facts.UsesDisk(running) {
+		var disk latency.DiskOperation
+		disk.Read(t.During, running)
+		h = narrate.WithWaiters(t.During, h, running, &disk)
+	}
 	text := strings.TrimSpace(h.Text + " " + h.More)
 
 	// A read causes nothing, so its rows cannot show what it has missed.
