@@ -210,7 +210,8 @@ func TestLostWrites(t *testing.T) {
 		verb keys.Verb
 		want string
 	}{
-		{pane.Bottom, "›set b 2      6 (t2)   n3 only   error: leadership lost"},
+		{pane.Bottom, "›n3  stores entries 4–6  asked for it"},
+		{pane.Up, "›set b 2      6 (t2)   n3 only   error: leadership lost"},
 		{pane.Up, "›set c 3      5 (t2)   n3 only   error: leadership lost"},
 		{pane.Up, "›set a 1      4 (t2)   n3 only   error: leadership lost"},
 		{pane.Up, "›    └ entry 6 b=2"},
