@@ -219,10 +219,13 @@ func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
 	windowtest.Tiny(t, tiny)
 	const large = "write n1 set a 1 size=100KB x60\nadvance 2s\n"
 	const load = "cluster leader=n1\nrun until leader\nclient rate=100 set=1\nadvance 1s\n"
+	behind := strings.Replace(load, "n1", "n1 TrailingLogs=5", 1) + "crash n3\nadvance 1s\nsnapshot n1\nadvance 100ms\n"
 	for name, whole := range map[string]*replay.Timeline{
 		"many faults":    faultyRun(t),
 		"a follower":     scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\ncrash n2\nadvance 5s"),
 		"large writes":   scenariotest.Lines(t, strings.Replace(load, "n1", "n1 disk-rate=100MB/s", 1)+large+"bandwidth n1 > n2 1Gbit\n"+large),
+		"a snapshot":     scenariotest.Lines(t, behind+"start n3\nadvance 4s"),
+		"a recovery":     scenariotest.Lines(t, behind+"crash all\nrecover n1 peers=n1\nstart n1\nadvance 4s"),
 		"a held disk":    scenariotest.Lines(t, load+"hold append on n3\nadvance 3s"),
 		"a late restart": scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\nadvance 20ms"),
 	} {

@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -77,7 +79,8 @@ func (p *pins) loadEnd() (replay.View, error) {
 	k.Events, k.Instants = k.Carried[len(k.Carried)-1].Position+1, 0
 	t, err := begin(s.kinds, k, nil)
 	isJoined := p.windows[final].Born[catalog.Join.Name()] != nil // its trees depend on what the servers have recorded
-	if err == nil && !isJoined && !p.hasViolation() && !needsMore(t.View()) {
+	isPlain := !isJoined && !p.hasViolation()
+	if err == nil && isPlain && !p.mayUndoWrites(t) && !needsMore(t.View()) {
 		return t.View().Later(k.At), nil
 	}
 	if k, err = s.keyframeBefore(final); err == nil {
@@ -93,11 +96,11 @@ func (p *pins) loadEnd() (replay.View, error) {
 }
 
 // needsMore reports whether the row of a machine depends on other events. Commands change the rate of a link, and other entries
-// decide the fate of a write without an ok. Backups and recoveries decide what a snapshot has.
+// decide the fate of a write without an ok.
 func needsMore(v replay.View) bool {
 	return slices.ContainsFunc(v.Machines(), func(m *replay.Machine) bool {
 		if m.Kind().Model() != catalog.Exec {
-			return v.Of(m).Number(catalog.AttrRate) > 0 || m.Kind().Model() == catalog.Install
+			return v.Of(m).Number(catalog.AttrRate) > 0
 		}
 		o := v.Outcome(m)
 		return o.Entry != nil && o.Told != catalog.ToldOK
@@ -117,4 +120,16 @@ func (p *pins) hasViolation() bool {
 		}
 	}
 	return false
+}
+
+// mayUndoWrites reports whether the run has restored a backup or recovered the cluster. Later snapshots can then lack a
+// committed write. t has the cluster's options.
+func (p *pins) mayUndoWrites(t *replay.Timeline) bool {
+	recovers := func(c Command) bool {
+		_, is := grammar.Plain(recorded.Parse(t, c.Text).Typed).(grammar.Recover)
+		return is
+	}
+	return slices.ContainsFunc(p.windows, func(w Summary) bool {
+		return w.Born[catalog.UserRestore.Name()] != nil || slices.ContainsFunc(w.Commands, recovers)
+	})
 }
