@@ -44,3 +44,23 @@ func TestTreesAcrossLives(t *testing.T) {
 		})
 	}
 }
+
+// The write only reaches a follower in the leader's second life.
+func TestSmallTreeKeepsTheLateMajority(t *testing.T) {
+	tier.Slow(t)
+	v := scenariotest.Lines(t, `cluster seed=1
+run until leader n2
+advance 200ms
+write n2 set x 1
+run until entry n2:2/3 stored
+crash n2
+restart n2
+elect n2
+advance 1s`).View()
+	screen := draw(tree.New(), scene(v, v.Exec(1).Machine), 100, 10)
+	for _, want := range []string{"✓ sent", "reloaded", "stores entry 3", "◀ majority"} {
+		if !strings.Contains(screen, want) {
+			t.Errorf("the screen lacks %q:\n%s", want, screen)
+		}
+	}
+}

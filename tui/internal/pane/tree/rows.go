@@ -1,6 +1,7 @@
 package tree
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/facts"
@@ -99,7 +100,7 @@ func (g *grower) growInto(height int, root replay.MachineView, selected sm.ID) {
 	for _, g.detail = range [...]detail{full, compact, brief} {
 		clear(g.checked)
 		if g.waited = nil; g.detail == brief {
-			g.waited = waitedFor(g.v, root.Machine)
+			g.waited = cmp.Or(waitedFor(g.v, root.Machine), g.decidingMessage())
 		}
 		g.walk.Walk(root)
 		if g.rows = g.walk.Rows; g.showsNode() {
@@ -145,6 +146,12 @@ func waitedFor(v replay.View, write *replay.Machine) *replay.Machine {
 		}
 	}
 	return nil
+}
+
+// decidingMessage returns the message that has made the root's majority, or nil. A later life can send it after the client's error.
+func (g *grower) decidingMessage() *replay.Machine {
+	request := facts.CauseAs(g.v, g.v.Of(g.progress.Decider), catalog.StoresBy)
+	return facts.CauseAs(g.v, request, catalog.ArrivesAs).Machine
 }
 
 // asked reports whether the user has folded or unfolded a row. Unfolding also shows what is outside the story.
@@ -213,6 +220,9 @@ func (g *grower) limit(at int) int {
 // staysOpen reports whether a message shows its effects even in a brief tree.
 func (g *grower) staysOpen(message *row) bool {
 	if facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) { // its copies are below the messages
+		return true
+	}
+	if _, to, _ := message.Ends(); g.waited != nil && to == g.waited.Node() { // a later leader has made the majority
 		return true
 	}
 	return message.Machine == g.waited || g.waited == nil && message.Open()
