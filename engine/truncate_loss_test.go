@@ -173,7 +173,8 @@ func TestWriteIsTruncatedBeforeItsPointOfNoReturn(t *testing.T) {
 			}
 
 			if s.blocked != "" && s.view().Node(s.blocked).Frozen { // it may hold a request with the entry
-				s.must("thaw " + s.blocked + " ; client stop ; run until logs equal timeout=1m")
+				s.try("client stop") // there may be none
+				s.must("thaw " + s.blocked + " ; run until logs equal timeout=1m")
 			}
 			s.mustEndAs(replay.FateTruncated)
 			if broken := s.view().BrokenRules(); len(broken) > 0 {
