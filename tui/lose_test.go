@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -77,7 +78,9 @@ func TestTwoOfFourCopiesAreSafe(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=4 leader=n1", 120, 36, "run until leader", "advance 100ms", "cut n1 n2 | n3 n4")
 	c.command("set x 1 ; advance 20ms")
 
-	c.shows("✓ sent ── ✓ safe at ", "○ majority 2/4")
+	if !regexp.MustCompile(`✓ sent.*✓ safe at .*○ majority 2/4`).MatchString(c.screen()) {
+		t.Errorf("it is not safe before its majority:\n%s", c.screen())
+	}
 	if fate := c.at().Outcome(c.subject().Machine).Fate; fate != replay.FateUndecided {
 		t.Errorf("the entry is %s", fate)
 	}
