@@ -54,6 +54,9 @@ func (t Tree) words(m *replay.Machine) (what, detail string) {
 		v = t.During
 	}
 	label := narrate.LabelOf(v, m)
+	if v.Timeline().Derived() { // the cockpit shows the lines of the logs instead of a tree, so its label does not name them
+		return label.What, m.Subject()
+	}
 	return label.What, label.Detail
 }
 
