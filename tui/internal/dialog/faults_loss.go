@@ -63,7 +63,7 @@ func (b *builder) loss(t target) Item {
 	takeover, err := facts.TakeoverOf(b.View, t.Entry)
 	switch {
 	case t.IsSafe(b.View):
-		it.remark += "too late here, so go back"
+		it.remark += "too late here, enter rewinds"
 		it.Command = ""
 		it.Effect = "Forks at the last step at which it could be lost, and loses it there. " + human.Capital(b.sentence(err))
 		return it
@@ -98,5 +98,10 @@ func takeoverText(t facts.Takeover, fate string, index uint64) string {
 	if len(t.Crashed) > 0 {
 		steps += "crashes " + human.JoinAnd(t.Crashed) + ", "
 	}
-	return human.Capital(steps+"lets "+strings.Join(t.Candidates, " or ")+" win, and heals. ") + removes
+
+	winner := strings.Join(t.Candidates, " or ")
+	if len(t.Candidates) > 2 {
+		winner = "another node"
+	}
+	return human.Capital(steps+"lets "+winner+" win, and heals. ") + removes
 }

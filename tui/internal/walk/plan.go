@@ -110,7 +110,7 @@ func lossWords(c grammar.Command) string {
 	case grammar.Step:
 		return "First, wait until the leader gives the write a place in its log."
 	case grammar.Cut:
-		return fmt.Sprintf("Cut %s off, so that no other node gets the entry.", human.JoinAnd(c.Left))
+		return fmt.Sprintf("Cut %s off, so that no more messages with the entry reach the others.", human.JoinAnd(c.Left))
 	case grammar.Crash:
 		return fmt.Sprintf("Crash and restart %s. It forgets what is not on its disk yet, so it can vote for a node without the entry.", c.Node)
 	case grammar.RunUntil:
