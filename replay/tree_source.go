@@ -56,10 +56,7 @@ func (r *TreeRow) Source() (long, brief string) {
 
 // LacksTree implements keyframe.Window.
 func (t asWindow) LacksTree(root sm.ID) bool {
-	if t.First() == 0 {
-		return false
-	}
-	if _, has := t.origin.trees.Load(root); has {
+	if t.First() == 0 || t.hasTree(root) {
 		return false
 	}
 
@@ -88,4 +85,19 @@ func (t asWindow) hasOriginalOf(entry *Machine) bool {
 }
 
 // SetHasTree implements keyframe.Window.
-func (t asWindow) SetHasTree(root sm.ID) { t.origin.trees.Store(root, true) }
+func (t asWindow) SetHasTree(root sm.ID) {
+	t.origin.treesMu.Lock()
+	defer t.origin.treesMu.Unlock()
+
+	if t.origin.trees == nil {
+		t.origin.trees = map[sm.ID]bool{}
+	}
+	t.origin.trees[root] = true
+}
+
+func (t asWindow) hasTree(root sm.ID) bool {
+	t.origin.treesMu.Lock()
+	defer t.origin.treesMu.Unlock()
+
+	return t.origin.trees[root]
+}

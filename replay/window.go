@@ -20,7 +20,10 @@ type origin struct {
 	keyframe.Point
 	unborn []keyframe.IDs // before it
 	owner  atomic.Value
-	trees  sync.Map // its keys are the IDs of SetHasTree
+
+	treesMu sync.Mutex
+	trees   map[sm.ID]bool // see SetHasTree
+
 }
 
 // unbornMax limits the gaps between machines that a timeline remembers. Only a damaged recording has any.
