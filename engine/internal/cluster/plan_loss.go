@@ -1,11 +1,12 @@
 package cluster
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
@@ -52,9 +53,13 @@ func (p *planner) awaitEntry(call replay.MachineView) grammar.Command {
 
 // lose lets a node without an entry take over.
 func (p *planner) lose(stake facts.Stake) (pl plan, err error) {
-	t, err := facts.TakeoverOf(p.View, stake.Entry)
-	if err := cmp.Or(err, p.InTheWay); err != nil {
-		return pl, err
+	t, blocked := facts.TakeoverOf(p.View, stake.Entry)
+	if blocked != nil {
+		_, index, _ := stake.Entry.Position()
+		return pl, errors.New(obstacle.Text(blocked, index))
+	}
+	if p.InTheWay != nil {
+		return pl, p.InTheWay
 	}
 	for _, name := range slices.Concat(t.Electors, t.Losers) {
 		if p.IsFull(name) {

@@ -1,11 +1,8 @@
 package facts
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -20,11 +17,33 @@ type Takeover struct {
 	Losers     []string // the running members that will have the entry, and then remove it
 }
 
+// Obstacle is why there is no takeover. Package obstacle words it.
+type Obstacle struct {
+	Kind   ObstacleKind
+	Safety Safety           // for EntryCommitted and EntrySafe
+	Node   replay.NodeState // for ElectorUnable and HolderUnable. It is down or frozen
+}
+
+// ObstacleKind tells the obstacles apart.
+type ObstacleKind uint8
+
+// The obstacles.
+const (
+	EntryCommitted ObstacleKind = iota
+	EntrySafe
+	MembersChanging // the two configurations disagree
+	LogUnknown
+	NoMemberHasIt
+	NoRival       // a majority needs the leader that is writing the entry
+	ElectorUnable // a majority needs this node
+	HolderUnable  // no other member has the entry
+)
+
 // TakeoverOf returns the takeover with the fewest crashes. Where it has the choice, the node of the given copy keeps it, so that
-// this node truncates. It fails with the reason why there is none.
-func TakeoverOf(v replay.View, entry *replay.Machine) (t Takeover, err error) {
-	if err := checkAtRisk(v, entry); err != nil {
-		return t, err
+// this node truncates. The obstacle is nil if there is a takeover.
+func TakeoverOf(v replay.View, entry *replay.Machine) (t Takeover, obstacle *Obstacle) {
+	if obstacle := checkAtRisk(v, entry); obstacle != nil {
+		return t, obstacle
 	}
 
 	var all []contender
@@ -34,14 +53,14 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (t Takeover, err error) {
 
 	var electors []voterLog
 	for _, voters := range electorates(v) {
-		electors, err = completeMajority(electors, all, voters, entry.Node())
-		if err != nil {
-			return t, err
+		electors, obstacle = completeMajority(electors, all, voters, entry.Node())
+		if obstacle != nil {
+			return t, obstacle
 		}
 	}
 
 	members := v.Configuration()
-	var unable error
+	noLoser := Obstacle{Kind: NoMemberHasIt}
 	for _, x := range all {
 		elects := hasNode(electors, x.Name)
 		if elects {
@@ -52,18 +71,15 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (t Takeover, err error) {
 
 		switch keeps := x.has || x.busy && !elects; {
 		case !keeps || !staysMember(members, x.Name, entry):
-		case x.unable() != nil:
-			unable = x.unable()
+		case !x.isAble():
+			noLoser = Obstacle{Kind: HolderUnable, Node: x.NodeState}
 		default:
 			t.Losers = append(t.Losers, x.Name)
 		}
 	}
 
-	if len(t.Losers) == 0 && unable == nil {
-		return t, errors.New("no member of the cluster has this entry, so no leader would make one remove it")
-	}
 	if len(t.Losers) == 0 {
-		return t, unable
+		return t, &noLoser
 	}
 	return t, nil
 }
@@ -89,24 +105,17 @@ func staysMember(c replay.Configuration, node string, entry *replay.Machine) boo
 	return c.Committed.Of(node) != replay.Outside && (isRolledBack || c.Of(node) != replay.Outside)
 }
 
-// checkAtRisk says why an entry cannot be lost, or returns nil.
-func checkAtRisk(v replay.View, entry *replay.Machine) error {
-	_, index, _ := entry.Position()
-	s := SafetyOf(v, entry)
-	blocks := fmt.Sprintf("%s %s it, and would keep any node without it from a majority (%d of %s)",
-		human.JoinAnd(s.Blockers), human.Pick(len(s.Blockers), "has", "have"), majority.Of(s.Voters), human.Plural(s.Voters, "vote"))
-
-	switch isCommitted := IsCommitted(v.Fate(entry)); {
-	case isCommitted && s.Risk == Safe:
-		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries: %s", index, blocks)
-	case isCommitted:
-		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", index)
+// checkAtRisk returns nil if an entry is known to be at risk.
+func checkAtRisk(v replay.View, entry *replay.Machine) *Obstacle {
+	switch s := SafetyOf(v, entry); {
+	case IsCommitted(v.Fate(entry)):
+		return &Obstacle{Kind: EntryCommitted, Safety: s}
 	case s.Risk == Safe:
-		return fmt.Errorf("entry %d can no longer be lost: %s", index, blocks)
+		return &Obstacle{Kind: EntrySafe, Safety: s}
 	case s.Risk == UnknownRisk && v.Configuration().Pending():
-		return fmt.Errorf("the members are changing, and whether entry %d can be lost depends on which configuration stays", index)
+		return &Obstacle{Kind: MembersChanging}
 	case s.Risk == UnknownRisk:
-		return fmt.Errorf("the log of a voter is not known yet, so it is unknown whether entry %d can be lost. Start all voters first", index)
+		return &Obstacle{Kind: LogUnknown}
 	}
 	return nil
 }
@@ -117,16 +126,8 @@ type contender struct {
 	busy bool // even if it is cut off now, it gets the entry, or a log that decides the election for it
 }
 
-// unable names the fault that keeps a node from voting and from truncating, or returns nil.
-func (x contender) unable() error {
-	switch {
-	case !x.Up || x.Stopping || x.Role == catalog.Alone:
-		return fmt.Errorf("%s is not running. Restart it first", x.Name)
-	case x.Frozen:
-		return fmt.Errorf("%s is frozen. Thaw it first", x.Name)
-	}
-	return nil
-}
+// isAble reports whether a node can vote and truncate.
+func (x contender) isAble() bool { return x.Up && !x.Stopping && !x.Frozen && x.Role != catalog.Alone }
 
 func isBusy(v replay.View, x voterLog, entry *replay.Machine) bool {
 	if !x.Up {
@@ -164,7 +165,7 @@ func isWriting(v replay.View, node string, entry *replay.Machine) bool {
 //
 // A voter with the entry only joins while a vote is missing. So the winner then needs the vote of the best log without the entry,
 // which no node with the entry gets.
-func completeMajority(electors []voterLog, all []contender, voters []string, spared string) ([]voterLog, error) {
+func completeMajority(electors []voterLog, all []contender, voters []string, spared string) ([]voterLog, *Obstacle) {
 	rest := slices.DeleteFunc(slices.Clone(all), func(x contender) bool {
 		return !slices.Contains(voters, x.Name) || hasNode(electors, x.Name)
 	})
@@ -177,7 +178,7 @@ func completeMajority(electors []voterLog, all []contender, voters []string, spa
 			return !isOnlyCopy && (!x.has || hasRival && x.votesFor(rival))
 		}
 
-		next := slices.IndexFunc(rest, func(x contender) bool { return helps(x) && x.unable() == nil })
+		next := slices.IndexFunc(rest, func(x contender) bool { return helps(x) && x.isAble() })
 		isMajority := len(voters)-len(rest) >= majority.Of(len(voters))
 		if isMajority && (next < 0 || rest[next].cost(spared) > 0) {
 			return electors, nil
@@ -185,9 +186,9 @@ func completeMajority(electors []voterLog, all []contender, voters []string, spa
 
 		if next < 0 {
 			if needed := slices.IndexFunc(rest, helps); needed >= 0 {
-				return nil, fmt.Errorf("a new leader needs another vote, but %w", rest[needed].unable())
+				return nil, &Obstacle{Kind: ElectorUnable, Node: rest[needed].NodeState}
 			}
-			return nil, fmt.Errorf("with %s, nobody can win an election against the leader's log", human.Plural(len(voters), "voter"))
+			return nil, &Obstacle{Kind: NoRival}
 		}
 		electors = append(electors, rest[next].voterLog)
 		rest = slices.Delete(rest, next, next+1)

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -60,15 +61,15 @@ func (b *builder) loss(t target) Item {
 	}
 
 	_, index, _ := t.Entry.Position()
-	takeover, err := facts.TakeoverOf(b.View, t.Entry)
+	takeover, blocked := facts.TakeoverOf(b.View, t.Entry)
 	switch {
 	case t.IsSafe(b.View):
 		it.remark += "too late here, enter rewinds"
 		it.Command = ""
-		it.Effect = "Forks at the last step at which it could be lost, and loses it there. " + human.Capital(b.sentence(err))
+		it.Effect = "Forks at the last step at which it could be lost, and loses it there. " + human.Capital(b.obstacle(blocked, index))
 		return it
-	case err != nil:
-		it.Refused = b.sentence(err)
+	case blocked != nil:
+		it.Refused = b.obstacle(blocked, index)
 	default:
 		it.Effect = b.alias.In(takeoverText(takeover, t.Fate, index))
 	}
@@ -81,8 +82,8 @@ func (b *builder) loss(t target) Item {
 	return it
 }
 
-func (b *builder) sentence(err error) string {
-	return b.alias.In(human.Sentence(grid.Clean(err.Error())))
+func (b *builder) obstacle(o *facts.Obstacle, index uint64) string {
+	return b.alias.In(human.Sentence(grid.Clean(obstacle.Text(o, index))))
 }
 
 func takeoverText(t facts.Takeover, fate string, index uint64) string {

@@ -1,0 +1,50 @@
+// Package obstacle says in words why an entry cannot be truncated. The cluster refuses with them, and the cockpit's menu shows
+// them. They are not in package narrate, so that the cluster need not import that.
+package obstacle
+
+import (
+	"fmt"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+)
+
+// Text words an obstacle to the truncation of the entry at an index, as an error does.
+func Text(o *facts.Obstacle, index uint64) string {
+	switch o.Kind {
+	case facts.EntryCommitted:
+		return fmt.Sprintf("entry %d is committed, and raft never truncates committed entries%s", index, blockers(o.Safety))
+	case facts.EntrySafe:
+		return fmt.Sprintf("entry %d can no longer be lost%s", index, blockers(o.Safety))
+	case facts.MembersChanging:
+		return fmt.Sprintf("the members are changing, and whether entry %d can be lost depends on which configuration stays", index)
+	case facts.LogUnknown:
+		return fmt.Sprintf("the log of a voter is not known yet, so it is unknown whether entry %d can be lost. Start all voters first", index)
+	case facts.NoMemberHasIt:
+		return fmt.Sprintf("no member of the cluster has entry %d, so no leader would make one remove it", index)
+	case facts.NoRival:
+		return "with so few voters, nobody can win an election against the leader's log"
+	case facts.ElectorUnable:
+		return "a new leader needs another vote, but " + fault(o)
+	case facts.HolderUnable:
+		return fault(o)
+	}
+	panic(fmt.Sprint("obstacle: unknown kind ", o.Kind))
+}
+
+// blockers continues a sentence about an entry. It is empty if the disks do not protect that, as after a wipe.
+func blockers(s facts.Safety) string {
+	if s.Risk != facts.Safe {
+		return ""
+	}
+	return fmt.Sprintf(": %s %s it, and would keep any node without it from a majority (%d of %s)",
+		human.JoinAnd(s.Blockers), human.Pick(len(s.Blockers), "has", "have"), majority.Of(s.Voters), human.Plural(s.Voters, "vote"))
+}
+
+func fault(o *facts.Obstacle) string {
+	if o.Node.Frozen {
+		return o.Node.Name + " is frozen. Thaw it first"
+	}
+	return o.Node.Name + " is not running. Restart it first"
+}
