@@ -50,6 +50,16 @@ func TestInterruptWhileStopped(t *testing.T) {
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
+
+	// Until the signal has stopped all its threads, it could answer the interrupt, and then nobody would wake it.
+	var status syscall.WaitStatus
+	for !status.Stopped() {
+		_, err := syscall.Wait4(s.process.Pid, &status, syscall.WUNTRACED, nil)
+		if err != nil && !errors.Is(err, syscall.EINTR) {
+			t.Fatal(err)
+		}
+	}
+
 	if err := s.send("advance 24h"); err != nil {
 		t.Fatal(err)
 	}
