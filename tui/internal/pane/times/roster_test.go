@@ -73,9 +73,12 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 		t.Fatal("the stall is loaded")
 	}
 	servers := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
-		c.Write(1, 10)
+		for range 20 { // long enough for a period of their own, whenever the election ends
+			c.Write(1, 1)
+			c.Sleep(50 * time.Millisecond)
+		}
 		c.Leader().SlowApply(100 * time.Millisecond)
-		c.Write(1, 5)
+		c.Write(1, 10)
 	})...)
 
 	for name, run := range map[string][2]*replay.Timeline{"short": {whole, whole}, "long": {long, whole}, "servers": {servers, servers}} {
