@@ -71,7 +71,7 @@ func (b *builder) newEntries(name string) Item {
 	case name == leader:
 		it.Label += " " + string(theme.Leader)
 	case mustLead && it.Refused == "":
-		it.remark = fmt.Sprintf("with %d voters, it must lead first", len(members.Voters))
+		it.remark = fmt.Sprintf("must lead first, with %d voters", len(members.Voters))
 	}
 	return it
 }
