@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/loader"
 	"raftscope/internal/source"
@@ -61,7 +62,7 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 	got := &c.got
 	got.File, got.Join, got.Damage, got.Lost, got.Complete = in.String(), c.facts.Join(), file.damage, file.lost, file.complete
 	got.raft = file.header.Versions[source.RaftModule]
-	c.finish(file.end)
+	c.finish(ctx, file.end)
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {
 			say(warn, "%s: %s", in, d.What)
@@ -178,7 +179,7 @@ func (c *checker) Take(events []sm.Event) error {
 }
 
 // finish completes the result, after the last event. ended is when the recording says that the run ended, or 0.
-func (c *checker) finish(ended sm.Time) {
+func (c *checker) finish(ctx context.Context, ended sm.Time) {
 	got, w := &c.got, c.watcher
 	var overdue []rules.Violation // that w does not have
 	if c.roller != nil {
@@ -205,6 +206,7 @@ func (c *checker) finish(ended sm.Time) {
 	if v := c.end; v.Timeline() != nil {
 		c.bugs.Take(v)
 		state := health.StateAt(v)
+		stuck.DateLags(ctx, v, state.Stuck)
 		got.Diverged = state.Diverged
 		got.StuckUndecided = state.Undecided || c.lacksEnd()
 		if !got.StuckUndecided {

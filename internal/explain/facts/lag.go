@@ -2,10 +2,14 @@ package facts
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"sort"
 
+	"raftscope/internal/keyframe"
+	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -58,15 +62,33 @@ func Follows(then, now replay.View, leader, follower string) bool {
 }
 
 // BehindSince returns the first view in which the leader could have sent the oldest entry that a follower lacks. It returns v if
-// the follower lacks none, or does not follow.
+// the follower lacks none, or does not follow. Before its loaded part, a long run only has samples, so the view can be too late.
 func BehindSince(v replay.View, leader, follower string) replay.View {
-	lag := LagOf(v, leader, follower)
-	if lag.Entries() == 0 || !Follows(v, v, leader, follower) {
+	if LagOf(v, leader, follower).Entries() == 0 || !Follows(v, v, leader, follower) {
 		return v
 	}
-	return First(v, 0, func(then replay.View) bool {
-		return Follows(then, v, leader, follower) && Stored(then, leader) > lag.Has
-	})
+	return First(v, 0, couldSend(v, leader, follower))
+}
+
+// ExactlyBehindSince is BehindSince, but loads earlier parts of a long run. If it cannot, the time stays too late.
+func ExactlyBehindSince(ctx context.Context, v replay.View, leader, follower string) sm.Time {
+	began := BehindSince(v, leader, follower)
+	for began.Events() <= keyframe.First(began.Timeline()) {
+		around, err := window.RunOf(v.Timeline()).At(ctx, began.Events())
+		if err != nil || keyframe.First(around.Timeline()) >= keyframe.First(began.Timeline()) {
+			break
+		}
+		began = First(around, 0, couldSend(v, leader, follower))
+	}
+	return began.Now()
+}
+
+// couldSend returns the test whether a leader could have sent the oldest entry that a follower lacks in v.
+func couldSend(v replay.View, leader, follower string) func(then replay.View) bool {
+	has := LagOf(v, leader, follower).Has
+	return func(then replay.View) bool {
+		return Follows(then, v, leader, follower) && Stored(then, leader) > has
+	}
 }
 
 // First returns the first view with at least from events in which something is true. It must be true in v, and stay true once it is.

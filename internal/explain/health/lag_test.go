@@ -1,17 +1,20 @@
 package health_test
 
 import (
+	"context"
 	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 const (
@@ -20,7 +23,9 @@ const (
 )
 
 func lagsAt(v replay.View) (text string) {
-	for _, x := range health.StateAt(v).Stuck {
+	all := health.StateAt(v).Stuck
+	stuck.DateLags(context.Background(), v, all)
+	for _, x := range all {
 		if x.Kind == stuck.Lag {
 			text += fmt.Sprintln(x.Node, x.Count, x.Since, x.Line)
 		}
@@ -94,5 +99,14 @@ func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
 	lag := s.AllIncidents(&table).Last(health.Lag)
 	if got := health.TextOf(v, lag).String(); !strings.HasSuffix(got, fmt.Sprintf(" s, n3 was up to %d entries behind", lag.Count)) {
 		t.Errorf("got %q for %+v", got, lag)
+	}
+}
+
+func TestLagBeginsWithTheOldestMissingEntry(t *testing.T) {
+	v := scenariotest.Lines(t, slowDisk+"advance 1s").View()
+	missing := facts.Stored(v, "n3") + 1
+	want := facts.Entered(v, v.LogBetween("n1", missing, missing)[0], catalog.Stored)
+	if got := surveyOfView(t, v).Stuck[0].Since; got != want || v.Now()-got < 3e9 {
+		t.Errorf("since is %d at %d, want %d", got, v.Now(), want)
 	}
 }

@@ -66,6 +66,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.endTable(p)
 
 	s.State = StateAt(p.View)
+	stuck.DateLags(ctx, p.View, s.Stuck)
 	s.Overdue = max(s.Overdue, s.Writes.Overdue)
 	s.abandoned = s.Writes.NeverAnswered()
 	if s.WantsBugs {

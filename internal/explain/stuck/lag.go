@@ -1,6 +1,7 @@
 package stuck
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
@@ -89,11 +90,21 @@ func (m moment) isTooSlow(node string) bool {
 // for writes that come at random.
 func byChance(entries int) int { return int(3 * math.Sqrt(2*float64(entries))) }
 
-// lagging returns the item of a follower. It claims no time before the two periods, because a window of a long run
-// does not know when the leader stored older entries.
+// DateLags makes the Since of each lag exact, for the items of a view. In a long run, that can load an earlier part.
+func DateLags(ctx context.Context, v replay.View, all []Item) {
+	end := End(v)
+	for i, x := range all {
+		if x.Kind == Lag {
+			all[i].Since = facts.ExactlyBehindSince(ctx, end, leaderOf(end), x.Node)
+		}
+	}
+	ranked(all)
+}
+
+// lagging returns the item of a follower. Its line has no time, because that is only exact after DateLags.
 func (m moment) lagging(node string) []Item {
 	count := int(m.lag(m.View, node).Entries())
-	began := max(facts.BehindSince(m.View, m.leader, node).Now(), m.Now()-2*lagPeriod)
+	began := facts.BehindSince(m.View, m.leader, node).Now()
 	why, op := m.whySlow(node)
 	line := fmt.Sprintf("%s is %s behind, and falls further behind%s", node, human.Count(count, "entry"), why)
 	return m.item(Lag, node, count, began, human.Clean(line), op)
