@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
@@ -62,13 +61,18 @@ func (m *Model) await(work func(context.Context) error, then sequel) {
 
 // printNewest prints as many events as a dialog can hold. The events view shows all of them.
 func printNewest(w io.Writer, v replay.View, c grammar.Print) error {
-	t, from, lines := v.Timeline(), v.Events(), 0
-	for from > keyframe.First(t) && lines < printMax {
-		from--
-		if inspect.PrintsEvent(c, t.Event(from)) {
+	from := v.Events()
+	lines := 0
+	for i, e := range window.LoadedBackward(v) {
+		from = i
+		if inspect.PrintsEvent(c, e) {
 			lines++
 		}
+		if lines == printMax {
+			break
+		}
 	}
+
 	if lines == printMax {
 		fmt.Fprintf(w, "... only the last %d. Press %d to see all events\n", printMax, viewEvents)
 	} else if from > 0 {

@@ -98,8 +98,7 @@ func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags)
 	t := v.Timeline()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	for i := v.From; i < v.Events(); i++ {
-		e := t.Event(i)
+	for i, e := range window.Loaded(v.View, v.From) {
 		if !filter.Event(t, i) || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,8 +28,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 	t := p.v.Timeline()
 	var best, elected *replay.Machine
 	rank := 0
-	for i := p.start.Events(); i < p.v.Events(); i++ {
-		e := t.Event(i)
+	for i, e := range window.Loaded(p.v, p.start.Events()) {
 		m := t.Machine(e.Machine)
 		if m == nil || p.lane(m.Node()) < 0 {
 			continue

@@ -7,6 +7,7 @@ import (
 	"iter"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -74,8 +75,8 @@ type Coverage map[Spot]int
 
 // Add counts the states and moves of a run.
 func (c Coverage) Add(t *replay.Timeline) {
-	for i := range t.Events() {
-		for s := range Spots(t, t.Event(i)) {
+	for _, e := range window.Loaded(t.View(), 0) {
+		for s := range Spots(t, e) {
 			c[s]++
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/app"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -13,8 +14,10 @@ type Ignored []string
 
 // Add takes them from the events of a view, from a position on.
 func (paths *Ignored) Add(v replay.View, from int) {
-	for i := from; i < v.Events() && v.Timeline().App() != ""; i++ {
-		e := v.Timeline().Event(i)
+	if v.Timeline().App() == "" {
+		return
+	}
+	for _, e := range window.Loaded(v, from) {
 		if e.Type == sm.Attributed && e.Key == app.IgnoredKey && !slices.Contains(*paths, e.Text) {
 			*paths = append(*paths, e.Text)
 		}

@@ -25,6 +25,7 @@
 //   - [Run.FindOld] gives only the tree of a write, without loading a moment first.
 //   - [Reader.Scan] gives the whole run part by part. With an index, another processor loads the next part meanwhile.
 //   - [Events] and [Commands] give all events or commands up to a view.
+//   - [Loaded] gives only the events that a view has in memory.
 //
 // A short run is one whole timeline, and all functions work on it too.
 //

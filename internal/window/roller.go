@@ -62,7 +62,7 @@ type closedWindow struct {
 
 // NewRoller returns the roller of a new run.
 func NewRoller(opt RollerOptions) *Roller {
-	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage}}
+	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage, forgets: opt.Forget}}
 	r.due = int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
 	return r

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -24,8 +25,10 @@ type Answers struct {
 
 // Add counts the events of a view from a position on.
 func (a *Answers) Add(v replay.View, from int) {
-	for i := from; i < v.Events() && v.Timeline().App() != ""; i++ {
-		e := v.Timeline().Event(i)
+	if v.Timeline().App() == "" {
+		return
+	}
+	for _, e := range window.Loaded(v, from) {
 		a.Take(&e)
 	}
 }

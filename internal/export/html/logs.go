@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -38,8 +39,8 @@ func (b *builder) logs() *logs {
 		role := cmp.Or(narrate.Down(b.v, n), short(n.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, n), "")
 		l.Nodes = append(l.Nodes, nodeRow{short(name), role, n.Term, n.Last, n.Commit, n.Applied})
 	}
-	for i := range b.v.Events() {
-		if e := b.t.Event(i); e.Type == sm.Log && (e.Key == "WARN" || e.Key == "ERROR" || e.Key == replay.LevelPanic) {
+	for _, e := range window.Loaded(b.v, 0) {
+		if e.Type == sm.Log && (e.Key == "WARN" || e.Key == "ERROR" || e.Key == replay.LevelPanic) {
 			if l.PrintedTotal++; l.PrintedTotal <= printedMax {
 				l.Printed = append(l.Printed, printed{b.moment(e.At), short(e.Node), e.Key, clean(e.Text)})
 			}

@@ -40,7 +40,13 @@ func Tiny(t testing.TB, events int) {
 // Roll returns a whole run as a long one. retired may be nil.
 func Roll(t testing.TB, whole *replay.Timeline, size int, retired func(window.Part) error) *window.Run {
 	t.Helper()
-	r := window.NewRoller(window.RollerOptions{Size: size, Retired: retired})
+	return RollWith(t, whole, window.RollerOptions{Size: size, Retired: retired})
+}
+
+// RollWith is Roll with any options.
+func RollWith(t testing.TB, whole *replay.Timeline, opt window.RollerOptions) *window.Run {
+	t.Helper()
+	r := window.NewRoller(opt)
 	var kinds []sm.KindSpec
 	for _, k := range whole.Kinds() {
 		kinds = append(kinds, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})

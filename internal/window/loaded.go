@@ -1,0 +1,35 @@
+package window
+
+import (
+	"iter"
+
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Loaded yields the events of a view from a position on, with their positions. In a long run, it skips the time before the
+// loaded part, of which the timeline only has a selection. [Events] reads that from the disk.
+func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
+	return func(yield func(int, sm.Event) bool) {
+		t := v.Timeline()
+		for i := max(from, keyframe.First(t)); i < v.Events(); i++ {
+			if !yield(i, t.Event(i)) {
+				return
+			}
+		}
+	}
+}
+
+// LoadedBackward yields the events of Loaded, the newest first.
+func LoadedBackward(v replay.View) iter.Seq2[int, sm.Event] {
+	return func(yield func(int, sm.Event) bool) {
+		t := v.Timeline()
+		first := keyframe.First(t)
+		for i := v.Events() - 1; i >= first; i-- {
+			if !yield(i, t.Event(i)) {
+				return
+			}
+		}
+	}
+}
