@@ -19,9 +19,6 @@ type Options struct {
 	All   bool     // every effect, even if Story is set
 
 	Waits []TreeWait // the first rows below the root. UpTree and Kinds leave them out
-
-	// Words, if set, says what the text calls a machine. The names then get a column of their own, and states are in lowercase.
-	Words func(*Machine) (what, detail string)
 }
 
 // TreeWait is time in which the root of a tree waited for something other than its own steps.
@@ -53,8 +50,8 @@ type branch struct {
 
 // Tree returns the tree of root's effects, in order of the links.
 func (v View) Tree(root *Machine, o Options) *Tree {
-	tr := v.tree(root, o, false)
-	if o.All = true; tr.leftOut != nil && v.tree(root, o, false).size <= tr.size {
+	tr := v.tree(root, o, heading{})
+	if o.All = true; tr.leftOut != nil && v.tree(root, o, heading{}).size <= tr.size {
 		tr.leftOut = nil // the depth or the kinds would leave it out anyway
 	}
 	if len(o.Kinds) == 0 {
@@ -63,15 +60,23 @@ func (v View) Tree(root *Machine, o Options) *Tree {
 	return tr
 }
 
-// UpTree returns the tree of root's causes, in order of the links. It follows those of TreeCauses.
-func (v View) UpTree(root *Machine, o Options) *Tree {
+// UpTree returns the tree of root's causes, in order of the links. It continues across restarts.
+func (v View) UpTree(root *Machine, o Options) *Tree { return v.upTree(root, nil, o) }
+
+func (v View) upTree(root, toward *Machine, o Options) *Tree {
 	o.Story = false
-	return v.tree(root, o, true)
+	return v.tree(root, o, heading{up: true, toward: toward})
 }
 
-func (v View) tree(root *Machine, o Options, up bool) *Tree {
+// heading says where the links of a tree lead.
+type heading struct {
+	up     bool     // to causes
+	toward *Machine // the entry to which they lead from a snapshot, or nil
+}
+
+func (v View) tree(root *Machine, o Options, h heading) *Tree {
 	links := MachineView.Effects
-	if up {
+	if h.up {
 		links = MachineView.Causes
 	}
 	if o.Depth <= 0 || o.Depth > DepthMax {
@@ -82,9 +87,9 @@ func (v View) tree(root *Machine, o Options, up bool) *Tree {
 		return &Tree{}
 	}
 	w := TreeWalk{
-		All:   func(int) bool { return o.All },
-		links: func(m MachineView) []Link { return distinct(links(m)) },
-		up:    up,
+		All:     func(int) bool { return o.All },
+		links:   func(m MachineView) []Link { return distinct(links(m)) },
+		heading: h,
 	}
 	w.Place = func(at int, _ MachineView, _ int) Placement {
 		if w.Rows[at].Depth == o.Depth {
@@ -97,8 +102,7 @@ func (v View) tree(root *Machine, o Options, up bool) *Tree {
 	}
 	w.Walk(m)
 	tr := v.branches(w.Rows, o)
-	tr.partial = w.Partial
-	tr.words = o.Words
+	tr.partial = w.partial
 	if o.Story {
 		tr.leftOut = w.outsidePhrases()
 	}

@@ -30,7 +30,7 @@ func (w *TreeWalk) sourceOf(m MachineView) source {
 		return sourceReloaded
 	case isTraced, !wasOnDisk && h.role == "" && !m.cause(catalog.Brings).Known():
 		return sourcePlain
-	case w.Partial:
+	case w.partial:
 		return sourceNotLoaded
 	case wasOnDisk:
 		return sourceFound
@@ -38,10 +38,9 @@ func (w *TreeWalk) sourceOf(m MachineView) source {
 	return sourceUnrecorded
 }
 
-// Source says where an entry or a snapshot comes from, if no recorded link does: "reloaded after a restart". brief has at most
-// three words. Both are empty for other rows.
-func (r *TreeRow) Source() (long, brief string) {
-	switch r.source {
+// words returns nothing for sourcePlain. brief has at most three words.
+func (s source) words() (long, brief string) {
+	switch s {
 	case sourceReloaded:
 		return "reloaded after a restart", "reloaded"
 	case sourceFound:

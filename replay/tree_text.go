@@ -233,7 +233,7 @@ func (b *branch) remark(blocker string) string {
 	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
-	if source, _ := b.Source(); source != "" {
+	if source, _ := b.source.words(); source != "" {
 		parts = append(parts, "("+source+")")
 	}
 	if _, inferred := catalog.PlainRole(b.role); inferred {
@@ -242,8 +242,8 @@ func (b *branch) remark(blocker string) string {
 	if b.Outside > 0 {
 		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.Outside))
 	}
-	if b.Reloaded > 0 {
-		parts = append(parts, fmt.Sprintf("(+%d reloaded)", b.Reloaded))
+	if b.reloaded > 0 {
+		parts = append(parts, fmt.Sprintf("(+%d reloaded)", b.reloaded))
 	}
 	if b.Omitted > 0 {
 		parts = append(parts, fmt.Sprintf("(%d below)", b.Omitted))

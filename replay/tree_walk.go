@@ -23,9 +23,9 @@ type TreeWalk struct {
 	// All, if set, reports whether Place also gets the effects of a row that are outside the story.
 	All func(at int) bool
 
-	Rows    []TreeRow // valid until the next walk, which reuses the memory
-	Partial bool      // the run is long, and a part of the tree may not be loaded
+	Rows []TreeRow // valid until the next walk, which reuses the memory
 
+	partial bool // the run is long, and a part of the tree may not be loaded
 	seen    map[*Machine]bool
 	effects []treeLink // of all rows from the root to the current one
 	derived derivedLinks
@@ -33,7 +33,7 @@ type TreeWalk struct {
 	// For a Tree:
 	links   func(MachineView) []Link      // replaces the effects. A machine that was seen gets another row
 	outside func(*TreeRow, *Machine) bool // replaces the rules of the story
-	up      bool                          // the links lead to causes
+	heading
 }
 
 // TreeRow is a machine in a tree.
@@ -47,16 +47,16 @@ type TreeRow struct {
 	InferredLink bool // see Link.Inferred; about its link to the parent
 
 	// Its effects:
-	Shown    int // have a row
-	Omitted  int // have no room
-	Outside  int // are not part of the story
-	Reloaded int // are copies that a restart has only reloaded
+	Shown   int // have a row
+	Omitted int // have no room
+	Outside int // are not part of the story
 
-	role    string // of its link to the parent
-	above   bool   // it has a row further up
-	derived bool   // no event states its link to the parent
-	carries bool   // it is a step of a snapshot that takes Entry to a node
-	source  source
+	reloaded int    // effects that a restart has only reloaded
+	role     string // of its link to the parent
+	above    bool   // it has a row further up
+	derived  bool   // no event states its link to the parent
+	carries  bool   // it is a step of a snapshot that takes Entry to a node
+	source   source
 }
 
 // treeLink is a link that a tree may follow.
@@ -85,7 +85,7 @@ func (w *TreeWalk) Walk(root MachineView) {
 	clear(w.seen)
 	w.derived.reset()
 	w.Rows = w.Rows[:0]
-	w.Partial = root.Known() && asWindow{root.t()}.LacksTree(root.ID())
+	w.partial = root.Known() && asWindow{root.t()}.LacksTree(root.ID())
 	if !root.Known() {
 		return
 	}
@@ -148,7 +148,7 @@ func (w *TreeWalk) place(at, from int) {
 			r.Shown++
 			w.add(TreeRow{
 				MachineView: m, Depth: r.Depth + 1, Parent: at, Entry: r.Entry, InferredLink: l.Inferred,
-				role: l.Role, above: w.seen[m.Machine], derived: l.derived, carries: r.carries || l.Role == linkCarried,
+				role: l.Role, above: w.seen[m.Machine], derived: l.derived, carries: r.carries || !w.up && l.Role == linkCarried,
 			})
 		case PlaceOmit:
 			r.Omitted++
@@ -184,7 +184,7 @@ func (w *TreeWalk) collectDerived(at int) {
 	var links []Link
 	switch m := w.Rows[at].MachineView; {
 	case w.up:
-		links = w.derived.up(m)
+		links = w.derived.up(m, w.toward)
 	case at == 0 && m.isRaftEntry():
 		links = slices.Concat(w.derived.down(m), m.siblings())
 	default:
@@ -209,7 +209,7 @@ func (w *TreeWalk) take(at int, l treeLink, all bool) {
 	case !all && outside(r, l.Machine):
 		r.Outside++
 	case !all && w.isStory() && w.isOnlyReloaded(r.view(), l.Link):
-		r.Reloaded++
+		r.reloaded++
 	default:
 		w.effects = append(w.effects, l)
 	}
@@ -222,11 +222,11 @@ func isDelivery(role string) bool {
 
 // isOnlyReloaded reports whether an effect is a copy that a restart has found, and that its node has not sent on.
 func (w *TreeWalk) isOnlyReloaded(v View, l Link) bool {
-	return l.Role == linkReloaded && l.Machine.isRaftEntry() && !w.Continues(v.Of(l.Machine))
+	return l.Role == linkReloaded && l.Machine.isRaftEntry() && !w.continues(v.Of(l.Machine))
 }
 
-// Effects yields the recorded and the derived effects of a machine, except for copies that were only reloaded. Place may call it.
-func (w *TreeWalk) Effects(m MachineView) iter.Seq[Link] {
+// effectsOf yields the recorded and the derived effects of a machine, except for copies that were only reloaded. Place may call it.
+func (w *TreeWalk) effectsOf(m MachineView) iter.Seq[Link] {
 	return func(yield func(Link) bool) {
 		for l := range m.EffectsBack {
 			if !yield(l) {
@@ -241,9 +241,9 @@ func (w *TreeWalk) Effects(m MachineView) iter.Seq[Link] {
 	}
 }
 
-// Continues reports whether a machine has any Effects.
-func (w *TreeWalk) Continues(m MachineView) bool {
-	for range w.Effects(m) {
+// continues reports whether effectsOf yields anything.
+func (w *TreeWalk) continues(m MachineView) bool {
+	for range w.effectsOf(m) {
 		return true
 	}
 	return false
@@ -259,7 +259,7 @@ const notLoaded = "steps in parts of this long run that are not loaded"
 
 // LeftOut says in words what is outside the story or not loaded, with a phrase for each rule that applied.
 func (w *TreeWalk) LeftOut() (phrases []string) {
-	if w.Partial {
+	if w.partial {
 		return append(w.outsidePhrases(), notLoaded)
 	}
 	return w.outsidePhrases()
@@ -273,7 +273,7 @@ func (w *TreeWalk) outsidePhrases() (phrases []string) {
 	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.Outside > 0 && r.Older }) {
 		phrases = append(phrases, "the past of older entries")
 	}
-	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.Reloaded > 0 }) {
+	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.reloaded > 0 }) {
 		phrases = append(phrases, "copies that a restart only reloaded")
 	}
 	return phrases

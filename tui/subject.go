@@ -5,6 +5,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
+	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -366,7 +367,7 @@ func isBelow(w replay.MachineView, subject sm.ID) bool {
 		if causes[i].ID() == subject {
 			return true
 		}
-		for _, l := range causes[i].Now().TreeCauses() {
+		for _, l := range trees.Causes(causes[i].Now()) {
 			if l.Machine != nil {
 				causes = append(causes, l.Machine)
 			}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -10,6 +11,7 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -37,9 +39,8 @@ func newTree(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			_, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) (err error) {
-				tree.View, tree.During, tree.Root, err = r.loadTree(c.Context(), name)
-				return err
+			_, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) error {
+				return r.loadTree(c.Context(), name, &tree)
 			}})
 			if err != nil {
 				return err
@@ -65,22 +66,46 @@ func newTree(s streams) *cobra.Command {
 	return c
 }
 
-// loadTree finds the root of a tree. v has the tree at the moment of the flags, and during has what happened while the root ran.
-// They only differ in a long run.
-func (r *recording) loadTree(ctx context.Context, name string) (v, during replay.View, root sm.ID, err error) {
+// loadTree sets the root and the views of a tree.
+func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tree) error {
 	if ref, err := cond.ParseRef(1, name, cond.Scope{}); err == nil && r.at == "" && !r.in.cutsLater() {
 		if old, ok := r.run.FindOld(ctx, ref); ok {
 			warnOfJoin(r.warn, old.End.Timeline().Join())
-			return old.End, old.During, old.End.Find(ref).ID(), nil
+			tree.View = old.End
+			tree.During = old.During
+			tree.Root = old.End.Find(ref).ID()
+			return nil
 		}
 	}
+
 	if err := r.seek(ctx); err != nil {
-		return v, v, 0, err
+		return err
 	}
-	m, err := r.root(ctx, name)
+	root, entry, err := r.rootOrInstall(ctx, name)
 	if err != nil {
-		return v, v, 0, err
+		return err
 	}
-	during, err = report.Near(ctx, r.view, m)
-	return r.view, during, m.ID(), err
+
+	tree.View = r.view
+	tree.Root = root.ID()
+	tree.Entry = entry
+	tree.During, err = report.Near(ctx, r.view, root)
+	return err
+}
+
+// rootOrInstall is root. But for an entry that its node only got in a snapshot, it returns the install, and another node's copy.
+func (r *recording) rootOrInstall(ctx context.Context, name string) (root *replay.Machine, entry sm.ID, err error) {
+	root, notFound := r.root(ctx, name)
+	ref, err := cond.ParseRef(1, name, r.timeline.Scope())
+	if notFound == nil || err != nil || ref.Form != cond.EntryAt {
+		return root, 0, notFound
+	}
+
+	d, err := window.FindDelivery(ctx, r.view, ref)
+	if err != nil || d.Install == 0 {
+		return nil, 0, cmp.Or(err, notFound)
+	}
+	r.view = d.View
+	r.timeline = d.View.Timeline()
+	return d.View.Machine(d.Install).Machine, d.Entry, nil
 }

@@ -94,3 +94,36 @@ advance 100ms
 		}
 	}
 }
+
+// TestTreeAcrossSnapshot: n3 loses x with its disk, and never has y in its log. One snapshot brings both.
+func TestTreeAcrossSnapshot(t *testing.T) {
+	const scenario = `cluster nodes=3 leader=n1 TrailingLogs=0
+run until leader
+write n1 set x 1 wait
+advance 200ms
+crash n3
+write n1 set y 1 wait
+snapshot n1
+advance 200ms
+forge n3 empty
+start n3
+advance 1s
+`
+	file := filepath.Join(t.TempDir(), "run.rsc")
+	if status, out, errs := call(t.Context(), scenario, "run", "--record", file, "-"); status != statusOK {
+		t.Fatal(out, errs)
+	}
+
+	for args, want := range map[string]string{
+		"exec@1":             `(?s)disk write +entry 3 +n3 .*installs the snapshot +up to entry 4 +n3`,
+		"n3:2/4":             `(?s)^Entry 2/4 only reached n3 in a snapshot.*loads a snapshot`,
+		"n3:2/4 --up":        `(?s)saves a snapshot +up to entry 4 +n1 .*entry 2/4 +y=1 +n1 .*set y 1`,
+		"n3:2/4 --up --json": `"derived": \[\s+\{\s+"machine": "entry#\d+",\s+"role": "carried by"`,
+		"n3:1/4 --up":        `there is no entry n3:1/4`,
+	} {
+		_, out, errs := command(t, append([]string{"tree", file}, strings.Fields(args)...)...)
+		if !regexp.MustCompile(want).MatchString(out + errs) {
+			t.Errorf("tree %s lacks %s:\n%s%s", args, want, out, errs)
+		}
+	}
+}

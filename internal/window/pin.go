@@ -85,6 +85,7 @@ type pins struct {
 	families map[content]*family
 	changes  int            // how often a family was added, or got a direction
 	dropped  map[sm.ID]bool // the pins in graph.dropped
+	wipes    []wipe         // those that addDeliveries has passed, the oldest first
 }
 
 func newPins(ctx context.Context, v replay.View) *pins {

@@ -3,6 +3,7 @@ package window
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -28,7 +29,7 @@ type family struct {
 	nodes       map[sm.ID]string // by holder
 	effectsFrom sm.ID            // the oldest one whose effects are needed, or 0
 	causesUntil sm.ID            // the youngest one whose causes are needed, or 0
-	installedOn []string         // the nodes whose first snapshot with the entry is pinned
+	installed   map[string]sm.ID // by node, the newest pinned install that has brought the entry
 }
 
 // direction returns which links of a holder are needed.
@@ -50,11 +51,17 @@ type install struct {
 	done        bool // within its window
 }
 
+// wipe is the start of a node whose log a user has deleted or replaced.
+type wipe struct {
+	life sm.ID
+	node string
+}
+
 // join adds a pinned holder to its family.
 func (p *pins) join(h holder, d direction) {
 	f := p.families[h.content]
 	if f == nil {
-		f = &family{nodes: map[sm.ID]string{}}
+		f = &family{nodes: map[sm.ID]string{}, installed: map[string]sm.ID{}}
 		p.families[h.content] = f
 		p.changes++
 	}
@@ -135,8 +142,11 @@ func (p *pins) hasReached(window int, index uint64) bool {
 
 // addDeliveries pins the snapshots that have taken a pinned entry to a node without a copy. It needs all copies.
 func (p *pins) addDeliveries() error {
+	forged := false
 	for n := range p.windows {
-		if !p.mayDeliver(n) {
+		forged = forged || slices.ContainsFunc(p.windows[n].Commands, mayForge)
+		mayWipe := forged && p.restartsBeforeInstall(n)
+		if !mayWipe && !p.mayDeliver(n) {
 			continue
 		}
 		g, err := p.graphOf(n)
@@ -144,19 +154,48 @@ func (p *pins) addDeliveries() error {
 			return err
 		}
 
+		p.wipes = append(p.wipes, g.wipes...)
 		for _, in := range g.installs {
 			for c, f := range p.families {
 				if c.Index > in.index || !p.awaits(c, in.node, in.id, in.id) {
 					continue
 				}
 				p.add(cmp.Or(in.message, in.id), delivery)
+				p.add(p.lastWipe(in.node, in.id), 0)
 				if in.done {
-					f.installedOn = append(f.installedOn, in.node)
+					f.installed[in.node] = in.id
 				}
 			}
 		}
 	}
 	return nil
+}
+
+// mayForge reports whether a command may replace a log. Parsing it would need the cluster's options.
+func mayForge(c Command) bool {
+	return strings.Contains(c.Text, "forge")
+}
+
+// restartsBeforeInstall reports whether a node starts in a window, and receives a snapshot then or later.
+func (p *pins) restartsBeforeInstall(window int) bool {
+	installs := catalog.Install.Name()
+	for node, total := range p.windows[len(p.windows)-1].Born[installs] {
+		receives := total > p.windows[window].Born[installs][node] || p.hasBirth(window, catalog.Install, node)
+		if node != "" && receives && p.hasBirth(window, catalog.Node, node) {
+			return true
+		}
+	}
+	return false
+}
+
+// lastWipe returns the newest life of a node that began with a new log before a machine was born, or 0.
+func (p *pins) lastWipe(node string, before sm.ID) sm.ID {
+	for _, w := range slices.Backward(p.wipes) {
+		if w.node == node && w.life < before {
+			return w.life
+		}
+	}
+	return 0
 }
 
 // mayDeliver reports whether a node that lacks a pinned entry receives a snapshot in a window.
@@ -178,13 +217,14 @@ func (p *pins) mayDeliver(window int) bool {
 // awaits reports whether a node lacks an entry of a tree at some time between the births of two machines.
 func (p *pins) awaits(c content, node string, from, to sm.ID) bool {
 	f := p.families[c]
-	if c.snapshotOn != "" || f.effectsFrom == 0 || slices.Contains(f.installedOn, node) {
+	wiped := p.lastWipe(node, to)
+	if c.snapshotOn != "" || f.effectsFrom == 0 || f.installed[node] > wiped {
 		return false
 	}
 
 	exists := false
 	for id, on := range f.nodes {
-		if on == node && id <= from && !p.dropped[id] {
+		if on == node && wiped < id && id <= from && !p.dropped[id] {
 			return false
 		}
 		exists = exists || id <= to

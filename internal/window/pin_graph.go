@@ -10,6 +10,7 @@ type graph struct {
 	links    []link
 	holders  []holder
 	installs []*install
+	wipes    []wipe
 	dropped  []sm.ID          // the entries that were truncated or not stored, among other machines
 	calls    map[string]sm.ID // by ordinal
 
@@ -50,6 +51,9 @@ func (g *graph) take(e *sm.Event) {
 	case sm.Attributed:
 		if e.Key == catalog.AttrIndex || e.Key == catalog.AttrLastIndex {
 			g.takeIndex(e)
+		}
+		if e.Key == catalog.AttrForgedEntries {
+			g.wipes = append(g.wipes, wipe{e.Machine, e.Node})
 		}
 	case sm.Moved:
 		if e.State == catalog.InstallDone && g.installing[e.Machine] != nil {

@@ -1,6 +1,7 @@
 package facts_test
 
 import (
+	"errors"
 	"flag"
 	"regexp"
 	"strconv"
@@ -11,8 +12,11 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/trees"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -32,6 +36,8 @@ func TestWritesOutliveTheirLeaders(t *testing.T) {
 				for _, write := range writes {
 					checkCopies(t, whole, write)
 					checkSnapshots(t, whole, write)
+					checkWipes(t, whole, write)
+					checkInstalls(t, whole, write)
 				}
 			})
 			t.Run("progress", func(t *testing.T) {
@@ -45,6 +51,39 @@ func TestWritesOutliveTheirLeaders(t *testing.T) {
 			})
 			t.Run("windows", func(t *testing.T) { checkInWindows(t, whole) })
 		})
+	}
+}
+
+// Without the links from messages to n3, its copy is still in the tree, and says what is missing.
+func TestCopyWithoutARecordedWay(t *testing.T) {
+	whole := scenariotest.Lines(t, "cluster leader=n1\nrun until leader\nwrite n1 set x 1 wait\nadvance 100ms")
+	var kinds []sm.KindSpec
+	for _, k := range whole.Kinds() {
+		kinds = append(kinds, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})
+	}
+	var events []sm.Event
+	for i := range whole.Events() {
+		if e := whole.Event(i); e.Key != catalog.ArrivesAs || e.Node != "n3" {
+			e.Seq = uint64(len(events) + 1)
+			events = append(events, e)
+		}
+	}
+	unlinked := replay.NewTimeline()
+	if err := errors.Join(unlinked.AddKinds(kinds), unlinked.Append(events)); err != nil {
+		t.Fatal(err)
+	}
+
+	v := unlinked.View()
+	write := v.Nth(catalog.Exec, 1)
+	row := regexp.MustCompile(`entry#.*  n3  .*\(its way here is not recorded\)`)
+	for _, tree := range []*replay.Tree{
+		v.Tree(write.Machine, replay.Options{Story: true}),
+		v.UpTree(v.Entry("n3", 2, 3).Machine, replay.Options{}),
+	} {
+		text := textOf(t, tree)
+		if !row.MatchString(text) || strings.Count(text, "not recorded") != 1 || !strings.Contains(text, write.Name()+" ") {
+			t.Errorf("want the write, and a remark only on n3's copy:\n%s", text)
+		}
 	}
 }
 
@@ -119,6 +158,68 @@ func checkSnapshots(t *testing.T, v replay.View, write *replay.Machine) {
 	}
 }
 
+// checkWipes checks that a tree has the first snapshot of each wiped node, if that covers the write.
+func checkWipes(t *testing.T, v replay.View, write *replay.Machine) {
+	o := v.Outcome(write)
+	if o.Fate != replay.FateApplied {
+		return
+	}
+
+	story := textOf(t, v.Tree(write, replay.Options{Story: true}))
+	isEmpty := map[string]bool{}
+	for _, machine := range v.Machines() {
+		switch m := v.Of(machine); {
+		case facts.Is(m, catalog.Node):
+			isEmpty[m.Node()] = m.Text(catalog.AttrForged) != ""
+		case facts.Is(m, catalog.Install) && facts.IsIn(m, catalog.Done) && isEmpty[m.Node()]:
+			isEmpty[m.Node()] = false
+			covers := m.Number(catalog.AttrLastIndex) >= facts.IndexOf(o.Entry)
+			if covers != strings.Contains(story, m.Name()+" ") {
+				t.Fatalf("%s after a wipe covers the write: %t\n%s", m.Name(), covers, story)
+			}
+		}
+	}
+}
+
+// checkInstalls checks that each install in the tree of a write leads back to it, and to the snapshot that was sent.
+func checkInstalls(t *testing.T, v replay.View, write *replay.Machine) {
+	story := textOf(t, v.Tree(write, replay.Options{Story: true}))
+	for _, install := range v.ByKind(catalog.Install) {
+		if !strings.Contains(story, install.Name()+" ") {
+			continue
+		}
+
+		up := textOf(t, trees.UpToward(v, install, v.Outcome(write).Entry, replay.Options{}))
+		if !strings.Contains(up, write.Name()+" ") || !strings.Contains(up, "snapshot#") {
+			t.Fatalf("%s does not lead back to %s:\n%s", install.Name(), write.Name(), up)
+		}
+		if first := facts.Origin(v, v.Of(install), write.ID())[0]; first != write {
+			t.Fatalf("the path to %s begins at %s, want %s", install.Name(), first.Name(), write.Name())
+		}
+	}
+}
+
+// checkDelivery compares the way up from an entry's newest install with that in the whole run.
+func checkDelivery(t *testing.T, whole, end replay.View, entry *replay.Machine) {
+	installs := trees.Installs(whole.Of(entry))
+	if len(installs) == 0 {
+		return
+	}
+
+	install := installs[len(installs)-1]
+	term, index, _ := entry.Position()
+	ref := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: install.Node(), Term: term, Index: index}
+	d, err := window.FindDelivery(t.Context(), end, ref)
+	if err != nil || d.Install != install.ID() {
+		t.Fatalf("%s came by install#%d, want %s: %v", ref, d.Install, install.Name(), err)
+	}
+
+	got := textOf(t, trees.UpToward(d.View, d.View.Machine(d.Install).Machine, d.View.Machine(d.Entry).Machine, replay.Options{}))
+	if want := textOf(t, trees.UpToward(whole, install, entry, replay.Options{})); got != want {
+		t.Fatalf("in windows:\n%s\nwhole:\n%s", got, want)
+	}
+}
+
 func checkOrder(t *testing.T, v replay.View, write *replay.Machine) {
 	p, _ := facts.ProgressOf(v, v.Of(write))
 	sent := p.Sent.Reached
@@ -140,7 +241,7 @@ func checkInWindows(t *testing.T, whole replay.View) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	trees := func(v replay.View, root *replay.Machine) string {
+	bothWays := func(v replay.View, root *replay.Machine) string {
 		return textOf(t, v.Tree(root, replay.Options{Story: true})) + textOf(t, v.UpTree(root, replay.Options{}))
 	}
 
@@ -152,8 +253,8 @@ func checkInWindows(t *testing.T, whole replay.View) {
 				t.Fatal(err)
 			}
 			root := v.Machine(all[i].ID()).Machine
-			want := trees(whole, all[i])
-			if got := trees(v, root); got != want {
+			want := bothWays(whole, all[i])
+			if got := bothWays(v, root); got != want {
 				t.Fatalf("in windows:\n%s\nwhole:\n%s", got, want)
 			}
 			if kind != catalog.Exec {
@@ -161,8 +262,9 @@ func checkInWindows(t *testing.T, whole replay.View) {
 			}
 
 			checkOrder(t, v, root)
+			checkDelivery(t, whole, end, whole.Outcome(all[i]).Entry)
 			if carried := end.Machine(root.ID()); carried.Known() {
-				if got := trees(end, carried.Machine); got != want && !strings.Contains(got, "not loaded") {
+				if got := bothWays(end, carried.Machine); got != want && !strings.Contains(got, "not loaded") {
 					t.Fatalf("the tree does not say that it is partial:\n%s\nwhole:\n%s", got, want)
 				}
 			}

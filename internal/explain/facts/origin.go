@@ -3,6 +3,7 @@ package facts
 import (
 	"slices"
 
+	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,6 +15,7 @@ const originMax = replay.DepthMax
 // Origin returns the chain of causes that ends with a machine. It begins with a client's request if one has led to it.
 //
 // A batch has many requests. The chain leads to preferred if that is one of them, and else to the first.
+// A snapshot only leads to preferred.
 func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*replay.Machine) {
 	var about catalog.Range // the entries that the chain follows through a batch
 	for m.Known() && len(chain) < originMax && !slices.Contains(chain, m.Machine) {
@@ -34,8 +36,13 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 
 // mainCause returns the cause through which an Origin continues, or the zero view.
 func mainCause(v replay.View, m replay.MachineView, about catalog.Range, preferred sm.ID) (best replay.MachineView) {
+	var entry *replay.Machine
+	if write := v.Machine(preferred); Is(m, catalog.InstallRPC) && Is(write, catalog.Exec) {
+		entry = v.Outcome(write.Machine).Entry
+	}
+
 	bestRank := unrelatedCause
-	for _, link := range m.TreeCauses() {
+	for _, link := range trees.CausesToward(m, entry) {
 		if rank := rankCause(v, link, about, preferred); rank > bestRank {
 			best = v.Of(link.Machine)
 			bestRank = rank

@@ -10,8 +10,10 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Tree prints a machine's tree with the headline and the words of the cockpit.
@@ -19,23 +21,19 @@ type Tree struct {
 	View   replay.View // has the tree
 	During replay.View // has what happened while the root ran. It only differs from View in a long run
 	Root   sm.ID
-	Up     bool // causes instead of effects
+	Entry  sm.ID // if set, Root is the install that has brought this entry to a node without a copy
+	Up     bool  // causes instead of effects
 }
 
 // Print returns w's error.
 func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
-	root := t.View.Machine(t.Root).Machine
 	running := t.During.Machine(t.Root)
-	grow := t.View.Tree
-	if t.Up {
-		grow = t.View.UpTree
-	}
-	tree := grow(root, replay.Options{
+	tree := t.grow(replay.Options{
 		Depth: opt.Depth, Kinds: opt.Kinds, All: opt.All,
 		Story: !opt.JSON, // programs rely on the rows of JSON
 		Waits: latency.TreeWaits(t.During, running.Machine),
-		Words: t.words,
 	})
+	trees.SetWords(tree, t.words)
 	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
 	if opt.JSON {
 		return tree.JSON(w, style)
@@ -47,6 +45,14 @@ func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
 	return tree.Text(w, style)
 }
 
+func (t Tree) grow(opt replay.Options) *replay.Tree {
+	root := t.View.Machine(t.Root).Machine
+	if t.Up {
+		return trees.UpToward(t.View, root, t.View.Machine(t.Entry).Machine, opt)
+	}
+	return t.View.Tree(root, opt)
+}
+
 // words returns what the cockpit calls a machine of either view.
 func (t Tree) words(m *replay.Machine) (what, detail string) {
 	v := t.View
@@ -56,6 +62,9 @@ func (t Tree) words(m *replay.Machine) (what, detail string) {
 	label := narrate.LabelOf(v, m)
 	if v.Timeline().Derived() { // the cockpit shows the lines of the logs instead of a tree, so its label does not name them
 		return label.What, m.Subject()
+	}
+	if t.Up && facts.Is(v.Of(m), catalog.Entry) { // an entry's causes can include the one that took its index
+		return "entry " + m.Subject(), label.Detail
 	}
 	return label.What, label.Detail
 }
@@ -74,6 +83,9 @@ func (t Tree) headline() string {
 		h = narrate.WithWaiters(t.During, h, running, &disk)
 	}
 	text := strings.TrimSpace(h.Text + " " + h.More)
+	if entry := t.View.Machine(t.Entry); entry.Known() {
+		text = fmt.Sprintf("Entry %s only reached %s in a snapshot. %s", entry.Subject(), root.Node(), text)
+	}
 
 	// A read causes nothing, so its rows cannot show what it has missed.
 	if facts.MissedBy(v, root).Writes > 0 {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/trees"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -297,7 +298,7 @@ func openTamperedPage(t *testing.T, c *chromium) {
 
 // mayBeBelow reports whether a machine has a cause, or is a message whose snapshot covers what its sender has.
 func mayBeBelow(m, parent replay.MachineView) bool {
-	if slices.ContainsFunc(m.TreeCauses(), func(l replay.Link) bool { return l.Machine == parent.Machine }) {
+	if slices.ContainsFunc(trees.Causes(m), func(l replay.Link) bool { return l.Machine == parent.Machine }) {
 		return true
 	}
 	_, index, _ := parent.Position()

@@ -8,6 +8,7 @@ import (
 
 // Lives returns a random scenario whose entries outlive their leaders. It has 3 to 9 nodes, and some seeds have nonvoters or load.
 // Each round interrupts a write with restarts, a cut or a bad disk, or leaves a node behind a snapshot.
+// With two seeds in three, the last node then loses its disk once or twice, and catches up by a snapshot.
 func Lives(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 1))
 	nodes := 3 + int(seed%7)
@@ -49,6 +50,15 @@ func Lives(seed uint64) string {
 			say("advance 100ms\ncrash leader\nstart all")
 		}
 		say("advance 4s")
+	}
+
+	for range (seed + 1) % 3 {
+		say("crash n%d\nadvance 10ms\nrun until leader", nodes)
+		say("write leader set late 1 x3\nadvance 300ms")
+		for n := 1; n < nodes; n++ {
+			say("snapshot n%d", n)
+		}
+		say("advance 100ms\nforge n%d empty\nstart all\nadvance 2s", nodes)
 	}
 	return b.String()
 }

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -78,9 +79,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
-	source, briefSource := r.Source()
+	source, briefSource := trees.Source(r)
 	switch {
-	case r.Parent < 0 && t.walk.Partial:
+	case r.Parent < 0 && trees.IsPartial(&t.walk):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
