@@ -65,22 +65,41 @@ func (v View) call(first MachineView) calls.Call {
 	for next := last.retried(true); next.Known(); next = next.retried(true) {
 		last, c.Attempts = next, c.Attempts+1
 	}
-	_, again := last.Attr(catalog.AttrRetry)
-	switch o := v.outcome(last); {
-	case (again || !o.Answered) && o.Never:
-		c.Answer = calls.Never
-	case again || !o.Answered:
-	case o.Told == catalog.ToldOK:
-		c.Answer = calls.OK
-	default:
-		c.Answer = calls.Error
-	}
-	if c.Attempts > 1 || c.Answer != calls.OK {
+	c.Status = last.status()
+	if c.Attempts > 1 || c.Status != calls.OK {
 		for _, m := range v.doubtful(first) {
 			c.Applied = append(c.Applied, m.Name())
 		}
 	}
 	return c
+}
+
+func (t asWindow) Status(events int, attempt sm.ID) calls.Status {
+	return t.At(events).Machine(attempt).status()
+}
+
+// status classifies an attempt of a client's call.
+func (m MachineView) status() calls.Status {
+	told := m.Text(catalog.AttrTold)
+	if catalog.IsDqliteExec(m.model()) {
+		told = dqliteOutcome(m).Told
+	}
+
+	switch {
+	case told == catalog.ToldOK:
+		return calls.OK
+	case m.Number(catalog.AttrRetry) > 0:
+		return calls.Retried
+	case told != "":
+		return calls.Failed
+	case m.Open():
+		return calls.Open
+	case m.Abandoned() && !m.Interrupted():
+		return calls.Never
+	case m.Failed(): // its error is among the lost events
+		return calls.Failed
+	}
+	return calls.Unseen
 }
 
 // Doubtful returns the writes that were applied more than once, and those that were applied

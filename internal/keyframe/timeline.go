@@ -38,6 +38,8 @@ type Window interface {
 	Touched(from, to int, upTo sm.ID) []sm.ID
 	// Call returns a client's call after a number of events. Its first attempt must be there.
 	Call(events int, first sm.ID) calls.Call
+	// Status returns how an attempt stands after a number of events. It must be there.
+	Status(events int, attempt sm.ID) calls.Status
 	// OutcomeRow returns the row of an attempt in the table of outcomes, after a number of events.
 	OutcomeRow(events int, call sm.ID) calls.Row
 	// Findings returns what the rules have found since the start of the run.

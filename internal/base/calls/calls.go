@@ -1,4 +1,4 @@
-// Package calls counts the calls of clients, for package replay and for runs that come in parts.
+// Package calls classifies and counts the calls of clients, for package replay and for runs that come in parts.
 package calls
 
 import (
@@ -13,21 +13,11 @@ type Call struct {
 	Order    int // of its beginning
 	Client   int // 0 if a command made it
 	Attempts int
-	Answer   Answer
+	Status   Status
+	TimedOut bool // its caller has stopped waiting. The call continues, so it can have any Status
 	Write    bool
 	Applied  []string // the names of its applied attempts, if there are several or the client got an error
 }
-
-// Answer is how a call stands for its client.
-type Answer uint8
-
-// The answers.
-const (
-	Open  Answer = iota // or to be retried
-	Never               // raft has shut down without one
-	OK
-	Error
-)
 
 // Client is a replay.ClientTally.
 type Client struct{ Client, Calls, OK, Errors, Open, Never, Retried int }
@@ -36,7 +26,8 @@ type Client struct{ Client, Calls, OK, Errors, Open, Never, Retried int }
 type Tally struct {
 	Clients []Client // in the background, by number
 
-	retried       bool // a write
+	timedOut      map[int]int // calls, by client
+	retried       bool        // a write
 	twice, untold doubtful
 }
 
@@ -67,16 +58,23 @@ func (t *Tally) Add(c Call) {
 	client := &t.Clients[i]
 	client.Calls++
 	client.Retried += c.Attempts - 1
-	switch c.Answer {
+	switch c.Status {
 	case OK:
 		client.OK++
-	case Error:
+	case Failed:
 		client.Errors++
 	case Never:
 		client.Never++
 		client.Open++
 	default:
 		client.Open++
+	}
+
+	if c.TimedOut {
+		if t.timedOut == nil {
+			t.timedOut = map[int]int{}
+		}
+		t.timedOut[c.Client]++
 	}
 }
 
@@ -93,6 +91,9 @@ func (t *Tally) Text() string {
 		fmt.Fprintf(&b, "client %d: %d calls, %d ok, %d errors, %d made again, %d still open", c.Client, c.Calls, c.OK, c.Errors, c.Retried, c.Open-c.Never)
 		if c.Never > 0 {
 			fmt.Fprintf(&b, ", %d never answered", c.Never)
+		}
+		if n := t.timedOut[c.Client]; n > 0 {
+			fmt.Fprintf(&b, "; %d exceeded the caller's timeout", n)
 		}
 		b.WriteByte('\n')
 	}

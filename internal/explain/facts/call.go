@@ -1,6 +1,8 @@
 package facts
 
 import (
+	"raftscope/internal/base/calls"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,6 +29,11 @@ func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
 		c.Told = ""
 	}
 	return c
+}
+
+// StatusOf classifies an attempt, which must exist in the view.
+func StatusOf(v replay.View, attempt *replay.Machine) calls.Status {
+	return keyframe.Of(v.Timeline()).Status(v.Events(), attempt.ID())
 }
 
 // Waited returns the Took and the Pending of a call.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -46,9 +47,10 @@ func (f *FailedWrites) Fates() (n int) {
 	return n
 }
 
-// HasFailed reports whether an attempt has ended its call without success.
-func HasFailed(attempt replay.MachineView) bool {
-	return attempt.Failed() && !attempt.Interrupted() && !IsRetried(attempt)
+// HasFailed reports whether an attempt has ended its call without success: with an error, or because it is never answered.
+func HasFailed(v replay.View, attempt *replay.Machine) bool {
+	status := StatusOf(v, attempt)
+	return status == calls.Failed || status == calls.Never
 }
 
 // Fates follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.
@@ -142,8 +144,8 @@ func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
 
 func (k *FailureTracker) read(v replay.View) {
 	for event, exec := range FinishedWrites(v, k.to) {
-		m, w := v.Of(exec), FailedWrite{exec, event}
-		if !HasFailed(m) {
+		w := FailedWrite{exec, event}
+		if !HasFailed(v, exec) {
 			continue
 		}
 		if o := v.Outcome(exec); o.Entry == nil && o.Fate == replay.FateNeverStored && !v.RetryOf(exec).Known() {
@@ -207,7 +209,7 @@ func mergeByEvent(many, few []FailedWrite) []FailedWrite {
 // FailedIn returns the last attempts of the writes that have failed in a part, in the order in which they ended.
 func FailedIn(p window.Part) (all []*replay.Machine) {
 	for _, exec := range FinishedWrites(p.View, p.From) {
-		if HasFailed(p.Of(exec)) {
+		if HasFailed(p.View, exec) {
 			all = append(all, exec)
 		}
 	}

@@ -63,7 +63,7 @@ func (c *Census) addWrites() {
 			continue // it only read something
 		case facts.IsRetried(m) && c.v.RetriedAs(exec).Known():
 			continue // its last attempt stands for the call
-		case facts.HasFailed(m) && !o.Never:
+		case facts.HasFailed(c.v.View, exec) && !o.Never:
 			failed.add(exec, facts.FateOf(c.v.View, exec) == facts.AppliedAnyway)
 		case m.Open(), m.Interrupted(), facts.IsRetried(m), o.Never:
 			open.add(exec, false)
