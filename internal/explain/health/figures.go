@@ -172,7 +172,7 @@ func causeOf(s *Survey) Cause {
 		c.Kind = string(LostWrites)
 	case has(func(p *periods.Period) bool { return p.Leaderless > p.Took()/2 }):
 		c.Kind = string(Failover)
-	case has(func(p *periods.Period) bool { return isStalled(p) && p.Took() >= stallMin }):
+	case has(func(p *periods.Period) bool { return isStalled(p) && p.Took() >= periods.StallMin }):
 		c.Kind = string(Stall)
 	case has(func(p *periods.Period) bool { return p.Slow }):
 		c.Kind = slowWrites

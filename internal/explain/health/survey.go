@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
@@ -23,6 +24,7 @@ type Survey struct {
 	WantsCensus bool // it needs the run in one part
 
 	// These are complete after the last part, and so is Table.
+	Outcome outcome.Outcome
 	State
 	Findings Findings
 	Writes   latency.Summary
@@ -35,12 +37,14 @@ type Survey struct {
 	LeaderChanges []LeaderChange
 	Downtimes     []Downtime
 
-	tracker Tracker
-	writes  latency.Survey
-	log     periods.Log
-	sheet   periods.Sheet
-	span    latency.Span // of the table
-	end     sm.Time      // of the last part
+	tracker  Tracker
+	writes   latency.Survey
+	calls    outcome.Calls
+	violated outcome.Place // of the first violation
+	log      periods.Log
+	sheet    periods.Sheet
+	span     latency.Span // of the table
+	end      sm.Time      // of the last part
 }
 
 // Fork returns a copy that continues on its own. Call it between two parts.
@@ -57,6 +61,11 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
 	s.log.Read(p)
 	s.sheet.ReadOthers(p.View, p.From, &s.log)
+	s.locateViolation(p.View)
+	if err := s.calls.Add(ctx, p); err != nil {
+		return err
+	}
+
 	s.writes.Wants = s.Wants
 	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log)); err != nil || !p.Last {
 		return err
@@ -73,6 +82,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 		s.Bugs = knownbugs.ExplainRules(p.View)
 	}
 	s.Findings = s.Wrong(p.View)
+	s.Outcome = s.outcomeAt(p.View)
 
 	s.Incidents = s.tracker.At(p.View)
 	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
@@ -109,9 +119,9 @@ func (s *Survey) AllIncidents(t *periods.Table) Incidents {
 	return slices.Concat(s.Incidents, incidentsIn(t, s.end))
 }
 
-// Detach lets go of the last part. It only keeps the table, the State and the Findings, without their machines.
+// Detach lets go of the last part. It only keeps the table, the Outcome, the State and the Findings, without their machines.
 func (s *Survey) Detach() {
-	*s = Survey{State: s.State, Findings: s.Findings, log: s.log, sheet: s.sheet, span: s.span, end: s.end}
+	*s = Survey{Outcome: s.Outcome, State: s.State, Findings: s.Findings, log: s.log, sheet: s.sheet, span: s.span, end: s.end}
 	for i := range s.Stuck {
 		s.Stuck[i].Cause = stuck.Cause{}
 	}

@@ -63,15 +63,15 @@ var resourceWords = [resources]struct {
 	OnNetwork:       {"network", "the network to @", Network},
 	OnPeer:          {"follower or network", "@ or its network", Network},
 	OnReplication:   {"replication", "replication to @", Waiting},
-	OnMajority:      {"majority", "waiting for a majority", Waiting},
+	OnMajority:      {"majority", "a majority", Waiting},
 	OnApplication:   {"application", "@'s application", Computing},
 	OnFullQueue:     {"full FSM queue", "@'s full FSM queue", Waiting},
 	OnCompaction:    {"compaction", "@'s log compaction", Disk},
 	OnRestore:       {"restore", "@'s restore of a snapshot", Disk},
 	OnDown:          {"process", "the offline node @", Waiting},
 	OnFreeze:        {"process", "the frozen node @", Waiting},
-	OnKey:           {"earlier writes on the key", "waiting for earlier writes on the key", Waiting},
-	OnTurn:          {"earlier writes that read", "waiting for earlier writes that read first", Waiting},
+	OnKey:           {"earlier writes on the key", "earlier writes on the key", Waiting},
+	OnTurn:          {"earlier writes that read", "earlier writes that read first", Waiting},
 	OnCommitTimeout: {"CommitTimeout", "CommitTimeout", Waiting},
 	OnBackoff:       {"backoff", "the backoff for @", Waiting},
 	OnRPCTimeout:    {"RPC timeout", "the RPC timeout for @", Waiting},
@@ -79,7 +79,7 @@ var resourceWords = [resources]struct {
 	OnDeadlock:      {"deadlock", "the deadlocked pipeline to @", Waiting},
 	OnPersist:       {"snapshot write", "@'s snapshot write", Disk},
 	OnBatches:       {"MaxAppendEntries", "full batches to @", Waiting},
-	OnElection:      {"election", "waiting for a leader", Waiting},
+	OnElection:      {"election", "a leader", Waiting},
 	OnRetry:         {"client's backoff", "the client's backoff", Waiting},
 	OnBandwidth:     {"bandwidth", "the bandwidth to @", Network},
 	OnDiskRate:      {"disk rate", "@'s disk rate", Disk},
@@ -97,8 +97,17 @@ type Cause struct {
 	Node     string // of the network and the replication: the follower; empty for the majority
 }
 
-// Name returns a cause as a noun: "n1's disk", "the network to n2".
+// Name returns a cause as the name of a part of a write: "n1's disk", "waiting for a leader".
 func (c Cause) Name() string {
+	switch c.Resource {
+	case OnMajority, OnKey, OnTurn, OnElection: // these do no work for the write
+		return "waiting for " + c.Awaited()
+	}
+	return c.Awaited()
+}
+
+// Awaited returns the words after "waited for": "n1's disk", "a leader".
+func (c Cause) Awaited() string {
 	return strings.Replace(resourceWords[c.Resource].noun, "@", cmp.Or(c.Node, "a node"), 1)
 }
 

@@ -24,11 +24,13 @@ type Observer interface {
 
 // Answered is the answer to one attempt of a write.
 type Answered struct {
-	At      sm.Time
-	Took    sm.Time // since the first attempt
-	Error   string  // empty for ok
-	Retried bool    // the client tries again
-	Twice   bool    // more than one attempt has been applied by then
+	ID       sm.ID // of the attempt
+	Position int   // of the event
+	At       sm.Time
+	Took     sm.Time // since the first attempt
+	Error    string  // empty for ok
+	Retried  bool    // the client tries again
+	Twice    bool    // more than one attempt has been applied by then
 }
 
 // ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
@@ -36,7 +38,7 @@ func ObserveEnded(v replay.View, from int, o Observer) {
 	t := newObservedTracer(v, o)
 	for _, exec := range facts.FinishedWrites(v, from) {
 		attempt := t.v.Of(exec)
-		if onlyRead(t.v, exec) {
+		if OnlyRead(t.v, exec) {
 			continue
 		}
 		if !facts.IsRetried(attempt) {
@@ -52,7 +54,7 @@ func ObserveEnded(v replay.View, from int, o Observer) {
 // After lost events it tells nothing, because their answers may be among these.
 func ObserveOpen(v replay.View, o Observer) (waited []sm.Time) {
 	t := newObservedTracer(v, o)
-	for _, first := range openCalls(v) {
+	for _, first := range OpenCalls(v) {
 		waited = append(waited, v.Now()-first.Born())
 		if !facts.MayLackAnswers(v) {
 			t.call(first)
@@ -63,8 +65,8 @@ func ObserveOpen(v replay.View, o Observer) (waited []sm.Time) {
 	return waited
 }
 
-// openCalls returns the first attempts of the writes that wait for an answer, or for their retry.
-func openCalls(v replay.View) (all []*replay.Machine) {
+// OpenCalls returns the first attempts of the writes that wait for an answer, or for their retry.
+func OpenCalls(v replay.View) (all []*replay.Machine) {
 	for _, m := range v.Unfinished(catalog.Exec) {
 		if !facts.ProposesNothing(v, m) {
 			all = append(all, facts.FirstAttempt(v, m.Machine))
@@ -80,8 +82,8 @@ func openCalls(v replay.View) (all []*replay.Machine) {
 	return all
 }
 
-// onlyRead reports whether a machine is a statement of dqlite that wrote nothing.
-func onlyRead(v replay.View, exec *replay.Machine) bool {
+// OnlyRead reports whether a machine is a statement of dqlite that wrote nothing.
+func OnlyRead(v replay.View, exec *replay.Machine) bool {
 	return catalog.IsDqliteExec(exec.Kind().Model()) && v.Outcome(exec).Entry == nil
 }
 
@@ -200,7 +202,8 @@ func (t *tracer) tellAnswer(attempt replay.MachineView) {
 	}
 
 	first, took := facts.Elapsed(t.v, attempt)
-	a := Answered{At: first.Born() + took, Took: took, Retried: facts.IsRetried(attempt)}
+	answered, _, _ := attempt.Entered(attempt.State())
+	a := Answered{ID: attempt.ID(), Position: answered, At: first.Born() + took, Took: took, Retried: facts.IsRetried(attempt)}
 	if told != catalog.ToldOK {
 		a.Error = told
 	}

@@ -59,9 +59,9 @@ func RosterOf(ctx context.Context, v replay.View, span Span, top int) (r Roster,
 	return r, err
 }
 
-// openBefore returns the openCalls that began before a time.
+// openBefore returns the OpenCalls that began before a time.
 func openBefore(v replay.View, end sm.Time) []*replay.Machine {
-	return slices.DeleteFunc(openCalls(v), func(first *replay.Machine) bool { return first.Born() >= end })
+	return slices.DeleteFunc(OpenCalls(v), func(first *replay.Machine) bool { return first.Born() >= end })
 }
 
 // add adds the writes that end in a part, and those that are open after the last one.
@@ -69,7 +69,7 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 	all := r.Slowest
 	for event, exec := range facts.FinishedWrites(p.View, p.From) {
 		last := p.Of(exec)
-		if onlyRead(p.View, exec) || facts.IsRetried(last) {
+		if OnlyRead(p.View, exec) || facts.IsRetried(last) {
 			continue
 		}
 		first, took := facts.Elapsed(p.View, last)

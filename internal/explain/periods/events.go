@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -13,6 +14,7 @@ import (
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -22,7 +24,7 @@ type Kind string
 
 // The kinds of events, with what they have besides a Node.
 const (
-	Command    Kind = "command" // Text. The user has injected or ended a fault, changed the load, or asked for a change
+	Command    Kind = "command" // Text and Effect. The user has injected or ended a fault, changed the load, or asked for a change
 	Start      Kind = "start"
 	Stop       Kind = "stop"       // Led
 	Crash      Kind = "crash"      // Led, and a Text if raft has panicked
@@ -34,6 +36,7 @@ const (
 	Restore    Kind = "restore"    // Index, Writes and AtLeast
 	Truncation Kind = "truncation" // Index and Entries
 	Deadlock   Kind = "deadlock"   // Text is the follower
+	Failure    Kind = "failure"    // Text is the error that a transfer, a restore or a change of the members got
 	Violation  Kind = "violation"  // Text is the invariant
 )
 
@@ -43,6 +46,12 @@ type Event struct {
 	Kind Kind
 	Node string
 
+	Position  int      // in the run
+	Operation cond.Ref // zero if it has no machine
+	Lasts     bool     // it is a crash, a shutdown or a fault that stays until something ends it
+	Until     sm.Time  // when that happened, at least in part. It is At for other events
+
+	Effect      Effect
 	Text        string
 	Term, Index uint64
 	Entries     uint64
@@ -52,6 +61,8 @@ type Event struct {
 	AtLeast     bool           // a long run may have had more of them
 
 	isRoutine bool // it is a part of the cluster's first start
+	command   grammar.Command
+	rule      int // the number of the fault rule that it sets
 }
 
 // Origin says what kind of run a table is about.
@@ -70,11 +81,12 @@ type Log struct {
 	Events []Event // in order
 	Origin
 
-	next    int // the position at which it continues
-	isBegun bool
-	gaps    []latency.Span // without a leader, in order. The last one may last forever
-	leader  Event          // the newest
-	members string
+	next     int // the position at which it continues
+	isBegun  bool
+	gaps     []latency.Span // without a leader, in order. The last one may last forever
+	leader   Event          // the newest
+	firstLed sm.Time
+	members  string
 }
 
 // Fork returns a copy that continues on its own.
@@ -94,19 +106,20 @@ func (l *Log) Read(p window.Part) {
 	l.next = max(l.next, p.Events())
 
 	var found []Event
+	rules := sync.OnceValue(func() []uint32 { return facts.Rules(p.View) })
 	commands := p.Commands()
 	first, _ := slices.BinarySearch(commands, uint32(from))
 	for _, i := range commands[first:] {
 		if isListed(recorded.At(t, int(i))) {
-			e := t.Event(int(i))
-			found = append(found, Event{At: e.At, Kind: Command, Text: e.Text})
+			found = append(found, commandEvent(t, i, rules()))
 		}
 	}
 	for i := t.NextNotable(from-1, 1); i >= 0 && i < p.Events(); i = t.NextNotable(i, 1) {
 		found = l.appendNotable(found, t, i)
 	}
+	found = appendFailures(found, p.View, from)
 
-	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position)) })
 	for _, e := range found {
 		l.add(e)
 	}
@@ -140,6 +153,11 @@ func (l *Log) add(e Event) {
 	}
 
 	e.detach()
+	e.Until = e.At
+	if e.Lasts {
+		e.Until = facts.Forever
+	}
+	l.endFaults(e)
 	l.Events = append(l.Events, e)
 }
 
@@ -181,11 +199,11 @@ func isListed(c recorded.Command) bool {
 func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
 	for _, b := range t.BrokenAt(i) {
-		all = append(all, Event{At: raw.At, Kind: Violation, Text: b.Rule})
+		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule})
 	}
 
 	if m := t.At(i + 1).Machine(raw.Machine); m.Known() && facts.IsMove(raw.Type) {
-		e := Event{At: raw.At, Node: m.Node()}
+		e := Event{At: raw.At, Position: i, Node: m.Node(), Operation: m.Ref()}
 		if e.describe(then, m, i); e.Kind != "" {
 			all = append(all, e)
 		}
@@ -193,16 +211,33 @@ func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 
 	if now := leaderOf(then); now.Node != "" && (now.Term > l.leader.Term || now.Won && now.At > l.leader.At) {
 		now.isRoutine = l.leader.Node == ""
+		now.Position = i
+		if now.isRoutine {
+			l.firstLed = now.At
+		}
 		l.leader = now
 		all = append(all, now)
 	}
 	if now := membersOf(then); now != "" && now != l.members {
 		if l.members != "" {
-			all = append(all, Event{At: raw.At, Kind: Members, Text: now})
+			all = append(all, Event{At: raw.At, Position: i, Kind: Members, Text: now})
 		}
 		l.members = now
 	}
 	l.noteLeaderless(then)
+	return all
+}
+
+// appendFailures appends the requests of administrators that have got an error, from a position on.
+func appendFailures(all []Event, v replay.View, from int) []Event {
+	for _, kind := range [...]*sm.Kind{catalog.Transfer, catalog.ConfigChange, catalog.UserRestore} {
+		for event, m := range v.Finished(kind, from) {
+			request := v.Of(m)
+			if told := request.Text(catalog.AttrTold); told != "" && told != catalog.ToldOK {
+				all = append(all, Event{At: request.Since(), Position: event, Kind: Failure, Node: m.Node(), Operation: m.Ref(), Text: told})
+			}
+		}
+	}
 	return all
 }
 
@@ -239,11 +274,13 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	case isBirth:
 	case state == catalog.Crashed:
 		e.Kind = Crash
+		e.Lasts = true
 		if reason := then.Of(life.Machine).Text(catalog.AttrReason); catalog.ParseCrash(reason).IsPanic() {
 			e.Text = reason
 		}
 	case state == catalog.Stopped:
 		e.Kind = Stop
+		e.Lasts = true
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded
 	case e.Led && state != catalog.Leader:
@@ -294,31 +331,6 @@ func membersOf(v replay.View) string {
 	return text
 }
 
-// noteLeaderless begins or ends a time without a leader. A server that is not recorded may lead.
-func (l *Log) noteLeaderless(v replay.View) {
-	is := l.HasCauses && v.NewestLeader() == "" && !slices.ContainsFunc(v.Roster(), v.Unseen) && len(v.Nodes()) > 0
-	last := len(l.gaps) - 1
-	was := last >= 0 && l.gaps[last].To == facts.Forever
-	switch {
-	case is && !was:
-		l.gaps = append(l.gaps, latency.Span{From: v.Now(), To: facts.Forever})
-	case was && !is:
-		l.gaps[last].To = v.Now()
-	}
-}
-
-// leaderless returns for how much of a span no node led.
-func (l *Log) leaderless(span latency.Span) (sum sm.Time) {
-	first := sort.Search(len(l.gaps), func(i int) bool { return l.gaps[i].To > span.From })
-	for _, gap := range l.gaps[first:] {
-		if gap.From >= span.To {
-			break
-		}
-		sum += max(0, gap.Overlap(span))
-	}
-	return sum
-}
-
 // after returns the time of the first event after a moment, or facts.Forever.
 func (l *Log) after(at sm.Time) sm.Time {
 	next := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at })
@@ -326,6 +338,19 @@ func (l *Log) after(at sm.Time) sm.Time {
 		return facts.Forever
 	}
 	return l.Events[next].At
+}
+
+// around counts the events that share the time of an answer.
+func (l *Log) around(answer Sample) (earlier, later int) {
+	first := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= answer.At })
+	for i := first; i < len(l.Events) && l.Events[i].At == answer.At; i++ {
+		if l.Events[i].Position > answer.Position {
+			later++
+		} else {
+			earlier++
+		}
+	}
+	return earlier, later
 }
 
 // listed returns the events for a table that begins at a time, up to another one. The cluster's first start only matters

@@ -52,8 +52,14 @@ func (t *Table) JSON() JSON {
 		}
 		j.Periods = append(j.Periods, row)
 	}
-	for _, e := range t.Events {
-		j.Events = append(j.Events, EventJSON{e.At, e.Kind, e.Node, e.String()})
-	}
+	j.Events = EventsJSON(t.Events)
 	return j
+}
+
+// EventsJSON returns events as JSON.
+func EventsJSON(events []Event) (all []EventJSON) {
+	for _, e := range events {
+		all = append(all, EventJSON{e.At, e.Kind, e.Node, e.String()})
+	}
+	return all
 }

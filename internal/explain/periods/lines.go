@@ -21,7 +21,7 @@ type Line struct {
 func (t *Table) Lines(between int) (all []Line) {
 	rest := t.Events
 	until := func(end sm.Time) {
-		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && seconds(e.At) != seconds(end) })
+		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && Seconds(e.At) != Seconds(end) })
 		if n < 0 {
 			n = len(rest)
 		}
@@ -48,7 +48,7 @@ func eventLines(events []Event, most int, border sm.Time) (all []Line) {
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
-		if last >= 0 && seconds(all[last].At()) == seconds(e.At) && len(all[last].Events) < perLine {
+		if last >= 0 && Seconds(all[last].At()) == Seconds(e.At) && len(all[last].Events) < perLine {
 			all[last].Events = append(all[last].Events, e)
 		} else {
 			all = append(all, Line{Events: []Event{e}})
@@ -59,7 +59,7 @@ func eventLines(events []Event, most int, border sm.Time) (all []Line) {
 	}
 
 	rank := func(l Line) int {
-		if seconds(l.At()) == seconds(border) && !l.has(Violation) && !l.has(Restore) {
+		if Seconds(l.At()) == Seconds(border) && !l.has(Violation) && !l.has(Restore) {
 			return slices.Index(worstFirst, Deadlock)
 		}
 		worst := slices.MinFunc(l.Events, func(a, b Event) int { return slices.Index(worstFirst, a.Kind) - slices.Index(worstFirst, b.Kind) })
@@ -84,7 +84,7 @@ func (l Line) has(kind Kind) bool {
 }
 
 // When returns that in seconds.
-func (l Line) When() string { return seconds(l.At()) }
+func (l Line) When() string { return Seconds(l.At()) }
 
 // Text words a line of events.
 func (l Line) Text() string {

@@ -9,6 +9,7 @@ import (
 )
 
 // Period is a row of the table: what happened from its From on, and before its To. The last row also has what happened at its To.
+// An answer at the very time of an event belongs to the earlier row if it came before that event.
 type Period struct {
 	latency.Span
 	Counts
@@ -30,9 +31,10 @@ type Counts struct {
 
 	Reads, FailedReads int // by their final answer
 
-	// Behind has the most entries that each follower lacked when its leader stored some. The furthest behind comes first.
+	// Behind has the most entries that each follower lacked of its leader's. The furthest behind comes first.
 	Behind []Lag
 
+	Samples
 	took durations // of the OK
 }
 
@@ -40,6 +42,7 @@ type Counts struct {
 type ErrorCount struct {
 	Error  string `json:"error"` // as recorded; empty for all beyond the first errorsMax different ones
 	Writes int    `json:"writes"`
+	Final  int    `json:"-"` // those of them that were not retried
 }
 
 // errorsMax is how many errors a period tells apart. A store can put anything into its errors.
@@ -93,6 +96,7 @@ func (c *Counts) add(other *Counts) {
 	c.Twice += other.Twice
 	c.Reads += other.Reads
 	c.FailedReads += other.FailedReads
+	c.Samples.add(&other.Samples)
 	for _, e := range other.Errors {
 		c.addError(e)
 	}
@@ -111,8 +115,10 @@ func (c *Counts) addError(e ErrorCount) {
 	}
 	if i := slices.IndexFunc(c.Errors, isSame); i >= 0 {
 		c.Errors[i].Writes += e.Writes
+		c.Errors[i].Final += e.Final
 	} else {
-		c.Errors = append(c.Errors, ErrorCount{detached(e.Error), e.Writes})
+		e.Error = detached(e.Error)
+		c.Errors = append(c.Errors, e)
 	}
 }
 

@@ -185,35 +185,59 @@ func (p *pen) Waited(c latency.Cause, during latency.Span, writes int) {
 
 // Answered implements latency.Observer.
 func (p *pen) Answered(a latency.Answered) {
-	s, _ := p.at(a.At)
+	answer := Sample{ID: a.ID, Position: a.Position, At: a.At, Took: a.Took}
+	s := p.sliceOf(answer, a.Error == "")
 	switch {
 	case a.Error == "":
 		s.OK++
 		s.took.add(a.Took)
+		s.FirstOK.keepFirst(answer)
+		s.LastOK.keepLast(answer)
+		s.Slowest.keepSlowest(answer)
 	case a.Retried:
 		s.Retried++
+		s.addError(ErrorCount{Error: a.Error, Writes: 1})
 	default:
 		s.Failed++
+		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1})
+		s.FirstFailed.keepFirst(answer)
+		s.LastFailed.keepLast(answer)
+		s.Slowest.keepSlowest(answer)
 	}
-	if a.Error != "" {
-		s.addError(ErrorCount{a.Error, 1})
-	}
+
 	if a.Twice {
 		s.Twice++
+		s.FirstTwice.keepFirst(answer)
 	}
+}
+
+// sliceOf returns the slice of an answer. If events share its time, their order decides. An answer between two of them has no slice
+// of its own. Then a success counts before the later one, and an error after the earlier one.
+func (p *pen) sliceOf(answer Sample, isOK bool) *slice {
+	s, offset := p.at(answer.At)
+	if offset > 0 {
+		return s
+	}
+
+	earlier, later := p.log.around(answer)
+	if later > 0 && (isOK || earlier == 0) {
+		s, _ = p.at(answer.At - 1)
+	}
+	return s
 }
 
 // ReadOthers adds what is no write: the reads and the followers' lag, from a position to the end of a view.
 func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
 	p := &pen{sheet: s, log: log}
-	for _, m := range v.Finished(catalog.Read, from) {
+	for event, m := range v.Finished(catalog.Read, from) {
 		read := v.Of(m)
+		answer := Sample{ID: m.ID(), Position: event, At: read.Since(), Took: read.Since() - read.Born()}
 		if told := read.Text(catalog.AttrTold); told == catalog.ToldOK {
-			in, _ := p.at(read.Since())
-			in.Reads++
+			p.sliceOf(answer, true).Reads++
 		} else if told != "" && !facts.IsRetried(read) {
-			in, _ := p.at(read.Since())
+			in := p.sliceOf(answer, false)
 			in.FailedReads++
+			in.FirstFailedRead.keepFirst(answer)
 		}
 	}
 
@@ -226,23 +250,6 @@ func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
 			p.addLags(facts.AfterInstant(v, event), disk.Node())
 		}
 	}
+	p.addLastingLags(v, from)
 	s.active, s.isInUse = active, isInUse // a leader also stores entries of its own
-}
-
-// addLags measures the followers of a leader that has just stored entries. Only then can they fall further behind.
-func (p *pen) addLags(v replay.View, leader string) {
-	if v.NewestLeader() != leader || facts.MayLackAnswers(v) { // a follower may have stored its entries in the lost events
-		return
-	}
-	for _, node := range v.Nodes() {
-		n := v.Node(node)
-		isUnknown := n.Unseen || n.Last == 0 && v.Timeline().Joined()
-		if node == leader || isUnknown || v.Suffrage(node) == replay.Outside {
-			continue
-		}
-		if entries := facts.LagOf(v, leader, node).Entries(); entries > 0 {
-			in, _ := p.at(v.Now())
-			in.addLag(Lag{node, int(entries)})
-		}
-	}
 }

@@ -2,6 +2,7 @@ package periods
 
 import (
 	"slices"
+	"sort"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/sm"
@@ -13,7 +14,7 @@ type Table struct {
 	Events  []Event  // in order, also those before the first period and after the last
 	Origin
 
-	usual sm.Time // see Sheet.Table
+	usual sm.Time // see usualTime
 }
 
 // Table divides a span into at most some periods, and idle ones. The span must not begin within a slice that has anything before it, and
@@ -27,8 +28,7 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 
 	parts := s.Parts(log, span)
 	parts[len(parts)-1].Open = s.Open
-	whole := Join(parts...)
-	t.usual = whole.took.nth(whole.OK / 10) // most writes may be slow, and the very fastest can be odd
+	t.usual = t.usualTime(parts)
 	for _, r := range t.divide(parts, periods) {
 		for _, row := range withoutSilence(parts[r.first:r.end]) {
 			p := Join(row...)
@@ -37,6 +37,23 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 		}
 	}
 	return t
+}
+
+// usualTime returns how long a healthy write takes. Fewer members answer sooner, and that does not make the time before them slow.
+func (t *Table) usualTime(parts []Period) (usual sm.Time) {
+	ends := []int{len(parts)}
+	for _, e := range t.Events {
+		if e.Kind == Members {
+			ends = append(ends, sort.Search(len(parts), func(i int) bool { return parts[i].From >= e.At }))
+			break
+		}
+	}
+
+	for _, end := range ends {
+		sum := Join(parts[:end]...)
+		usual = max(usual, sum.took.nth(sum.OK/10)) // most writes may be slow, and the very fastest can be odd
+	}
+	return usual
 }
 
 // withoutSilence splits off the ends of a row in which nothing happened, if they are most of it. A few writes are too
@@ -144,7 +161,7 @@ func (t *Table) Worst() (worst []*Period) {
 	var slowest, failing *Period
 	for i := range t.Periods {
 		p := &t.Periods[i]
-		if p.Slow && (slowest == nil || t.harm(p) > t.harm(slowest)) {
+		if p.Slow && (slowest == nil || t.Harm(p) > t.Harm(slowest)) {
 			slowest = p
 		}
 		if p.Failed > 0 && (failing == nil || p.Failed > failing.Failed) {
@@ -176,9 +193,45 @@ func (t *Table) HasTrouble() bool {
 	return isUndone || len(t.Worst()) > 0
 }
 
-// harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes
+// Harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes
 // while those are slow, so the sum of the waits would make light of that.
-func (t *Table) harm(p *Period) float64 {
+func (t *Table) Harm(p *Period) float64 {
 	waited := shapeOf(p).perWrite()
 	return float64(p.Took()) * float64(max(waited-t.usual, waited/10)) // even the usual time can be slow
+}
+
+// Busiest returns the period with the most successes, or nil if no client has done anything.
+func (t *Table) Busiest() (busiest *Period) {
+	for i := range t.Periods {
+		if p := &t.Periods[i]; !p.IsIdle() && (busiest == nil || p.OK > busiest.OK) {
+			busiest = p
+		}
+	}
+	return busiest
+}
+
+// LagMin is how long a follower must lag for a summary to say so.
+const LagMin sm.Time = 1e9
+
+// Streaks joins the neighboring periods that pass a test, and are alike. If areAlike is nil, all are.
+func (t *Table) Streaks(test func(*Period) bool, areAlike func(a, b *Period) bool) (all []Period) {
+	var before *Period
+	for i := range t.Periods {
+		p := &t.Periods[i]
+		if !test(p) {
+			before = nil
+			continue
+		}
+
+		if before != nil && (areAlike == nil || areAlike(before, p)) {
+			last := &all[len(all)-1]
+			isSlow := last.Slow || p.Slow
+			*last = Join(*last, *p)
+			last.Slow = isSlow
+		} else {
+			all = append(all, *p)
+		}
+		before = p
+	}
+	return all
 }

@@ -25,7 +25,7 @@ type Share struct {
 // Name returns the share as a noun: "n1's disk", "the network to n1 or n3".
 func (s Share) Name() string {
 	if len(s.Nodes) == 1 {
-		return human.Clean(latency.Cause{Resource: s.Resource, Node: s.Nodes[0]}.Name())
+		return human.Clean(latency.Cause{Resource: s.Resource, Node: s.Nodes[0]}.Awaited())
 	}
 	return human.Clean(s.Resource.NameOnAny(s.Nodes))
 }
@@ -73,7 +73,7 @@ type Cells struct {
 
 // CellsOf words a period of the table. Only a slow one names its waits.
 func (t *Table) CellsOf(p *Period) Cells {
-	c := Cells{When: seconds(p.From) + "–" + seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
+	c := Cells{When: Seconds(p.From) + "–" + Seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
 	c.InFlight = inFlight(p)
 	c.Retried = human.Thousands(p.Retried)
 	c.Reads = human.Thousands(p.Reads)
@@ -119,26 +119,34 @@ func behindText(all []Lag) string {
 	return human.Clean(text)
 }
 
+// SharesText lists the Shares for a sentence: "n1's disk (80 %) and a leader (20 %)".
+func (p *Period) SharesText() string { return sharesText(p, " (", " %)", " and ") }
+
 func sharesText(p *Period, before, after, between string) string {
 	var all []string
 	for _, s := range p.Shares() {
-		all = append(all, strings.TrimPrefix(s.Name(), "waiting for ")+before+strconv.Itoa(s.Percent)+after)
+		all = append(all, s.Name()+before+strconv.Itoa(s.Percent)+after)
 	}
 	return strings.Join(all, between)
 }
 
 // errorsText has the most frequent error, and the writes that were applied more than once.
 func errorsText(p *Period) string {
-	const errorMax = 40 // characters
 	var all []string
 	if len(p.Errors) > 0 && p.Errors[0].Error != "" {
 		most := p.Errors[0]
-		all = append(all, fmt.Sprintf("%s got %q", human.Thousands(most.Writes), human.Clip(catalog.ShortError(most.Error), errorMax)))
+		all = append(all, human.Thousands(most.Writes)+" got "+Quote(most.Error))
 	}
 	if p.Twice > 0 {
 		all = append(all, human.Thousands(p.Twice)+" applied twice or more")
 	}
 	return human.Clean(strings.Join(all, "; "))
+}
+
+// Quote returns an error in quotes, and cuts a long one.
+func Quote(err string) string {
+	const errorMax = 48 // characters
+	return strconv.Quote(human.Clip(catalog.ShortError(err), errorMax))
 }
 
 func inFlight(p *Period) string {
@@ -148,14 +156,14 @@ func inFlight(p *Period) string {
 	return human.Thousands(int(math.Round(p.InFlight())))
 }
 
-// seconds returns a time of the run without its unit.
-func seconds(at sm.Time) string { return strings.TrimSuffix(human.Rounded(at, 3), " s") }
+// Seconds returns a time of the run without its unit.
+func Seconds(at sm.Time) string { return strings.TrimSuffix(human.Rounded(at, 3), " s") }
 
 // Headline restates the worst periods, or else the busiest one. Only acknowledged writes that were undone are worse, so they come first.
 // It returns no sentence if no client has done anything.
 func (t *Table) Headline() (sentences []string) {
 	if e, ok := t.Undoing(); ok {
-		sentences = append(sentences, "At "+seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
+		sentences = append(sentences, "At "+Seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
 	}
 	worst := t.Worst()
 	for _, p := range worst {
@@ -179,11 +187,16 @@ func (t *Table) Headline() (sentences []string) {
 
 // Sentence restates a period: "From 2.415 to 3.415 s, no write succeeded. Writes waited for n1's disk (100 %)."
 func (t *Table) Sentence(p *Period) string {
-	return "From " + seconds(p.From) + " to " + seconds(p.To) + " s, " + t.Clauses(p)
+	return "From " + Seconds(p.From) + " to " + Seconds(p.To) + " s, " + t.Clauses(p)
 }
 
 // LagSentence restates a period that Lags: "From 2.415 to 3.415 s, n3 was up to 80 entries behind."
 func (p *Period) LagSentence() string {
+	return "From " + Seconds(p.From) + " to " + Seconds(p.To) + " s, " + p.LagClause() + "."
+}
+
+// LagClause is LagSentence without the time.
+func (p *Period) LagClause() string {
 	furthest := p.Behind[0]
 	text := furthest.Node + " was up to " + human.Count(furthest.Entries, "entry") + " behind"
 	for _, lag := range p.Behind[1:] {
@@ -193,7 +206,7 @@ func (p *Period) LagSentence() string {
 			text += ", and " + lag.Node + " up to " + human.Thousands(lag.Entries)
 		}
 	}
-	return "From " + seconds(p.From) + " to " + seconds(p.To) + " s, " + human.Clean(text) + "."
+	return human.Clean(text)
 }
 
 // Clauses is Sentence without the time, for a view that says it in another way. It begins without a capital.
@@ -209,7 +222,7 @@ func (t *Table) Clauses(p *Period) string {
 
 	// Writes that are refused at once only wait for the code that refuses them.
 	isRefusal := p.Failed+p.Retried > 0 && !p.Slow
-	if waits := sharesText(p, " (", " %)", " and "); waits != "" && t.HasCauses && !isRefusal {
+	if waits := p.SharesText(); waits != "" && t.HasCauses && !isRefusal {
 		text += ". Writes waited for " + waits
 	}
 	return text + "."
@@ -247,9 +260,28 @@ func answersClause(p *Period) string {
 // String words an event, without a period.
 func (e Event) String() string { return human.Clean(e.words()) }
 
-func (e Event) words() string {
+// Detail returns the reason of a step-down, or else the Text. It can be empty.
+func (e Event) Detail() string {
 	const textMax = 120 // characters
-	who, text := e.Node, human.Clip(e.Text, textMax)
+	if e.Kind == StepDown {
+		return narrate.WhySteppedDown(e.Why)
+	}
+	return human.Clip(e.Text, textMax)
+}
+
+// Request names what has failed in a Failure.
+func (e Event) Request() string {
+	switch e.Operation.Kind {
+	case catalog.Transfer.Name():
+		return e.Node + "'s leadership transfer"
+	case catalog.UserRestore.Name():
+		return "the restore on " + e.Node
+	}
+	return "a membership change on " + e.Node
+}
+
+func (e Event) words() string {
+	who, text := e.Node, e.Detail()
 	if e.Led {
 		who = "the leader " + e.Node
 	}
@@ -270,7 +302,7 @@ func (e Event) words() string {
 		}
 		return fmt.Sprintf("%s is seen to lead term %d", who, e.Term)
 	case StepDown:
-		return e.Node + " steps down" + narrate.Around(": ", narrate.WhySteppedDown(e.Why), "")
+		return e.Node + " steps down" + narrate.Around(": ", text, "")
 	case Members:
 		return "the members are now " + text
 	case Install:
@@ -279,6 +311,8 @@ func (e Event) words() string {
 		return fmt.Sprintf("%s restores a backup of entry %d, which undoes %s", who, e.Index, e.undone())
 	case Truncation:
 		return who + " has removed " + narrate.Entries(e.Index, e.Index+e.Entries-1)
+	case Failure:
+		return e.Request() + " fails with " + Quote(e.Text)
 	case Deadlock:
 		return who + "'s replication to " + text + " deadlocks"
 	}

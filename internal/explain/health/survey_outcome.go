@@ -1,0 +1,112 @@
+package health
+
+import (
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
+)
+
+// outcomeAt returns the outcome after the last part, which has this view.
+func (s *Survey) outcomeAt(v replay.View) outcome.Outcome {
+	run := outcome.Run{Table: s.Table(PeriodsMax), Episodes: s.sheet.Episodes(&s.log, s.span), Summary: &s.Writes, Calls: &s.calls}
+	for _, f := range s.Findings {
+		if f.Kind == Bug && len(run.Wrong) > 0 { // it follows the violation that it explains
+			run.Wrong[0].Remarks = append(run.Wrong[0].Remarks, f.Text)
+		} else {
+			run.Wrong = append(run.Wrong, s.itemOf(v, f))
+		}
+	}
+	return outcome.Of(run)
+}
+
+// itemOf gives a finding its moment and its operation.
+func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
+	end := stuck.End(v)
+	x := outcome.Item{Kind: outcome.Stuck, Span: latency.Span{From: s.At, To: s.At}, Open: true, Finding: f.Text}
+	x.Events = end.Events()
+
+	switch f.Kind {
+	case Violation:
+		return s.violation(v)
+	case WrongData:
+		x.Kind = outcome.WrongData
+		for _, node := range v.Roster() {
+			if d, ok := v.Diverged(node); ok && x.Operation.ID == 0 {
+				x.Operation = cond.Ref{Form: cond.ByID, Kind: catalog.Entry.Name(), ID: uint64(d.Entry)}
+			}
+		}
+	case Undecided:
+		x.Kind = outcome.Undecided
+	case Stuck:
+		x.From = f.Stuck.Since
+		x.Count = f.Stuck.Count
+		x.Operation = refOf(operationOf(end, f.Stuck))
+	case Overdue:
+		if oldest := oldestWrite(end); oldest != nil {
+			x.From = oldest.Born()
+			x.Operation = oldest.Ref()
+		}
+	}
+	return x
+}
+
+// violation returns the item for the first violation.
+func (s *Survey) violation(v replay.View) outcome.Item {
+	first := s.Violations[0]
+	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
+	x.Finding = narrate.Sentence(v, narrate.Violation(first))
+	x.Place = s.violated
+	if x.Count > 1 {
+		x.Remarks = []string{"raftscope check has the other violations."}
+	}
+	return x
+}
+
+// locateViolation notes the place of the first violation, in the first part that knows it. A later part may lack its machines.
+func (s *Survey) locateViolation(v replay.View) {
+	if s.violated.Events > 0 {
+		return
+	}
+	broken := v.BrokenRules()
+	if len(broken) == 0 {
+		return
+	}
+
+	t := v.Timeline()
+	s.violated.Events = min(max(t.AtSeq(broken[0].Seq).Events(), t.AtTime(broken[0].At).Events()), v.Events())
+	if machines := broken[0].Machines; len(machines) > 0 {
+		s.violated.Operation = refOf(t.Machine(machines[0]))
+	}
+}
+
+// operationOf returns the machine that shows what is stuck, or nil.
+func operationOf(v replay.View, x stuck.Item) *replay.Machine {
+	switch {
+	case x.Cause.Operation != nil:
+		return x.Cause.Operation
+	case x.Kind == stuck.Writes:
+		return oldestWrite(v)
+	case x.Kind == stuck.Elections:
+		return v.Newest(catalog.Election, "").Machine
+	}
+	return v.Newest(catalog.Node, x.Node).Machine
+}
+
+// oldestWrite returns the oldest write without an answer, or nil.
+func oldestWrite(v replay.View) *replay.Machine {
+	if open := v.Unfinished(catalog.Exec); len(open) > 0 {
+		return open[0].Machine
+	}
+	return nil
+}
+
+func refOf(m *replay.Machine) cond.Ref {
+	if m == nil {
+		return cond.Ref{}
+	}
+	return m.Ref()
+}

@@ -1,0 +1,139 @@
+package outcome
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Handful is up to how many writes an outcome names.
+const Handful = 8
+
+// Calls reads what sums cannot say about a run: its few writes, those that were lost after their answer, and stale reads.
+// The zero value is ready. A copy continues on its own.
+type Calls struct {
+	isBegun bool
+	from    int
+	first   []cond.Ref // of the first writes, up to one more than a handful
+	stale   tally
+
+	// These are complete after the last part.
+	few       []Write
+	lost      tally
+	oldest    cond.Ref // of the writes that still wait
+	end       sm.Time
+	events    int
+	isPartial bool
+}
+
+// tally counts some calls.
+type tally struct {
+	count       int
+	first, last periods.Sample
+}
+
+func (t *tally) add(call replay.MachineView) {
+	answered, _, _ := call.Entered(call.State())
+	t.last = periods.Sample{ID: call.ID(), Position: answered, At: call.Since()}
+	if t.count == 0 {
+		t.first = t.last
+	}
+	t.count++
+}
+
+// Add adds the next part. It fails like window.Scan.
+func (c *Calls) Add(ctx context.Context, p window.Part) error {
+	if !c.isBegun {
+		c.isBegun = true
+		c.from = p.From
+	}
+	for _, exec := range facts.FinishedWrites(p.View, p.From) {
+		if len(c.first) > Handful {
+			break
+		}
+		if !facts.IsRetried(p.Of(exec)) && !latency.OnlyRead(p.View, exec) {
+			c.note(facts.FirstAttempt(p.View, exec))
+		}
+	}
+	for _, read := range p.Finished(catalog.Read, p.From) {
+		if facts.IsStale(p.View, p.Of(read)) {
+			c.stale.add(p.Of(read))
+		}
+	}
+
+	if !p.Last {
+		return nil
+	}
+	return c.finish(ctx, p.View)
+}
+
+func (c *Calls) note(first *replay.Machine) {
+	if len(c.first) <= Handful {
+		c.first = append(slices.Clip(c.first), first.Ref())
+	}
+}
+
+func (c *Calls) finish(ctx context.Context, end replay.View) error {
+	c.end = end.Now()
+	c.events = end.Events()
+	c.isPartial = end.Missing() > 0 || end.Timeline().Partial()
+
+	for _, first := range latency.OpenCalls(end) {
+		c.note(first)
+		if c.oldest.ID == 0 || uint64(first.ID()) < c.oldest.ID {
+			c.oldest = first.Ref()
+		}
+	}
+
+	if len(c.first) <= Handful {
+		inOrder := slices.SortedFunc(slices.Values(c.first), func(a, b cond.Ref) int { return cmp.Compare(a.ID, b.ID) })
+		err := window.VisitMachines(ctx, end, inOrder, func(v replay.View, first *replay.Machine) {
+			c.few = append(c.few, writeOf(v, first))
+		})
+		if err != nil {
+			return err
+		}
+	}
+
+	if !mayHaveLost(end) {
+		return nil
+	}
+	return facts.EachFinal(ctx, end, c.from, acknowledged, func(v replay.View, write *replay.Machine) {
+		if v.Outcome(write).IsGone() {
+			c.lost.add(v.Of(write))
+		}
+	})
+}
+
+// mayHaveLost reports whether it is worth reading a run again. Most edits of a node's files lose nothing. One that does breaks
+// an invariant as soon as there is a leader, and until then the lost writes are the newest.
+func mayHaveLost(end replay.View) bool {
+	if !facts.MayUnsettle(end) {
+		return false
+	}
+
+	isSafety := func(broken rules.Violation) bool { return !rules.IsLiveness(broken.Rule) }
+	isGone := func(write *replay.Machine) bool { return end.Outcome(write).IsGone() }
+	return end.Newest(catalog.UserRestore, "").Known() || end.NewestLeader() == "" ||
+		slices.ContainsFunc(end.BrokenRules(), isSafety) || slices.ContainsFunc(acknowledged(window.OnlyPart(end)), isGone)
+}
+
+// acknowledged returns the writes that were told ok in a part, in that order.
+func acknowledged(p window.Part) (all []*replay.Machine) {
+	for _, exec := range facts.FinishedWrites(p.View, p.From) {
+		if p.Of(exec).Text(catalog.AttrTold) == catalog.ToldOK {
+			all = append(all, exec)
+		}
+	}
+	return all
+}

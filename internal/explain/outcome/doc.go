@@ -1,0 +1,14 @@
+// Package outcome says what happened in a run, the worst first. Every summary begins with it:
+//
+//	No write succeeded for 2.49 s, from 3.039 to 5.532 s, after the crash of the leader n2 and n3. Clients got "node is down".
+//
+// [Of] builds it from the sums of package periods, before any table is fitted to a screen. It only has values.
+//
+// # Rules
+//
+//  1. Items are ordered by harm: see the kinds.
+//  2. An item quotes events of the table. Choosing them is a heuristic, see quotes.go. So they are worded with "after" and
+//     with their times, never with "because". Only a step-down has a cause, which its own events show.
+//  3. A group is counted. If its members differ, the words say "mostly" or give a count.
+//  4. A run with a handful of writes names them, and has no medians or percentages.
+package outcome

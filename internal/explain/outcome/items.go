@@ -1,0 +1,162 @@
+package outcome
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// placeOf returns the moment right after the answer to a call. Without one, it returns the oldest write that waits at the end.
+func (r *Run) placeOf(kind *sm.Kind, s periods.Sample) Place {
+	if !s.Exists() {
+		return Place{r.Calls.events, r.Calls.oldest}
+	}
+	return Place{s.Position + 1, cond.Ref{Form: cond.ByID, Kind: kind.Name(), ID: uint64(s.ID)}}
+}
+
+// summed returns the stalls, the failures and the slow times of a run with many writes.
+func (r *Run) summed() (all []Item) {
+	stalls := slices.DeleteFunc(slices.Clone(r.Episodes.Stalls), r.isBetweenBatches)
+	for _, p := range stalls {
+		all = append(all, r.stall(p))
+	}
+
+	for _, p := range r.Episodes.Failures {
+		x := Item{Kind: Failed, Span: p.Span, Count: p.Failed, Period: p, weight: float64(p.Failed)}
+		x.Place = r.placeOf(catalog.Exec, p.FirstFailed)
+		x.onset = p.From - p.FirstFailed.Took
+		all = append(all, x)
+	}
+
+	isSlow := func(p *periods.Period) bool { return p.Slow && !r.restates(p, stalls) }
+	haveOneCause := func(a, b *periods.Period) bool { return a.Waits[0].Resource == b.Waits[0].Resource }
+	for _, p := range r.Table.Streaks(isSlow, haveOneCause) {
+		x := Item{Kind: Slow, Span: p.Span, Open: p.To == r.Calls.end, Count: p.OK, Period: p, onset: p.From, weight: r.Table.Harm(&p)}
+		x.Place = r.placeOf(catalog.Exec, r.slowestOf(&p))
+		x.isTail = !r.Table.IsSlow(p.Median())
+		all = append(all, x)
+	}
+
+	if !r.Table.HasCauses {
+		for i := range all {
+			all[i].Period.Waits = nil
+		}
+	}
+	return all
+}
+
+func (r *Run) stall(p periods.Period) Item {
+	x := Item{Kind: Stall, Span: p.Span, Open: p.To == r.Calls.end, Period: p, onset: p.From, weight: float64(p.Took())}
+	x.isPartial = r.Calls.isPartial
+
+	shows := p.Slowest
+	if x.Open && r.Calls.oldest.ID != 0 {
+		shows = periods.Sample{}
+	} else if p.Failed > 0 && !r.Table.IsSlow(shows.Took) {
+		shows = p.FirstFailed
+	}
+	x.Place = r.placeOf(catalog.Exec, shows)
+	return x
+}
+
+// slowestOf returns the slowest write that waited in a period. It can have its answer in the next row.
+func (r *Run) slowestOf(p *periods.Period) periods.Sample {
+	for i := range r.Table.Periods {
+		later := r.Table.Periods[i].Slowest
+		if later.At >= p.To && later.At-later.Took < p.To && later.Took > p.Slowest.Took {
+			return later
+		}
+	}
+	return p.Slowest
+}
+
+// isBetweenBatches reports whether a stall is one of many in a row of slow writes. A very slow disk answers them in bursts.
+func (r *Run) isBetweenBatches(stall periods.Period) bool {
+	const many = 3
+	isIn := func(row *periods.Period, p periods.Period) bool { return row.Overlap(p.Span) > p.Took()/2 }
+	for i := range r.Table.Periods {
+		row := &r.Table.Periods[i]
+		if !row.Slow || row.IsStall() || !isIn(row, stall) {
+			continue
+		}
+
+		alike := 0
+		for _, other := range r.Episodes.Stalls {
+			if isIn(row, other) && other.Took() > stall.Took()/3 {
+				alike++
+			}
+		}
+		return alike >= many && stall.Failed+stall.Retried == 0
+	}
+	return false
+}
+
+// restates reports whether a slow row would only tell of stalls again, or of the writes that they have delayed.
+func (r *Run) restates(row *periods.Period, stalls []periods.Period) bool {
+	var stalled sm.Time
+	for _, stall := range stalls {
+		stalled += max(0, row.Overlap(stall.Span))
+		if isDraining := row.From >= stall.From && row.To <= stall.To+periods.StallMin; isDraining {
+			return true
+		}
+	}
+	return stalled > row.Took()/2 || stalled > 0 && !r.Table.IsSlow(row.Median())
+}
+
+// lost returns the item for the acknowledged writes that were lost. Its time is that of the first event that shows a loss.
+func (r *Run) lost() []Item {
+	lost := r.Calls.lost
+	if lost.count == 0 {
+		return nil
+	}
+
+	at := r.Calls.end
+	showsLoss := func(e periods.Event) bool {
+		return e.At >= lost.last.At && (e.Kind == periods.Restore || e.Kind == periods.Violation)
+	}
+	if i := slices.IndexFunc(r.Table.Events, showsLoss); i >= 0 {
+		at = r.Table.Events[i].At
+	}
+
+	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, onset: lost.last.At}
+	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.first).Operation}
+	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
+	x.Writes = r.writesWhere(func(w Write) bool { return w.IsLost })
+	return []Item{x}
+}
+
+// oddities returns the items that the answers to writes do not show.
+func (r *Run) oddities() (all []Item) {
+	add := func(kind Kind, count int, of *sm.Kind, first periods.Sample) {
+		if count > 0 {
+			span := latency.Span{From: first.At, To: first.At}
+			all = append(all, Item{Kind: kind, Span: span, Count: count, Place: r.placeOf(of, first), onset: first.At - first.Took})
+		}
+	}
+
+	whole := periods.Join(r.Table.Periods...)
+	add(Twice, whole.Twice, catalog.Exec, whole.FirstTwice)
+	if whole.Twice > 0 {
+		all[0].Writes = r.writesWhere(func(w Write) bool { return w.IsTwice })
+	}
+	add(FailedReads, whole.FailedReads, catalog.Read, whole.FirstFailedRead)
+	add(StaleReads, r.Calls.stale.count, catalog.Read, r.Calls.stale.first)
+	if r.Calls.stale.count > 0 {
+		all[len(all)-1].To = r.Calls.stale.last.At
+	}
+
+	for _, p := range r.Table.Streaks((*periods.Period).Lags, nil) {
+		isStuck := func(x Item) bool { return x.Kind == Stuck && x.From < p.To }
+		if p.Took() < periods.LagMin || slices.ContainsFunc(r.Wrong, isStuck) {
+			continue
+		}
+		x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, onset: p.From, weight: float64(p.Behind[0].Entries)}
+		x.Place = r.placeOf(catalog.Exec, p.LastOK)
+		all = append(all, x)
+	}
+	return all
+}

@@ -1,0 +1,40 @@
+package outcome
+
+import (
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+)
+
+// JSON is an outcome as JSON. Fields never change their meaning, but there can be new ones.
+type JSON struct {
+	Text   string     `json:"text"` // what a summary begins with
+	Writes Counts     `json:"writes"`
+	Items  []ItemJSON `json:"items"`
+}
+
+// ItemJSON is an Item.
+type ItemJSON struct {
+	Kind Kind `json:"kind"`
+	latency.Span
+	Open      bool                `json:"open,omitempty"`
+	Count     int                 `json:"count,omitempty"`
+	Operation string              `json:"operation,omitempty"`
+	After     []periods.EventJSON `json:"after,omitempty"`
+	During    []periods.EventJSON `json:"during,omitempty"`
+	Text      string              `json:"text"`
+}
+
+// JSON returns all items.
+func (o *Outcome) JSON() JSON {
+	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}}
+	for _, x := range o.Items {
+		item := ItemJSON{Kind: x.Kind, Span: x.Span, Open: x.Open, Count: x.Count, Text: x.Text()}
+		item.After = periods.EventsJSON(x.After)
+		item.During = periods.EventsJSON(x.During)
+		if x.Operation.ID != 0 {
+			item.Operation = x.Operation.String()
+		}
+		j.Items = append(j.Items, item)
+	}
+	return j
+}

@@ -1,0 +1,107 @@
+package outcome
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
+)
+
+// nounsOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
+func nounsOf(events []periods.Event) string {
+	const nounsMax = 3
+	groups := grouped(events)
+	older := 0
+	for len(groups) > nounsMax {
+		older += len(groups[0])
+		groups = groups[1:]
+	}
+
+	var all []string
+	if older > 0 {
+		all = append(all, human.Count(older, "other event"))
+	}
+	for _, alike := range groups {
+		all = append(all, nounOf(alike))
+	}
+	return human.JoinAnd(all)
+}
+
+func nounOf(alike []periods.Event) string {
+	const commandMax = 60
+	switch e := alike[0]; e.Kind {
+	case periods.Crash:
+		return "the crash of " + nodesOf(alike)
+	case periods.Stop:
+		return "the shutdown of " + nodesOf(alike)
+	default:
+		return `"` + human.Clip(e.Text, commandMax) + `"`
+	}
+}
+
+// nodesOf lists the nodes of some events. A leader comes last, so that its title cannot seem to cover the others.
+func nodesOf(events []periods.Event) string {
+	var followers, leaders []string
+	for _, e := range events {
+		if e.Led {
+			leaders = append(leaders, "the leader "+e.Node)
+		} else {
+			followers = append(followers, e.Node)
+		}
+	}
+
+	slices.Sort(followers)
+	slices.Sort(leaders)
+	return human.JoinAnd(slices.Compact(append(followers, leaders...)))
+}
+
+// sentencesOf words the events that say most, in their order, and adds them to those that are told.
+func sentencesOf(events []periods.Event, earlier *told) (all []string) {
+	const sentencesMax = 2
+	rank := func(alike []periods.Event) int {
+		return slices.Index([]periods.Kind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
+	}
+	groups := grouped(events)
+	slices.SortStableFunc(groups, func(a, b []periods.Event) int { return rank(a) - rank(b) })
+	groups = groups[:min(len(groups), sentencesMax)]
+	slices.SortFunc(groups, func(a, b []periods.Event) int { return cmp.Compare(a[0].Position, b[0].Position) })
+
+	for _, alike := range groups {
+		all = append(all, sentenceOf(alike))
+		earlier.add(alike...)
+	}
+	return all
+}
+
+// sentenceOf words the first of some events that are alike, and counts the others.
+func sentenceOf(alike []periods.Event) string {
+	e := alike[0]
+	first := alike[:1]
+	if isPlain(e) {
+		first = slices.DeleteFunc(slices.Clone(alike), func(other periods.Event) bool { return other.At != e.At })
+	}
+
+	var clause string
+	switch e.Kind {
+	case periods.Crash:
+		clause = nodesOf(first) + " crashed" + narrate.Around(": ", e.Detail(), "")
+	case periods.Stop:
+		clause = nodesOf(first) + " shut down"
+	case periods.StepDown:
+		clause = e.Node + " stepped down" + narrate.Around(": ", e.Detail(), "")
+	case periods.Deadlock:
+		clause = e.Node + "'s replication to " + e.Text + " deadlocked"
+	case periods.Failure:
+		clause = e.Request() + " failed with " + periods.Quote(e.Text)
+	default:
+		clause = nounOf(alike) + " followed"
+	}
+
+	text := human.Sentence("At " + moment(e.At) + ", " + clause)
+	if more := len(alike) - len(first); more > 0 {
+		text += " " + human.Thousands(more) + " more like that followed."
+	}
+	return text
+}

@@ -1,0 +1,215 @@
+package outcome
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
+	"raftscope/sm"
+)
+
+// Harm says what an item is, without what led to it. It is safe to print.
+func (x Item) Harm() string { return human.Sentence(human.Clean(x.harm())) }
+
+// Text says all about an item in sentences, and begins like Harm.
+func (x Item) Text() string { return x.text(new(told)) }
+
+// text leaves out the events that are told already, and adds its own to them.
+func (x Item) text(earlier *told) string {
+	// Half of a list would stand for all of it.
+	plain := slices.DeleteFunc(slices.Clone(x.After), func(e periods.Event) bool { return !isPlain(e) })
+	after := ""
+	if len(earlier.without(plain)) > 0 {
+		after = nounsOf(plain)
+	}
+	earlier.add(plain...)
+
+	sentences := []string{x.opening(after)}
+	if x.Kind != Other {
+		sentences = append(sentences, sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)...)
+	}
+	sentences = append(sentences, x.details()...)
+	return human.Clean(narrate.JoinSentences(append(sentences, x.Remarks...)...))
+}
+
+// opening returns the harm, with the nouns of what came before it.
+func (x Item) opening(after string) string {
+	switch {
+	case after == "":
+		return x.Harm()
+	case x.Kind == Stuck:
+		return x.Harm() + " That began after " + after + "."
+	case x.Finding != "" || x.Kind == Other:
+		return x.Harm() + " That came after " + after + "."
+	}
+	return x.harm() + ", after " + after + "."
+}
+
+func (x Item) harm() string {
+	switch x.Kind {
+	case Lost:
+		if len(x.Writes) > 0 {
+			return names(x.Writes) + was(x.Count) + " acknowledged and then lost"
+		}
+		return human.Count(x.Count, "acknowledged write") + was(x.Count) + " lost"
+	case Stall:
+		return x.stall()
+	case Failed:
+		return x.failed()
+	case Slow:
+		return x.slow()
+	case Twice:
+		if len(x.Writes) > 0 {
+			return names(x.Writes) + was(len(x.Writes)) + " retried and applied more than once"
+		}
+		return human.Count(x.Count, "write") + was(x.Count) + " retried and applied more than once" + x.firstAt()
+	case FailedReads:
+		return human.Count(x.Count, "read") + " failed" + x.firstAt()
+	case StaleReads:
+		return human.Count(x.Count, "stale read") + " returned old data " + when(x.Span)
+	case Lag:
+		return x.Period.LagClause() + " " + when(x.Span)
+	case Other:
+		return sentenceOf(x.During)
+	}
+	return x.Finding
+}
+
+func (x Item) firstAt() string {
+	return human.Pick(x.Count, " at ", ", the first at ") + moment(x.From)
+}
+
+func (x Item) stall() string {
+	subject := "No write"
+	if x.isPartial {
+		subject = "No recorded write"
+	}
+
+	length := human.Duration(x.To - x.From)
+	if x.Open {
+		return subject + " succeeded in the last " + length + ", from " + moment(x.From) + " on"
+	}
+	return subject + " succeeded for " + length + ", " + when(x.Span)
+}
+
+// fateWords continue a sentence about failed writes, after "was" or "were".
+var fateWords = map[facts.Fate]string{
+	facts.AppliedAnyway: "applied anyway", facts.CommittedAnyway: "committed anyway", facts.Lost: "lost", facts.NeverStored: "never stored",
+}
+
+func (x Item) failed() string {
+	if len(x.Writes) > 0 {
+		w := x.Writes[0]
+		text := names(x.Writes) + " failed with " + periods.Quote(w.Error)
+		if w.Fate == facts.Undecided {
+			return text + " and may still be applied"
+		}
+		return text + narrate.Around(" and"+was(x.Count)+" ", fateWords[w.Fate], "")
+	}
+
+	text := human.Count(x.Count, "write") + " failed"
+	most := slices.MaxFunc(x.Period.Errors, func(a, b periods.ErrorCount) int { return cmp.Compare(a.Final, b.Final) })
+	switch {
+	case most.Error == "":
+		return text + " " + when(x.Span)
+	case most.Final == x.Count:
+		return text + " with " + periods.Quote(most.Error) + " " + when(x.Span)
+	}
+	return fmt.Sprintf("%s %s (%s with %s)", text, when(x.Span), human.Thousands(most.Final), periods.Quote(most.Error))
+}
+
+func (x Item) slow() string {
+	switch p := &x.Period; {
+	case len(x.Writes) > 0:
+		return names(x.Writes) + " took " + durations(x.Writes)
+	case p.OK == 0 || p.IsStall(): // the median of these few says nothing about the others
+		return "Writes were delayed " + when(x.Span)
+	case x.isTail:
+		return "Some writes were slow " + when(x.Span)
+	default:
+		return "Writes were slow " + when(x.Span) + " (median " + human.Duration(p.Median()) + ")"
+	}
+}
+
+// details returns the sentences on what clients waited for, and what they were told.
+func (x Item) details() []string {
+	p := &x.Period
+	switch {
+	case x.Kind == Lost && len(x.Writes) == 0:
+		return []string{human.Pick(x.Count, "It was", "They were") + " told ok " + when(p.Span) + "."}
+	case x.Kind == Stall:
+		return stallDetails(p)
+	case x.Kind == Slow && len(x.Writes) == 0:
+		return []string{narrate.Around("They waited for ", p.SharesText(), ".")}
+	case x.Kind == Slow:
+		if cause, ok := x.Writes[0].mainCause(); ok {
+			return []string{human.Pick(x.Count, "It", "They") + " mostly waited for " + cause.Awaited() + "."}
+		}
+	}
+	return nil
+}
+
+func stallDetails(p *periods.Period) (all []string) {
+	if p.Leaderless > p.Took()/20 {
+		all = append(all, "No node led for "+human.Duration(p.Leaderless)+" of that time.")
+	}
+
+	// Writes that are refused at once hardly wait, and a client's pause before a retry is no cause.
+	const most = 60 // percent. The figures of a stall lack its ends
+	if shares := p.Shares(); len(shares) > 0 && shares[0].Percent >= most && p.Leaderless < p.Took()/2 && p.Waited() >= p.Took()/2 {
+		if s := shares[0]; s.Resource != latency.OnRetry && s.Resource != latency.OnElection {
+			all = append(all, "Writes mostly waited for "+s.Name()+".")
+		}
+	}
+
+	if len(p.Errors) > 0 && p.Errors[0].Error != "" {
+		all = append(all, "The most frequent error was "+periods.Quote(p.Errors[0].Error)+".")
+	}
+	return all
+}
+
+// names lists some writes. Those with the same command are counted.
+func names(writes []Write) string {
+	var all []string
+	counts := map[string]int{}
+	for _, w := range writes {
+		if counts[w.Name] == 0 {
+			all = append(all, w.Name)
+		}
+		counts[w.Name]++
+	}
+
+	for i, name := range all {
+		if counts[name] > 1 {
+			all[i] += " (" + human.Times(counts[name]) + ")"
+		}
+	}
+	return human.JoinAnd(all)
+}
+
+// durations returns how long some writes took: "9.1 ms", or "9.1 ms to 1.20 s".
+func durations(writes []Write) string {
+	var all []sm.Time
+	for _, w := range writes {
+		all = append(all, w.To-w.From)
+	}
+	return strings.Join(slices.Compact([]string{human.Duration(slices.Min(all)), human.Duration(slices.Max(all))}), " to ")
+}
+
+func was(n int) string { return human.Pick(n, " was", " were") }
+
+func moment(at sm.Time) string { return human.Rounded(at, 3) }
+
+// when returns "at 2.415 s", or "from 2.415 to 3.415 s".
+func when(s latency.Span) string {
+	if moment(s.From) == moment(s.To) {
+		return "at " + moment(s.From)
+	}
+	return "from " + periods.Seconds(s.From) + " to " + moment(s.To)
+}

@@ -1,0 +1,105 @@
+package outcome
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Write is one of a handful of writes, with all of its attempts.
+type Write struct {
+	Name         string // its command, or else its machine; safe to print
+	latency.Span        // until its final answer, or until the end
+	Place               // right after that
+
+	OK      bool
+	Error   string     // as recorded. Without this and OK, it has no answer
+	Fate    facts.Fate // if it has an Error
+	IsLost  bool       // although it is OK
+	IsTwice bool       // it was applied more than once
+
+	Waits []latency.Wait // the longest first; nil after a retry
+}
+
+func writeOf(v replay.View, first *replay.Machine) Write {
+	const nameMax = 40
+	call := facts.CallOf(v, first)
+	last := call.Last()
+	w := Write{
+		Name:    strings.Clone(human.Clean(human.Clip(cmp.Or(first.Command(), first.Name()), nameMax))),
+		Span:    latency.Span{From: first.Born(), To: first.Born() + call.Took},
+		Place:   Place{Events: v.Events(), Operation: last.Ref()},
+		OK:      call.Told == catalog.ToldOK,
+		IsTwice: len(call.Applied) > 1,
+	}
+	if !call.Pending {
+		w.Events = facts.AtEnd(v, last).Events()
+	}
+
+	if w.OK {
+		w.IsLost = v.Outcome(last.Machine).IsGone()
+	} else if call.Told != "" {
+		w.Error = strings.Clone(call.Told)
+		w.Fate = facts.FateOf(v, last.Machine)
+	}
+
+	if len(call.Attempts) == 1 {
+		w.Waits = latency.Waits(v, first)
+	}
+	return w
+}
+
+// mainCause returns what a write waited for during most of its time. ok is false if nothing took that long.
+func (w Write) mainCause() (_ latency.Cause, ok bool) {
+	if len(w.Waits) == 0 || w.Waits[0].Took <= (w.To-w.From)/2 {
+		return latency.Cause{}, false
+	}
+	return w.Waits[0].Cause, true
+}
+
+// faredLike reports whether one sentence is true of two writes.
+func (w Write) faredLike(earlier Write) bool {
+	const close = 100e6
+	own, _ := w.mainCause()
+	other, _ := earlier.mainCause()
+	return w.From <= earlier.To+close && w.Error == earlier.Error && w.Fate == earlier.Fate && (own == other || !w.OK)
+}
+
+// named returns the failed and the slow ones of a handful of writes.
+func (r *Run) named() (all []Item) {
+	for _, w := range r.Calls.few {
+		x := Item{Span: w.Span, Place: w.Place, onset: w.From}
+		switch took := w.To - w.From; {
+		case w.Error != "":
+			x.Kind = Failed
+			x.weight = -float64(w.Fate)
+			x.Events = r.Calls.events // its fate is often decided long after its answer
+		case w.OK && r.Table.IsSlow(took):
+			x.Kind = Slow
+			x.weight = float64(took)
+		default:
+			continue
+		}
+
+		i := slices.IndexFunc(all, func(other Item) bool { return w.faredLike(other.Writes[0]) })
+		if i < 0 {
+			i = len(all)
+			all = append(all, x)
+		}
+		all[i].Writes = append(all[i].Writes, w)
+		all[i].Count++
+		all[i].To = max(all[i].To, w.To)
+	}
+	return all
+}
+
+// writesWhere returns those of a handful of writes that pass a test.
+func (r *Run) writesWhere(test func(Write) bool) []Write {
+	return slices.DeleteFunc(slices.Clone(r.Calls.few), func(w Write) bool { return !test(w) })
+}

@@ -1,0 +1,52 @@
+package periods
+
+import "raftscope/sm"
+
+// Sample is the answer to one call. The zero value is none.
+type Sample struct {
+	ID       sm.ID // of the attempt
+	Position int   // of the event
+	At, Took sm.Time
+}
+
+// Exists reports whether there was such a call.
+func (s Sample) Exists() bool { return s.ID != 0 }
+
+// Samples are single calls of a period. They give exact times where a slice only has sums, and a view can open them.
+type Samples struct {
+	FirstOK, LastOK         Sample
+	FirstFailed, LastFailed Sample
+	Slowest                 Sample // of the writes with a final answer
+	FirstTwice              Sample
+	FirstFailedRead         Sample
+}
+
+func (s *Samples) add(other *Samples) {
+	s.FirstOK.keepFirst(other.FirstOK)
+	s.LastOK.keepLast(other.LastOK)
+	s.FirstFailed.keepFirst(other.FirstFailed)
+	s.LastFailed.keepLast(other.LastFailed)
+	s.Slowest.keepSlowest(other.Slowest)
+	s.FirstTwice.keepFirst(other.FirstTwice)
+	s.FirstFailedRead.keepFirst(other.FirstFailedRead)
+}
+
+func (s *Sample) keepFirst(other Sample) {
+	if !s.Exists() || other.Exists() && other.Position < s.Position {
+		*s = other
+	}
+}
+
+func (s *Sample) keepLast(other Sample) {
+	if other.Exists() && other.Position >= s.Position {
+		*s = other
+	}
+}
+
+func (s *Sample) keepSlowest(other Sample) {
+	if other.Took == s.Took {
+		s.keepFirst(other)
+	} else if other.Took > s.Took {
+		*s = other
+	}
+}
