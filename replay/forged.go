@@ -2,9 +2,8 @@ package replay
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -47,10 +46,8 @@ type forgedLog struct {
 	log   *ForgedLog
 }
 
-const (
-	forgedLogsMax = 4096   // how many forged logs a timeline keeps
-	forgedMax     = 10_000 // entries of one log, as in package grammar
-)
+// forgedLogsMax is how many forged logs a timeline keeps.
+const forgedLogsMax = 4096
 
 // forgedFirst keeps the log of a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7". There
 // are no events for the entries of a node that has never started.
@@ -62,49 +59,7 @@ func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 	push(&t.forgedLogs, forgedLog{at, node, parseForged(e.Text)})
 }
 
-func parseForged(note string) *ForgedLog {
-	_, text, _ := catalog.ParseForged(note)
-	text, _, _ = strings.Cut(text, "; ")
-	l := &ForgedLog{}
-	for i, part := range strings.Split(text, ", ") {
-		if untracked, ok := strings.CutPrefix(part, catalog.Untracked); ok {
-			l.Untracked, _ = catalog.ParseRange(untracked)
-		}
-		if term, ok := strings.CutPrefix(part, "term "); ok {
-			l.Term, _ = strconv.ParseUint(term, 10, 64)
-		}
-		entries, terms, ok := strings.Cut(part, " of terms ")
-		r, isRange := catalog.ParseRange(strings.TrimPrefix(entries, "entries "))
-		if i == 0 && ok && isRange && r.First > 0 && r.Last-r.First < forgedMax {
-			if l.Terms = forgedTerms(terms, int(r.Last-r.First)+1); l.Terms != nil {
-				l.First = r.First
-			}
-		}
-	}
-	return l
-}
-
-// forgedTerms reads terms like "1,1,2x9". It returns nil unless there are n.
-func forgedTerms(text string, n int) (terms []uint64) {
-	for part := range strings.SplitSeq(text, ",") {
-		text, times, repeated := strings.Cut(part, "x")
-		term, err := strconv.ParseUint(text, 10, 64)
-		count := 1
-		if repeated && err == nil {
-			count, err = strconv.Atoi(times)
-		}
-		if err != nil || count < 1 || count > n-len(terms) {
-			return nil
-		}
-		for range count {
-			terms = append(terms, term)
-		}
-	}
-	if len(terms) != n {
-		return nil
-	}
-	return terms
-}
+func parseForged(note string) *ForgedLog { return (*ForgedLog)(reasons.ParseForgedLog(note)) }
 
 // ForgedLog returns the log that a user wrote to the disk of a node before its first start, until the node has read it.
 func (v View) ForgedLog(node string) ForgedLog {

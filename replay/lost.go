@@ -1,7 +1,9 @@
 package replay
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -10,36 +12,46 @@ import (
 // it left, or it left on a pipeline that one before it has broken. why says which:
 // "dropped by rule 1". A message that TCP will retransmit is not lost.
 func (v View) Lost(m *Machine) (why string, lost bool) {
+	loss := v.loss(m)
+	return loss.String(), loss.Cause != reasons.NotLost
+}
+
+func (t asWindow) Loss(events int, message sm.ID) reasons.Loss {
+	v := t.At(events)
+	return v.loss(v.Machine(message).Machine)
+}
+
+func (v View) loss(m *Machine) reasons.Loss {
 	w := v.Of(m)
 	if !w.isOpen() || !catalog.IsMessage(w.model()) || w.IsHeld() {
-		return "", false
+		return reasons.Loss{}
 	}
-	if why, lost = w.lostAlone(); lost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
-		return why, lost
+	if own := w.ownLoss(); own.Cause != reasons.NotLost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
+		return own
 	}
 	for _, before := range v.Unfinished(catalog.AppendRPC) {
 		if before.id >= m.id {
 			break
 		}
 		if before.life == m.life && before.subject == m.subject && before.request().pipelined && before.breaks() {
-			return "pipeline broken by " + before.Name(), true
+			return reasons.Loss{Cause: reasons.BrokenPipeline, Behind: before.Name()}
 		}
 	}
-	return "", false
+	return reasons.Loss{}
 }
 
-// lostAlone is Lost without what happened to other messages.
-func (m MachineView) lostAlone() (why string, lost bool) {
+// ownLoss is loss without what happened to other messages.
+func (m MachineView) ownLoss() reasons.Loss {
 	state := m.StateName()
 	if state != catalog.Sent && state != catalog.Answered {
-		return "", false
+		return reasons.Loss{}
 	}
 	if fault := m.Fault(); fault.Over() {
-		return fault.String(), true
+		return reasons.Loss{Cause: reasons.InjectedFault, Fault: fault}
 	}
 	from, to, ok := m.Ends()
 	if !ok || from != m.Node() {
-		return "", false
+		return reasons.Loss{}
 	}
 	if state == catalog.Answered {
 		from, to = to, from
@@ -49,9 +61,9 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 	}
 	if isLost {
-		return "dropped on a cut link", true
+		return reasons.Loss{Cause: reasons.CutLink}
 	}
-	return "", false
+	return reasons.Loss{}
 }
 
 // breaks reports whether nothing arrives that was sent behind a message on the same
@@ -60,8 +72,7 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 func (m MachineView) breaks() bool {
 	switch m.StateName() {
 	case catalog.Sent:
-		_, lost := m.lostAlone()
-		return lost
+		return m.ownLoss().Cause != reasons.NotLost
 	case catalog.Delivered:
 		f := m.effect(catalog.AppendFollower, "")
 		return f.Known() && !f.Open()

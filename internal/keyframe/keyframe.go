@@ -4,6 +4,7 @@
 package keyframe
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -105,7 +106,8 @@ type App struct {
 type Finding struct {
 	Event      int               `json:"event"`
 	Violation  *rules.Violation  `json:"violation,omitempty"`
-	Overridden bool              `json:"overridden,omitempty"` // the JSON of a Violation lacks these two
+	Overridden bool              `json:"overridden,omitempty"` // the JSON of a Violation lacks these three
 	App        bool              `json:"app,omitempty"`
+	Reason     reasons.Violation `json:"reason,omitzero"`
 	Divergence *rules.Divergence `json:"divergence,omitempty"`
 }

@@ -2,6 +2,7 @@ package keyframe
 
 import (
 	"raftscope/internal/base/calls"
+	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )
@@ -42,6 +43,8 @@ type Window interface {
 	Status(events int, attempt sm.ID) calls.Status
 	// OutcomeRow returns the row of an attempt in the table of outcomes, after a number of events.
 	OutcomeRow(events int, call sm.ID) calls.Row
+	// Loss returns why a message is lost after a number of events: see replay.View.Lost.
+	Loss(events int, message sm.ID) reasons.Loss
 	// Findings returns what the rules have found since the start of the run.
 	Findings() []Finding
 	// LacksTree reports whether the keyframe may have left out a part of a machine's tree.

@@ -1,6 +1,8 @@
 package rules
 
-import "fmt"
+import (
+	"raftscope/sm/catalog"
+)
 
 // cachedChanged handles a change of the last entry that raft has in memory. The check waits
 // until the instant is over. Index and term arrive in two events, and during a truncation raft
@@ -36,11 +38,14 @@ func (n *node) checkCached(w *Watcher) bool {
 		return true
 	}
 	n.cachedReported = true
-	store := "store is empty"
-	if last != nil {
-		store = fmt.Sprintf("store's last is %d/%d", term, index)
+
+	cached := catalog.Position{Term: n.cachedTerm, Index: n.cachedIndex}
+	f := w.found(CachedLastEntry, "raft on %s takes entry %s for the last of its log, but ", n.name, cached)
+	if last == nil {
+		f.say("its store is empty")
+	} else {
+		f.say("its store's last is %s", catalog.Position{Term: term, Index: index})
 	}
-	w.found(CachedLastEntry, "raft on %s takes entry %d/%d for the last of its log, but its %s", n.name, n.cachedTerm, n.cachedIndex, store).
-		event(n.cachedSeq, n).machine(n.machine).report()
+	f.event(n.cachedSeq, n).machine(n.machine).report()
 	return true
 }

@@ -1,9 +1,8 @@
 package rules
 
 import (
-	"cmp"
-
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // commit records that a node knows that an entry is committed.
@@ -73,7 +72,13 @@ func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
 	if p.hashNode == n {
 		who = n.name + " now and in an earlier life"
 	}
-	f := w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, s.term, s.index)
-	f.v.Sentence, f.v.App = cmp.Or(n.fieldDiffers(s), f.v.Sentence)+w.releasesCompared(n, p.hashNode, p.hashSeq), w.app.runs
+
+	after := catalog.Position{Term: s.term, Index: s.index}
+	f := w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %s", who, after)
+	if fields := n.fieldDiffers(s); fields != "" {
+		f = w.found(StateMachineSafety, "%s, after entry %s", fields, after)
+	}
+	f.say("%s", w.releasesCompared(n, p.hashNode, p.hashSeq))
+	f.v.App = w.app.runs
 	return f.event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -119,6 +120,6 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	if x != nil && next > s.index+1 {
 		n.gapReported = true
 		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: entries %s are in neither",
-			n.name, s.index, next, indexRange(s.index+1, next-1)).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
+			n.name, s.index, next, indexRange(s.index+1, next-1)).because(reasons.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
 	}
 }

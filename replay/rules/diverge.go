@@ -136,10 +136,9 @@ func (w *Watcher) compareDiverged(p *place, index uint64) {
 			n.diverge(w, nil)
 		case !origin.injected && !origin.reported:
 			origin.reported = true
-			v := w.statesDiffer(n, p, s).v
-			v.Sentence += ". Raft cannot prevent that: " + origin.reason
-			v.At, v.Seq, v.Overridden = w.at, w.seq, true
-			w.Report(v)
+			f := w.statesDiffer(n, p, s).say(". Raft cannot prevent that: %s", origin.reason)
+			f.v.Overridden = true
+			f.keep()
 		}
 	}
 }

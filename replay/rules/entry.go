@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -32,7 +33,9 @@ type entry struct {
 
 func (x *entry) machineKind() *sm.Kind { return catalog.Entry }
 
-func (x *entry) String() string { return catalog.Position{Term: x.term, Index: x.index}.String() }
+func (x *entry) position() catalog.Position { return catalog.Position{Term: x.term, Index: x.index} }
+
+func (x *entry) String() string { return x.position().String() }
 
 // same reports whether two nodes have the same entry. Real servers may describe the same command in different words.
 func (x *entry) same(y *entry) bool {
@@ -241,7 +244,7 @@ func (w *Watcher) checkGap(x, last *entry) {
 	if last != nil {
 		f.entry(last)
 	}
-	f.entry(x).report()
+	f.because(reasons.LogHasGap).entry(x).report()
 }
 
 // indexRange names a range of indexes.

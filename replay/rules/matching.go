@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // place has everything that the nodes ever had at one index.
@@ -118,11 +119,11 @@ func (w *Watcher) checkPrevious(x, before *entry) {
 	w.addMismatch(before.index)
 	if !v.differs {
 		v.differs = true
-		format := "%s and %s both have entry %s, but before it one has entry %d/%d and the other %s"
+		format := "%s and %s both have entry %s, but before it one has entry %s and the other %s"
 		if v.prevBy.node == x.node {
-			format = "on %[2]s, entry %s used to follow entry %d/%d, but now follows entry %s"
+			format = "on %[2]s, entry %s used to follow entry %s, but now follows entry %s"
 		}
-		w.found(LogMatching, format, v.prevBy.node.name, x.node.name, x, v.prev, x.index-1, before).
+		w.found(LogMatching, format, v.prevBy.node.name, x.node.name, x, catalog.Position{Term: v.prev, Index: x.index - 1}, before).
 			entry(v.prevBy).entry(before).entry(x).report()
 	}
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -213,5 +214,6 @@ func (n *node) crashed(w *Watcher, e *sm.Event) {
 	if crash.Index == 0 || !crash.LacksEntry() || crash.Index > n.maxIndex || !n.complete {
 		return
 	}
-	w.found(DurableLog, "%s needs entry %d, which it had stored, and its log no longer has it", n.name, crash.Index).event(e.Seq, n).machine(e.Machine).report()
+	w.found(DurableLog, "%s needs entry %d, which it had stored, and its log no longer has it", n.name, crash.Index).
+		because(reasons.LogHasGap).event(e.Seq, n).machine(e.Machine).report()
 }

@@ -2,7 +2,8 @@ package rules
 
 import (
 	"slices"
-	"strings"
+
+	"raftscope/sm/catalog"
 )
 
 // An operator can take away what raft relies on. RecoverCluster commits a node's whole log and
@@ -32,14 +33,15 @@ type override struct {
 var quorumRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, AcknowledgedWrite, OneConfiguration}
 
 // explains reports whether a cause can lead to a violation.
-func (c cause) explains(v *Violation) bool {
+func (c cause) explains(f *finding) bool {
+	v := &f.v
 	switch {
 	case c == causeOldData:
 		return v.Rule == StateMachineSafety
 	case v.Rule == OneVote: // raft stores the candidate's address
 		return c == causeAddress
 	case v.Rule == Catalogue: // a committed entry is removed
-		return strings.Contains(v.Sentence, "> TRUNCATED")
+		return f.reason.Move.To == catalog.Truncated
 	}
 	return slices.Contains(quorumRules, v.Rule)
 }
@@ -75,7 +77,7 @@ func (n *node) bake(x *entry) {
 func (f *finding) blame() bool {
 	var newest *override
 	for c := range causes {
-		if o := &f.w.overrides[c]; o.seq > 0 && c.explains(&f.v) && (newest == nil || o.seq > newest.seq) {
+		if o := &f.w.overrides[c]; o.seq > 0 && c.explains(f) && (newest == nil || o.seq > newest.seq) {
 			newest = o
 		}
 	}
@@ -86,7 +88,7 @@ func (f *finding) blame() bool {
 		return false
 	}
 	f.v.Overridden, f.v.App = true, false
-	f.v.Sentence += ". Raft cannot prevent that after " + newest.what
+	f.say(". Raft cannot prevent that after %s", newest.what)
 	f.event(newest.seq, newest.node)
 	slices.Sort(f.v.Events)
 	return true

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -56,11 +57,13 @@ func (n *node) doneLoading(w *Watcher) {
 	if first == nil {
 		return
 	}
-	what := "entry " + first.String()
-	if last != first {
-		what = "entries " + first.String() + " to " + last.String()
+	f := w.found(DurableLog, "%s had stored ", n.name).because(reasons.LostAtRestart)
+	if last == first {
+		f.say("entry %s", first)
+	} else {
+		f.say("entries %s to %s", first, last)
 	}
-	f := w.found(DurableLog, "%s had stored %s, and does not find that on its disk after a restart", n.name, what)
+	f.say(", and does not find that on its disk after a restart")
 	f.entry(first).entry(last).event(w.seq, n)
 	if y := n.log.find(first.index); y != nil {
 		f.machine(y.id)

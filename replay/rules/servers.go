@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -61,7 +62,7 @@ func (n *node) checkKept(w *Watcher, before *log) {
 	if y != nil {
 		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
 	}
-	f.entry(x).event(w.seq, n).machine(n.machine).report()
+	f.because(reasons.LogShrank).entry(x).event(w.seq, n).machine(n.machine).report()
 	w.lostCopy(x, w.seq, "no longer has it")
 }
 

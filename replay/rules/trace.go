@@ -135,8 +135,8 @@ func (t *trace) committed(w *Watcher, n *tracedNode, p catalog.Position, e *sm.E
 	if first, taken := t.commits[key]; !taken {
 		remember(w, t.commits, key, now)
 	} else if first.term != p.Term {
-		w.found(StateMachineSafety, "entry %d/%d is committed on %s, and at the same index entry %s on %s",
-			first.term, p.Index, first.node.name, p, e.Node).between(first, now)
+		w.found(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s",
+			catalog.Position{Term: first.term, Index: p.Index}, first.node.name, p, e.Node).between(first, now)
 	}
 }
 

@@ -1,12 +1,15 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // KeptMax is how many violations a Watcher keeps. It only counts the rest.
@@ -27,7 +30,12 @@ type Violation struct {
 
 	// App means that your own state machine or log store shows it. A run reports only its first such bug.
 	App bool `json:"-"`
+
+	reasonBridge `json:"-"`
 }
+
+// reasonBridge lets a Violation embed the bridge without an exported field.
+type reasonBridge = reasons.Bridge
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
 func (v Violation) String() string {
@@ -55,13 +63,52 @@ type Undecided struct {
 
 // finding builds a violation.
 type finding struct {
-	w *Watcher
-	v Violation
+	w      *Watcher
+	v      Violation
+	reason reasons.Violation
 }
 
 // found starts a violation. Call report to add it.
 func (w *Watcher) found(rule, format string, args ...any) *finding {
-	return &finding{w, Violation{Rule: rule, Sentence: fmt.Sprintf(format, args...)}}
+	f := &finding{w: w, v: Violation{Rule: rule}}
+	return f.say(format, args...)
+}
+
+// say continues the sentence in both of its forms. Pass an entry as an *entry or a catalog.Position.
+func (f *finding) say(format string, args ...any) *finding {
+	spelled := slices.Clone(args)
+	for i, arg := range args {
+		if x, ok := arg.(*entry); ok {
+			arg = x.position()
+		}
+		if p, ok := arg.(catalog.Position); ok {
+			spelled[i] = fmt.Sprintf("%d (term %d)", p.Index, p.Term)
+			f.reason.Entry = cmp.Or(f.reason.Entry, p)
+		}
+	}
+
+	f.v.Sentence += fmt.Sprintf(format, args...)
+	f.reason.SpelledOut += fmt.Sprintf(format, spelled...)
+	return f
+}
+
+// because says in which way the rule is broken.
+func (f *finding) because(cause reasons.Cause) *finding {
+	f.reason.Cause = cause
+	return f
+}
+
+// misbehaved reports an event of the type sm.Violation.
+func (w *Watcher) misbehaved(e *sm.Event) {
+	f := w.found(Catalogue, "%s", e.Text)
+	if move, objection, ok := reasons.ParseMove(e.Text); ok {
+		f.reason = reasons.Violation{
+			Cause:      reasons.ForbiddenMove,
+			Move:       move,
+			SpelledOut: "went from " + move.From + " to " + move.To + objection,
+		}
+	}
+	f.event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
 }
 
 // event adds an event and its node. It ignores 0 and nil.
@@ -100,6 +147,16 @@ func (f *finding) report() {
 	if !f.blame() || f.w.app.repeats(&f.v) {
 		return
 	}
+	f.keep()
+}
+
+// keep is report without asking what explains the violation.
+func (f *finding) keep() {
+	if f.reason.SpelledOut == f.v.Sentence {
+		f.reason.SpelledOut = ""
+	}
+	reasons.Set(&f.v, f.reason)
+
 	f.v.At, f.v.Seq = f.w.at, f.w.seq
 	f.w.Report(f.v)
 }

@@ -165,7 +165,7 @@ func (w *Watcher) Take(e *sm.Event) int {
 			s.ended(w, e)
 		}
 	case sm.Violation:
-		w.found(Catalogue, "%s", e.Text).event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
+		w.misbehaved(e)
 	case sm.Command:
 		w.command(e.Text)
 		w.app.command(e.Text)

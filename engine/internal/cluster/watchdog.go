@@ -11,6 +11,7 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/source"
 	"raftscope/sm/catalog"
 )
@@ -196,7 +197,7 @@ func pileOf(own []sighting) string {
 		}
 		slices.Sort(calls)
 		if g, n := pile[0], len(slices.Compact(calls)); n >= app.LeaksMin {
-			return fmt.Sprintf("%d calls on %s have each left a goroutine behind for %s. It is started at %s, and %s at %s",
+			return fmt.Sprintf("%d calls on %s"+reasons.SaysPiledUp+" for %s. It is started at %s, and %s at %s",
 				n, g.server.life.node.name, app.Grace, g.Start.Position(), g.does(), g.At.Position())
 		}
 	}
@@ -208,7 +209,7 @@ func pileOf(own []sighting) string {
 func survivorOf(ended []sighting) string {
 	for _, pile := range leaks(ended, sighting.loops) {
 		if g := pile[0]; len(pile) > 1 {
-			return fmt.Sprintf("a goroutine still runs %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
+			return fmt.Sprintf(reasons.SaysSurvives+" %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
 				app.Grace, g.Start.Position(), g.does(), g.At.Position())
 		}
 	}

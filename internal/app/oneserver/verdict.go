@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -69,7 +70,7 @@ func (w *Wrong) Sentence(call string) string {
 	var text string
 	switch {
 	case w.Unapplied:
-		text = fmt.Sprintf("%s answers %s while its write is not applied, but a single server applies it and answers %s", call, w.Got.Answer(), w.Want.Answer())
+		text = fmt.Sprintf("%s answers %s"+reasons.SaysUnapplied+" applies it and answers %s", call, w.Got.Answer(), w.Want.Answer())
 	case w.WantErr != nil:
 		text = fmt.Sprintf("%s answers %s, but a single server fails with %q", call, w.Got.Answer(), human.Clip(w.WantErr.Error(), 100))
 	case w.Got.Len() > 1 || w.Want.Len() > 1:
@@ -79,11 +80,11 @@ func (w *Wrong) Sentence(call string) string {
 	}
 	switch {
 	case w.Repeats > 0:
-		text += fmt.Sprintf(". The request was applied %d times", w.Repeats)
+		text += fmt.Sprintf(reasons.SaysRepeated+"%d times", w.Repeats)
 	case w.Missed.Index > 0:
-		text += ". The handler has read the state from before entry " + w.Missed.String()
+		text += reasons.SaysMissed + w.Missed.String()
 	case w.Distorted.Index > 0:
-		text += ". Entry " + w.Distorted.String() + " has repeated a request, or was made from an old state"
+		text += ". Entry " + w.Distorted.String() + reasons.SaysDistorted
 	}
 	return text
 }

@@ -16,10 +16,31 @@ type Row struct {
 	Rank   int    // of that fate, the best first
 }
 
+const (
+	nodeColumn = 1
+	fateColumn = 5
+)
+
+var columns = []string{"call", nodeColumn: "node", "command", "client was told", "entry", fateColumn: "its fate", "retry of", "by client"}
+
 // PrintTable prints the table of outcomes, a remark unless that is empty, and the legend. It calls each twice, so that the rows
 // need not fit into memory. It returns the error of each or w.
 func PrintTable(w io.Writer, remark string, each func(add func(Row)) error) error {
-	header := []string{"call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client"}
+	return printTable(w, columns, remark, each)
+}
+
+// PrintNarrowTable is PrintTable with only the columns from the node to the fate. The others have names to type.
+func PrintNarrowTable(w io.Writer, remark string, each func(add func(Row)) error) error {
+	narrow := func(cells []string) []string { return cells[nodeColumn:min(len(cells), fateColumn+1)] }
+	return printTable(w, narrow(columns), remark, func(add func(Row)) error {
+		return each(func(r Row) {
+			r.Cells = narrow(r.Cells)
+			add(r)
+		})
+	})
+}
+
+func printTable(w io.Writer, header []string, remark string, each func(add func(Row)) error) error {
 	tab, legend, empty := human.Table{Sparse: true}, map[int]string{}, remark == ""
 	tab.Measure(header...)
 	err := each(func(r Row) {

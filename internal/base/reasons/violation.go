@@ -1,0 +1,58 @@
+package reasons
+
+import "raftscope/sm/catalog"
+
+// Violation has the facts in the sentence of a rules.Violation. The index of a long run stores it.
+type Violation struct {
+	Cause Cause            `json:"cause,omitempty"`
+	Move  Move             `json:"move,omitzero"`  // of a ForbiddenMove
+	Entry catalog.Position `json:"entry,omitzero"` // the first one that the sentence names by term and index
+
+	// SpelledOut is the sentence for readers who do not know that 3/5 is a term and an index. It is empty if that is the same.
+	// That of a ForbiddenMove has no subject, so that a view can name the machine.
+	SpelledOut string `json:"spelled_out,omitempty"`
+}
+
+// Cause tells the ways to break one invariant apart. It is empty if the invariant says it all.
+type Cause string
+
+// The causes, by invariant.
+const (
+	// durable-log
+	LogHasGap     Cause = "log-has-gap"     // entries are neither in the log nor in the snapshot
+	LogShrank     Cause = "log-shrank"      // a real server has lost an entry while it was not recorded
+	LostAtRestart Cause = "lost-at-restart" // a node does not find what it had stored
+
+	// catalogue
+	ForbiddenMove Cause = "forbidden-move"
+
+	// one-server
+	MissedEntry    Cause = "missed-entry"    // the handler has read an old state
+	UnappliedWrite Cause = "unapplied-write" // it has answered a write that has no entry
+	RepeatedWrite  Cause = "repeated-write"  // several entries have carried the request
+	DistortedWrite Cause = "distorted-write" // an entry has not done what its request does on a single server
+	OtherAnswer    Cause = "other-answer"    // nothing explains the difference
+
+	// handler-returns
+	LeakedGoroutine Cause = "leaked-goroutine"
+)
+
+// Move is a change of a machine's state, by the names of the states.
+type Move struct {
+	From string `json:"from"`
+	To   string `json:"to"`
+}
+
+// Bridge is what a rules.Violation embeds for this package. It has no exported names, so the violation gains none.
+type Bridge struct{ reason Violation }
+
+func (b *Bridge) bridge() *Bridge { return b }
+
+// Broken is a *rules.Violation.
+type Broken interface{ bridge() *Bridge }
+
+// Of returns the reason of a violation.
+func Of(b Broken) Violation { return b.bridge().reason }
+
+// Set sets what Of returns.
+func Set(b Broken, reason Violation) { b.bridge().reason = reason }
