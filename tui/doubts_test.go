@@ -43,7 +43,7 @@ func TestListOfBranchesShowsAllWrites(t *testing.T) {
 	c := small(t)
 	c.keys("w", "enter", "f", "u")
 	c.command("delay message n1>all by=20ms count=100 ; write n1 set x 1 wait ; write n2 set x 2 wait ; cut n1 | n2 n3 ; write n1 set x 3 wait")
-	c.keys("|").shows("1 ok, 1 failed, 1 undecided")
+	c.keys("|").shows("1 ok, 2 failed (1 undecided)")
 }
 
 func TestBranchOfAPageThatStartsAgain(t *testing.T) {

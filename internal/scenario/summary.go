@@ -83,7 +83,18 @@ func isWorthTable(run *health.Survey, t *periods.Table) bool {
 // clientTally counts each call once it is settled.
 type clientTally struct {
 	calls.Tally
-	open window.Backlog[calls.Call]
+	open    window.Backlog[calls.Call]
+	started health.Clients
+}
+
+// callOf returns a call so far. No event says when a caller gives up, so that follows from its client's command.
+func (t *clientTally) callOf(v replay.View, first *replay.Machine) calls.Call {
+	c := keyframe.Of(v.Timeline()).Call(v.Events(), first.ID())
+	if timeout := t.started.CallerTimeout(c.Client); timeout > 0 {
+		took, _ := facts.Waited(v, first, facts.LastAttempt(v, first))
+		c.TimedOut = took >= timeout || c.Status == calls.Never
+	}
+	return c
 }
 
 // firstAttempts returns those of the calls that begin in a part.
@@ -99,14 +110,15 @@ func (t *clientTally) review(ctx context.Context, end replay.View) error {
 	}
 	t.Tally = calls.Tally{}
 	return facts.EachFinal(ctx, end, 0, firstAttempts, func(v replay.View, first *replay.Machine) {
-		t.Add(keyframe.Of(v.Timeline()).Call(v.Events(), first.ID()))
+		t.Add(t.callOf(v, first))
 	})
 }
 
 func (t *clientTally) add(p window.Part) {
+	t.started.ReadUpTo(p.View)
 	t.open.AddAll(firstAttempts(p))
 	t.open.Settle(p, func(first replay.MachineView, c *calls.Call) bool {
-		*c = keyframe.Of(p.Timeline()).Call(p.Events(), first.ID())
+		*c = t.callOf(p.View, first.Machine)
 		return p.Last || facts.IsSettled(p.View, first.Machine)
 	}, t.Add)
 }

@@ -112,8 +112,9 @@ func (c Cause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWr
 // FiguresOf selects the figures from a survey that has ended with a view.
 func FiguresOf(v replay.View, all *Survey) RunFigures {
 	s, table := &all.Writes, all.Table(PeriodsMax)
+	total := all.sheet.Total()
 	r := RunFigures{
-		OK: s.OK, Failed: s.Failed + s.Unknown - s.Never, Unanswered: s.Never + all.Overdue,
+		OK: total.OK, Failed: total.Failed, Unanswered: total.Never + all.Overdue,
 		Loaded: table.Loaded(),
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),

@@ -74,7 +74,7 @@ const (
 func (s *Survey) Text() string {
 	t, between := s.Fitted(max(tableMin, tableLines-len(s.Findings)))
 	reasons := 0 // if the slowest write only had bad luck
-	if len(s.Slowest) > 0 && t.IsSlow(s.Slowest[0].Took) {
+	if slowest := s.Writes.WithPending(s.Slowest); len(slowest) > 0 && t.IsSlow(slowest[0].Took) {
 		reasons = 1
 	}
 	text := s.headText(&t, between) + s.totalsText() + s.Writes.SlowestText(s.Slowest, reasons)

@@ -23,8 +23,9 @@ type Traffic struct {
 
 	Usual  sm.Time // the best median within the TrafficSpan
 	Failed int     // writes, within the TrafficSpan
+	Never  int     // the same for those that are never answered
 
-	ByFate  facts.FailedWrites // those of Failed
+	ByFate  facts.FailedWrites // those of Failed and Never
 	Nodes   []NodeTraffic
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
@@ -55,33 +56,34 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.read(v)
-	open := v.Unfinished(catalog.Exec)
-	f := &Traffic{View: v, Usual: pointOf(w.recent()).P50}
+	table, parts, open := w.periods(v)
+	f := &Traffic{View: v, Table: table, Parts: parts, Usual: pointOf(w.recent()).P50}
 	f.Counted, f.Listed = w.covered(v.Now())
 
 	const usualMin = 5 // writes; the median of fewer is chance
 	slowest := make(ranking, 0, SlowestMax)
 	for _, s := range w.slots {
-		f.Failed += s.failed
-		if n := len(s.took); n >= usualMin && (f.Usual == 0 || s.took[n/2] < f.Usual) {
-			f.Usual = s.took[n/2]
+		f.Failed += s.total.Failed
+		f.Never += s.total.Never
+		if median := s.total.Median(); s.total.OK >= usualMin && (f.Usual == 0 || median < f.Usual) {
+			f.Usual = median
 		}
 		for i := 0; i < len(s.slowest) && slowest.add(s.slowest[i]); i++ {
 		}
 	}
-	for i := 0; i < len(open) && slowest.add(finish{open[i].Machine, v.Now() - open[i].Born()}); i++ {
+	for _, first := range open {
+		slowest.add(finish{first, v.Now() - first.Born()})
 	}
 	f.Slowest = make([]Write, len(slowest))
 	for i, x := range slowest {
 		f.Slowest[i] = w.explain(v, x.exec)
 	}
 	f.Newest = w.newest(v, open)
-	if f.Failed > 0 {
+	if f.Failed+f.Never > 0 {
 		f.ByFate = w.failures.Since(v, min(max(keyframe.First(w.t), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 	}
 	f.Wrong = StateAt(v).Wrong(v)
 	f.Shipments = narrate.Shipments(v, "")
-	f.Table, f.Parts = w.periods(v)
 	f.Present = presentOf(&f.Table)
 	f.Sentence = f.sentence()
 	f.MainWait = mainWaitOf(&f.Table)
@@ -120,10 +122,11 @@ func (w *TrafficWindow) covered(now sm.Time) (counted, listed sm.Time) {
 }
 
 // newest has only one open write. Under load, the newest ones have all just begun, and would show nothing.
-func (w *TrafficWindow) newest(v replay.View, open []replay.MachineView) []Write {
+func (w *TrafficWindow) newest(v replay.View, open []*replay.Machine) []Write {
 	all := make([]Write, 0, NewestMax)
 	if len(open) > 0 {
-		all = append(all, ExplainWrite(v, open[len(open)-1].Machine))
+		youngest := slices.MaxFunc(open, func(a, b *replay.Machine) int { return a.BornEvent() - b.BornEvent() })
+		all = append(all, ExplainWrite(v, youngest))
 	}
 	for _, s := range slices.Backward(w.slots) {
 		for i := len(s.newest) - 1; i >= 0 && len(all) < NewestMax; i-- {

@@ -57,7 +57,7 @@ func (d Demand) String() string {
 
 // Demand returns that of all clients that run at a moment.
 func (cs *Clients) Demand(v replay.View) (d Demand) {
-	cs.readUpTo(v)
+	cs.ReadUpTo(v)
 	for _, c := range cs.all {
 		switch {
 		case v.Events() <= c.from || c.to < v.Events():
@@ -70,8 +70,18 @@ func (cs *Clients) Demand(v replay.View) (d Demand) {
 	return d
 }
 
-// readUpTo reads the new events. While no note can come, it only reads commands.
-func (cs *Clients) readUpTo(v replay.View) {
+// CallerTimeout returns how long the callers of a client wait for an answer. It is 0 if there is no limit, or if the client has no
+// callers and so does not wait. Call ReadUpTo first.
+func (cs *Clients) CallerTimeout(n int) sm.Time {
+	i, found := slices.BinarySearchFunc(cs.all, n, func(c client, n int) int { return c.n - n })
+	if !found || cs.all[i].Concurrency == 0 {
+		return 0
+	}
+	return sm.Time(cs.all[i].Timeout)
+}
+
+// ReadUpTo reads the new events. While no note can come, it only reads commands.
+func (cs *Clients) ReadUpTo(v replay.View) {
 	commands := v.Commands()
 	for ; cs.read < v.Events(); cs.read++ {
 		if cs.typed == nil && !slices.ContainsFunc(cs.all, client.endsByItself) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/keyframe"
@@ -20,11 +20,10 @@ type slot struct {
 	done    bool // it has all of its time
 	unknown bool // its events are not loaded
 
-	took    []sm.Time         // of the writes that succeeded, sorted
 	slowest ranking           // of all writes
 	newest  []*replay.Machine // of all writes, in the order in which they ended
-	failed  int
-	sheet   periods.Sheet // of the writes that ended here, also with their time in earlier slots
+	sheet   periods.Sheet     // of the writes that ended here, also with their time in earlier slots
+	total   periods.Counts    // of the sheet
 	disks   []diskUse
 }
 
@@ -43,7 +42,7 @@ type diskUse struct {
 }
 
 func (s *slot) reset(start sm.Time, event int) {
-	*s = slot{start: start, next: event, took: s.took[:0], slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
+	*s = slot{start: start, next: event, slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
 }
 
 // move keeps the figures, and those writes that another timeline of the run has.
@@ -75,34 +74,29 @@ func (s *slot) read(v replay.View, log *periods.Log) {
 	}
 	latency.ObserveEnded(v, s.next, s.sheet.Observer(log))
 	s.sheet.ReadOthers(v, s.next, log)
-	for _, exec := range facts.FinishedWrites(v, s.next) {
-		s.addWrite(v, v.Of(exec))
+	s.total = s.sheet.Total()
+	for e := range latency.Completions(v, s.next) {
+		s.list(e)
 	}
 	for _, op := range v.Finished(catalog.Append, s.next) {
 		s.addDiskWrite(v.Of(op))
 	}
-	slices.Sort(s.took)
 	s.next = v.Events()
 }
 
-func (s *slot) addWrite(v replay.View, m replay.MachineView) {
-	if facts.IsRetried(m) { // its last attempt stands for the call
+// list gives a write its places among the newest and the slowest.
+func (s *slot) list(e latency.Completion) {
+	if e.Status == calls.Retried { // its last attempt stands for the call
 		return
 	}
-	_, took := facts.Elapsed(v, m)
-	f := finish{m.Machine, min(took, endOfTime)}
-	if s.newest = append(s.newest, m.Machine); len(s.newest) > NewestMax {
+
+	s.newest = append(s.newest, e.Attempt.Machine)
+	if len(s.newest) > NewestMax {
 		s.newest = slices.Delete(s.newest, 0, 1)
 	}
-	switch {
-	case m.Interrupted(): // nobody knows how it ended
-		return
-	case m.Failed():
-		s.failed++
-	default:
-		s.took = append(s.took, f.took)
+	if e.Status != calls.Unseen { // nobody knows how long that took
+		s.slowest.add(finish{e.Attempt.Machine, min(e.Took, endOfTime)})
 	}
-	s.slowest.add(f)
 }
 
 func (s *slot) addDiskWrite(m replay.MachineView) {
@@ -150,44 +144,22 @@ func (r *ranking) add(f finish) bool {
 
 // Point has the writes that ended in some time.
 type Point struct {
-	OK, Failed int
-	P50, P99   sm.Time // of those that succeeded
-	Unknown    bool    // that time is not loaded
+	OK       int
+	Failed   int     // also those that are never answered
+	P50, P99 sm.Time // of those that succeeded
+	Unknown  bool    // that time is not loaded
 }
 
-func pointOf(slots []*slot) (p Point) {
-	for _, s := range slots {
-		p.OK, p.Failed = p.OK+len(s.took), p.Failed+s.failed
-		p.Unknown = p.Unknown || s.unknown
+func pointOf(slots []*slot) Point {
+	sum := slots[0].total
+	if len(slots) > 1 {
+		all := make([]periods.Period, len(slots))
+		for i, s := range slots {
+			all[i].Counts = s.total
+		}
+		sum = periods.Join(all...).Counts
 	}
-	if p.OK > 0 {
-		p.P50, p.P99 = nth(slots, p.OK/2), nth(slots, p.OK*99/100)
-	}
-	return p
-}
 
-// nth returns the duration at a position, as if the slots had been merged.
-func nth(slots []*slot, n int) sm.Time {
-	if len(slots) == 1 {
-		return slots[0].took[n]
-	}
-	var low, high sm.Time
-	for _, s := range slots {
-		if len(s.took) > 0 {
-			high = max(high, s.took[len(s.took)-1])
-		}
-	}
-	for low < high {
-		middle, upTo := low+(high-low)/2, 0
-		for _, s := range slots {
-			i, _ := slices.BinarySearch(s.took, middle+1)
-			upTo += i
-		}
-		if upTo > n {
-			high = middle
-		} else {
-			low = middle + 1
-		}
-	}
-	return low
+	unknown := slices.ContainsFunc(slots, func(s *slot) bool { return s.unknown })
+	return Point{OK: sum.OK, Failed: sum.Failed + sum.Never, P50: sum.Median(), P99: sum.P99(), Unknown: unknown}
 }

@@ -166,8 +166,8 @@ func (w *TrafficWindow) read(v replay.View) {
 	w.slots = w.all[max(0, len(w.all)-TrafficSlots-1):]
 }
 
-// periods adds up the slots and the open writes.
-func (w *TrafficWindow) periods(v replay.View) (periods.Table, []periods.Period) {
+// periods adds up the slots and the writes in flight. It also returns the first attempts of those.
+func (w *TrafficWindow) periods(v replay.View) (_ periods.Table, parts []periods.Period, open []*replay.Machine) {
 	var sheet periods.Sheet
 	span := latency.Span{From: w.slots[0].start, To: v.Now()}
 	for _, s := range w.slots {
@@ -179,12 +179,13 @@ func (w *TrafficWindow) periods(v replay.View) (periods.Table, []periods.Period)
 	if span.From > span.To { // the log begins in the newest slot
 		span.From = min(w.log.Since, span.To)
 	}
-	sheet.Open = len(latency.ObserveOpen(v, sheet.Observer(&w.log)))
+	open = latency.ObserveOpen(v, sheet.Observer(&w.log))
+	sheet.Open = len(open)
 
 	if active, ok := sheet.Active(); ok {
 		span.From = min(max(span.From, active.From), span.To)
 	}
-	return sheet.Table(&w.log, span, v.Now(), PeriodsMax), sheet.Parts(&w.log, span)
+	return sheet.Table(&w.log, span, v.Now(), PeriodsMax), sheet.Parts(&w.log, span), open
 }
 
 // recent returns the slots that count for the figures of the disks.

@@ -3,6 +3,7 @@ package health
 import (
 	"slices"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -11,27 +12,34 @@ import (
 
 // Write is a write with its critical path.
 type Write struct {
-	replay.MachineView
-	Took sm.Time           // so far, if it is open
-	Path []latency.Stretch // without causes, if it is open
-	Why  latency.Stretch   // the longest stretch of its main cause, or what it waits for now
+	replay.MachineView // its newest attempt
 
-	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is open.
+	Status calls.Status
+	Took   sm.Time           // so far, if it is pending
+	Path   []latency.Stretch // without causes, if it is pending
+	Why    latency.Stretch   // the longest stretch of its main cause, or what it waits for now
+
+	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is pending.
 	Brief, Full string
 }
 
-// ExplainWrite returns a write with its causes.
-func ExplainWrite(v replay.View, exec *replay.Machine) Write {
-	m := v.Of(exec)
-	if m.Open() {
-		return openWrite(v, m)
+// ExplainWrite returns the write that an attempt belongs to, with its causes.
+func ExplainWrite(v replay.View, attempt *replay.Machine) Write {
+	last := facts.LastAttempt(v, attempt)
+	status := facts.StatusOf(v, last.Machine)
+
+	explain := endedWrite
+	if status.IsPending() {
+		explain = openWrite
 	}
-	return endedWrite(v, m)
+	x := explain(v, last)
+	x.Status = status
+	return x
 }
 
 // explain is ExplainWrite, but it traces a write that has ended only once.
 func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
-	if v.Of(exec).Open() {
+	if v.Of(exec).Open() || facts.StatusOf(v, exec).IsPending() {
 		return ExplainWrite(v, exec)
 	}
 	x, ok := w.known[exec]
@@ -47,12 +55,13 @@ func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
 
 // openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
 func openWrite(v replay.View, m replay.MachineView) Write {
-	parts := latency.InOrder(v, m.Machine)
-	x := Write{MachineView: m, Path: make([]latency.Stretch, len(parts)), Why: latency.Pending(v, m.Machine)}
+	first := facts.FirstAttempt(v, m.Machine)
+	parts := latency.CallInOrder(v, first)
+	x := Write{MachineView: m, Path: make([]latency.Stretch, len(parts)), Why: latency.PendingCall(v, m)}
 	for i, p := range parts {
 		x.Path[i] = latency.Stretch{Part: p, Own: true}
 	}
-	_, x.Took = v.Motion(m)
+	x.Took = v.Now() - first.Born()
 	x.Brief = x.Why.Name()
 	return x
 }

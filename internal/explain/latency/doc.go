@@ -10,6 +10,7 @@
 //
 // Waits adds up a path by Cause, and Parts by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
+// Every count of writes begins with their [Completions], and every percentile comes from a [Histogram].
 // An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.
 // A [DiskOperation] looks the other way, from an operation to those that wait for it.
 //

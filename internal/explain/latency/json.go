@@ -31,7 +31,8 @@ type JSON struct {
 	StateMachines []Calls   `json:"state_machines,omitempty"`
 	Failures      []Failure `json:"errors,omitempty"`
 
-	Pending int `json:"pending,omitempty"`
+	Pending        int         `json:"pending,omitempty"`
+	SlowestPending []WriteJSON `json:"slowest_pending,omitempty"`
 
 	PercentileError float64 `json:"percentile_error,omitempty"` // the share by which each median and p99 can be too high
 }
@@ -94,6 +95,10 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 	for _, w := range slowest {
 		w.json.Path = w.stretches
 		j.Slowest = append(j.Slowest, w.json)
+	}
+	for _, w := range s.longestPending {
+		w.json.Path = w.stretches
+		j.SlowestPending = append(j.SlowestPending, w.json)
 	}
 	return j
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -66,6 +67,9 @@ func (t *tracer) list(writes []finish) (all []Listed) {
 		if l.chains.most = l.mostKey; budget.allows(i, l.mostKey) {
 			explainer.added = 0
 			path, _ := explainer.call(w.exec)
+			if w.answer == InFlight && len(path) > 0 { // also between two attempts
+				path[len(path)-1].Open = true
+			}
 			l.plain = new(l.pathWords)
 			l.setPath(path)
 			l.chains.stretches = explainer.added
@@ -111,10 +115,10 @@ func wordsOf(path []Stretch, waits []Wait) pathWords {
 	return w
 }
 
-// Brief is a finished write as a row of a list. It outlives its timeline. ID is its first attempt, and the times include all retries.
+// Brief is a write as a row of a list. It outlives its timeline. ID is its first attempt, and the times include all retries.
 type Brief struct {
 	ID            sm.ID
-	Event         int // at which it ended
+	Event         int // at which it ended; 0 while it is in flight
 	Name, Command string
 	Label         string
 	Answer        Answer
@@ -146,10 +150,12 @@ func labelOf(v replay.View, call facts.Call, answer Answer) string {
 	case Failed:
 		label += " (failed)"
 	case Unknown:
-		if neverAnswered(v, call.Last().Machine) {
+		if facts.StatusOf(v, call.Last().Machine) == calls.Never {
 			return label + " (never answered)"
 		}
 		label += " (outcome unknown)"
+	case InFlight:
+		label += " (in flight)"
 	case Unseen:
 		label += " (end not recorded)"
 	}

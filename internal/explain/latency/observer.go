@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -22,47 +23,43 @@ type Observer interface {
 	Answered(a Answered)
 }
 
-// Answered is the answer to one attempt of a write.
+// Answered is the answer to one attempt of a write, or the news that it will never get one.
 type Answered struct {
 	ID       sm.ID // of the attempt
 	Position int   // of the event
 	At       sm.Time
 	Took     sm.Time // since the first attempt
-	Error    string  // empty for ok
-	Retried  bool    // the client tries again
-	Twice    bool    // more than one attempt has been applied by then
+	Error    string  // if it has failed or is retried
+	Status   calls.Status
+	Twice    bool // more than one attempt has been applied by then
 }
 
 // ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
 func ObserveEnded(v replay.View, from int, o Observer) {
 	t := newObservedTracer(v, o)
-	for _, exec := range facts.FinishedWrites(v, from) {
-		attempt := t.v.Of(exec)
-		if OnlyRead(t.v, exec) {
-			continue
-		}
-		if !facts.IsRetried(attempt) {
-			t.call(facts.FirstAttempt(t.v, exec))
+	for e := range Completions(v, from) {
+		if e.Status != calls.Retried {
+			t.call(e.First)
 			t.tellWaits(forever)
 		}
-		t.tellAnswer(attempt)
+		t.tellAnswer(e)
 	}
 	t.tellDeferred()
 }
 
-// ObserveOpen tells an observer what the writes without a final answer have waited for so far. It returns how long each has waited.
+// ObserveOpen tells an observer what the writes without a final answer have waited for so far. It returns their first attempts.
 // After lost events it tells nothing, because their answers may be among these.
-func ObserveOpen(v replay.View, o Observer) (waited []sm.Time) {
+func ObserveOpen(v replay.View, o Observer) []*replay.Machine {
 	t := newObservedTracer(v, o)
-	for _, first := range OpenCalls(v) {
-		waited = append(waited, v.Now()-first.Born())
+	open := OpenCalls(v)
+	for _, first := range open {
 		if !facts.MayLackAnswers(v) {
 			t.call(first)
 			t.tellWaits(v.Now())
 		}
 	}
 	t.tellDeferred()
-	return waited
+	return open
 }
 
 // OpenCalls returns the first attempts of the writes that wait for an answer, or for their retry.
@@ -80,11 +77,6 @@ func OpenCalls(v replay.View) (all []*replay.Machine) {
 		}
 	}
 	return all
-}
-
-// OnlyRead reports whether a machine is a statement of dqlite that wrote nothing.
-func OnlyRead(v replay.View, exec *replay.Machine) bool {
-	return catalog.IsDqliteExec(exec.Kind().Model()) && v.Outcome(exec).Entry == nil
 }
 
 // newObservedTracer returns a tracer for many writes. It uses all that the timeline knows, also after the view. So what a write
@@ -191,24 +183,15 @@ func (t *tracer) tellDeferred() {
 	clear(t.deferred)
 }
 
-// tellAnswer tells the observer of an attempt that has finished, unless it has got no answer.
-func (t *tracer) tellAnswer(attempt replay.MachineView) {
-	told := attempt.Text(catalog.AttrTold)
-	if catalog.IsDqliteExec(attempt.Kind().Model()) {
-		told = t.v.Outcome(attempt.Machine).Told
-	}
-	if told == "" {
+// tellAnswer tells the observer how an attempt has ended, if that is recorded.
+func (t *tracer) tellAnswer(e Completion) {
+	if e.Status == calls.Unseen {
 		return
 	}
 
-	first, took := facts.Elapsed(t.v, attempt)
-	answered, _, _ := attempt.Entered(attempt.State())
-	a := Answered{ID: attempt.ID(), Position: answered, At: first.Born() + took, Took: took, Retried: facts.IsRetried(attempt)}
-	if told != catalog.ToldOK {
-		a.Error = told
-	}
-	if first != attempt.Machine && !a.Retried {
-		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, attempt), first).Applied) > 1
+	a := Answered{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took, Error: e.Error, Status: e.Status}
+	if e.First != e.Attempt.Machine && e.Status != calls.Retried {
+		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, e.Attempt), e.First).Applied) > 1
 	}
 	t.observer.Answered(a)
 }

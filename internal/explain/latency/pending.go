@@ -40,6 +40,21 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	return s
 }
 
+// PendingCall is Pending for the newest attempt of a write in flight. That may have failed, with its retry still to come.
+func PendingCall(v replay.View, last replay.MachineView) Stretch {
+	if last.Open() {
+		return Pending(v, last.Machine)
+	}
+
+	resource := OnRetry
+	if v.NewestLeader() == "" {
+		resource = OnElection
+	}
+	s := pauseFor(resource, Part{Stage: Retrying, Machine: last.Machine})
+	s.Open = true
+	return s
+}
+
 // isTailOf reports whether a stretch is only the usual delay that ends an operation, after its bytes have taken their time.
 func (s Stretch) isTailOf(bytes Stretch) bool {
 	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !s.Faulted()

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/base/calls"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -23,9 +23,8 @@ type Roster struct {
 // Member is a write of a Roster. Its times are those of its whole call, also outside of the roster's time.
 type Member struct {
 	Brief
-	Began   sm.Time
-	Error   string // its final answer, unless that is ok
-	Pending bool   // it has no final answer yet, so it has no Event and no Answer
+	Began sm.Time
+	Error string // its final answer, unless that is ok
 }
 
 // errComplete ends the scan for a roster.
@@ -67,24 +66,20 @@ func openBefore(v replay.View, end sm.Time) []*replay.Machine {
 // add adds the writes that end in a part, and those that are open after the last one.
 func (r *Roster) add(p window.Part, span Span, top int) {
 	all := r.Slowest
-	for event, exec := range facts.FinishedWrites(p.View, p.From) {
-		last := p.Of(exec)
-		if OnlyRead(p.View, exec) || facts.IsRetried(last) {
+	for e := range Completions(p.View, p.From) {
+		began := e.First.Born()
+		if e.Status == calls.Retried || began >= span.To || began+e.Took < span.From {
 			continue
 		}
-		first, took := facts.Elapsed(p.View, last)
-		if first.Born() >= span.To || first.Born()+took < span.From {
-			continue
-		}
-		m := Member{Brief: Brief{ID: first.ID(), Event: event, Answer: answer(p.View, exec), Took: took}, Began: first.Born()}
+		m := Member{Brief: Brief{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took}, Began: began}
 		if m.Answer == Failed || m.Answer == Unknown {
-			m.Error = ErrorOf(last)
+			m.Error = cmp.Or(e.Error, ErrorOf(e.Attempt))
 		}
 		all = append(all, m)
 	}
 	if p.Last {
 		for _, first := range openBefore(p.View, span.To) {
-			all = append(all, Member{Brief: Brief{ID: first.ID(), Took: p.Now() - first.Born()}, Began: first.Born(), Pending: true})
+			all = append(all, Member{Brief: Brief{ID: first.ID(), Answer: InFlight, Took: p.Now() - first.Born()}, Began: first.Born()})
 		}
 	}
 	r.Writes += len(all) - len(r.Slowest)

@@ -24,26 +24,25 @@ func (s *Summary) BarsText() string {
 	return b.String()
 }
 
-// SlowestText returns a table of some writes after an empty line, and the reasons for up to some of them.
+// SlowestText returns a table of the slowest writes after an empty line, and the reasons for up to some of them. It adds those in flight.
 func (s *Summary) SlowestText(slowest []Listed, reasons int) string {
 	var b strings.Builder
+	slowest = s.WithPending(slowest)
 	if len(slowest) > 0 {
-		title := "the slowest"
-		if s.Pending > 0 { // those may have waited much longer
-			title += " answered"
-		}
-		slowestText(&b, slowest, title, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		slowestText(&b, slowest, "the slowest", human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
 		reasonsText(&b, slowest, reasons)
 	}
 	return b.String()
 }
 
 // Period says which time the figures cover: "1.0–25.0 s".
-func (s *Summary) Period() string {
-	if s.Covers.To-s.Covers.From < 500e6 {
-		return s.Covers.text()
+func (s *Summary) Period() string { return periodText(s.Covers) }
+
+func periodText(span Span) string {
+	if span.To-span.From < 500e6 {
+		return span.text()
 	}
-	return strings.TrimSuffix(human.Rounded(s.Covers.From, 1), " s") + "–" + human.Rounded(s.Covers.To, 1)
+	return strings.TrimSuffix(human.Rounded(span.From, 1), " s") + "–" + human.Rounded(span.To, 1)
 }
 
 // FailuresText returns a table of the errors after an empty line, or "" if there are none.
@@ -194,7 +193,7 @@ func (s *Summary) withPeriod(title string) string {
 	if s.Covers == (Span{}) {
 		return title
 	}
-	return title + ", " + s.Period()
+	return title + ", " + periodText(Span{s.Covers.From, max(s.Covers.To, s.callsUntil)})
 }
 
 func callsTable(title, counted string, rows []Calls) string {

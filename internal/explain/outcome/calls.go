@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
@@ -57,12 +58,12 @@ func (c *Calls) Add(ctx context.Context, p window.Part) error {
 		c.isBegun = true
 		c.from = p.From
 	}
-	for _, exec := range facts.FinishedWrites(p.View, p.From) {
+	for e := range latency.Completions(p.View, p.From) {
 		if len(c.first) > Handful {
 			break
 		}
-		if !facts.IsRetried(p.Of(exec)) && !latency.OnlyRead(p.View, exec) {
-			c.note(facts.FirstAttempt(p.View, exec))
+		if e.Status != calls.Retried {
+			c.note(e.First)
 		}
 	}
 	for _, read := range p.Finished(catalog.Read, p.From) {
@@ -131,7 +132,7 @@ func mayHaveLost(end replay.View) bool {
 // acknowledged returns the writes that were told ok in a part, in that order.
 func acknowledged(p window.Part) (all []*replay.Machine) {
 	for _, exec := range facts.FinishedWrites(p.View, p.From) {
-		if p.Of(exec).Text(catalog.AttrTold) == catalog.ToldOK {
+		if facts.StatusOf(p.View, exec) == calls.OK {
 			all = append(all, exec)
 		}
 	}

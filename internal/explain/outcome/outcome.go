@@ -100,7 +100,7 @@ type Run struct {
 func Of(r Run) Outcome {
 	s := r.Summary
 	o := Outcome{Writes: r.Calls.few, Events: r.Table.Events, End: r.Calls.end, isReal: r.Table.Zero != ""}
-	o.Counts = Counts{OK: s.OK, Failed: s.Failed + s.Unknown - s.Never, Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
+	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
 	if p := r.Table.Busiest(); p != nil && len(o.Writes) == 0 {
 		o.busiest = r.Table.Sentence(p)
 	}

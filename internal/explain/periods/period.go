@@ -26,6 +26,7 @@ type Period struct {
 type Counts struct {
 	OK, Failed int          // the final answers to writes
 	Retried    int          // errors after which the client tried again
+	Never      int          // writes that raft left without an answer when it shut down
 	Twice      int          // writes with a final answer that had been applied more than once by then
 	Errors     []ErrorCount // of the Failed and the Retried, the most frequent first
 
@@ -35,7 +36,7 @@ type Counts struct {
 	Behind []Lag
 
 	Samples
-	took durations // of the OK
+	took latency.Histogram // of the OK
 }
 
 // ErrorCount is how many attempts got an error.
@@ -72,10 +73,10 @@ func (p *Period) InFlight() float64 { return float64(p.Waited()) / float64(max(1
 func (p *Period) PerSecond(n int) float64 { return float64(n) * 1e9 / float64(max(1, p.Took())) }
 
 // Median returns how long the successful writes took, cut to three digits. It is 0 without any.
-func (c *Counts) Median() sm.Time { return c.took.nth(c.OK / 2) }
+func (c *Counts) Median() sm.Time { return c.took.Percentile(50) }
 
 // P99 is Median for the 99th percentile.
-func (c *Counts) P99() sm.Time { return c.took.nth(c.OK * 99 / 100) }
+func (c *Counts) P99() sm.Time { return c.took.Percentile(99) }
 
 // Lags reports whether a follower lacked more than the entries that are usually on their way to it. Like Slow, it is a heuristic.
 func (p *Period) Lags() bool { return shapeOf(p).lags() }
@@ -93,6 +94,7 @@ func (c *Counts) add(other *Counts) {
 	c.OK += other.OK
 	c.Failed += other.Failed
 	c.Retried += other.Retried
+	c.Never += other.Never
 	c.Twice += other.Twice
 	c.Reads += other.Reads
 	c.FailedReads += other.FailedReads
@@ -103,9 +105,7 @@ func (c *Counts) add(other *Counts) {
 	for _, lag := range other.Behind {
 		c.addLag(lag)
 	}
-	for _, b := range other.took {
-		c.took.addBand(b)
-	}
+	c.took.Merge(&other.took)
 }
 
 func (c *Counts) addError(e ErrorCount) {
@@ -160,40 +160,4 @@ func Join(all ...Period) Period {
 	slices.SortFunc(sum.Errors, func(a, b ErrorCount) int { return cmp.Or(b.Writes-a.Writes, cmp.Compare(a.Error, b.Error)) })
 	slices.SortFunc(sum.Behind, func(a, b Lag) int { return cmp.Or(b.Entries-a.Entries, cmp.Compare(a.Node, b.Node)) })
 	return sum
-}
-
-// durations counts durations by their first three digits, which is all that a view shows. The shortest come first.
-type durations []band
-
-type band struct {
-	took  sm.Time
-	count int
-}
-
-func (d *durations) add(took sm.Time) {
-	unit := sm.Time(1)
-	for took/unit >= 1000 {
-		unit *= 10
-	}
-	d.addBand(band{took / unit * unit, 1})
-}
-
-func (d *durations) addBand(b band) {
-	i, found := slices.BinarySearchFunc(*d, b.took, func(other band, took sm.Time) int { return cmp.Compare(other.took, took) })
-	if found {
-		(*d)[i].count += b.count
-	} else {
-		*d = slices.Insert(*d, i, b)
-	}
-}
-
-// nth returns the duration at a position, or 0 if there are fewer.
-func (d durations) nth(n int) sm.Time {
-	for _, b := range d {
-		if n < b.count {
-			return b.took
-		}
-		n -= b.count
-	}
-	return 0
 }

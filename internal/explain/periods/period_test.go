@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/sm"
 )
@@ -28,9 +29,10 @@ func randomWrites(r *rand.Rand, n int, within sm.Time) []write {
 		w.Took = sm.Time(math.Pow(10, 9*r.Float64()))
 		w.At = sm.Time(r.Int64N(int64(within))) + w.Took
 		w.Twice = r.IntN(20) == 0
+		w.Status = calls.OK
 		if isOutage := w.At > within/3 && w.At < within/2; isOutage {
 			w.Error = "error " + strconv.Itoa(r.IntN(3))
-			w.Retried = r.IntN(2) == 0
+			w.Status = []calls.Status{calls.Retried, calls.Failed}[r.IntN(2)]
 		}
 	}
 	return all
@@ -78,7 +80,7 @@ func naiveFigures(writes []write, span latency.Span, isLast bool) map[string]int
 		switch {
 		case w.Error == "":
 			took = append(took, w.Took)
-		case w.Retried:
+		case w.Status == calls.Retried:
 			figures["retried"]++
 		default:
 			figures["failed"]++
@@ -136,7 +138,9 @@ func TestRowsEqualANaiveCount(t *testing.T) {
 		if sum.Span != span {
 			t.Errorf("%d writes: the rows cover %v, want %v", c.writes, sum.Span, span)
 		}
-		for _, p := range append(rows, sum) {
+		total := sum
+		total.Counts = sheet.Total()
+		for _, p := range append(rows, sum, total) {
 			if got, want := figuresOf(p), naiveFigures(writes, p.Span, p.To == span.To); !maps.Equal(got, want) {
 				t.Errorf("%d writes, in %v:\n got %v\nwant %v", c.writes, p.Span, got, want)
 			}
@@ -152,7 +156,7 @@ func TestPercentilesOfEveryCount(t *testing.T) {
 			t.Fatalf("got the median %d and the p99 %d of %v", c.Median(), c.P99(), all)
 		}
 		c.OK++
-		c.took.add(took)
+		c.took.Add(took)
 		all = append(all, took)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"sort"
 	"unique"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -139,6 +140,14 @@ func (s *Sheet) use(span latency.Span) {
 // Active returns the time from the first thing that a client did to the last. ok is false if none has done anything.
 func (s *Sheet) Active() (_ latency.Span, ok bool) { return s.active, s.isInUse }
 
+// Total returns the counts of all of the sheet's time.
+func (s *Sheet) Total() (sum Counts) {
+	for _, x := range s.slices {
+		sum.add(&x.Counts)
+	}
+	return sum
+}
+
 // Observer returns what adds writes to the sheet. The log must have read all events up to the end of these writes.
 // What happened before the log's Since is left out.
 func (s *Sheet) Observer(log *Log) latency.Observer { return &pen{sheet: s, log: log} }
@@ -186,18 +195,20 @@ func (p *pen) Waited(c latency.Cause, during latency.Span, writes int) {
 // Answered implements latency.Observer.
 func (p *pen) Answered(a latency.Answered) {
 	answer := Sample{ID: a.ID, Position: a.Position, At: a.At, Took: a.Took}
-	s := p.sliceOf(answer, a.Error == "")
-	switch {
-	case a.Error == "":
+	s := p.sliceOf(answer, a.Status == calls.OK)
+	switch a.Status {
+	case calls.OK:
 		s.OK++
-		s.took.add(a.Took)
+		s.took.Add(a.Took)
 		s.FirstOK.keepFirst(answer)
 		s.LastOK.keepLast(answer)
 		s.Slowest.keepSlowest(answer)
-	case a.Retried:
+	case calls.Retried:
 		s.Retried++
 		s.addError(ErrorCount{Error: a.Error, Writes: 1})
-	default:
+	case calls.Never:
+		s.Never++
+	case calls.Failed:
 		s.Failed++
 		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1})
 		s.FirstFailed.keepFirst(answer)
@@ -232,9 +243,10 @@ func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
 	for event, m := range v.Finished(catalog.Read, from) {
 		read := v.Of(m)
 		answer := Sample{ID: m.ID(), Position: event, At: read.Since(), Took: read.Since() - read.Born()}
-		if told := read.Text(catalog.AttrTold); told == catalog.ToldOK {
+		switch facts.StatusOf(v, m) {
+		case calls.OK:
 			p.sliceOf(answer, true).Reads++
-		} else if told != "" && !facts.IsRetried(read) {
+		case calls.Failed:
 			in := p.sliceOf(answer, false)
 			in.FailedReads++
 			in.FirstFailedRead.keepFirst(answer)

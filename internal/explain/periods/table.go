@@ -51,7 +51,7 @@ func (t *Table) usualTime(parts []Period) (usual sm.Time) {
 
 	for _, end := range ends {
 		sum := Join(parts[:end]...)
-		usual = max(usual, sum.took.nth(sum.OK/10)) // most writes may be slow, and the very fastest can be odd
+		usual = max(usual, sum.took.Percentile(10)) // most writes may be slow, and the very fastest can be odd
 	}
 	return usual
 }

@@ -184,11 +184,11 @@ func TestWrites(t *testing.T) {
 	b := run(t, truncates+"write n1 set a 1\nstep")
 	failed := b.Exec(2).Since()
 	for want, v := range map[string]replay.View{
-		"none":                         {},
-		"1 ok, 1 pending":              b.Timeline().AtTime(failed - 1),
-		"1 ok, 1 undecided":            b.Timeline().AtTime(failed),
-		"2 ok, 1 failed, 1 lost":       b,
-		"1 ok, 1 failed but committed": run(t, oneFollower+"crash n2\nheal\nelect n1\nrun until fate exec@2 applied"),
+		"none":                              {},
+		"1 ok, 1 pending":                   b.Timeline().AtTime(failed - 1),
+		"1 ok, 1 failed (1 undecided)":      b.Timeline().AtTime(failed),
+		"2 ok, 2 failed (1 lost)":           b,
+		"1 ok, 1 failed (1 applied anyway)": run(t, oneFollower+"crash n2\nheal\nelect n1\nrun until fate exec@2 applied"),
 	} {
 		if got := Writes(v); got != want {
 			t.Errorf("got %q, want %q", got, want)

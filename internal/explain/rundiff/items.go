@@ -42,7 +42,7 @@ type Item struct {
 // items is what a diff compares of one run.
 type items struct {
 	calls, entries, leaders listing
-	writes                  resultCounts
+	writes                  WriteTally
 	reads                   int
 	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
 	kept                    int // how many bytes of each label the recording has kept, or whole
@@ -61,14 +61,13 @@ type identity struct {
 // openItem is an item that may still change.
 type openItem struct {
 	Item
-	slot    int    // see listing.reserve
-	result  string // of a write
-	isRetry bool   // an earlier attempt has counted the call
+	slot    int  // see listing.reserve
+	isRetry bool // an earlier attempt has counted the call
 }
 
 // newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
 func newItems(since sm.Time, long bool) *items {
-	all := &items{kept: whole, writes: resultCounts{}, indexes: map[uint64]catalog.Range{}, listed: map[identity]int{}, leading: map[sm.ID]int{}}
+	all := &items{kept: whole, indexes: map[uint64]catalog.Range{}, listed: map[identity]int{}, leading: map[sm.ID]int{}}
 	all.calls.since, all.entries.since = since, since
 	if long {
 		all.calls.room, all.entries.room = listedMax, listedMax
@@ -99,6 +98,7 @@ func (all *items) add(p window.Part) {
 		all.indexes[id.term] = catalog.Range{First: min(had.First, id.index), Last: max(had.Last, id.index)}
 	}
 	all.settle(p)
+	all.writes = all.writes.with(p)
 	all.noteReached(p.View)
 	if p.Last {
 		byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
@@ -136,12 +136,10 @@ func (all *items) settle(p window.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		o := p.Outcome(m.Machine)
 		it.isRetry = m.Number(catalog.AttrAttempt) > 1
-		if it.Item = callOf(m, o); m.Kind().Ordinary() == catalog.Exec {
-			it.result = resultOfAttempt(m, o)
-		}
+		it.Item = callOf(m, o)
 		return o.Answered && facts.IsFinal(o.Fate)
 	}, func(it openItem) {
-		if all.writes[it.result]++; it.Type == typeRead && !it.isRetry {
+		if it.Type == typeRead && !it.isRetry {
 			all.reads++
 		}
 		all.calls.put(it.slot, it.Item)

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/calls"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
@@ -113,7 +115,9 @@ func TestGrowthIgnoresWhoLeads(t *testing.T) {
 }
 
 func TestUnknownFateIsNotCommitted(t *testing.T) {
-	if got := resultOf(replay.Outcome{Answered: true, Told: "leadership lost", Fate: replay.FateUnknown}); got != "undecided" {
+	var writes WriteTally
+	writes.add(result{isWrite: true, status: calls.Failed, fate: facts.NotRecorded, showsFate: true})
+	if got := writes.String(); got != "1 failed (1 not recorded)" {
 		t.Errorf("got %q", got)
 	}
 }

@@ -3,26 +3,20 @@ package rundiff
 import (
 	"cmp"
 	"context"
-	"maps"
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
-// results are the words that Writes counts, in its order.
-var results = []string{"ok", "failed", "failed but committed", "lost", "undecided", "pending"}
-
-// retried is the result of an attempt that was not the last of its write.
-const retried = "retried attempt"
-
-// Writes counts the writes of a run by what became of them: "3 ok, 1 failed, 3 lost", or "none". A
-// lost write was stored somewhere, and a failed one was not. An undecided one got an error, but can
-// still be committed. A pending one has no answer yet.
+// Writes counts the writes of a run by their answers: "3 ok, 4 failed (3 lost)", or "none". The parentheses have the fates that
+// an answer does not suggest.
 // In a long run, it only counts those of the view's timeline, and says so.
 func Writes(v replay.View) string {
 	if v.Timeline() == nil {
@@ -39,8 +33,9 @@ func Writes(v replay.View) string {
 
 // WriteTally is Writes for all of a run that comes in parts. The zero value has no writes.
 type WriteTally struct {
-	counts resultCounts
-	open   window.Backlog[string]
+	counts [calls.Statuses]int
+	fates  [calls.Statuses]latency.FateCounts
+	open   window.Backlog[result]
 }
 
 // With returns the tally after the next part. It never fails.
@@ -56,60 +51,88 @@ func (t WriteTally) with(next window.Part) WriteTally {
 		}
 	}
 
-	counts := resultCounts{}
-	maps.Copy(counts, t.counts)
-	t.counts = counts
-
 	t.open.AddAll(born)
-	t.open.Settle(next, func(m replay.MachineView, result *string) (final bool) {
-		o := next.Outcome(m.Machine)
-		*result = resultOfAttempt(m, o)
-		return o.Answered && facts.IsFinal(o.Fate)
-	}, func(result string) { counts[result]++ })
+	t.open.Settle(next, func(m replay.MachineView, r *result) (final bool) {
+		*r = resultOf(next.View, m.Machine)
+		return r.isFinal
+	}, t.add)
 	return t
 }
 
+// result is what an attempt adds to a WriteTally.
+type result struct {
+	isWrite     bool
+	status      calls.Status
+	awaitsRetry bool // so no open attempt stands for its write
+	isFinal     bool
+
+	fate      facts.Fate
+	showsFate bool
+}
+
+func resultOf(v replay.View, attempt *replay.Machine) result {
+	r := result{isWrite: latency.IsWrite(v, attempt), status: facts.StatusOf(v, attempt)}
+	if r.status == calls.Retried {
+		r.awaitsRetry = !v.RetriedAs(attempt).Known()
+		r.isFinal = !r.awaitsRetry
+		return r
+	}
+
+	r.isFinal = facts.IsSettled(v, attempt)
+	if facts.HasFailed(v, attempt) {
+		r.fate = facts.FateOf(v, attempt)
+		r.showsFate = r.fate != facts.NeverStored
+	} else if facts.IsLost(v, attempt, v.Outcome(attempt)) {
+		r.fate = facts.Lost
+		r.showsFate = true
+	}
+	return r
+}
+
+func (t *WriteTally) add(r result) {
+	if !r.isWrite {
+		return
+	}
+
+	t.counts[r.status]++
+	if r.awaitsRetry {
+		t.counts[calls.Open]++
+	}
+	if r.showsFate {
+		t.fates[r.status][r.fate]++
+	}
+}
+
+// statusWords are in the order in which Writes has them.
+var statusWords = []struct {
+	status calls.Status
+	word   string
+}{{calls.OK, "ok"}, {calls.Failed, "failed"}, {calls.Unseen, "not recorded"}, {calls.Never, "never answered"}, {calls.Open, "pending"}}
+
 // String returns the counts as Writes does.
-func (t WriteTally) String() string { return t.counts.String() }
-
-// resultCounts counts writes by resultOfAttempt.
-type resultCounts map[string]int
-
-func (counts resultCounts) String() string {
+func (t WriteTally) String() string {
 	var texts []string
-	for _, word := range results {
-		if n := counts[word]; n > 0 {
-			texts = append(texts, strconv.Itoa(n)+" "+word)
+	for _, s := range statusWords {
+		if n := t.counts[s.status]; n > 0 {
+			texts = append(texts, strconv.Itoa(n)+" "+s.word+fatesText(t.fates[s.status]))
 		}
 	}
-	if n := counts[retried]; n > 0 {
-		texts = append(texts, human.Plural(n, retried))
+	if n := t.counts[calls.Retried]; n > 0 {
+		texts = append(texts, human.Plural(n, "retried attempt"))
 	}
 	return cmp.Or(strings.Join(texts, ", "), "none")
 }
 
-func resultOfAttempt(m replay.MachineView, o replay.Outcome) string {
-	if facts.IsRetried(m) {
-		return retried
+// fatesText returns " (1 applied anyway, 3 lost)", or "" if no fate is counted.
+func fatesText(fates latency.FateCounts) string {
+	var texts []string
+	for fate, n := range fates {
+		if n > 0 {
+			texts = append(texts, strconv.Itoa(n)+" "+latency.FateNames[fate])
+		}
 	}
-	return resultOf(o)
-}
-
-// resultOf returns one of results, or "" for a statement of dqlite that wrote nothing.
-func resultOf(o replay.Outcome) string {
-	switch {
-	case o.Fate == "":
+	if len(texts) == 0 {
 		return ""
-	case o.IsGone(): // even if the client was told ok
-		return "lost"
-	case o.Told == catalog.ToldOK:
-		return "ok"
-	case !o.Answered:
-		return "pending"
-	case o.Fate == replay.FateNeverStored:
-		return "failed"
-	case o.Fate == replay.FateUndecided, o.Fate == replay.FateUnknown:
-		return "undecided"
 	}
-	return "failed but committed"
+	return " (" + strings.Join(texts, ", ") + ")"
 }

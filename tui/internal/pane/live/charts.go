@@ -33,8 +33,11 @@ func labelsOf(s *pane.Scene) labels {
 		l.reads = human.Thousands(perSecond(now.PerSecond(now.Reads)))
 	}
 
-	failed, within := human.Thousands(f.Failed), " in "+human.Lasting(time.Duration(f.Counted))
+	failed, within := human.Thousands(f.Failed+f.Never), " in "+human.Lasting(time.Duration(f.Counted))
 	l.failed = [2]string{failed + " failed" + within, failed + " " + string(theme.Failed) + within}
+	if f.Never > 0 {
+		l.failed[0] = failed + " failed or unanswered" + within
+	}
 	if f.MainWait.Percent > 0 {
 		l.mainWait = "most: " + s.Shown(f.MainWait.Name())
 	}
@@ -119,7 +122,7 @@ func (p *Pane) drawFailed(c grid.Canvas) {
 	if !grid.Fits(text, l.w-least) {
 		text = p.labels.failed[1]
 	}
-	if p.figures.Failed > 0 {
+	if p.figures.Failed+p.figures.Never > 0 {
 		style = theme.Strong
 	}
 	x := max(least, min(l.sideAt, l.w-1-grid.Width(text)))

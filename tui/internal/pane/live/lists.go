@@ -3,6 +3,7 @@ package live
 import (
 	"time"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -65,7 +66,7 @@ func (p *Pane) drawRows(c grid.Canvas, y int, rows []row, length sm.Time) {
 		if r.sentence != "" && grid.Fits(r.sentence, room) {
 			why = r.sentence
 		}
-		if r.Open() && !p.figures.IsSlow(r.Took) {
+		if r.Status.IsPending() && !p.figures.IsSlow(r.Took) {
 			style = theme.Soft
 		}
 		c.Cut(l.whyAt, y, room, style, why)
@@ -91,10 +92,10 @@ func (r *row) drawBar(c grid.Canvas, length sm.Time) {
 		x = end
 	}
 	switch {
-	case r.Open():
-	case r.Interrupted():
+	case r.Status.IsPending():
+	case r.Status == calls.Unseen:
 		c.Rune(x, 0, theme.Soft, theme.Unknown)
-	case r.Failed():
+	case r.Status != calls.OK:
 		c.Rune(x, 0, theme.Bad, theme.Failed)
 	default:
 		c.Rune(x, 0, theme.Good, theme.Done)

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -53,7 +55,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 	rows := slices.Clone(p.rows)
 	for i := range rows {
 		m := pane.Same(rows[i].Machine, to)
-		if p.pinned = p.pinned && m != nil && !m.Now().Open(); p.pinned {
+		if p.pinned = p.pinned && m != nil && !facts.StatusOf(to.View(), m).IsPending(); p.pinned {
 			rows[i].Write = health.ExplainWrite(to.View(), m)
 		}
 	}
@@ -78,7 +80,7 @@ func (p *Pane) update(s *pane.Scene) {
 	p.readFates(s)
 	if p.pinned {
 		for i, r := range p.rows {
-			if r.Open() || f.View.Of(r.Machine).Open() {
+			if r.Status.IsPending() || facts.StatusOf(f.View, r.Machine).IsPending() {
 				p.rows[i] = p.rowOf(health.ExplainWrite(f.View, r.Machine), i < p.slowest, s)
 			}
 		}
@@ -117,10 +119,13 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
 	r := row{Write: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
 	switch {
-	case w.Failed(), w.Interrupted():
-		r.why = shown(w.Reason())
-	case w.Open():
+	case w.Status == calls.Retried:
+		r.why = shown(w.Brief)
+		r.sentence = shown("retrying: " + w.Brief)
+	case w.Status == calls.Open:
 		r.why, r.sentence = shown(w.Brief), shown("in flight: "+w.Brief)
+	case w.Status != calls.OK:
+		r.why = shown(w.Reason())
 	case slowest || p.figures.IsSlow(w.Took):
 		r.why, r.sentence = shown(w.Brief), shown(w.Full)
 	}

@@ -84,7 +84,7 @@ func drawWhy(c grid.Canvas, s *pane.Scene, write *latency.Member, unit human.Uni
 		name = ""
 	}
 	switch {
-	case write.Pending:
+	case write.Answer == latency.InFlight:
 		name = "in flight: " + name
 	case write.Answer == latency.Unseen:
 		name = "end not recorded: " + name

@@ -1,0 +1,51 @@
+package latency
+
+import (
+	"cmp"
+	"iter"
+
+	"raftscope/internal/base/calls"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Completion is the end of one attempt of a write. Unless it is retried, it stands for the write.
+type Completion struct {
+	Attempt replay.MachineView
+	Event   int // at which it ended
+	Status  calls.Status
+	Error   string // if it has failed or is retried
+
+	First *replay.Machine // the first attempt
+	Took  sm.Time         // since that began
+}
+
+// Completions yields the attempts of writes that have ended in a view, in order, from a position on.
+func Completions(v replay.View, from int) iter.Seq[Completion] {
+	return func(yield func(Completion) bool) {
+		for event, exec := range v.Finished(catalog.Exec, from) {
+			if !IsWrite(v, exec) {
+				continue
+			}
+
+			e := Completion{Attempt: v.Of(exec), Event: event, Status: facts.StatusOf(v, exec)}
+			e.First, e.Took = facts.Elapsed(v, e.Attempt)
+			if e.Status == calls.Failed || e.Status == calls.Retried {
+				e.Error = cmp.Or(e.Attempt.Text(catalog.AttrTold), catalog.ToldError) // a trace does not say which
+			}
+			if !yield(e) {
+				return
+			}
+		}
+	}
+}
+
+// IsWrite reports whether an exec counts as a write. A handler or a statement of dqlite may only have read.
+func IsWrite(v replay.View, exec *replay.Machine) bool {
+	if catalog.IsDqliteExec(exec.Kind().Model()) {
+		return v.Outcome(exec).Entry != nil
+	}
+	return !facts.ProposesNothing(v, v.Of(exec))
+}
