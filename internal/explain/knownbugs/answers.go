@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -59,9 +60,9 @@ func (a *Answers) Take(e *sm.Event) {
 		}
 	case catalog.AttrUnchecked:
 		if a.calls > 0 {
-			why, quote, _ := strings.Cut(e.Text, ": ")
-			a.unchecked[why]++
-			a.firstError[why] = cmp.Or(a.firstError[why], quote)
+			u := reasons.ParseUnchecked(e.Text)
+			a.unchecked[u.Why]++
+			a.firstError[u.Why] = cmp.Or(a.firstError[u.Why], u.Error)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -26,46 +27,17 @@ func (c Class) InApp() bool {
 	return slices.Contains([]string{inCode, inFSM, inServer, inStore, inSnapshots, atLock}, c.Place)
 }
 
-// Symptoms of a wrong answer. Each is a part of its sentence, see oneserver.Wrong.
-const (
-	missesEntry  = "has read the state from before entry"
-	lacksWrite   = "its write is not applied"
-	repeatsWrite = "The request was applied"
-	followsWrite = "has repeated a request, or was made from an old state"
-	justDiffers  = "a single server"
-)
-
-// symptomOfAnswer returns "" for other violations.
-func (s *scene) symptomOfAnswer() string {
-	for _, symptom := range []string{missesEntry, lacksWrite, repeatsWrite, followsWrite, justDiffers} {
-		if !s.breaks(catalog.RuleOneServer) || !strings.Contains(s.Sentence, symptom) {
-			continue
-		}
-		hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
-		if symptom == missesEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
-			return followsWrite
-		}
-		return symptom
-	}
-	return ""
-}
-
-// leaking is the symptom of goroutines that outlive their call or their server.
-const leaking = "leaks goroutines"
-
-// leakSigns are parts of the sentences about that.
-var leakSigns = []string{"left a goroutine behind", "a goroutine still runs"}
-
 // Leaks reports whether the user's code leaves goroutines behind.
-func (c Class) Leaks() bool { return c.symptom == leaking }
+func (c Class) Leaks() bool { return c.symptom == reasons.LeakedGoroutine }
 
 // symptom returns what chooses the advice, if the rule does not.
-func (s *scene) symptom() string {
-	isInSentence := func(sign string) bool { return strings.Contains(s.Sentence, sign) }
-	if s.breaks(catalog.RuleHandlerReturns) && slices.ContainsFunc(leakSigns, isInSentence) {
-		return leaking
+func (s *scene) symptom() reasons.Cause {
+	cause := reasons.Of(&s.Violation).Cause
+	hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
+	if cause == reasons.MissedEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
+		return reasons.DistortedWrite
 	}
-	return s.symptomOfAnswer()
+	return cause
 }
 
 // remedy is the advice for a failure of an app.
@@ -74,7 +46,7 @@ type remedy struct {
 	option string // a field of sim.App that may help
 }
 
-// remedies are by rule or symptom.
+// remedies are by rule.
 var remedies = map[string]remedy{
 	rules.StateMachineSafety: {"Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?", "State"},
 	catalog.RuleSameAnswer:   {"Does the result depend on the clock, random numbers or the order of a map?", "Answer"},
@@ -87,14 +59,17 @@ var remedies = map[string]remedy{
 	catalog.RuleServesAgain:     {check: "Has a leader loop ended, or missed a change of the leader? It must get ready in each term, and retry after an error."},
 	catalog.RuleHandlerReturns: {check: "A handler must return, without a panic or an endless wait. " +
 		"Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
+}
 
-	leaking: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
+// remediesBySymptom take precedence.
+var remediesBySymptom = map[reasons.Cause]remedy{
+	reasons.LeakedGoroutine: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
 
-	missesEntry:  {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
-	lacksWrite:   {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
-	repeatsWrite: {check: "An Apply that has failed may still take effect. Give the request an ID, so that the state machine recognizes a retry."},
-	followsWrite: {check: "Does it check the state before Apply, or repeat an Apply? Make such a check in the state machine."},
-	justDiffers:  {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
+	reasons.MissedEntry:    {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
+	reasons.UnappliedWrite: {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
+	reasons.RepeatedWrite:  {check: "An Apply that has failed may still take effect. Give the request an ID, so that the state machine recognizes a retry."},
+	reasons.DistortedWrite: {check: "Does it check the state before Apply, or repeat an Apply? Make such a check in the state machine."},
+	reasons.OtherAnswer:    {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
 }
 
 func (c Class) remedy() remedy {
@@ -102,7 +77,7 @@ func (c Class) remedy() remedy {
 		return remedy{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
 			"however raft groups the entries. If it does, something else in it is not deterministic."}
 	}
-	return remedies[cmp.Or(c.symptom, c.Rule)]
+	return cmp.Or(remediesBySymptom[c.symptom], remedies[c.Rule])
 }
 
 // Blame says where to look for the cause of a class for which InApp holds.

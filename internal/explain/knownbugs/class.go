@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
 )
@@ -39,7 +40,7 @@ type Class struct {
 	Hangs bool `json:"-"`
 
 	// These only choose the advice.
-	symptom string
+	symptom reasons.Cause
 	batches batches
 }
 

@@ -32,12 +32,12 @@ func (e Exhibit) CulpritIn(s Step) (Culprit, error) {
 	if err != nil {
 		return Culprit{}, fmt.Errorf("the filter %q: %w", e.site.event, err)
 	}
-	function, _, _ := strings.Cut(e.site.says, " ")
+	function := e.site.function
 	for i := s.After.Events() - 1; i >= 0; i-- {
 		if filter.Event(t, i) {
 			return Culprit{
 				At: t.At(t.EndOfInstant(i)), Node: e.site.node, Event: i, Jobs: e.site.jobs, Peer: e.site.peer,
-				Function: function, Says: e.site.says, line: e.Source,
+				Function: function, Says: function + " " + e.site.does, line: e.Source,
 			}, nil
 		}
 	}

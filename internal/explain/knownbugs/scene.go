@@ -4,8 +4,8 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -61,7 +61,8 @@ func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
 
 // lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
 func (s *scene) lacksEntry() bool {
-	return s.breaks(PanicRule) || s.breaks(rules.DurableLog) && !strings.Contains(s.Sentence, "after a restart")
+	cause := reasons.Of(&s.Violation).Cause
+	return s.breaks(PanicRule) || cause == reasons.LogHasGap || cause == reasons.LogShrank
 }
 
 // before returns the cluster just before a machine was born.

@@ -59,7 +59,7 @@ func shown(t *replay.Timeline, v rules.Violation) (events int, until cond.Cond) 
 		if other.Rule != v.Rule {
 			continue
 		}
-		if n++; other.Seq == v.Seq && other.Sentence == v.Sentence {
+		if n++; other.Seq == v.Seq && other.At == v.At && slices.Equal(other.Nodes, v.Nodes) && slices.Equal(other.Machines, v.Machines) {
 			broken := func(i int) bool { return t.At(i).Later(v.At).CountBroken(v.Rule) >= n } // liveness rules break between events
 			return sort.Search(t.Events(), broken), violations(v.Rule, n)
 		}

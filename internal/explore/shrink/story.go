@@ -3,11 +3,11 @@ package shrink
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
@@ -48,17 +48,14 @@ func explanation(class knownbugs.Class) (title string, why []string) {
 func story(o *outcome) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, reasons.Of(&v).Entry))), " ")
 }
 
-// position matches the term and the index of an entry.
-var position = regexp.MustCompile(`\b(\d+)/(\d+)\b`)
-
-// broken says how a rule is broken, and explains the first position in a log.
-func broken(rule, sentence string) string {
+// broken says how a rule is broken, and explains the position of an entry, unless that is zero.
+func broken(rule, sentence string, entry catalog.Position) string {
 	text := rule + " is broken: " + strings.TrimSuffix(sentence, ".") + "."
-	if m := position.FindStringSubmatch(sentence); m != nil {
-		text += fmt.Sprintf(" %s means term %s, index %s.", m[0], m[1], m[2])
+	if entry.Index > 0 {
+		text += fmt.Sprintf(" %s means term %d, index %d.", entry, entry.Term, entry.Index)
 	}
 	return text
 }

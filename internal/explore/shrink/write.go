@@ -1,14 +1,17 @@
 package shrink
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/sm/catalog"
 )
 
 const (
@@ -41,7 +44,8 @@ func write(o *outcome, base, dir string) (string, error) {
 
 // Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
 func Unshrunk(class knownbugs.Class, sentence string) string {
-	return head(class, "The invariant "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
+	named := reasons.ParseEntries(catalog.Broken{Rule: class.Rule, Sentence: sentence}) // the folder of a search only stores the text
+	return head(class, "The invariant "+broken(class.Rule, sentence, cmp.Or(named...)), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
 // MarkPartly adds to the first comment of a known bug's result that a small budget has left it longer than necessary.
