@@ -24,7 +24,6 @@ func (st *status) joinedParts(state headerPart) (parts []headerPart) {
 		return []headerPart{state}
 	}
 	if state.text != atRest {
-		state.text = strings.TrimPrefix(state.text, atRest+", ")
 		parts = append(parts, state)
 	}
 	return parts

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -26,8 +25,13 @@ type headerPart struct {
 // problemMin is the smallest width of a shortened part of the header.
 const problemMin = 12
 
-// endReturns begins the part that says where the present is.
-const endReturns = "end returns to "
+// presentPart says where the present is, while the screen shows the past. Otherwise it is empty.
+func (st *status) presentPart() headerPart {
+	if st.scene.Mode != pane.History || st.pace.on {
+		return headerPart{}
+	}
+	return headerPart{"end returns to " + pane.TimelineEnd(st.scene.End), theme.Soft}
+}
 
 // atRest is the state of a recording that is loaded and does not play.
 const atRest = "recording"
@@ -70,7 +74,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	}
 	for _, part := range parts {
 		room := right - x - 3
-		if strings.HasPrefix(part.text, endReturns) && !grid.Fits(part.text, room) {
+		if !grid.Fits(part.text, room) && part == st.presentPart() {
 			continue // half a time is a wrong time, and the timeline has it too
 		}
 		if slices.Contains(trust, part) && !grid.Fits(part.text, room) {
@@ -120,8 +124,8 @@ func (st *status) headerParts() []headerPart {
 	if st.branch != "" {
 		parts = append(parts, headerPart{st.branch, theme.Ink})
 	}
-	if st.scene.Mode == pane.History && !st.pace.on {
-		parts = append(parts, headerPart{endReturns + pane.TimelineEnd(st.scene.End), theme.Soft})
+	if present := st.presentPart(); present.text != "" {
+		parts = append(parts, present)
 	}
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
@@ -147,6 +151,11 @@ func (st *status) showsSeed() bool { return st.Cluster && !st.Wall }
 
 // state says what the run is doing.
 func (st *status) state() headerPart {
+	recording := atRest + ", "
+	if st.Part.Joined() { // the time of day needs the room
+		recording = ""
+	}
+
 	switch l := &st.loading; {
 	case st.doing != "":
 		return headerPart{st.doing, theme.Strong}
@@ -163,15 +172,15 @@ func (st *status) state() headerPart {
 	case st.Cluster:
 		return headerPart{"paused", theme.Ink}
 	case l.Awaited != "":
-		return headerPart{"recording, waiting for " + l.Awaited, theme.Strong}
+		return headerPart{recording + "waiting for " + l.Awaited, theme.Strong}
 	case l.Following && l.Stale > 0:
-		return headerPart{"recording, no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
+		return headerPart{recording + "no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
 	case l.Following:
-		return headerPart{"recording, following", theme.Ink}
+		return headerPart{recording + "following", theme.Ink}
 	case st.Reading && l.Size > 0:
-		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Read/l.Size)), theme.Ink}
+		return headerPart{recording + fmt.Sprintf("reading %d%%", min(99, 100*l.Read/l.Size)), theme.Ink}
 	case st.Reading:
-		return headerPart{"recording, reading", theme.Ink}
+		return headerPart{recording + "reading", theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
 }

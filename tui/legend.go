@@ -3,18 +3,41 @@ package tui
 import (
 	"strings"
 
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
-// drawLegend says on the lowest hairline which fault rules the panes mention by number. It reads the screen, because only
-// that shows which sentences had room.
+// legend returns the fault rules behind what the screen shows.
+func (d *display) legend() (legend latency.Legend) {
+	s := d.scene
+	switch {
+	case d.showsLive():
+		legend.Add(facts.RulesSince(s.View, s.View.Now()-health.TrafficSpan)...)
+	case d.view == viewTime && s.Unmoved:
+		legend.Add(facts.RulesSince(s.Last, 0)...)
+	case d.view == viewTime:
+		legend.Add(facts.RulesSince(s.View, 0)...)
+	case d.view == viewTree:
+		legend.AddPath(s.Path(s.View.Machine(s.Subject)).Stretches)
+		legend.Add(facts.FaultOn(s.View.Machine(s.Selected)).By.Rule)
+	}
+
+	newest, _ := narrate.Bounds(s.View.Timeline(), s.View.Events()-1) // the instant that the narration tells of
+	legend.AddHits(s.View, newest)
+	return legend
+}
+
+// drawLegend says on the lowest hairline which commands made the fault rules that the panes mention by number.
 func (d *display) drawLegend(c grid.Canvas) {
 	if len(d.layout.rules) == 0 || len(d.scene.Last.Faults()) == 0 {
 		return
 	}
-	rules := latency.Legend(d.scene.Last, d.frame.screen.Find("rule", d.size.W))
+	legend := d.legend()
+	rules := legend.Lines(d.scene.Last)
 	if len(rules) == 0 {
 		return
 	}

@@ -57,12 +57,14 @@ func meaningsMenu(line string, column int, usual string, other resolve.Meaning) 
 
 // sayUnhealed names the faults that heal has left. It keeps that message true while the rest of the line ends them.
 func (m *Model) sayUnhealed(done grammar.Command) {
-	outdated := grammar.Acts(done) && strings.HasPrefix(m.message.text, resolve.OnlyCuts)
+	outdated := grammar.Acts(done) && m.message.unhealed
 	if outdated {
 		m.message.clear()
 	}
 	typedHeal := resolve.HealsAll(done) && !m.walk().Busy()
 	if outdated || typedHeal {
-		m.message.say(resolve.Unhealed(m.scene.End, m.current().Report().Rules))
+		remaining := resolve.Unhealed(m.scene.End, m.current().Report().Rules)
+		m.message.say(remaining)
+		m.message.unhealed = remaining != ""
 	}
 }

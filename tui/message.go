@@ -20,6 +20,8 @@ type message struct {
 	busy  bool // only true while the running command runs
 	since time.Time
 
+	unhealed bool // it names the faults that heal has left
+
 	warning, warned string // the warnings of this key and of the one before
 }
 
@@ -31,6 +33,7 @@ const messageShown = time.Second
 func (g *message) say(text string) {
 	if text != "" {
 		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text+keyHints[text])), false, false, g.clock.Now()
+		g.unhealed = false
 	}
 }
 
@@ -49,7 +52,10 @@ func (g *message) fail(err error) bool {
 	return err != nil
 }
 
-func (g *message) clear() { g.text, g.bad, g.busy = "", false, false }
+func (g *message) clear() {
+	g.text, g.bad, g.busy = "", false, false
+	g.unhealed = false
+}
 
 // expire removes a message that has been there long enough.
 func (g *message) expire() {

@@ -61,7 +61,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	case walk.Rest:
 		m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:
-		m.print(a.Cmd, m.scene.End, func(text string) { w.Printed(a, text) })
+		m.print(a.Cmd, m.scene.End, true, func(text string) { w.Printed(a, text) })
 	case walk.Replan:
 		m.branch().leaveWalk(w)
 		if w.Hurrying() {

@@ -122,7 +122,7 @@ func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) {
 }
 
 func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
-	m.print(c, at, func(text string) {
+	m.print(c, at, false, func(text string) {
 		m.display.dialogs.showText(c.String(), text)
 		then()
 	})

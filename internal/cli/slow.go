@@ -86,7 +86,7 @@ func newSlow(s streams) *cobra.Command {
 			if all {
 				text = run.FullText()
 			}
-			if legend := latency.Legend(r.view, text); len(legend) > 0 {
+			if legend := legendOf(r.view, &run); len(legend) > 0 {
 				text += strings.Join(legend, "\n") + "\n"
 			}
 			if run.Undecided && run.Writes.Pending > 0 {
@@ -127,4 +127,16 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 		j.LeaderChanges, j.Downtimes = run.LeaderChanges, run.Downtimes
 	}
 	return j
+}
+
+// legendOf names the fault rules behind the slowest writes, and behind what is wrong at the end.
+func legendOf(end replay.View, run *health.Survey) []string {
+	var legend latency.Legend
+	for _, write := range run.Slowest[:min(len(run.Slowest), slowestInText)] {
+		legend.Add(write.Rules...)
+	}
+	if len(run.Findings) > 0 {
+		legend.AddLasting(end)
+	}
+	return legend.Lines(end)
 }

@@ -1,8 +1,6 @@
 package draw
 
 import (
-	"strings"
-
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
@@ -60,7 +58,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 	case rank == rankCrash && elected != nil:
 		h.More = narrate.HeadlineOf(p.v, elected).Text
 	case rank == rankTruncation && p.removesOlder(best):
-		h.Text, _, _ = strings.Cut(h.Text, ". ") // the rest says which writes are lost
+		h.Text = narrate.Removal(p.v.Of(best))
 	}
 	return h
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -45,7 +44,8 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 	if !m.Known() || e.Type == sm.Violation {
 		return lineSort{}
 	}
-	if e.Key == catalog.AttrFault && strings.HasPrefix(m.Fault().By, "rule ") && v.HungLeader(m.Machine) == "" {
+	_, byRule := catalog.ParseHolds(m.Fault().By).Find(catalog.HoldByRule)
+	if e.Key == catalog.AttrFault && byRule && v.HungLeader(m.Machine) == "" {
 		return lineSort{rule: m.Fault().By, fault: !catalog.IsMessage(m.Kind().Model())}
 	}
 	s := lineSort{node: e.Node}

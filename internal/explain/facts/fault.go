@@ -3,6 +3,8 @@ package facts
 import (
 	"cmp"
 
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -79,4 +81,9 @@ func FaultBehind(v replay.View, op replay.MachineView) Fault {
 		return f
 	}
 	return cmp.Or(FaultOn(At(v, op.Since()-1).Of(op.Machine)), FaultOn(BlockerOf(then, peer).Root)) // a hold ends with its request
+}
+
+// LossOf returns why a message in flight, or its answer, will not arrive. It is the typed form of replay.View.Lost.
+func LossOf(v replay.View, message replay.MachineView) reasons.Loss {
+	return keyframe.Of(v.Timeline()).Loss(v.Events(), message.ID())
 }

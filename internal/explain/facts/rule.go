@@ -20,6 +20,25 @@ func Rules(v replay.View) (events []uint32) {
 	return events
 }
 
+// RulesSince returns the numbers of the fault rules that nobody had cleared by a time, including newer ones.
+func RulesSince(v replay.View, from sm.Time) (numbers []int) {
+	run, made := v.Timeline(), 0
+	for _, event := range v.Commands() {
+		switch c := recorded.At(run, int(event)).Done().(type) {
+		case grammar.Fault:
+			if c.Machine.Form == 0 {
+				made++
+				numbers = append(numbers, made)
+			}
+		case grammar.Clear:
+			if run.Event(int(event)).At <= from {
+				numbers = slices.DeleteFunc(numbers, func(n int) bool { return c.All || n == c.Rule })
+			}
+		}
+	}
+	return numbers
+}
+
 // RuleActsUntil returns when the rule that hit an operation was cleared, or Forever. It returns 0 if there is no such rule, or
 // if that may spare the next operation.
 func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {

@@ -94,6 +94,6 @@ func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(
 
 // about returns what the cockpit says about a machine.
 func about(v replay.View, m *replay.Machine) string {
-	h, why := narrate.Describe(v, m, nil)
+	h, why := narrate.DescribeSpelledOut(v, m, nil)
 	return narrate.JoinSentences(h.Text, h.More, why)
 }

@@ -57,7 +57,7 @@ func (s State) Wrong(v replay.View) (all Findings) {
 		if n > 1 {
 			text += " raftscope check has the other violations."
 		}
-		all.add(v, Violation, text)
+		all.add(v, Violation, text).Text = text // it may begin with an app's field, which keeps its case
 	}
 	for _, line := range knownbugs.Summary(s.Bugs) {
 		all.add(v, Bug, line)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -109,7 +108,7 @@ func (in *inspector) log(n replay.NodeState) {
 	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
 	if n.Up && n.Applied < n.Commit {
 		for _, e := range in.v.LogBetween(n.Name, n.Commit, n.Commit) {
-			if what := logdiff.Contents(e); what == "no-op" || what == "barrier" {
+			if what := e.Label(); what == catalog.TypeNoOp || what == catalog.TypeBarrier {
 				in.remark("(" + what + "s are never applied)")
 			}
 		}

@@ -15,14 +15,21 @@ import (
 	"raftscope/replay"
 )
 
-// printOutcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
+// outcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and
 // fails like window.Scan.
-func printOutcomes(ctx context.Context, w io.Writer, end replay.View, onlyFailed bool) error {
+func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) error {
+	end := p.View
 	if onlyFailed {
 		return printFailed(ctx, w, end)
 	}
+
+	printTable := calls.PrintTable
+	if p.Narrow {
+		printTable = calls.PrintNarrowTable
+	}
+
 	var answers knownbugs.Answers
-	err := calls.PrintTable(w, "", func(add func(calls.Row)) error {
+	err := printTable(w, "", func(add func(calls.Row)) error {
 		next := 1
 		answers = knownbugs.Answers{} // the table may be read twice
 		inOrder := func(p window.Part) (all []*replay.Machine) {

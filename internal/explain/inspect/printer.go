@@ -33,6 +33,8 @@ type Printer struct {
 
 	// Uncounted means that Rules do not say how often they have matched. Only the present of a cluster knows that.
 	Uncounted bool
+	// Narrow leaves out the columns of the outcomes that only have names to type.
+	Narrow bool
 }
 
 // Refusal is the error of a command that makes no sense at the moment.
@@ -59,7 +61,7 @@ func PrintedMachines(c grammar.Print) []cond.Ref {
 func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error {
 	switch c.What {
 	case grammar.PrintOutcomes:
-		return printOutcomes(ctx, w, p.View, c.Options.Failed)
+		return p.outcomes(ctx, w, c.Options.Failed)
 	case grammar.PrintHistory:
 		return history.PrintRun(ctx, w, p.View, c.Options.JSON)
 	case grammar.PrintEvents, grammar.PrintLog:

@@ -2,7 +2,6 @@ package latency
 
 import (
 	"cmp"
-	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -123,7 +122,7 @@ func FailureOf(v replay.View, m replay.MachineView) string {
 			write = causes[0].Machine
 		}
 		if waits := Waits(v, write); len(waits) > 0 && waits[0].Resource != OnApplication {
-			return "timed out waiting for " + strings.TrimPrefix(waits[0].Name(), "waiting for ")
+			return "timed out waiting for " + waits[0].Awaited()
 		}
 	}
 	return m.Reason()

@@ -3,7 +3,6 @@ package latency
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -85,16 +84,21 @@ func (w *WaitRow) Label() string { return WaitsFor + w.Noun() }
 // Noun is the end of Label.
 func (w *WaitRow) Noun() string {
 	if op, ok := w.work(); ok {
-		return human.Clean(strings.TrimPrefix(op.Noun(), w.Where()+"'s "))
+		_, noun := op.wordsAfter("")
+		return human.Clean(noun)
 	}
-	return human.Clean(strings.TrimPrefix(w.Cause.Name(), "waiting for "))
+	return human.Clean(w.Cause.Awaited())
 }
 
 // ShortNoun is Noun with only the indexes of its entries: "write of 7–9", or "write of entry 7".
 func (w *WaitRow) ShortNoun() string {
 	op, ok := w.work()
-	switch what, _, hasEntries := strings.Cut(w.Noun(), " of "); {
-	case !ok || !hasEntries || op.Entries.First == 0:
+	if !ok {
+		return w.Noun()
+	}
+
+	switch what := workOnEntries[op.kind()]; {
+	case what == "" || op.Entries.First == 0:
 		return w.Noun()
 	case op.Entries.First == op.Entries.Last:
 		return op.Entries.After(what + " of entry ")

@@ -3,31 +3,70 @@ package latency
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-// Legend returns a line for each fault rule that a text mentions by its number: "rule 2: delay disk n3 by=20ms".
-func Legend(v replay.View, text string) (lines []string) {
-	var numbers []int
-	for _, rest := range strings.Split(text, "rule")[1:] {
-		rest = strings.TrimLeft(rest, " \n") // the text may be wrapped
-		digits := len(rest) - len(strings.TrimLeft(rest, "0123456789"))
-		if n, err := strconv.Atoi(rest[:digits]); err == nil {
-			numbers = append(numbers, n)
+// Legend has the numbers of the fault rules behind what a view shows, in order. The view says which commands made them, because its
+// sentences only say "rule 2".
+type Legend []int
+
+// Add adds rules by number. It ignores 0, which stands for a fault without a rule.
+func (l *Legend) Add(rules ...int) {
+	for _, n := range rules {
+		if i, has := slices.BinarySearch(*l, n); n > 0 && !has {
+			*l = slices.Insert(*l, i, n)
 		}
 	}
-	if len(numbers) == 0 {
+}
+
+// AddPath adds the rules that have delayed or held a write.
+func (l *Legend) AddPath(path []Stretch) {
+	for _, s := range path {
+		if f, ok := s.Root().(Fault); ok {
+			l.Add(f.By.Rule)
+		}
+	}
+}
+
+// AddHits adds the rules that have hit an operation in the events of a view from a position on.
+func (l *Legend) AddHits(v replay.View, from int) {
+	for _, e := range window.Loaded(v, from) {
+		if e.Type != sm.Attributed || e.Key != catalog.AttrFault {
+			continue
+		}
+		f, _ := catalog.ParseFault(e.Text)
+		by, _ := catalog.ParseHolds(f.By).Find(catalog.HoldByRule)
+		l.Add(by.Rule)
+	}
+}
+
+// AddLasting adds the rules that can explain what is wrong at a moment: those in force, and those that have left wrong data.
+func (l *Legend) AddLasting(v replay.View) {
+	l.Add(facts.RulesSince(v, v.Now())...)
+	for _, node := range v.Roster() {
+		if d, ok := v.Diverged(node); ok {
+			l.Add(facts.FaultOn(v.Machine(d.Entry)).By.Rule)
+		}
+	}
+}
+
+// Lines returns a line for each rule: "rule 2: delay disk n3 by=20ms".
+func (l *Legend) Lines(v replay.View) (lines []string) {
+	if len(*l) == 0 {
 		return nil
 	}
-	slices.Sort(numbers)
-	rules := facts.Rules(v)
-	for _, n := range slices.Compact(numbers) {
-		if n >= 1 && n <= len(rules) {
-			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(human.Clip(v.Timeline().Event(int(rules[n-1])).Text, 3*labelMax)))
+
+	made := facts.Rules(v)
+	for _, n := range *l {
+		if n <= len(made) {
+			command := v.Timeline().Event(int(made[n-1])).Text
+			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(human.Clip(command, 3*labelMax)))
 		}
 	}
 	return lines

@@ -15,6 +15,7 @@ import (
 // Listed is a write in words, as a list of the slowest ones needs it. It outlives its timeline.
 type Listed struct {
 	Brief
+	Rules Legend // behind its chains
 
 	json WriteJSON // without its path
 	pathWords
@@ -72,6 +73,7 @@ func (t *tracer) list(writes []finish) (all []Listed) {
 			}
 			l.plain = new(l.pathWords)
 			l.setPath(path)
+			l.Rules.AddPath(path)
 			l.chains.stretches = explainer.added
 			budget.spend(l.chains)
 		}

@@ -92,19 +92,28 @@ func (op Operation) after(before Blocker, is string) string {
 }
 
 // words returns what a goroutine does during the operation, or "", and the operation as a noun.
-func (op Operation) words() (doing, noun string) {
-	m, its := op.Machine, op.Machine.Node()+"'s "
+func (op Operation) words() (doing, noun string) { return op.wordsAfter(op.Machine.Node() + "'s ") }
+
+// workOnEntries names the operations that are about a range of entries.
+var workOnEntries = map[*sm.Kind]string{
+	catalog.Append: "write", catalog.Truncate: "truncation", catalog.Compact: "compaction", catalog.Entry: "FSM.Apply",
+}
+
+// wordsAfter is words with any text in place of "n1's ".
+func (op Operation) wordsAfter(its string) (doing, noun string) {
+	m := op.Machine
+	ofEntries := func() string { return its + workOnEntries[op.kind()] + " of " + op.entries() }
 	switch op.kind() {
 	case catalog.Append:
-		return "writing " + op.entries() + op.batches(), its + "write of " + op.entries()
+		return "writing " + op.entries() + op.batches(), ofEntries()
 	case catalog.Truncate:
-		return "truncating " + op.entries(), its + "truncation of " + op.entries()
+		return "truncating " + op.entries(), ofEntries()
 	case catalog.Compact:
-		return "compacting " + op.entries(), its + "compaction of " + op.entries()
+		return "compacting " + op.entries(), ofEntries()
 	case catalog.Meta:
 		return "writing its term or vote", its + "write of its term or vote"
 	case catalog.Entry:
-		return "applying " + op.entries(), its + "FSM.Apply of " + op.entries()
+		return "applying " + op.entries(), ofEntries()
 	case catalog.Snapshot:
 		if op.captures {
 			return "in FSM.Snapshot", its + "FSM.Snapshot"

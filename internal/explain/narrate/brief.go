@@ -38,7 +38,7 @@ func Brief(v replay.View, i int) string {
 		return tracedMove(facts.AfterInstant(v, i).Of(m.Machine))
 	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
 		down, _ := facts.StepDownAfter(v, m.Node(), i)
-		return briefNode(m, &e, state) + Colon(whyStepsDown(down))
+		return briefNode(m, &e, state) + Colon(whyStepsDown(down, inPresent))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):

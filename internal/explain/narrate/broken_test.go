@@ -17,12 +17,13 @@ func TestAnAppsFieldKeepsItsCase(t *testing.T) {
 		{Seq: 2, Type: sm.Born, Machine: 1, Node: "n1", Life: 1, Kind: catalog.Node.Name()},
 		{Seq: 3, Type: sm.Attributed, Machine: 1, Node: "n1", Life: 1, Key: catalog.AttrBroken, Text: broken.String(), IsText: true},
 	})
-	for clause, want := range map[string]string{
-		narrate.TellInstant(run, 1, 3): "lastToken is 1",
-		narrate.Notable(run, 2):        "lastToken is 1",
-		"nobody leads":                 "Nobody leads.",
+	v := run.At(1)
+	for got, want := range map[string]string{
+		narrate.SentenceAbout(v, 1, 3, narrate.TellInstant(run, 1, 3)): "lastToken is 1",
+		narrate.SentenceAbout(v, 2, 3, narrate.Notable(run, 2)):        "lastToken is 1",
+		narrate.SentenceAbout(v, 0, 2, "nobody leads"):                 "Nobody leads.",
 	} {
-		if got := narrate.Sentence(run.At(1), clause); !strings.HasPrefix(got, want) {
+		if !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

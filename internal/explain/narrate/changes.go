@@ -72,12 +72,14 @@ func CellChange(t *replay.Timeline, c replay.Change, node string, index uint64) 
 func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []replay.Field) string {
 	before, after := t.At(c.From), t.At(c.Event+1)
 	var parts []string
+	verb := " went" // only the first part has it
 	for _, f := range fields {
 		if was, is := before.Field(node, f), after.Field(node, f); was != is {
-			parts = append(parts, f.Noun()+" from "+was+" to "+is)
+			parts = append(parts, f.Noun()+verb+" from "+was+" to "+is)
+			verb = ""
 		}
 	}
-	text := node + "'s " + strings.Replace(strings.Join(parts, ", its "), " from ", " went from ", 1)
+	text := node + "'s " + strings.Join(parts, ", its ")
 	if was := before.Node(node).Life; was != after.Node(node).Life {
 		switch {
 		case was == 0:

@@ -49,7 +49,7 @@ func (c *coming) done(m replay.MachineView) result {
 
 // stored returns the result of a write of the term or the vote.
 func stored(m replay.MachineView) result {
-	switch label := MetaLabel(m); label.Form {
+	switch label := metaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
 		return result{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is on its disk"}
 	case catalog.LabelVoteTerm:

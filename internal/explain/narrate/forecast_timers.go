@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -154,7 +153,7 @@ func (c *coming) elections() {
 		if factor := c.v.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
 			scaled = ". Its timeouts are " + clipLabel(factor)
 		}
-		c.say(nil, strings.Replace(List(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
+		c.say(nil, listWith(silent, " or "), " starts an election, because it hears from no leader", scaled)
 	}
 }
 

@@ -38,9 +38,10 @@ const sentenceMax = 300 // characters of a text from elsewhere, within a sentenc
 type finding struct {
 	Headline
 	Why      string
-	Shutdown bool // it begins with a shutdown that hangs
-	Absent   bool // it names the voters without which there is no majority
-	Located  bool // it names the message or the disk that a majority waits for
+	Broken   *rules.Violation // that the headline states, or nil
+	Shutdown bool             // it begins with a shutdown that hangs
+	Absent   bool             // it names the voters without which there is no majority
+	Located  bool             // it names the message or the disk that a majority waits for
 }
 
 // found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
@@ -57,7 +58,11 @@ func HeadlineOf(v replay.View, m *replay.Machine) Headline {
 
 // Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
 func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
-	f := findingOf(v, m, path)
+	return findingOf(v, m, path).cleaned()
+}
+
+// cleaned returns the texts of a finding, safe to print to a terminal.
+func (f finding) cleaned() (h Headline, why string) {
 	return Headline{Text: human.Clean(f.Text), More: human.Clean(f.More), Side: human.Clean(f.Side), Value: human.Clean(f.Value)}, human.Clean(f.Why)
 }
 
@@ -83,6 +88,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 			return f
 		}
 		f.Text, f.More = Violation(b), ""
+		f.Broken = new(b)
 		rule, _ := rules.Named(b.Rule)
 		f.Why = rule.Doc
 	}

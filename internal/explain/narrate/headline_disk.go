@@ -13,7 +13,7 @@ import (
 // diskFinding describes one operation of a disk.
 func diskFinding(v replay.View, m replay.MachineView) finding {
 	a, node := actionOf(m), m.Node()
-	did := node + " " + a.Did + " " + a.What
+	did := node + " " + a.Did + " " + a.What()
 	reason, _, _ := m.Failure()
 	switch state := m.StateName(); {
 	case m.Abandoned() && m.DoneAnyway():
@@ -21,15 +21,15 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 	case m.DoneAnyway():
 		return found(did + ", but got an error" + colonReason(reason))
 	case m.Abandoned():
-		return found(wentDown(m) + " before it had " + a.Done + " " + a.What)
+		return found(wentDown(m) + " before it had " + a.Done + " " + a.What())
 	case state == catalog.Done:
 		return found(did + " in " + timeOf(m) + fileAfter(m))
 	case state == catalog.Failed:
-		return found(node + " could not " + a.Do + " " + a.What + colonReason(reason))
+		return found(node + " could not " + a.Do + " " + a.What() + colonReason(reason))
 	case state == catalog.Writing, state == catalog.Deleting:
-		return found(node + " is " + a.Doing + " " + a.What + butUser(m))
+		return found(node + " is " + a.Doing + " " + a.What() + butUser(m))
 	}
-	f := found(node + " is about to " + a.Do + " " + a.What + butUser(m))
+	f := found(node + " is about to " + a.Do + " " + a.What() + butUser(m))
 	if work, ok := catalog.DiskWorkOf(m.Kind().Model()); ok && ByUser(m) == youHold {
 		f = found("You hold " + node + "'s " + work.Noun + " " + heldObject(v, m))
 	}
@@ -60,7 +60,7 @@ func fileAfter(m replay.MachineView) string {
 // working is what a disk does: "writing entries 4–6 to disk".
 func working(m replay.MachineView) string {
 	a := actionOf(m)
-	return a.Doing + " " + a.What
+	return a.Doing + " " + a.What()
 }
 
 // butUser says what a user does to a disk operation, as the end of a sentence.
@@ -86,7 +86,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	first, _, _ := m.Range()
 	switch m.StateName() {
 	case catalog.Done:
-		f.Text = strings.TrimSpace(m.Node() + " removed its " + spanWords(m) + ". " + lossOf(v, m))
+		f.Text = strings.TrimSpace(Removal(m) + ". " + lossOf(v, m))
 		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
 			f.Why = whyRemoved(v, entry, m.BornEvent())
 		}
@@ -152,4 +152,9 @@ func barrierFinding(m replay.MachineView) finding {
 		return found(node + " finishes earlier disk writes before it removes its " + what)
 	}
 	return found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+}
+
+// Removal says what a finished truncation has removed, without the writes that it has cost: "n1 removed its entries 4–6".
+func Removal(truncate replay.MachineView) string {
+	return human.Clean(truncate.Node() + " removed its " + spanWords(truncate))
 }

@@ -3,7 +3,6 @@ package narrate
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -67,7 +66,7 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := campaign(v, m, b)
 	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
-		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
+		f.Text = node + " wants to become leader, but " + q.absentFor("it") + "."
 	}
 	return f
 }
@@ -99,25 +98,19 @@ func firstDenial(v replay.View, vote replay.MachineView) string {
 	if !vote.Known() {
 		return ""
 	}
-	return inPast(vote.Node()+" "+voteWords(vote)) + ". " + whyNoVote(v, vote)
+	return vote.Node() + " " + voteWords(vote, inPast) + ". " + whyNoVote(v, vote)
 }
 
 // whyNoVote says why a node refused to vote: "It still follows n3."
 func whyNoVote(v replay.View, vote replay.MachineView) string {
-	from, to := endsOf(vote)
-	why := denialOf(v, vote)
+	from, _ := endsOf(vote)
 	if who, ok := diskVote(vote); ok {
 		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
 	}
 	if facts.RejectionOf(vote).Cause == catalog.RejectNotMember {
-		why = to + " does not know " + from + " as a member"
+		return Sentence(v, "it did not know "+from+" as a member")
 	}
-	if rest, ok := strings.CutPrefix(why, to+" "); ok {
-		why = "It " + rest
-	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
-		why = "Its " + rest
-	}
-	return Sentence(v, inPast(why))
+	return Sentence(v, denialOf(v, vote, byPronoun, inPast))
 }
 
 // whyGivenUp says what a candidate learned when it gave up.
@@ -151,7 +144,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	case m.Open():
 		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
 	}
-	f := found(inPast(to+" "+voteWords(m)) + term)
+	f := found(to + " " + voteWords(m, inPast) + term)
 	if m.StateName() == catalog.Rejected {
 		f.Why = whyNoVote(v, m)
 		f.More = f.Why // a narrow screen has no other room for it

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -15,7 +16,8 @@ import (
 func messageFinding(v replay.View, m replay.MachineView) finding {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
-	why, lost := v.Lost(m.Machine)
+	loss := facts.LossOf(v, m)
+	lost := loss.Cause != reasons.NotLost
 	next, retransmits := facts.NextRetransmission(m)
 	switch state := m.StateName(); {
 	case m.Outlives():
@@ -23,9 +25,9 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case m.Abandoned():
 		return found(wentDown(m) + " before " + to + " had answered")
 	case lost && state == catalog.Answered:
-		return found(to+"'s answer will not reach "+from, lostWords(v, why, from))
+		return found(to+"'s answer will not reach "+from, lostWords(v, loss, from))
 	case lost:
-		return found(what+" will not reach "+to, lostWords(v, why, from))
+		return found(what+" will not reach "+to, lostWords(v, loss, from))
 	case retransmits && state == catalog.Answered:
 		return found("A cut has dropped "+to+"'s answer to "+from+ByUser(m), retransmissionWords(v, m, next))
 	case retransmits && state == catalog.Sent:
@@ -75,8 +77,8 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := found(from+" got no answer from "+to, "The message or its answer was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
-	if why := brokenConnection(from, to, reason); why != "" {
-		f.Why = Sentence(v, inPast(why))
+	if why := brokenConnection(from, to, reason, inPast); why != "" {
+		f.Why = Sentence(v, why)
 	} else if reason != "" && v.Timeline().Joined() {
 		f.Why = "Its transport says: " + human.Sentence(clipReason(reason))
 	}
@@ -88,14 +90,14 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // lostWords says why a message is lost, and what its sender does.
-func lostWords(v replay.View, why, from string) string {
+func lostWords(v replay.View, loss reasons.Loss, from string) string {
 	text := from + " does not know that yet. It waits for an answer until its timeout."
 	switch {
-	case strings.Contains(why, "cut link") && facts.OptionsOf(v).Retransmits():
+	case loss.Cause == reasons.CutLink && facts.OptionsOf(v).Retransmits():
 		return "A cut has dropped it, and TCP does not retransmit it in time. " + text
-	case strings.Contains(why, "cut link"):
+	case loss.Cause == reasons.CutLink:
 		return "The link is cut. " + text
-	case strings.HasPrefix(why, catalog.FaultDropped):
+	case loss.Fault.Verb == catalog.FaultDropped:
 		return "You dropped it. " + text
 	}
 	return text
@@ -144,11 +146,11 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 			return diskFinding(v, disk)
 		}
 	case state == catalog.Rejected:
-		return found(to+" rejected "+what, Sentence(v, inPast(whyRejected(v, m))))
+		return found(to+" rejected "+what, Sentence(v, whyRejected(v, m, inPast)))
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) > 0:
 		return storedFinding(v, m, to, what)
 	case state == catalog.Done:
-		return found(inPast(to + " " + appendWords(m)))
+		return found(to + " " + appendWords(m, inPast))
 	}
 	return found(to + " is handling " + what)
 }
@@ -179,7 +181,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := found(to+" is installing "+messageWords(m), outdated(v, m))
 	if request := facts.CauseAs(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
-		f.Why = human.Sentence(inPast(whySnapshotSent(facts.Before(v, request), from, to)))
+		f.Why = human.Sentence(whySnapshotSent(facts.Before(v, request), from, to, inPast))
 	}
 	switch disk := facts.BlockerOf(v, to).Disk; {
 	case !disk.Known():
@@ -198,7 +200,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 func outdated(v replay.View, install replay.MachineView) string {
 	from, to := endsOf(install)
 	next := install.Number(catalog.AttrLastIndex) + 1
-	lacks := lacksFor(v, from, next)
+	lacks := lacksFor(v, from, next, inPresent)
 	if lacks == "" || next == 1 || v.NewestLeader() != from {
 		return ""
 	}
@@ -225,7 +227,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case catalog.SendingSnapshot:
-		why := human.Sentence(whySnapshotSent(v, from, to))
+		why := human.Sentence(whySnapshotSent(v, from, to, inPresent))
 		if facts.IsReading(m) {
 			return found(from+" is reading its snapshot, to send it to "+to, why)
 		}

@@ -66,12 +66,14 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 		last = t.At(down.Event)
 		how = cmp.Or(map[facts.StepDownCause]string{facts.NodeCrashed: "crashed", facts.NodeStopped: "was shut down"}[down.Cause], "stepped down")
 	}
-	switch cut := last.CutOff(name); {
-	case cut && (how == "" || how == "stepped down"):
+	cut, frozen := last.CutOff(name), last.Node(name).Frozen
+	wentDown := down.Cause == facts.NodeCrashed || down.Cause == facts.NodeStopped
+	switch {
+	case cut && !wentDown:
 		how = "was cut off"
 	case cut:
 		how = "was cut off and " + how
-	case last.Node(name).Frozen:
+	case frozen:
 		how = "was frozen"
 	}
 	_, at, _ := entry.Position()
@@ -79,7 +81,7 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 		return ""
 	}
 	why := becauseOf(down)
-	if why != "" && how != "stepped down" {
+	if why != "" && (cut || frozen) {
 		why = ", and " + WhySteppedDown(down)
 	}
 	return name + " " + how + " before it could commit entry " + itoa(at) + why + "."

@@ -3,7 +3,6 @@ package narrate
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -41,7 +40,7 @@ func (q *quorum) waits() string {
 
 // have is "1 node has" or "2 nodes have".
 func (q *quorum) have(nodes int) string {
-	one := strings.TrimSuffix(q.nouns(), "s") + " has"
+	one := q.noun() + " has"
 	switch nodes {
 	case 0:
 		return "No" + one
@@ -52,20 +51,25 @@ func (q *quorum) have(nodes int) string {
 }
 
 // nouns is " nodes", or " voters" if the leader has the entry but no vote.
-func (q *quorum) nouns() string {
+func (q *quorum) nouns() string { return q.noun() + "s" }
+
+func (q *quorum) noun() string {
 	if q.IsVoter {
-		return " nodes"
+		return " node"
 	}
-	return " voters"
+	return " voter"
 }
 
 // absent says why too few voters can answer: "n1 and n2 are down".
-func (q *quorum) absent() string {
+func (q *quorum) absent() string { return q.absentFor(q.Leader) }
+
+// absentFor is absent with another word for the leader.
+func (q *quorum) absentFor(leader string) string {
 	hasOtherReason := func(x facts.Voter) bool { return x.Absence != facts.CutOff }
 	if len(q.Away) >= q.Voters-1 && !slices.ContainsFunc(q.Away, hasOtherReason) {
-		return q.Leader + " is cut off"
+		return leader + " is cut off"
 	}
-	return human.JoinAnd(Absences(q.Leader, q.Away))
+	return human.JoinAnd(Absences(leader, q.Away))
 }
 
 // next says what happens once enough voters have answered.

@@ -42,10 +42,11 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 	peers, lost := receivers(s.after, requests...)
 	term := requests[len(requests)-1].num(catalog.AttrTerm)
 	text := from + " asks " + List(peers) + " for a " + vote + " in term " + itoa(term)
-	if vote == "pre-vote" {
+	isPreVote := requests[0].kind == catalog.PreVoteRPC
+	if isPreVote {
 		text = from + " asks " + List(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
 	}
-	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
+	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && !isPreVote {
 		text += " (its log ends with " + entryOf(of, index) + ")"
 	}
 	s.say(rankSent, text, lost, s.withFault(requests[0], false))
@@ -111,5 +112,5 @@ func whyDenied(v replay.View, vote replay.MachineView) string {
 	if !vote.Known() {
 		return ""
 	}
-	return " (" + denialOf(v, vote) + ")"
+	return " (" + denialOf(v, vote, byName(vote.Node()), inPresent) + ")"
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -15,7 +16,7 @@ import (
 func (s *scene) describeBrokenRules() {
 	more, first := 0, ""
 	for i := s.from; i < s.to; i++ {
-		for _, v := range s.t.BrokenAt(i) {
+		for _, v := range s.brokenAt(i) {
 			switch {
 			case v.Rule == rules.Catalogue && s.t.Event(i).Type == sm.Violation:
 			case first == "" && v.App:
@@ -41,6 +42,9 @@ func (s *scene) describeRunEvents() {
 		e := &s.events[i]
 		switch {
 		case e.Type == sm.Violation:
+			if move, objection, ok := reasons.ParseMove(e.Text); ok && s.spellsOut {
+				e = &sm.Event{Machine: e.Machine, Text: "it went from " + move.From + " to " + move.To + objection}
+			}
 			s.say(rankViolation, violationOf(s.after.Machine(e.Machine), e))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(e))

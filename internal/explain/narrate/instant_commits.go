@@ -27,7 +27,7 @@ func (s *scene) describeCommits() {
 		if s.leads(node) {
 			s.describeLeaderCommits(node, indexes, applies)
 		} else {
-			s.describeFollowerCommits(node, indexes, applies)
+			s.describeFollowerCommits(node, indexes, Around(" and", applies, ""))
 		}
 	})
 }
@@ -53,7 +53,7 @@ func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
 // applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
 func (s *scene) applies(node string) string {
 	if batch := s.batch(node); batch != "" {
-		return " and starts applying " + batch
+		return " starts applying " + batch
 	}
 	for _, c := range s.changes {
 		if c.kind != catalog.Entry || c.node != node || !c.entered(catalog.Applying) || c.entered(catalog.Applied) {
@@ -61,7 +61,7 @@ func (s *scene) applies(node string) string {
 		}
 		c.described = true
 		if _, index, ok := c.m.Position(); ok {
-			return " and starts applying entry " + itoa(index)
+			return " starts applying entry " + itoa(index)
 		}
 	}
 	return ""
@@ -90,6 +90,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
 	last, what, n := slices.Max(indexes), entryList(indexes), len(s.after.Voters(node))
 	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
+	andApplies := Around(" and", applies, "")
 	acks := s.acks(node, last)
 	earlier := confirmed(s.before, node, last)
 	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
@@ -100,16 +101,16 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		if len(acks) > 0 {
 			also = ", and now " + listDoes(acks, " has ", " have ") + it + " too"
 		}
-		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
+		s.say(rankCommit, node, " has committed ", what, andApplies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
 	case len(acks) > 0:
 		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
 			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, applies, older)
+		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, andApplies, older)
 	default:
-		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, applies, older)
+		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, andApplies, older)
 	}
 }
 
@@ -151,7 +152,6 @@ func (s *scene) whyLate(node string) string {
 // afterCommit is a sentence on what the leader applies, and on whether the followers know of the commit. Only the next
 // message tells them.
 func (s *scene) afterCommit(node, applies string) string {
-	applies = strings.TrimPrefix(applies, " and")
 	switch told := isOnlyNode(s.after, node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
 	case told && applies == "":
 		return ""

@@ -71,29 +71,30 @@ func (s *scene) describeEnd(c *change, how string) {
 		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."))
 		return
 	}
-	was := "a " + s.before.Node(c.node).Role
-	switch was {
-	case "a leader":
+	role := s.before.Node(c.node).Role
+	was := "a " + role
+	switch role {
+	case catalog.Leader:
 		was = "the leader"
 		if term := s.before.Node(c.node).Term; term > 0 {
 			was += " of term " + itoa(term)
 		}
-	case "a ":
+	case "":
 		was = "just started"
-	case "a " + catalog.Alone:
+	case catalog.Alone:
 		was = "whose disk was in use without raft"
-		if how != "crashes" {
+		if !c.entered(catalog.Crashed) {
 			s.say(rankLife, c.node, "'s disk is closed")
 			return
 		}
 	}
-	if s.t.Joined() && how == "crashes" {
+	if s.t.Joined() && c.entered(catalog.Crashed) {
 		s.markAbandoned(c.node)
 		s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
 		return
 	}
 	text := c.node + ", " + was + ", " + how
-	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && how == "crashes" {
+	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && c.entered(catalog.Crashed) {
 		m.described = true
 		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+" to its disk") + inBrackets(because(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
@@ -166,6 +167,12 @@ func (s *scene) holdsEnd(node string) (text string) {
 
 // loaded names the entries that a node found on its disk when it started.
 func (s *scene) loaded(node string, life uint32) string {
+	entries, _ := s.loadedEntries(node, life)
+	return entries
+}
+
+// loadedEntries is loaded, and also says whether that is a single entry.
+func (s *scene) loadedEntries(node string, life uint32) (entries string, single bool) {
 	var indexes []uint64
 	s.find(catalog.Entry, node, catalog.Stored, func(c *change) {
 		if c.born && c.m.Life() == life {
@@ -176,14 +183,14 @@ func (s *scene) loaded(node string, life uint32) string {
 		}
 	})
 	if len(indexes) == 0 {
-		return ""
+		return "", false
 	}
 	span := s.after.LogSpan(node)
 	seesOnlySome := s.to-s.from >= eventsMax || span.Untracked.Last > 0
 	if seesOnlySome && span.Life == life && span.First < span.Stored {
-		return "entries " + catalog.Range{First: cmp.Or(span.Untracked.First, span.First), Last: span.Stored}.Text()
+		return "entries " + catalog.Range{First: cmp.Or(span.Untracked.First, span.First), Last: span.Stored}.Text(), false
 	}
-	return entryList(indexes)
+	return entryList(indexes), len(indexes) == 1
 }
 
 func (s *scene) describeStart(c *change) {
@@ -193,9 +200,9 @@ func (s *scene) describeStart(c *change) {
 			o.described = false
 		}
 	}
-	if found := s.loaded(c.node, c.m.Life()); found != "" {
+	if found, single := s.loadedEntries(c.node, c.m.Life()); found != "" {
 		which := "which of them are committed"
-		if strings.HasPrefix(found, "entry ") {
+		if single {
 			which = "whether that is committed"
 		}
 		text += ", as follower, and finds " + found + " on its disk; it must learn again " + which

@@ -144,7 +144,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	if m := s.before.Of(c.m.Machine); m.Known() {
 		was = m.StateName()
 	}
-	if why := brokenConnection(from, to, reason); why != "" {
+	if why := brokenConnection(from, to, reason, inPresent); why != "" {
 		return text + ": " + why
 	}
 	text += Around(" (", reason, ")")

@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -77,8 +76,7 @@ func share(n, all int, one, many, what string) string {
 
 // ownMessage names a request in a clause about its sender: "AppendEntries 7", "its heartbeat".
 func ownMessage(m replay.MachineView) string {
-	text := strings.TrimSuffix(messageWords(m), " from "+m.Node())
-	return strings.Replace(text, m.Node()+"'s", "its", 1)
+	return requestName(m, "its", "")
 }
 
 // isCopy reports whether the request is a duplicate.

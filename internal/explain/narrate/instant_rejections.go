@@ -43,7 +43,7 @@ func (s *scene) describeRejections() {
 // refusal explains a rejection and says what the sender will do.
 func (s *scene) refusal(c *change, call replay.MachineView) string {
 	from, to := c.from, c.to
-	switch why, r := whyRejected(s.after, c.m), facts.RejectionOf(c.m); r.Cause {
+	switch why, r := whyRejected(s.after, c.m, inPresent), facts.RejectionOf(c.m); r.Cause {
 	case catalog.RejectOlderTerm:
 		return why + steppingDown(s.after, c, call)
 	case catalog.RejectCompacted: // the leader has no older entry to try
@@ -84,7 +84,7 @@ func endsOrDiffers(last uint64) string {
 	if last == 0 {
 		return "is empty"
 	}
-	return endsWith(last) + " or differs before"
+	return endsWith(last, inPresent) + " or differs before"
 }
 
 func isSenderWaiting(c *change, call replay.MachineView) bool {

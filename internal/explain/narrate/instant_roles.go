@@ -50,7 +50,7 @@ func (s *scene) whyFollows(node string) string {
 	if down.Cause == facts.LeaseExpired && len(down.Silent) > 0 {
 		s.describeSilence(node, down.Silent)
 	}
-	return Colon(whyStepsDown(down))
+	return Colon(whyStepsDown(down, inPresent))
 }
 
 // describeSilence names the voters that let a lease expire.

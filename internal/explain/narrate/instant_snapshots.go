@@ -157,7 +157,7 @@ func (s *scene) describeInstallRPCs() {
 		case c.done:
 			next := c.num(catalog.AttrLastIndex) + 1
 			then := ": it continues with entry " + itoa(next)
-			if lacks := lacksFor(s.after, from, next); lacks != "" {
+			if lacks := lacksFor(s.after, from, next, inPresent); lacks != "" {
 				then = ", but that is not enough anymore: " + to + " needs entry " + itoa(next) + " next, and " + lacks
 			}
 			s.say(rankArrived, from, " hears that ", to, " has installed its ", covering(c.m), then)
@@ -167,7 +167,7 @@ func (s *scene) describeInstallRPCs() {
 			s.describeNotInstalled(c)
 		case c.born:
 			_, lost := receivers(s.after, c)
-			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to), lost, s.withFault(c, false))
+			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to, inPresent), lost, s.withFault(c, false))
 		default:
 			s.describeUnderway(c)
 		}

@@ -21,10 +21,10 @@ func (s *scene) describeVotes() {
 		switch {
 		case c.done:
 			s.mark(catalog.Meta, to, catalog.Done)
-			s.say(rankVote, s.whyGranted(c, vote), s.answerLost(c, call))
+			s.say(rankVote, s.whyGranted(c), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
 			s.mark(catalog.Meta, to, catalog.Done)
-			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", denialOf(s.after, c.m), s.answerLost(c, call))
+			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", denialOf(s.after, c.m, byName(to), inPresent), s.answerLost(c, call))
 		case c.failed:
 			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
 		case c.entered(catalog.Processing):
@@ -69,7 +69,7 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 
 // whyGranted lists raft's conditions for a vote: no other leader (or a leadership transfer), no
 // other vote in the term, and a candidate's log that is at least as up to date.
-func (s *scene) whyGranted(c *change, vote string) string {
+func (s *scene) whyGranted(c *change) string {
 	from, to := c.from, c.to
 	term := c.digits(catalog.AttrTerm)
 	_, twice := diskVote(c.m)
@@ -90,7 +90,7 @@ func (s *scene) whyGranted(c *change, vote string) string {
 			logs += ". It uses what its raft remembers: its disk " + storeEnd(n)
 		}
 	}
-	if vote == "pre-vote" {
+	if facts.IsPreVote(c.m) {
 		return to + " would vote for " + from + " in term " + term + ": it knows no other leader" + logs
 	}
 	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, otherVote(s.after, to, from, c.num(catalog.AttrTerm))) + logs

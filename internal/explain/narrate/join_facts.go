@@ -21,7 +21,10 @@ func withRecording(j *replay.Join) []replay.JoinedServer {
 }
 
 // ClockError says how far the times of a server may be off: "clocks ±40.0 µs". It is empty if only one server is recorded.
-func ClockError(j *replay.Join) string {
+func ClockError(j *replay.Join) string { return Around("clocks ", ClockMargin(j), "") }
+
+// ClockMargin is ClockError without its noun: "±40.0 µs", or "not aligned".
+func ClockMargin(j *replay.Join) string {
 	all := withRecording(j)
 	if len(all) < 2 {
 		return ""
@@ -29,11 +32,11 @@ func ClockError(j *replay.Join) string {
 	var margin time.Duration
 	for _, s := range all {
 		if s.ClockOf == "" || s.ClockOf != all[0].ClockOf {
-			return "clocks not aligned"
+			return "not aligned"
 		}
 		margin = max(margin, s.Margin)
 	}
-	return "clocks ±" + human.Duration(sm.Time(margin))
+	return "±" + human.Duration(sm.Time(margin))
 }
 
 // JoinGaps says in a few words what is missing from a joined run, the worst first: "no file of n3", "12 missing", "3 unlinked".

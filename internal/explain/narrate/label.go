@@ -70,9 +70,9 @@ func PlainLabel(m replay.MachineView) Label {
 	case catalog.Append, catalog.Truncate, catalog.Compact, catalog.DiskBarrier, catalog.Meta, catalog.Snapshot, catalog.Restore:
 		return diskLabel(m)
 	case catalog.AppendFollower:
-		return Label{What: appendWords(m)}
+		return Label{What: appendWords(m, inPresent)}
 	case catalog.Vote:
-		return Label{voteWords(m), "term " + itoa(m.Number(catalog.AttrTerm))}
+		return Label{voteWords(m, inPresent), "term " + itoa(m.Number(catalog.AttrTerm))}
 	case catalog.Install:
 		return Label{installWords(m), upTo(m)}
 	case catalog.Election:
@@ -167,7 +167,7 @@ func diskLabel(m replay.MachineView) Label {
 		}
 		return Label{What: "holds back later writes"}
 	case catalog.Meta:
-		return Label{"disk write", strings.TrimPrefix(savedWords(m), "its ")}
+		return Label{"disk write", savedNoun(m)}
 	case catalog.Snapshot:
 		return Label{"saves a snapshot", upTo(m)}
 	}
@@ -218,43 +218,43 @@ func messageLabel(m replay.MachineView) Label {
 }
 
 // appendWords is what a node does with an AppendEntries request.
-func appendWords(m replay.MachineView) string {
+func appendWords(m replay.MachineView, tense tense) string {
 	_, _, brings := carried(m)
 	state := m.StateName()
 	switch {
 	case state == catalog.Rejected && brings:
-		return "rejects " + spanWords(m)
+		return tense("rejects ", "rejected ") + spanWords(m)
 	case state == catalog.Rejected:
-		return "rejects the message"
+		return tense("rejects the message", "rejected the message")
 	case !brings && m.Label() == catalog.LabelHeartbeat:
-		return "answers a heartbeat"
+		return tense("answers a heartbeat", "answered a heartbeat")
 	case !brings:
-		return "learns the commit index"
+		return tense("learns the commit index", "learned the commit index")
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) == 0:
-		return "already has " + spanWords(m)
+		return tense("already has ", "already had ") + spanWords(m)
 	case state == catalog.Received, state == catalog.Processing:
-		return "receives " + spanWords(m)
+		return tense("receives ", "received ") + spanWords(m)
 	}
-	return "stores " + spanWords(m)
+	return tense("stores ", "stored ") + spanWords(m)
 }
 
 // voteWords is what a node does with a request for its vote.
-func voteWords(m replay.MachineView) string {
+func voteWords(m replay.MachineView, tense tense) string {
 	from, _ := endsOf(m)
 	pre := facts.IsPreVote(m)
 	switch state := m.StateName(); {
 	case state == catalog.Done && pre:
 		return "would vote for " + from
 	case state == catalog.Done:
-		return "votes for " + from
+		return tense("votes for ", "voted for ") + from
 	case state == catalog.Rejected && pre:
 		return "would not vote for " + from
 	case state == catalog.Rejected:
-		return "does not vote for " + from
+		return tense("does not vote for ", "did not vote for ") + from
 	case pre:
-		return "considers " + from + "'s pre-vote request"
+		return tense("considers ", "considered ") + from + "'s pre-vote request"
 	}
-	return "considers " + from + "'s vote request"
+	return tense("considers ", "considered ") + from + "'s vote request"
 }
 
 func installWords(m replay.MachineView) string {

@@ -23,37 +23,38 @@ func stepsDown(before replay.View, node string) string {
 }
 
 // WhySteppedDown returns the words after "n1 stepped down because". They are empty if the cause is not known, or the node went down.
-func WhySteppedDown(s facts.StepDown) string { return inPast(whyStepsDown(s)) }
+func WhySteppedDown(s facts.StepDown) string { return whyStepsDown(s, inPast) }
 
-func whyStepsDown(s facts.StepDown) string {
+func whyStepsDown(s facts.StepDown, tense tense) string {
 	newer := "term " + itoa(s.PeerTerm) + ", newer than its own term " + itoa(s.Term)
+	leads := s.Peer + tense(" leads", " was leading")
 	switch s.Cause {
 	case facts.NewerAnswer:
-		return s.Peer + "'s answer shows " + newer
+		return s.Peer + tense("'s answer shows ", "'s answer showed ") + newer
 	case facts.NewerCandidate:
-		return s.Peer + " asks for its vote in " + newer
+		return s.Peer + tense(" asks for its vote in ", " asked for its vote in ") + newer
 	case facts.HandedOver:
-		return s.Peer + " asks for its vote in term " + itoa(s.PeerTerm) + ", after a leadership transfer"
+		return s.Peer + tense(" asks for its vote in term ", " asked for its vote in term ") + itoa(s.PeerTerm) + ", after a leadership transfer"
 	case facts.OtherLeader:
 		if s.PeerTerm == s.Term && s.Led {
-			return s.Peer + " leads in the same term"
+			return leads + " in the same term"
 		} else if s.PeerTerm == s.Term {
-			return s.Peer + " leads term " + itoa(s.Term)
+			return leads + " term " + itoa(s.Term)
 		}
-		return s.Peer + " leads in " + newer
+		return leads + " in " + newer
 	case facts.OwnRequest:
 		return "its request for " + s.Detour.To + " went to " + clipLabel(s.Detour.Address) + ", so it got it itself"
 	case facts.StoreError:
 		if s.DoneAnyway {
-			return "its own disk reports an error"
+			return "its own disk " + tense("reports", "reported") + " an error"
 		}
-		return "it cannot store entries on its own disk"
+		return tense("it cannot", "it could not") + " store entries on its own disk"
 	case facts.LeaseExpired:
-		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
+		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + tense(") has expired", ") expired")
 	case facts.VerifyRefused:
-		return "a peer's answer shows a newer term during VerifyLeader"
+		return "a peer's answer " + tense("shows", "showed") + " a newer term during VerifyLeader"
 	case facts.RemovedItself:
-		return "it has committed a configuration in which it has no vote"
+		return tense("it has", "it had") + " committed a configuration in which it has no vote"
 	}
 	return ""
 }

@@ -13,30 +13,29 @@ import (
 )
 
 // Sentence turns a clause into a sentence: with a capital letter, unless it begins with the name of
-// a node, a machine or an app's field, and with a period. The result is safe to print to a terminal.
+// a node or a machine, and with a period. The result is safe to print to a terminal.
 func Sentence(v replay.View, clause string) string {
 	clause = human.Clean(clause)
 	first, _, _ := strings.Cut(clause, " ")
 	name, _, _ := strings.Cut(first, "'")
-	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) || blamesApp(v, clause) {
+	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) {
 		return human.Sentence(clause)
 	}
 	return human.Sentence(human.Capital(clause))
 }
 
-// inPast turns what a node does into what it did, for the phrases of this package.
-func inPast(text string) string { return past.Replace(text) }
+// tense picks one of two wordings.
+type tense func(present, past string) string
 
-var past = strings.NewReplacer(
-	" does not vote ", " did not vote ", " votes for ", " voted for ", " still follows ", " still followed ", " still knows ", " still knew ",
-	" is leader itself", " was the leader itself", " must not vote, because it cannot write ", " could not write ",
-	" has written ", " wrote ", butError, ", but got an error",
-	" reaches entry ", " reached entry ", " ends with ", " ended with ", " is in term ", " was in term ", " is of term ", " was of term ",
-	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
-	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
-	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ",
-	" answer shows ", " answer showed ", " disk reports ", " disk reported ", " cannot store ", " could not store ", " has expired", " expired", " has committed ", " had committed ",
-	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
+func inPresent(present, _ string) string { return present }
+func inPast(_, past string) string       { return past }
+
+// person is how a clause refers to a node.
+type person struct{ it, its string }
+
+var byPronoun = person{it: "it", its: "its"}
+
+func byName(node string) person { return person{it: node, its: node + "'s"} }
 
 // newestEffect returns the newest effect of a kind, or the zero view. An empty role matches all.
 func newestEffect(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
@@ -66,11 +65,18 @@ func outOf(some, all int) string { return strconv.Itoa(some) + " of " + strconv.
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // List joins names: "n1, n2 and n3". It names only the first few of many.
-func List(names []string) string {
-	if len(names) > namesMax {
-		return strings.Join(names[:namesMax-1], ", ") + " and " + strconv.Itoa(len(names)-namesMax+1) + " more"
+func List(names []string) string { return listWith(names, " and ") }
+
+// listWith is List with any conjunction.
+func listWith(names []string, conjunction string) string {
+	last := len(names) - 1
+	switch {
+	case len(names) > namesMax:
+		return strings.Join(names[:namesMax-1], ", ") + conjunction + strconv.Itoa(len(names)-namesMax+1) + " more"
+	case last > 0:
+		return strings.Join(names[:last], ", ") + conjunction + names[last]
 	}
-	return human.JoinAnd(names)
+	return strings.Join(names, "")
 }
 
 // listDoes is List with the verb that agrees with it: "n1 is", "n1 and n2 are".

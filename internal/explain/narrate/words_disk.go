@@ -23,40 +23,48 @@ func diskObject(v replay.View, m replay.MachineView) string {
 // action is what a disk operation does, in the forms that sentences need.
 type action struct {
 	Do, Doing, Did, Done string // "write", "writing", "wrote", "written"
-	What                 string // "entries 4–6 to disk"
+	Object               string // "entries 4–6"
+	Place                string // " to disk", or empty
 }
+
+// What returns the object with its place.
+func (a action) What() string { return a.Object + a.Place }
 
 func actionOf(m replay.MachineView) action {
 	switch m.Kind().Model() {
 	case catalog.Append:
-		return action{"write", "writing", "wrote", "written", spanWords(m) + " to disk"}
+		return action{"write", "writing", "wrote", "written", spanWords(m), " to disk"}
 	case catalog.Truncate, catalog.Compact:
-		return action{"remove", "removing", "removed", "removed", "its " + spanWords(m)}
+		return action{"remove", "removing", "removed", "removed", "its " + spanWords(m), ""}
 	case catalog.Meta:
-		return action{"write", "writing", "wrote", "written", savedWords(m) + " to disk"}
+		return action{"write", "writing", "wrote", "written", savedWords(m), " to disk"}
 	case catalog.Restore:
-		return action{"load", "loading", "loaded", "loaded", "the " + covering(m)}
+		return action{"load", "loading", "loaded", "loaded", "the " + covering(m), ""}
 	}
-	return action{"save", "saving", "saved", "saved", "a " + covering(m)}
+	return action{"save", "saving", "saved", "saved", "a " + covering(m), ""}
 }
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
-	label := clipLabel(m.Label())
-	switch l := catalog.ParseLabel(m.Label()); {
-	case l.Form == catalog.LabelVoteFor && l.Text == m.Node():
-		return "its vote for itself"
-	case l.Form == catalog.LabelVoteFor, l.Form == catalog.LabelVoteTerm:
-		return "its " + label
+	if form := formOf(m); form == catalog.LabelVoteFor || form == catalog.LabelVoteTerm {
+		return "its " + savedNoun(m)
 	}
-	return label
+	return savedNoun(m)
+}
+
+// savedNoun is savedWords for a label: "vote for n1".
+func savedNoun(m replay.MachineView) string {
+	if l := catalog.ParseLabel(m.Label()); l.Form == catalog.LabelVoteFor && l.Text == m.Node() {
+		return "vote for itself"
+	}
+	return clipLabel(m.Label())
 }
 
 // covering names a snapshot by its last entry.
 func covering(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
 
 // lacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
-func lacksFor(v replay.View, leader string, next uint64) string {
+func lacksFor(v replay.View, leader string, next uint64, tense tense) string {
 	gap, ok := facts.GapBefore(v, leader, next)
 	setting := ""
 	if gap.Compacted {
@@ -66,21 +74,21 @@ func lacksFor(v replay.View, leader string, next uint64) string {
 	case !ok:
 		return ""
 	case gap.First == 0:
-		return leader + "'s log is empty" + setting
+		return leader + tense("'s log is empty", "'s log was empty") + setting
 	case next < gap.First:
-		return leader + "'s log begins at entry " + itoa(gap.First) + setting
+		return leader + "'s log " + tense("begins", "began") + " at entry " + itoa(gap.First) + setting
 	}
-	return leader + " no longer has entry " + itoa(next-1) + setting + ", and AppendEntries needs its term"
+	return leader + tense(" no longer has entry ", " no longer had entry ") + itoa(next-1) + setting + ", and AppendEntries needs its term"
 }
 
 // whySnapshotSent says why a leader sends a snapshot and not entries.
-func whySnapshotSent(v replay.View, leader, peer string) string {
+func whySnapshotSent(v replay.View, leader, peer string, tense tense) string {
 	next := v.Progress(leader, peer).Next
-	switch lacks := lacksFor(v, leader, next); {
+	switch lacks := lacksFor(v, leader, next, tense); {
 	case lacks != "" && v.Node(peer).Commit >= next:
-		return leader + " does not know that " + peer + " already has entry " + itoa(next) + ", and " + lacks
+		return leader + tense(" does not know that ", " did not know that ") + peer + tense(" already has entry ", " already had entry ") + itoa(next) + ", and " + lacks
 	case lacks != "":
-		return peer + " needs entry " + itoa(next) + " next, but " + lacks
+		return peer + tense(" needs entry ", " needed entry ") + itoa(next) + " next, but " + lacks
 	}
 	if r := v.Newest(catalog.UserRestore, leader); r.Known() {
 		if hole := newestEffect(v, r, catalog.Snapshot, ""); hole.Known() && next <= hole.Number(catalog.AttrIndex)+1 {

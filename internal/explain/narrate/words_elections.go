@@ -47,8 +47,8 @@ func becomesCandidate(v replay.View, node string) string {
 	return text
 }
 
-// MetaLabel parses the label of a write of the term or the vote. It calls a node that has its own vote "itself".
-func MetaLabel(m replay.MachineView) catalog.Label {
+// metaLabel parses the label of a write of the term or the vote. It calls a node that has its own vote "itself".
+func metaLabel(m replay.MachineView) catalog.Label {
 	label := catalog.ParseLabel(m.Label())
 	if label.Text == m.Node() {
 		label.Text = "itself"
@@ -58,7 +58,7 @@ func MetaLabel(m replay.MachineView) catalog.Label {
 
 // metaWords names what a write of the term or the vote contains.
 func metaWords(v replay.View, m replay.MachineView) string {
-	switch label := MetaLabel(m); label.Form {
+	switch label := metaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
 		return "the candidate it votes for (" + clipLabel(label.Text) + ")"
 	case catalog.LabelVoteTerm:
@@ -92,35 +92,38 @@ func Remembered(n replay.NodeState) (index, term uint64) {
 	return n.Last, n.LastTerm
 }
 
-func denialOf(v replay.View, vote replay.MachineView) string {
+// denialOf says why a voter has denied its vote.
+func denialOf(v replay.View, vote replay.MachineView, voter person, tense tense) string {
 	from, to := endsOf(vote)
 	reason := vote.Text(catalog.AttrReason)
 	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
 	last, lastTerm := Remembered(then.Node(to))
 	if who, ok := diskVote(vote); ok {
-		return to + "'s disk says that it voted for " + who + " in that term"
+		return voter.its + " disk says that it voted for " + who + " in that term"
 	}
+
+	ends := tense(" ends with ", " ended with ")
 	switch r := catalog.ParseRejection(reason); {
 	case r.Cause == catalog.RejectHasLeader:
 		switch r.Text {
 		case "":
-			return to + " still knows a leader"
+			return voter.it + tense(" still knows a leader", " still knew a leader")
 		case to:
-			return to + " is leader itself"
+			return voter.it + tense(" is leader itself", " was the leader itself")
 		}
-		return to + " still follows " + clipLabel(nameOfID(v.Timeline(), r.Text))
+		return voter.it + tense(" still follows ", " still followed ") + clipLabel(nameOfID(v.Timeline(), r.Text))
 	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
-		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
+		return voter.its + " log" + ends + "an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
-		return to + "'s log reaches entry " + itoa(last) + ", " + from + "'s ends with entry " + itoa(vote.Number(catalog.AttrLastIndex))
+		return voter.its + tense(" log reaches", " log reached") + " entry " + itoa(last) + ", " + from + "'s" + ends + "entry " + itoa(vote.Number(catalog.AttrLastIndex))
 	case r.Cause == catalog.RejectOlderTerm:
-		return to + " is in term " + itoa(r.Term) + " already"
+		return voter.it + tense(" is in term ", " was in term ") + itoa(r.Term) + " already"
 	case r.Cause == catalog.RejectStoreFailed:
 		why := colonReason(r.Text)
 		if write := newestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
-			return to + " has written " + savedWords(write) + " to its disk" + butError + why
+			return voter.it + tense(" has written ", " wrote ") + savedWords(write) + " to its disk" + tense(butError, ", but got an error") + why
 		}
-		return to + " must not vote, because it cannot write its vote to its disk" + why
+		return voter.it + tense(" must not vote, because it cannot", " could not") + " write its vote to its disk" + why
 	case r.Cause == catalog.RejectNotMember:
 		return from + " is not in configuration"
 	case r.Cause == catalog.RejectNotVoter:

@@ -2,23 +2,12 @@ package narrate
 
 import (
 	"math"
-	"slices"
-	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
-
-// blamesApp reports whether a clause begins with the Violation of an app, which may still be ahead of v.
-func blamesApp(v replay.View, clause string) bool {
-	t := v.Timeline()
-	return t != nil && t.App() != "" && slices.ContainsFunc(t.View().BrokenRules(), func(b rules.Violation) bool {
-		return b.App && strings.HasPrefix(clause, strings.TrimSuffix(Violation(b), "."))
-	})
-}
 
 // violationOf describes a state change that package catalog does not allow.
 func violationOf(m replay.MachineView, e *sm.Event) string {

@@ -134,7 +134,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 		w.What, w.Why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
 	case catalog.IsDisk(kind):
 		a := actionOf(m)
-		w.What, w.Why = "its disk to "+a.Do+" "+strings.TrimSuffix(a.What, " to disk"), "Raft does not interrupt a disk operation."
+		w.What, w.Why = "its disk to "+a.Do+" "+a.Object, "Raft does not interrupt a disk operation."
 	default:
 		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."
 	}

@@ -44,12 +44,12 @@ func followsUnanswered(v replay.View, m replay.MachineView) bool {
 }
 
 // brokenConnection explains why a request failed, or returns "" if it merely timed out.
-func brokenConnection(from, to, reason string) string {
+func brokenConnection(from, to, reason string, tense tense) string {
 	switch d := catalog.ParseDisconnect(reason); d.Cause {
 	case catalog.PeerUnknown:
 		return replay.Detour{From: from, To: to, Address: d.Peer}.String()
 	case catalog.PeerDown:
-		return to + " is down and refuses the connection"
+		return to + tense(" is down and refuses", " was down and refused") + " the connection"
 	case catalog.PeerRestarted:
 		return to + " has restarted, which ended the connection"
 	case catalog.PeerReset:
@@ -96,25 +96,30 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 // messageWords names a request: "AppendEntries 7–9 from n1", "n1's heartbeat".
 func messageWords(m replay.MachineView) string {
 	from, _ := endsOf(m)
+	return requestName(m, from+"'s", " from "+from)
+}
+
+// requestName names a request after whose it is. One with entries is followed by its origin instead.
+func requestName(m replay.MachineView, whose, origin string) string {
 	first, last, carries := carried(m)
 	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.VoteRPC:
-		return from + "'s vote request"
+		return whose + " vote request"
 	case kind == catalog.PreVoteRPC:
-		return from + "'s pre-vote request"
+		return whose + " pre-vote request"
 	case kind == catalog.InstallRPC, kind == catalog.Install:
-		return from + "'s " + covering(m)
+		return whose + " " + covering(m)
 	case kind == catalog.TimeoutNow:
-		return from + "'s TimeoutNow (start an election)"
+		return whose + " TimeoutNow (start an election)"
 	case kind == catalog.Heartbeat, m.Label() == catalog.LabelHeartbeat:
-		return from + "'s heartbeat"
+		return whose + " heartbeat"
 	case carries:
-		return "AppendEntries " + catalog.Range{First: first, Last: last}.Text() + " from " + from
+		return "AppendEntries " + catalog.Range{First: first, Last: last}.Text() + origin
 	case counted:
-		return from + "'s AppendEntries without entries"
+		return whose + " AppendEntries without entries"
 	}
-	return from + "'s AppendEntries"
+	return whose + " AppendEntries"
 }
 
 // carried returns the range of entries in a request.
@@ -135,36 +140,38 @@ func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
 }
 
 // whyRejected explains a rejection.
-func whyRejected(v replay.View, m replay.MachineView) string {
+func whyRejected(v replay.View, m replay.MachineView, tense tense) string {
 	from, to := endsOf(m)
+	is := tense(" is ", " was ")
+	missing := ", which " + tense("comes", "came") + " before," + is + "missing: "
 	switch r := facts.RejectionOf(m); r.Cause {
 	case catalog.RejectOlderTerm:
-		return "it is of term " + itoa(r.Asked) + ", " + to + " is in term " + itoa(r.Term)
+		return "it" + is + "of term " + itoa(r.Asked) + ", " + to + is + "in term " + itoa(r.Term)
 	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
-		return to + " has entry " + itoa(r.Index) + " in its snapshot only, and raft looks for it in the log"
+		return to + tense(" has entry ", " had entry ") + itoa(r.Index) + " in its snapshot only, and raft " + tense("looks", "looked") + " for it in the log"
 	case catalog.RejectLogEnds:
-		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log " + endsWith(r.Last)
+		return "entry " + itoa(r.Index) + missing + to + "'s log " + endsWith(r.Last, tense)
 	case catalog.RejectLogBegins:
-		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log begins with entry " + itoa(r.First)
+		return "entry " + itoa(r.Index) + missing + to + "'s log " + tense("begins", "began") + " with entry " + itoa(r.First)
 	case catalog.RejectPrevDiffers:
-		why := "its entry " + itoa(r.Index) + " is of term " + itoa(r.Term) + ", " + from + "'s of term " + itoa(r.Asked)
+		why := "its entry " + itoa(r.Index) + is + "of term " + itoa(r.Term) + ", " + from + "'s of term " + itoa(r.Asked)
 		if isReplaced(v, to, r) {
 			return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log"
 		}
 		return why
 	case catalog.RejectMissing:
-		return "entry " + itoa(r.Index) + " is missing, although raft believes that it is stored"
+		return "entry " + itoa(r.Index) + is + "missing, although raft believes that it is stored"
 	case catalog.RejectStoreFailed:
 		return "its " + storeFailure(r) + colonReason(r.Text)
 	}
 	return clipReason(m.Text(catalog.AttrReason))
 }
 
-func endsWith(last uint64) string {
+func endsWith(last uint64, tense tense) string {
 	if last == 0 {
-		return "is empty"
+		return tense("is empty", "was empty")
 	}
-	return "ends with entry " + itoa(last)
+	return tense("ends with entry ", "ended with entry ") + itoa(last)
 }
 
 // isRemoved reports whether the node of a replication still leads, and has removed the peer.

@@ -50,9 +50,6 @@ func WhyVote(now replay.View, candidate string, r facts.VoteReason) string {
 	return human.Clean(voteReasonWords(r, clipLabel(candidate), tense))
 }
 
-// tense picks one of two wordings.
-type tense func(present, past string) string
-
 func voteReasonWords(r facts.VoteReason, candidate string, tense tense) string {
 	is, message := tense(" is ", " was "), "the request"
 	if r.Response {

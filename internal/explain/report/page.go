@@ -67,7 +67,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, near, m)
 	happened(&b, near, m)
-	for _, rule := range latency.Legend(v, b.String()) {
+	for _, rule := range legendOf(v, near, m, run) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
 	listNotes(&b, v, src.Notes)
@@ -271,4 +271,16 @@ func waits(b *strings.Builder, path []latency.Stretch) {
 		}
 	}
 	paragraph(b, items)
+}
+
+// legendOf names the fault rules behind the story of a machine, and behind what is wrong at the end.
+func legendOf(end, near replay.View, m *replay.Machine, run *health.Survey) []string {
+	var legend latency.Legend
+	_, first, last := subjects(near, m)
+	legend.AddHits(near.Timeline().At(last), first)
+	legend.AddPath(latency.CallPath(near, m))
+	if len(run.Findings) > 0 {
+		legend.AddLasting(end)
+	}
+	return legend.Lines(end)
 }

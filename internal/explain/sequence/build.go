@@ -3,7 +3,6 @@ package sequence
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -19,6 +18,7 @@ import (
 type builder struct {
 	*Sequence
 	v       replay.View
+	length  length
 	commits catalog.Range // of the last note, if that is about commits
 }
 
@@ -86,7 +86,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 			b.answer(m, e.At)
 		} else if w := b.v.Of(m); isAnsweredUnseen(w) {
 			_, to, _ := m.Ends()
-			b.note(e, m, Does, to+" answers: "+answerWords(b.v, w))
+			b.note(e, m, Does, to+" answers: "+answerWords(b.v, w, inFull))
 		}
 	case catalog.IsCall(kind):
 		switch {
@@ -98,7 +98,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 			b.call(e, m, Answers, " error")
 		}
 	case kind == catalog.Node:
-		b.note(e, m, Does, roleWords(b.roleOf(e.Node).Role, state))
+		b.note(e, m, Does, roleWords(b.roleOf(e.Node).Role, state, b.length))
 		b.role(e, state, b.roleOf(e.Node).Term)
 	case kind == catalog.Entry:
 		if state == catalog.Committed {
@@ -111,7 +111,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 		b.note(e, m, Does, about(w.Noun+" ", m)+" fails")
 	case atWork(m.Kind(), e.State):
 		b.work(m, e.At)
-		if text := diskWords(m, false); text != "" {
+		if text := diskWords(m, false, b.length); text != "" {
 			b.note(e, m, Does, text)
 		}
 	}
@@ -186,8 +186,9 @@ func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string)
 	b.endCommits()
 	if b.v.Timeline().Joined() && m.Kind().Ordinary() == catalog.Exec {
 		n.writes = 1
+		n.answer = answer
 		for i := len(b.Notes) - 1; i >= max(0, len(b.Notes)-2) && b.Notes[i].writes > 0; i-- { // questions and answers alternate
-			if o := b.Notes[i]; o.Node == n.Node && o.Sign == sign && strings.HasSuffix(o.Text, answer) && n.At-o.At < batchGap {
+			if o := b.Notes[i]; o.Node == n.Node && o.Sign == sign && o.answer == answer && n.At-o.At < batchGap {
 				n.writes += o.writes
 				n.Text = human.Plural(n.writes, "write") + answer
 				b.Notes = slices.Delete(b.Notes, i, i+1)
@@ -265,7 +266,7 @@ func (b *builder) future() {
 		if w.To <= b.To || !b.v.Of(w.Machine).Open() {
 			continue
 		}
-		b.Notes = append(b.Notes, Note{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(w.Machine, true), Machine: w.Machine})
+		b.Notes = append(b.Notes, Note{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(w.Machine, true, b.length), Machine: w.Machine})
 	}
 	slices.SortStableFunc(b.Notes[from:], func(x, y Note) int { return cmp.Compare(x.At, y.At) })
 }

@@ -135,7 +135,7 @@ type traffic struct {
 }
 
 func trafficOf(v replay.View, w replay.MachineView) traffic {
-	is := traffic{rank: 3, text: requestWords(w)}
+	is := traffic{rank: 3, text: requestWords(w, inFull)}
 	if facts.Is(w, catalog.AppendRPC) && w.Number(catalog.AttrEntries) == 0 {
 		is.rank, is.text = 1, "a request without entries"
 	}
@@ -148,7 +148,7 @@ func trafficOf(v replay.View, w replay.MachineView) traffic {
 	}
 	if w.StateName() == catalog.Answered {
 		is.rank--
-		is.answer = answerWords(v, w)
+		is.answer = answerWords(v, w, inFull)
 		if rejects(v, w) {
 			is.answer = rejected
 		}

@@ -39,7 +39,7 @@ func (b *builder) request(m *replay.Machine) {
 		return
 	}
 	w := b.v.Of(m)
-	msg := Message{From: from, To: to, Text: requestWords(w), Machine: m,
+	msg := Message{From: from, To: to, Text: requestWords(w, b.length), Machine: m,
 		Sent: m.Born() - sm.Time(w.Number(catalog.AttrSentBefore))}
 	if msg.Arrives = facts.Entered(b.v, m, catalog.Delivered); msg.Arrives == facts.Forever {
 		if h := handling(b.v, w); h.Known() { // the sender is gone, so its machine does not show it
@@ -72,7 +72,7 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 	default:
 		to = d.Reaches
 	}
-	msg := Message{From: to, To: from, Text: answerWords(b.v, w), Machine: m, Answer: true, Refused: rejects(b.v, w), Sent: sent}
+	msg := Message{From: to, To: from, Text: answerWords(b.v, w, b.length), Machine: m, Answer: true, Refused: rejects(b.v, w), Sent: sent}
 	if state := w.StateName(); state == catalog.Done || state == catalog.Rejected {
 		msg.Arrives = w.Since()
 	} else {
@@ -149,7 +149,7 @@ func (b *builder) refused(e *sm.Event, handling *replay.Machine) {
 		return
 	}
 	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && facts.Entered(b.v, r.Machine, catalog.Answered) == facts.Forever {
-		b.note(e, handling, Does, "rejects "+requestWords(r))
+		b.note(e, handling, Does, "rejects "+requestWords(r, inFull))
 	}
 }
 

@@ -27,7 +27,8 @@ type Note struct {
 	Text    string          // "stores 4–6"; it can come from a user or a recording
 	Machine *replay.Machine // what it happened to
 
-	writes int // how many writes of real servers it stands for; Machine is the last one
+	writes int    // how many writes of real servers it stands for; Machine is the last one
+	answer string // that all of them got
 }
 
 // Sign says who a note is about.
@@ -70,7 +71,12 @@ const pendingMax = 256
 // Of returns what happened from one event to another, both given as numbers of events. It knows everything
 // that v knows, so a message can arrive after the last event. If that is the last one of v, the sequence
 // includes what the operations in flight will lead to.
-func Of(v replay.View, from, to int) *Sequence {
+func Of(v replay.View, from, to int) *Sequence { return build(v, from, to, inFull) }
+
+// Abbreviated is Of with words that fit between narrow lanes. It does not shorten those of the user.
+func Abbreviated(v replay.View, from, to int) *Sequence { return build(v, from, to, inBrief) }
+
+func build(v replay.View, from, to int, length length) *Sequence {
 	t := v.Timeline()
 	to = max(0, min(to, v.Events()))
 	from = min(max(keyframe.First(t), from), to)
@@ -79,7 +85,7 @@ func Of(v replay.View, from, to int) *Sequence {
 	b := &builder{Sequence: &Sequence{
 		From: start.Now(), To: end.Now(),
 		Notes: make([]Note, 0, usual), Messages: make([]Message, 0, usual), Work: make([]Work, 0, usual), Roles: make([]Role, 0, usual),
-	}, v: v}
+	}, v: v, length: length}
 	for _, name := range v.Roster() {
 		n := start.Node(name)
 		b.Roles = append(b.Roles, Role{b.From, name, n.Role, n.Term})

@@ -14,11 +14,17 @@ import (
 // labelMax is the largest number of characters of a label. It can hold a user's values, and the name of a node.
 const labelMax = 80
 
+// length picks one of two wordings.
+type length func(full, brief string) string
+
+func inFull(full, _ string) string   { return full }
+func inBrief(_, brief string) string { return brief }
+
 // roleWords says what a node does when its role changes.
-func roleWords(was, is string) string {
+func roleWords(was, is string, length length) string {
 	switch {
 	case is == catalog.Leader:
-		return "becomes leader"
+		return length("becomes leader", "leads")
 	case is == catalog.Candidate:
 		return "campaigns"
 	case narrate.EndOf(is) != "":
@@ -28,17 +34,17 @@ func roleWords(was, is string) string {
 	case was == catalog.Leader:
 		return "steps down"
 	case was == catalog.Candidate:
-		return "stops campaigning"
+		return length("stops campaigning", "follows")
 	}
 	return is
 }
 
 // diskWords says what a disk does, or has done.
-func diskWords(m *replay.Machine, done bool) string {
+func diskWords(m *replay.Machine, done bool, length length) string {
 	doing, did := "stores ", "stored "
 	switch m.Kind().Ordinary() {
 	case catalog.Meta:
-		return metaWords(m, done)
+		return metaWords(m, done, length)
 	case catalog.Truncate:
 		doing, did = "removes ", "removed "
 	case catalog.Compact:
@@ -51,13 +57,19 @@ func diskWords(m *replay.Machine, done bool) string {
 
 // metaWords is diskWords for the term and the vote of a node. A vote takes three writes: the node's term, the term of
 // the vote, and whom it is for. The second one has no words while it runs.
-func metaWords(m *replay.Machine, done bool) string {
-	label := narrate.MetaLabel(m.Now())
+func metaWords(m *replay.Machine, done bool, length length) string {
+	label := catalog.ParseLabel(m.Label())
 	switch label.Form {
 	case catalog.LabelVoteFor:
-		return tense(done, "votes for ", "voted for ") + human.Clip(label.Text, labelMax)
+		votes := tense(done, "votes ", "voted ")
+		if label.Text == m.Node() {
+			return length(votes+"for itself", "own vote")
+		}
+		return votes + length("for ", "") + human.Clip(label.Text, labelMax)
+	case catalog.LabelTerm:
+		return length(tense(done, "stores ", "stored "), "") + m.Label()
 	case catalog.LabelVoteTerm:
-		return tense(done, "", "stored term "+strconv.FormatUint(label.Term, 10))
+		return tense(done, "", length("stored term ", "term ")+strconv.FormatUint(label.Term, 10))
 	}
 	return tense(done, "stores ", "stored ") + human.Clip(m.Label(), labelMax)
 }
@@ -81,27 +93,29 @@ func about(before string, m *replay.Machine) string {
 }
 
 // requestWords says what a request is about.
-func requestWords(w replay.MachineView) string {
+func requestWords(w replay.MachineView, length length) string {
 	switch w.Kind().Ordinary() {
 	case catalog.PreVoteRPC:
-		return "would you vote?"
+		return length("would you vote?", "prevote")
 	case catalog.VoteRPC:
-		return "vote for me"
+		return length("vote for me", "vote?")
 	case catalog.TimeoutNow:
-		return "campaign now"
+		return length("campaign now", "elect")
 	case catalog.Heartbeat:
-		return "heartbeat"
+		return length("heartbeat", "beat")
 	case catalog.InstallRPC:
 		return "snapshot " + strconv.FormatUint(w.Number(catalog.AttrLastIndex), 10)
 	case catalog.AppendRPC:
 		first := w.Number(catalog.AttrPrevIndex) + 1
-		if n := w.Number(catalog.AttrEntries); n > 0 {
-			return narrate.Entries(first, first+n-1)
+		if n := w.Number(catalog.AttrEntries); n == 1 {
+			return narrate.Entries(first, first)
+		} else if n > 1 {
+			return catalog.Range{First: first, Last: first + n - 1}.After(length("entries ", ""))
 		}
 		if commit := w.Number(catalog.AttrCommit); commit > 0 {
-			return strconv.FormatUint(commit, 10) + " is committed"
+			return length("", "commit ") + strconv.FormatUint(commit, 10) + length(" is committed", "")
 		}
-		return "do you have entry " + strconv.FormatUint(first-1, 10) + "?"
+		return length("do you have entry ", "has ") + strconv.FormatUint(first-1, 10) + "?"
 	}
 	return human.Clip(w.Label(), labelMax)
 }
@@ -122,7 +136,7 @@ func rejects(v replay.View, w replay.MachineView) bool {
 }
 
 // answerWords says what the receiver of a request answered.
-func answerWords(v replay.View, w replay.MachineView) string {
+func answerWords(v replay.View, w replay.MachineView, length length) string {
 	kind, no, brings := w.Kind().Ordinary(), rejects(v, w), w.Number(catalog.AttrEntries) > 0
 	asks := kind == catalog.PreVoteRPC || kind == catalog.VoteRPC || kind == catalog.AppendRPC && !brings && w.Number(catalog.AttrCommit) == 0
 	switch {
@@ -131,7 +145,7 @@ func answerWords(v replay.View, w replay.MachineView) string {
 	case asks:
 		return "yes"
 	case no:
-		return rejected
+		return length(rejected, "no")
 	case kind == catalog.InstallRPC || brings:
 		return "stored"
 	}

@@ -69,7 +69,7 @@ func (b *builder) facts(n *run, src Source) []pair {
 		all = append(all, pair{"seed", strconv.FormatUint(src.Header.Seed, 10)})
 	}
 	if j := b.t.Join(); j != nil {
-		all = append(all, pair{"clocks", clean(strings.TrimPrefix(narrate.ClockError(j), "clocks "))})
+		all = append(all, pair{"clocks", clean(narrate.ClockMargin(j))})
 	}
 	return append(all, pair{"payload", short(src.Header.Payload)})
 }

@@ -51,7 +51,7 @@ func (b *builder) soleHeadline(n *run, findings []finding) string {
 	case b.v.Events() == 0:
 		return "This recording has no events."
 	case len(n.broken) > 0 && n.broken[0].App:
-		return spelledOut(narrate.Violation(n.broken[0].Violation))
+		return narrate.Violation(narrate.SpelledOut(n.broken[0].Violation))
 	case len(n.broken) > 0:
 		return findings[0].Title + " That breaks raft's invariants."
 	case len(n.Diverged) > 0:

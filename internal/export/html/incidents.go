@@ -68,7 +68,7 @@ func (b *builder) findingOf(x health.Incident, l look) finding {
 }
 
 func (b *builder) worded(m mark, t health.Text) finding {
-	return finding{Mark: m, Title: clean(spelledOut(narrate.Sentence(b.v, t.Line))), Texts: []string{clean(spelledOut(t.More))}}
+	return finding{Mark: m, Title: clean(narrate.Sentence(b.v, t.Line)), Texts: []string{clean(t.More)}}
 }
 
 // pick returns the machine that shows an incident best, or nil.

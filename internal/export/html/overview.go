@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
@@ -48,7 +47,8 @@ type status struct {
 	Class string // leads, follows, down or slow; empty if nothing is known
 	Term  string // its class
 	Text  string
-	Cut   bool // the node is cut off or frozen
+	Brief string // for a span that is too narrow for Text
+	Cut   bool   // the node is cut off or frozen
 }
 
 type laneMark struct {
@@ -112,7 +112,7 @@ func (b *builder) slowSpans(scale overview.Scale, t *periods.Table) (all []span)
 		}
 		from, to := b.column(scale, p.From), b.column(scale, p.To)
 		text := short(cmp.Or(t.CellsOf(p).Waits, "slow"))
-		all = append(all, span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: text}})
+		all = append(all, span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: text, Brief: mainWait(p)}})
 	}
 	return all
 }
@@ -154,6 +154,7 @@ func statusOf(then replay.View, node string, cell overview.Cell) status {
 			term = cell.Term
 		}
 		s.Class, s.Term, s.Text = "leads", termClass(term), "leader"
+		s.Brief = s.Text
 		if term > 0 {
 			s.Text += fmt.Sprint(", term ", term)
 		}
@@ -204,8 +205,7 @@ func (s span) Caption() string {
 	if s.Class == "follows" {
 		return ""
 	}
-	role, _, _ := strings.Cut(s.Text, ",")
-	return cmp.Or(fitting(s.Text, s.Width, 0.65), fitting(role, s.Width, 0.65))
+	return cmp.Or(fitting(s.Text, s.Width, 0.65), fitting(s.Brief, s.Width, 0.65))
 }
 
 // fitting returns a text if it fits into a width, and else nothing. letter is the width of a character.
@@ -214,4 +214,12 @@ func fitting(text string, width, letter percent) string {
 		return ""
 	}
 	return text
+}
+
+// mainWait names what the writes of a period waited for most, or returns "".
+func mainWait(p *periods.Period) string {
+	if len(p.Waits) == 0 {
+		return ""
+	}
+	return short(p.Waits[0].Awaited())
 }

@@ -167,16 +167,13 @@ func (b *builder) line(w weighed, part narrate.InstantPart) line {
 	if e.Type == sm.Command {
 		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
 	} else {
-		text = cmp.Or(narrate.TellInstant(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
+		text = cmp.Or(narrate.TellSpelledOut(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
 	}
 	if l.Ref != nil {
 		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it
 	}
-	if w.weight == weightViolation && !b.t.Derived() {
-		text = spelledOut(text)
-	}
 	if text != "" {
-		l.Text = clean(narrate.Sentence(b.v, text))
+		l.Text = clean(narrate.SentenceAbout(b.v, part.From, part.To, text))
 	}
 	return l
 }

@@ -2,11 +2,11 @@ package html
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
@@ -66,18 +66,6 @@ func rankOf(r brokenRule) int {
 	return slices.IndexFunc(breaches[:], func(x breach) bool { return x.rule == r.Rule })
 }
 
-// The short forms in the sentences of violations.
-var (
-	position = regexp.MustCompile(`\b([Ee]ntry|last is|the other|it has) (\d+)/(\d+)`)
-	badMove  = regexp.MustCompile(`\b[Mm]oved (\S+) > ([^\s,]+)`)
-)
-
-// spelledOut rewrites the sentence of a violation for a reader who does not know that 3/5 is a term and an index.
-func spelledOut(text string) string {
-	text = position.ReplaceAllString(text, "$1 $3 (term $2)")
-	return badMove.ReplaceAllString(text, "it went from $1 to $2")
-}
-
 // headlineOf is narrate.HeadlineOf with violations spelled out.
 func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 	h, _ := b.explained(m, nil)
@@ -86,10 +74,7 @@ func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 
 // explained is headlineOf with the explanation. path may be nil.
 func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
-	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "An invariant is broken") {
-		h.Text = spelledOut(h.Text)
-	}
-	return h, why
+	return narrate.DescribeSpelledOut(b.v, m, path)
 }
 
 // violations returns a finding for each broken rule, the worst first.
@@ -103,7 +88,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		} else if r.App {
 			clause = "the application broke the invariant " + short(r.Rule)
 		}
-		text := spelledOut(r.Sentence)
+		text, reason := narrate.SpelledOut(r.Violation).Sentence, reasons.Of(&r.Violation)
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
 		}
@@ -111,8 +96,9 @@ func (b *builder) violations(n *run) (all []finding) {
 		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
 			clause = health.TextOf(b.v, lost).Line
 			f.pick, f.pickWhy = b.pick(lost, "")
-		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
-			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {
+		case reason.Cause == reasons.ForbiddenMove && f.pick != nil:
+			text = on(f.pick) + " " + reason.SpelledOut
+			if reason.Move == (reasons.Move{From: catalog.Applied, To: catalog.Truncated}) {
 				clause = "a node removed an entry that it had already applied"
 			}
 		}
@@ -124,7 +110,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		if rule, ok := rules.Named(r.Rule); ok {
 			f.Note = "The invariant “" + rule.Name + "”: " + rule.Doc
 		}
-		if r.Rule == rules.Catalogue && badMove.MatchString(r.Sentence) {
+		if reason.Cause == reasons.ForbiddenMove {
 			f.Note = "The invariant “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
 		}
 		all = append(all, f)

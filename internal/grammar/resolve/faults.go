@@ -84,9 +84,6 @@ func HealsAll(c grammar.Command) bool {
 	return ok && len(heal.Left) == 0
 }
 
-// OnlyCuts begins the text of Unhealed.
-const OnlyCuts = "heal only ends cuts. "
-
 // Unhealed says which faults remain after heal, and how to end them. It returns "" if there are none.
 func Unhealed(v replay.View, rules []grammar.RuleState) string {
 	rules = slices.DeleteFunc(slices.Clone(rules), func(r grammar.RuleState) bool { return r.Spent || r.Cleared })
@@ -98,5 +95,5 @@ func Unhealed(v replay.View, rules []grammar.RuleState) string {
 	if ends == nil {
 		return ""
 	}
-	return OnlyCuts + "What remains: " + strings.Join(names, ", ") + ". To end that, type: " + Line(ends)
+	return "heal only ends cuts. What remains: " + strings.Join(names, ", ") + ". To end that, type: " + Line(ends)
 }

@@ -43,12 +43,27 @@ func (r Result) Done(l *Lesson) bool { return r.Pages >= len(l.Pages) }
 
 // Summary returns a result in a few words: "page 3 of 8", or "1 of 2 right, task solved". It is empty if the learner
 // has not begun.
-func (r Result) Summary(l *Lesson) string {
+func (r Result) Summary(l *Lesson) string { return strings.Join(r.scores(l, " of "), ", ") }
+
+// Brief is the most important part of Summary: "1/2 right".
+func (r Result) Brief(l *Lesson) string {
+	parts := r.scores(l, "/")
+	switch {
+	case len(parts) == 0:
+		return ""
+	case len(r.Actions) < len(l.Tasks): // what is left to do matters most
+		return parts[len(parts)-1]
+	}
+	return parts[0]
+}
+
+// scores returns the parts of a summary. of stands between a number and its total.
+func (r Result) scores(l *Lesson, of string) []string {
 	switch {
 	case r.Pages == 0:
-		return ""
+		return nil
 	case !r.Done(l):
-		return fmt.Sprintf("page %d of %d", r.Pages, len(l.Pages))
+		return []string{fmt.Sprintf("page %d%s%d", r.Pages, of, len(l.Pages))}
 	}
 	var parts []string
 	if n := len(l.Questions); n > 0 {
@@ -58,17 +73,17 @@ func (r Result) Summary(l *Lesson) string {
 				right++
 			}
 		}
-		parts = append(parts, fmt.Sprintf("%d of %d right", right, n))
+		parts = append(parts, fmt.Sprintf("%d%s%d right", right, of, n))
 	}
 	switch n := len(l.Tasks); {
 	case n > 1:
-		parts = append(parts, fmt.Sprintf("%d of %d tasks", len(r.Actions), n))
+		parts = append(parts, fmt.Sprintf("%d%s%d tasks", len(r.Actions), of, n))
 	case n == 1 && len(r.Actions) > 0:
 		parts = append(parts, "task solved")
 	case n == 1:
 		parts = append(parts, "task open")
 	}
-	return strings.Join(parts, ", ")
+	return parts
 }
 
 // Progress has a learner's results. In a file, each lesson has a line with its name and a hash of its text. So an

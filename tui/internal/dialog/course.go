@@ -153,10 +153,7 @@ func (d *Course) drawLessons(c grid.Canvas, top int) {
 		c.Line(x, y, theme.Ink, grid.Clean(l.Title))
 		summary, at := r.Summary(l), x+titles+2
 		if at+results >= w {
-			parts := strings.Split(strings.ReplaceAll(summary, " of ", "/"), ", ")
-			if summary = parts[0]; len(r.Actions) < len(l.Tasks) { // what is left to do matters most
-				summary = parts[len(parts)-1]
-			}
+			summary = r.Brief(l)
 		}
 		if at+len(summary) <= w {
 			c.Text(at, y, theme.Soft, summary)

@@ -2,7 +2,6 @@ package dialog
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
@@ -127,9 +126,19 @@ func refuse(it Item, holds bool, why string) Item {
 // able returns the item, as impossible if the engine would refuse its command because of the
 // node's state.
 func able(it Item, n grammar.Node) Item {
-	if err := n.Refuses(it.does); err != nil {
-		it.Refused = human.Sentence(grid.Clean(strings.ReplaceAll(err.Error(), "type: restart "+n.Name, "press r")))
+	err := n.Refuses(it.does)
+	if err == nil {
+		return it
 	}
+
+	why := err.Error()
+	switch it.does.(type) {
+	case grammar.Stop, grammar.Crash:
+		if !n.Up { // the error names a command, but this menu has a key for it
+			why = n.Name + " is not running. To start it, press r"
+		}
+	}
+	it.Refused = human.Sentence(grid.Clean(why))
 	return it
 }
 

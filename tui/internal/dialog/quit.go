@@ -1,9 +1,6 @@
 package dialog
 
 import (
-	"slices"
-	"strings"
-
 	"raftscope/internal/debugger"
 	"raftscope/internal/save"
 	"raftscope/tui/internal/grid"
@@ -22,13 +19,20 @@ type Quit struct {
 	area  grid.Rect // of the choices when they were last drawn
 }
 
-// quitKeys are the keys of Quit.
-var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
-	{Verb: "save", Keys: []string{"s", "enter"}, Short: "save and quit", Help: "save the run and quit"},
-	{Verb: "name", Keys: []string{"n"}, Short: "another name", Help: "save it under another name"},
-	{Verb: "discard", Keys: []string{"d", "ctrl+c"}, Short: "discard and quit", Help: "quit without saving"},
-	{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not quit"},
-}}
+// The keys of Quit.
+var (
+	quitKeys   = keysToLeave("quit", "quit")
+	returnKeys = keysToLeave("return to the files", "return")
+)
+
+func keysToLeave(name, leave string) keys.Map {
+	return keys.Map{Name: name, Bindings: []keys.Binding{
+		{Verb: "save", Keys: []string{"s", "enter"}, Short: "save and " + leave, Help: "save the run and " + leave},
+		{Verb: "name", Keys: []string{"n"}, Short: "another name", Help: "save it under another name"},
+		{Verb: "discard", Keys: []string{"d", "ctrl+c"}, Short: "discard and " + leave, Help: leave + " without saving"},
+		{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not " + leave},
+	}}
+}
 
 // NewQuit returns the question. c is what it suggests, and about says why.
 func NewQuit(c debugger.SaveRequest, about string) *Quit { return &Quit{about: about, save: c} }
@@ -61,31 +65,27 @@ func (d *Quit) Keys() *keys.Map {
 	if !d.Returns {
 		return &quitKeys
 	}
-	m := keys.Map{Name: "return to the files", Bindings: slices.Clone(quitKeys.Bindings)}
-	for i, b := range m.Bindings {
-		m.Bindings[i].Short = d.words(b.Short)
-	}
-	return &m
+	return &returnKeys
 }
 
-// words returns a text about quitting with what really happens.
-func (d *Quit) words(text string) string {
+// leave returns the verb for what happens after the dialog.
+func (d *Quit) leave() string {
 	if d.Returns {
-		return strings.ReplaceAll(text, "quit", "return")
+		return "return"
 	}
-	return text
+	return "quit"
 }
 
 // Draw implements Dialog.
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	in, area := band(c, d.Keys().Name, d.about, len(quitKeys.Bindings))
 	d.area = area
-	for i, b := range quitKeys.Bindings {
-		text := d.words(b.Help)
+	for i, b := range d.Keys().Bindings {
+		text := b.Help
 		if b.Verb == "save" {
-			text = "save it as " + grid.Clean(d.save.File) + d.words(" and quit")
+			text = "save it as " + grid.Clean(d.save.File) + " and " + d.leave()
 			if d.save.All {
-				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + d.words(" and so on, and quit")
+				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + " and so on, and " + d.leave()
 			}
 			pane.MarkChoice(in, 0, i, area.W) // for enter
 		}

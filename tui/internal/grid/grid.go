@@ -132,25 +132,6 @@ func (g *Grid) Plain() string {
 	return b.String()
 }
 
-// Find returns the text of the n cells from each place that has an ASCII word, on a line each. It allocates nothing if there is none.
-func (g *Grid) Find(word string, n int) string {
-	var b strings.Builder
-	for i := range len(g.cells) - len(word) + 1 {
-		k := 0
-		for k < len(word) && g.cells[i+k].r == rune(word[k]) {
-			k++
-		}
-		if k == len(word) {
-			b.Grow(n + 1)
-			for _, c := range g.cells[i:min(i+n, len(g.cells))] {
-				b.WriteRune(c.r)
-			}
-			b.WriteByte('\n')
-		}
-	}
-	return b.String()
-}
-
 // At returns the character and style of a cell. The character is 0 in the second column of
 // a wide one, and outside of the grid.
 func (g *Grid) At(x, y int) (rune, Style) {

@@ -122,21 +122,21 @@ func EntryText(e replay.MachineView) string {
 }
 
 // ToldOfEntry returns what the client was told whose write is in an entry. It returns "" if there is no
-// such client.
-func ToldOfEntry(v replay.View, e replay.MachineView) string {
+// such client. brief says it in a word or two.
+func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 	exec := v.Writer(e.Machine)
 	if !exec.Known() {
-		return ""
+		return "", ""
 	}
 	switch o := v.Outcome(exec.Machine); o.Told {
 	case "":
 		if exec.Interrupted() {
-			return narrate.NotRecorded
+			return narrate.NotRecorded, narrate.NotRecorded
 		}
-		return "no answer yet"
+		return "no answer yet", "no answer"
 	case catalog.ToldOK:
-		return o.Told
+		return o.Told, o.Told
 	default:
-		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
+		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100)), "error"
 	}
 }

@@ -276,19 +276,11 @@ func (w *Walk) learned() (err error) {
 	return err
 }
 
-// Printed keeps the output of a print command for its page. It leaves out the columns of
-// the outcomes that contain names to type, so that the others fit.
+// Printed keeps the output of a print command for its page.
 func (w *Walk) Printed(p Print, text string) {
 	lines := strings.Split(text, "\n")
-	from, to := 0, len(text)
-	if p.Cmd.What == grammar.PrintOutcomes {
-		from = max(0, strings.Index(lines[0], "node "))
-		if i := strings.Index(lines[0], "  retry of"); i > 0 {
-			to = i
-		}
-	}
 	for i, line := range lines {
-		lines[i] = grid.Clean(line[min(from, len(line)):min(to, len(line))])
+		lines[i] = grid.Clean(line)
 	}
 	w.pages[p.Page].printed = lines
 }

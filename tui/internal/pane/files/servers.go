@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -53,17 +52,18 @@ func (p *View) servers(letters bool) section {
 		addresses = nil
 	}
 	short := shortNames(names(all))
-	shortVotes := each(cells(p.vote), func(vote string) string {
-		name, rest, _ := strings.Cut(vote, " ")
-		if i := slices.Index(names(all), name); i >= 0 {
-			return strings.TrimSpace(short[i] + " " + rest)
+	votes := cells(func(s *evidence.Server) string { return vote(s, c.NameOf(s.Store.Vote.Candidate)) })
+	shortVotes := cells(func(s *evidence.Server) string {
+		candidate := c.NameOf(s.Store.Vote.Candidate)
+		if i := slices.Index(names(all), candidate); i >= 0 {
+			candidate = short[i]
 		}
-		return vote
+		return vote(s, candidate)
 	})
 	head, rows := table(p.w, letter,
 		column{cells: names(all), short: short, shorten: 3, style: theme.Strong},
 		column{name: "term", cells: cells(func(s *evidence.Server) string { return number(s.Store.Term) }), numbers: true},
-		column{name: "voted for", cells: cells(p.vote), short: shortVotes, shorten: 3, drop: 8},
+		column{name: "voted for", cells: votes, short: shortVotes, shorten: 3, drop: 8},
 		column{name: "log", cells: logs},
 		column{name: "snapshot", cells: cells(func(s *evidence.Server) string { return number(s.Snapshot().Index) }), numbers: true, drop: 10},
 		column{name: "size", cells: cells(func(s *evidence.Server) string { return human.Bytes(s.Store.Size) }), numbers: true, drop: 7},
@@ -118,14 +118,16 @@ func free(s *evidence.Server) string {
 }
 
 // vote returns who got a server's last vote, and the term if that is over.
-func (p *View) vote(s *evidence.Server) string {
+func vote(s *evidence.Server, candidate string) string {
 	switch v := s.Store.Vote; {
 	case v.Candidate == "":
 		return ""
 	case v.Term == s.Store.Term:
-		return p.cluster.NameOf(v.Candidate)
+		return candidate
+	case v.Term == 0:
+		return ""
 	}
-	return p.cluster.VoteText(s)
+	return fmt.Sprint(candidate, " in term ", s.Store.Vote.Term)
 }
 
 // lastAppend returns the time of a server's last entry. It has the date if the servers differ in that.

@@ -1,8 +1,6 @@
 package logs
 
 import (
-	"strings"
-
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -37,7 +35,8 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		if !e.Known() || w-x < toldLeast {
 			break
 		}
-		at, end, told := x, min(w, x+width-2), pane.ToldOfEntry(s.View, e)
+		at, end := x, min(w, x+width-2)
+		told, brief := pane.ToldOfEntry(s.View, e)
 		contents := pane.EntryContents(e.Machine, width)
 		if told == "" && (contents == "" || !short) { // there is nothing to add to its cell
 			continue
@@ -53,7 +52,7 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 			at = c.Cut(at, y, end-at, theme.Ink, contents) + 2
 		}
 		if !grid.Fits(told, end-at) { // an answer is never cut; the explanation of the write has all of it
-			told, _, _ = strings.Cut(strings.TrimSuffix(told, " yet"), ", ")
+			told = brief
 		}
 		c.Cut(at, y, end-at, theme.Soft, told)
 		x += width

@@ -110,12 +110,13 @@ func (p *Pane) layout(s *pane.Scene) *picture {
 			last = min(last, sequence.Skip(t, at, 2*p.h))
 		}
 	}
-	seq := sequence.Of(s.View, first, last)
+	build := sequence.Of
+	if len(fit) > 1 && fit[1].x-fit[0].x < pitchMin {
+		build = sequence.Abbreviated
+	}
+	seq := build(s.View, first, last)
 	for i := range seq.Notes {
 		seq.Notes[i].Text = s.Shown(seq.Notes[i].Text)
-	}
-	if len(fit) > 1 && fit[1].x-fit[0].x < pitchMin {
-		abbreviate(seq)
 	}
 	p.picture = newPicture(seq, fit, s.View.Now())
 	p.from = is

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -109,6 +110,10 @@ func stateOf(m replay.MachineView) string {
 // reasonRemark says why a machine has failed, or will.
 func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 	long := s.Shown(human.Clip(why, copyWidth))
+	if loss := facts.LossOf(s.View, m); loss.Cause != reasons.NotLost {
+		return remark{long: long, brief: loss.Brief(), matters: true, mayBeCut: true}
+	}
+
 	brief := long
 	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
 		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation

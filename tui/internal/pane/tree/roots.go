@@ -331,7 +331,7 @@ func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m
 			ended, why = sign{theme.Fault, theme.Strong}, catalog.AttrHeld
 		}
 		if ending == latency.BarRemoved {
-			why = pane.ToldOfEntry(s.View, m)
+			why, _ = pane.ToldOfEntry(s.View, m)
 		}
 		ended.draw(c, x, y)
 		x += signWidth

@@ -54,7 +54,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 				l.text = command(t, part.From)
 			default:
 				l.machine = subject(t, part)
-				l.text = s.Alias.In(narrate.Sentence(v, narrate.TellInstant(t, part.From, part.To)))
+				l.text = s.Alias.In(narrate.SentenceAbout(v, part.From, part.To, narrate.TellInstant(t, part.From, part.To)))
 			}
 			if told = l.text != "" && !part.Command; l.text != "" {
 				lines = append(lines, l)

@@ -1,0 +1,58 @@
+package narrate
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+)
+
+// SentenceAbout is Sentence for what TellInstant or Notable says about some events. If an app has broken an invariant there, the
+// clause begins with the app's field, which keeps its case.
+func SentenceAbout(v replay.View, from, to int, clause string) string {
+	if t := v.Timeline(); t.App() != "" {
+		for i := from; i < to; i++ {
+			if slices.ContainsFunc(t.BrokenAt(i), func(b rules.Violation) bool { return b.App }) {
+				return human.Sentence(human.Clean(clause))
+			}
+		}
+	}
+	return Sentence(v, clause)
+}
+
+// SpelledOut returns a violation with a sentence for readers who do not know that 3/5 is a term and an index.
+func SpelledOut(b rules.Violation) rules.Violation {
+	reason := reasons.Of(&b)
+	b.Sentence = cmp.Or(reason.SpelledOut, b.Sentence)
+	if reason.Cause == reasons.ForbiddenMove {
+		b.Sentence = "it " + b.Sentence
+	}
+	return b
+}
+
+// DescribeSpelledOut is Describe for those readers.
+func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
+	f := findingOf(v, m, path)
+	if f.Broken != nil {
+		f.Text = Violation(SpelledOut(*f.Broken))
+	}
+	return f.cleaned()
+}
+
+// TellSpelledOut is TellInstant for those readers.
+func TellSpelledOut(t *replay.Timeline, from, to int) string { return tellInstant(t, from, to, true) }
+
+// brokenAt returns the violations at an event, as the scene words them.
+func (s *scene) brokenAt(event int) []rules.Violation {
+	all := slices.Clone(s.t.BrokenAt(event))
+	if s.spellsOut {
+		for i := range all {
+			all[i] = SpelledOut(all[i])
+		}
+	}
+	return all
+}
