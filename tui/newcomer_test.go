@@ -85,6 +85,6 @@ func TestOneNumberForAPart(t *testing.T) {
 	c := settled(t).keys("x", "p", "w", "enter", "f")
 	disk := c.matches(`disk write +done +✓ +│ +([\d.]+)`)
 	c.keys("4", "G")
-	link := c.matches(`✗ the cut link to n\d +(\d+)`)
-	c.matches(`(?s)n1's disk +▆ +` + disk + ` *\n the cut link to n\d +·+ +` + link + ` *\n`)
+	link := c.matches(`✗ the cut link to n\d or n\d +(\d+)`)
+	c.matches(`(?s)n1's disk +▆ +` + disk + ` *\n the cut link to n\d or n\d +·+ +` + link + ` *\n`)
 }

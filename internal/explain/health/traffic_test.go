@@ -29,7 +29,7 @@ func TestSentenceOfThePresent(t *testing.T) {
 		{"after idle clients", "client stop; advance 2s; client rate=30 set=1; advance 1500ms", "1.5 s, " + healthy},
 		{"only reads", "client stop; advance 100ms; client rate=30 get=1; advance 3s", "# s, # reads succeeded and 0 failed, without any write."},
 		{"follower down", "crash n1; advance 1s", "# s, " + healthy},
-		{"leader just cut off", "cut n2; advance 300ms", "300 ms, no write succeeded (# in flight). Writes waited for the cut link to n# (# %)."},
+		{"leader just cut off", "cut n2; advance 300ms", "300 ms, no write succeeded (# in flight). Writes waited for the cut link to n# or n# (# %)."},
 		{"no leader", "crash n2; advance 700ms", "700 ms, # writes failed while there was no leader."},
 		{"disk hangs", "hold append n2; advance 2s", "2 s, no write succeeded (# in flight). Writes waited for n2's disk (100 %)."},
 		{"stall is over", "drop append-rpc n2>all for=3s; advance 4800ms", "1.# s, " + healthy},

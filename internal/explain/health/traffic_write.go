@@ -1,8 +1,6 @@
 package health
 
 import (
-	"slices"
-
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -17,7 +15,7 @@ type Write struct {
 	Status calls.Status
 	Took   sm.Time           // so far, if it is pending
 	Path   []latency.Stretch // without causes, if it is pending
-	Why    latency.Stretch   // the longest stretch of its main cause, or what it waits for now
+	Why    latency.Stretch   // what it waits for now, if it is pending
 
 	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is pending.
 	Brief, Full string
@@ -72,15 +70,7 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 	if main.Took == 0 {
 		return x
 	}
-	x.Why = latency.Longest(slices.DeleteFunc(slices.Clone(x.Path), func(s latency.Stretch) bool { return s.Cause != main.Cause }))
-	if x.Why.Took >= main.Took/4*3 {
-		x.Brief, x.Full = x.Why.Name(), x.Why.Sentence()
-		return x
-	}
-	// It met the cause in several stages, so the time of one stage would mislead.
-	x.Brief, x.Full = main.Name(), main.Name()
-	if fault, ok := x.Why.Root().(latency.Fault); ok && !fault.Held {
-		x.Full += ", delayed by " + fault.Noun()
-	}
+	x.Brief = main.Name
+	x.Full = main.Sentence()
 	return x
 }

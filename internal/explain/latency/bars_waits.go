@@ -10,8 +10,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// WaitRow is a row of a write's tree that is no machine: a reason for which the write waited.
-type WaitRow struct{ Reason }
+// WaitRow is a row of a write's tree that is no machine: all its waits for one cause.
+type WaitRow struct {
+	Stretch        // the Detail, but From is that of the first wait, and Took the sum of all
+	Spans   []Span // of each wait
+
+	total Total
+}
 
 // A wait gets a row if it took waitMin, and one part in waitShare of the write. One healthy disk write ahead of it is too short.
 const (
@@ -33,31 +38,33 @@ func WaitRows(path []Stretch) (all []WaitRow) {
 	if waited < least {
 		return nil
 	}
-	all = distinctWaits(slices.DeleteFunc(Reasons(path, isWait), func(r Reason) bool { return r.Took < least }))
+	for _, t := range Totals(slices.DeleteFunc(slices.Clone(path), func(s Stretch) bool { return !isWait(s) })) {
+		if t.Took >= least {
+			all = append(all, waitRowOf(t))
+		}
+	}
 	slices.SortStableFunc(all, func(a, b WaitRow) int { return cmp.Compare(b.Took, a.Took) })
 	all = all[:min(len(all), waitsMax)]
 	slices.SortFunc(all, func(a, b WaitRow) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 
-// distinctWaits adds up the reasons that read the same, such as one outage in several stages of the write.
-func distinctWaits(reasons []Reason) (all []WaitRow) {
-	words := func(s Stretch) string {
-		s.Open = false
-		return s.Reason()
+func waitRowOf(t Total) WaitRow {
+	w := WaitRow{Stretch: t.Detail(), total: t}
+	w.From = t.stretches[0].From
+	w.Took = t.Took
+	w.Open = Last(t.stretches).Open
+	for _, s := range t.stretches {
+		w.Spans = append(w.Spans, Span{s.From, s.end()})
 	}
-	for _, r := range reasons {
-		i := slices.IndexFunc(all, func(w WaitRow) bool { return w.Cause == r.Cause && words(w.Stretch) == words(r.Stretch) })
-		if i < 0 {
-			all = append(all, WaitRow{r})
-			continue
-		}
-		w := &all[i]
-		w.Took, w.Open, w.Spans = w.Took+r.Took, w.Open || r.Open, append(w.Spans, r.Spans...)
-		slices.SortFunc(w.Spans, func(a, b Span) int { return cmp.Compare(a.From, b.From) })
-	}
-	return all
+	return w
 }
+
+// Name is that of the row's Total.
+func (w *WaitRow) Name() string { return w.total.Name }
+
+// Sentence is that of the row's Total.
+func (w *WaitRow) Sentence() string { return w.total.Sentence() }
 
 // TreeWaits returns the WaitRows of a machine for replay.Options. Only a write has some.
 func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
@@ -107,12 +114,25 @@ func (w *WaitRow) ShortNoun() string {
 	}
 }
 
-// work returns the last operation of the chain. ok is false for a message: what became of it says more, such as a timeout.
-func (w *WaitRow) work() (op Operation, ok bool) {
-	for _, b := range slices.Backward(w.Chain) {
-		if op, ok = b.(Operation); ok {
-			return op, !catalog.IsMessage(op.Machine.Kind().Model())
-		}
+// work returns the operations that the row waits for, as one. ok is false if they are of several sorts. It is also false for a
+// message: what became of it says more, such as a timeout.
+func (w *WaitRow) work() (all Operation, ok bool) {
+	example, ok := w.lastOperation()
+	if !ok || catalog.IsMessage(example.kind()) {
+		return all, false
 	}
-	return op, false
+
+	var took sm.Time
+	for _, s := range w.total.stretches {
+		op, ok := s.lastOperation()
+		if !ok || !example.alike(op) {
+			continue
+		}
+		if all.Machine != nil {
+			op = all.merge(op).(Operation)
+		}
+		all = op
+		took += s.Took
+	}
+	return all, w.total.isNearlyWhole(took)
 }

@@ -32,10 +32,10 @@ func alike(a, b Blocker) bool {
 	return a == b
 }
 
-// clauses returns the words of a chain that follows a blocker.
-func clauses(before Blocker, chain []Blocker, open bool) (text string) {
+// clauses returns the words of a chain that follows a blocker, in the tense of the stretch.
+func (s Stretch) clauses(before Blocker, chain []Blocker) (text string) {
 	is, waits := "was", "waited"
-	if open {
+	if s.Open && !s.lifted {
 		is, waits = "is", "waits"
 	}
 	for _, b := range chain {
@@ -45,6 +45,9 @@ func clauses(before Blocker, chain []Blocker, open bool) (text string) {
 			text += ", which " + waits + " for " + b.Noun()
 		}
 		before = b
+	}
+	if s.lifted {
+		text += " until now"
 	}
 	return text
 }
@@ -104,15 +107,22 @@ type Fault struct {
 // Noun implements Blocker.
 func (f Fault) Noun() string { return f.By.String() }
 
-func (f Fault) after(before Blocker, is string) string {
-	op, _ := before.(Operation)
+// effect returns what the fault does to any operation: "held by rule 1".
+func (f Fault) effect(is string) string {
 	switch {
 	case f.By.Cause == catalog.HoldFreeze:
-		return ", while " + f.By.Node + " " + is + " frozen"
+		return "while " + f.By.Node + " " + is + " frozen"
 	case f.Held:
-		return ", held by " + f.Noun()
-	case op.Machine == nil || !catalog.IsDisk(op.kind()) || op.kind() == catalog.Snapshot:
-		return ", delayed by " + f.Noun()
+		return "held by " + f.Noun()
+	}
+	return "delayed by " + f.Noun()
+}
+
+func (f Fault) after(before Blocker, is string) string {
+	op, _ := before.(Operation)
+	isOnLog := op.Machine != nil && catalog.IsDisk(op.kind()) && op.kind() != catalog.Snapshot
+	if f.Held || f.By.Cause == catalog.HoldFreeze || !isOnLog {
+		return ", " + f.effect(is)
 	}
 	by := f.Noun()
 	if f.By.Cause == catalog.HoldByHand {
@@ -153,9 +163,9 @@ func (h Halted) Noun() string {
 
 func (h Halted) cause() Cause {
 	if h.How == HaltPaused {
-		return Cause{OnFreeze, h.Node}
+		return OnFreeze.at(h.Node)
 	}
-	return Cause{OnDown, h.Node}
+	return OnDown.at(h.Node)
 }
 
 func (h Halted) after(before Blocker, is string) string {

@@ -1,7 +1,9 @@
 package latency
 
 import (
-	"time"
+	"cmp"
+	"maps"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
@@ -26,10 +28,10 @@ func (t *tracer) payloadOf(op *replay.Machine) (p recorded.Payload) {
 	return p
 }
 
-// withPayload names some bytes in the stretches that add adds.
-func (t *tracer) withPayload(p recorded.Payload, add func()) {
+// withPayload names the bytes of an operation in the stretches that add adds.
+func (t *tracer) withPayload(op *replay.Machine, p recorded.Payload, add func()) {
 	if t.explains && p.Known() {
-		t.payload = new(p)
+		t.payload = &Bytes{op: op.ID(), payload: p}
 	}
 	add()
 	t.payload = nil
@@ -52,7 +54,7 @@ func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (r
 	if !own {
 		via = t.then(via, r.operation(rest-from), Wire{Peer: r.peer})
 	}
-	t.withPayload(p, func() { t.add(Cause{OnBandwidth, r.peer}, own, from, rest, via) })
+	t.withPayload(r.Machine, p, func() { t.add(OnBandwidth.at(r.peer), own, from, rest, via) })
 	return rest, rest == to
 }
 
@@ -79,7 +81,7 @@ func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Tim
 // byDiskRate divides the time in which a disk runs an operation. It calls add with OnDiskRate for the time of the bytes, and with
 // OnDisk for the rest.
 func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
-	p, delay := t.payloadOf(op), Cause{OnDisk, op.Node()}
+	p, delay := t.payloadOf(op), OnDisk.at(op.Node())
 	began := forever
 	if p.Time() >= recorded.NoticeablePayload {
 		began = facts.Entered(t.v, op, catalog.Writing)
@@ -91,24 +93,63 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 	ended := began + sm.Time(p.Time())
 	facts.Overlap(from, to, -forever, began, func(from, to sm.Time) { add(delay, from, to) })
 	facts.Overlap(from, to, began, ended, func(from, to sm.Time) {
-		t.withPayload(p, func() { add(Cause{OnDiskRate, op.Node()}, from, to) })
+		t.withPayload(op, p, func() { add(OnDiskRate.at(op.Node()), from, to) })
 	})
 	facts.Overlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
 }
 
-// payloadFor returns the bytes that took longest for a resource, or nil.
-func payloadFor(r Resource, path []Stretch) (p *recorded.Payload) {
-	var longest time.Duration
-	for _, s := range path {
-		if s.Payload != nil && s.Cause.Resource == r && s.Payload.Time() > longest {
-			p, longest = s.Payload, s.Payload.Time()
+// Bytes are the payloads of one or more operations. They never change, so stretches can share them.
+type Bytes struct {
+	op      sm.ID
+	payload recorded.Payload
+	parts   [2]*Bytes // of a sum, which has no operation of its own
+}
+
+// plus returns a sum. Either side may be nil.
+func (b *Bytes) plus(more *Bytes) *Bytes {
+	if b == nil || more == nil {
+		return cmp.Or(b, more)
+	}
+	return &Bytes{parts: [2]*Bytes{b, more}}
+}
+
+// collect finds each operation once, even if it is in several stretches.
+func (b *Bytes) collect(all map[sm.ID]recorded.Payload) {
+	for ; b.parts[0] != nil; b = b.parts[0] {
+		b.parts[1].collect(all)
+	}
+	all[b.op] = b.payload
+}
+
+// String returns "20 MB at 80Mbit". It has no rate if the operations had different ones.
+func (b *Bytes) String() string {
+	all := map[sm.ID]recorded.Payload{}
+	b.collect(all)
+	payloads := slices.Collect(maps.Values(all))
+
+	sum := payloads[0]
+	for _, p := range payloads[1:] {
+		sum.Size = cmp.Or(sum.Arrived, sum.Size) + cmp.Or(p.Arrived, p.Size)
+		sum.Arrived = 0
+		if p.Rate != sum.Rate || p.Began != sum.Began {
+			sum.Rate = 0
 		}
 	}
-	return p
+	return sum.String()
+}
+
+// bytesOf adds up the bytes of the stretches that keep accepts. It returns nil if they have none.
+func bytesOf(path []Stretch, keep func(Stretch) bool) (sum *Bytes) {
+	for _, s := range path {
+		if keep(s) {
+			sum = sum.plus(s.Payload)
+		}
+	}
+	return sum
 }
 
 // inParentheses returns " (15 MB at 100Mbit)", or "" for nil.
-func inParentheses(p *recorded.Payload) string {
+func inParentheses(p *Bytes) string {
 	if p == nil {
 		return ""
 	}

@@ -95,19 +95,59 @@ func (r Resource) String() string { return resourceWords[r].name }
 type Cause struct {
 	Resource Resource
 	Node     string // of the network and the replication: the follower; empty for the majority
+
+	// among has Node and the other voters that a majority lacks for the same reason, if there are any. A string keeps causes comparable.
+	among string
+}
+
+func (r Resource) at(node string) Cause { return Cause{Resource: r, Node: node} }
+
+const nodeSeparator = "\x00"
+
+// Nodes returns Node, and the other voters that would have done as well.
+func (c Cause) Nodes() []string {
+	if c.among == "" {
+		return []string{c.Node}
+	}
+	return strings.Split(c.among, nodeSeparator)
+}
+
+// Renamed returns the cause with other names for its nodes.
+func (c Cause) Renamed(name func(node string) string) Cause {
+	if c.among != "" {
+		nodes := c.Nodes()
+		for i, node := range nodes {
+			nodes[i] = name(node)
+		}
+		c.among = strings.Join(nodes, nodeSeparator)
+	}
+	c.Node = name(c.Node)
+	return c
+}
+
+// isSame is ==, but it ignores which of several absent voters a path has followed.
+func (c Cause) isSame(other Cause) bool {
+	return c == other || c.among != "" && c.among == other.among && c.Resource == other.Resource
 }
 
 // Name returns a cause as the name of a part of a write: "n1's disk", "waiting for a leader".
 func (c Cause) Name() string {
-	switch c.Resource {
-	case OnMajority, OnKey, OnTurn, OnElection: // these do no work for the write
+	if c.Resource.isPassive() {
 		return "waiting for " + c.Awaited()
 	}
 	return c.Awaited()
 }
 
+// isPassive reports whether a resource does no work for the write.
+func (r Resource) isPassive() bool {
+	return r == OnMajority || r == OnKey || r == OnTurn || r == OnElection
+}
+
 // Awaited returns the words after "waited for": "n1's disk", "a leader".
 func (c Cause) Awaited() string {
+	if c.among != "" {
+		return c.Resource.NameOnAny(c.Nodes())
+	}
 	return strings.Replace(resourceWords[c.Resource].noun, "@", cmp.Or(c.Node, "a node"), 1)
 }
 
@@ -130,15 +170,6 @@ func (c Cause) Class() Class { return resourceWords[c.Resource].class }
 type Wait struct {
 	Cause
 	Took sm.Time
-}
-
-// MainCause returns the cause with the most time in a path.
-func MainCause(path []Stretch) Wait {
-	var all waits
-	for _, s := range path {
-		all.add(s.Cause, s.Took)
-	}
-	return all.longest()
 }
 
 // Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.

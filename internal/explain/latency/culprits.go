@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,9 +13,9 @@ import (
 
 // Culprits are why one write took as long as it did.
 type Culprits struct {
-	Causes  []Cause           // together, they took most of its time
-	Needs   int               // if there is one cause for each slow follower, and no other: how many of them a commit needs
-	Payload *recorded.Payload // the largest that the write waited for, if the last cause is a rate
+	Causes  []Cause // together, they took most of its time
+	Needs   int     // if there is one cause for each slow follower, and no other: how many of them a commit needs
+	Payload *Bytes  // all that the write waited for, if the last cause is a rate
 }
 
 // Name returns the causes as a noun.
@@ -68,7 +67,9 @@ func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits
 		c.Needs = 0
 	}
 	if len(c.Causes) > 0 { // the bytes follow the last name
-		c.Payload = payloadFor(Last(c.Causes).Resource, path)
+		c.Payload = bytesOf(path, func(s Stretch) bool {
+			return s.Cause.Resource == Last(c.Causes).Resource && slices.Contains(c.Causes, s.Cause)
+		})
 	}
 	return c
 }
@@ -93,6 +94,7 @@ func sharesOf(exec *replay.Machine, path []Stretch) (s shares) {
 			continue
 		}
 		c := x.RootCause()
+		c.among = "" // slowFollowers names the others
 		if x.Stage.replicates() && (c.Node != exec.Node() || c.Resource == OnCommitTimeout) {
 			s.followers.add(c, x.Took)
 			c.Node = anyFollower
@@ -132,11 +134,11 @@ func (c *Culprits) add(causes ...Cause) {
 // RootCause is Cause, but a queue in front of the state machine counts as what holds it up: a freeze, or FSM.Apply.
 func (s Stretch) RootCause() Cause {
 	if node, ok := frozenIn(s.Chain); ok {
-		return Cause{OnFreeze, node}
+		return OnFreeze.at(node)
 	}
 	queued := s.Cause.Resource == OnApplyQueue || s.Cause.Resource == OnFullQueue
 	if op := s.Operation(); queued && op != nil && op.Kind().Model() == catalog.Entry {
-		return Cause{OnApply, s.Cause.Node}
+		return OnApply.at(s.Cause.Node)
 	}
 	return s.Cause
 }
@@ -171,7 +173,8 @@ func slowFollowers(v replay.View, exec *replay.Machine, whole []Stretch) (causes
 		var kept waits
 		for _, x := range t.waitFor(peer, path, end) {
 			if x.Stage.replicates() {
-				kept.add(x.RootCause(), x.Took)
+				c := x.RootCause()
+				kept.add(c.Resource.at(c.Node), x.Took)
 			}
 		}
 		if len(kept) == 0 {

@@ -3,12 +3,13 @@
 // Path is the critical path of one write, in a simulated run, on the wall clock or on real servers. The write may have
 // succeeded, failed or still wait. Each Stretch is its own work, or a wait with a chain of blockers that ends at the root:
 //
-//	s := latency.Longest(latency.Path(v, exec))
+//	s := latency.Last(latency.Path(v, exec))
 //	s.Name()      // commit waits for n2's disk
-//	s.Sentence()  // waited 62 ms for n2's main goroutine, which was writing the later entry 7 to a slow disk (rule 1)
+//	s.Sentence()  // has waited 62 ms for n2's main goroutine, which is writing the later entry 7 to a slow disk (rule 1)
 //	s.Operation() // append#9
 //
-// Waits adds up a path by Cause, and Parts by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
+// A write can meet one Cause in many stretches, so no stretch speaks for it. [Totals] adds them up, and every view words those sums.
+// Waits has them without words, and Parts adds up by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
 // Every count of writes begins with their [Completions], and every percentile comes from a [Histogram].
 // An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.

@@ -147,9 +147,15 @@ func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
 	return all
 }
 
-// WaitsJSON returns waits as JSON.
-func WaitsJSON(waits []Wait) (all []WaitJSON) {
-	for _, w := range waits {
+// WaitsJSON returns waits as JSON, the longest first. There, a cause has only one node.
+func WaitsJSON(sums []Wait) (all []WaitJSON) {
+	var byNode waits
+	for _, w := range sums {
+		byNode.add(w.Resource.at(w.Node), w.Took)
+	}
+	byNode.sort()
+
+	for _, w := range byNode {
 		all = append(all, WaitJSON{w.Resource.String(), w.Node, w.Took})
 	}
 	return all

@@ -37,7 +37,7 @@ func (e EarlierWrites) Noun() string {
 func (t *tracer) keyQueue(p Part) {
 	from, to := p.From, p.end()
 	if from < facts.Entered(t.v, t.exec, catalog.AwaitFSM) {
-		c := Cause{OnTurn, p.Node}
+		c := OnTurn.at(p.Node)
 		if t.contendedKey() {
 			c.Resource = OnKey
 		}
@@ -53,14 +53,14 @@ func (t *tracer) keyQueue(p Part) {
 			continue
 		}
 		if from < born {
-			t.earlierWrites(Cause{OnKey, p.Node}, from, born, false)
+			t.earlierWrites(OnKey.at(p.Node), from, born, false)
 		}
 		t.barrier(link.Machine, born, end)
 		if from = end; from == to {
 			return
 		}
 	}
-	t.earlierWrites(Cause{OnKey, p.Node}, from, to, false)
+	t.earlierWrites(OnKey.at(p.Node), from, to, false)
 }
 
 // command returns the key of a write, and whether it reads that first.
@@ -191,5 +191,5 @@ func (t *tracer) barrierDisk(apply *replay.Machine, from, to sm.Time, via []Bloc
 			return
 		}
 	}
-	t.wait(Cause{OnDisk, apply.Node()}, from, to, via...)
+	t.wait(OnDisk.at(apply.Node()), from, to, via...)
 }

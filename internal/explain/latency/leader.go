@@ -19,15 +19,15 @@ func (t *tracer) leader(p Part) {
 	case FSMQueue:
 		t.fsm(node, from, to)
 	case FSMSnapshot:
-		t.capture(Cause{OnSnapshot, node}, from, to, t.then(nil, StateMachine{node}))
+		t.capture(OnSnapshot.at(node), from, to, t.then(nil, StateMachine{node}))
 	case Applying:
 		t.applying(p)
 	default:
 		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 			if paused {
-				t.wait(Cause{OnFreeze, node}, from, to, Halted{node, HaltPaused})
+				t.wait(OnFreeze.at(node), from, to, Halted{node, HaltPaused})
 			} else {
-				t.add(Cause{OnApplication, node}, true, from, to, nil)
+				t.add(OnApplication.at(node), true, from, to, nil)
 			}
 		})
 	}
@@ -42,12 +42,12 @@ func (t *tracer) applying(p Part) {
 			entry = call.entry
 		}
 	}
-	t.own(Cause{OnApply, p.Node}, entry, p.From, p.end())
+	t.own(OnApply.at(p.Node), entry, p.From, p.end())
 }
 
 // dqlite explains a part of an SQL statement. A trace does not say what blocks one.
 func (t *tracer) dqlite(p Part) {
-	c := Cause{OnApplication, p.Node}
+	c := OnApplication.at(p.Node)
 	switch p.Stage {
 	case LeaderDisk, FollowerDisk:
 		c.Resource = OnDisk

@@ -26,9 +26,9 @@ type Listed struct {
 // pathWords is a path in words.
 type pathWords struct {
 	stretches []StretchJSON
-	most      string // the name of the longest stretch
+	most      string // the name of its MainCause
 	mostTook  sm.Time
-	mostKey   stepKey
+	mostKey   Cause
 	why       string // a sentence about it, without the subject; empty if it has no chain
 }
 
@@ -40,18 +40,18 @@ const (
 
 // chainCost is what the chains of a write count for these limits.
 type chainCost struct {
-	most      stepKey // of its longest wait
+	most      Cause // of its longest wait
 	stretches int
 }
 
 // chainBudget keeps to these limits.
 type chainBudget struct {
 	stretches int
-	explained []stepKey
+	explained []Cause
 }
 
 // allows reports whether the write at a position of the list gets chains.
-func (b *chainBudget) allows(i int, most stepKey) bool {
+func (b *chainBudget) allows(i int, most Cause) bool {
 	return i < explainedMax && (b.stretches < chainsMax || !slices.Contains(b.explained, most))
 }
 
@@ -102,15 +102,16 @@ func (l *Listed) setPath(path []Stretch) {
 	l.pathWords, l.Path = wordsOf(path, l.Waits), slices.Clone(path)
 	for i := range l.Path {
 		l.Path[i].Machine, l.Path[i].Chain = nil, nil
+		l.Path[i].Payload = nil
 	}
 }
 
 func wordsOf(path []Stretch, waits []Wait) pathWords {
-	most := Longest(path)
-	w := pathWords{stretches: pathJSON(path, waits), most: most.Name(), mostTook: most.Took, mostKey: most.key()}
-	if most.HasReason() {
+	most := MainCause(path)
+	w := pathWords{stretches: pathJSON(path, waits), most: most.Name, mostTook: most.Took, mostKey: most.Cause}
+	if explained := most.Time(Stretch.HasReason); explained > most.Took/2 { // else the table has said it all
 		w.why = most.Sentence() + "."
-		if op := most.Operation(); op != nil {
+		if op := most.Detail().Operation(); op != nil {
 			w.why += " See " + op.Name() + "."
 		}
 	}
@@ -129,11 +130,20 @@ type Brief struct {
 	Path          []Stretch // without machines and chains
 }
 
-// Longest returns the name of the longest stretch, and its time. short renames its nodes.
+// Longest returns the name of the MainCause, and its time. short renames its nodes.
 func (w *Brief) Longest(short func(node string) string) (name string, took sm.Time) {
-	most := Longest(w.Path)
-	most.Node, most.Cause.Node = short(most.Node), short(most.Cause.Node)
-	return most.Name(), most.Took
+	most := MainCause(Renamed(w.Path, short))
+	return most.Name, most.Took
+}
+
+// Renamed returns a copy of a path with other names for its nodes. The chains keep theirs.
+func Renamed(path []Stretch, name func(node string) string) []Stretch {
+	path = slices.Clone(path)
+	for i, s := range path {
+		path[i].Node = name(s.Node)
+		path[i].Cause = s.Cause.Renamed(name)
+	}
+	return path
 }
 
 // labelMax is how many characters of a write's command its label has.

@@ -32,11 +32,11 @@ func (t *tracer) diskQueue(op *replay.Machine, from, to sm.Time, via []Blocker, 
 		case ahead == nil:
 			runs(from, to)
 		case ahead.Kind().Model() == catalog.Snapshot:
-			t.withPayload(t.payloadOf(ahead), func() { t.behind(Cause{OnPersist, node}, ahead, from, to, t.then(via, SharedDisk{node})...) })
+			t.withPayload(ahead, t.payloadOf(ahead), func() { t.behind(OnPersist.at(node), ahead, from, to, t.then(via, SharedDisk{node})...) })
 		case ahead.Kind().Model() == catalog.Compact:
-			t.behind(Cause{OnCompaction, node}, ahead, from, to, via...)
+			t.behind(OnCompaction.at(node), ahead, from, to, via...)
 		default:
-			t.behind(Cause{OnDisk, node}, ahead, from, to, via...)
+			t.behind(OnDisk.at(node), ahead, from, to, via...)
 		}
 	})
 }

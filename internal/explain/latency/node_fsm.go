@@ -9,7 +9,7 @@ import (
 
 // fsm adds a wait for a node's state machine, which has earlier work all that time.
 func (t *tracer) fsm(node string, from, to sm.Time, via ...Blocker) {
-	t.applies(Cause{OnApplyQueue, node}, from, to, t.then(via, StateMachine{node}))
+	t.applies(OnApplyQueue.at(node), from, to, t.then(via, StateMachine{node}))
 }
 
 // applies adds a wait for the calls of the state machine of c's node: FSM.Restore, FSM.Snapshot and FSM.Apply.

@@ -18,9 +18,9 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 			checked, full = true, facts.FSMQueueFull(t.v, node, from, to)
 		}
 		if full {
-			t.applies(Cause{OnFullQueue, node}, a, b, t.then(via, fsmQueue))
+			t.applies(OnFullQueue.at(node), a, b, t.then(via, fsmQueue))
 		} else {
-			t.wait(Cause{idle, node}, a, b, t.then(via, Unexplained{})...)
+			t.wait(idle.at(node), a, b, t.then(via, Unexplained{})...)
 		}
 	}
 	if t.ledgers != nil {
@@ -36,7 +36,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest func(from, to sm.Time)) {
 	t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 		if paused {
-			t.wait(Cause{OnFreeze, node}, from, to, t.then(via, Halted{node, HaltPaused})...)
+			t.wait(OnFreeze.at(node), from, to, t.then(via, Halted{node, HaltPaused})...)
 			return
 		}
 		facts.MainWork(t.v, node, from, to, func(m *replay.Machine, from, to sm.Time) {
@@ -44,7 +44,7 @@ func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest fun
 			case m == nil:
 				rest(from, to)
 			case m.Kind().Model() == catalog.Restore:
-				t.withPayload(t.payloadOf(m), func() { t.behind(Cause{OnRestore, node}, m, from, to, via...) })
+				t.withPayload(m, t.payloadOf(m), func() { t.behind(OnRestore.at(node), m, from, to, via...) })
 			case catalog.IsDisk(m.Kind().Model()):
 				t.disk(m, from, to, via...)
 			default:
@@ -56,7 +56,7 @@ func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest fun
 
 // restoreSteps adds a wait for an install or a user's restore. Both write a snapshot, and then queue for the state machine.
 func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker) {
-	c := Cause{OnRestore, m.Node()}
+	c := OnRestore.at(m.Node())
 	via = t.then(via, operation(m, to-from))
 	from = t.streaming(m, from, to, via)
 	between := func(end sm.Time) {
@@ -75,7 +75,7 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 					t.behind(c, ahead, from, to, t.then(via, SharedDisk{c.Node})...)
 				} else {
 					op := cmp.Or(ahead, step)
-					t.withPayload(t.payloadOf(op), func() { t.behind(c, op, from, to, via...) })
+					t.withPayload(op, t.payloadOf(op), func() { t.behind(c, op, from, to, via...) })
 				}
 			})
 			from = end
@@ -103,7 +103,7 @@ func (t *tracer) streaming(install *replay.Machine, from, to sm.Time, via []Bloc
 		if gone.Node == node {
 			t.wait(gone.cause(), from, to, t.then(via, gone)...)
 		} else {
-			t.withPayload(p, func() { t.wait(Cause{OnBandwidth, node}, from, to, via...) })
+			t.withPayload(request, p, func() { t.wait(OnBandwidth.at(node), from, to, via...) })
 		}
 	})
 	return to

@@ -17,9 +17,10 @@ type Operation struct {
 	Count   int
 	Entries catalog.Range // that they write, remove or apply; zero if there are none
 
-	took     sm.Time // of Machine
-	later    bool    // the entries come after that of the write
-	captures bool    // of a snapshot: it is in FSM.Snapshot, and not on the disk
+	took     sm.Time            // of Machine
+	ends     [2]*replay.Machine // the first and the last of several
+	later    bool               // the entries come after that of the write
+	captures bool               // of a snapshot: it is in FSM.Snapshot, and not on the disk
 }
 
 // operation returns the blocker for a machine that blocked for some time.
@@ -38,6 +39,10 @@ func operation(m *replay.Machine, took sm.Time) Operation {
 
 func (op Operation) kind() *sm.Kind { return op.Machine.Kind().Model() }
 
+func (op Operation) earliest() *replay.Machine { return cmp.Or(op.ends[0], op.Machine) }
+
+func (op Operation) latest() *replay.Machine { return cmp.Or(op.ends[1], op.Machine) }
+
 func (op Operation) alike(b Blocker) bool {
 	other, ok := b.(Operation)
 	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node() &&
@@ -46,13 +51,17 @@ func (op Operation) alike(b Blocker) bool {
 
 func (op Operation) merge(b Blocker) Blocker {
 	other := b.(Operation)
+	op.later = op.later && other.later
+	op.Count += other.Count
+	if other.Machine == op.Machine || other.earliest() == op.latest() { // one operation spans both stretches
+		op.Count--
+	}
+	op.ends = [2]*replay.Machine{op.earliest(), other.latest()}
+
+	op.Entries = catalog.Range{First: min(op.Entries.First, other.Entries.First), Last: max(op.Entries.Last, other.Entries.Last)}
 	if other.Machine == op.Machine {
 		op.took += other.took
-		return op
-	}
-	op.Count += other.Count
-	op.Entries = catalog.Range{First: min(op.Entries.First, other.Entries.First), Last: max(op.Entries.Last, other.Entries.Last)}
-	if other.took > op.took {
+	} else if other.took > op.took {
 		op.Machine, op.took = other.Machine, other.took
 	}
 	return op

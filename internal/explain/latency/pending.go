@@ -85,9 +85,7 @@ func PendingRequest(v replay.View, request replay.MachineView) Stretch {
 			t.fsm(node, from, to)
 		}
 	}
-	s := Longest(t.path)
-	s.Open = true
-	return s
+	return t.opened(Longest(t.path))
 }
 
 // awaitedEntry returns the first entry that a request's leader has not committed, or nil if there is none or the request does not need it.
@@ -121,9 +119,36 @@ func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
 
 // current returns the last stretch as an open one, or the zero Stretch.
 func (t *tracer) current() Stretch {
-	s := Last(t.path)
-	s.Open = len(t.path) > 0
+	if len(t.path) == 0 {
+		return Stretch{}
+	}
+	return t.opened(Last(t.path))
+}
+
+// opened returns a stretch as the one that lasts. A path only covers time that has passed, so right after a release, a thaw or a
+// heal, it still ends at that fault.
+func (t *tracer) opened(s Stretch) Stretch {
+	s.Open = true
+	switch root := s.Root().(type) {
+	case Fault:
+		s.lifted = root.Held && !t.isStillHeld(s)
+	case Halted:
+		s.lifted = root.How == HaltPaused && !t.v.Node(root.Node).Frozen
+	case Absent:
+		s.lifted = t.exec != nil && t.absent(link{leader: t.proposer(), peer: root.Node}, t.v.Now()) == Absent{}
+	}
 	return s
+}
+
+// isStillHeld reports whether the hold at the root of a stretch may last. Its operation can stand for others on its node.
+func (t *tracer) isStillHeld(s Stretch) bool {
+	if node, frozen := frozenIn(s.Chain); frozen {
+		return t.v.Node(node).Frozen
+	}
+	op := s.Operation()
+	return slices.ContainsFunc(t.v.Held(), func(held replay.Held) bool {
+		return op == nil || held.Machine.Node() == op.Node() && (s.Own || held.Machine.Kind() == op.Kind())
+	})
 }
 
 // RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
@@ -131,7 +156,7 @@ func (s Stretch) RootReason() string {
 	if s.Own && s.Machine != nil {
 		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
 	} else if s.Own {
-		return s.Cause.Name() + inParentheses(s.Payload) + clauses(nil, s.Chain, s.Open)
+		return s.Cause.Name() + inParentheses(s.Payload) + s.clauses(nil, s.Chain)
 	}
 	s.Own = false
 	if _, over := s.Root().(Setback); over { // that request has ended, and the timer before it is what blocks now
@@ -154,4 +179,14 @@ func PendingPeer(v replay.View, leader, peer string) Stretch {
 	t := tracer{v: v, explains: true, exec: life.Machine, part: Part{Stage: Majority, From: from, Took: now - from}}
 	t.sender(t.link(peer), false, from, now)
 	return Last(t.path)
+}
+
+// BehindMain returns what a request waits for now, if it has been in the queue of a node's main goroutine since some time. It is
+// for requests that have no Path. ok is false if the events show nothing that blocks the goroutine.
+func BehindMain(v replay.View, node string, since sm.Time) (s Stretch, ok bool) {
+	now := v.Now()
+	t := tracer{v: v, explains: true, part: Part{Stage: Queue, Node: node, From: since, Took: now - since}}
+	t.main(node, since, now, OnRaft)
+	s = t.current()
+	return s, !s.Unnamed()
 }

@@ -22,14 +22,14 @@ func (t *tracer) replication(parts []Part, i int) {
 	switch p.Stage {
 	case ToSend:
 		if peer := nextPeer(parts[i:]); to-from <= t.sendTime() {
-			t.add(Cause{OnReplication, peer}, true, from, to, nil)
+			t.add(OnReplication.at(peer), true, from, to, nil)
 		} else {
 			t.sender(t.link(peer), true, from, to)
 		}
 	case Majority:
 		t.majority(nextPeer(parts[i:]), from, to)
 	case RoundTrip:
-		t.own(Cause{OnPeer, p.Node}, p.Machine, from, to)
+		t.own(OnPeer.at(p.Node), p.Machine, from, to)
 	case FollowerDisk, FollowerRaft:
 		t.ownHandling(p, from, to)
 	default:
@@ -86,7 +86,7 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 		t.diskSteps(p.Machine, from, to, func(op *replay.Machine, from, to sm.Time) {
 			switch {
 			case op == nil:
-				t.own(Cause{OnDisk, p.Node}, nil, from, to)
+				t.own(OnDisk.at(p.Node), nil, from, to)
 			case op.Kind().Model() == catalog.Append:
 				t.ownDisk(op, from, to)
 			default:
@@ -96,7 +96,7 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 	case t.virtual() && from < to || facts.FSMQueueFull(t.v, p.Node, from, to):
 		t.main(p.Node, from, to, OnHandling)
 	default:
-		t.own(Cause{OnHandling, p.Node}, nil, from, to)
+		t.own(OnHandling.at(p.Node), nil, from, to)
 	}
 }
 

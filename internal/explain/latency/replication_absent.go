@@ -3,8 +3,10 @@ package latency
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -100,30 +102,77 @@ func (t *tracer) wasCut(sender, receiver string, from, to sm.Time) bool {
 
 // noMajority adds a wait for a peer that is absent. It also names the other voters that are, because any of them would do.
 func (t *tracer) noMajority(peer string, gone Absent, from, to sm.Time) {
-	if !t.explains {
-		t.wait(gone.cause(), from, to)
-		return
+	for {
+		others, until := t.absentBesides(peer, from, to)
+		t.wait(gone.causeAmong(others), from, until, t.quorumChain(gone, others, from)...)
+		if until >= to {
+			return
+		}
+		from = until
 	}
+}
+
+// absentBesides returns the other voters that are absent at the start of a time, and until when that is certain.
+func (t *tracer) absentBesides(peer string, from, to sm.Time) (others []Absent, until sm.Time) {
 	leader := t.proposer()
 	then := t.at(from)
 	voters := then.Voters(leader)
-	all := []Absent{gone}
+
+	until = to
 	for _, voter := range voters {
 		if voter == leader || voter == peer {
 			continue
 		}
-		other := t.absent(t.link(voter), from)
-		switch i := slices.IndexFunc(all, func(a Absent) bool { return a.Why == other.Why }); {
-		case other.Node != voter:
-		case i < 0:
-			all = append(all, other)
-		default:
-			all[i].Also += " " + voter
+		p := t.presenceAt(link{leader: leader, peer: voter}, from)
+		until = min(until, p.To)
+		if p.gone.Node == voter {
+			others = append(others, p.gone)
 		}
 	}
-	chain := []Blocker{Quorum{then.Quorum(leader).Needs(), len(voters)}}
+
+	haveChanged := func(v replay.View) bool { return !slices.Equal(v.Voters(leader), voters) }
+	if last := t.at(until - 1); from < until && haveChanged(last) {
+		until = min(until, max(from+1, facts.First(last, then.Events(), haveChanged).Now()))
+	}
+	return others, until
+}
+
+// causeAmong returns the cause of a wait for an absent voter, with those of the others that share its resource.
+func (a Absent) causeAmong(others []Absent) Cause {
+	c := a.cause()
+	nodes := []string{a.Node}
+	for _, other := range others {
+		if other.cause().Resource == c.Resource {
+			nodes = append(nodes, other.Node)
+		}
+	}
+
+	if len(nodes) > 1 {
+		slices.Sort(nodes)
+		c.among = strings.Join(nodes, nodeSeparator)
+	}
+	return c
+}
+
+// quorumChain returns the chain of a wait for absent voters, or nil if the tracer does not explain.
+func (t *tracer) quorumChain(gone Absent, others []Absent, at sm.Time) []Blocker {
+	if !t.explains {
+		return nil
+	}
+	all := []Absent{gone}
+	for _, other := range others {
+		if i := slices.IndexFunc(all, func(a Absent) bool { return a.Why == other.Why }); i >= 0 {
+			all[i].Also += " " + other.Node
+		} else {
+			all = append(all, other)
+		}
+	}
+
+	leader := t.proposer()
+	then := t.at(at)
+	chain := []Blocker{Quorum{then.Quorum(leader).Needs(), len(then.Voters(leader))}}
 	for _, a := range slices.Backward(all) {
 		chain = append(chain, a)
 	}
-	t.wait(gone.cause(), from, to, chain...)
+	return chain
 }

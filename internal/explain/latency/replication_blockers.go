@@ -354,11 +354,11 @@ func (a Absent) after(before Blocker, is string) string {
 func (a Absent) cause() Cause {
 	switch a.Why {
 	case facts.Down:
-		return Cause{OnDown, a.Node}
+		return OnDown.at(a.Node)
 	case facts.Frozen:
-		return Cause{OnFreeze, a.Node}
+		return OnFreeze.at(a.Node)
 	case facts.Misplaced:
-		return Cause{OnAddress, a.Node}
+		return OnAddress.at(a.Node)
 	}
-	return Cause{OnCut, a.Node}
+	return OnCut.at(a.Node)
 }

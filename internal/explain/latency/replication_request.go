@@ -147,7 +147,7 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		}
 		due := t.arrival(r, back, from)
 		if loss, lost := t.loss(r, back, from, due); lost {
-			t.wait(Cause{OnRPCTimeout, r.peer}, from, to, t.then(nil, t.timer(RPCTimer, r.peer), r.operation(to-from), loss)...)
+			t.wait(OnRPCTimeout.at(r.peer), from, to, t.then(nil, t.timer(RPCTimer, r.peer), r.operation(to-from), loss)...)
 			return
 		}
 		t.retransmissions(r, from, to, func(from, to sm.Time, waits bool) {
@@ -180,12 +180,12 @@ func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Bloc
 	case r.delivered < forever || r.state != catalog.Failed && !t.at(from).Unseen(r.peer):
 		t.onNetwork(r, back, own, from, to, via)
 	case own && r.state != catalog.Failed:
-		t.add(Cause{OnPeer, r.peer}, true, from, to, nil)
+		t.add(OnPeer.at(r.peer), true, from, to, nil)
 	default:
 		if len(via) == 0 {
 			via = t.then(nil, Replication{r.peer, Delivers})
 		}
-		t.wait(Cause{OnPeer, r.peer}, from, to, t.then(via, r.operation(to-from), Unexplained{})...)
+		t.wait(OnPeer.at(r.peer), from, to, t.then(via, r.operation(to-from), Unexplained{})...)
 	}
 }
 
@@ -269,7 +269,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 	if t.blamesBatches(r.Machine, from, to) {
 		return
 	}
-	c := Cause{OnNetwork, r.peer}
+	c := OnNetwork.at(r.peer)
 	if t.skipsFaults(r.Machine) {
 		t.add(c, own, from, to, nil)
 		return
@@ -337,7 +337,7 @@ func (t *tracer) unread(r request, back, own bool, from, to sm.Time, via []Block
 	l := t.link(r.peer)
 	switch u := t.roundAt(l, to); {
 	case back && u.state == catalog.Stuck:
-		t.wait(Cause{OnDeadlock, r.peer}, from, to, Deadlock{u.machine.Machine})
+		t.wait(OnDeadlock.at(r.peer), from, to, Deadlock{u.machine.Machine})
 	case refused || !t.virtual() || from == to: // the reset is on its way, or a real timer is late
 		t.onNetwork(r, back, own, from, to, via[:max(0, len(via)-1)])
 	default:

@@ -12,7 +12,7 @@ import (
 func (t *tracer) beforeRetry(u round, c Cause, timer Blocker, from, to sm.Time) {
 	chain := t.afterFailure(u, timer)
 	if u.doomed {
-		t.wait(Cause{OnDisk, u.peer}, from, to, chain...)
+		t.wait(OnDisk.at(u.peer), from, to, chain...)
 		return
 	}
 	t.mainWork(u.peer, from, to, t.then(nil, timer, MainGoroutine{u.peer}), func(from, to sm.Time) { t.wait(c, from, to, chain...) })

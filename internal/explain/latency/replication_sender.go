@@ -123,18 +123,18 @@ func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
 func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 	to = min(to, u.until)
 	if leaves := u.next - t.sendTime(); t.virtual() && from >= leaves {
-		t.add(Cause{OnReplication, u.peer}, true, from, to, nil)
+		t.add(OnReplication.at(u.peer), true, from, to, nil)
 		return to
 	} else if t.virtual() {
 		to = min(to, leaves)
 	}
 	switch {
 	case u.state == catalog.Stuck:
-		t.wait(Cause{OnDeadlock, u.peer}, from, to, Deadlock{u.machine.Machine})
+		t.wait(OnDeadlock.at(u.peer), from, to, Deadlock{u.machine.Machine})
 	case u.oldest == nil:
 		t.idle(u, from, to)
 	case u.doomed:
-		t.wait(Cause{OnDisk, u.peer}, from, to, FailingDisk{u.peer})
+		t.wait(OnDisk.at(u.peer), from, to, FailingDisk{u.peer})
 	case t.v.Of(u.oldest).Number(catalog.AttrPipelined) != 0:
 		t.pipeline(u, unsent, from, to)
 	case unsent && t.inFlight() == 1 && !t.v.Of(u.last).Failed() && facts.LeftEntries(t.v, u.last):
@@ -176,7 +176,7 @@ func (t *tracer) blamesBatches(op *replay.Machine, from, to sm.Time) bool {
 	if t.full.Size == 0 || t.v.Of(op).Text(catalog.AttrFault) != "" || len(t.v.Of(op).Holds()) > 0 {
 		return false
 	}
-	t.wait(Cause{OnBatches, t.full.Peer}, from, to, t.then(nil, t.full)...)
+	t.wait(OnBatches.at(t.full.Peer), from, to, t.then(nil, t.full)...)
 	return true
 }
 
@@ -236,13 +236,13 @@ func (t *tracer) timer(kind TimerKind, peer string) Timer {
 // paced adds a wait for the next wake-up of a pipeline, which sends one batch each time.
 func (t *tracer) paced(u round, from, to sm.Time) {
 	chain := t.then(nil, t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
-	t.wait(Cause{OnCommitTimeout, u.leader}, from, to, chain...)
+	t.wait(OnCommitTimeout.at(u.leader), from, to, chain...)
 }
 
 // preparing adds a time in which a replication has been woken, and nothing that is recorded keeps it from sending.
 func (t *tracer) preparing(u round, from, to sm.Time) {
 	if !t.virtual() && u.until-from <= promptly || from == to {
-		t.add(Cause{OnReplication, u.peer}, true, from, to, nil)
+		t.add(OnReplication.at(u.peer), true, from, to, nil)
 	} else {
 		t.unrecorded(u.link, from, to, t.then(nil, Replication{u.peer, Unpipelined}))
 	}
@@ -255,13 +255,13 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	case facts.IsReading(u.machine):
 		t.reading(u, from, to)
 	case u.state == catalog.Backoff:
-		t.beforeRetry(u, Cause{OnBackoff, u.peer}, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
+		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
 	case cannotRead:
-		t.wait(Cause{OnDisk, u.leader}, from, to, unreadable)
+		t.wait(OnDisk.at(u.leader), from, to, unreadable)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
-		t.beforeRetry(u, Cause{OnCommitTimeout, u.leader}, t.timer(CommitTimer, u.peer), from, to)
+		t.beforeRetry(u, OnCommitTimeout.at(u.leader), t.timer(CommitTimer, u.peer), from, to)
 	default:
 		t.preparing(u, from, to)
 	}
@@ -275,12 +275,12 @@ func (t *tracer) reading(u round, from, to sm.Time) {
 		read = u.machine.Since() + sm.Time(p.Time())
 	}
 	facts.Overlap(from, to, -forever, read, func(from, to sm.Time) {
-		t.withPayload(p, func() { t.wait(Cause{OnDiskRate, u.leader}, from, to, via...) })
+		t.withPayload(u.machine.Machine, p, func() { t.wait(OnDiskRate.at(u.leader), from, to, via...) })
 	})
 	if f := facts.Slowing(u.machine); f.Slows() {
 		via = t.then(via, Fault{f.Held(), f.By})
 	}
-	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(Cause{OnDisk, u.leader}, from, to, via...) })
+	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(OnDisk.at(u.leader), from, to, via...) })
 }
 
 // UnreadableFor returns an entry that the next request to a peer needs, and the leader's disk cannot read. It needs the one before its own.
@@ -318,16 +318,16 @@ func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 	}
 	switch {
 	case !t.virtual():
-		t.wait(Cause{OnReplication, l.peer}, from, to, Unexplained{})
+		t.wait(OnReplication.at(l.peer), from, to, Unexplained{})
 	case t.cutLoses(l.leader, l.peer, sent, from) || t.cutLoses(l.peer, l.leader, sent, from):
-		t.wait(Cause{OnRPCTimeout, l.peer}, from, to, timeout, EmptyRequest{}, Loss{})
+		t.wait(OnRPCTimeout.at(l.peer), from, to, timeout, EmptyRequest{}, Loss{})
 	default:
 		via = t.then(via, EmptyRequest{})
 		t.mainWork(l.peer, from, to, t.then(via, MainGoroutine{l.peer}), func(from, to sm.Time) {
 			if to-from > t.roundTrip() {
-				t.wait(Cause{OnReplication, l.peer}, from, to, Unexplained{})
+				t.wait(OnReplication.at(l.peer), from, to, Unexplained{})
 			} else {
-				t.wait(Cause{OnNetwork, l.peer}, from, to, t.then(via, Wire{Peer: l.peer})...)
+				t.wait(OnNetwork.at(l.peer), from, to, t.then(via, Wire{Peer: l.peer})...)
 			}
 		})
 	}

@@ -137,9 +137,8 @@ advance 2s
 release all
 run until answered
 `).View()
-	parts := latency.Parts(v, v.LastExec().Machine)
-	if what, took := latency.Most(parts); what != "n2's disk" || took < 2e9 {
-		t.Errorf("most of the time went to %s, %s: %v", what, human.Duration(took), parts)
+	if most := latency.MainCause(latency.Path(v, v.LastExec().Machine)); most.Cause.Name() != "n2's disk" || most.Took < 2e9 {
+		t.Errorf("most of the time went to %s, %s", most.Name, human.Duration(most.Took))
 	}
 }
 

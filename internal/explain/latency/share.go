@@ -20,52 +20,33 @@ func Share(spent, took sm.Time) string {
 	return ""
 }
 
-// cause is a reason why writes take time.
-type cause struct {
-	took sm.Time
-	name string
-}
-
-// Most says what took most of the time of a write, and how long that was. The disks count as one,
-// and so does the network. Without parts, it returns "".
-func Most(parts []Part) (what string, took sm.Time) {
-	if len(parts) == 0 {
-		return "", 0
-	}
-	most := causes(parts)[0]
-	return most.name, most.took
-}
-
-// causes returns the causes, the largest first. The disks count as one, and so does the network.
-func causes(parts []Part) []cause {
-	disks := cause{name: "disk writes"}
-	network := cause{name: "the network"}
-	var all []cause
-	var slowest Part
-	for _, p := range parts {
-		switch p.Stage.Class() {
+// Most is MainCause for a write that nothing blocked for long. The disks count as one, and so does the network.
+// It returns "" if the write took no time.
+func Most(path []Stretch) (what string, took sm.Time) {
+	disks := Total{Name: "disk writes"}
+	network := Total{Name: "the network"}
+	var slowestDisk Total
+	all := []Total{{}}
+	for _, t := range Totals(path) {
+		switch t.Class {
 		case Disk:
-			disks.took += p.Took
-			if p.Took > slowest.Took {
-				slowest = p
+			disks.Took += t.Took
+			if t.Took > slowestDisk.Took {
+				slowestDisk = t
 			}
 		case Network:
-			network.took += p.Took
+			network.Took += t.Took
 		default:
-			name := p.Name()
-			if p.Stage == Queue || p.Stage == FollowerQueue {
-				name = "waiting in a queue"
+			if stage := t.stretches[0].Stage; t.Cause.Resource == OnRaft && (stage == Queue || stage == FollowerQueue) {
+				t.Name = "waiting in a queue"
 			}
-			all = append(all, cause{p.Took, name})
+			all = append(all, t)
 		}
 	}
-	if 4*slowest.Took > 3*disks.took { // the other one does not matter
-		disks.name = slowest.Name()
-		if slowest.Node == "" {
-			disks.name = "the " + disks.name
-		}
+
+	if 4*slowestDisk.Took > 3*disks.Took { // the others do not matter
+		disks = Total{Name: slowestDisk.Cause.Name(), Took: slowestDisk.Took}
 	}
-	all = append(all, disks, network)
-	slices.SortStableFunc(all, func(a, b cause) int { return cmp.Compare(b.took, a.took) })
-	return all
+	most := slices.MaxFunc(append(all, disks, network), func(a, b Total) int { return cmp.Compare(a.Took, b.Took) })
+	return most.Name, most.Took
 }

@@ -66,7 +66,7 @@ func (s *Summary) FailuresText() string {
 
 // pathText prints the path of an average write.
 func (s *Summary) pathText(b *strings.Builder) {
-	barsText(b, "an average write, "+s.Period(), Totals(s.Path), s.Took)
+	barsText(b, "an average write, "+s.Period(), Steps(s.Path), s.Took)
 }
 
 // major adds up the bars that are less than 1% of a total, if there are several.
@@ -132,9 +132,9 @@ func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.
 	t.Print(b)
 }
 
-// reasonsText says why the slowest writes were slow. Of those with the same stage and cause, it only has the first.
+// reasonsText says why the slowest writes were slow. Of those with the same main cause, it only has the first.
 func reasonsText(b *strings.Builder, slowest []Listed, most int) {
-	var told []stepKey
+	var told []Cause
 	for _, w := range slowest {
 		if w.why == "" || len(told) == most || slices.Contains(told, w.mostKey) {
 			continue

@@ -155,7 +155,7 @@ func TestQueueIsNotApply(t *testing.T) {
 		c.Write(16, 2)
 	})
 	slowSays(t, run.View(), `\A.* Writes waited for n1's FSM queue \(\d\d %\)`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`)
-	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
+	if most, _ := latency.Most(latency.Path(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
 		t.Errorf("the longest part of the last write is %s", most)
 	}
 }

@@ -2,6 +2,7 @@ package logdiff
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 )
 
@@ -13,7 +14,7 @@ func (l *Logs) readFaults(n *Node) {
 	thawed := n.State
 	thawed.Frozen = false
 	cutOff := narrate.FaultOn(l.View, thawed)
-	full, unreadable := l.View.BadDisk(n.Name)
+	full, unreadable := facts.BadDisk(l.View, n.Name)
 
 	if n.State.Frozen && n.State.Up {
 		n.Faults = append(n.Faults, narrate.FaultOn(l.View, n.State))

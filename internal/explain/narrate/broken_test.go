@@ -5,7 +5,10 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -25,6 +28,22 @@ func TestAnAppsFieldKeepsItsCase(t *testing.T) {
 	} {
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAStallThatHasEndedIsPast(t *testing.T) {
+	tier.Slow(t)
+	const held = "cluster leader=n1\nrun until leader; advance 200ms; hold append n1; write n1 set x 1; run until violation write-commits; expect violation write-commits"
+	for lines, want := range map[string]string{
+		held:                           "no other node takes over. You are holding n1's disk (rule 1).",
+		held + "; clear 1; advance 1s": " s: no write was committed while you held n1's disk (rule 1).",
+	} {
+		v := scenariotest.Lines(t, lines).View()
+		for _, m := range []replay.MachineView{v.LastExec(), v.Newest(catalog.Append, "n1")} {
+			if h := narrate.HeadlineOf(v, m.Machine); !strings.Contains(h.Text+" "+h.More, want) {
+				t.Errorf("%s: got %+v, want %q", m.Name(), h, want)
+			}
 		}
 	}
 }

@@ -72,7 +72,7 @@ func dqliteWords(v replay.View, m replay.MachineView) string {
 		return "The SQL statement ended after " + human.Duration(took) + ", and the trace does not show that raft completed it"
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
-		return "The SQL statement took " + human.Duration(took) + Around("; ", longestPart(latency.Parts(v, m.Machine), took), "")
+		return "The SQL statement took " + human.Duration(took) + Around("; ", longestPart(latency.Path(v, m.Machine), took), "")
 	case kind == catalog.DqliteAppendFollower:
 		return requestOfDqlite(m, took)
 	case kind == catalog.DqliteAppend:

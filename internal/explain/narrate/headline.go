@@ -87,8 +87,8 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."
 			return f
 		}
-		f.Text, f.More = Violation(b), ""
 		f.Broken = new(b)
+		f.Text, f.More = violationSeenFrom(v, b)
 		rule, _ := rules.Named(b.Rule)
 		f.Why = rule.Doc
 	}

@@ -18,8 +18,8 @@ const (
 	blockedShare = 3
 )
 
-// blocker returns the longest reason of a path that is a wait, or has a fault or many bytes. ok is false if that does not matter.
-func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
+// blocker returns the longest cause of a path among those whose waits, faults or bytes matter. ok is false if there is none.
+func blocker(path []latency.Stretch) (most latency.Total, ok bool) {
 	var took, blocked sm.Time
 	for _, s := range path {
 		if took += s.Took; s.HasReason() {
@@ -30,9 +30,9 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 	if blocked < least {
 		return most, false
 	}
-	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return s.HasReason() && s.Took > 0 }) {
-		if r.Took > most.Took {
-			most = r.Stretch
+	for _, t := range latency.Totals(path) {
+		if t.Took > most.Took && t.Time(latency.Stretch.HasReason) >= least {
+			most = t
 		}
 	}
 	return most, most.Took >= least
@@ -46,7 +46,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 		late = latency.CulpritsOf(v, m.Machine, path)
 	}
 	if s, ok := blocker(path); ok {
-		how, f.Why = "it "+s.Sentence(), othersDown(v, s)
+		how, f.Why = "it "+s.Sentence(), othersDown(v, s.Detail())
 		if f.Why == "" && len(late.Causes) > 1 {
 			f.Why = "It was slow " + late.Because() + "."
 		}
@@ -65,19 +65,17 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
 func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
-	own, waited := make([]latency.Part, 0, len(path)), sm.Time(0)
+	var waited sm.Time
 	for _, s := range path {
-		if s.Own {
-			own = append(own, s.Part)
-		} else {
+		if !s.Own {
 			waited += s.Took
 		}
 	}
 	if v.Timeline().Joined() || waited > took/blockedShare { // many short waits can have the same cause
 		most := latency.MainCause(path)
-		return shareWords(most.Name(), most.Took, took)
+		return shareWords(most.Cause.Name(), most.Took, took)
 	}
-	return longestPart(own, took)
+	return longestPart(path, took)
 }
 
 // othersDown names the voters that could not store a write in place of a slow follower.

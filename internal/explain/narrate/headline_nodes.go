@@ -59,7 +59,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			}
 		}
 	}
-	full, _ := v.BadDisk(node)
+	full, _ := facts.BadDisk(v, node)
 	lacks, wait := leftBehind(v, n)
 	switch disk, entry := facts.BlockerOf(v, node).Root, slowApply(v, node); {
 	case lacks > 0:

@@ -50,10 +50,10 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 const slowCall = sm.Time(100e6)
 
 // slowedBy returns what a slow write waited for most in all its attempts. ok is false if its outcome matters more than its time.
-func slowedBy(v replay.View, c facts.Call) (_ latency.Stretch, ok bool) {
+func slowedBy(v replay.View, c facts.Call) (_ latency.Total, ok bool) {
 	wentWell := c.Told == catalog.ToldOK && len(c.Applied) == 1
 	if !wentWell || c.Took < slowCall {
-		return latency.Stretch{}, false
+		return latency.Total{}, false
 	}
 	return blocker(latency.CallPath(v, c.Last().Machine))
 }

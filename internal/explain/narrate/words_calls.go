@@ -36,8 +36,8 @@ func isCall(kind *sm.Kind) bool {
 }
 
 // longestPart names the parts that took most of the time of a write: "half of it was n1's disk".
-func longestPart(parts []latency.Part, took sm.Time) string {
-	most, spent := latency.Most(parts)
+func longestPart(path []latency.Stretch, took sm.Time) string {
+	most, spent := latency.Most(path)
 	return shareWords(most, spent, took)
 }
 

@@ -45,12 +45,13 @@ func (p *Period) Shares() (all []Share) {
 			all = append(all, Share{Resource: w.Resource})
 			sums = append(sums, 0)
 		}
-		all[i].Nodes = append(all[i].Nodes, w.Node)
+		all[i].Nodes = append(all[i].Nodes, w.Nodes()...)
 		sums[i] += w.Took
 	}
 
 	for i := range all {
 		slices.Sort(all[i].Nodes)
+		all[i].Nodes = slices.Compact(all[i].Nodes)
 		all[i].Percent = int(math.Round(100 * float64(sums[i]) / total))
 	}
 	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })

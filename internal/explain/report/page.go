@@ -261,7 +261,7 @@ func waits(b *strings.Builder, path []latency.Stretch) {
 	var items string
 	for _, w := range latency.WaitRows(path) {
 		text, op := prose(w.Sentence()), w.Operation()
-		switch told := strings.Contains(b.String(), text); {
+		switch told := strings.Contains(b.String(), prose(w.Reason())); {
 		case told && op != nil:
 			items += "- See " + code(op.Name()) + " for the wait of " + human.Duration(w.Took) + ".\n"
 		case op != nil:

@@ -3,9 +3,11 @@ package stuck
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Joined returns the items for a text. The first of several nodes that are stuck alike stands for the others, and names them.
@@ -19,7 +21,11 @@ func Joined(all []Item) (joined []Item) {
 		}
 	}
 	for i, nodes := range others {
-		joined[i].Line += ". " + human.JoinAnd(nodes) + human.Pick(len(nodes), " is", " are") + " stuck in the same way"
+		verb := human.Pick(len(nodes), " is stuck", " are stuck")
+		if joined[i].like.traits&onlySlow != 0 {
+			verb = human.Pick(len(nodes), " lags", " lag")
+		}
+		joined[i].Line += ". " + human.JoinAnd(nodes) + verb + " in the same way"
 	}
 	return joined
 }
@@ -28,10 +34,66 @@ func Joined(all []Item) (joined []Item) {
 func (x Item) isLike(y Item) bool {
 	ofNodes := x.Node != y.Node && x.Kind != Writes && x.Kind != Requests
 	asFar := !grows(uint64(min(x.Count, y.Count)), uint64(max(x.Count, y.Count)))
-	return ofNodes && asFar && x.Cause.Fault == y.Cause.Fault && slices.Equal(x.words(), y.words())
+	return ofNodes && asFar && x.Kind == y.Kind && x.like == y.like
 }
 
-// words returns those of the line, without its node and its figures.
-func (x Item) words() []string {
-	return strings.FieldsFunc(strings.ReplaceAll(x.Line, x.Node, ""), func(r rune) bool { return !unicode.IsLetter(r) })
+// traits tell items of one kind apart where their operations do not.
+type traits uint8
+
+const (
+	onlySlow traits = 1 << iota // the node makes progress
+	lacksCommitIndex
+	oversizedBatch
+	unreadableEntry
+	outrunByLeader
+)
+
+// with adds traits to the result of moment.item.
+func with(t traits, found []Item) []Item {
+	found[0].Cause.traits |= t
+	return found
+}
+
+// likeness is the cause of an item without its node, its figures and its machines.
+type likeness struct {
+	traits  traits
+	absence facts.Absence
+	fault   facts.Fault
+	frozen  bool // the node itself, and not its leader
+	leads   bool // of a shutdown: its heartbeats can go on
+
+	operation  *sm.Kind
+	open       bool
+	failure    catalog.Failure
+	otherError string // as recorded, if the catalog does not know it
+	healed     bool
+}
+
+func (m moment) likenessOf(x Item) likeness {
+	n := m.Node(x.Node)
+	like := likeness{traits: x.Cause.traits, absence: x.Cause.Absence, fault: x.Cause.Fault, frozen: n.Frozen}
+	like.leads = x.Kind == Shutdown && n.Role == catalog.Leader
+	if x.Kind == Lag {
+		_, like.absence = m.obstacle(x.Node)
+	}
+
+	op := m.Of(x.Cause.Operation)
+	if !op.Known() || like.traits&oversizedBatch != 0 { // it does not matter how far the newest attempt has got
+		return like
+	}
+	like.operation = op.Kind().Model()
+	like.open = op.Open()
+	if !op.Failed() {
+		return like
+	}
+
+	like.healed = m.healed(op) != ""
+	if arrived := facts.EffectAs(m.View, op, catalog.ArrivesAs); arrived.Known() && arrived.Failed() {
+		op = arrived // the receiver knows more
+	}
+	like.failure = catalog.ParseFailure(op.Reason())
+	if like.failure == "" {
+		like.otherError = strings.Clone(op.Reason())
+	}
+	return like
 }

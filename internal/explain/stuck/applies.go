@@ -2,6 +2,7 @@ package stuck
 
 import (
 	"fmt"
+	"math"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -42,6 +43,23 @@ func (m moment) fallsBehind(began replay.View, backlog func(replay.View) uint64)
 	return grows(backlog(began), now) && now > backlog(m.then)
 }
 
+// isDraining reports whether the backlog of a state machine has just shrunk by more than chance. When a burst ends, the backlog stays
+// above its earlier size for a while.
+func (m moment) isDraining(node string, backlog func(replay.View) uint64) bool {
+	for _, part := range []sm.Time{2, 4, 8} {
+		before := facts.At(m.View, m.Now()-m.Overdue()/part)
+		applied := behind(before.Node(node).Applied, m.Node(node).Applied)
+		shrunk := behind(backlog(m.View), backlog(before))
+
+		// Commits come in batches, so a backlog also shrinks between two. The leader's log shows whether writes still come in.
+		arrived := behind(facts.Stored(before, m.leader), facts.Stored(m.View, m.leader))
+		if arrived < applied && float64(shrunk) > 1+math.Sqrt(float64(applied)) {
+			return true
+		}
+	}
+	return false
+}
+
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) []Item {
 	n := m.Node(node)
@@ -55,10 +73,10 @@ func (m moment) slowApply(node string) []Item {
 		return behind(v.Node(node).Applied, max(v.Node(node).Commit, v.Node(m.leader).Commit))
 	}
 	applied := behind(began.Node(node).Applied, n.Applied)
-	if applied == 0 || !m.fallsBehind(began, lacks) {
+	if applied == 0 || !m.fallsBehind(began, lacks) || m.isDraining(node, lacks) {
 		return nil
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind: an entry takes %s in FSM.Apply%s",
 		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
-	return m.item(StateMachine, node, int(lacks(m.View)), began.Now(), line, entry)
+	return with(onlySlow, m.item(StateMachine, node, int(lacks(m.View)), began.Now(), line, entry))
 }

@@ -171,8 +171,8 @@ func TestViewsShowBytes(t *testing.T) {
 		"advance 2s; bandwidth n1 > n2 n3 10Mbit; advance 5s")
 	write := v.Newest(catalog.Exec, "")
 	_, took := write.Motion()
-	if most := latency.MainCause(latency.Path(v, write.Machine)); most.Resource != latency.OnBandwidth || most.Took < took/100*99 {
-		t.Errorf("behind another write, on a link that slows down, %v of %v are %s", most.Took, took, most.Name())
+	if most := latency.MainCause(latency.Path(v, write.Machine)); most.Cause.Resource != latency.OnBandwidth || most.Took < took/100*99 {
+		t.Errorf("behind another write, on a link that slows down, %v of %v are %s", most.Took, took, most.Name)
 	}
 
 	v = end(t, sized("bandwidth=1Gbit snapshot-size=10GB TrailingLogs=2")+n3Late+"advance 35s")

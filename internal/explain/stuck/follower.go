@@ -44,7 +44,7 @@ func (m moment) follower(node string) []Item {
 	count := int(m.lag(m.View, node).Entries())
 	why, cause := m.whyStalled(node)
 	line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return []Item{{Follower, node, count, began.Now(), line, cause}}
+	return []Item{{Kind: Follower, Node: node, Count: count, Since: began.Now(), Line: line, Cause: cause}}
 }
 
 // stalledSince returns when a follower last stored an entry, or else first lacked one. That can be before its leader's election.
@@ -73,8 +73,9 @@ func (m moment) uninformed(node string) []Item {
 	})
 	count := int(behind(commit, m.Node(m.leader).Commit))
 	why, cause := m.whyStalled(node)
+	cause.traits |= lacksCommitIndex
 	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return []Item{{Follower, node, count, began.Now(), line, cause}}
+	return []Item{{Kind: Follower, Node: node, Count: count, Since: began.Now(), Line: line, Cause: cause}}
 }
 
 // isSearching reports whether the leader is going back through a follower's log to find where the two match. That is progress.
@@ -151,7 +152,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		return why, Cause{Absence: absence}
 	}
 	if batch, ok := facts.OversizedFor(m.View, m.leader, node); ok {
-		return m.whyOversized(batch), Cause{Operation: batch.Request.Machine}
+		return m.whyOversized(batch), Cause{Operation: batch.Request.Machine, traits: oversizedBatch}
 	}
 	if op := m.blocker(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op), m.causedBy(op)
@@ -163,7 +164,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
 	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
-		return "it waits for " + u.Noun(), Cause{}
+		return "it waits for " + u.Noun(), Cause{traits: unreadableEntry}
 	}
 	// The deadline of a large snapshot is hours away, so earlier failures no longer matter.
 	awaitsLargeSnapshot := len(open) > 0 && open[0].Kind().Model() == catalog.InstallRPC && facts.PayloadOf(m.View, m.Of(open[0])).Known()

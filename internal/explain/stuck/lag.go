@@ -107,7 +107,9 @@ func (m moment) lagging(node string) []Item {
 	began := facts.BehindSince(m.View, m.leader, node).Now()
 	why, op := m.whySlow(node)
 	line := fmt.Sprintf("%s is %s behind, and falls further behind%s", node, human.Count(count, "entry"), why)
-	return m.item(Lag, node, count, began, human.Clean(line), op)
+	found := with(onlySlow, m.item(Lag, node, count, began, human.Clean(line), op))
+	found[0].like = m.likenessOf(found[0])
+	return found
 }
 
 // whySlow names what has lately limited a follower's pace, after a colon. It is empty if the events do not show that.

@@ -49,7 +49,7 @@ func (m moment) requests(known []Item) (all []Item) {
 			} else if len(s.Chain) > 0 && !s.Unnamed() {
 				line += waitsFor + s.RootReason()
 			}
-			all = append(all, Item{Requests, node, n, oldest.Born(), line, m.causedBy(m.Of(s.Operation()))})
+			all = append(all, Item{Kind: Requests, Node: node, Count: n, Since: oldest.Born(), Line: line, Cause: m.causedBy(m.Of(s.Operation()))})
 		}
 	}
 	return all

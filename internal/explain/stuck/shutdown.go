@@ -22,7 +22,7 @@ func (m moment) shutdowns() (all []Item) {
 		if kept := m.keptByHeartbeats(n, op); len(kept) > 0 {
 			line += ". Its heartbeats continue, and keep " + human.JoinAnd(kept) + " from electing another leader"
 		}
-		all = append(all, Item{Shutdown, node, 1, called, line, m.causedBy(op)})
+		all = append(all, Item{Kind: Shutdown, Node: node, Count: 1, Since: called, Line: line, Cause: m.causedBy(op)})
 	}
 	return all
 }

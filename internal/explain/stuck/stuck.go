@@ -46,6 +46,8 @@ type Item struct {
 	Since sm.Time `json:"since"`
 	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
 	Cause Cause   `json:"-"`
+
+	like likeness
 }
 
 // Cause is why something is stuck, for callers that would otherwise search its Line. What the events do not show is zero.
@@ -54,11 +56,13 @@ type Cause struct {
 	Operation *replay.Machine // that hangs, is slow, or was the last to fail
 	Fault     facts.Fault     // behind Operation
 	Wait      latency.Cause   // what writes wait for now
+
+	traits traits
 }
 
 // item returns a list of one item, which an operation has caused.
 func (m moment) item(kind Kind, node string, count int, since sm.Time, line string, op replay.MachineView) []Item {
-	return []Item{{kind, node, count, since, line, m.causedBy(op)}}
+	return []Item{{Kind: kind, Node: node, Count: count, Since: since, Line: line, Cause: m.causedBy(op)}}
 }
 
 // causedBy returns the Cause for an operation, which may be the zero view.
@@ -94,6 +98,7 @@ func At(v replay.View) []Item {
 	all = append(all, m.requests(all)...)
 	for i := range all {
 		all[i].Line = human.Clean(all[i].Line)
+		all[i].like = m.likenessOf(all[i])
 	}
 	return ranked(all)
 }

@@ -129,6 +129,9 @@ func TestAt(t *testing.T) {
 
 		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner. Now only 1 of 3 voters is running"},
 		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner. Now no voter can reach a majority"},
+		{"state machine right after a burst", "delay fsm n1 by=20ms; client rate=120 set=1 for=2s; advance 2400ms", ""},
+		{"writes in and before a paused process", "write n2 set a 1; advance 5ms; freeze n2 fully" + five,
+			"writes: 6 writes have had no answer for up to 3 s, and wait for the frozen node n2"},
 		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -329,6 +332,8 @@ func TestJoined(t *testing.T) {
 	tier.Slow(t)
 	for faults, want := range map[string]string{
 		"cut n4 n5 | n1 n2 n3":           "follower: n4 …: it is cut off from n1. n5 is stuck in the same way",
+		"disk n4 full; disk n5 full":     "follower: n4 … n5 is stuck in the same way",
+		"disk n4 full; freeze n5":        "follower: n4 …\nfollower: n5 … frozen",
 		"cut n4 | n1; freeze n5":         "follower: n4 … from n1\nfollower: n5 … frozen",
 		"hold append n4; hold append n5": "follower: n4 … rule 1)\nfollower: n5 … rule 2)",
 	} {
@@ -350,5 +355,17 @@ func TestDelayMustExplainTheWait(t *testing.T) {
 		n2Leads + "write n2 set x 1 wait; delay snapshot n2 by=1m; delay disk n2 by=1ms": hangs,
 	} {
 		expect(t, stuck.At(end(t, text+"; snapshot leader; advance 5s")), want)
+	}
+}
+
+func TestJoinedIgnoresTheWording(t *testing.T) {
+	for faults, want := range map[string]int{"cut n4 n5 | n1 n2 n3": 1, "cut n4 | n1; freeze n5": 2} {
+		all := stuck.At(end(t, sized("nodes=5")+faults+"; write n1 set a 1; advance 1500ms"))
+		for _, line := range []string{all[0].Line, "other words"} {
+			all[1].Line = line
+			if got := stuck.Joined(all); len(got) != want {
+				t.Errorf("%s: got %d lines, want %d", faults, len(got), want)
+			}
+		}
 	}
 }

@@ -2,6 +2,7 @@ package stuck
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -21,6 +22,10 @@ type group struct {
 	oldest    replay.MachineView
 	count     int
 	moving    bool // bytes that move explain the wait
+
+	first   latency.Stretch // what the oldest waits for
+	varies  bool            // reason is not true of all
+	passing bool            // a few have just got past it
 
 	full    latency.FullQueue
 	outside int // how many are blocked by that queue
@@ -85,7 +90,7 @@ func (m moment) writes() (all []Item) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
 				cause.Wait = g.wait
-				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), cause})
+				all = append(all, Item{Kind: Writes, Node: node, Count: g.count, Since: g.oldest.Born(), Line: m.waitText(g), Cause: cause})
 			}
 		}
 	}
@@ -102,9 +107,10 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
+			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
 		}
 		g := &all[i]
+		g.varies = g.varies || !m.waitAlike(g.first, s)
 		if s.Faulted() && !g.byUser { // in a batch, only one entry has the fault
 			g.reason, g.operation, g.byUser, g.moving = s.RootReason(), s.Operation(), true, false
 		}
@@ -114,6 +120,19 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		queue = queue[n:]
 	}
 	return all
+}
+
+// waitAlike reports whether one reason is true of two writes with the same root.
+func (m moment) waitAlike(a, b latency.Stretch) bool {
+	x := m.Of(a.Operation())
+	y := m.Of(b.Operation())
+	if !x.Known() || !y.Known() {
+		return x.Known() != y.Known() || reflect.TypeOf(a.Root()) == reflect.TypeOf(b.Root())
+	}
+
+	// A disk or a state machine serves one queue, but each message has its own fate.
+	areMessages := catalog.IsMessage(x.Kind().Model()) && catalog.IsMessage(y.Kind().Model())
+	return !areMessages || x.Machine == y.Machine
 }
 
 // joinPassing counts the few writes that have just left a backlog as a part of it. They are old because of that backlog, and what
@@ -135,6 +154,7 @@ func (m moment) joinPassing(all []group) (joined []group) {
 			joined = append(joined, g)
 		default:
 			backlog.count += g.count
+			backlog.passing = true
 			if g.oldest.Born() < backlog.oldest.Born() {
 				backlog.oldest = g.oldest
 			}
@@ -144,8 +164,20 @@ func (m moment) joinPassing(all []group) (joined []group) {
 }
 
 func (m moment) waitText(g group) string {
-	text := fmt.Sprintf(human.Pick(g.count, "%s has had no answer for %s, and waits for %s", "%s have had no answer for up to %s, and wait for %s"),
-		human.Count(g.count, "write"), m.since(g.oldest.Born()), g.reason)
+	text := human.Count(g.count, "write") + human.Pick(g.count, " has had no answer for ", " have had no answer for up to ") + m.since(g.oldest.Born())
+	wait := human.Pick(g.count, ", and waits for ", ", and wait for ")
+	if g.passing {
+		wait = ". Most wait for "
+	}
+
+	switch {
+	case !g.varies:
+		text += wait + g.reason
+	case g.operation == nil: // the group is that of a cause
+		text += wait + g.wait.Awaited()
+	default:
+		text += ". For example, one waits for " + g.reason
+	}
 	if g.outside > 0 {
 		text += fmt.Sprintf(". %s %s behind %s", human.Thousands(g.outside), human.Pick(g.outside, "is", "are"), g.full.Noun())
 	}

@@ -38,7 +38,7 @@ func (t Table) Remedies(v replay.View) (all []Remedy) {
 
 func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 	remedy := func(label string, commands ...grammar.Command) Remedy { return Remedy{label, voter, commands} }
-	isFull, _ := v.BadDisk(voter)
+	isFull, _ := facts.BadDisk(v, voter)
 
 	switch n := v.Node(r.Node); {
 	case r.Cause == facts.VoterDown && n.Life == 0:

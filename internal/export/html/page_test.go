@@ -115,7 +115,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		lacks    string
 	}{
 		{
-			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.564 to 2.577 s, no write succeeded (3.0 in flight). Writes waited for the cut link to n1 (100 %).",
+			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.564 to 2.577 s, no write succeeded (3.0 in flight). Writes waited for the cut link to n1 or n2 (100 %).",
 			[]string{
 				"3 writes failed while there was no leader.", "3 unacknowledged writes were lost. A leader had accepted them, but no client was told ok.",
 				"1.564 ◆ cut n3 | n1 n2", "3.312 n1 wins term 3", "3.826 n3 has removed entries 4–6", "length 3.829 s", safe,

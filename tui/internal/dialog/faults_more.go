@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -91,7 +92,7 @@ func (b *builder) more(name string) Page {
 func (b *builder) recover(name string) Item {
 	c, is, n := grammar.Recover{Nodes: []string{name}, Peers: []string{name}}, b.Node(name), b.name(name)
 	it := able(editItem("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name))
-	_, unreadable := b.BadDisk(name)
+	_, unreadable := facts.BadDisk(b.View, name)
 	log := b.lastLoaded(name)
 	lacks := slices.ContainsFunc(strings.Split(unreadable, ", "), func(text string) bool {
 		index, _ := strconv.ParseUint(text, 10, 64)

@@ -104,9 +104,14 @@ func (p *Pane) bars(s *pane.Scene, wide bool) table {
 			if t.more = label; column == 0 {
 				t.title, t.more = label, ""
 			}
-			if joined {
+			switch {
+			case joined:
 				t.addWaits(w.Waits, s.Alias, column)
-			} else {
+			case column == 0:
+				for _, sum := range latency.Totals(latency.Renamed(w.Path, s.Alias.Of)) {
+					t.rows = append(t.rows, row{name: sum.Name, class: sum.Class, took: [2]sm.Time{sum.Took}})
+				}
+			default: // it is compared with the average, stage by stage
 				t.add(w.Path, s.Alias, column)
 			}
 		}
@@ -139,7 +144,7 @@ func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
 func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
 	for _, s := range path {
 		of := step{s.Stage, s.Cause.Resource, s.Own}
-		s.Node, s.Cause.Node, s.Held = alias.Of(s.Node), alias.Of(s.Cause.Node), false
+		s.Node, s.Cause, s.Held = alias.Of(s.Node), s.Cause.Renamed(alias.Of), false
 		name := s.Name()
 		i := slices.IndexFunc(t.rows, func(r row) bool { return r.step == of })
 		if i < 0 {
@@ -147,7 +152,7 @@ func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
 			t.rows = append(t.rows, row{name: name, step: of, class: s.Class()})
 		}
 		if t.rows[i].name != name {
-			s.Node, s.Cause.Node = "", ""
+			s.Node, s.Cause = "", latency.Cause{Resource: s.Cause.Resource}
 			t.rows[i].name = s.Name()
 		}
 		t.rows[i].took[column] += s.Took
@@ -157,14 +162,14 @@ func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
 // addWaits is add for real servers. Their writes have many short stretches, so a row is a cause.
 func (t *table) addWaits(waits []latency.Wait, alias *pane.Aliases, column int) {
 	for _, w := range waits {
-		w.Node = alias.Of(w.Node)
+		w.Cause = w.Renamed(alias.Of)
 		name := w.Name()
 		i := slices.IndexFunc(t.rows, func(r row) bool { return r.name == name })
 		if i < 0 {
 			i = len(t.rows)
 			t.rows = append(t.rows, row{name: name, class: w.Class()})
 		}
-		t.rows[i].took[column] = w.Took
+		t.rows[i].took[column] += w.Took
 	}
 }
 

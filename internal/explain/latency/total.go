@@ -1,0 +1,205 @@
+package latency
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/sm"
+)
+
+// Total is all the time that one write spent on one cause, in whichever stages and attempts.
+type Total struct {
+	Cause Cause
+	Name  string // that of its stretches if they agree, or else that of the cause
+	Class Class
+	Took  sm.Time
+
+	stretches []Stretch
+}
+
+// Totals adds up the path of one write by cause, in the order in which the causes first occur.
+func Totals(path []Stretch) []Total {
+	return totalsBy(path, func(a, b Stretch) bool { return a.Cause.isSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
+}
+
+// Steps is Totals for the path of an average write. It keeps the stages apart, because the nodes of its causes can vary.
+func Steps(path []Stretch) []Total {
+	return totalsBy(path, func(a, b Stretch) bool { return a.Name() == b.Name() })
+}
+
+// MainCause returns the longest of the Totals, or the zero Total if the write took no time.
+func MainCause(path []Stretch) (most Total) {
+	for _, t := range Totals(path) {
+		if t.Took > most.Took {
+			most = t
+		}
+	}
+	return most
+}
+
+func totalsBy(path []Stretch, same func(a, b Stretch) bool) []Total {
+	all := make([]Total, 0, len(path))
+	for k, s := range path {
+		i := slices.IndexFunc(all, func(t Total) bool { return same(t.stretches[0], s) })
+		if i < 0 {
+			all = append(all, Total{Cause: s.Cause, Took: s.Took, stretches: slices.Clip(path[k : k+1])})
+			continue
+		}
+		all[i].Took += s.Took
+		all[i].stretches = append(all[i].stretches, s)
+	}
+
+	for i := range all {
+		all[i].label()
+	}
+	return all
+}
+
+// label sets the Name and the Class.
+func (t *Total) label() {
+	first := t.stretches[0]
+	first.Held = false
+	t.Name = first.Name()
+	t.Class = first.Class()
+
+	if slices.ContainsFunc(t.stretches[1:], func(s Stretch) bool { return s.Took > 0 && s.plainName() != t.Name }) {
+		t.Name = t.Cause.Name()
+		t.Class = t.Cause.Class()
+
+		// A picture or a table of stages can show one part under the same name, with less time.
+		part := t.Time(func(s Stretch) bool { return s.plainName() == t.Name })
+		if !t.isWhole(part) && !t.isWhole(t.Took-part) {
+			t.Name += " in all"
+		}
+	}
+
+	isHeld := func(s Stretch) bool { return s.Held }
+	switch held := t.Time(isHeld); {
+	case slices.ContainsFunc(t.stretches, isHeld) && t.isNearlyWhole(held):
+		t.Name += ", held"
+		t.Class = Waiting
+	case held > 0:
+		t.Name += ", partly held"
+	}
+}
+
+func (s Stretch) plainName() string {
+	s.Held = false
+	return s.Name()
+}
+
+// Time adds up the stretches that keep accepts.
+func (t Total) Time(keep func(Stretch) bool) (sum sm.Time) {
+	for _, s := range t.stretches {
+		if keep(s) {
+			sum += s.Took
+		}
+	}
+	return sum
+}
+
+// isWhole reports whether a sentence may give a part as the total. The rest only shows in the last of three digits.
+func (t Total) isWhole(part sm.Time) bool { return part >= t.Took-t.Took/100 }
+
+// isNearlyWhole is isWhole for a label, which has no room for a share.
+func (t Total) isNearlyWhole(part sm.Time) bool { return part >= t.Took-t.Took/20 }
+
+// Detail returns the reason that explains most of the total, with its own time. It is the zero Stretch if none has a reason.
+func (t Total) Detail() Stretch {
+	exact := longestReason(t.stretches, func(s Stretch) Stretch { return s })
+	if exact.Took >= t.Took/4*3 {
+		return exact
+	}
+
+	// A write can wait for one operation in several queues, one after the other.
+	if shared := longestReason(t.stretches, Stretch.withoutQueues); shared.Took > exact.Took+exact.Took/10 {
+		return shared
+	}
+	return exact
+}
+
+// longestReason joins the stretches that have the same chain after simplify, and returns the longest.
+func longestReason(all []Stretch, simplify func(Stretch) Stretch) Stretch {
+	var reasons []Stretch
+next:
+	for _, s := range all {
+		if !s.HasReason() {
+			continue
+		}
+		s = simplify(s)
+		for i := range reasons {
+			isOtherWork := s.Own && s.Stage != reasons[i].Stage
+			if !isOtherWork && reasons[i].join(s) {
+				continue next
+			}
+		}
+		reasons = append(reasons, s)
+	}
+
+	if len(reasons) == 0 {
+		return Stretch{}
+	}
+	return slices.MaxFunc(reasons, func(a, b Stretch) int { return cmp.Compare(a.Took, b.Took) })
+}
+
+// withoutQueues begins the chain of a stretch at the goroutine or the request that is busy.
+func (s Stretch) withoutQueues() Stretch {
+	if _, isOver := s.Root().(Setback); isOver { // the write waits for the timer, not for that request
+		return s
+	}
+	start := slices.IndexFunc(s.Chain, func(b Blocker) bool {
+		switch b.(type) {
+		case MainGoroutine, StateMachine, SharedDisk, Operation:
+			return true
+		}
+		return false
+	})
+	s.Chain = s.Chain[max(0, start):]
+	return s
+}
+
+// Sentence is like that of a Stretch, and always has the whole time. It says so if its Detail only explains a part: "spent 65 ms
+// on n2's disk, most of it waiting for n2's main goroutine, which was writing entry 7".
+func (t Total) Sentence() string {
+	detail := t.Detail()
+	if len(t.stretches) == 1 {
+		detail = t.stretches[0]
+	}
+	if t.isWhole(detail.Took) {
+		detail.Took = t.Took
+		return detail.Sentence()
+	}
+
+	switch fault, isFault := detail.Root().(Fault); {
+	case detail.Own && isFault: // it may have hit the operations ahead of the write too
+		faulted := t.Time(func(s Stretch) bool { return s.Root() == fault })
+		return t.sum() + t.share(faulted) + fault.effect("was")
+	case detail.Own, len(detail.Chain) == 0:
+		return t.sum()
+	}
+	detail.Payload = nil // the sum has all bytes
+	return t.sum() + t.share(detail.Took) + "waiting for " + detail.Reason()
+}
+
+// sum returns the start of a Sentence with several reasons.
+func (t Total) sum() string {
+	noun := "on " + t.Cause.Name()
+	if t.Cause.Resource.isPassive() {
+		noun = t.Cause.Name()
+	}
+
+	text := "spent " + human.Duration(t.Took) + " " + noun + inParentheses(bytesOf(t.stretches, Stretch.HasReason))
+	if Last(t.stretches).Open {
+		return "has " + text
+	}
+	return text
+}
+
+// share returns the words between the sum and a clause about a part of it.
+func (t Total) share(part sm.Time) string {
+	if t.isWhole(part) {
+		return ", "
+	}
+	return ", " + cmp.Or(Share(part, max(1, t.Took)), "part") + " of it "
+}
