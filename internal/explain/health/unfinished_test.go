@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -30,13 +31,20 @@ func wholeAndInParts(t *testing.T, run *replay.Timeline) [2]*health.Survey {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := window.ScanBetween(t.Context(), end, 0, end.Events(), func(p window.Part) error { return inParts.Add(t.Context(), p) }); err != nil {
+	err = window.ScanBetween(t.Context(), end, 0, end.Events(), func(p window.Part) error {
+		if p.Last { // the rolled run ends with its last event
+			p.View = p.Later(run.View().Now())
+		}
+		return inParts.Add(t.Context(), p)
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
 	return [2]*health.Survey{whole, inParts}
 }
 
 func TestUnfinishedCallsAreTheLongest(t *testing.T) {
+	tier.Slow(t)
 	const hungApply, longSnapshot = "hold fsm n1; write n1 set a 1; advance 2s", "write n1 set a 1 wait; snapshot n1; advance 2s"
 	const crash = "; crash n1; advance 1s; restart n1; advance 100ms"
 	for text, method := range map[string]string{
@@ -57,6 +65,7 @@ func TestUnfinishedCallsAreTheLongest(t *testing.T) {
 }
 
 func TestWritesInFlightAreAmongTheSlowest(t *testing.T) {
+	tier.Slow(t)
 	for _, fault := range []string{"crash n1 n2", "hold fsm n1", "hold fsm all; crash n1; advance 2s"} {
 		run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=6 set=1 retry=on; advance 1s; "+fault+"; advance 2s")
 		v := run.View()
