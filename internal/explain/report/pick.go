@@ -79,6 +79,10 @@ func (k *picker) review(ctx context.Context, end replay.View) error {
 func attemptOf(v replay.View, m replay.MachineView) attempt {
 	o := v.Outcome(m.Machine)
 	first, took := facts.Elapsed(v, m)
+	awaitsRetry := facts.IsRetried(m) && !v.RetriedAs(m.Machine).Known()
+	if awaitsRetry && !facts.MayLackAnswers(v) {
+		took = v.Now() - first.Born()
+	}
 	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: facts.HasFailed(v, m.Machine), stored: o.Fate != replay.FateNeverStored}
 	if m.Open() && facts.MayLackAnswers(v) { // it may have been quick
 		a.took = 0
