@@ -34,6 +34,11 @@ func (h *Histogram) Add(took sm.Time) {
 
 // Merge adds the durations of another histogram, which stays as it is.
 func (h *Histogram) Merge(other *Histogram) {
+	if h.count == 0 { // the live view copies all of its slices for each frame
+		*h = Histogram{other.count, slices.Clone(other.buckets)}
+		return
+	}
+
 	next := 0
 	for _, b := range other.buckets {
 		next = h.addBucket(b, next) + 1
