@@ -23,6 +23,9 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 		f.Why = JoinSentences(f.Why, "The client has made "+attempts+" in "+took+".", appliedBefore(c))
 		return f
 	case c.Pending:
+		if v.Outcome(m.Machine).Fate == replay.FateNeverStored { // only a final answer makes a write fail
+			f.Text = human.Sentence(what + " got an error, and has no final answer yet")
+		}
 		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", JoinSentences(f.More, f.Why, appliedBefore(c))
 		return f
 	}
