@@ -36,6 +36,8 @@ type WriteTally struct {
 	counts [calls.Statuses]int
 	fates  [calls.Statuses]latency.FateCounts
 	open   window.Backlog[result]
+
+	otherErrors int // of calls that may have been reads. A diff can list them, but they are no failed writes
 }
 
 // With returns the tally after the next part. It never fails.
@@ -91,6 +93,9 @@ func resultOf(v replay.View, attempt *replay.Machine) result {
 
 func (t *WriteTally) add(r result) {
 	if !r.isWrite {
+		if r.status == calls.Failed {
+			t.otherErrors++
+		}
 		return
 	}
 
@@ -119,6 +124,9 @@ func (t WriteTally) String() string {
 	}
 	if n := t.counts[calls.Retried]; n > 0 {
 		texts = append(texts, human.Plural(n, "retried attempt"))
+	}
+	if t.otherErrors > 0 {
+		texts = append(texts, human.Plural(t.otherErrors, "error")+" without an entry")
 	}
 	return cmp.Or(strings.Join(texts, ", "), "none")
 }
