@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -68,6 +69,11 @@ func TestKnownBugsDoNotDependOnWording(t *testing.T) {
 	tier.Slow(t)
 	for _, bug := range knownbugs.All() {
 		t.Run(bug.Name, func(t *testing.T) {
+			hasCauses := slices.Contains(bug.Rules, rules.DurableLog) || slices.Contains(bug.Rules, rules.Catalogue)
+			if !hasCauses {
+				tier.FullOnly(t)
+			}
+
 			run := scenariotest.Run(t, "findings/"+bug.Name)
 			if got := verdictOf(t, run); len(run.BrokenRules()) > 0 && !strings.Contains(got, bug.Name) {
 				t.Errorf("got %q", got)
