@@ -185,7 +185,7 @@ func (w *TrafficWindow) series(f *Traffic, n int) Series {
 	s := Series{Points: make([]Point, n), End: w.all[0].start + sm.Time(to)*slotTime}
 	for i := range s.Points {
 		if from := to - (n-i)*each; from >= 0 {
-			s.Points[i] = pointOf(w.all[from : from+each])
+			s.Points[i] = cachedPointOf(w.all[from : from+each])
 		}
 	}
 	s.Stacks = f.stacks(s.End-TrafficSpan, sm.Time(each)*slotTime, n+1)

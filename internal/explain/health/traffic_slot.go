@@ -24,6 +24,7 @@ type slot struct {
 	newest  []*replay.Machine // of all writes, in the order in which they ended
 	sheet   periods.Sheet     // of the writes that ended here, also with their time in earlier slots
 	total   periods.Counts    // of the sheet
+	points  map[int]Point     // that end with it, by their number of slots
 	disks   []diskUse
 }
 
@@ -148,6 +149,24 @@ type Point struct {
 	Failed   int     // also those that are never answered
 	P50, P99 sm.Time // of those that succeeded
 	Unknown  bool    // that time is not loaded
+}
+
+// cachedPointOf is pointOf, but it adds up complete slots only once.
+func cachedPointOf(slots []*slot) Point {
+	if slices.ContainsFunc(slots, func(s *slot) bool { return !s.done }) {
+		return pointOf(slots)
+	}
+
+	last := slots[len(slots)-1]
+	if last.points == nil {
+		last.points = map[int]Point{}
+	}
+	p, known := last.points[len(slots)]
+	if !known {
+		p = pointOf(slots)
+		last.points[len(slots)] = p
+	}
+	return p
 }
 
 func pointOf(slots []*slot) Point {
