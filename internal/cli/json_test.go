@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/explore"
@@ -30,7 +31,7 @@ func TestJSONIsDocumented(t *testing.T) {
 		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, health.LeaderChange{},
 		slowJSON{}, phaseJSON{}, periods.JSON{}, periods.PeriodJSON{}, periods.EventJSON{}, periods.ErrorCount{}, periods.Lag{},
 		health.Incident{}, health.IncidentJSON{},
-		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.Outcome{},
+		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.Result{}, outcome.JSON{}, outcome.ItemJSON{}, outcome.Counts{},
 		health.Cause{}, health.CommonCause{},
 		rundiff.JSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},

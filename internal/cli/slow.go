@@ -1,13 +1,12 @@
 package cli
 
 import (
-	"strings"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
@@ -24,6 +23,7 @@ const slowestInText = 3
 
 // slowJSON is the output of `slow --json`.
 type slowJSON struct {
+	Outcome outcome.JSON `json:"outcome"`
 	latency.JSON
 	periodsJSON
 	Phases []phaseJSON  `json:"phases,omitempty"`
@@ -55,8 +55,8 @@ func newSlow(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "slow [flags] FILE...",
 		Short: "Print a run as a table of periods, and its slowest writes",
-		Long: "Print a run as a table of periods: how many writes succeeded and failed in each,\n" +
-			"and what they waited for. Faults and changes of the leader stand between the rows.\n\n" +
+		Long: "Print what happened in a run, the worst first. A table of periods follows: how\n" +
+			"many writes succeeded and failed in each, and what they waited for.\n\n" +
 			filesHelp,
 		Example: "  raftscope slow run.rsc\n" +
 			"  raftscope slow --all --top 50 run.rsc\n" +
@@ -82,29 +82,29 @@ func newSlow(s streams) *cobra.Command {
 			if asJSON {
 				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
-			text := run.Text()
-			if all {
-				text = run.FullText()
+
+			legend := func(explained []latency.Listed) []string { return legendOf(r.view, &run, explained) }
+			if !all {
+				return emit(s.out, run.Text(health.Screen{Width: columns(s.out), KeepsSlowest: c.Flags().Changed("top"), Legend: legend}))
 			}
-			if legend := legendOf(r.view, &run); len(legend) > 0 {
-				text += strings.Join(legend, "\n") + "\n"
-			}
-			if run.Undecided && run.Writes.Pending > 0 {
-				text += "\n\"Pending\" only means without an answer in the recording. The table lacks the waits of these writes.\n"
+			text := run.FullText()
+			for _, line := range legend(run.Writes.WithPending(run.Slowest)) {
+				text += line + "\n"
 			}
 			return emit(s.out, text)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
 	read.add(c)
-	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has only 3")
-	c.Flags().BoolVar(&all, "all", false, "print all periods and events, the errors, an average write, each disk and a histogram")
+	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has up to 3")
+	c.Flags().BoolVar(&all, "all", false, "print the whole outcome, all periods and events, the errors, an average write, each disk and a histogram")
 	addJSON(c, &asJSON)
 	return c
 }
 
 func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
+	j.Outcome = run.Outcome.JSON()
 	j.StuckUndecided = run.Undecided
 
 	table := run.Table(health.PeriodsMax)
@@ -130,9 +130,9 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 }
 
 // legendOf names the fault rules behind the slowest writes, and behind what is wrong at the end.
-func legendOf(end replay.View, run *health.Survey) []string {
+func legendOf(end replay.View, run *health.Survey, slowest []latency.Listed) []string {
 	var legend latency.Legend
-	for _, write := range run.Slowest[:min(len(run.Slowest), slowestInText)] {
+	for _, write := range slowest[:min(len(slowest), slowestInText)] {
 		legend.Add(write.Rules...)
 	}
 	if len(run.Findings) > 0 {

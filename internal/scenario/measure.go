@@ -54,7 +54,7 @@ func measure(ctx context.Context, f *grammar.File) (health.RunFigures, error) {
 		return health.RunFigures{}, err
 	}
 	r := health.FiguresOf(end, tally)
-	r.Outcome = t.outcome()
+	r.Result = t.result()
 	r.Seed = f.Cluster.Seed
 	return r, nil
 }

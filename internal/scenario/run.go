@@ -100,6 +100,9 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
 	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
+	if err == nil && opt.tally == nil {
+		err = r.printOutcome(v.Status.At)
+	}
 	r.conclude(v)
 	if r.twoLeaders != "" {
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)

@@ -25,7 +25,7 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 			return false, t.err
 		}
 		passed = passed && t.OK()
-		runs = append(runs, scheduleRun{t.cluster.Schedule, t.Stopped, t.Missed, t.outcome().Broke})
+		runs = append(runs, scheduleRun{t.cluster.Schedule, t.Stopped, t.Missed, t.result().Broke})
 	}
 	w := transcript{w: out}
 	w.printf("%d schedules of seed %d\n", n, f.Cluster.Seed)

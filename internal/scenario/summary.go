@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -34,14 +34,32 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 	return s.run.Add(ctx, p)
 }
 
-// summarize prints each client's tally, the table of periods, and what is wrong at the end.
-// It fails like health.Survey.Add.
+// printOutcome completes the totals, and prints what happened. It fails like health.Survey.Add.
+func (r *runner) printOutcome(end sm.Time) error {
+	t := r.session.Timeline()
+	if err := r.totals.add(r.ctx, window.Part{View: t.View().Later(end), From: window.Own(t), Last: true}); err != nil {
+		return err
+	}
+
+	const pastMax = 3 // items, besides all that is wrong at the end
+	o := &r.totals.run.Outcome
+	if o.Counts.All()+len(o.Items) == 0 {
+		return nil
+	}
+	lines := o.Lines(len(r.totals.run.Findings) + pastMax)
+	for i, line := range lines[:len(lines)-1] {
+		if o.Items[i].Kind == outcome.Stuck {
+			lines[i] = "stuck: " + line
+		}
+	}
+	r.w.summary(lines...)
+	return nil
+}
+
+// summarize prints each client's tally and the table of periods, after printOutcome. It fails like window.Scan.
 func (r *runner) summarize(end sm.Time) error {
 	t, s := r.session.Timeline(), &r.totals
 	v := t.View().Later(end)
-	if err := s.add(r.ctx, window.Part{View: v, From: window.Own(t), Last: true}); err != nil {
-		return err
-	}
 	if err := s.clients.review(r.ctx, v); err != nil {
 		return err
 	}
@@ -54,17 +72,9 @@ func (r *runner) summarize(end sm.Time) error {
 	if own, err := app.Lookup(t.App()); err == nil && own.Unmatched(s.ignored) != "" {
 		r.w.summary(own.Unmatched(s.ignored))
 	}
-	if table, between := s.run.Fitted(tableLines); isWorthTable(&s.run, &table) {
+	if isWorthTable(&s.run.Outcome) {
+		table, between := s.run.Fitted(tableLines)
 		r.w.summary(strings.Split(strings.TrimSuffix(table.Text(between), "\n"), "\n")...)
-	}
-	for _, f := range s.run.Findings {
-		switch f.Kind {
-		case health.Violation: // it has its own line
-		case health.Stuck:
-			r.w.summary("stuck: " + f.Line)
-		default:
-			r.w.summary(f.Line)
-		}
 	}
 	r.w.summary(narrate.Shipments(v, "")...)
 	return nil
@@ -74,10 +84,9 @@ func (r *runner) summarize(end sm.Time) error {
 const tableLines = 16
 
 // isWorthTable reports whether a run has more writes than a reader follows in its transcript.
-func isWorthTable(run *health.Survey, t *periods.Table) bool {
-	const several, many = 3, 20
-	writes := run.Writes.Finished() + run.Writes.Pending
-	return writes >= many || writes >= several && len(t.Worst()) > 0
+func isWorthTable(o *outcome.Outcome) bool {
+	const many = 20
+	return o.Counts.All() >= many || o.Counts.All() > outcome.Handful && o.HasHarm()
 }
 
 // clientTally counts each call once it is settled.

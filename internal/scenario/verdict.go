@@ -36,17 +36,17 @@ type Verdict struct {
 
 // OK reports whether the run reached its end, all expectations held, all violations were expected, and the history is
 // linearizable or was expected not to be.
-func (v Verdict) OK() bool { return v.outcome().Passed() }
+func (v Verdict) OK() bool { return v.result().Passed() }
 
 // Failure names the most serious reason why the run is not OK, or returns "".
 func (v Verdict) Failure() string {
-	o := v.outcome()
+	o := v.result()
 	return cmp.Or(o.Broke, o.Stopped, o.Missed)
 }
 
-// outcome returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
-func (v Verdict) outcome() health.Outcome {
-	o := health.Outcome{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
+// result returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
+func (v Verdict) result() health.Result {
+	o := health.Result{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
 	if v.unexpectedAnomaly() {
 		o.Broke = cmp.Or(o.Broke, "the clients' answers are not linearizable")
 	}

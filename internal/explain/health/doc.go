@@ -4,8 +4,8 @@
 //
 //	var s health.Survey
 //	err := s.Add(ctx, part) // for each part
-//	s.Table(rows)           // what has happened; see package periods
-//	s.Findings              // what is still wrong, the worst first
+//	s.Outcome               // what has happened, the worst first; every summary begins with it
+//	s.Table(rows)           // the same by time; see package periods
 //	s.AllClear()            // may a view say that all is well?
 //
 // A run of any length comes in parts, and a short one is a single part. What outlives a part must be a value, because a machine or
@@ -14,8 +14,7 @@
 // # Files
 //
 //   - survey*.go read a run, and lay it out as text.
-//   - incident*.go list the changes of the leader, the downtimes, and what an HTML page links to. summary*.go word them.
-//     They are for JSON and for those links. To tell what has happened, use the table.
+//   - incident*.go list the changes of the leader and the downtimes for JSON, and summary*.go word them.
 //   - figures_*.go reduce a survey to a few numbers, and put those of several runs into a [Table].
 //   - traffic_*.go say how a cluster under load has done lately, for the live view: [TrafficWindow].
 package health

@@ -2,13 +2,11 @@ package health
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -35,17 +33,18 @@ type RunFigures struct {
 	Installs int // snapshots that followers have installed
 	Behind   int // entries that the slowest running follower lacks at the end; 0 if none of them is overdue
 
-	Cause Cause
+	Outcome outcome.JSON
+	Cause   Cause
 
 	Violation string // the first one, even if the scenario expects it
 	Diverged  string // about the first node with wrong data
 
 	// From only sets Broke. The caller that ran the scenario knows the rest, and which violations it expects.
-	Outcome
+	Result
 }
 
-// Outcome says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
-type Outcome struct {
+// Result says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
+type Result struct {
 	Seed    uint64 `json:"seed"`
 	Digest  string `json:"digest,omitempty"`
 	Stopped string `json:"stopped,omitempty"` // why it ended early. Its figures then count for nothing
@@ -56,13 +55,12 @@ type Outcome struct {
 // Cause is what best explains the figures of a run.
 type Cause struct {
 	Stuck bool   `json:"stuck,omitempty"` // it has not ended when the run does
-	Kind  string `json:"kind"`            // a stuck.Kind, a Kind, or one of the kinds below
+	Kind  string `json:"kind"`            // a stuck.Kind, an outcome.Kind, Failover, or one of the kinds below
 	Text  string `json:"text"`            // sentences that are safe to print
 }
 
 // The kinds of causes that are no incidents.
 const (
-	slowWrites  = "slow-writes"
 	usualWrites = "usual"     // nothing stands out, so the text restates the busiest period
 	noWrites    = "no-writes" // no write has finished
 )
@@ -85,7 +83,7 @@ func (r RunFigures) hasLoad() bool {
 }
 
 // Passed reports whether the run reached its end, broke no rule and met its expectations.
-func (o Outcome) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Missed == "" }
+func (o Result) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Missed == "" }
 
 // byHarm orders runs from the best to the worst.
 func byHarm(a, b RunFigures) int {
@@ -118,30 +116,20 @@ func FiguresOf(v replay.View, all *Survey) RunFigures {
 		Loaded: table.Loaded(),
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
-		Cause: causeOf(all), Diverged: cmp.Or(all.Diverged...),
+		Outcome: all.Outcome.JSON(), Cause: causeOf(all), Diverged: cmp.Or(all.Diverged...),
 	}
 	if v.Timeline().Joined() { // their clients are not recorded, so a time without writes can be an outage
 		r.Loaded = s.Covers.To - s.Covers.From
 	}
-	r.Leaderless, r.LeadersKnown = leaderless(v, all)
+	r.LeadersKnown = !v.Timeline().Traced() && !v.Timeline().Partial()
+	if r.LeadersKnown {
+		r.Leaderless = all.log.LeaderlessUntil(all.At)
+	}
 	if len(all.Violations) > 0 {
 		r.Violation = all.Violations[0].Rule + ": " + all.Violations[0].Sentence
 		r.Broke = r.Violation
 	}
 	return r
-}
-
-func leaderless(v replay.View, s *Survey) (total sm.Time, known bool) {
-	if run := v.Timeline(); run.Traced() || run.Partial() {
-		return 0, false
-	}
-	if !s.HadLeader {
-		return v.Now(), true
-	}
-	for _, c := range s.LeaderChanges {
-		total += c.Gap()
-	}
-	return total, true
 }
 
 func behind(v replay.View) (most int) {
@@ -157,34 +145,24 @@ func behind(v replay.View) (most int) {
 	return most
 }
 
-// causeOf returns what is stuck at the end, or else the headline that Survey.Text has, with its kind in JSON.
+// causeOf returns the item of the outcome that explains the figures of the writes, with its kind in JSON.
 func causeOf(s *Survey) Cause {
 	if all := s.Findings.Of(Stuck); len(all) > 0 {
 		return Cause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
 	}
 
-	t, _ := s.Fitted(tableLines)
-	worst := t.Worst()
-	_, isUndone := t.Undoing()
-	has := func(test func(*periods.Period) bool) bool { return slices.ContainsFunc(worst, test) }
-	c := Cause{Text: strings.Join(t.Headline(), " ")}
+	x, standsOut := s.Outcome.Worst(outcome.Lost, outcome.Stall, outcome.Failed, outcome.Slow)
+	took := x.To - x.From
+	leaderless := s.log.LeaderlessUntil(x.To) - s.log.LeaderlessUntil(x.From)
 	switch {
-	case isUndone:
-		c.Kind = string(LostWrites)
-	case has(func(p *periods.Period) bool { return p.Leaderless > p.Took()/2 }):
-		c.Kind = string(Failover)
-	case has(func(p *periods.Period) bool { return isStalled(p) && p.Took() >= periods.StallMin }):
-		c.Kind = string(Stall)
-	case has(func(p *periods.Period) bool { return p.Slow }):
-		c.Kind = slowWrites
-	case len(worst) > 0:
-		c.Kind = string(FailedWrites)
-	case s.Writes.Finished()+s.Writes.Pending == 0:
+	case standsOut && leaderless > took/2:
+		return Cause{Kind: string(Failover), Text: x.Text()}
+	case standsOut:
+		return Cause{Kind: string(x.Kind), Text: x.Text()}
+	case s.Outcome.Counts.All() == 0:
 		return Cause{Kind: noWrites, Text: "The run has no writes."}
 	case s.Writes.Finished() == 0:
 		return Cause{Kind: noWrites, Text: "No write has finished."}
-	default:
-		c.Kind = usualWrites
 	}
-	return c
+	return Cause{Kind: usualWrites, Text: cmp.Or(s.Outcome.Usual(), s.Outcome.Totals())}
 }

@@ -2,6 +2,7 @@ package health
 
 import (
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/sm"
 )
 
@@ -33,7 +34,8 @@ type SpreadJSON struct {
 
 // RunJSON is one run.
 type RunJSON struct {
-	Outcome
+	Result
+	Outcome outcome.JSON        `json:"outcome"`
 	OK      int                 `json:"ok"`
 	Figures map[string]*float64 `json:"figures"`
 	Average sm.Time             `json:"average"`
@@ -85,7 +87,7 @@ func (r Row) json() RowJSON {
 }
 
 func (r RunFigures) json() RunJSON {
-	j := RunJSON{Outcome: r.Outcome, OK: r.OK, Figures: map[string]*float64{}, Average: r.Average, Rough: r.Rough, Cause: r.Cause}
+	j := RunJSON{Result: r.Result, Outcome: r.Outcome, OK: r.OK, Figures: map[string]*float64{}, Average: r.Average, Rough: r.Rough, Cause: r.Cause}
 	j.Parts = latency.ToJSON(latency.Summary{Parts: r.Parts}, nil).Parts
 	for _, f := range columns {
 		if value, known := f.of(r); known && finished(r) {

@@ -10,23 +10,28 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
 )
 
-// Text returns the grid, what is better in what, and the causes of each row. Only commands are longer than width.
+// Text returns the outcomes of each row, the grid, and what is better in what. Only commands are longer than width.
 func (t Table) Text(width int) string {
-	paragraphs := []string{t.Grid(width)}
-	for _, sentences := range [][]string{t.Legend(), t.verdict()} {
-		if len(sentences) > 0 {
-			paragraphs = append(paragraphs, wrap("", width, sentences...))
+	var outcomes, commands string
+	for i, row := range t {
+		outcomes += t.heading(i, width) + wrap(rowMargin, width, append(row.outcomes(), row.troubles()...)...)
+		if row.Open != "" {
+			commands += t.heading(i, width) + rowMargin + row.Open + "\n" // on one line, so that it can be pasted
 		}
 	}
-	for i, row := range t {
-		if details := row.details(width); details != "" {
-			paragraphs = append(paragraphs, t.heading(i, width)+details)
-		}
+
+	paragraphs := []string{
+		outcomes, t.Grid(width), wrap("", width, t.Legend()...), wrap("", width, t.verdict()...),
+		narrate.Around("To open the worst run, type:\n", commands, ""),
 	}
 	return strings.Join(slices.DeleteFunc(paragraphs, func(p string) bool { return p == "" }), "\n")
 }
+
+const rowMargin = "   "
 
 // Grid returns only the figures: the median of each row, and below it the range if its runs differ. If that is too wide, each name
 // gets a line of its own, and then the last columns move into a second grid.
@@ -184,16 +189,34 @@ func rows(positions []int) string {
 	return human.Pick(len(numbers), "row ", "rows ") + human.JoinAnd(numbers)
 }
 
-// details says what went wrong in a row and why, and how to see it.
-func (r Row) details(width int) string {
-	const margin = "   "
-	var sentences []string
+// outcomes gives the outcome of one run for each of the worst kinds in a row, and counts the runs that have an item of that kind.
+func (r Row) outcomes() (sentences []string) {
+	const kindsMax = 2
+	for _, kind := range append(outcome.Kinds(), "") {
+		alike := r.where(func(run RunFigures) bool { return explained(run) && run.Outcome.WorstKind() == kind })
+		worst, ok := alike.Worst()
+		if kind != "" {
+			alike = r.where(func(run RunFigures) bool { return run.Outcome.Has(kind) })
+		}
+
+		switch {
+		case !ok || len(sentences) == kindsMax || kind == "" && len(sentences) > 0:
+		case len(r.Runs) == 1:
+			sentences = append(sentences, worst.Outcome.Text)
+		default:
+			sentences = append(sentences, human.Capital(cmp.Or(kind.Topic(), "nothing notable"))+r.share(len(alike.Runs), worst.Seed)+worst.Outcome.Text)
+		}
+	}
+	return sentences
+}
+
+// troubles says why runs of a row have not passed.
+func (r Row) troubles() (sentences []string) {
 	for _, trouble := range []struct {
 		what string
 		of   func(RunFigures) string
 	}{
-		{"Broke an invariant", func(r RunFigures) string { return cmp.Or(r.Broke, r.Violation) }},
-		{"Wrong data", func(r RunFigures) string { return r.Diverged }},
+		{"Broke an invariant", func(r RunFigures) string { return r.Broke }},
 		{"Stopped early", func(r RunFigures) string { return r.Stopped }},
 		{"Failed an expectation", func(r RunFigures) string { return r.Missed }},
 	} {
@@ -202,18 +225,7 @@ func (r Row) details(width int) string {
 			sentences = append(sentences, trouble.what+r.share(len(some.Runs), worst.Seed)+human.Sentence(trouble.of(worst)))
 		}
 	}
-	for _, c := range r.where(func(run RunFigures) bool { return run.Cause.standsOut() }).causes() {
-		what := "Main cause"
-		if c.Stuck {
-			what = "Stuck at the end"
-		}
-		sentences = append(sentences, what+r.share(c.Runs, c.Seed)+c.Text)
-	}
-	text := wrap(margin, width, sentences...)
-	if r.Open != "" {
-		text += margin + "To open the worst run, type:\n" + margin + r.Open + "\n" // on one line, so that it can be pasted
-	}
-	return text
+	return sentences
 }
 
 // share says how many runs something is true for, and introduces the example.

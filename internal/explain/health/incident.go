@@ -27,19 +27,7 @@ const (
 	FullBatch Kind = "full-batch" // writes waited behind full requests
 )
 
-// The kinds that only a Census finds. Their Count is the number of their Machines, unless it says otherwise.
-const (
-	AppliedTwice    Kind = "applied-twice" // Count writes; Machines are the applied attempts of the first
-	LostWrites      Kind = "lost-writes"   // Worst were acknowledged
-	FailedWrites    Kind = "failed-writes" // of Total, also lost ones; Worst were applied anyway
-	Unanswered      Kind = "unanswered"
-	StaleReads      Kind = "stale-reads" // they returned old data
-	Installs        Kind = "installs"    // of Total, on the node with the most; Worst installed the same snapshot
-	FailedSnapshots Kind = "failed-snapshots"
-	FailedRequests  Kind = "failed-requests" // of Total, by administrators
-)
-
-// Incident is something that went wrong in a run, for JSON or for the links of a page.
+// Incident is something that went wrong in a run, for JSON.
 type Incident struct {
 	Kind Kind `json:"kind"`
 	latency.Span
@@ -53,8 +41,6 @@ type Incident struct {
 // Details has what only some kinds have.
 type Details struct {
 	Machines []*replay.Machine // that show the incident, the oldest first
-	Worst    []*replay.Machine // some of them
-	Total    int
 
 	Change   LeaderChange // of a Failover, or a typical one of Flapping
 	Alike    int          // Flapping: how many leaders stepped down for the same reason as in Change

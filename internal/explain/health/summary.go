@@ -36,18 +36,10 @@ func (t Text) String() string {
 }
 
 var wordings = map[Kind]func(replay.View, Incident) Text{
-	Flapping:        flappingText,
-	Failover:        failover,
-	TwoLeaders:      twoLeaders,
-	Down:            down,
-	AppliedTwice:    appliedTwice,
-	LostWrites:      lostWrites,
-	FailedWrites:    failedWrites,
-	Unanswered:      unanswered,
-	StaleReads:      staleReads,
-	Installs:        installs,
-	FailedSnapshots: failedSnapshots,
-	FailedRequests:  failedRequests,
+	Flapping:   flappingText,
+	Failover:   failover,
+	TwoLeaders: twoLeaders,
+	Down:       down,
 }
 
 // IncidentJSON is an incident with its words.
@@ -88,9 +80,6 @@ func tense(x Incident, past, present string) string {
 }
 
 func lasting(d sm.Time) string { return human.Lasting(time.Duration(d)) }
-
-// were returns "1 write was" or "2 writes were".
-func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(n, " was", " were") }
 
 // about returns what the cockpit says about a machine.
 func about(v replay.View, m *replay.Machine) string {

@@ -31,13 +31,6 @@ func mayLackWrites(v replay.View) bool {
 	return v.Missing() > 0 || j != nil && slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return !s.Recorded })
 }
 
-func writeNoun(v replay.View) string {
-	if mayLackWrites(v) {
-		return "recorded write"
-	}
-	return "write"
-}
-
 func lastLeader(v replay.View) string {
 	if all := new(Tracker).Tenures(v); len(all) > 0 {
 		return human.Clean(all[len(all)-1].Node)

@@ -20,8 +20,7 @@ import (
 // Survey sums up a run. The zero value is ready, and leaves out what is costly.
 type Survey struct {
 	latency.Wants
-	WantsBugs   bool
-	WantsCensus bool // it needs the run in one part
+	WantsBugs bool
 
 	// These are complete after the last part, and so is Table.
 	Outcome outcome.Outcome
@@ -29,11 +28,9 @@ type Survey struct {
 	Findings Findings
 	Writes   latency.Summary
 	Slowest  []latency.Listed
-	Census   Census // it keeps the last part in memory
 
 	// Programs read these from JSON.
-	Incidents     Incidents // without those of the Census
-	HadLeader     bool
+	Incidents     Incidents
 	LeaderChanges []LeaderChange
 	Downtimes     []Downtime
 
@@ -85,11 +82,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.Outcome = s.outcomeAt(p.View)
 
 	s.Incidents = s.tracker.At(p.View)
-	s.HadLeader = len(s.tracker.Tenures(p.View)) > 0
 	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
-	if s.WantsCensus {
-		s.Census = takeCensus(p)
-	}
 	return nil
 }
 

@@ -55,7 +55,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 		if claims := s.Findings.Of(health.Stuck, health.Overdue); len(claims) > 0 {
 			t.Errorf("from event %d: %q", first, claims.Texts())
 		}
-		if table := s.Table(health.PeriodsMax); len(s.AllIncidents(&table)) > 0 || len(table.Worst()) > 0 {
+		if table := s.Table(health.PeriodsMax); len(s.AllIncidents(&table)) > 0 || s.Outcome.HasHarm() {
 			t.Errorf("from event %d, the table has trouble:\n%s", first, table.Text(9))
 		}
 		for _, disk := range s.Writes.Disks {

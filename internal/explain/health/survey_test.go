@@ -67,26 +67,25 @@ func TestTable(t *testing.T) {
 	for commands, lines := range map[string][]string{
 		// The stall has begun before the leader steps down. One write was past the disk by then.
 		load + "hold append n1 count=1; advance 1s; fail append@n1; advance 3s": {
-			`From 2\.615 to 3\.615 s, only 1 write succeeded \(.* in flight\)\. Writes waited for n1's disk \(100 %\)\.`,
-			`From 3\.615 to ` + anyTime + ` s, \d+ writes failed while there was no leader\.`,
+			`No write succeeded for .* from 2\.6\d+ to .*, after "hold append n1 count=1"\. .* n1 stepped down: .*`,
 			` *3\.615  ◆ fail append@n1 with=EIO; n1 steps down: .*`,
 		},
 		// Writes only wait for the follower that lags while the other one is frozen.
 		load + "delay append n3 by=2s; advance 3s; freeze n2 for=700ms; advance 2s": {
 			` *2\.615–5\.615 +\d+ +0 +` + anyTime + ` ms +0\.\d +n3 \d+`,
-			`From 5\.615 to 6\.315 s, no write succeeded .* Writes waited for the frozen node n2 \(\d+ %\)\.`,
+			`No write succeeded for .* from 5\.615 to 6\.3\d+ s, after .*"freeze n2 for=700ms"\. Writes mostly waited for the frozen node n2\.`,
 		},
 		// Raft answers ok because the leader shuts down, but the target never leads.
 		"crash n3; write n1 set x 1 wait; transfer n3; advance 200ms; stop n1; advance 1s; restart n1; run until leader": {
 			` *` + anyTime + `  ◆ transfer n3`, ` *` + anyTime + `  n[12] wins term \d`,
 		},
 		"write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait": {
-			`At ` + anyTime + ` s, the restore of a backup undid 3 acknowledged writes\.`,
+			`set b.* were acknowledged and then lost, after "restore .*`,
 		},
 		load + "remove n3 wait; advance 100ms":    {` *` + anyTime + `  .*the members are now n1 n2`},
 		load + "client rate=50 get=1; advance 1s": {` *when \(s\) +ok +failed +reads +median +in flight`},
 	} {
-		text := surveyOf(t, commands).Text()
+		text := surveyOf(t, commands).FullText()
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^` + line + `$`).MatchString(text) {
 				t.Errorf("%s: no line matches %s in\n%s", commands, line, text)

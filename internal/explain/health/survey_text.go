@@ -1,10 +1,13 @@
 package health
 
 import (
+	"math"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 )
 
@@ -19,114 +22,148 @@ func (s *Survey) Headline(t *periods.Table) []string {
 	return []string{"No write has finished yet."}
 }
 
-// Answers is latency.Summary.Answers, or "all ok" if that is so and all is clear.
-func (s *Survey) Answers() string {
-	if w := &s.Writes; s.AllClear() && w.OK == w.Finished()+w.Pending && !s.hasOddEffects() {
-		return "all ok"
-	}
-	return s.Writes.Answers()
+// Fitted returns a table with as many periods as fit into some lines, and how many lines of events it may have between two.
+func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
+	t, between, _ = fit(s.tables(), lines, func(t *periods.Table, between int) int { return len(t.Lines(between)) })
+	return t, between
 }
 
-// hasOddEffects reports whether a write that was told ok was applied twice, or undone.
-func (s *Survey) hasOddEffects() bool {
-	t := s.Table(1)
-	_, isUndone := t.Undoing()
-	return isUndone || periods.Join(t.Periods...).Twice > 0
+// tables returns Table with a cache.
+func (s *Survey) tables() func(rows int) periods.Table {
+	known := map[int]periods.Table{}
+	return func(rows int) periods.Table {
+		if _, ok := known[rows]; !ok {
+			known[rows] = s.Table(rows)
+		}
+		return known[rows]
+	}
 }
 
-// Totals counts the writes, and says what became of the failed ones. It is empty if there are none.
-func (s *Survey) Totals() string {
-	n := s.Writes.Finished() + s.Writes.Pending
-	if n == 0 {
-		return ""
+// fit finds the most detailed table whose length is at most some lines. Events give way first, then periods, and faults last.
+// isWhole says that it has all periods and faults.
+func fit(table func(rows int) periods.Table, lines int, length func(t *periods.Table, between int) int) (t periods.Table, between int, isWhole bool) {
+	const fewRows = 3 // before, during and after
+	all := len(table(lines + 1).Periods)
+	for _, pass := range [...]struct {
+		keepsFaults bool
+		rowsMin     int
+	}{{true, min(all, fewRows)}, {false, 1}} {
+		for rows := min(lines, all); rows >= pass.rowsMin; rows-- {
+			t = table(rows)
+			t.KeepsFaults = pass.keepsFaults
+			for between = lines; between >= 1; between-- {
+				if length(&t, between) <= lines {
+					return t, between, pass.keepsFaults && len(t.Periods) == all
+				}
+			}
+		}
 	}
-	text := human.Plural(n, "write") + ": " + s.Answers()
-	if fates := s.Writes.Fates().String(); fates != "" {
-		text += ". Of the failed ones, " + fates + "."
+	return table(1), 1, false
+}
+
+// screenLines is what a small terminal shows above the next prompt.
+const screenLines = 23
+
+// layout says how much a text has around its table.
+type layout struct {
+	items            int // of the outcome
+	slowest, reasons int
+	hasDetails       bool
+	between          int // lines of events that the table must have room for between two periods
+}
+
+// layouts has the longest first.
+var layouts = [...]layout{
+	{items: 3, slowest: 3, reasons: 1, hasDetails: true, between: 3},
+	{items: 3, slowest: 3, reasons: 1, between: 2},
+	{items: 3, slowest: 1, reasons: 1},
+	{items: 3, slowest: 1},
+	{items: 2},
+}
+
+// Screen says where a Text is shown.
+type Screen struct {
+	Width        int
+	KeepsSlowest bool                            // it lists all of Slowest, even if they do not fit
+	Legend       func([]latency.Listed) []string // names the fault rules behind some writes, and behind the Findings; may be nil
+}
+
+// Text returns a survey for one screen: the outcome, the table and the slowest writes. If there is room, it adds the details
+// that explain the worst item. The rest gives way before the table does.
+func (s *Survey) Text(on Screen) (text string) {
+	tables := s.tables()
+	sum := tables(1)
+	length := func(t *periods.Table, between int) int { return strings.Count(t.TextIn(on.Width, between), "\n") }
+
+	for _, l := range layouts {
+		head := wrap("", on.Width, s.Outcome.Lines(l.items)...)
+		foot := s.footText(&sum, l, on)
+		room := screenLines - strings.Count(head+"\n"+foot, "\n")
+		t, between, isWhole := fit(tables, max(room, 1), length)
+
+		if on.KeepsSlowest {
+			foot = s.footText(&sum, layout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
+		}
+		text = head + narrate.Around("\n", t.TextIn(on.Width, between), "") + foot
+		if isWhole && between >= l.between {
+			break
+		}
 	}
 	return text
 }
 
-// Fitted returns a table with as many periods as fit into some lines, and how many lines of events it may have between two.
-func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
-	for rows := lines; ; rows = min(rows, len(t.Periods)) - 1 {
-		t = s.Table(rows)
-		for between = lines; between >= 1; between-- { // events give way first
-			if len(t.Lines(between)) <= lines {
-				return t, between
-			}
-		}
-		if rows <= 2 || len(t.Periods) <= 2 {
-			return t, 1
-		}
+// footText returns what follows the table.
+func (s *Survey) footText(t *periods.Table, l layout, on Screen) string {
+	slowest := s.Writes.WithPending(s.Slowest)
+	slowest = slowest[:min(len(slowest), l.slowest)]
+	if hadBadLuck := len(slowest) == 0 || !t.IsSlow(slowest[0].Took); hadBadLuck {
+		l.reasons = 0
 	}
+
+	text := s.Writes.SlowestText(slowest, l.reasons, on.Width)
+	if l.hasDetails {
+		text += s.explaining()
+	}
+	text = rewrap(text+s.notesText(t), on.Width)
+
+	if on.Legend != nil {
+		const rulesMax = 3
+		rules := on.Legend(slowest[:l.reasons])
+		text += wrap("", on.Width, rules[max(0, len(rules)-rulesMax):]...)
+	}
+	return text
 }
 
-// Lines of a text.
-const (
-	screenLines = 24 // a small terminal
-	tableLines  = 13 // without the header
-	tableMin    = 8
-)
+// rewrap wraps the lines of a text that are too long.
+func rewrap(text string, width int) string { return strings.Join(human.Wrap(text, width), "\n") }
 
-// Text returns a survey for one screen: what is wrong, the headline, the table, and the slowest writes. If there is room, it
-// adds the details that explain the worst period.
-func (s *Survey) Text() string {
-	t, between := s.Fitted(max(tableMin, tableLines-len(s.Findings)))
-	reasons := 0 // if the slowest write only had bad luck
-	if slowest := s.Writes.WithPending(s.Slowest); len(slowest) > 0 && t.IsSlow(slowest[0].Took) {
-		reasons = 1
-	}
-	text := s.headText(&t, between) + s.totalsText() + s.Writes.SlowestText(s.Slowest, reasons)
-
-	legend := len(s.Findings) + reasons // the rules that those name follow the text
-	if details := s.explaining(&t); strings.Count(text+details, "\n")+legend <= screenLines {
-		text += details
-	}
-	return text + s.notesText(&t)
-}
-
-// FullText is Text with all periods, events and details.
+// FullText is Text with all items, periods, events and details, for any width.
 func (s *Survey) FullText() string {
 	const reasons = 3
 	t, w := s.Table(PeriodsMax), &s.Writes
-	return s.headText(&t, len(t.Events)) + s.totalsText() + w.FailuresText() + w.BarsText() + w.DisksText() + w.StateMachinesText() +
-		w.HistogramText() + w.SlowestText(s.Slowest, reasons) + s.notesText(&t)
-}
-
-func (s *Survey) headText(t *periods.Table, between int) string {
-	text := strings.Join(append(s.Findings.Texts(), s.Headline(t)...), "\n") + "\n"
-	if table := t.Text(between); table != "" {
-		text += "\n" + table
-	}
-	return text
-}
-
-func (s *Survey) totalsText() string {
-	if totals := s.Totals(); totals != "" {
-		return totals + "\n"
-	}
-	return ""
+	head := strings.Join(s.Outcome.Lines(len(s.Outcome.Items)), "\n") + "\n" + narrate.Around("\n", t.Text(len(t.Events)), "")
+	return head + w.FailuresText() + w.BarsText() + w.DisksText() + w.StateMachinesText() +
+		w.HistogramText() + w.SlowestText(w.WithPending(s.Slowest), reasons, math.MaxInt) + s.notesText(&t)
 }
 
 func (s *Survey) notesText(t *periods.Table) string {
 	notes := append(t.Notes(), s.Writes.Limits()...)
+	if s.Undecided && s.Writes.Pending > 0 {
+		notes = append(notes, `"Pending" only means without an answer in the recording. The table lacks the waits of these writes.`)
+	}
 	if len(notes) == 0 {
 		return ""
 	}
 	return "\n" + strings.Join(notes, "\n") + "\n"
 }
 
-// explaining returns the details that say more about the worst period. They cover the whole run, so the bars and the
-// histogram only do if no period stands out.
-func (s *Survey) explaining(t *periods.Table) string {
+// explaining returns the details that say more about the worst wait. They cover the whole run, so the bars and the
+// histogram only do if nothing stands out.
+func (s *Survey) explaining() string {
 	const longTail = 4 // times the median
-	w, worst := &s.Writes, t.Worst()
-	for _, p := range worst {
-		if !p.Slow {
-			continue
-		}
-		switch r := p.Waits[0].Resource; r {
+	w := &s.Writes
+	if worst, _ := s.Outcome.Worst(outcome.Stall, outcome.Slow); len(worst.Period.Waits) > 0 && worst.Period.Leaderless == 0 {
+		switch worst.Period.Waits[0].Resource {
 		case latency.OnDisk, latency.OnDiskRate:
 			return w.DisksText()
 		case latency.OnApply, latency.OnApplyQueue, latency.OnFullQueue, latency.OnSnapshot:
@@ -135,7 +172,7 @@ func (s *Survey) explaining(t *periods.Table) string {
 	}
 
 	switch {
-	case len(worst) > 0:
+	case s.Outcome.Has(outcome.Stall, outcome.Failed, outcome.Slow):
 		return ""
 	case w.P99/longTail > w.Median && len(w.Histogram) > 0:
 		return w.HistogramText()

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -24,12 +25,11 @@ func (s *Summary) BarsText() string {
 	return b.String()
 }
 
-// SlowestText returns a table of the slowest writes after an empty line, and the reasons for up to some of them. It adds those in flight.
-func (s *Summary) SlowestText(slowest []Listed, reasons int) string {
+// SlowestText returns a table of some writes after an empty line, and the reasons for up to some of them. It cuts their labels to fit a width.
+func (s *Summary) SlowestText(slowest []Listed, reasons, width int) string {
 	var b strings.Builder
-	slowest = s.WithPending(slowest)
 	if len(slowest) > 0 {
-		slowestText(&b, slowest, "the slowest", human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		slowestText(&b, slowest, "the slowest", human.UnitOf(cmp.Or(s.Took, slowest[0].Took)), width)
 		reasonsText(&b, slowest, reasons)
 	}
 	return b.String()
@@ -120,16 +120,24 @@ func (s *Summary) HistogramText() string {
 	return t.String() + fmt.Sprintf("median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
-func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.Unit) {
-	t := newTable("lrlr", title, unit.Name, "longest part", unit.Name)
-	for _, x := range slowest {
-		name, took := "", ""
-		if x.mostTook > 0 {
-			name, took = x.most, unit.Text(x.mostTook)
+func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.Unit, width int) {
+	table := func(labelMax int) string {
+		t := newTable("lrlr", title, unit.Name, "longest part", unit.Name)
+		for _, x := range slowest {
+			name, took := "", ""
+			if x.mostTook > 0 {
+				name, took = x.most, unit.Text(x.mostTook)
+			}
+			t.Add(human.Clip(x.Label, labelMax), unit.Text(x.Took), name, took, x.Name)
 		}
-		t.Add(x.Label, unit.Text(x.Took), name, took, x.Name)
+		return t.String()
 	}
-	t.Print(b)
+
+	others := 0
+	for line := range strings.Lines(table(len(title) - 1)) {
+		others = max(others, utf8.RuneCountInString(line)-len(title))
+	}
+	b.WriteString(table(max(len(title)-1, width-others)))
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same main cause, it only has the first.

@@ -18,7 +18,7 @@ import (
 )
 
 // Handful is up to how many writes an outcome names.
-const Handful = 8
+const Handful = periods.Handful
 
 // Calls reads what sums cannot say about a run: its few writes, those that were lost after their answer, and stale reads.
 // The zero value is ready. A copy continues on its own.

@@ -50,7 +50,8 @@ func (r *Run) summed() (all []Item) {
 }
 
 func (r *Run) stall(p periods.Period) Item {
-	x := Item{Kind: Stall, Span: p.Span, Open: p.To == r.Calls.end, Period: p, onset: p.From, weight: float64(p.Took())}
+	x := Item{Kind: Stall, Span: p.Span, Period: p, onset: p.From, weight: float64(p.Took())}
+	x.Open = p.To == r.Calls.end && !p.FirstOK.Exists()
 	x.isPartial = r.Calls.isPartial
 
 	shows := p.Slowest
@@ -100,7 +101,9 @@ func (r *Run) restates(row *periods.Period, stalls []periods.Period) bool {
 	var stalled sm.Time
 	for _, stall := range stalls {
 		stalled += max(0, row.Overlap(stall.Span))
-		if isDraining := row.From >= stall.From && row.To <= stall.To+periods.StallMin; isDraining {
+		soon := stall.To + periods.StallMin
+		isDraining := row.To <= soon || row.From <= soon && row.Waits[0].Resource == latency.OnRetry
+		if row.From >= stall.From && isDraining {
 			return true
 		}
 	}
@@ -125,7 +128,7 @@ func (r *Run) lost() []Item {
 	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, onset: lost.last.At}
 	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.first).Operation}
 	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
-	x.Writes = r.writesWhere(func(w Write) bool { return w.IsLost })
+	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })
 	return []Item{x}
 }
 
@@ -141,17 +144,21 @@ func (r *Run) oddities() (all []Item) {
 	whole := periods.Join(r.Table.Periods...)
 	add(Twice, whole.Twice, catalog.Exec, whole.FirstTwice)
 	if whole.Twice > 0 {
-		all[0].Writes = r.writesWhere(func(w Write) bool { return w.IsTwice })
+		all[0].Writes = where(r.Calls.few, func(w Write) bool { return w.IsTwice })
 	}
 	add(FailedReads, whole.FailedReads, catalog.Read, whole.FirstFailedRead)
 	add(StaleReads, r.Calls.stale.count, catalog.Read, r.Calls.stale.first)
 	if r.Calls.stale.count > 0 {
 		all[len(all)-1].To = r.Calls.stale.last.At
 	}
+	return all
+}
 
+// lags returns the times in which a follower lagged, unless there was worse then.
+func (r *Run) lags(worse []Item) (all []Item) {
 	for _, p := range r.Table.Streaks((*periods.Period).Lags, nil) {
-		isStuck := func(x Item) bool { return x.Kind == Stuck && x.From < p.To }
-		if p.Took() < periods.LagMin || slices.ContainsFunc(r.Wrong, isStuck) {
+		overlaps := func(x Item) bool { return x.From <= p.To && p.From <= x.To }
+		if p.Took() < periods.LagMin || slices.ContainsFunc(worse, overlaps) {
 			continue
 		}
 		x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, onset: p.From, weight: float64(p.Behind[0].Entries)}

@@ -1,6 +1,8 @@
 package outcome
 
 import (
+	"slices"
+
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 )
@@ -37,4 +39,17 @@ func (o *Outcome) JSON() JSON {
 		j.Items = append(j.Items, item)
 	}
 	return j
+}
+
+// WorstKind returns the kind of the first item, or "".
+func (j JSON) WorstKind() Kind {
+	if len(j.Items) == 0 {
+		return ""
+	}
+	return j.Items[0].Kind
+}
+
+// Has reports whether there is an item of a kind.
+func (j JSON) Has(kind Kind) bool {
+	return slices.ContainsFunc(j.Items, func(x ItemJSON) bool { return x.Kind == kind })
 }

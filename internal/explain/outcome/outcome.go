@@ -115,6 +115,7 @@ func Of(r Run) Outcome {
 		o.Items = append(o.Items, r.summed()...)
 	}
 	o.Items = slices.Concat(o.Items, r.lost(), r.oddities())
+	o.Items = append(o.Items, r.lags(o.Items)...)
 
 	for i := range o.Items {
 		o.Items[i].quote(&r.Table)
@@ -123,6 +124,9 @@ func Of(r Run) Outcome {
 	slices.SortStableFunc(o.Items, func(a, b Item) int { return cmp.Or(a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight)) })
 	return o
 }
+
+// Kinds returns all kinds, the worst first.
+func Kinds() []Kind { return slices.Clone(worstFirst) }
 
 func (k Kind) rank() int { return slices.Index(worstFirst, k) }
 

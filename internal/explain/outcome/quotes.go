@@ -35,10 +35,15 @@ func (x *Item) quote(t *periods.Table) {
 	}
 
 	for _, isRelevant := range [...]func(periods.Event) bool{x.isUnder, x.followsSoon} {
-		x.After = slices.DeleteFunc(slices.Clone(before), func(e periods.Event) bool { return !isRelevant(e) })
+		x.After = where(before, isRelevant)
 		if len(x.After) > 0 {
 			break
 		}
+	}
+
+	// Something can be stuck for most of a run. What happens meanwhile belongs to the other items.
+	if len(x.After) > 0 && (x.Kind == Stuck || x.Kind == Lag) {
+		x.During = nil
 	}
 }
 
@@ -62,7 +67,7 @@ func (x *Item) isUnder(e periods.Event) bool {
 	case e.Effect == periods.Edits && isAboutData:
 		return true
 	case e.Lasts:
-		return e.Until > x.onset
+		return e.Until > max(x.onset, e.At)
 	}
 	return e.At >= x.onset-recent
 }
@@ -90,9 +95,7 @@ func unquoted(events []periods.Event, items []Item) (all []Item) {
 		x.Span = latency.Span{From: first.At, To: alike[len(alike)-1].At}
 		if !isPlain(first) {
 			x.weight = 1
-			x.After = slices.DeleteFunc(slices.Clone(events), func(e periods.Event) bool {
-				return e.Position >= first.Position || !isPlain(e) || !x.isUnder(e)
-			})
+			x.After = where(events, func(e periods.Event) bool { return e.Position < first.Position && isPlain(e) && x.isUnder(e) })
 		}
 		all = append(all, x)
 	}

@@ -1,7 +1,6 @@
 package outcome
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,7 +17,7 @@ func (o *Outcome) Lines(items int) []string {
 	}
 
 	all = all[:min(len(all), items)]
-	return append(all, narrate.JoinSentences(o.Totals(), leftOut(o.Items[len(all):])))
+	return append(all, narrate.JoinSentences(o.Totals(), o.leftOut(len(all))))
 }
 
 // Texts words each item. A later one does not repeat the events that those before it have quoted.
@@ -85,29 +84,38 @@ func (c Counts) fates() string {
 
 // Usual says how long writes took, for a run without harm. It can be empty.
 func (o *Outcome) Usual() string {
-	done := slices.DeleteFunc(slices.Clone(o.Writes), func(w Write) bool { return !w.OK })
-	if len(done) == 0 {
-		return o.busiest
+	all := []string{o.busiest}
+	if done := where(o.Writes, func(w Write) bool { return w.OK }); len(done) > 0 {
+		all = append(all, names(done)+" took "+durations(done)+".")
 	}
-	return names(done) + " took " + durations(done) + "."
+	if open := where(o.Writes, func(w Write) bool { return !w.OK && w.Error == "" }); len(open) > 0 {
+		all = append(all, "The run has no answer to "+names(open)+".")
+	}
+	return narrate.JoinSentences(all...)
 }
 
-// topics has a noun for the items of each kind.
+// Topic returns a noun for the items of a kind.
+func (k Kind) Topic() string { return topics[k] }
+
 var topics = map[Kind]string{
-	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "what is stuck", Undecided: "missing events",
+	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "stuck operations", Undecided: "missing events",
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
-	StaleReads: "stale reads", Lag: "lagging followers", Other: "other events",
+	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",
 }
 
-// leftOut says what a text has no room for.
-func leftOut(items []Item) string {
-	if len(items) == 0 {
+// leftOut names the harm after the first items.
+func (o *Outcome) leftOut(shown int) string {
+	var nouns []string
+	for _, x := range o.Items[shown:] {
+		switch {
+		case shown > 0 && x.Kind == o.Items[shown-1].Kind:
+			nouns = append(nouns, "more "+x.Kind.Topic())
+		case x.Kind != Failed && x.Kind != Lag && x.Kind != Other: // the totals and the table have these
+			nouns = append(nouns, x.Kind.Topic())
+		}
+	}
+	if len(nouns) == 0 {
 		return ""
 	}
-
-	var nouns []string
-	for i := range items {
-		nouns = append(nouns, topics[items[i].Kind])
-	}
-	return fmt.Sprintf("There is more on %s.", human.JoinAnd(slices.Compact(nouns)))
+	return "Not shown: " + human.JoinAnd(slices.Compact(nouns)) + "."
 }

@@ -101,7 +101,15 @@ func sentenceOf(alike []periods.Event) string {
 
 	text := human.Sentence("At " + moment(e.At) + ", " + clause)
 	if more := len(alike) - len(first); more > 0 {
-		text += " " + human.Thousands(more) + " more like that followed."
+		text += " The same happened " + human.Count(more, "more time") + onAny(alike) + "."
 	}
 	return text
+}
+
+// onAny qualifies a count of events that were on several nodes.
+func onAny(alike []periods.Event) string {
+	if slices.ContainsFunc(alike, func(e periods.Event) bool { return e.Node != alike[0].Node }) {
+		return ", not only to " + alike[0].Node
+	}
+	return ""
 }

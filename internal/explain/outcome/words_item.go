@@ -20,35 +20,47 @@ func (x Item) Harm() string { return human.Sentence(human.Clean(x.harm())) }
 // Text says all about an item in sentences, and begins like Harm.
 func (x Item) Text() string { return x.text(new(told)) }
 
-// text leaves out the events that are told already, and adds its own to them.
-func (x Item) text(earlier *told) string {
-	// Half of a list would stand for all of it.
-	plain := slices.DeleteFunc(slices.Clone(x.After), func(e periods.Event) bool { return !isPlain(e) })
-	after := ""
-	if len(earlier.without(plain)) > 0 {
-		after = nounsOf(plain)
-	}
-	earlier.add(plain...)
-
-	sentences := []string{x.opening(after)}
-	if x.Kind != Other {
-		sentences = append(sentences, sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)...)
-	}
-	sentences = append(sentences, x.details()...)
-	return human.Clean(narrate.JoinSentences(append(sentences, x.Remarks...)...))
+// Context returns the sentences that follow Harm, for a view that shows that as a title. It can be empty.
+func (x Item) Context() string {
+	var earlier told
+	after := x.after(&earlier)
+	return human.Clean(narrate.JoinSentences(x.cameAfter(after), x.rest(&earlier)))
 }
 
-// opening returns the harm, with the nouns of what came before it.
-func (x Item) opening(after string) string {
-	switch {
-	case after == "":
-		return x.Harm()
-	case x.Kind == Stuck:
-		return x.Harm() + " That began after " + after + "."
-	case x.Finding != "" || x.Kind == Other:
-		return x.Harm() + " That came after " + after + "."
+// text leaves out the events that are told already, and adds its own to them.
+func (x Item) text(earlier *told) string {
+	after := x.after(earlier)
+	opening := narrate.JoinSentences(x.Harm(), x.cameAfter(after))
+	if isOneClause := x.Finding == "" && x.Kind != Other; isOneClause && after != "" {
+		opening = x.harm() + ", after " + after + "."
 	}
-	return x.harm() + ", after " + after + "."
+	return human.Clean(narrate.JoinSentences(opening, x.rest(earlier)))
+}
+
+// after lists the plain events before an item, unless all are told. Half of that list would seem to be all of it.
+func (x Item) after(earlier *told) string {
+	plain := where(x.After, isPlain)
+	if len(earlier.without(plain)) == 0 {
+		return ""
+	}
+	earlier.add(plain...)
+	return nounsOf(plain)
+}
+
+func (x Item) cameAfter(nouns string) string {
+	if x.Kind == Stuck || x.Kind == Stall {
+		return narrate.Around("That began after ", nouns, ".")
+	}
+	return narrate.Around("That came after ", nouns, ".")
+}
+
+// rest returns the sentences on the other events, and on the writes.
+func (x Item) rest(earlier *told) string {
+	var events []string
+	if x.Kind != Other {
+		events = sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)
+	}
+	return narrate.JoinSentences(slices.Concat(events, x.details(), x.Remarks)...)
 }
 
 func (x Item) harm() string {
@@ -74,7 +86,7 @@ func (x Item) harm() string {
 	case StaleReads:
 		return human.Count(x.Count, "stale read") + " returned old data " + when(x.Span)
 	case Lag:
-		return x.Period.LagClause() + " " + when(x.Span)
+		return human.Capital(when(x.Span)) + ", " + x.Period.LagClause()
 	case Other:
 		return sentenceOf(x.During)
 	}

@@ -65,10 +65,10 @@ func (w Write) mainCause() (_ latency.Cause, ok bool) {
 
 // faredLike reports whether one sentence is true of two writes.
 func (w Write) faredLike(earlier Write) bool {
-	const close = 100e6
+	const together = 100e6
 	own, _ := w.mainCause()
 	other, _ := earlier.mainCause()
-	return w.From <= earlier.To+close && w.Error == earlier.Error && w.Fate == earlier.Fate && (own == other || !w.OK)
+	return w.From <= earlier.To+together && w.Error == earlier.Error && w.Fate == earlier.Fate && (own == other || !w.OK)
 }
 
 // named returns the failed and the slow ones of a handful of writes.
@@ -99,7 +99,7 @@ func (r *Run) named() (all []Item) {
 	return all
 }
 
-// writesWhere returns those of a handful of writes that pass a test.
-func (r *Run) writesWhere(test func(Write) bool) []Write {
-	return slices.DeleteFunc(slices.Clone(r.Calls.few), func(w Write) bool { return !test(w) })
+// where returns the values that pass a test, in a new slice.
+func where[T any](all []T, test func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !test(x) })
 }

@@ -12,7 +12,7 @@
 //  1. A cell only speaks of its row's time. Answers count where they were given, and waiting time is split at the borders.
 //  2. Events are observed. An answer is not an outcome: a transfer has happened if its target leads.
 //  3. Where the borders lie is a heuristic, see borders.go. A bad border makes a row less useful, but never false.
-//  4. The headline restates the worst rows, and has no fact of its own. Order in time is not a cause.
+//  4. A table has no headline. Package outcome says what happened, from all rows and the [Episodes].
 //  5. Health and a follower's lag are figures. Only the waits say whether writes waited for a follower.
 //
 // # Data flow

@@ -10,7 +10,7 @@ import (
 // Episodes are the bad times of a run. They come from its shortest periods, so they do not depend on the rows of any table.
 type Episodes struct {
 	// In a stall, clients tried to write and no write succeeded. Its span and its Leaderless are exact. Its other figures
-	// lack the parts of a slice at both ends.
+	// lack the parts of a slice at both ends. FirstOK is the success that has ended it, if any.
 	Stalls []Period
 
 	// Each of these reaches from one failed write to the last one before a pause. Together, they have all failed writes.
@@ -89,13 +89,18 @@ func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
 	}
 	if r.end < len(parts) && parts[r.end].OK > 0 {
 		stall.To = parts[r.end].FirstOK.At
+		stall.FirstOK = parts[r.end].FirstOK
 		stall.Slowest.keepSlowest(parts[r.end].Slowest)
 	}
 
-	// The time from the last success to a fault right after it is only the usual gap between two writes.
+	// The time between a fault and the write before or after it is only the usual gap between two writes.
 	const usualGap sm.Time = 250e6
-	isRightAfter := func(e Event) bool { return e.Disturbs() && e.At >= stall.From && e.At <= stall.From+usualGap }
-	if i := slices.IndexFunc(log.Events, isRightAfter); i >= 0 {
+	earliest := stall.From - usualGap
+	for i := r.first - 1; i >= 0 && parts[i].To >= earliest; i-- {
+		earliest = max(earliest, parts[i].LastOK.At)
+	}
+	isAtStart := func(e Event) bool { return e.Disturbs() && e.At >= earliest && e.At <= stall.From+usualGap }
+	if i := slices.IndexFunc(log.Events, isAtStart); i >= 0 {
 		stall.From = log.Events[i].At
 	}
 	stall.Leaderless = log.leaderless(stall.Span)

@@ -33,7 +33,7 @@ func (e Event) Disturbs() bool {
 func commandEvent(t *replay.Timeline, position uint32, rules []uint32) Event {
 	raw := t.Event(int(position))
 	c := recorded.At(t, int(position))
-	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: c.Done()}
+	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(detached(raw.Text))}
 	if i, isRule := slices.BinarySearch(rules, position); isRule {
 		e.rule = i + 1
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
 )
 
@@ -14,10 +15,11 @@ type Line struct {
 	Period *Period
 	Events []Event
 	More   int // events from here up to the next period that have no room
+	Faults int // those of them that are faults
 }
 
 // Lines returns the periods that are not idle, with the events between them. Events that lie within a period follow it.
-// Between two periods, there are at most some lines of events. It keeps those that matter most.
+// Between two periods, there are at most some lines of events. It keeps those that matter most, and faults first.
 func (t *Table) Lines(between int) (all []Line) {
 	rest := t.Events
 	until := func(end sm.Time) {
@@ -25,7 +27,7 @@ func (t *Table) Lines(between int) (all []Line) {
 		if n < 0 {
 			n = len(rest)
 		}
-		all = append(all, eventLines(rest[:n], between, end)...)
+		all = append(all, t.eventLines(rest[:n], between, end)...)
 		rest = rest[n:]
 	}
 
@@ -40,11 +42,11 @@ func (t *Table) Lines(between int) (all []Line) {
 }
 
 // worstFirst is the order in which events keep their place.
-var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
+var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Failure, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
 
 // eventLines puts events into at most some lines. Those of the same millisecond share one.
-// Those at the border with the next period keep their place first, because they usually explain it.
-func eventLines(events []Event, most int, border sm.Time) (all []Line) {
+// Faults keep their place first, because the rest follows from them. Next come the events at the border with the next period.
+func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line) {
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
@@ -54,11 +56,18 @@ func eventLines(events []Event, most int, border sm.Time) (all []Line) {
 			all = append(all, Line{Events: []Event{e}})
 		}
 	}
+	most = max(1, most)
+	if t.KeepsFaults {
+		most = max(most, len(slices.DeleteFunc(slices.Clone(all), func(l Line) bool { return l.faults() == 0 })))
+	}
 	if len(all) <= most {
 		return all
 	}
 
 	rank := func(l Line) int {
+		if l.faults() > 0 {
+			return -1
+		}
 		if Seconds(l.At()) == Seconds(border) && !l.has(Violation) && !l.has(Restore) {
 			return slices.Index(worstFirst, Deadlock)
 		}
@@ -66,14 +75,22 @@ func eventLines(events []Event, most int, border sm.Time) (all []Line) {
 		return slices.Index(worstFirst, worst.Kind)
 	}
 	slices.SortStableFunc(all, func(a, b Line) int { return rank(a) - rank(b) })
-	more := 0
-	for _, l := range all[max(1, most):] {
-		more += len(l.Events)
+	kept, hidden := all[:most], all[most:]
+	slices.SortStableFunc(kept, func(a, b Line) int { return cmp.Compare(a.Events[0].Position, b.Events[0].Position) })
+	for _, l := range hidden {
+		kept[most-1].More += len(l.Events)
+		kept[most-1].Faults += l.faults()
 	}
-	all = all[:max(1, most)]
-	slices.SortStableFunc(all, func(a, b Line) int { return cmp.Compare(a.At(), b.At()) })
-	all[len(all)-1].More = more
-	return all
+	return kept
+}
+
+func (l Line) faults() (n int) {
+	for _, e := range l.Events {
+		if e.IsFault() {
+			n++
+		}
+	}
+	return n
 }
 
 // At returns the time of a line of events.
@@ -92,11 +109,15 @@ func (l Line) Text() string {
 	for _, e := range l.Events {
 		all = append(all, e.String())
 	}
-	text := strings.Join(all, "; ")
-	if l.More > 0 {
-		text += " (+" + human.Count(l.More, "other event") + ")"
+
+	var hidden []string
+	if l.Faults > 0 {
+		hidden = append(hidden, "+"+human.Count(l.Faults, "fault"))
 	}
-	return text
+	if l.More > l.Faults {
+		hidden = append(hidden, "+"+human.Count(l.More-l.Faults, "other event"))
+	}
+	return strings.Join(all, "; ") + narrate.Around(" (", strings.Join(hidden, ", "), ")")
 }
 
 // Column is a column of the table.
@@ -122,8 +143,10 @@ func (t *Table) Columns() []Column {
 	if has(func(p *Period) bool { return p.Reads+p.FailedReads > 0 }) {
 		all = append(all, Column{Header: "reads", Of: func(c Cells) string { return c.Reads }})
 	}
-	all = append(all, Column{Header: "median", Of: func(c Cells) string { return c.Median }})
-	all = append(all, Column{Header: "in flight", Of: func(c Cells) string { return c.InFlight }})
+	if !t.hasFew {
+		all = append(all, Column{Header: "median", Of: func(c Cells) string { return c.Median }})
+		all = append(all, Column{Header: "in flight", Of: func(c Cells) string { return c.InFlight }})
+	}
 	if has(func(p *Period) bool { return !p.IsIdle() && p.Lags() }) {
 		all = append(all, Column{Header: "behind", Of: func(c Cells) string { return c.Behind }})
 	}
@@ -133,48 +156,6 @@ func (t *Table) Columns() []Column {
 		remarks.Header = "writes waited for"
 	}
 	return append(all, remarks)
-}
-
-// Text returns the table as plain text, with at most some lines of events between two periods. It is empty if it has no line.
-func (t *Table) Text(between int) string {
-	lines, columns := t.Lines(between), t.Columns()
-	if len(lines) == 0 {
-		return ""
-	}
-
-	var grid human.Table
-	var header []string
-	for _, c := range columns {
-		header = append(header, c.Header)
-		grid.Right = append(grid.Right, !c.IsText)
-	}
-	width := len(header[0])
-	for _, l := range lines {
-		if l.Period != nil {
-			width = max(width, len([]rune(t.CellsOf(l.Period).When)))
-		} else {
-			width = max(width, len(l.When()))
-		}
-	}
-	header[0] = strings.Repeat(" ", width-len(header[0])) + header[0]
-	if !slices.ContainsFunc(lines, func(l Line) bool { return l.Period != nil }) {
-		header = header[:1]
-	}
-
-	grid.Add(header...)
-	for _, l := range lines {
-		if l.Period == nil {
-			grid.AddLine(strings.Repeat(" ", width-len(l.When())) + l.When() + "  " + l.Text())
-			continue
-		}
-		cells := t.CellsOf(l.Period)
-		var row []string
-		for _, c := range columns {
-			row = append(row, c.Of(cells))
-		}
-		grid.Add(row...)
-	}
-	return grid.String()
 }
 
 // Notes returns sentences on what the table leaves to the reader.

@@ -14,8 +14,14 @@ type Table struct {
 	Events  []Event  // in order, also those before the first period and after the last
 	Origin
 
-	usual sm.Time // see usualTime
+	KeepsFaults bool // Lines has every fault, however many lines that takes
+
+	usual  sm.Time // see usualTime
+	hasFew bool    // at most a Handful of writes
 }
+
+// Handful is up to how many writes have no use for medians and percentages.
+const Handful = 8
 
 // Table divides a span into at most some periods, and idle ones. The span must not begin within a slice that has anything before it, and
 // the sheet must have nothing after it. So it can begin at the start of Active, at the log's Since, or at a multiple of Step.
@@ -29,6 +35,12 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 	parts := s.Parts(log, span)
 	parts[len(parts)-1].Open = s.Open
 	t.usual = t.usualTime(parts)
+	writes := s.Open
+	for i := range parts {
+		writes += parts[i].OK + parts[i].Failed
+	}
+	t.hasFew = writes <= Handful
+
 	for _, r := range t.divide(parts, periods) {
 		for _, row := range withoutSilence(parts[r.first:r.end]) {
 			p := Join(row...)

@@ -89,7 +89,7 @@ func (t *Table) CellsOf(p *Period) Cells {
 	}
 
 	if p.Slow && t.HasCauses {
-		c.Waits = sharesText(p, " ", " %", ", ")
+		c.Waits = t.waitsText(p)
 	}
 	switch {
 	case p.Leaderless < briefest:
@@ -118,6 +118,18 @@ func behindText(all []Lag) string {
 		text += ", " + all[1].Node + " " + human.Thousands(all[1].Entries)
 	}
 	return human.Clean(text)
+}
+
+func (t *Table) waitsText(p *Period) string {
+	if !t.hasFew {
+		return sharesText(p, " ", " %", ", ")
+	}
+
+	var names []string
+	for _, s := range p.Shares() {
+		names = append(names, s.Name())
+	}
+	return strings.Join(names, ", ")
 }
 
 // SharesText lists the Shares for a sentence: "n1's disk (80 %) and a leader (20 %)".

@@ -36,7 +36,7 @@ type Source struct {
 	Near   replay.View // see Near
 }
 
-// Page returns a page about a machine: what became of it and why, what kind of run it is from, where the time went,
+// Page returns the outcome of a run, and a page about one machine: what became of it and why, what kind of run it is from, where the time went,
 // what happened, and how to get the same run.
 func Page(v replay.View, m *replay.Machine, src Source) string {
 	if src.Survey == nil {
@@ -46,6 +46,9 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	near := cmp.Or(src.Near, v)
 	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
+	run := &src.Survey.run
+	writeOutcome(&b, &run.Outcome)
+
 	h, why := narrate.Describe(near, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
@@ -53,15 +56,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	if _, first, _ := subjects(near, m); first < keyframe.First(near.Timeline()) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
-	run := &src.Survey.run
 	brokenRules(&b, run, src.Versions[source.RaftModule])
-	for _, f := range run.Findings.Of(health.WrongData) {
-		paragraph(&b, prose(f.Text))
-	}
-	for _, f := range run.Findings.Of(health.Undecided) {
-		paragraph(&b, prose(f.Text))
-	}
-	list(&b, "Stuck at "+human.Roughly(run.At), run.Findings.Of(health.Stuck, health.Overdue).Texts())
 	meanwhile(&b, near, m, run)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
@@ -75,17 +70,13 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	return b.String()
 }
 
-// listNotes writes the user's notes. It escapes them word by word, because prose would cut a long one.
+// listNotes writes the user's notes.
 func listNotes(b *strings.Builder, v replay.View, all notes.List) {
 	if len(all) > 0 {
 		b.WriteString("\n**Notes:**\n\n")
 	}
 	for _, n := range all {
-		b.WriteString("- " + n.Clock(v.Timeline()) + ":")
-		for word := range strings.FieldsSeq(n.Text) {
-			b.WriteString(" " + prose(word))
-		}
-		b.WriteString("\n")
+		b.WriteString("- " + n.Clock(v.Timeline()) + ":" + wordByWord(n.Text) + "\n")
 	}
 }
 
@@ -218,9 +209,6 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 	}
 	if n := len(all) - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)
-	}
-	for _, line := range knownbugs.Summary(run.Bugs) {
-		paragraph(b, prose(human.Sentence(line)))
 	}
 	if knownbugs.SuspectsCopy(raft, run.Bugs) {
 		paragraph(b, knownbugs.Advice(raft))

@@ -3,12 +3,12 @@ package report
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -59,26 +59,21 @@ func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, run *health
 		text := table.Text(between)
 		fmt.Fprintf(b, "\n**%s:**\n\n%stext\n%s%[2]s\n", title, fenceFor(text, 3), text)
 	}
-	if lacksTheWorst(&table, &whole) {
-		paragraph(b, "`raftscope slow` says what happened at other times of this run.")
-	}
 }
 
-// lacksTheWorst reports whether a part of a table leaves out something that the headline of the whole has.
-func lacksTheWorst(part, whole *periods.Table) bool {
-	if restore, ok := whole.Undoing(); ok && !slices.ContainsFunc(part.Events, func(e periods.Event) bool { return e.At == restore.At }) {
-		return true
+// writeOutcome writes what happened in the whole run.
+func writeOutcome(b *strings.Builder, o *outcome.Outcome) {
+	const itemsMax = 4
+	for _, line := range o.Lines(itemsMax) {
+		b.WriteString("-" + wordByWord(line) + "\n")
 	}
-	return slices.ContainsFunc(whole.Worst(), func(worst *periods.Period) bool {
-		return !slices.ContainsFunc(part.Periods, func(p periods.Period) bool { return p.Span == worst.Span })
-	})
+	b.WriteString("\n")
 }
 
-func list(b *strings.Builder, title string, lines []string) {
-	if len(lines) > 0 {
-		fmt.Fprintf(b, "\n**%s:**\n\n", title)
+// wordByWord escapes a text that prose would cut. Each word gets a space before it.
+func wordByWord(text string) (escaped string) {
+	for word := range strings.FieldsSeq(text) {
+		escaped += " " + prose(word)
 	}
-	for _, line := range lines {
-		fmt.Fprintf(b, "- %s\n", prose(line))
-	}
+	return escaped
 }

@@ -81,7 +81,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		}
 		d.figures[s] = health.FiguresOf(r.View, tally)
 		d.figures[s].Seed = facts.OptionsOf(r.View).Seed
-		d.summaries[s] = summaryOf(r.View, tally)
+		d.summaries[s] = summaryOf(tally)
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/outcome"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -30,6 +31,7 @@ type RunJSON struct {
 	Name    string            `json:"name"`
 	Events  int               `json:"events"`
 	Last    sm.Time           `json:"last"`
+	Outcome outcome.JSON      `json:"outcome"`
 	Options []string          `json:"options,omitempty"` // of its cluster, if the other run has other values
 	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
 	Event   *replay.EventJSON `json:"event,omitempty"`   // the first that differs and is no command
@@ -70,6 +72,7 @@ func (d *Diff) runJSON(s int) RunJSON {
 	r := d.runs[s]
 	return RunJSON{
 		Name: r.Name, Events: r.View.Events(), Last: r.View.Now(), Options: optionsOf(d.runs)[s], Command: d.sides[s].command, Event: d.sides[s].event,
+		Outcome: d.summaries[s].outcome,
 	}
 }
 

@@ -9,32 +9,36 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // summary is what a diff keeps of a run's survey, besides its figures.
 type summary struct {
-	wrong []string       // violations, known bugs, wrong data, what is stuck, and the worst periods
-	table string         // its periods, if they show trouble
-	waits []latency.Wait // of an average write
+	lines   []string // of its outcome
+	outcome outcome.JSON
+	table   string         // its periods, if they show trouble
+	waits   []latency.Wait // of an average write
 }
 
 // tableLines is how long the table of each run can be.
 const tableLines = 8
 
-func summaryOf(v replay.View, s *health.Survey) summary {
-	x := summary{wrong: s.Findings.Texts(), waits: s.Writes.Waits}
-	for _, down := range s.Incidents.Of(health.Down) {
-		if down.Open && catalog.ParseCrash(down.Downtime.Reason).IsPanic() { // no command in the diff shows that
-			x.wrong = append(x.wrong, narrate.Sentence(v, health.TextOf(v, down).String()))
-		}
+// itemsMax is how many items of each outcome a diff has.
+const itemsMax = 2
+
+func summaryOf(s *health.Survey) summary {
+	x := summary{outcome: s.Outcome.JSON(), waits: s.Writes.Waits}
+	if s.Outcome.Counts.All()+len(s.Outcome.Items) > 0 {
+		x.lines = s.Outcome.Lines(itemsMax)
 	}
-	if table, between := s.Fitted(tableLines); table.HasTrouble() {
-		x.wrong = append(x.wrong, table.Headline()...)
+	if len(s.Outcome.Items) == 0 && x.lines != nil { // the grid has the figures
+		x.lines = []string{s.Outcome.Totals()}
+	}
+
+	if s.Outcome.Has(outcome.Lost, outcome.Stall, outcome.Failed, outcome.Slow) {
+		table, between := s.Fitted(tableLines)
 		x.table = table.Text(between)
 	}
 	return x
@@ -157,26 +161,24 @@ func (d *Diff) growthSentence() string {
 	return fmt.Sprintf("%s What grew most is %s, by %s.", text, human.Clean(most.Name()), human.Duration(most.Took))
 }
 
-// troubles says what went wrong in only one of the runs, and then what did in both.
-func (d *Diff) troubles(width int) (text string) {
-	var own [2][]string
-	for s, x := range d.summaries {
-		own[s] = slices.Clone(x.wrong)
-	}
-	both := slices.DeleteFunc(slices.Clone(own[0]), func(line string) bool { return !slices.Contains(own[1], line) })
-	section := func(where string, lines []string) {
-		if len(lines) > 0 {
-			text += human.Indent("", "In "+where+":", width)
+// outcomes says what happened in each run, the worse one first.
+func (d *Diff) outcomes(width int) string {
+	section := func(name string, x summary) string {
+		if len(x.lines) == 0 {
+			return ""
 		}
-		for _, line := range lines {
-			text += human.Hang("- ", line, width)
-		}
+		return human.Indent("", "In "+name+": "+strings.Join(x.lines, " "), width)
 	}
-	for s, r := range d.runs {
-		section(r.Name, slices.DeleteFunc(own[s], func(line string) bool { return slices.Contains(both, line) }))
+	a, b := d.summaries[0], d.summaries[1]
+	if slices.Equal(a.lines, b.lines) {
+		return section("both runs", a)
 	}
-	section("both runs", both)
-	return text
+
+	worstFirst := append(outcome.Kinds(), "")
+	if slices.Index(worstFirst, b.outcome.WorstKind()) < slices.Index(worstFirst, a.outcome.WorstKind()) {
+		return section(d.runs[1].Name, b) + section(d.runs[0].Name, a)
+	}
+	return section(d.runs[0].Name, a) + section(d.runs[1].Name, b)
 }
 
 // overview returns the paragraphs on how the writes fared.
@@ -197,7 +199,7 @@ func (d *Diff) overview(width int) (paragraphs []string) {
 	return append(paragraphs, d.periods(width)...)
 }
 
-// periods returns the table of each run that had trouble, if it fits. The troubles have its worst rows anyway.
+// periods returns the table of each run that had trouble, if it fits. Its outcome has the worst anyway.
 func (d *Diff) periods(width int) (paragraphs []string) {
 	if !d.isAboutLoad() { // a few writes have their own rows
 		return nil

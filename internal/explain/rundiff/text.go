@@ -18,11 +18,11 @@ import (
 // a few pages. If it leaves some out, it ends with the sentence seeAll.
 func (d *Diff) Text(width int, seeAll string) string {
 	width = max(width, widthMin)
-	troubles, details := d.troubles(width), d.details(width, seeAll)
+	outcomes, details := d.outcomes(width), d.details(width, seeAll)
 	if d.Same() {
-		return details + troubles
+		return details + outcomes
 	}
-	paragraphs := slices.Concat([]string{troubles}, d.overview(width), []string{details})
+	paragraphs := slices.Concat([]string{outcomes}, d.overview(width), []string{details})
 	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
 }
 

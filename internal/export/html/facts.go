@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -57,10 +58,10 @@ func (b *builder) facts(n *run, src Source) []pair {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
 	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
-	if n.Census.Writes > 0 {
-		all = append(all, pair{"writes", human.Thousands(n.Census.Writes)})
+	if n.Outcome.Counts.All() > 0 {
+		all = append(all, pair{"writes", human.Thousands(n.Outcome.Counts.All())})
 	}
-	if reads := len(n.Census.All(catalog.Read)); reads > 0 {
+	if reads := len(b.calls(catalog.Read, func(replay.MachineView) bool { return true })); reads > 0 {
 		all = append(all, pair{"reads", human.Thousands(reads)})
 	}
 	if b.t.Dated() {

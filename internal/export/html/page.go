@@ -99,7 +99,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		c.Notes = append(c.Notes, pair{b.moment(note.At), note.Text})
 	}
 	c.Findings = b.findings(n)
-	headline := b.headline(n, c.Findings)
+	headline := b.headline(n)
 	c.Headline, c.Subheads = headline[0], headline[1:]
 	c.Periods = periodTableOf(n)
 	c.Rules = b.rules()

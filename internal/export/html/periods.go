@@ -54,10 +54,7 @@ func periodTableOf(n *run) *periodTable {
 		t.Rows = append(t.Rows, row)
 	}
 
-	if totals := n.Totals(); totals != "" {
-		t.Notes = []string{clean(totals)}
-	}
-	t.Notes = append(t.Notes, cleanAll(n.table.Notes())...)
+	t.Notes = cleanAll(n.table.Notes())
 	return t
 }
 

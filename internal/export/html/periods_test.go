@@ -43,8 +43,8 @@ func TestTableIsThatOfTheSurvey(t *testing.T) {
 	if got := rowsOf(page); len(got) < 5 || !slices.Equal(got, want) {
 		t.Errorf("got the rows\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	if got := append([]string{p.content.Headline}, p.content.Subheads...); !slices.Equal(got, table.Headline()) {
-		t.Errorf("the headline is %q, want %q", got, table.Headline())
+	if got, want := p.content.Headline, survey.Outcome.Headline(); got != want {
+		t.Errorf("the headline is %q, want %q", got, want)
 	}
 
 	lanes := p.content.Overview.Lanes

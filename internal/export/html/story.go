@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -70,7 +69,7 @@ type weighed struct {
 }
 
 func (b *builder) story(n *run) (s story) {
-	events, repeats := b.withoutRepeats(b.storyEvents(n))
+	events, repeats := b.withoutRepeats(b.storyEvents())
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
 	told := make(map[narrate.InstantPart]int) // the place of its line
@@ -92,8 +91,8 @@ func (b *builder) story(n *run) (s story) {
 }
 
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
-func (b *builder) storyEvents(n *run) (all []weighed) {
-	for _, m := range slices.Concat(n.Census.Last(health.StaleReads).Machines, n.Census.Installs) {
+func (b *builder) storyEvents() (all []weighed) {
+	for _, m := range slices.Concat(b.staleReads(), b.installs()) {
 		all = append(all, weighed{facts.LastMove(b.v.Of(m)), weightTruncation, markWarning})
 	}
 	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -92,11 +91,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
 		}
-		switch lost := n.Census.Last(health.LostWrites); {
-		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
-			clause = health.TextOf(b.v, lost).Line
-			f.pick, f.pickWhy = b.pick(lost, "")
-		case reason.Cause == reasons.ForbiddenMove && f.pick != nil:
+		if reason.Cause == reasons.ForbiddenMove && f.pick != nil {
 			text = on(f.pick) + " " + reason.SpelledOut
 			if reason.Move == (reasons.Move{From: catalog.Applied, To: catalog.Truncated}) {
 				clause = "a node removed an entry that it had already applied"

@@ -122,7 +122,11 @@ func inText(t *testing.T, v replay.View, root *replay.Machine, waits []replay.Tr
 func onScreen(v replay.View, root *replay.Machine) []string {
 	s := scene(v, root)
 	s.Names = true
-	return machines(firstName, draw(tree.New(), s, 200, 200))
+	screen := draw(tree.New(), s, 200, 200)
+	if !catalog.IsCall(root.Kind().Model()) { // the lists of a disk operation follow its tree, and have their own tests
+		screen = regexp.MustCompile(`(?m)^ *wait(ing|ed) for it`).Split(screen, 2)[0]
+	}
+	return machines(firstName, screen)
 }
 
 func pageOf(t *testing.T, v replay.View) string {
