@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -151,18 +152,32 @@ func causeOf(s *Survey) Cause {
 		return Cause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
 	}
 
-	x, standsOut := s.Outcome.Worst(outcome.Lost, outcome.Stall, outcome.Failed, outcome.Slow)
-	took := x.To - x.From
-	leaderless := s.log.LeaderlessUntil(x.To) - s.log.LeaderlessUntil(x.From)
+	for _, kind := range [...]string{string(outcome.Lost), string(Failover), string(outcome.Stall), string(outcome.Slow), string(outcome.Failed)} {
+		for _, x := range s.Outcome.Items {
+			if s.causeKind(x) == kind {
+				return Cause{Kind: kind, Text: x.Text()}
+			}
+		}
+	}
+
 	switch {
-	case standsOut && leaderless > took/2:
-		return Cause{Kind: string(Failover), Text: x.Text()}
-	case standsOut:
-		return Cause{Kind: string(x.Kind), Text: x.Text()}
 	case s.Outcome.Counts.All() == 0:
 		return Cause{Kind: noWrites, Text: "The run has no writes."}
 	case s.Writes.Finished() == 0:
 		return Cause{Kind: noWrites, Text: "No write has finished."}
 	}
 	return Cause{Kind: usualWrites, Text: cmp.Or(s.Outcome.Usual(), s.Outcome.Totals())}
+}
+
+// causeKind returns the word that Cause has for an item.
+func (s *Survey) causeKind(x outcome.Item) string {
+	isAboutAnswers := x.Kind == outcome.Stall || x.Kind == outcome.Failed || x.Kind == outcome.Slow
+	end := max(x.To, x.From+1) // a refusal takes no time
+	switch {
+	case isAboutAnswers && s.log.Leaderless(latency.Span{From: x.From, To: end}) > (end-x.From)/2:
+		return string(Failover)
+	case isAboutAnswers && len(x.Writes) > 0 && end-x.From >= periods.StallMin:
+		return string(outcome.Stall)
+	}
+	return string(x.Kind)
 }

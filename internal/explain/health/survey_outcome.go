@@ -1,6 +1,9 @@
 package health
 
 import (
+	"cmp"
+	"slices"
+
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
@@ -96,12 +99,13 @@ func operationOf(v replay.View, x stuck.Item) *replay.Machine {
 	return v.Newest(catalog.Node, x.Node).Machine
 }
 
-// oldestWrite returns the oldest write without an answer, or nil.
+// oldestWrite returns the oldest write without a final answer, or nil.
 func oldestWrite(v replay.View) *replay.Machine {
-	if open := v.Unfinished(catalog.Exec); len(open) > 0 {
-		return open[0].Machine
+	open := latency.OpenCalls(v)
+	if len(open) == 0 {
+		return nil
 	}
-	return nil
+	return slices.MinFunc(open, func(a, b *replay.Machine) int { return cmp.Compare(a.ID(), b.ID()) })
 }
 
 func refOf(m *replay.Machine) cond.Ref {

@@ -98,10 +98,13 @@ func TestTable(t *testing.T) {
 func TestFitted(t *testing.T) {
 	tier.Slow(t)
 	s := surveyOf(t, load+strings.Repeat("delay append n1 by=400ms count=1; advance 1s; cut n3 for=300ms; advance 500ms; ", 12))
-	for _, lines := range []int{12, 30} {
+	for _, lines := range []int{12, 45} {
 		table, between := s.Fitted(lines)
 		if got := len(table.Lines(between)); got > lines || len(table.Periods) < lines/4 {
 			t.Errorf("%d lines and %d periods instead of %d lines:\n%s", got, len(table.Periods), lines, table.Text(between))
+		}
+		if shown := strings.Count(table.Text(between), "◆ cut") + strings.Count(table.Text(between), "◆ delay"); lines > 24 && shown != 24 {
+			t.Errorf("%d lines have %d of 24 faults", lines, shown)
 		}
 		if all := periods.Join(table.Periods...); all.OK != s.Writes.OK {
 			t.Errorf("%d lines have %d of %d writes", lines, all.OK, s.Writes.OK)

@@ -64,9 +64,9 @@ func TestNamesTheCause(t *testing.T) {
 			if len(s.Slow) != 1 || s.Slow[0].Name() != test.want || s.Slow[0].Writes < 40 || s.Slow[0].From < 1e9 {
 				t.Fatalf("got %+v, expected about 48 writes because of %s", s.Slow, test.want)
 			}
-			table := surveyOf(run.View(), 0).Table(health.PeriodsMax)
-			if worst := table.Worst(); len(worst) != 1 || worst[0].Waits[0].Name() != test.want || worst[0].From < 0.9e9 {
-				t.Errorf("expected that the worst period waits for %s:\n%s", test.want, table.Text(9))
+			o := surveyOf(run.View(), 0).Outcome
+			if all := o.Items; len(all) != 1 || all[0].Period.Waits[0].Name() != test.want || all[0].From < 0.9e9 {
+				t.Errorf("expected one slow time, which waits for %s: %q", test.want, o.Texts())
 			}
 			if before := summaryOf(run.AtTime(s.Slow[0].From)); len(before.Slow) > 0 {
 				t.Errorf("before the fault: %+v", before.Slow)

@@ -103,7 +103,7 @@ func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
 	if i := slices.IndexFunc(log.Events, isAtStart); i >= 0 {
 		stall.From = log.Events[i].At
 	}
-	stall.Leaderless = log.leaderless(stall.Span)
+	stall.Leaderless = log.Leaderless(stall.Span)
 
 	const several = 3
 	keptTrying := stall.Failed+stall.Retried >= several || stall.Waited() >= stall.Took()/2

@@ -23,8 +23,8 @@ func (l *Log) noteLeaderless(v replay.View) {
 	}
 }
 
-// leaderless returns for how much of a span no node led.
-func (l *Log) leaderless(span latency.Span) (sum sm.Time) {
+// Leaderless returns for how much of a span no node led.
+func (l *Log) Leaderless(span latency.Span) (sum sm.Time) {
 	first := sort.Search(len(l.gaps), func(i int) bool { return l.gaps[i].To > span.From })
 	for _, gap := range l.gaps[first:] {
 		if gap.From >= span.To {
@@ -40,5 +40,5 @@ func (l *Log) LeaderlessUntil(end sm.Time) sm.Time {
 	if l.leader.Node == "" {
 		return end
 	}
-	return l.leaderless(latency.Span{From: l.firstLed, To: end})
+	return l.Leaderless(latency.Span{From: l.firstLed, To: end})
 }

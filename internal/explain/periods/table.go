@@ -109,7 +109,7 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 
 		p.Counts = current.Counts
 		p.Waits = current.waitsUntil(p.To, waiting)
-		p.Leaderless = log.leaderless(p.Span)
+		p.Leaderless = log.Leaderless(p.Span)
 		waiting = carried(waiting, current.edges)
 		for _, e := range waiting {
 			p.Open += e.writes
