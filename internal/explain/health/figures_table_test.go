@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/outcome"
 	"raftscope/sm"
 )
 
@@ -38,7 +39,7 @@ func TestTableText(t *testing.T) {
 		"touching":    {health.Table{row("a", 10, 20, 30), slow()}, "All ranges overlap", "better than"},
 		"four rows":   {health.Table{slow(), row("a", 10, 11, 12), row("b", 13, 14, 15), row("c", 11, 14, 15)}, "Row 2 is better than rows 1 and 3 in p99.", ""},
 		"few runs":    {health.Table{row("a", 10, 11), slow()}, "Row 1 cannot be compared|runs", "better than|overlap"},
-		"single runs": {health.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s", "Main cause|..|better|Row"},
+		"single runs": {health.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s", "Seed|..|better|Row"},
 		"no success":  {health.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
 		"stopped": {health.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
 			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
@@ -46,8 +47,9 @@ func TestTableText(t *testing.T) {
 		"stuck and quick": {health.Table{with(row("a", 10, 11, 12), func(r *health.RunFigures) { r.Cause.Stuck = true }), slow()}, "Row 1 cannot count as better", "better than"},
 		"stuck once": {health.Table{with(slow(), func(r *health.RunFigures) {
 			r.Installs, r.Cause = 7, health.Cause{Stuck: true, Kind: "install", Text: "Again."}
+			r.Outcome = outcome.JSON{Text: "Again.", Items: []outcome.ItemJSON{{Kind: outcome.Stuck}}}
 		})},
-			"Stuck at the end in 1 of 3 runs. Seed 1: Again.|installs|0..7", "All is well"},
+			"Stuck operations in 1 of 3 runs. Seed 1: Again.|installs|0..7", "All is well"},
 		"all columns": {health.Table{with(slow(), func(r *health.RunFigures) {
 			r.Failed, r.Unanswered, r.Installs, r.Behind, r.Leaderless, r.P50, r.OK = 1e6, 1e6, 1e6, 1e6, 1e9, 1e9, 1e6
 		})}, "writes/s|behind|0..1,000,000", ""},

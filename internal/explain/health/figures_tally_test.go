@@ -35,7 +35,7 @@ func TestFailoverInOneAndManyParts(t *testing.T) {
 	if err != nil || whole.OK != s.OK || whole.Failed != s.Failed+s.Unknown || whole.Failed == 0 || whole.P50 != s.Median || whole.P99 != s.P99 || whole.Leaderless != gap {
 		t.Errorf("got %+v, %v\nslow has %+v, and %d without a leader", whole, err, s, gap)
 	}
-	if whole.Cause.Kind != string(health.Failover) || !strings.Contains(whole.Cause.Text, "while there was no leader") || whole.Behind != 0 {
+	if whole.Cause.Kind != string(health.Failover) || !strings.Contains(whole.Cause.Text, "after the crash of the leader n1") || whole.Behind != 0 {
 		t.Errorf("got %+v", whole)
 	}
 

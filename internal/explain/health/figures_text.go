@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -203,8 +202,10 @@ func (r Row) outcomes() (sentences []string) {
 		case !ok || len(sentences) == kindsMax || kind == "" && len(sentences) > 0:
 		case len(r.Runs) == 1:
 			sentences = append(sentences, worst.Outcome.Text)
+		case kind == "":
+			sentences = append(sentences, "Nothing stands out.")
 		default:
-			sentences = append(sentences, human.Capital(cmp.Or(kind.Topic(), "nothing notable"))+r.share(len(alike.Runs), worst.Seed)+worst.Outcome.Text)
+			sentences = append(sentences, human.Capital(kind.Topic())+r.share(len(alike.Runs), worst.Seed)+worst.Outcome.Text)
 		}
 	}
 	return sentences

@@ -61,7 +61,7 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 func (s *Survey) violation(v replay.View) outcome.Item {
 	first := s.Violations[0]
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
-	x.Finding = narrate.Sentence(v, narrate.Violation(first))
+	x.Finding = narrate.Sentence(v, narrate.Violation(narrate.SpelledOut(first)))
 	x.Place = s.violated
 	if x.Count > 1 {
 		x.Remarks = []string{"raftscope check has the other violations."}
