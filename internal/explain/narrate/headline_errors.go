@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -36,11 +35,7 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 		}
 		return what + human.Sentence(clipReason(told))
 	}
-	why := replay.Refusal(told)
-	if rest, ok := strings.CutPrefix(why, "it "); ok {
-		return human.Sentence(node + " " + rest)
-	}
-	return human.Sentence(human.Capital(why))
+	return human.Sentence(human.Capital(replay.Refusal(told)))
 }
 
 func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) string {
