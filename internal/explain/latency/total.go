@@ -63,15 +63,10 @@ func (t *Total) label() {
 	t.Name = first.Name()
 	t.Class = first.Class()
 
-	if slices.ContainsFunc(t.stretches[1:], func(s Stretch) bool { return s.Took > 0 && s.plainName() != t.Name }) {
+	isMixed := slices.ContainsFunc(t.stretches[1:], func(s Stretch) bool { return s.Took > 0 && s.plainName() != t.Name })
+	if isMixed {
 		t.Name = t.Cause.Name()
 		t.Class = t.Cause.Class()
-
-		// A picture or a table of stages can show one part under the same name, with less time.
-		part := t.Time(func(s Stretch) bool { return s.plainName() == t.Name })
-		if !t.isWhole(part) && !t.isWhole(t.Took-part) {
-			t.Name += " in all"
-		}
 	}
 
 	isHeld := func(s Stretch) bool { return s.Held }
@@ -81,6 +76,8 @@ func (t *Total) label() {
 		t.Class = Waiting
 	case held > 0:
 		t.Name += ", partly held"
+	case isMixed && t.Time(func(s Stretch) bool { return s.Name() == t.Name }) > 0:
+		t.Name += " in all" // a picture or a table of stages shows one part under that name, with less time
 	}
 }
 
@@ -179,17 +176,24 @@ func (t Total) Sentence() string {
 		return t.sum()
 	}
 	detail.Payload = nil // the sum has all bytes
-	return t.sum() + t.share(detail.Took) + "waiting for " + detail.Reason()
+	if t.hasOwnWork() {
+		return t.sum() + t.share(detail.Took) + "waiting for " + detail.Reason()
+	}
+	return t.sum() + t.share(detail.Took) + "for " + detail.Reason()
+}
+
+func (t Total) hasOwnWork() bool {
+	return slices.ContainsFunc(t.stretches, func(s Stretch) bool { return s.Own })
 }
 
 // sum returns the start of a Sentence with several reasons.
 func (t Total) sum() string {
-	noun := "on " + t.Cause.Name()
-	if t.Cause.Resource.isPassive() {
-		noun = t.Cause.Name()
+	text := "waited " + human.Duration(t.Took) + " for " + t.Cause.Awaited()
+	if t.hasOwnWork() {
+		text = "spent " + human.Duration(t.Took) + " on " + t.Cause.Awaited()
 	}
+	text += inParentheses(bytesOf(t.stretches, Stretch.HasReason))
 
-	text := "spent " + human.Duration(t.Took) + " " + noun + inParentheses(bytesOf(t.stretches, Stretch.HasReason))
 	if Last(t.stretches).Open {
 		return "has " + text
 	}

@@ -38,7 +38,7 @@ func SpelledOut(b rules.Violation) rules.Violation {
 func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
 	f := findingOf(v, m, path)
 	if f.Broken != nil {
-		f.Text = Violation(SpelledOut(*f.Broken))
+		f.Text, f.More = violationSeenFrom(v, SpelledOut(*f.Broken))
 	}
 	return f.cleaned()
 }

@@ -24,7 +24,7 @@ func TestCauses(t *testing.T) {
 run until leader
 write leader set warm 1 wait
 client rate=50 set=1 calls=40
-advance 2s`, 0, "for n1's main goroutine, which was writing ", "| commit waits for n1's disk |"},
+advance 2s`, 0, "for n1's main goroutine, which was writing ", "| n1's disk in all |"},
 
 		{"burst paced by CommitTimeout", `cluster seed=1
 run until leader
@@ -41,7 +41,7 @@ write n2 set a 1
 run until count append n2 DONE >= 2
 delay append n2 by=60ms count=1
 write n2 set b 2
-run until answered`, 1, "it waited 57.8 ms for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)", "See `append#"},
+run until answered`, 1, "it spent 61.5 ms on n2's disk, most of it waiting for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)", "See `append#"},
 
 		{"timeout behind a full queue", `cluster seed=1
 run until leader n2

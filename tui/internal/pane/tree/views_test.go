@@ -68,7 +68,8 @@ delay append n2 by=60ms count=1
 write n2 set b 2
 run until answered`).View()
 	root, later := v.Exec(1).Machine, v.Newest(catalog.Append, "n2")
-	const sentence = "waited 57.8 ms for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)"
+	const reason = "n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)"
+	const sentence = "waited 57.8 ms for " + reason
 
 	var text, asJSON strings.Builder
 	printed := v.Tree(root, replay.Options{Waits: latency.TreeWaits(v, root)})
@@ -86,7 +87,7 @@ run until answered`).View()
 		{"screen", draw(p, s, 130, 20), "›    ├ waits for write of the later entry 4 ◆"},
 		{"narrow screen", draw(p, s, 80, 20), "›    ├ waits for write of the later entry 4 ◆"},
 		{"narrowest screen", draw(p, s, 60, 20), "›    ├ waits for write of entry 4 ◆"},
-		{"headline", p.Headline(s).Text, sentence},
+		{"headline", p.Headline(s).Text, "spent 61.5 ms on n2's disk, most of it waiting for " + reason},
 	} {
 		if !strings.Contains(c.has, c.want) {
 			t.Errorf("the %s lacks %q:\n%.2000s", c.view, c.want, c.has)
