@@ -33,7 +33,7 @@ const (
 
 // showsTree reports whether the tree of a subject is on the screen.
 func (d *display) showsTree() bool {
-	return d.view == viewTree && d.scene.Subject != 0 && d.panes.views[viewTree] == pane.View(d.panes.tree)
+	return d.view == viewTree && !d.showsRecap() && d.scene.Subject != 0 && d.panes.views[viewTree] == pane.View(d.panes.tree)
 }
 
 // breadcrumbs returns the path to the subject. There is none for a request, or for anything else at which paths begin.
@@ -126,7 +126,7 @@ func (m *Model) openCrumb(id sm.ID) {
 func (m *Model) showLists() {
 	m.message.clear()
 	m.leaveQuestion()
-	if m.display.view != viewTree || m.scene.Subject != 0 || m.display.showsLive() {
+	if m.display.view != viewTree || m.scene.Subject != 0 || m.display.showsLive() || m.display.showsRecap() {
 		m.subjects().openLists(&m.scene, m.display.view, &m.watch)
 	}
 	m.subjects().roots = true

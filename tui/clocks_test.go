@@ -57,7 +57,7 @@ func markedRun(t *testing.T) *replay.Timeline {
 }
 
 func TestClocksScreens(t *testing.T) {
-	c := newCockpit(t, namedSource(markedRun(t), "n1.rsc +1"), 120, 36)
+	c := newCockpit(t, namedSource(markedRun(t), "n1.rsc +1"), 120, 36).keys("enter")
 	var all strings.Builder
 	for _, width := range []int{60, 80, 100, 120, 200} {
 		c.tell(tea.WindowSizeMsg{Width: width, Height: 24})
@@ -70,7 +70,8 @@ func TestClocksScreens(t *testing.T) {
 
 func TestClocksKeys(t *testing.T) {
 	c := newCockpit(t, runSource(markedRun(t)), 120, 36)
-	c.shows("4.000000 s  2026-03-01 16:39:54.000 UTC", "this is the last mark, from n1: a write took 2.1 s", "c clocks")
+	c.matches(`›.*mark from n1: a write took 2.1 s`)
+	c.keys("enter").shows("4.000000 s  2026-03-01 16:39:54.000 UTC", "c clocks")
 	c.keys("t", "16:39:52.5", "enter").shows("16:39:52.500 UTC")
 	c.keys("t", "18:00", "enter").shows("the run goes from 2026-03-01 16:39:50.000 to 2026-03-01 16:39:55.000")
 	c.keys("?").shows("the servers' files and clocks")

@@ -13,6 +13,7 @@ import (
 	"raftscope/tui/internal/pane/inspector"
 	"raftscope/tui/internal/pane/logs"
 	"raftscope/tui/internal/pane/messages"
+	"raftscope/tui/internal/pane/recap"
 	"raftscope/tui/internal/pane/times"
 	"raftscope/tui/internal/pane/tree"
 	"raftscope/tui/internal/pane/words"
@@ -70,6 +71,7 @@ type panes struct {
 	figure   *figure.View
 	voters   *election.Pane        // takes the place of the tree for an election
 	times    *times.Pane           // also if a message has its place
+	recap    *recap.Pane           // covers view 1
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
 }
@@ -83,17 +85,26 @@ func newPanes() panes {
 		tree:    t,
 		voters:  election.New(t),
 		times:   periods,
+		recap:   &recap.Pane{},
 		regions: [regionsEnd]pane.Pane{regionCluster: c, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
 		views:   [viewsEnd]pane.View{viewTree: t, viewLogs: l, viewMessages: &messages.Pane{}, viewTime: periods, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
 
-// of returns the pane in a region.
-func (p *panes) of(r region, v view) pane.Pane {
-	if r == regionSubject {
-		return p.views[v]
+// viewPane returns the pane of the view on the screen.
+func (d *display) viewPane() pane.View {
+	if d.showsRecap() {
+		return d.panes.recap
 	}
-	return p.regions[r]
+	return d.panes.views[d.view]
+}
+
+// paneIn returns the pane in a region.
+func (d *display) paneIn(r region) pane.Pane {
+	if r == regionSubject {
+		return d.viewPane()
+	}
+	return d.panes.regions[r]
 }
 
 // withoutRoles replaces the views that need to know which node leads and what is in the logs. It returns false if that has been
@@ -145,7 +156,9 @@ func (d *display) move(to *replay.Timeline) {
 func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < heightMin }
 
 // showsTimers reports whether the view has the rows of the nodes, and leaves the source.Target to them.
-func (d *display) showsTimers() bool { return d.view.hasCluster() && d.view != viewSource && !d.zoom }
+func (d *display) showsTimers() bool {
+	return d.view.hasCluster() && d.view != viewSource && !d.zoom && !d.showsRecap()
+}
 
 // picked moves the cursor to a new subject, because it shows what is selected.
 func (d *display) picked() { d.focus, d.looked = regionSubject, looked{} }
@@ -173,6 +186,9 @@ func (d *display) show(v view) {
 // moveFocus moves the cursor to the next region from top to bottom, or to the previous one if by is -1. From the subject, a
 // series of tabs begins at the top, because people look for the nodes first.
 func (d *display) moveFocus(by int, st *status) {
+	if d.showsRecap() { // it covers the other regions
+		d.subjects.closeRecap(d.scene)
+	}
 	s := d.shape(st, d.sheet(st))
 	s.explain = false
 	l, to := arrange(s), d.focus
@@ -242,7 +258,7 @@ func (d *display) selectCursor() {
 }
 
 // focused returns the pane that gets the keys.
-func (d *display) focused() pane.Pane { return d.panes.of(d.focus, d.view) }
+func (d *display) focused() pane.Pane { return d.paneIn(d.focus) }
 
 // pagesExplanation reports whether a verb scrolls the explanation next to the tree. The tree itself is
 // rarely longer than a page.
@@ -253,7 +269,7 @@ func (d *display) pagesExplanation(v keys.Verb) bool {
 
 // busyPane returns a visible pane with background work, or nil.
 func (d *display) busyPane() pane.Worker {
-	if w, ok := d.panes.views[d.view].(pane.Worker); ok && w.Busy(d.scene) {
+	if w, ok := d.viewPane().(pane.Worker); ok && w.Busy(d.scene) {
 		return w
 	}
 	return nil

@@ -25,6 +25,7 @@
 //   - The focus, the dialogs and the frame: display in display.go.
 //   - The regions that fit a size, from 60 by 16 on: arrange in layout.go.
 //   - The header and the last row: status in status.go.
+//   - The outcome on which a recording opens: recap.go.
 //   - Moving through a long run: paging in pager.go.
 //
 // Tests replace the clock of realtime.go, so read real time and start timers only through it.

@@ -24,7 +24,7 @@ func (d *display) selectionKeys(st *status) (own []hint) {
 	showsMachines := d.showsTree() || showsList || d.view == viewLogs && !d.presentsFigure()
 	isGuided := st.stage.Walk.IsLesson() || st.stage.Walk.IsPlan() || st.bug.before || st.bug.after // its keys need the row
 	hasCursor := d.focus == regionCluster || d.focus == regionSubject && showsMachines
-	if !hasCursor || isGuided || st.pace.on || d.onFiles() || d.derived() {
+	if !hasCursor || isGuided || st.pace.on || d.onFiles() || d.derived() || d.showsRecap() {
 		return nil
 	}
 

@@ -60,6 +60,8 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
 	s.files, s.live, s.presents = d.onFiles(), d.showsLive(), d.presents && !d.onFiles() && !d.derived()
 	s.voters = d.showsVoters()
+	s.recap = d.showsRecap()
+	s.zoom = s.zoom || s.recap
 	d.frame.crumbs = d.breadcrumbs().fit(s.w - 2)
 	s.crumbs = len(d.frame.crumbs) > 0
 	if s.derived = d.derived(); s.derived && !s.files {
@@ -79,7 +81,7 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 			s.headline = 0
 		}
 		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
-		if view, ok := d.panes.views[d.view].(pane.Sized); ok {
+		if view, ok := d.viewPane().(pane.Sized); ok {
 			s.good = view.GoodHeight(d.scene)
 			s.full = view.FullWidth(d.scene, s.viewHeight())
 		}
@@ -141,10 +143,10 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 	d.frame.headline.draw(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)
-		if r == regionWords {
+		if r == regionWords || d.showsRecap() {
 			at.H = max(0, at.H-len(st.message.lines(d.size)))
 		}
-		d.drawPane(&d.frame.regions[r], d.panes.of(r, d.view), at, r == d.focus && !st.stage.Answering())
+		d.drawPane(&d.frame.regions[r], d.paneIn(r), at, r == d.focus && !st.stage.Answering())
 	}
 	if d.focus == regionExplain && !st.stage.Answering() {
 		c.Rune(l.explain.X-1, l.explain.Y, theme.Strong, theme.Cursor)
@@ -182,7 +184,7 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 		at.H = top - at.Y
 		c.Sub(at).Clear()
 		if at.H >= clusterMin {
-			d.panes.of(regionCluster, d.view).Draw(c.Sub(at), d.scene, d.focus == regionCluster)
+			d.paneIn(regionCluster).Draw(c.Sub(at), d.scene, d.focus == regionCluster)
 			d.frame.regions[regionCluster].from = drawnFrom{} // clicks are about the pane's last drawing
 		}
 	}

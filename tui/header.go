@@ -217,7 +217,9 @@ func (st *status) problems() (out []string) {
 func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bool) {
 	w, _ := c.Size()
 	all := prompt.Views()
-	if d.scene.Traffic != nil {
+	if d.subjects.recap {
+		all[viewTree-1].Text = "list"
+	} else if d.scene.Traffic != nil {
 		all[viewTree-1].Text = "live"
 	} else if d.derived() {
 		all[viewTree-1].Text = "story"

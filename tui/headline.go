@@ -39,11 +39,11 @@ const heightLongHeadline = 20
 // headline returns the headline of the current view.
 func (d *display) headline(bug bugView) *headline {
 	h := &d.frame.headline
-	from := headlineFrom{d.drawnFrom(d.panes.views[d.view], d.size, false), bug.headline(d.view)}
+	from := headlineFrom{d.drawnFrom(d.viewPane(), d.size, false), bug.headline(d.view)}
 	if h.from == from {
 		return h
 	}
-	is := d.panes.views[d.view].Headline(d.scene)
+	is := d.viewPane().Headline(d.scene)
 	if from.bug != "" {
 		is = narrate.Headline{Text: from.bug, More: is.Text}
 	}
@@ -66,6 +66,10 @@ func (d *display) headline(bug bugView) *headline {
 	if d.onFiles() { // its findings can name long paths
 		rows = max(rows, d.size.H/6)
 	}
+	isOutcome := d.showsRecap() || d.view == viewTime
+	if isOutcome { // it says the same at every size
+		rows = max(rows, d.size.H/3)
+	}
 	if len(h.value) > 0 && !grid.Fits(text, room) && h.endWithValue(text, shown(is.Value), d.size.W-2, rows, d.size.H >= heightLongHeadline) {
 		room = d.size.W - 2
 	} else {
@@ -76,13 +80,13 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = liveRowsBelow(more, room, len(h.lines), d.size.H)
 	} else if len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
-	} else if more != "" && d.onFiles() { // no explanation has it
+	} else if more != "" && (d.onFiles() || isOutcome) { // no explanation has it
 		h.below = grid.Wrap(more, room, rows)
 	}
 	if line := d.stuckBehindSubject(); line != "" && d.size.H >= heightLongHeadline {
 		h.below = grid.Wrap(shown(line), room, 2)
 	}
-	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.showsLive() && is.Text != narrate.Violation(b) {
+	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.showsLive() && !isOutcome && is.Text != narrate.Violation(b) {
 		if h.valueRow+len(h.value) <= h.belowRow() {
 			room = d.size.W - 2
 		}
@@ -133,7 +137,7 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 // a call that has ended. The headline of that call would look like an all-clear.
 func (d *display) stuckBehindSubject() string {
 	v, known := d.scene.View, &d.frame.stuck
-	if d.view != viewTree || d.showsLive() || v.Events() < d.scene.End.Events() {
+	if d.view != viewTree || d.showsLive() || d.showsRecap() || v.Events() < d.scene.End.Events() {
 		return ""
 	}
 	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {

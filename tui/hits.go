@@ -52,12 +52,14 @@ type place struct {
 	roots    bool
 	selected pane.Select
 	found    replay.Filter
+	recap    bool
+	trail    []stop
 }
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
-	m.hits = &hits{began: place{m.current().Moment(), m.subjects().chosen, m.subjects().roots, s.Selection(), s.Found}}
+	m.hits = &hits{began: place{m.current().Moment(), m.subjects().chosen, m.subjects().roots, s.Selection(), s.Found, m.subjects().recap, m.subjects().trail}}
 	m.pace.on = false
 	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", a key, or a condition like node:n2`, m.aboutHits))
 }
@@ -68,6 +70,10 @@ func (m *Model) searchFor(text string) {
 	began := m.hits.began
 	m.dbg.Travel(debugger.TripTo(began.moment))
 	m.subjects().chosen, m.subjects().roots = began.chosen, began.roots
+	if began.recap {
+		m.subjects().trail = began.trail
+		m.openRecap()
+	}
 	m.look()
 	m.hits = &hits{began: began}
 	if m.paging.waits(m.neededSubject()) {

@@ -32,7 +32,10 @@ func TestJoinedScreens(t *testing.T) {
 		"catching-up": {"123", []string{"e", "e", "e", "[", "[", "[", "2"}},
 		"no-file":     {"13", []string{"3"}},
 	} {
-		c := joinedCockpit(t, screen.files).keys(screen.keys...)
+		c := joinedCockpit(t, screen.files)
+		if screen.keys != nil {
+			c.openRow("the slowest write").keys(screen.keys...)
+		}
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
 			c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 			golden.Same(t, fmt.Sprintf("testdata/screens/joined-%s-%dx%d.txt", name, size[0], size[1]), c.screen())
@@ -43,7 +46,7 @@ func TestJoinedScreens(t *testing.T) {
 
 func TestJoinedKeys(t *testing.T) {
 	c := joinedCockpit(t, "123")
-	c.shows("this is the slowest write", "consul-server-1's disk")
+	c.openRow("the slowest write").shows("write 89 took", "consul-server-1's disk")
 	c.keys("home", "}").shows("write 1 took")
 	c.keys("}", "}", "{").shows("write 2 took")
 	c.keys("e", "e").shows("consul-server-2 starts again")

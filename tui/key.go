@@ -96,6 +96,8 @@ func (m *Model) press(k *key) {
 		m.queue.later = append(m.queue.later, k)
 	case m.bugView().seeking && !k.has(looks|ends):
 	case m.message.fail(k.refusal(m.dbg)):
+	case m.display.showsRecap():
+		m.pressOnRecap(k)
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
 		m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { k.do(m) })
 	default:

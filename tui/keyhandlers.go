@@ -112,8 +112,8 @@ func writeKey(m *Model) {
 	}
 }
 
-// closeKey ends the first of these that is active: a running command, a search, a plan, a
-// zoom, a look at the past.
+// closeKey ends the first of these that is active: a running command, a search, a plan, the
+// recap, a zoom, a look at the past.
 func closeKey(m *Model) {
 	switch {
 	case m.interrupt():
@@ -123,6 +123,8 @@ func closeKey(m *Model) {
 		m.branch().leaveWalk(m.walk())
 	case m.display.focus == regionExplain:
 		m.display.inspect()
+	case m.display.showsRecap():
+		m.subjects().closeRecap(&m.scene)
 	case m.display.zoom:
 		m.display.zoom = false
 	case !m.current().IsRecording() && !m.current().Moment().End:

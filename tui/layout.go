@@ -65,6 +65,7 @@ type shape struct {
 	figure   bool // the subject is the figure, and the words are only those of the page
 	live     bool // the subject is the live view, which needs the room
 	voters   bool // the subject is the table of voters, which has the reasons itself
+	recap    bool // the subject is the list of what happened, which is about no single moment
 	files    bool // the subject is the files of servers
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
@@ -72,7 +73,7 @@ type shape struct {
 
 // explains reports whether the view has an explanation without being asked.
 func (s shape) explains() bool {
-	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live && !s.voters
+	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live && !s.voters && !s.recap
 }
 
 // hasCluster reports whether the cluster is above the view, if a page leaves room for it.

@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
-// the same however early they come.
+// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording and its
+// recap, so they do the same however early they come.
 const smallRecording = 2 << 20
 
 // load starts to read the recording.
@@ -43,7 +43,6 @@ func (m *Model) onLoaded(err error) {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
-	m.awaitsFile = false
 }
 
 // damaged returns an error with the first damage and the number of others.
@@ -69,12 +68,6 @@ func (m *Model) findOpening() {
 		if m.opening = !final; t.Moves {
 			m.dbg.Travel(t)
 			m.placed = t.To
-		}
-		if t.Pick != 0 {
-			m.display.pick(t.Pick)
-		}
-		if !m.message.bad && m.src.Notice == "" {
-			m.message.say(t.Say)
 		}
 	case !m.dbg.Reading(): // the most important finding can be the last one
 		files := d.onFiles()

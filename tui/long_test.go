@@ -411,6 +411,8 @@ func TestLongRunOfServers(t *testing.T) {
 	if !window.RunOf(long.run()).Long() {
 		t.Fatal("the run is short")
 	}
+	short.openRow("the slowest write")
+	long.openRow("the slowest write")
 	for _, key := range strings.Fields("1 { { home } } ] end [ { { home f") {
 		if short.keys(key); long.keys(key).where() != short.where() {
 			t.Fatalf("%s: %s, expected %s", key, long.where(), short.where())

@@ -106,7 +106,6 @@ var keyHints = map[string]string{
 	debugger.AtPresent:               ": s steps",
 	debugger.NodeNeverFinishes:       ". Press S to run until it changes",
 	debugger.AlreadyFinished:         ". Select another row, or press s to see what follows",
-	debugger.SlowestWrite:            ". Press 4 to see where the time of all writes went",
 	debugger.ErrDead.Error():         ". You can go back and act there, or undo with u. print log shows its last output",
 	debugger.ErrWallPast.Error():     ". Press end to return there",
 	debugger.ErrManyBranches.Error(): ". Press | to drop one",

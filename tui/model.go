@@ -102,6 +102,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	b := m.current()
 	if b.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
+		m.subjects().recap = src.opensOnRecap()
 	} else {
 		m.subjects().opened = b.Run().Events()
 	}
@@ -162,7 +163,7 @@ func (m *Model) look() {
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Touch()
 	}
-	s.Unmoved = s.Mode == pane.Replay && b.Moment() == m.placed
+	s.Unmoved = s.Mode == pane.Replay && (b.Moment() == m.placed || m.subjects().recap)
 	if now := s.End.Now(); s.Mode != pane.Replay && now != m.display.frame.now {
 		m.display.frame.now = now
 		s.Touch()

@@ -24,7 +24,10 @@ func (m *Model) onClick(at tea.Mouse) {
 	}
 	m.message.clear()
 	again := at == m.clicked.at && m.clock.Now().Sub(m.clicked.when) < doubleClick
-	m.clicked = clicked{at, m.clock.Now()}
+	if again && m.clicked.onRecap && !m.display.showsRecap() { // the first click has already opened the row
+		return
+	}
+	m.clicked = clicked{at, m.clock.Now(), m.display.showsRecap()}
 	l := &m.display.layout
 	switch {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
@@ -78,6 +81,7 @@ func (m *Model) onClick(at tea.Mouse) {
 	in := l.region(r)
 	m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
+	case m.clicked.onRecap:
 	case at.Button == tea.MouseRight && !m.display.onFiles():
 		m.press(runKey("x"))
 	case again:
@@ -87,8 +91,9 @@ func (m *Model) onClick(at tea.Mouse) {
 
 // clicked is the last click.
 type clicked struct {
-	at   tea.Mouse
-	when time.Time
+	at      tea.Mouse
+	when    time.Time
+	onRecap bool
 }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
@@ -119,7 +124,7 @@ func (m *Model) onWheel(at tea.Mouse) {
 	case d.layout.timeline.Contains(at.X, at.Y):
 		m.press(runKey(hop))
 	case inRegion && !d.tooSmall():
-		m.act(d.panes.of(r, d.view).Wheel(lines, &m.scene))
+		m.act(d.paneIn(r).Wheel(lines, &m.scene))
 	}
 }
 

@@ -95,6 +95,8 @@ func (m *Model) act(a pane.Action) {
 		m.scene.Choose(pane.Select{Machine: a.Machine})
 	case pane.GoTo:
 		m.jump(a.Events)
+	case pane.GoToRow:
+		m.goToRow(nothing)
 	case pane.GoToTime:
 		m.take(m.cursor().ToTime(a.At))
 	case pane.GoToIncident:

@@ -243,6 +243,7 @@ func (m *Model) runOrStop() {
 		m.sayBusy()
 		return
 	}
+	m.subjects().closeRecap(&m.scene)
 	m.pace.suit(m.playsLoad())
 	first := m.pace.start(b.AtPresent(), hurry{})
 	if m.stage().Task() != nil && b.AtPresent() {

@@ -25,6 +25,7 @@ func (d *display) derived() bool { return d.logged.story != nil }
 // showDerived replaces the panes that need all events of a run.
 func (d *display) showDerived() {
 	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
+	d.subjects.recap = false // the findings take its place
 	p := &d.panes
 	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = d.logged.servers, story.Band{Story: d.logged.story}, d.logged.story
 	p.views[viewMessages] = &pane.Missing{Why: "Server logs do not show the messages, only some that failed. Press 1 to see those lines."}

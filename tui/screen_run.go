@@ -29,9 +29,15 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 func (runScreen) likelyKeys(d *display, st *status) []hint {
+	if d.showsRecap() {
+		return d.recapKeys(st)
+	}
 	all := d.withVoterKeys(st.likelyKeys(), st)
 	all = d.withLiveKeys(st.bug.withKeys(all), st)
 	all = d.withPeriodKeys(d.withSourceKeys(all, st), st)
+	if !st.Cluster && !st.pace.on {
+		all = append(all, hintFor("o"))
+	}
 	return d.withFigureKeys(all)
 }
 

@@ -20,6 +20,7 @@ const trailMax = 100
 type subjects struct {
 	chosen  sm.ID // 0: the newest request
 	roots   bool  // show the list of all subjects
+	recap   bool  // it covers view 1; see recap.go
 	treeOf  sm.ID // the election whose tree the user has opened from the table of its voters
 	stall   stall
 	awaited awaited
@@ -42,6 +43,7 @@ type stop struct {
 	from              *debugger.Moment // where a visit began; nil if the clock stayed
 	treeOf            sm.ID
 	stalled           bool // the subject followed the elections of a stall
+	recap             bool
 	closesLists       bool // the way back clears watch.lists
 }
 
@@ -179,6 +181,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 
 // pick makes a machine the subject and selects it.
 func (u *subjects) pick(s *pane.Scene, id sm.ID) {
+	u.closeRecap(s)
 	u.chosen, u.roots, u.awaited = id, false, awaited{}
 	u.treeOf, u.stall.shown = 0, false
 	s.Choose(pane.Select{Machine: id})
@@ -193,7 +196,8 @@ func (u *subjects) leave(s *pane.Scene, v view) {
 	if len(u.trail) == trailMax {
 		u.trail = u.trail[1:]
 	}
-	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected, treeOf: u.treeOf, stalled: u.stall.shown})
+	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected, treeOf: u.treeOf, stalled: u.stall.shown, recap: u.recap})
+	u.coverWithRecap(s, false)
 }
 
 // openLists leaves a view for the lists of all subjects, which then take the place of the live view.
@@ -243,6 +247,7 @@ func (m *Model) openSubject(id sm.ID) {
 	}
 	opensTree := m.display.showsVoters() && s.Subject == id
 	if m.display.view == viewTree && s.Subject == id && !opensTree {
+		m.subjects().closeRecap(s)
 		return
 	}
 	m.subjects().leave(s, m.display.view)
@@ -293,6 +298,11 @@ func (m *Model) back() {
 		return
 	}
 	subjects := m.subjects()
+	if subjects.recap && m.display.view != viewTree {
+		m.display.show(viewTree)
+		return
+	}
+	subjects.coverWithRecap(&m.scene, false)
 	last := len(subjects.trail) - 1
 	if last < 0 {
 		m.watch.lists = m.display.showsLive()
@@ -308,7 +318,11 @@ func (m *Model) back() {
 		m.travelFor(*to.from, m.scene.Unmoved)
 	}
 	m.display.view, m.display.focus = to.view, regionSubject
-	if to.subject == 0 && !to.stalled {
+	if to.recap { // the user did not choose the subject behind it
+		m.display.pick(0)
+		m.look()
+		m.openRecap()
+	} else if to.subject == 0 && !to.stalled {
 		subjects.roots = true
 		m.follow()
 	} else {

@@ -74,22 +74,22 @@ func TestSlowWriteOfRecording(t *testing.T) {
 	run := s.Timeline()
 	c := newCockpit(t, runSource(run), 120, 36)
 	opened := c.at().Events()
-	c.keys("4").shows("3 writes in the recording", "enter list writes")
+	c.keys("4").shows("3 writes: ", "the whole recording", "enter list writes")
 	c.keys("enter").shows("›set b 2", "backspace periods")
 	c.keys("enter").shows("set b 2 took ")
 	c.keys("backspace").shows("›set b 2", "backspace periods")
-	c.keys("backspace").shows("3 writes in the recording", "enter list writes")
+	c.keys("backspace").shows("3 writes: ", "the whole recording", "enter list writes")
 	c.keys("G", "k", "k").shows("›set b 2")
 	c.keys("enter").shows("set b 2 took ")
 	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.at().Events() != ended {
 		t.Errorf("the clock is after %d events, and the write ended after %d", c.at().Events(), ended)
 	}
-	c.keys("backspace").shows("3 writes in the recording", "›set b 2")
+	c.keys("backspace").shows("3 writes: ", "the whole recording", "›set b 2")
 	if now := c.at().Events(); now != opened {
 		t.Errorf("backspace leads to event %d, want %d", now, opened)
 	}
-	c.keys("enter", "4").shows("3 writes in the recording")
-	c.keys("[").shows("2 writes  1 ok, 1 pending")
+	c.keys("enter", "4").shows("3 writes: ", "the whole recording")
+	c.keys("[").shows("2 writes: 1 ok, 1 pending")
 	c.keys("home").shows("No write has finished yet.", "Press end to cover the whole run.")
-	c.keys("end", "enter", "backspace").shows("3 writes  all ok")
+	c.keys("end", "enter", "backspace").shows("3 writes: all ok")
 }

@@ -52,8 +52,7 @@ func idOf(m replay.MachineView) sm.ID {
 // placeVoters gives the table of voters the place of the tree, or takes it back.
 func (d *display) placeVoters() {
 	s, u := d.scene, d.subjects
-	isOpening := s.View.Timeline() == nil // a recording can pick its first subject before it has a moment
-	if isOpening || d.derived() || s.Traffic != nil {
+	if d.derived() || s.Traffic != nil {
 		return
 	}
 	var is pane.View = d.panes.tree
@@ -69,7 +68,7 @@ func (d *display) placeVoters() {
 
 // showsVoters reports whether the table of voters is on the screen.
 func (d *display) showsVoters() bool {
-	return d.view == viewTree && d.panes.views[viewTree] == pane.View(d.panes.voters)
+	return d.view == viewTree && !d.showsRecap() && d.panes.views[viewTree] == pane.View(d.panes.voters)
 }
 
 // withVoterKeys adds the keys that lead from the table of voters to the tree, and back.

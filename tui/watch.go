@@ -52,7 +52,9 @@ func (w *watch) movePane(to *replay.Timeline) {
 }
 
 // showsLive reports whether the live view is on the screen.
-func (d *display) showsLive() bool { return d.view == viewTree && d.scene.Traffic != nil }
+func (d *display) showsLive() bool {
+	return d.view == viewTree && !d.showsRecap() && d.scene.Traffic != nil
+}
 
 // follow decides whether view 1 is the live view, and keeps its figures up to date. If it is, there is no subject. runs means that
 // time passes, and races that it passes too fast for words.
@@ -185,5 +187,5 @@ func (w *watch) isNext(d *display) bool {
 		return d.scene.Loaded
 	}
 	to := trail[len(trail)-1]
-	return to.view == viewTree && to.subject == 0 && (!w.lists || to.closesLists) && d.scene.Loaded
+	return to.view == viewTree && !to.recap && to.subject == 0 && (!w.lists || to.closesLists) && d.scene.Loaded
 }

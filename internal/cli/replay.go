@@ -32,8 +32,8 @@ func newReplay(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "replay [flags] FILE...",
 		Short: "Open a recording in the cockpit",
-		Long: "Open a recording in the cockpit, where you can go to any moment of it. If\n" +
-			"you write or cause a fault there, a simulated run continues live from that moment.\n\n" +
+		Long: "Open a recording in the cockpit, on a list of what happened. You can go to any moment.\n" +
+			"If you write or cause a fault there, a simulated run continues live from that moment.\n\n" +
 			filesHelp + "\n\n" +
 			"With --follow, the cockpit shows new events while another process records them.",
 		Example: "  raftscope run --record run.rsc FILE\n" +

@@ -62,7 +62,6 @@ const (
 	AtPresent         = "this is the present"
 	NodeNeverFinishes = "a node does not finish"
 	AlreadyFinished   = "this has already finished"
-	SlowestWrite      = "this is the slowest write"
 )
 
 // MomentAfter returns the moment after a number of events. After the last event, it is the end, and follows new events. While a

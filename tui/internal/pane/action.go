@@ -36,6 +36,9 @@ type (
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
 
+	// GoToRow moves to the selected row of the list of what happened, and remembers the way back.
+	GoToRow struct{}
+
 	// GoToTime moves to a time.
 	GoToTime struct{ At sm.Time }
 
@@ -80,6 +83,7 @@ func (Visit) action()        {}
 func (ListFailed) action()   {}
 func (Blame) action()        {}
 func (GoTo) action()         {}
+func (GoToRow) action()      {}
 func (GoToTime) action()     {}
 func (GoToIncident) action() {}
 func (Find) action()         {}

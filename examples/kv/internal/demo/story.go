@@ -108,7 +108,8 @@ func report(median time.Duration, err error) error {
 	return err
 }
 
-const keys = `The cockpit opens at the slowest write, and shows it on all three servers. Then try these keys:
+const keys = `The cockpit opens on a list of what happened. Then try these keys:
+  enter   go to the selected row, such as the slowest write. backspace returns
   e E     go to the next or the previous event that matters, such as the crash and the catch-up
   2 3     show the logs, or the messages
   end 4   show where the time of all writes went

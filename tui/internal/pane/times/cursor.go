@@ -87,8 +87,8 @@ func (p *Pane) mark() mark {
 func (p *Pane) restore(m mark) {
 	fates, writes, end := p.places()
 	switch {
-	case !p.moved && len(p.worst) > 0:
-		p.cursor = slices.Index(p.periods, p.worst[0])
+	case !p.moved && p.worst != nil:
+		p.cursor = slices.Index(p.periods, p.worst)
 	case !p.moved:
 		p.cursor = fates - 1
 	case m.isFate:

@@ -1,0 +1,196 @@
+// Package recap shows the outcome of a run, and lists what happened. A recording opens on it.
+//
+// It reads no events itself. Package times adds up the run, and makes the [Run].
+package recap
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/grammar/notes"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Pane is the list. Its cursor selects nothing in the scene, because its rows are at other moments. The zero value is ready.
+type Pane struct {
+	pane.Base
+	headline narrate.Headline
+
+	// The rows are made from these.
+	run    *Run
+	events int
+	notes  notes.List
+
+	rows   []row
+	list   pane.List
+	height int  // of the list, as last drawn
+	moved  bool // the user has chosen a row, so the cursor stays on it
+}
+
+// Show keeps the list up to date. While run is nil, the headline is pending, and only the rows that need no survey are there.
+func (p *Pane) Show(s *pane.Scene, run *Run, pending narrate.Headline) {
+	headline := pending
+	if run != nil {
+		headline = run.headline
+	}
+	if headline != p.headline {
+		p.headline = headline
+		p.Touch()
+	}
+
+	if isCurrent := p.rows != nil && run == p.run && s.End.Events() == p.events && slices.Equal(s.Notes, p.notes); isCurrent {
+		return
+	}
+	p.run = run
+	p.events = s.End.Events()
+	p.notes = slices.Clone(s.Notes)
+	p.setRows(rowsOf(run, s.End, s.Notes))
+}
+
+// leadIn is how many rows above the first selected one are in sight. They often led to it.
+const leadIn = 5
+
+func (p *Pane) setRows(all []row) {
+	was := p.selected()
+	p.rows = all
+	p.Touch()
+
+	if p.moved {
+		if i := slices.IndexFunc(all, func(r row) bool { return r.place == was.place && r.text == was.text }); i >= 0 {
+			p.list.At = i
+		}
+		p.list.At = min(p.list.At, len(all)-1)
+		return
+	}
+
+	best := 0
+	for i := range all {
+		if all[i].rank >= all[best].rank {
+			best = i
+		}
+	}
+	p.list = pane.List{At: best, Top: max(0, best-leadIn)}
+}
+
+func (p *Pane) selected() row {
+	if len(p.rows) == 0 {
+		return row{}
+	}
+	return p.rows[p.list.At]
+}
+
+// Choose returns the place of the selected row. The cursor then stays on that row when the list fills in.
+func (p *Pane) Choose() debugger.Place {
+	p.moved = true
+	return p.selected().place
+}
+
+// HasOtherItems reports whether the outcome has more items than the one in the headline.
+func (p *Pane) HasOtherItems() bool { return p.run != nil && len(p.run.outcome.Items) > 1 }
+
+// Headline implements pane.View.
+func (p *Pane) Headline(*pane.Scene) narrate.Headline { return p.headline }
+
+// Draw implements pane.Pane. Below the list is what the selected row has no room for.
+func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	const rules, detailMax = 2, 4
+	w, h := c.Size()
+	if len(p.rows) == 0 {
+		return
+	}
+	p.height = max(1, min(len(p.rows), h-rules-min(detailMax, h/4)))
+	p.list.Fit(len(p.rows), p.height)
+
+	timeEnd := 2 + len(periods.Seconds(p.rows[len(p.rows)-1].at))
+	textAt := timeEnd + 4
+	c.Fill(0, 0, w, theme.Line, theme.Shaft)
+	for i, r := range p.rows[p.list.Top:][:p.height] {
+		style := theme.Ink
+		if r.isItem() {
+			style = theme.Strong
+		}
+		c.Right(timeEnd, 1+i, theme.Soft, periods.Seconds(r.at))
+		c.Rune(timeEnd+2, 1+i, r.signStyle(), cmp.Or(r.sign, ' '))
+		c.Line(textAt, 1+i, style, s.Shown(r.text))
+	}
+	if focused {
+		pane.MarkRow(c, 1+p.list.At-p.list.Top)
+	}
+
+	y := 1 + p.height
+	c.Fill(0, y, w, theme.Line, theme.Shaft)
+	pane.DrawHidden(c, w-1, y, p.list.Top, len(p.rows)-p.list.Top-p.height)
+
+	on := p.selected()
+	saysMore := on.isItem() || !grid.Fits(s.Shown(on.text), w-textAt-1)
+	if isHeadline := on.rank == worstItem; saysMore && !isHeadline && y+1 < h {
+		c.Lines(1, y+1, theme.Ink, grid.Wrap(s.Shown(cmp.Or(on.detail, on.text)), w-2, h-y-1))
+	}
+}
+
+var ownKeys = keys.Map{Name: "what happened", Bindings: []keys.Binding{
+	{Verb: pane.Open, Keys: []string{"enter"}, Help: "go to this moment. Backspace returns to the list"},
+	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "select the next problem"},
+	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "select the previous problem"},
+}}
+
+// Keys implements pane.Pane.
+func (p *Pane) Keys() *keys.Map { return &ownKeys }
+
+// Do implements pane.Pane.
+func (p *Pane) Do(v keys.Verb, _ *pane.Scene) pane.Action {
+	switch v {
+	case pane.Open:
+		return pane.GoToRow{}
+	case pane.Unfold:
+		p.selectItem(1)
+	case pane.Fold:
+		p.selectItem(-1)
+	default:
+		p.list.Do(v, len(p.rows), p.height)
+	}
+	p.moved = true
+	p.Touch()
+	return nil
+}
+
+// selectItem moves the cursor to the nearest item in a direction, if there is one.
+func (p *Pane) selectItem(dir int) {
+	for i := p.list.At + dir; 0 <= i && i < len(p.rows); i += dir {
+		if p.rows[i].isItem() {
+			p.list.At = i
+			return
+		}
+	}
+}
+
+// Click implements pane.Pane. It opens the row at once.
+func (p *Pane) Click(_, y int, _ *pane.Scene) pane.Action {
+	at := p.list.Top + y - 1
+	if y < 1 || y > p.height || at >= len(p.rows) {
+		return nil
+	}
+	p.list.At = at
+	p.Touch()
+	return pane.GoToRow{}
+}
+
+// Wheel implements pane.Pane.
+func (p *Pane) Wheel(lines int, _ *pane.Scene) pane.Action {
+	p.list.Wheel(lines, len(p.rows), max(1, p.height))
+	p.moved = true
+	p.Touch()
+	return nil
+}
+
+// Copy implements pane.Pane.
+func (p *Pane) Copy(*pane.Scene) string {
+	on := p.selected()
+	return grid.Clean(periods.Seconds(on.at) + "  " + cmp.Or(on.detail, on.text))
+}

@@ -1,0 +1,185 @@
+package recap
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/outcome"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/grammar/notes"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// row is one thing that happened.
+type row struct {
+	at     sm.Time
+	order  int // within its instant
+	sign   rune
+	text   string
+	detail string // all about an item; empty for other rows
+	rank   rank
+	place  debugger.Place
+}
+
+// rank decides where the cursor begins: on the last row with the highest one.
+type rank int
+
+const (
+	ordinary rank = iota
+	endOfRun
+	serverMark // if a flight recorder wrote the files, the trouble is just before it
+	worstItem
+)
+
+// afterEvents is the order of a row that has only a time.
+const afterEvents = math.MaxInt
+
+func (r row) isItem() bool { return r.detail != "" }
+
+func (r row) signStyle() grid.Style {
+	switch r.sign {
+	case theme.Failed, theme.Removed:
+		return theme.Bad
+	case theme.Slow:
+		return theme.Spike
+	case theme.Done:
+		return theme.Good
+	}
+	return theme.Ink
+}
+
+// rowsOf returns at least one row, in the order of time. run is nil until it is added up.
+func rowsOf(run *Run, end replay.View, noted notes.List) (all []row) {
+	if run != nil {
+		all = slices.Concat(run.withItems(run.eventRows()), run.writeRows())
+	}
+	all = append(all, serverRows(end)...)
+	for _, n := range noted {
+		all = append(all, row{at: n.At, order: afterEvents, sign: theme.Note, text: n.Text, place: debugger.Place{Note: n, IsNote: true}})
+	}
+	slices.SortStableFunc(all, func(a, b row) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
+
+	return append(all, row{at: end.Now(), text: "the end of the run", rank: endOfRun, place: debugger.Place{IsEnd: true}})
+}
+
+var eventSigns = map[periods.Kind]rune{
+	periods.Command: theme.Fault, periods.Leader: theme.Leader, periods.StepDown: theme.Resigned, periods.Truncation: theme.Removed,
+	periods.Crash: theme.Failed, periods.Deadlock: theme.Failed, periods.Failure: theme.Failed, periods.Violation: theme.Failed,
+	periods.Unrecorded: theme.Unknown,
+}
+
+func (r *Run) eventRows() (all []row) {
+	for _, e := range r.events {
+		text := e.String()
+		if e.Kind == periods.Command { // its sign has a column here
+			text = e.Detail()
+		}
+		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
+		all = append(all, row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place})
+	}
+
+	if r.unlisted > 0 && len(all) > 0 {
+		rest := all[len(all)-1]
+		rest.sign = grid.Ellipsis
+		rest.text = "the list lacks the last " + human.Count(r.unlisted, "event") + ". Go here, and press e for each"
+		all = append(all, rest)
+	}
+	return all
+}
+
+var itemSigns = map[outcome.Kind]rune{outcome.Slow: theme.Slow, outcome.Lag: theme.Slow, outcome.Undecided: theme.Unknown}
+
+// withItems adds the items to the rows of the events. One that only restates an event takes over its row.
+func (r *Run) withItems(all []row) []row {
+	for i, x := range r.outcome.Items {
+		at := slices.IndexFunc(r.events, func(e periods.Event) bool {
+			return x.Kind == outcome.Other && e.Position == x.During[0].Position && e.Kind == x.During[0].Kind
+		})
+		if at < 0 {
+			at = len(all)
+			all = append(all, r.itemRow(x))
+		}
+
+		all[at].detail = x.Text()
+		if i == 0 {
+			all[at].rank = worstItem
+		}
+	}
+	return all
+}
+
+func (r *Run) itemRow(x outcome.Item) row {
+	is := row{at: x.From, order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
+	is.place = debugger.Place{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
+	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.Write) bool { return standsFor(x, w) }) {
+		is.order = r.writes[x.Operation].began
+	}
+	if x.Kind == outcome.Failed && len(x.Writes) > 0 {
+		is.place.Events = cmp.Or(r.settled(x.Writes[0]), x.Events)
+	}
+	return is
+}
+
+// settled returns after how many events a failed write has both its answer and its fate. It is 0 if only the end shows that.
+func (r *Run) settled(w outcome.Write) int {
+	if decided := r.writes[w.Operation].decided; decided > 0 || w.Fate == facts.NeverStored {
+		return max(w.Events, decided+1)
+	}
+	return 0
+}
+
+// standsFor reports whether the row of an item makes that of a write unnecessary.
+func standsFor(x outcome.Item, w outcome.Write) bool {
+	return len(x.Writes) > 0 && x.Operation == w.Operation && x.From == w.From
+}
+
+// writeRows has each of a handful of writes at its start.
+func (r *Run) writeRows() (all []row) {
+	for _, w := range r.outcome.Writes {
+		if slices.ContainsFunc(r.outcome.Items, func(x outcome.Item) bool { return standsFor(x, w) }) {
+			continue
+		}
+		sign, answer := answerOf(w)
+		place := debugger.Place{Events: w.Events, Operation: sm.ID(w.Operation.ID)}
+		all = append(all, row{at: w.From, order: r.writes[w.Operation].began, sign: sign, text: w.Name + ": " + answer, place: place})
+	}
+	return all
+}
+
+func answerOf(w outcome.Write) (sign rune, text string) {
+	after := " after " + human.Duration(w.To-w.From)
+	switch {
+	case w.IsLost:
+		return theme.Failed, "ok" + after + ", and lost later"
+	case w.OK:
+		return theme.Done, "ok" + after
+	case w.Error != "":
+		return theme.Failed, periods.Quote(w.Error) + after
+	}
+	return theme.NotYet, "no answer is recorded"
+}
+
+// serverRows returns the slowest write and the marks of real servers.
+func serverRows(end replay.View) (all []row) {
+	if w := end.SlowestWrite(); w.Known() {
+		answered, _, _ := w.Entered(w.State())
+		text := "the slowest write that succeeded: " + human.Duration(w.Since()-w.Born())
+		all = append(all, row{at: w.Born(), order: w.BornEvent(), sign: theme.Done, text: text, place: debugger.Place{Events: answered + 1, Operation: w.ID()}})
+	}
+
+	if j := end.Timeline().Join(); j != nil {
+		for _, m := range j.Marks {
+			place := debugger.Place{Note: notes.Note{Moment: notes.Moment{Seq: m.Seq, At: m.At}}, IsNote: true}
+			all = append(all, row{at: m.At, order: afterEvents, sign: theme.Note, text: "mark from " + m.Node + ": " + m.Text, rank: serverMark, place: place})
+		}
+	}
+	return all
+}

@@ -1,0 +1,47 @@
+package times
+
+import (
+	"context"
+
+	"raftscope/replay"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/recap"
+)
+
+// isAt reports whether a sum, which may be nil, is that of a moment.
+func (s *sum) isAt(v replay.View) bool { return s != nil && s.moment == v.Events() && s.now == v.Now() }
+
+// ScanWhole returns the next step toward Whole. It continues the pane's own scan, so a run is only read once for both.
+func (p *Pane) ScanWhole(end replay.View) pane.Step {
+	if p.whole.isAt(end) {
+		return pane.Step{}
+	}
+
+	step := p.scan.Toward(end)
+	run := step.Run
+	step.Run = func(ctx context.Context) func() error {
+		done := run(ctx)
+		return func() error {
+			defer p.keepWhole(end) // a growing run has another end by now
+			return done()
+		}
+	}
+	return step
+}
+
+func (p *Pane) keepWhole(end replay.View) {
+	if result := p.scan.Result(); result.isAt(end) {
+		p.whole = result
+	}
+}
+
+// Whole returns what happened up to the end of the run, or else the progress toward that. If the run grows, it can be a little older.
+func (p *Pane) Whole(end replay.View) (_ *recap.Run, percent int, err error) {
+	p.keepWhole(end)
+	if p.whole != nil {
+		return p.whole.recap, 100, nil
+	}
+
+	percent, _ = p.scan.Progress(end)
+	return nil, percent, p.scan.Err()
+}
