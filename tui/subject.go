@@ -322,7 +322,10 @@ func (m *Model) back() {
 		m.display.pick(0)
 		m.look()
 		m.openRecap()
-	} else if to.subject == 0 && !to.stalled {
+		m.display.enter(regionSubject)
+		return
+	}
+	if to.subject == 0 && !to.stalled {
 		subjects.roots = true
 		m.follow()
 	} else {
