@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -183,7 +184,7 @@ func TestSlowExplainsTheWorstPeriod(t *testing.T) {
 		"delay append n2 by=30ms; ": "each disk",
 		"delay fsm n2 by=30ms; ":    "each state machine",
 	} {
-		text := surveyOf(scenariotest.Lines(t, start+fault+load).View(), 3).Text()
+		text := surveyOf(scenariotest.Lines(t, start+fault+load).View(), 3).Text(health.Screen{Width: 80})
 		for _, title := range []string{"an average write", "each disk", "each state machine"} {
 			if strings.Contains(text, "\n"+title) != (title == want) {
 				t.Errorf("%sexpected only %q:\n%s", fault, want, text)

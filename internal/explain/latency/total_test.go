@@ -45,7 +45,7 @@ func TestViewsReadOneSum(t *testing.T) {
 			survey := surveyOf(v, 20)
 			for _, w := range survey.Slowest {
 				if w.ID == exec.ID() {
-					views["slow"] = survey.Writes.SlowestText([]latency.Listed{w}, 1)
+					views["slow"] = survey.Writes.SlowestText([]latency.Listed{w}, 1, 80)
 				}
 			}
 			for view, text := range views {
