@@ -36,7 +36,7 @@ func TestFaultsMenuKeepsColumnsApart(t *testing.T) {
 }
 
 func TestHelpHasOneColumnOfKeys(t *testing.T) {
-	settled(t).keys("?", "tab").shows("s               step to", "pgup, ctrl+u    move up", "up/down scroll")
+	settled(t).keys("?", "tab").shows("s               step to", "shift+tab       the same", "up/down scroll")
 }
 
 func TestListOfBranchesShowsAllWrites(t *testing.T) {
