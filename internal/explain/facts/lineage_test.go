@@ -7,9 +7,11 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/trees"
@@ -268,6 +270,32 @@ func checkInWindows(t *testing.T, whole replay.View) {
 					t.Fatalf("the tree does not say that it is partial:\n%s\nwhole:\n%s", got, want)
 				}
 			}
+		}
+	}
+}
+
+func TestSnapshotBringsAWriteBackToARealServer(t *testing.T) {
+	tier.Slow(t)
+	paths := servertest.Record(t, servertest.Options{TrailingLogs: 1}, func(c *servertest.Cluster) {
+		c.Write(1, 10)
+		c.Sleep(time.Second)
+		s := c.Followers()[0]
+		s.Stop()
+		s.LoseEntries(5)
+		c.Write(1, 3)
+		c.Leader().Snapshot()
+		s.Start()
+		c.Sleep(5 * time.Second)
+	})
+
+	v := servertest.Join(t, paths...).View()
+	for write, wasLost := range map[int]bool{2: false, 9: true} {
+		var text strings.Builder
+		if err := v.Tree(v.Exec(write).Machine, replay.Options{}).Text(&text, replay.Style{}); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(text.String(), "install#") != wasLost {
+			t.Errorf("write %d was lost: %v, but its tree is\n%s", write, wasLost, &text)
 		}
 	}
 }
