@@ -34,7 +34,7 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 
 	switch f.Kind {
 	case Violation:
-		return s.violation(v)
+		return s.violation()
 	case WrongData:
 		x.Kind = outcome.WrongData
 		for _, node := range v.Roster() {
@@ -58,10 +58,10 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 }
 
 // violation returns the item for the first violation.
-func (s *Survey) violation(v replay.View) outcome.Item {
+func (s *Survey) violation() outcome.Item {
 	first := s.Violations[0]
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
-	x.Finding = narrate.Sentence(v, narrate.Violation(narrate.SpelledOut(first)))
+	x.Finding = narrate.Violation(narrate.SpelledOut(first))
 	x.Place = s.violated
 	if x.Count > 1 {
 		x.Remarks = []string{"raftscope check has the other violations."}
