@@ -285,13 +285,16 @@ func TestSnapshotBringsAWriteBackToARealServer(t *testing.T) {
 		c.Write(1, 3)
 		c.Leader().Snapshot()
 		s.Start()
-		c.Sleep(5 * time.Second)
+		c.Sleep(30 * time.Second)
 	})
 
 	v := servertest.Join(t, paths...).View()
+	if v.Count(catalog.Install, catalog.Done) == 0 {
+		t.Fatal("no snapshot was installed")
+	}
 	for write, wasLost := range map[int]bool{2: false, 9: true} {
 		var text strings.Builder
-		if err := v.Tree(v.Exec(write).Machine, replay.Options{}).Text(&text, replay.Style{}); err != nil {
+		if err := v.Tree(v.Exec(write).Machine, replay.Options{Story: true}).Text(&text, replay.Style{}); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(text.String(), "install#") != wasLost {
