@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sort"
@@ -214,4 +215,24 @@ func FailedIn(p window.Part) (all []*replay.Machine) {
 		}
 	}
 	return all
+}
+
+// IsTakenBack reports whether a write that was told ok is lost. Its entry is gone, or the only leader has a later term and lacks it.
+// A node that is down or cut off can still have it then, but will have to remove it. v has the write, and end is the end of its run.
+func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
+	o := v.Outcome(write)
+	if o.IsGone() || o.Entry == nil {
+		return o.IsGone()
+	}
+
+	term, index, isPlaced := o.Entry.Position()
+	leader := end.Node(end.NewestLeader())
+	alsoLeads := func(node string) bool { return node != leader.Name && end.Node(node).Role == catalog.Leader }
+	if !isPlaced || leader.Term <= term || end.Missing() > 0 || slices.ContainsFunc(end.Nodes(), alsoLeads) {
+		return false
+	}
+
+	other, _ := TermAt(end, leader.Name, index)
+	other = cmp.Or(other, keyframe.Of(end.Timeline()).Forgotten(end.Events(), leader.Name, index))
+	return other != 0 && other != term || index > max(leader.Last, leader.Snapshot)
 }

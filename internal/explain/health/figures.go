@@ -38,7 +38,6 @@ type RunFigures struct {
 	Cause   Cause
 
 	Violation string // the first one, even if the scenario expects it
-	Diverged  string // about the first node with wrong data
 
 	// From only sets Broke. The caller that ran the scenario knows the rest, and which violations it expects.
 	Result
@@ -117,7 +116,7 @@ func FiguresOf(v replay.View, all *Survey) RunFigures {
 		Loaded: table.Loaded(),
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
-		Outcome: all.Outcome.JSON(), Cause: causeOf(all), Diverged: cmp.Or(all.Diverged...),
+		Outcome: all.Outcome.JSON(), Cause: causeOf(all),
 	}
 	if v.Timeline().Joined() { // their clients are not recorded, so a time without writes can be an outage
 		r.Loaded = s.Covers.To - s.Covers.From

@@ -30,13 +30,17 @@ func TestOutcomeBeginsWithTheHarm(t *testing.T) {
 		{"held write", "hold append n1 for=400ms; write n1 set x 1 wait", `^set x 1 took 4[01]\d ms, after "hold .*"\. It mostly waited for n1's disk\.$`},
 		{"leader without clients", "cut n1; advance 900ms", `^At .* n1 stepped down: its lease .* That came after "cut n1 `},
 		{"flapping", "client rate=15 set=1 retry=on; advance 1s; drop heartbeat all>all for=9s; drop append-rpc all>all for=9s; advance 13s",
-			`^No write succeeded for (9|1\d)\.\d+ s, .* after "drop heartbeat .*" and "drop append-rpc .* its lease .* \d+ more times`},
+			`^No write succeeded for (9|1\d)\.\d+ s, .* after "drop heartbeat .*" and "drop append-rpc .* its lease .* series of \d+ such step-downs`},
 		{"crashes", load + "crash n1 n3; advance 2s; restart n3; advance 5s", `^No write succeeded for .* after the crash of n3 and the leader n1\.`},
 		{"repaired fault", load + "delay append n3 by=1ms; advance 1s; clear 1; advance 1s; crash n1; advance 5s", `s, after the crash of the leader n1\.`},
 		{"stall that ends with the run", load + "client stop 1; hold append n1 for=800ms; write n1 set x 1 wait", `^No write succeeded for `},
 		{"failed transfer", load + "drop timeout-now n1>n2; transfer n2; advance 3s", `"transfer n2"\. At .* n1's leadership transfer failed with`},
 		{"recovery", load + "crash n2; advance 1s; crash n1 n3; recover n2; start n2; advance 4s; " +
 			"expect violation leader-completeness; expect violation acknowledged-write; expect violation state-machine-safety", `^\d\d acknowledged writes were lost, after .*"recover n2"\.`},
+		{"wipe while the last copy is down", load + "cut n3; advance 1s; crash n1 n2; forge n2 empty; start n2; heal; advance 5s; " +
+			"expect violation leader-completeness; expect violation acknowledged-write; expect violation state-machine-safety",
+			`^[345]\d acknowledged writes were lost, after "cut n3 .*"forge n2 `},
+		{"wrong data before an edit", load + "corrupt apply n2 count=1; client stop 1; write n1 set z 1 wait; advance 1s; crash n3; forge n3 snapshots=none", `^n2's data has diverged[^"]*$`},
 		{"fewer members", load + "remove n2 wait; remove n3 wait; advance 3s", `^\d+ writes: `},
 		{"worst of three", load + "delay disk n1 by=60ms for=1s; advance 3s; delay message n1>all by=150ms for=2s; advance 5s",
 			`^Writes were slow from 5\.615 to 7\.\d+ s \(median 1\d\d ms\), after "delay message [^"]*"\.`},

@@ -37,7 +37,7 @@ type Survey struct {
 	tracker  Tracker
 	writes   latency.Survey
 	calls    outcome.Calls
-	violated outcome.Place // of the first violation
+	violated located
 	log      periods.Log
 	sheet    periods.Sheet
 	span     latency.Span // of the table

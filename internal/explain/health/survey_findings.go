@@ -23,7 +23,7 @@ const (
 // Finding is something that is wrong at the end of a run. What has happened before is in its table.
 type Finding struct {
 	Kind  Kind
-	Line  string     // as a transcript has it; safe to print
+	Line  string     // as a clause; safe to print
 	Text  string     // the same in whole sentences
 	Stuck stuck.Item // zero for other kinds
 }

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -57,32 +58,42 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 	return x
 }
 
-// violation returns the item for the first violation.
+// worstOf returns the violation that stands for all. Later ones mostly follow from the first, but two leaders in one term say more.
+func worstOf(all []rules.Violation) rules.Violation {
+	return all[max(0, slices.IndexFunc(all, func(b rules.Violation) bool { return b.Rule == rules.ElectionSafety }))]
+}
+
+// violation returns the item for the worst violation.
 func (s *Survey) violation() outcome.Item {
-	first := s.Violations[0]
+	first := worstOf(s.Violations)
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
 	x.Finding = narrate.Violation(narrate.SpelledOut(first))
-	x.Place = s.violated
+	x.Place = s.violated.Place
 	if x.Count > 1 {
 		x.Remarks = []string{"raftscope check has the other violations."}
 	}
 	return x
 }
 
-// locateViolation notes the place of the first violation, in the first part that knows it. A later part may lack its machines.
+// located is the place of a violation.
+type located struct {
+	outcome.Place
+	rule string
+}
+
+// locateViolation notes the place of the worst violation, in the first part that knows it. A later part may lack its machines.
 func (s *Survey) locateViolation(v replay.View) {
-	if s.violated.Events > 0 {
-		return
-	}
 	broken := v.BrokenRules()
-	if len(broken) == 0 {
+	if len(broken) == 0 || worstOf(broken).Rule == s.violated.rule {
 		return
 	}
 
 	t := v.Timeline()
-	s.violated.Events = min(max(t.AtSeq(broken[0].Seq).Events(), t.AtTime(broken[0].At).Events()), v.Events())
-	if machines := broken[0].Machines; len(machines) > 0 {
-		s.violated.Operation = refOf(t.Machine(machines[0]))
+	worst := worstOf(broken)
+	s.violated = located{rule: worst.Rule}
+	s.violated.Events = min(max(t.AtSeq(worst.Seq).Events(), t.AtTime(worst.At).Events()), v.Events())
+	if len(worst.Machines) > 0 {
+		s.violated.Operation = refOf(t.Machine(worst.Machines[0]))
 	}
 }
 

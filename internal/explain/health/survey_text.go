@@ -11,17 +11,6 @@ import (
 	"raftscope/internal/explain/periods"
 )
 
-// Headline restates the worst periods of a table of the survey. It has at least one sentence.
-func (s *Survey) Headline(t *periods.Table) []string {
-	if sentences := t.Headline(); len(sentences) > 0 {
-		return sentences
-	}
-	if t.Zero != "" {
-		return []string{"No write has finished in these recordings so far. Only the leader records writes."}
-	}
-	return []string{"No write has finished yet."}
-}
-
 // Fitted returns a table with as many periods as fit into some lines, and how many lines of events it may have between two.
 func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 	t, between, _ = fit(s.tables(), lines, func(t *periods.Table, between int) int { return len(t.Lines(between)) })
@@ -75,6 +64,7 @@ type layout struct {
 // layouts has the longest first.
 var layouts = [...]layout{
 	{items: 3, slowest: 3, reasons: 1, hasDetails: true, between: 3},
+	{items: 3, slowest: 1, reasons: 1, hasDetails: true, between: 3},
 	{items: 3, slowest: 3, reasons: 1, between: 2},
 	{items: 3, slowest: 1, reasons: 1},
 	{items: 3, slowest: 1},

@@ -188,20 +188,12 @@ func (s *Summary) DisksText() string {
 	for _, d := range s.Disks {
 		disks = append(disks, Calls{d.Node, "disk", d.Writes, d.Spread})
 	}
-	return callsTable(s.withPeriod("each disk"), "batches", disks)
+	return callsTable("each disk", "batches", disks)
 }
 
 // StateMachinesText is DisksText for the calls of the state machines.
 func (s *Summary) StateMachinesText() string {
-	return callsTable(s.withPeriod("each state machine"), "calls", s.StateMachines)
-}
-
-// withPeriod adds the Period to a title. The recordings of followers have no writes, and so no period.
-func (s *Summary) withPeriod(title string) string {
-	if s.Covers == (Span{}) {
-		return title
-	}
-	return title + ", " + periodText(Span{s.Covers.From, max(s.Covers.To, s.callsUntil)})
+	return callsTable("each state machine", "calls", s.StateMachines)
 }
 
 func callsTable(title, counted string, rows []Calls) string {

@@ -90,7 +90,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 		f.Broken = new(b)
 		f.Text, f.More = violationSeenFrom(v, b)
 		rule, _ := rules.Named(b.Rule)
-		f.Why = rule.Doc
+		f.Why = Around("The invariant says: ", rule.Doc, "")
 	}
 	return f
 }

@@ -23,7 +23,11 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	case catalog.Transfer:
 		return transferSucceeded(v, m)
 	case catalog.ConfigChange:
-		if now := v.Cluster(); now != nil {
+		// Without a leader, the running nodes may only know an older configuration.
+		now := v.Cluster()
+		if own, _ := facts.AtEnd(v, m).Members(m.Node()); own != nil && now != nil && !slices.Equal(own.Voters, now.Voters) {
+			f.More = listDoes(own.Voters, " was the only voter after it.", " were the voters after it.")
+		} else if now != nil {
 			f.More = listDoes(now.Voters, " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
 				f.Why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."

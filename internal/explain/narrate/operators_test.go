@@ -127,7 +127,7 @@ func TestFullApplyQueue(t *testing.T) {
 func TestFullLeader(t *testing.T) {
 	const full = "cluster\n" + settled + "disk n2 full\n"
 	wantFinding(t, scenariotest.Lines(t, full).View(), catalog.Node, "n2", "n2 is the leader of term 2. Its disk is full. Heartbeats need no disk, so it only steps down when a write fails.")
-	wantFinding(t, scenariotest.Lines(t, full+"write n2 set x 1 wait").View(), catalog.Exec, "", "set x 1 failed. Nothing was stored. n2 could not write entry 3 to its own disk, so it stepped down. Nothing keeps it from running for leader again.")
+	wantFinding(t, scenariotest.Lines(t, full+"write n2 set x 1 wait").View(), catalog.Exec, "", "set x 1 failed. Nothing was stored. n2 could not write entry 3 to its own disk, so it stepped down. That does not keep it from running for leader again.")
 }
 
 func TestTrailingLogs(t *testing.T) {

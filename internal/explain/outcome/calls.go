@@ -110,7 +110,7 @@ func (c *Calls) finish(ctx context.Context, end replay.View) error {
 		return nil
 	}
 	return facts.EachFinal(ctx, end, c.from, acknowledged, func(v replay.View, write *replay.Machine) {
-		if v.Outcome(write).IsGone() {
+		if facts.IsTakenBack(v, end, write) {
 			c.lost.add(v.Of(write))
 		}
 	})

@@ -16,7 +16,7 @@ type Kind string
 // The kinds, with what their Count counts.
 const (
 	Lost      Kind = "lost-writes" // that were acknowledged
-	Violation Kind = "violation"   // all of them; the item has the first
+	Violation Kind = "violation"   // all of them; the item has one
 	WrongData Kind = "wrong-data"
 	Stuck     Kind = "stuck"     // at the end; see stuck.Item
 	Undecided Kind = "undecided" // events are missing, so something may be stuck
@@ -31,7 +31,7 @@ const (
 	Other       Kind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
-var worstFirst = []Kind{Lost, Violation, WrongData, Stuck, Undecided, Stall, Failed, Slow, Twice, FailedReads, StaleReads, Other, Lag}
+var worstFirst = []Kind{Lost, Violation, WrongData, Stuck, Undecided, Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag}
 
 // Outcome is what happened in a run.
 type Outcome struct {

@@ -21,7 +21,8 @@ func (x *Item) quote(t *periods.Table) {
 		shown = x.Writes[0].To
 	}
 	lacksEvents := t.Unlisted > 0 && (len(t.Events) == 0 || t.Events[len(t.Events)-1].At < shown)
-	if x.Kind == Undecided || lacksEvents {
+	hasNoStart := x.Kind == Undecided || x.Kind == WrongData // the words of wrong data have its cause
+	if hasNoStart || lacksEvents {
 		return
 	}
 
@@ -29,7 +30,7 @@ func (x *Item) quote(t *periods.Table) {
 	for _, e := range t.Events {
 		if e.At < shown || e.At == shown && e.Position < x.answered() {
 			before = append(before, e)
-		} else if e.Disturbs() && (e.At < x.To || e.Kind == periods.Failure && e.At < x.To+periods.StallMin) {
+		} else if e.Disturbs() && x.lastsUntil(e) {
 			x.During = append(x.During, e)
 		}
 	}
@@ -45,6 +46,17 @@ func (x *Item) quote(t *periods.Table) {
 	if len(x.After) > 0 && (x.Kind == Stuck || x.Kind == Lag) {
 		x.During = nil
 	}
+}
+
+// lastsUntil reports whether an event belongs to the time of an item. A step-down or a failed request often ends it.
+func (x *Item) lastsUntil(e periods.Event) bool {
+	switch e.Kind {
+	case periods.StepDown:
+		return e.At <= x.To
+	case periods.Failure:
+		return e.At < x.To+periods.StallMin
+	}
+	return e.At < x.To
 }
 
 // answered returns the position from which the events of an item's first instant come after it. A command can follow an answer at once.
@@ -64,18 +76,22 @@ func (x *Item) isUnder(e periods.Event) bool {
 	switch {
 	case !e.Disturbs():
 		return false
-	case e.Effect == periods.Edits && isAboutData:
+	case isAboutData && (e.Effect == periods.Edits || e.Lasts && e.Until >= x.onset):
 		return true
 	case e.Lasts:
 		return e.Until > max(x.onset, e.At)
+	case e.Effect == periods.Asks && !isAboutData: // most of these are done within a round trip
+		return e.At >= x.onset-periods.StallMin
 	}
 	return e.At >= x.onset-recent
 }
 
 // followsSoon reports whether an item began soon after a fault had ended, or after more load had come.
 func (x *Item) followsSoon(e periods.Event) bool {
-	isLoad := e.Effect == periods.Loads && (x.Kind == Slow || x.Kind == Stuck || x.Kind == Failed)
-	return (e.Disturbs() || isLoad) && e.Until >= x.onset-recent
+	if e.Effect == periods.Loads {
+		return e.At >= x.onset-periods.StallMin && (x.Kind == Slow || x.Kind == Stuck || x.Kind == Failed)
+	}
+	return e.Disturbs() && e.Until >= x.onset-recent
 }
 
 // unquoted returns items for the crashes, step-downs and errors that no item quotes.

@@ -11,17 +11,17 @@ import (
 
 // nounsOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
 func nounsOf(events []periods.Event) string {
-	const nounsMax = 3
+	const nounsMax = 4
 	groups := grouped(events)
 	older := 0
 	for len(groups) > nounsMax {
-		older += len(groups[0])
+		older += len(where(groups[0], periods.Event.IsFault))
 		groups = groups[1:]
 	}
 
 	var all []string
 	if older > 0 {
-		all = append(all, human.Count(older, "other event"))
+		all = append(all, human.Count(older, "earlier fault"))
 	}
 	for _, alike := range groups {
 		all = append(all, nounOf(alike))
@@ -100,16 +100,14 @@ func sentenceOf(alike []periods.Event) string {
 	}
 
 	text := human.Sentence("At " + moment(e.At) + ", " + clause)
-	if more := len(alike) - len(first); more > 0 {
-		text += " The same happened " + human.Count(more, "more time") + onAny(alike) + "."
+	if len(alike) > len(first) {
+		text += " That began a series of " + human.Thousands(len(alike)) + " such " + plurals[e.Kind] + "."
 	}
 	return text
 }
 
-// onAny qualifies a count of events that were on several nodes.
-func onAny(alike []periods.Event) string {
-	if slices.ContainsFunc(alike, func(e periods.Event) bool { return e.Node != alike[0].Node }) {
-		return ", not only to " + alike[0].Node
-	}
-	return ""
+// plurals has a noun for several events of a kind.
+var plurals = map[periods.Kind]string{
+	periods.Crash: "crashes", periods.Stop: "shutdowns", periods.StepDown: "step-downs", periods.Deadlock: "deadlocks",
+	periods.Failure: "failures", periods.Command: "commands",
 }

@@ -48,7 +48,7 @@ func (x Item) after(earlier *told) string {
 }
 
 func (x Item) cameAfter(nouns string) string {
-	if x.Kind == Stuck || x.Kind == Stall {
+	if x.Kind == Stall {
 		return narrate.Around("That began after ", nouns, ".")
 	}
 	return narrate.Around("That came after ", nouns, ".")
@@ -58,7 +58,9 @@ func (x Item) cameAfter(nouns string) string {
 func (x Item) rest(earlier *told) string {
 	var events []string
 	if x.Kind != Other {
-		events = sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)
+		// Later commands only matter if nothing came before.
+		during := where(x.During, func(e periods.Event) bool { return e.Kind != periods.Command || len(x.After) == 0 })
+		events = sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
 	}
 	return narrate.JoinSentences(slices.Concat(events, x.details(), x.Remarks)...)
 }
@@ -158,7 +160,7 @@ func (x Item) details() []string {
 	case x.Kind == Stall:
 		return stallDetails(p)
 	case x.Kind == Slow && len(x.Writes) == 0:
-		return []string{narrate.Around("They waited for ", p.SharesText(), ".")}
+		return []string{narrate.Around("Writes waited for ", p.SharesText(), ".")}
 	case x.Kind == Slow:
 		if cause, ok := x.Writes[0].mainCause(); ok {
 			return []string{human.Pick(x.Count, "It", "They") + " mostly waited for " + cause.Awaited() + "."}

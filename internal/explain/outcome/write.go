@@ -43,7 +43,7 @@ func writeOf(v replay.View, first *replay.Machine) Write {
 	}
 
 	if w.OK {
-		w.IsLost = v.Outcome(last.Machine).IsGone()
+		w.IsLost = facts.MayUnsettle(v) && facts.IsTakenBack(v, v, last.Machine)
 	} else if call.Told != "" {
 		w.Error = strings.Clone(call.Told)
 		w.Fate = facts.FateOf(v, last.Machine)

@@ -189,7 +189,7 @@ func isListed(c recorded.Command) bool {
 	switch c.Done().(type) {
 	case nil, grammar.Crash, grammar.Restart, grammar.Start:
 		return false
-	case grammar.Client, grammar.ClientStop:
+	case grammar.Client, grammar.ClientStop, grammar.Snapshot:
 		return true
 	}
 	return slices.Contains([]grammar.Class{grammar.FaultClass, grammar.RepairClass, grammar.AdminClass, grammar.EditClass}, c.Class)

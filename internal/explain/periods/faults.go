@@ -26,6 +26,9 @@ func (e Event) IsFault() bool { return e.Kind == Crash || e.Effect == Injects ||
 
 // Disturbs reports whether an event can lead to harm.
 func (e Event) Disturbs() bool {
+	if isStep := e.Kind == Stop && e.Until == e.At || is[grammar.Stop](e.command) && e.Until-e.At < Step; isStep {
+		return false // of a recovery, or of a shutdown that has its own event
+	}
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }
 
@@ -59,7 +62,7 @@ func effectOf(c recorded.Command) Effect {
 		return Injects
 	case c.Class == grammar.EditClass:
 		return Edits
-	case c.Class == grammar.AdminClass:
+	case c.Class == grammar.AdminClass || is[grammar.Snapshot](c.Done()):
 		return Asks
 	}
 	return Loads

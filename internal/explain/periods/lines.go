@@ -45,7 +45,7 @@ func (t *Table) Lines(between int) (all []Line) {
 var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Failure, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
 
 // eventLines puts events into at most some lines. Those of the same millisecond share one.
-// Faults keep their place first, because the rest follows from them. Next come the events at the border with the next period.
+// Faults and requests keep their place first, because the rest follows from them. Next come the events at the border with the next period.
 func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line) {
 	const perLine = 3
 	for _, e := range events {
@@ -66,6 +66,9 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 
 	rank := func(l Line) int {
 		if l.faults() > 0 {
+			return -2
+		}
+		if slices.ContainsFunc(l.Events, func(e Event) bool { return e.Effect == Asks }) {
 			return -1
 		}
 		if Seconds(l.At()) == Seconds(border) && !l.has(Violation) && !l.has(Restore) {

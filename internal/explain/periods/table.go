@@ -37,7 +37,7 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 	t.usual = t.usualTime(parts)
 	writes := s.Open
 	for i := range parts {
-		writes += parts[i].OK + parts[i].Failed
+		writes += parts[i].OK + parts[i].Failed + parts[i].Never
 	}
 	t.hasFew = writes <= Handful
 
@@ -165,44 +165,6 @@ func (t Table) During(span latency.Span) Table {
 	}
 	t.Events = slices.DeleteFunc(slices.Clone(t.Events), func(e Event) bool { return e.At < span.From || e.At > span.To })
 	return t
-}
-
-// Worst returns the period in which writes waited most, and the one in which most failed, in the order of time. They can be the same.
-// It returns none if no period is slow or has failures.
-func (t *Table) Worst() (worst []*Period) {
-	var slowest, failing *Period
-	for i := range t.Periods {
-		p := &t.Periods[i]
-		if p.Slow && (slowest == nil || t.Harm(p) > t.Harm(slowest)) {
-			slowest = p
-		}
-		if p.Failed > 0 && (failing == nil || p.Failed > failing.Failed) {
-			failing = p
-		}
-	}
-
-	for i := range t.Periods {
-		if p := &t.Periods[i]; p == slowest || p == failing {
-			worst = append(worst, p)
-		}
-	}
-	return worst
-}
-
-// Undoing returns the newest restore of a backup that undid acknowledged writes. No row shows that, because their clients were told ok.
-func (t *Table) Undoing() (_ Event, ok bool) {
-	for _, e := range slices.Backward(t.Events) {
-		if e.Kind == Restore && e.Writes > 0 {
-			return e, true
-		}
-	}
-	return Event{}, false
-}
-
-// HasTrouble reports whether the Headline is bad news.
-func (t *Table) HasTrouble() bool {
-	_, isUndone := t.Undoing()
-	return isUndone || len(t.Worst()) > 0
 }
 
 // Harm is how long a period lasted, times how long a write waited in it. Clients that wait for each answer send few writes

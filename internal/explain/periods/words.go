@@ -172,32 +172,6 @@ func inFlight(p *Period) string {
 // Seconds returns a time of the run without its unit.
 func Seconds(at sm.Time) string { return strings.TrimSuffix(human.Rounded(at, 3), " s") }
 
-// Headline restates the worst periods, or else the busiest one. Only acknowledged writes that were undone are worse, so they come first.
-// It returns no sentence if no client has done anything.
-func (t *Table) Headline() (sentences []string) {
-	if e, ok := t.Undoing(); ok {
-		sentences = append(sentences, "At "+Seconds(e.At)+" s, the restore of a backup undid "+e.undone()+".")
-	}
-	worst := t.Worst()
-	for _, p := range worst {
-		sentences = append(sentences, t.Sentence(p))
-	}
-	if len(worst) > 0 {
-		return sentences
-	}
-
-	var busiest *Period
-	for i := range t.Periods {
-		if p := &t.Periods[i]; !p.IsIdle() && (busiest == nil || p.OK > busiest.OK) {
-			busiest = p
-		}
-	}
-	if busiest == nil {
-		return sentences
-	}
-	return append(sentences, t.Sentence(busiest))
-}
-
 // Sentence restates a period: "From 2.415 to 3.415 s, no write succeeded. Writes waited for n1's disk (100 %)."
 func (t *Table) Sentence(p *Period) string {
 	return "From " + Seconds(p.From) + " to " + Seconds(p.To) + " s, " + t.Clauses(p)

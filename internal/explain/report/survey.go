@@ -63,6 +63,10 @@ func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, run *health
 
 // writeOutcome writes what happened in the whole run.
 func writeOutcome(b *strings.Builder, o *outcome.Outcome) {
+	if o.Counts.All()+len(o.Items) == 0 {
+		return
+	}
+
 	const itemsMax = 4
 	for _, line := range o.Lines(itemsMax) {
 		b.WriteString("-" + wordByWord(line) + "\n")

@@ -57,6 +57,9 @@ func (m moment) installs(node string) []Item {
 	default:
 		line += ", and the last one failed with " + m.why(last)
 	}
+	if lacks := int(m.lag(m.View, node).Entries()); lacks > 0 {
+		line += ". " + node + " is " + human.Count(lacks, "entry") + " behind"
+	}
 	return m.item(Install, node, sent, first.Born(), line, last)
 }
 
