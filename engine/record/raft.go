@@ -31,7 +31,7 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 		return raft.NewRaft(&own, fsm, logs, stable, snaps, trans)
 	}
 	l := newLife(r, r.describeServer(conf, trans), trans)
-	l.state = readState(conf, logs, stable, snaps)
+	l.state = readState(conf, logs, stable, snaps, trans)
 	r.lives.add(l)
 
 	failure := "it panicked" // unless it returns

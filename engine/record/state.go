@@ -8,7 +8,7 @@ import (
 
 // readState returns what a server knows before raft starts. It reads one entry, however long the log is. It ignores errors, because
 // raft.NewRaft reads the same things and reports them.
-func readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore) calls.State {
+func readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore, trans raft.Transport) calls.State {
 	var s calls.State
 	s.Term, _ = stable.GetUint64([]byte(keyCurrentTerm))
 	s.End, _ = logs.LastIndex()
@@ -17,9 +17,7 @@ func readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, s
 		var last raft.Log
 		if logs.GetLog(s.End, &last) == nil {
 			s.Last = entryOf(&last)
-			if last.Type == raft.LogConfiguration {
-				s.Last.Members = decodeMembers(&last, nil)
-			}
+			s.Last.Members = decodeMembers(&last, trans)
 		}
 	}
 	if all, err := snaps.List(); err == nil && len(all) > 0 && all[0] != nil {
