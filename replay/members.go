@@ -2,9 +2,9 @@ package replay
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -18,8 +18,10 @@ type Members struct {
 // same reports whether two configurations are the same. The index is not enough: a leader can use a
 // configuration that it failed to store, and another one can then get its index.
 func (m *Members) same(o *Members) bool {
-	return m == o || m.Index == o.Index && slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Others, o.Others)
+	return m == o || m.Index == o.Index && m.names().Same(o.names())
 }
+
+func (m *Members) names() reasons.Members { return reasons.Members{Voters: m.Voters, Others: m.Others} }
 
 // The roles of a node in a configuration.
 const (
@@ -58,48 +60,11 @@ func parseMembers(text string) *Members {
 	if !ok {
 		return nil
 	}
-	m, rest := &Members{Index: c.Index}, c.Members
-	for first := true; rest != ""; first = false {
-		var names []string
-		if names, rest, ok = memberNames(rest); !ok || len(m.Voters)+len(m.Others)+len(names) > NodesMax {
-			return nil
-		}
-		switch {
-		case first:
-			m.Voters = names
-		case len(names) == 2: // a name and its role
-			m.Others = append(m.Others, names[0])
-		default:
-			return nil
-		}
+	m, ok := reasons.ParseMembers(c.Members)
+	if !ok || len(m.Voters)+len(m.Others) > NodesMax {
+		return nil
 	}
-	return m
-}
-
-// memberNames reads names up to a comma or the end. Names with special characters are quoted.
-func memberNames(text string) (names []string, rest string, ok bool) {
-	for text != "" {
-		switch text[0] {
-		case ' ':
-			text = text[1:]
-		case ',':
-			return names, text[1:], true
-		case '"':
-			quoted, err := strconv.QuotedPrefix(text)
-			if err != nil {
-				return nil, "", false
-			}
-			name, _ := strconv.Unquote(quoted) // QuotedPrefix has checked it
-			names, text = append(names, name), text[len(quoted):]
-		default:
-			end := strings.IndexAny(text, " ,")
-			if end < 0 {
-				end = len(text)
-			}
-			names, text = append(names, text[:end]), text[end:]
-		}
-	}
-	return names, "", true
+	return &Members{Index: c.Index, Voters: m.Voters, Others: m.Others}
 }
 
 // membership is the history of the configurations that a node used in one life.

@@ -78,7 +78,9 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 			holders = append(holders, n.name)
 		}
 	}
-	if len(holders) >= majority.Of(others) {
+	// Nonvoters and former members need no copy. During a change, either configuration may have committed the entry.
+	votersKeepIt := w.committedConfig.hasQuorum(holders) || w.newestConfig.hasQuorum(holders)
+	if votersKeepIt || len(holders) >= majority.Of(others) {
 		return
 	}
 	p.lossReported = true

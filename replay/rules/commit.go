@@ -24,10 +24,27 @@ func (w *Watcher) commit(x *entry, e *sm.Event) {
 	if x.state != stateCommitted || x.node.term == 0 {
 		return
 	}
-	m := mark{term: x.node.term, of: x, seq: e.Seq}
+	m := mark{term: w.committedBy(x), of: x, seq: e.Seq}
 	if w.committed.add(m) {
 		w.checkLeaders(LeaderCompleteness, m)
 	}
+}
+
+// committedBy returns the last term in which an entry can have been committed, when its node learns of that.
+//
+// Only a leader knows the term. A follower's own term is no bound: a replication goroutine can outlive its leadership, and then
+// sends newer entries and a newer commit index with its old term (replication.go, setupAppendEntries). But a candidate of a term
+// that nobody has reached yet gets all its votes after the commit, so it needs the entry.
+func (w *Watcher) committedBy(x *entry) uint64 {
+	if x.node.leads != nil {
+		return x.node.term
+	}
+
+	term := x.term
+	for _, n := range w.order {
+		term = max(term, n.term)
+	}
+	return term
 }
 
 // stateHash checks the hash of a node's state machine after it applied an entry.

@@ -14,6 +14,7 @@ func (n *node) usesConfig(w *Watcher, text string, seq uint64) {
 	c, _ := catalog.ParseConfig(text)
 	n.config = catalog.Label{Form: catalog.LabelConfiguration, Text: c.Members}.String()
 	n.configIndex, n.configSeq = c.Index, seq
+	n.adopts(w, parseConfiguration(text))
 	addNew(&w.configsToCheck, n)
 }
 
@@ -35,7 +36,7 @@ func (n *node) checkConfig(w *Watcher) bool {
 	if !n.up || n.alone || n.configIndex <= n.snapshotIndex || n.configIndex == 1 && w.overrides[causeRecovery].seq > 0 { // a recovery puts it at index 1, even without entries
 		return true
 	}
-	if x := n.log.find(n.configIndex); x != nil && (SameContents(x.label, n.config) || x.config && x.cut) {
+	if x := n.log.find(n.configIndex); x != nil && (sameMembers(x.label, n.config) || x.config && x.cut) {
 		return true
 	}
 	if n.configIndex <= n.untracked.Last {

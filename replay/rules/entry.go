@@ -42,7 +42,11 @@ func (x *entry) same(y *entry) bool {
 	if x.index != y.index || x.term != y.term {
 		return false
 	}
-	if x.node.server && !x.config && !y.config {
+	switch {
+	case x.config && y.config:
+		membersUnknown := x.node.server && (x.cut || y.cut)
+		return membersUnknown || sameMembers(x.label, y.label)
+	case x.node.server && !x.config && !y.config:
 		return x.size == y.size
 	}
 	return SameContents(x.label, y.label)
@@ -80,6 +84,9 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrType:
 		x.config = e.Text == catalog.TypeConfiguration
+		if x.config && x.node.server && x.label == catalog.TypeConfiguration { // the recorder has left out the members
+			x.cut = true
+		}
 	case catalog.AttrBytes:
 		x.size = e.Num
 	case catalog.AttrAgain:

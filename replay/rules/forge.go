@@ -84,6 +84,8 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	}
 	// All nodes have forged files, so this is a new cluster.
 	clear(w.leaders)
+	w.newestConfig = configuration{}
+	w.committedConfig = configuration{}
 	w.places, w.forgottenTerm = places{}, 0
 	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
 }

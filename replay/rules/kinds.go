@@ -27,13 +27,14 @@ const (
 	stateCrashed
 	stateAlone
 	stateUnseen
+	stateCandidate
 )
 
 var stateNames = map[string]state{
 	catalog.Created: stateCreated, catalog.Stored: stateStored, catalog.Committed: stateCommitted, catalog.Applying: stateApplying, catalog.Applied: stateApplied,
 	catalog.Truncated: stateTruncated, catalog.Compacted: stateCompacted, catalog.Replaced: stateReplaced, catalog.Overwritten: stateOverwritten,
 	catalog.Failed: stateFailed, catalog.Done: stateDone, catalog.Rejected: stateRejected, catalog.Leader: stateLeader, catalog.Stopped: stateStopped, catalog.Crashed: stateCrashed, catalog.Alone: stateAlone,
-	catalog.Unseen: stateUnseen,
+	catalog.Unseen: stateUnseen, catalog.Candidate: stateCandidate,
 }
 
 // finished reports whether an operation in this state has ended.

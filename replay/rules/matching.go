@@ -93,6 +93,8 @@ func (w *Watcher) checkMatching(x *entry) {
 	case !known || !same:
 	case x.node.server && !x.config:
 		w.cannotDecide(LogMatching, "real servers do not record the contents of entries, so only their sizes are compared")
+	case x.node.server && (x.cut || v.by.cut):
+		w.cannotDecide(OneConfiguration, "the recording leaves out the members of a configuration")
 	case x.cut:
 		w.cannotDecide(LogMatching, "the recording leaves out the contents of entries")
 	}

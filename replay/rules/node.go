@@ -20,6 +20,11 @@ type node struct {
 	bornLeader bool   // its recording has just begun, and it leads already
 	kept       *entry // a committed entry that it had stored in an earlier stretch
 
+	left        departure // of a server
+	watchedFrom uint64    // the event since which a server has not run without a recording
+
+	asMember, asVoter tenure
+
 	untracked catalog.Range // old entries that have no machines
 
 	log      log
@@ -74,6 +79,10 @@ type volatile struct {
 	leads    *leadership
 	halfVote voteRecord // what it has written of its next vote
 
+	members   configuration // that it uses
+	campaigns bool
+	raftRuns  bool // on a server that is still loading
+
 	logOps     int    // operations in progress that change the log
 	replaced   *entry // overwritten entry, until the new one is in the log
 	replacedBy uint64 // event that overwrote it
@@ -120,7 +129,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.volatile, n.untracked, n.gapReported, n.stateDiffers = volatile{}, catalog.Range{}, false, false
 	n.diverge(w, nil)
 	if w.joined {
-		n.bornOnServer(in)
+		n.bornOnServer(w, in)
 	}
 	w.machines[e.Machine] = &nodeLife{n, e.Life}
 }
@@ -138,14 +147,14 @@ func (l *nodeLife) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	n.leads, n.bornLeader = nil, false
+	n.campaigns = to == stateCandidate
 	switch to {
 	case stateLeader:
 		n.adoptForged()
 		w.elected(n, e.Machine, e.Seq)
 	case stateStopped, stateCrashed, stateUnseen:
 		if n.server {
-			n.doneLoading(w)
-			n.known = n.known && to == stateStopped
+			n.departs(w, to)
 		}
 		l.end(w)
 	}
@@ -175,6 +184,9 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		n.term = uint64(e.Num)
+		if n.server && n.leads != nil && n.term > n.leads.term { // during a shutdown, stepping down is not recorded
+			n.leads = nil
+		}
 	case catalog.AttrResumed:
 		n.resumes(w)
 	case catalog.AttrUntracked:
@@ -194,6 +206,8 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 		n.crashed(w, e)
 	case catalog.AttrConfig:
 		n.usesConfig(w, e.Text, e.Seq)
+	case catalog.AttrConfigCommitted:
+		w.commitMembers(parseConfiguration(e.Text))
 	case catalog.AttrSnapshot:
 		if p, ok := catalog.ParsePosition(e.Text); ok && p.Term > 0 && p.Index > 0 {
 			n.snapshotIndex = max(n.snapshotIndex, p.Index)

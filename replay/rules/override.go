@@ -49,7 +49,11 @@ func (c cause) explains(f *finding) bool {
 // recovers handles a life in which RecoverCluster runs.
 func (n *node) recovers(w *Watcher, seq uint64) {
 	n.recovering, n.stateKnown = true, true
-	w.overrides[causeRecovery] = override{what: "the recovery of " + n.name, seq: seq, node: n}
+	w.overrides[causeRecovery] = n.recovery(seq)
+}
+
+func (n *node) recovery(seq uint64) override {
+	return override{what: "the recovery of " + n.name, seq: seq, node: n}
 }
 
 // misaddresses handles a request of the node that reaches another node than it means.

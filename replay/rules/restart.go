@@ -44,6 +44,9 @@ func (n *node) doneLoading(w *Watcher) {
 	before := n.before
 	n.before = log{}
 	if n.server {
+		if n.wasRecovered() {
+			n.startsRecovered(w)
+		}
 		n.checkKept(w, &before)
 		return
 	}

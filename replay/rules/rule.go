@@ -95,7 +95,7 @@ var all = []Rule{
 			"This is checked when a leader is elected, and when a commit becomes known while a leader of a later term leads.",
 		Source: "raft paper, figure 3 and section 5.4",
 		Needs:  "commits of entries; moves of nodes to leader; their attribute term",
-		Beyond: snapshotsUnknown,
+		Beyond: snapshotsUnknown + " A commit that only a follower shows binds no leader of a term that had begun by then.",
 	},
 	{
 		Name: StateMachineSafety,
@@ -108,7 +108,7 @@ var all = []Rule{
 	{
 		Name: AcknowledgedWrite,
 		Doc: "A write that was acknowledged to its client is never lost. " +
-			"Every later leader has its entry, and a majority of the nodes keeps it on disk.",
+			"Every later leader has its entry, and a majority keeps it on disk.",
 		Source: "raft paper, section 8; every client relies on it",
 		Needs:  "writes and their entries; moves of entries; moves of nodes to leader",
 		Beyond: snapshotsUnknown,
@@ -120,7 +120,8 @@ var all = []Rule{
 		Source: "raft paper, section 5 (persistent state, figure 2); the contract of hashicorp/raft's LogStore",
 		Needs:  "the entries before a restart and those that the node loads after it; installs and restores; the reason for a crash",
 		Beyond: "Gaps, while it is unknown what the node's snapshot covers. Nodes with forged files. " +
-			"Of a real server, only the end of the log is checked. After a kill or a gap in its recording, only committed entries count.",
+			"Of a real server, only the end of the log is checked. After a kill or a gap in its recording, only committed entries count. " +
+			"A removed server or a nonvoter may be wiped.",
 	},
 	{
 		Name: CachedLastEntry,
@@ -132,7 +133,7 @@ var all = []Rule{
 	},
 	{
 		Name:   OneConfiguration,
-		Doc:    "Configuration entries with the same index and term name the same servers on all nodes. Otherwise two majorities might not overlap.",
+		Doc:    "Configuration entries with the same index and term name the same servers on all nodes. Otherwise two majorities might not overlap. Their order may differ.",
 		Source: "raft paper, section 6, and figure 3 (log matching)",
 		Needs:  "the labels of entries of type configuration",
 		Beyond: "Contents that a recording leaves out (--payload).",

@@ -18,26 +18,33 @@ const AnyRule = "all"
 func (w *Watcher) bornServer(e *sm.Event) {
 	n := w.nodeOf(e.Key)
 	n.server, n.complete = true, false
+	n.watchedFrom = notWatched
 	if e.State == catalog.ServerMentioned {
 		w.cannotDecide(AnyRule, n.name+" has no recording, so it is not checked")
 	}
 }
 
 // bornOnServer starts a stretch of a server's recording. All that the server knew follows in the same instant.
-func (n *node) bornOnServer(in state) {
+func (n *node) bornOnServer(w *Watcher, in state) {
 	n.server, n.complete, n.bornLeader, n.snapshotIndex = true, true, in == stateLeader, 0
+	n.campaigns = in == stateCandidate
+	n.watchedFrom = min(n.watchedFrom, w.seq)
 }
 
 // resumes handles a stretch that begins while the server is running.
 func (n *node) resumes(w *Watcher) {
 	n.complete, n.wholeLife, w.snapshots = false, false, true
+	n.raftRuns = true
+	n.watchedFrom = w.seq
 	w.cannotDecide(AnyRule, n.name+" is not checked before its recording began, or in a gap")
 }
 
 // startServers ends the loading of all servers, at the end of an instant.
 func (w *Watcher) startServers() {
 	for _, n := range w.order {
-		n.doneLoading(w)
+		if !n.mayBeUnread() {
+			n.doneLoading(w)
+		}
 		if n.bornLeader && n.up {
 			w.elected(n, n.machine, w.seq)
 		}
@@ -58,6 +65,17 @@ func (n *node) checkKept(w *Watcher, before *log) {
 		}
 		return
 	}
+
+	switch {
+	case n.isReplaced():
+		n.votes = nil
+		return
+	case n.isWiped() && n.mayBeRemoved(w):
+		n.votes = nil
+		w.cannotDecide(DurableLog, n.name+" was wiped, and no recording shows whether it had been removed")
+		return
+	}
+
 	f := w.found(DurableLog, "%s had stored entry %s, and now its log ends at index %d", n.name, x, end)
 	if y != nil {
 		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)

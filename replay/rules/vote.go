@@ -86,6 +86,7 @@ func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
 	case record.who == "", record.term == 0 && n.wholeLife:
 		n.halfVote = record
 	case record.term == 0, record.term < n.term && !n.wholeLife:
+	case n.server && !n.campaigns: // raft stores an address, and the candidate may have taken over an old one of this server
 	case record.who == n.name: // votes for others count when the node answers
 		n.recordVote(w, record.who, record.term, e)
 	}

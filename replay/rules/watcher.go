@@ -39,6 +39,9 @@ type Watcher struct {
 	snapshots     bool // a node may have a snapshot
 	installs      bool // the events show installed and restored snapshots
 
+	newestConfig    configuration // that any node has used
+	committedConfig configuration // the newest that any node knows to be committed
+
 	app   appRun
 	trace *trace // nil unless the events come from a trace
 
@@ -204,10 +207,15 @@ func (w *Watcher) catchUp(e *sm.Event) {
 		x.addToLog(w)
 		return true
 	})
-	if w.loading > 0 && e.Node != "" && !w.joined {
-		if n := w.nodes[e.Node]; n != nil && n.loading {
-			n.stopLoading(w, e)
-		}
+	if w.loading == 0 || e.Node == "" {
+		return
+	}
+	switch n := w.nodes[e.Node]; {
+	case n == nil || !n.loading:
+	case !w.joined:
+		n.stopLoading(w, e)
+	case w.showsRaftRunning(e):
+		n.raftRuns = true
 	}
 }
 
