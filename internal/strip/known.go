@@ -38,7 +38,8 @@ var (
 
 	// nameKeys have names, addresses, paths, indexes or raftscope's own words.
 	nameKeys = clip.SetOf(`address addresses clock-of config config-committed configuration file files forged forwarded held-by id kept
-		leader path reaches recovery release rolls-back skipped snapshot start stored timeouts type unreadable untracked warning why`)
+		leader path reaches recovery release rolls-back skipped snapshot start stored timeouts type unjoined-alone unjoined-empty
+		unreadable untracked warning why`)
 	// otherKeys have texts that are stripped. A condition can also ask for a label.
 	otherKeys = clip.SetOf("answer broken changes detail differs fault hash label reason result result-hash told unchecked")
 )

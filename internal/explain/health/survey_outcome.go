@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/unjoined"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
@@ -23,6 +24,12 @@ func (s *Survey) outcomeAt(v replay.View) outcome.Outcome {
 		} else {
 			run.Wrong = append(run.Wrong, s.itemOf(v, f))
 		}
+	}
+
+	if nodes := unjoined.Of(v); !nodes.IsZero() {
+		x := outcome.Item{Kind: outcome.Unjoined, Span: latency.Span{From: s.At, To: s.At}, Open: true, Count: nodes.Count(), Finding: nodes.String()}
+		x.Events = stuck.End(v).Events()
+		run.Wrong = append(run.Wrong, x)
 	}
 	return outcome.Of(run)
 }

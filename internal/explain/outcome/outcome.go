@@ -18,8 +18,9 @@ const (
 	Lost      Kind = "lost-writes" // that were acknowledged
 	Violation Kind = "violation"   // all of them; the item has one
 	WrongData Kind = "wrong-data"
-	Stuck     Kind = "stuck"     // at the end; see stuck.Item
-	Undecided Kind = "undecided" // events are missing, so something may be stuck
+	Stuck     Kind = "stuck"        // at the end; see stuck.Item
+	Undecided Kind = "undecided"    // events are missing, so something may be stuck
+	Unjoined  Kind = "never-joined" // real servers
 	Stall     Kind = "stall"
 	Failed    Kind = "failed-writes"
 	Slow      Kind = "slow-writes" // those that succeeded meanwhile
@@ -31,7 +32,7 @@ const (
 	Other       Kind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
-var worstFirst = []Kind{Lost, Violation, WrongData, Stuck, Undecided, Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag}
+var worstFirst = []Kind{Lost, Violation, WrongData, Stuck, Unjoined, Undecided, Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag}
 
 // Outcome is what happened in a run.
 type Outcome struct {

@@ -21,7 +21,7 @@ func (x *Item) quote(t *periods.Table) {
 		shown = x.Writes[0].To
 	}
 	lacksEvents := t.Unlisted > 0 && (len(t.Events) == 0 || t.Events[len(t.Events)-1].At < shown)
-	hasNoStart := x.Kind == Undecided || x.Kind == WrongData // the words of wrong data have its cause
+	hasNoStart := x.Kind == Undecided || x.Kind == Unjoined || x.Kind == WrongData // the words of wrong data have its cause
 	if hasNoStart || lacksEvents {
 		return
 	}

@@ -101,6 +101,7 @@ var topics = map[Kind]string{
 	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "stuck operations", Undecided: "missing events",
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
 	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",
+	Unjoined: "nodes that never joined",
 }
 
 // leftOut names the harm after the first items.

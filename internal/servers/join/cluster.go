@@ -2,56 +2,96 @@ package join
 
 import (
 	"cmp"
+	"context"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
+
+	"raftscope/internal/explain/unjoined"
 )
 
-// comparedMax is how many lives checkHistories compares with all others: the newest.
-const comparedMax = 64
+// separate finds the clusters in the files, unless the caller has chosen one.
+func (r *Run) separate(ctx context.Context) error {
+	if chosen := r.options.Cluster; chosen != nil {
+		r.unjoined = chosen.Unjoined
+		return nil
+	}
 
-// checkCluster fails if the files are of different clusters. But if a new cluster has appended to the files of an old one, it
-// leaves out the old one. Lives that messages tie together are of one cluster, whatever they say: the rules of raft judge those.
+	all, err := r.partition(ctx)
+	if err != nil || len(all) <= 1 {
+		return err
+	}
+	r.pin = pin{}
+	return r.align() // equal requests may have tied lives of different clusters
+}
+
+// areApart reports whether two lives are known to be of different clusters.
+func areApart(a, b *life) bool { return a.cluster != nil && b.cluster != nil && a.cluster != b.cluster }
+
+// checkCluster fails if the files are of different clusters. But it leaves out those that a newer one has replaced.
 func (r *Run) checkCluster() error {
-	if err := r.checkMembers(); err != nil {
-		return err
+	if r.options.Cluster == nil {
+		if err := r.keepNewest(); err != nil {
+			return err
+		}
 	}
-	if err := r.checkHistories(); err != nil {
-		return err
+	return cmp.Or(r.checkTies(), r.checkLives())
+}
+
+func (r *Run) keepNewest() error {
+	all := clustersOf(r.lives)
+	for _, c := range all {
+		c.lives = slices.DeleteFunc(c.lives, func(l *life) bool { return !l.listed }) // a cut has left them out
 	}
-	return r.checkLives()
+
+	replaced := replacedOf(all)
+	current := slices.DeleteFunc(slices.Clone(all), func(c *cluster) bool { return replaced[c] })
+	if len(current) == 0 { // the wall clocks contradict each other
+		current = all
+	}
+	if len(current) > 1 {
+		return current[0].differsFrom(current[1])
+	}
+
+	r.unjoined = current[0].unjoined(all)
+	isOld := func(l *life) bool { return l.cluster != current[0] }
+	for _, l := range r.lives {
+		if isOld(l) {
+			r.replaced = max(r.replaced, l.end())
+		}
+	}
+	r.forget(isOld)
+	return nil
+}
+
+// Unjoined returns the nodes that never joined. While the files are followed, they still can.
+func (r *Run) Unjoined() unjoined.Nodes {
+	if r.options.Follow {
+		return unjoined.Nodes{}
+	}
+	return r.unjoined
+}
+
+// differsFrom returns the error that says why two clusters are not one.
+func (c *cluster) differsFrom(other *cluster) error {
+	if a, b := c.find(other, contradict); a != nil {
+		return mixed(a, b, "their leaders or logs contradict each other")
+	}
+	if a, b := c.find(other, (*life).isTwinOf); a != nil {
+		return ranAtOnce(a, b)
+	}
+	if a, b := c.find(other, areKin); a != nil {
+		return mixed(a, b, "they have no store or message in common")
+	}
+	return mixed(c.lives[0], other.lives[0], "they have no member in common")
 }
 
 func mixed(a, b *life, why string) error {
 	return fmt.Errorf("%s and %s are of different clusters: %s. Open the files of one cluster", a.path(), b.path(), why)
 }
 
-// checkMembers fails unless common members connect all lives. A server that has not joined a cluster yet fits any.
-func (r *Run) checkMembers() error {
-	rest := slices.DeleteFunc(slices.Clone(r.lives), func(l *life) bool { return len(l.members) == 0 })
-	if len(rest) == 0 {
-		return nil
-	}
-	first := rest[0]
-	known := map[*server]bool{first.server: true}
-	for before := 0; len(rest) != before; {
-		before = len(rest)
-		rest = slices.DeleteFunc(rest, func(l *life) bool {
-			all := slices.AppendSeq(slices.AppendSeq([]*server{l.server}, maps.Keys(l.members)), maps.Keys(l.peers))
-			if !slices.ContainsFunc(all, func(s *server) bool { return known[s] }) {
-				return false
-			}
-			for _, s := range all {
-				known[s] = true
-			}
-			return true
-		})
-	}
-	if len(rest) > 0 {
-		return mixed(first, rest[0], "they have no member in common")
-	}
-	return nil
+func ranAtOnce(a, b *life) error {
+	return fmt.Errorf("%s and %s have two servers with the ID %q that ran at the same time, expected the files of one cluster", a.path(), b.path(), a.server.ID)
 }
 
 // lineages says which groups are known to be of one cluster. It maps a group to another one of them, up to a last one.
@@ -80,42 +120,17 @@ func (all lineages) of(l *life) *group {
 	return g
 }
 
-func (r *Run) checkHistories() error {
-	newest := slices.SortedStableFunc(slices.Values(r.lives), func(a, b *life) int { return cmp.Compare(b.end(), a.end()) })
-	known, old := r.lineages(), map[*group]bool{}
-	current := known.of(newest[0])
-	for i, l := range newest[:min(len(newest), comparedMax)] {
-		for _, earlier := range newest[i+1:] {
-			a, b := known.of(earlier), known.of(l)
-			if a == b || old[a] || old[b] {
-				continue
-			}
-			switch why := contradiction(l, earlier); {
-			case why == "":
-			case a != current && l.group.sharesFile(earlier.group):
-				old[a] = true
-			default:
-				return mixed(earlier, l, why)
+// checkTies fails if a follower's true leader has no file, and that of another run has taken its place.
+func (r *Run) checkTies() error {
+	known := r.lineages()
+	for _, l := range r.lives[max(0, len(r.lives)-comparedMax):] {
+		for _, follower := range r.lives {
+			if known.of(l) != known.of(follower) && l.shouldTie(follower) {
+				return mixed(l, follower, "one has sent the entries that the other has received, but in other requests")
 			}
 		}
 	}
-	if i := slices.IndexFunc(newest, func(l *life) bool { return old[known.of(l)] }); i >= 0 {
-		// Whatever ended before the end of an old cluster is old too.
-		r.replaced = newest[i].end()
-		r.forget(func(l *life) bool { return known.of(l) != current && (old[known.of(l)] || l.end() <= r.replaced) })
-	}
 	return nil
-}
-
-// contradiction says why two lives that no message ties together are of different clusters, or returns "".
-func contradiction(a, b *life) string {
-	switch {
-	case a.terms.contradicts(&b.terms):
-		return "their leaders or logs contradict each other"
-	case a.shouldTie(b) || b.shouldTie(a):
-		return "one has sent the entries that the other has received, but in other requests"
-	}
-	return ""
 }
 
 // sharedMin is how many requests two lives must have in common before the lack of a tie proves anything.
@@ -135,13 +150,4 @@ func (l *life) shouldTie(follower *life) bool {
 		return part >= 1.0/16 && part*float64(e.requests) >= sharedMin
 	}
 	return x.term == y.term && first < last && covers(x) && covers(y)
-}
-
-// sharesFile reports whether a life of g begins in the file in which one of an earlier group ends.
-func (g *group) sharesFile(earlier *group) bool {
-	return slices.ContainsFunc(earlier.lives, func(before *life) bool {
-		return slices.ContainsFunc(before.server.lives, func(l *life) bool {
-			return l.first().file == before.last().file && l.begin() >= before.end() && slices.ContainsFunc(g.lives, func(m *life) bool { return m.server == l.server })
-		})
-	})
 }

@@ -95,3 +95,47 @@ func TestRepeatedEntriesAreOneCluster(t *testing.T) {
 	}
 	w.verify(open(t, w.files()...))
 }
+
+// Equal runs have equal IDs, addresses and requests, and share their files.
+func TestEachClusterOpens(t *testing.T) {
+	for name, c := range map[string]struct{ every, ahead time.Duration }{
+		"at once":                  {every: 7 * ms},
+		"in turn":                  {every: time.Minute},
+		"with a clock that is off": {every: time.Minute, ahead: time.Hour},
+	} {
+		var runs []*world
+		var data [2][]byte
+		for i := range sharersMax + 1 {
+			w := rerun(t, uint64(i), time.Duration(i)*c.every, 0)
+			w.procs[1].ahead = c.ahead
+			for k, p := range w.procs {
+				data[k] = append(data[k], encode(t, w.batches(p)...)...)
+			}
+			runs = append(runs, w)
+		}
+
+		all, err := Clusters(t.Context(), []string{write(t, "n1.rsc", data[0]), write(t, "n2.rsc", data[1])}, Options{})
+		if err != nil || len(all) != len(runs) {
+			t.Fatalf("%s: %d clusters, want %d: %v", name, len(all), len(runs), err)
+		}
+		for i, cluster := range all {
+			r, err := Open(t.Context(), cluster.Paths, Options{Cluster: cluster})
+			if err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+			wantLinks(t, runs[i].verify(r))
+			r.Close()
+		}
+	}
+}
+
+func TestEmptyNodeNeverJoined(t *testing.T) {
+	spare := newWorld(t, 2, "n3")
+	spare.start(0, 0, sec)
+	spare.members = nil
+
+	r := open(t, append(rerun(t, 1, 0, 0).files(), spare.files()...)...)
+	if got := r.Unjoined(); !slices.Equal(got.Empty, []string{"n3"}) || got.Count() != 1 {
+		t.Errorf("got %q, want only n3", got)
+	}
+}

@@ -11,6 +11,16 @@
 // given twice. It then reads each life once, and keeps a bounded summary (survey.go). Of large files, it only reads the part that
 // is asked for (cut.go).
 //
+// # Clusters
+//
+// Files can have several clusters, even with equal IDs and addresses. [Clusters] lists them. The survey collects the evidence
+// (evidence.go), and lives are merged by the strongest first (partition.go):
+//
+//  1. Messages: a life is with the sender of its requests. Among several, the one wins that was sending them at that moment.
+//  2. Stores: a life that starts with a used store is with the life that has left it.
+//  3. Members: lives with a common ID and address in their configurations are together, unless their histories contradict each other.
+//  4. A life without any configuration is with the cluster next to it.
+//
 // # Clocks
 //
 // Each life has its own monotonic clock. The wall clock is only used where no messages say better.

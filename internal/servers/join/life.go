@@ -18,6 +18,10 @@ type life struct {
 	batches []entry // by number, without duplicates
 	found   []entry // by a scan; the survey moves them to batches
 
+	cluster  *cluster // nil until Run.partition has seen it
+	home     string   // see Run.homeOf
+	excluded bool     // by Options.Cluster
+
 	survey
 	clock  clock
 	group  *group
@@ -57,6 +61,10 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 	if len(r.lifeOf) == livesMax {
 		return nil, fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
 	}
+	if r.options.Cluster.excludes(key) {
+		r.lifeOf[key] = &life{excluded: true}
+		return r.lifeOf[key], nil
+	}
 	s, err := r.roster.recorded(b.Server)
 	if err != nil {
 		return nil, err
@@ -67,6 +75,9 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 
 // addBatch adds a batch to its life.
 func (r *Run) addBatch(l *life, e entry) error {
+	if l.excluded {
+		return nil
+	}
 	if r.batches-r.released == batchesMax {
 		return fmt.Errorf("%w: more than %d batches. Open fewer files", frames.ErrTooLarge, batchesMax)
 	}

@@ -3,7 +3,6 @@ package join
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 )
@@ -88,7 +87,7 @@ func (g *group) place(placed map[*group]bool) {
 func (g *group) siblings(placed map[*group]bool, visit func(l, other *life)) {
 	for _, l := range g.lives {
 		for _, other := range l.server.lives {
-			if placed[other.group] {
+			if placed[other.group] && !areApart(l, other) {
 				visit(l, other)
 			}
 		}
@@ -106,7 +105,7 @@ func (r *Run) checkLives() error {
 			end, endMargin := a.clock.read(a.last().until)
 			begin, beginMargin := b.clock.read(b.first().at)
 			if end-begin > endMargin+beginMargin+quietMax && (a.group == b.group || !b.terms.canFollow(&a.terms)) {
-				return fmt.Errorf("%s and %s have two servers with the ID %q that ran at the same time, expected the files of one cluster", a.path(), b.path(), s.ID)
+				return ranAtOnce(a, b)
 			}
 		}
 	}

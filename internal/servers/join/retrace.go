@@ -5,6 +5,7 @@ import (
 	"iter"
 	"time"
 
+	"raftscope/internal/explain/unjoined"
 	"raftscope/internal/servers/calls"
 	"raftscope/sm"
 )
@@ -14,6 +15,7 @@ type Source interface {
 	Start() time.Time
 	Servers() []Server
 	Warnings() []string
+	Unjoined() unjoined.Nodes
 	Node(calls.ServerID) string
 	Steps(context.Context) iter.Seq2[Step, error]
 }

@@ -33,6 +33,7 @@ func newFacts(buffer *sm.Buffer, source Source) *facts {
 	f := &facts{source: source, buffer: buffer, servers: map[string]*serverFacts{}, warned: map[string]bool{}}
 	f.join = buffer.Born(catalog.Join, 0, 0, "", "")
 	f.join.AttrText(catalog.AttrStart, source.Start().UTC().Format(time.RFC3339Nano))
+	source.Unjoined().Note(f.join)
 	f.update(0)
 	return f
 }

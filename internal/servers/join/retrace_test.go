@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/explain/unjoined"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/testing/golden"
@@ -28,6 +29,7 @@ type script struct {
 
 func (*script) Start() time.Time              { return time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC) }
 func (*script) Servers() []join.Server        { return []join.Server{{Node: "a"}, {Node: "b"}} }
+func (*script) Unjoined() unjoined.Nodes      { return unjoined.Nodes{} }
 func (*script) Warnings() []string            { return nil }
 func (*script) Node(id calls.ServerID) string { return string(id[:1]) }
 

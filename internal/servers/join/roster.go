@@ -35,6 +35,8 @@ type roster struct {
 	servers []*server
 	known   map[calls.ServerID]*server // by ID and by address
 	names   []string
+
+	unlimited bool // the servers need not fit into one timeline
 }
 
 // recorded returns the server that wrote a batch.
@@ -82,7 +84,7 @@ func (r *roster) find(id calls.ServerID, hidden bool) *server {
 func (r *roster) add(id calls.ServerID, address, name string) *server {
 	s := r.known[id]
 	if s == nil || s.ID != id {
-		if len(r.servers) == serversMax {
+		if len(r.servers) == livesMax || len(r.servers) == serversMax && !r.unlimited {
 			return nil
 		}
 		name = nodename.Make(cmp.Or(name, nodename.ShortID(string(id)), address), append(r.names, overflow))

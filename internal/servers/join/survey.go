@@ -16,6 +16,7 @@ type survey struct {
 	members   map[*server]bool // of all its configurations
 	requests  requests
 	terms     terms
+	evidence  evidence
 	stretches int
 	shutDown  bool
 }
@@ -112,6 +113,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	if len(l.batches) == 0 || !l.last().continues(&e) {
 		l.interrupt()
 	}
+	l.evidence.restate(&b.Head)
 	r.surveyMembers(l, b.State.Configuration.Members)
 	l.terms.restate(&b.Head)
 	l.shutDown = l.shutDown || b.State.Role == calls.Shutdown
@@ -161,6 +163,7 @@ func (s *survey) interrupt() {
 
 func (r *Run) surveyMembers(l *life, members []calls.Member) {
 	for _, m := range members {
+		l.evidence.member(m)
 		if s := r.roster.member(m); s != nil {
 			l.members[s] = true
 		}
@@ -168,9 +171,13 @@ func (r *Run) surveyMembers(l *life, members []calls.Member) {
 }
 
 func (r *Run) surveyRecord(l *life, record calls.Record) {
+	l.evidence.write(record.Call)
 	switch c := record.Call.(type) {
 	case calls.Become:
 		l.shutDown = c.Role == calls.Shutdown
+		if c.Role == calls.Leader { // a single node sends no request that would show it
+			l.terms.lead(l.evidence.setTerm, l.server)
+		}
 	case calls.Find:
 		r.surveyMembers(l, c.Configuration.Members)
 	case calls.Commit:
@@ -183,11 +190,15 @@ func (r *Run) surveyRecord(l *life, record calls.Record) {
 	case calls.Send, calls.Receive:
 		if req, ok := l.requests.note(record, &r.peers); ok {
 			l.terms.request(&req, l.server)
+			l.evidence.request(&req)
 			l.peer(req.peer).contacts.begin(req.sent, record.At)
 		}
 	case calls.Answer:
 		if req, ok := l.requests.note(record, &r.peers); ok {
 			l.peer(req.peer).answer(&req, c.Err == "", r.anchorsMax())
+			if c.Err == "" && req.IsHeartbeat() {
+				l.evidence.heartbeat(&req)
+			}
 		}
 	}
 }

@@ -67,11 +67,17 @@ func (t *terms) request(req *request, self *server) {
 		return
 	}
 	t.now.term = max(t.now.term, req.Term)
-	if known := t.of(req.Term); req.sent {
-		known.leader, known.led = self, true
+	if req.sent {
+		t.lead(req.Term, self)
 	} else {
-		known.leader = req.peer
+		t.of(req.Term).leader = req.peer
 	}
+}
+
+func (t *terms) lead(number uint64, self *server) {
+	known := t.of(number)
+	known.leader = self
+	known.led = true
 }
 
 // isFresh reports whether the life has seen no election. Its server may have lost its disk, so that says nothing about its age.

@@ -110,7 +110,7 @@ func addShared(samples map[pair][]sample, sends, receives []end) {
 			if r.key != s.key {
 				break
 			}
-			if !s.resembles(r.anchor) {
+			if !s.resembles(r.anchor) || areApart(s.life, r.life) {
 				continue
 			}
 			addSample(samples, s.life, r.life, s.last, r.last)

@@ -18,7 +18,7 @@ const (
 func (r *Run) warn() {
 	var all []string
 	if r.replaced != 0 {
-		all = append(all, "The files also have an earlier cluster, which is left out. It ran until "+date(r.replaced).Format(time.DateTime)+" UTC.")
+		all = append(all, "The files also have an earlier cluster, which is left out. It ran until "+date(r.replaced).Format(time.DateTime)+" UTC. To choose one, add --cluster N.")
 	}
 	if r.shortened != "" {
 		all = append(all, r.shortened)

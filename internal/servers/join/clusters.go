@@ -1,0 +1,199 @@
+package join
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"time"
+
+	"raftscope/internal/base/nodename"
+	"raftscope/internal/explain/unjoined"
+)
+
+// Cluster is one of the clusters in some files. Options.Cluster opens it.
+type Cluster struct {
+	Number   int      // from 1, by directory and start
+	Dir      string   // of the server that started first, as Options.Name calls it
+	Paths    []string // its files, which can also have other clusters
+	Nodes    []string // those with a recording
+	From, To time.Time
+
+	Replaced bool       // a later cluster has taken over its directory and IDs
+	Apart    []*Cluster // they ran next to it, and one of each pair is a single node that never joined
+	Unjoined unjoined.Nodes
+
+	owners map[lifeKey]*Cluster // of all lives in the files
+}
+
+// excludes reports whether a life is known to be of another cluster. A nil Cluster excludes none.
+func (c *Cluster) excludes(key lifeKey) bool { return c != nil && cmp.Or(c.owners[key], c) != c }
+
+// endBatches is how many batches Clusters reads at each end of a life.
+const endBatches = 48
+
+// Clusters lists the clusters in some files. It only reads both ends of long lives. Of the options, it uses Name and Home.
+func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, error) {
+	r := newRun(Options{Name: opt.Name, Home: opt.Home})
+	r.roster.unlimited = true
+	defer r.Close()
+	if err := r.scanAll(ctx, paths); err != nil {
+		return nil, err
+	}
+
+	files := map[*life][]string{}
+	for _, l := range r.lives {
+		for i, e := range l.found {
+			if i == 0 || e.file != l.found[i-1].file {
+				files[l] = append(files[l], e.file.path)
+			}
+		}
+		l.keepEnds()
+	}
+	if err := r.surveyAll(ctx); err != nil {
+		return nil, err
+	}
+
+	found, err := r.partition(ctx)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(found, func(c, d *cluster) int { return nodename.Compare(c.dir(), d.dir()) })
+	return r.describe(found, files), nil
+}
+
+// keepEnds spares the survey the middle of a life.
+func (l *life) keepEnds() {
+	found := l.takeFound()
+	first, last := found[0].number, found[len(found)-1].number
+	l.found = slices.DeleteFunc(found, func(e entry) bool { return min(e.number-first, last-e.number) >= endBatches })
+}
+
+func (r *Run) describe(found []*cluster, files map[*life][]string) (all []*Cluster) {
+	owners := map[lifeKey]*Cluster{}
+	described := map[*cluster]*Cluster{}
+	replaced := replacedOf(found)
+	for i, c := range found {
+		d := &Cluster{Number: i + 1, Dir: c.dir(), From: date(c.lives[0].born()), To: date(c.died()), Replaced: replaced[c], owners: owners}
+		d.Nodes = nodesOf(c.lives)
+		d.Unjoined = c.unjoined(found)
+		for _, l := range c.lives {
+			d.Paths = append(d.Paths, files[l]...)
+		}
+		d.Paths = slices.Compact(slices.Sorted(slices.Values(d.Paths)))
+		described[c] = d
+		all = append(all, d)
+	}
+
+	for i, c := range found {
+		for _, other := range c.apart(found) {
+			all[i].Apart = append(all[i].Apart, described[other])
+		}
+	}
+	for key, l := range r.lifeOf {
+		owners[key] = described[l.cluster]
+	}
+
+	// A file without calls goes with a cluster next to it, which then warns of it.
+	for _, f := range r.files {
+		if f.batches == 0 && len(all) > 0 {
+			i := max(0, slices.IndexFunc(all, func(c *Cluster) bool { return c.Dir == filepath.Dir(f.name) }))
+			all[i].Paths = append(all[i].Paths, f.path)
+		}
+	}
+	return all
+}
+
+// furtherDir matches the directories in which a program from "raftscope go" records IDs that are in use.
+var furtherDir = regexp.MustCompile(`^cluster-\d+$`)
+
+// homeOf returns the directory that a life shares with the other servers of its program or test.
+func (r *Run) homeOf(l *life) string {
+	dir := filepath.Dir(l.path())
+	switch name := filepath.Base(dir); {
+	case r.options.Home != nil:
+		return r.options.Home(l.first().file.path)
+	case name == string(l.server.ID) || furtherDir.MatchString(name):
+		return filepath.Dir(dir)
+	}
+	return dir
+}
+
+func (c *cluster) dir() string { return filepath.Dir(c.lives[0].path()) }
+
+func (c *cluster) died() (last time.Duration) {
+	for _, l := range c.lives {
+		last = max(last, l.died())
+	}
+	return last
+}
+
+func nodesOf(lives []*life) (names []string) {
+	for _, l := range lives {
+		names = append(names, l.server.Node)
+	}
+	slices.SortFunc(names, nodename.Compare)
+	return slices.Compact(names)
+}
+
+func haveOneID(a, b *life) bool { return a.server == b.server }
+
+// loner returns a life of the only member that the cluster ever had, or nil.
+func (c *cluster) loner() (only *life) {
+	for _, l := range c.lives {
+		switch {
+		case l.isEmpty():
+		case len(l.members) != 1 || !l.members[l.server] || len(l.peers) > 0:
+			return nil
+		default:
+			only = l
+		}
+	}
+	return only
+}
+
+// apart returns the clusters that c could have been one with, see Cluster.Apart. Clusters with an ID in common are meant to be two.
+func (c *cluster) apart(all []*cluster) []*cluster {
+	return slices.DeleteFunc(slices.Clone(all), func(other *cluster) bool {
+		hasLoner := c.loner() != nil || other.loner() != nil
+		return !hasLoner || !c.has(other, ranTogether) || c.has(other, haveOneID)
+	})
+}
+
+// unjoined returns the nodes in c or next to it that never joined.
+func (c *cluster) unjoined(all []*cluster) unjoined.Nodes {
+	joined := map[*server]bool{}
+	for _, l := range c.lives {
+		joined[l.server] = joined[l.server] || !l.isEmpty() || !l.evidence.started
+	}
+	empty := slices.DeleteFunc(slices.Clone(c.lives), func(l *life) bool { return joined[l.server] })
+
+	var alone []*life
+	for _, other := range c.apart(all) {
+		alone = append(alone, c.loner(), other.loner())
+	}
+	alone = slices.DeleteFunc(alone, func(l *life) bool { return l == nil })
+	return unjoined.Nodes{Empty: nodesOf(empty), Alone: nodesOf(alone)}
+}
+
+// replacedOf returns the clusters that a later one has replaced. It only compares the wall clock of a server with itself.
+func replacedOf(all []*cluster) map[*cluster]bool {
+	sharePlace := func(a, b *life) bool { return haveOneID(a, b) && areNeighbors(a, b) }
+	outlasts := func(a, b *life) bool { return haveOneID(a, b) && (a.born() >= b.born() || a.isTwinOf(b)) }
+
+	replaced := map[*cluster]bool{}
+	for _, c := range all {
+		if !slices.ContainsFunc(all, func(later *cluster) bool { return c.has(later, sharePlace) && !c.has(later, outlasts) }) {
+			continue
+		}
+		replaced[c] = true
+
+		for _, older := range all { // whatever ended there before it began is old too
+			if older.died() < c.lives[0].born() && older.has(c, areNeighbors) && !older.has(c, haveOneID) {
+				replaced[older] = true
+			}
+		}
+	}
+	return replaced
+}
