@@ -65,8 +65,10 @@ func TestTests(t *testing.T) {
 	}
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|Parallel")
-	dir := s.wantOneCluster(stderr, "TestParallel/bad failed")
-	s.wantRecordings(filepath.Dir(dir), "TestParallel.bad/bad.rsc")
+	s.wantText(stderr, "TestParallel/bad failed")
+	s.wantText(stderr, "TestParallel failed") // it may have used the cluster of its other subtest
+	kept, _ := filepath.Glob(filepath.Join(s.temp, "raftscope-test-*"))
+	s.wantRecordings(strings.Join(kept, " "), "node/TestParallel.bad/bad.rsc", "node/TestParallel.good/good.rsc")
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesOfPanic")
 	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesOfPanic failed"), "panics.rsc"), 1)
@@ -74,7 +76,7 @@ func TestTests(t *testing.T) {
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesElsewhere")
 	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesElsewhere did not finish"), "elsewhere.rsc"), 1)
 
-	dir = s.keep()
+	dir := s.keep()
 	s.run(0, "test", "./node", "-run", "Passes|Leaks")
 	s.run(1, "test", "./node", "-skip", "Dies|Leaks")
 	const restarted = "node/TestRestart/host_1-1002ddb5.rsc"
@@ -202,7 +204,7 @@ func TestRace(t *testing.T) {
 		t.Skip("the race detector needs cgo")
 	}
 	stdout, stderr := s.run(1, "test", "-race", "./node", "-skip", "Dies")
-	s.wantOneCluster(stderr, "TestParallel/bad failed")
+	s.wantText(stderr, "TestParallel/bad failed")
 	if strings.Contains(stdout, "DATA RACE") {
 		t.Error(stdout)
 	}

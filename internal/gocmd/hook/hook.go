@@ -1,7 +1,7 @@
 // Package hook runs inside a user's program. Package gocmd inserts the calls of its functions, and builds it with the user's
 // releases of Go and raft. So it may only import the standard library, raft and the recorder.
 //
-// A scope is a test, or the process outside of all tests. It has clusters, which are directories. Each node of a cluster has a file.
+// A scope is a test, or the process outside of all tests. It has folders, and each node of a folder has a file.
 package hook
 
 import (
@@ -25,7 +25,7 @@ var (
 	runDir  = dirIn(ledger.RunEnv)
 )
 
-// mu guards all scopes, clusters and nodes. It is not held while raft starts or a recorder closes.
+// mu guards all scopes, folders and nodes. It is not held while raft starts or a recorder closes.
 var mu sync.Mutex
 
 // NewRaft is the type of raft.NewRaft.
@@ -54,7 +54,7 @@ func Flush() {
 func newRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore,
 	trans raft.Transport,
 ) (*raft.Raft, error) {
-	n, err := openNode(conf.LocalID, hasRun(stable))
+	n, err := openNode(identify(conf, stable, trans))
 	if err != nil {
 		warn("cannot record %q: %q", conf.LocalID, err)
 		return raft.NewRaft(conf, fsm, logs, stable, snaps, trans)
@@ -67,15 +67,6 @@ func newRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.St
 	}
 	n.stopWith(r)
 	return r, nil
-}
-
-// hasRun reports whether a store is from an earlier start of its node. Bootstrapping only sets term 1.
-func hasRun(stable raft.StableStore) bool {
-	if stable == nil {
-		return false
-	}
-	term, _ := stable.GetUint64([]byte("CurrentTerm")) // raft reports the error
-	return term > 1
 }
 
 func recording() bool { return keptDir != "" || runDir != "" }

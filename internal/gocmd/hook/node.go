@@ -1,6 +1,7 @@
 package hook
 
 import (
+	"errors"
 	"io"
 	"path/filepath"
 	"sync/atomic"
@@ -10,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
+	"raftscope/internal/servers/spool"
 )
 
 // closeDelay is how long a recorder stays open after raft was told to shut down. Raft's goroutines need that time to end. Checkers
@@ -18,33 +20,37 @@ const closeDelay = 100 * time.Millisecond
 
 // node is one raft, from its start to its shutdown.
 type node struct {
+	identity
 	recorder *record.Recorder // nil until it is open
 	stopped  atomic.Bool
 }
 
 // openNode opens the file for a raft that the calling goroutine is about to start. If it is a restart, that is the old file.
-func openNode(id raft.ServerID, hasRun bool) (*node, error) {
+func openNode(who identity) (*node, error) {
 	mu.Lock()
-	c, err := currentScope().clusterFor(id, hasRun)
+	f, err := currentScope().folderFor(who)
 	if err != nil {
 		mu.Unlock()
 		return nil, err
 	}
 
-	n := new(node)
-	earlier := c.nodes[id]
-	c.nodes[id] = n
-	path := filepath.Join(c.dir, fileName(id))
+	n := &node{identity: who}
+	earlier := f.nodes[who.id]
+	f.nodes[who.id] = n
+	path := filepath.Join(f.dir, fileName(who.id))
 	options := recorderOptions()
-	writeLedger()
 	mu.Unlock()
 
 	if earlier != nil {
 		earlier.recorder.Close() // it may still have the file
 	}
 	recorder, err := record.Open(path, options)
+	if errors.Is(err, spool.ErrLocked) { // another process runs this ID, so n keeps its place taken
+		recorder.Close()
+		return openNode(who)
+	}
 	if err != nil {
-		warn("cannot record %q yet: %q", id, err)
+		warn("cannot record %q yet: %q", who.id, err)
 	}
 
 	mu.Lock()

@@ -2,16 +2,17 @@ package hook
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/hex"
+	"fmt"
+	"maps"
 	"os"
 	"runtime"
 	"runtime/pprof"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"unsafe"
+
+	"github.com/hashicorp/raft"
 
 	"raftscope/internal/gocmd/ledger"
 )
@@ -23,16 +24,9 @@ func goroutineLabels() unsafe.Pointer
 
 var (
 	entered  = map[*testing.T]bool{}
-	byLabels = map[unsafe.Pointer]*scope{} // the tests that run
-	unpassed []*scope                      // the tests that run or have failed, in the order of their starts
+	byLabels = map[unsafe.Pointer]*scope{} // the tests whose top test runs
+	running  []*scope                      // the tests that run, in the order of their starts
 )
-
-// ledgerName is unique among the processes of a run. Their IDs are not, because the system reuses them.
-var ledgerName = sync.OnceValue(func() string {
-	var name [8]byte
-	rand.Read(name[:])
-	return hex.EncodeToString(name[:])
-})
 
 // Enter gives t the nodes that this goroutine starts from now on, and those of its new goroutines. Each function of a test file
 // that looks like a test or a subtest begins with it. Helpers can look the same, so only the first call for t counts.
@@ -49,16 +43,38 @@ func Enter(t *testing.T) {
 	}
 	entered[t] = true
 
-	s := &scope{name: t.Name(), parent: byLabels[goroutineLabels()]}
+	s := &scope{id: fmt.Sprint(process.id, "/", len(entered)), name: t.Name(), parent: parentOf(t.Name())}
 	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("test", s.name)))
-	labels := goroutineLabels()
-	byLabels[labels] = s
-	unpassed = append(unpassed, s)
-	if len(process.clusters) > 0 {
-		writeLedger()
-	}
+	byLabels[goroutineLabels()] = s
+	running = append(running, s)
 
-	t.Cleanup(func() { s.leave(t, labels) }) // the first cleanup runs last, after those that stop the nodes
+	if s.parent != nil {
+		s.parent.subtests = append(s.parent.subtests, s)
+	} else if !isFuzzWorker {
+		s.list() // it may use the nodes of the process, or start a child
+	}
+	t.Cleanup(func() { s.leave(t) }) // the first cleanup runs last, after those that stop the nodes
+}
+
+// parentOf returns the parent of a test that begins on this goroutine, or nil. The name helps if that has set its own labels.
+func parentOf(name string) *scope {
+	if s := byLabels[goroutineLabels()]; s != nil {
+		return s
+	}
+	for _, s := range slices.Backward(running) {
+		if strings.HasPrefix(name, s.name+"/") {
+			return s
+		}
+	}
+	return nil
+}
+
+// top returns the top test of a test.
+func (s *scope) top() *scope {
+	for s.parent != nil {
+		s = s.parent
+	}
+	return s
 }
 
 // EnterSuite is Enter for a method of a suite like testify's, whose library starts the subtests.
@@ -79,10 +95,7 @@ func currentScope() *scope {
 	}
 
 	var innermost *scope
-	for _, s := range unpassed {
-		if s.ended {
-			continue
-		}
+	for _, s := range running {
 		if s.parent != innermost {
 			return process
 		}
@@ -94,38 +107,52 @@ func currentScope() *scope {
 	return innermost
 }
 
-// leave ends the recordings of a test, and deletes them if nobody wants them.
-func (s *scope) leave(t *testing.T, labels unsafe.Pointer) {
+// leave ends a test. The nodes that a subtest leaves running continue to record, because later subtests may use them.
+func (s *scope) leave(t *testing.T) {
 	failed := t.Failed() || panicking()
+	isTop := s.parent == nil
 
 	mu.Lock()
-	delete(byLabels, labels)
-	s.ended = true
-	s.failed = failed
-	nodes := s.nodes()
+	running = slices.DeleteFunc(running, func(other *scope) bool { return other == s })
+	if isTop {
+		maps.DeleteFunc(byLabels, func(_ unsafe.Pointer, other *scope) bool { return other.top() == s })
+	}
+	ending := slices.DeleteFunc(s.nodes(), func(n *node) bool { return !isTop && !n.stopped.Load() })
 	mu.Unlock()
 
-	for _, n := range nodes {
+	for _, n := range ending {
 		n.close()
 	}
 	Flush()
 
 	mu.Lock()
 	defer mu.Unlock()
-	if !failed {
-		unpassed = slices.DeleteFunc(unpassed, func(other *scope) bool { return other == s })
-	}
-	if len(s.clusters)+len(process.clusters) > 0 {
-		writeLedger()
+	for _, f := range s.allFolders() { // this frees their stores and recorders
+		maps.DeleteFunc(f.nodes, func(_ raft.ServerID, n *node) bool { return slices.Contains(ending, n) })
 	}
 
-	for _, c := range s.clusters {
-		switch {
-		case !failed && keptDir == "":
-			os.RemoveAll(c.dir)
-		case failed && runDir == "": // the program is from "go test -c", so nobody reads a ledger
-			t.Logf("To open its cluster, type: raftscope replay %q", c.dir)
+	s.result = ledger.Passed
+	if failed {
+		s.result = ledger.Failed
+	}
+	s.reportResult()
+	if isTop {
+		s.dispose(t, failed)
+	}
+}
+
+// dispose deletes the recordings of a top test if nobody wants them. In a child process, a test of the parent can still fail.
+func (s *scope) dispose(t *testing.T, failed bool) {
+	var dirs string
+	for _, f := range s.allFolders() {
+		dirs += fmt.Sprintf(" %q", f.dir)
+		if !failed && keptDir == "" && !isChild {
+			os.RemoveAll(f.dir)
 		}
+	}
+
+	if failed && runDir == "" && dirs != "" { // the program is from "go test -c", so nobody reads a ledger
+		t.Logf("To open its cluster, type: raftscope replay%s", dirs)
 	}
 }
 
@@ -141,22 +168,5 @@ func panicking() bool {
 		if !more {
 			return false
 		}
-	}
-}
-
-// writeLedger lists the clusters of all tests that have not passed. Any of them may use the clusters of the process.
-func writeLedger() {
-	if runDir == "" {
-		return
-	}
-
-	var entries []ledger.Entry
-	for _, s := range unpassed {
-		for _, c := range slices.Concat(s.clusters, process.clusters) {
-			entries = append(entries, ledger.Entry{Test: s.name, Dir: c.dir, Failed: s.failed})
-		}
-	}
-	if err := ledger.Write(runDir, ledgerName(), entries); err != nil {
-		warn("cannot list the recordings: %q", err)
 	}
 }

@@ -1,12 +1,14 @@
 // Package ledger tells "raftscope go test" which tests have not passed, and where their recordings are.
 //
-// A test's process can die at any moment, in a panic or a timeout. So it keeps a file that lists each test from its first node
-// until it has passed.
+// A test's process can die at any moment, in a panic or a timeout. So all processes of a run append to one file as things happen.
+// The order of its lines also says which tests were running when a child process started.
 package ledger
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 )
@@ -15,54 +17,55 @@ import (
 const (
 	// RecordEnv names the directory for recordings that the user wants to keep.
 	RecordEnv = "RAFTSCOPE_RECORD"
-	// RunEnv names the temporary directory of one "raftscope go test". It has the ledgers, and the recordings unless RecordEnv is set.
+	// RunEnv names the temporary directory of one "raftscope go test". It has the ledger, and the recordings unless RecordEnv is set.
 	RunEnv = "RAFTSCOPE_TEST_RUN"
+	// ParentEnv has the scope of the process that has started this one.
+	ParentEnv = "RAFTSCOPE_TEST_PARENT"
 )
 
-const ending = ".ledger"
+const fileName = ".ledger"
 
-// Entry is one cluster of a test that has not passed.
-type Entry struct {
-	Test   string
-	Dir    string // has the recordings
-	Failed bool   // false while the test runs
+// Event is what a line reports.
+type Event string
+
+// The events, with the fields that they set.
+const (
+	Spawned Event = "spawned" // a child process: Parent
+	Began   Event = "began"   // a test: Parent and Name
+	Made    Event = "made"    // a directory: Dir and Stem
+	Passed  Event = "passed"
+	Failed  Event = "failed"
+)
+
+// Line is a line of the ledger.
+type Line struct {
+	Event     Event
+	Scope     string // identifies a test or a process
+	Parent    string `json:",omitempty"`
+	Name      string `json:",omitempty"`
+	Dir, Stem string `json:",omitempty"` // see NewDir
 }
 
-// Write replaces the ledger of the given name in dir.
-func Write(dir, name string, entries []Entry) error {
-	data, err := json.Marshal(entries)
+// Append adds a line to the ledger in dir.
+func Append(dir string, line Line) error {
+	file, err := os.OpenFile(filepath.Join(dir, fileName), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return err
 	}
-
-	draft := filepath.Join(dir, name)
-	if err := os.WriteFile(draft, data, 0o600); err != nil {
-		return err
-	}
-	return os.Rename(draft, draft+ending)
+	return errors.Join(json.NewEncoder(file).Encode(line), file.Close()) // one write, so lines do not mix
 }
 
-// ReadAll returns the entries of all ledgers in dir.
-func ReadAll(dir string) (all []Entry, err error) {
-	files, err := os.ReadDir(dir)
-	if err != nil {
-		return nil, err
+// NewDir makes the first directory of stem, stem-2, stem-3 and so on that does not exist.
+func NewDir(stem string) (string, error) {
+	if err := os.MkdirAll(filepath.Dir(stem), 0o700); err != nil {
+		return "", err
 	}
 
-	for _, file := range files {
-		if file.IsDir() || filepath.Ext(file.Name()) != ending {
-			continue
+	dir := stem
+	for number := 2; ; number++ {
+		if err := os.Mkdir(dir, 0o700); !errors.Is(err, fs.ErrExist) {
+			return dir, err
 		}
-		data, err := os.ReadFile(filepath.Join(dir, file.Name()))
-		if err != nil {
-			return all, err
-		}
-
-		var entries []Entry
-		if err := json.Unmarshal(data, &entries); err != nil {
-			return all, fmt.Errorf("read %s: %w", file.Name(), err)
-		}
-		all = append(all, entries...)
+		dir = fmt.Sprint(stem, "-", number)
 	}
-	return all, nil
 }
