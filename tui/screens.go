@@ -22,6 +22,9 @@ type CourseList = dialog.Course
 // done. problem says why there is no progress, or is nil.
 var NewCourseList = dialog.NewCourse
 
+// NewChooser returns a table from which the user picks a row. Use it as a Source's Cover.
+var NewChooser = dialog.NewChooser
+
 // WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the
 // theme and the terminal of the options.
 func WatchSearch(ctx context.Context, progress func() random.Progress, done <-chan struct{}, o Options) error {

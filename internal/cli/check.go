@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/unjoined"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -42,6 +43,10 @@ type checkJSON struct {
 
 	StuckUndecided bool `json:"stuck_undecided,omitempty"` // events are lost, so an empty Stuck says nothing
 
+	Cluster  int            `json:"cluster,omitempty"` // its number, if the files have several
+	Unjoined unjoined.Nodes `json:"never_joined,omitzero"`
+
+	dir       string // of that cluster
 	diagnoses []knownbugs.Diagnosis
 	answers   knownbugs.Answers
 	raft      string  // the version that has made the recording
@@ -62,8 +67,8 @@ func newCheck(s streams) *cobra.Command {
 			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
 			"last line says what is missing. The exit status is 1 if an invariant is broken.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
-			"or their directory, are joined and checked as one run. With --from and --to,\n" +
-			"only the violations in that part count.",
+			"or their directory, are joined and checked as one run for each cluster. With\n" +
+			"--from and --to, only the violations in that part count.",
 		Example: "  raftscope check run.rsc\n" +
 			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope check --rules",
@@ -115,13 +120,15 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 		if err != nil {
 			return err
 		}
-		got, err := check(ctx, in, s.err)
-		if err != nil {
-			return err
-		}
-		broken = broken || got.Count > 0
-		if err := writeResult(s.out, got, asJSON); err != nil {
-			return err
+		for _, one := range in.eachCluster() {
+			got, err := check(ctx, one, s.err)
+			if err != nil {
+				return err
+			}
+			broken = broken || got.Count > 0
+			if err := writeResult(s.out, got, asJSON); err != nil {
+				return err
+			}
 		}
 	}
 	if broken {
@@ -151,7 +158,10 @@ func separateRuns(all []input.Input) (runs [][]input.Input) {
 // write prints the result for people.
 func (c *checkJSON) write(w io.Writer) error {
 	var b strings.Builder
-	name := human.Clean(c.File)
+	name := human.Clean(c.File) + clusterWords(c.Cluster)
+	if c.Cluster > 0 {
+		fmt.Fprintf(&b, "\nCluster %d, in %s: ", c.Cluster, c.dir)
+	}
 	if c.Derived {
 		_, err := fmt.Fprintf(w, "%s: not decided: all %d invariants need every event of a run, and this one is derived from server logs%s\n",
 			name, len(c.Undecided), c.limits())
@@ -178,6 +188,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, x := range stuck.Joined(c.Stuck) {
 		say("stuck at the end: " + x.Line)
 	}
+	if !c.Unjoined.IsZero() {
+		say(c.Unjoined.String())
+	}
 	if c.StuckUndecided {
 		say("not decided whether anything is stuck: answers may be among the missing events")
 	}
@@ -193,6 +206,8 @@ func (c *checkJSON) write(w io.Writer) error {
 		verdict += ", but some data is wrong"
 	case len(c.Stuck) > 0:
 		verdict += ", but something is stuck"
+	case !c.Unjoined.IsZero():
+		verdict += ", but " + human.Plural(c.Unjoined.Count(), "node") + " never joined"
 	case c.overdue > 0:
 		verdict += ", but writes are overdue"
 	}

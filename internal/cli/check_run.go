@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/unjoined"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/loader"
 	"raftscope/internal/source"
@@ -62,6 +63,10 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 	got := &c.got
 	got.File, got.Join, got.Damage, got.Lost, got.Complete = in.String(), c.facts.Join(), file.damage, file.lost, file.complete
 	got.raft = file.header.Versions[source.RaftModule]
+	if in.cluster != nil {
+		got.Cluster = in.cluster.Number
+		got.dir = in.cluster.Dir
+	}
 	c.finish(ctx, file.end)
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {
@@ -207,6 +212,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 		c.bugs.Take(v)
 		state := health.StateAt(v)
 		stuck.DateLags(ctx, v, state.Stuck)
+		got.Unjoined = unjoined.Of(v)
 		got.Diverged = state.Diverged
 		got.StuckUndecided = state.Undecided || c.lacksEnd()
 		if !got.StuckUndecided {

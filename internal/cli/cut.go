@@ -17,7 +17,10 @@ import (
 )
 
 // cutFlags are the flags that keep only a part of a run.
-type cutFlags struct{ from, to bound }
+type cutFlags struct {
+	from, to bound
+	cluster  int // see join.Cluster.Number; 0 if the flag is not given
+}
 
 func (f *cutFlags) add(c *cobra.Command) {
 	f.addFrom(c)
@@ -26,12 +29,14 @@ func (f *cutFlags) add(c *cobra.Command) {
 
 func (f *cutFlags) addFrom(c *cobra.Command) {
 	c.Flags().Func("from", "begin at this `TIME`: 90s after the start, -5m before the end, or 16:39 (UTC) on real servers", f.from.Set)
+	f.addCluster(c)
 }
 
 func (f cutFlags) given() bool { return f.from.text != "" || f.to.text != "" }
 
 // words returns the flags as you type them, each after a space.
 func (f cutFlags) words() (text string) {
+	text = clusterWords(f.cluster)
 	if f.from.text != "" {
 		text += " --from " + f.from.text
 	}

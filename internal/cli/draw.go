@@ -33,6 +33,7 @@ type drawFlags struct {
 	at          []string
 	from, to    string
 	options     draw.Options
+	read        readFlags // only its cluster
 }
 
 func newDraw(s streams) *cobra.Command {
@@ -60,7 +61,7 @@ func newDraw(s streams) *cobra.Command {
 				return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
 			}
 			var picture *draw.Scene
-			r, err := s.openRun(c.Context(), paths, readFlags{}, needs{load: func(r *recording) (err error) {
+			r, err := s.openRun(c.Context(), paths, f.read, needs{load: func(r *recording) (err error) {
 				picture, err = f.draw(c.Context(), r, root)
 				return err
 			}})
@@ -93,6 +94,7 @@ func (f *drawFlags) add(c *cobra.Command) {
 	flags.StringSliceVar(&f.options.Nodes, "nodes", nil, "draw the messages or logs of these `NODES`, in this order, like n2,n1,n3")
 	addNumber(flags, &f.options.Depth, "depth", 0, grammar.DepthMax, "draw only `N` levels of the tree below the root (default: all)")
 	flags.BoolVar(&f.options.Unfold, "unfold", false, "draw each step of a large tree, also if many are alike")
+	f.read.cut.addCluster(c)
 	offerValues(c, "view", draw.Views())
 	offerValues(c, "theme", draw.Themes[:])
 	c.MarkFlagFilename("output", "svg", "png")

@@ -24,7 +24,7 @@ func exportRecording(ctx context.Context, j *exportJob) (next string, err error)
 		return "", errors.New("--from: a recording needs the beginning of its run, expected only --to, or another format")
 	case input.IsServer(j.output):
 		return "", fmt.Errorf("--output: %s is the recording of a server, expected another file", human.Clean(j.output))
-	case limited && len(j.in.servers) == 1 && !j.in.cut.given():
+	case limited && len(j.in.servers) == 1 && j.in.cluster == nil && !j.in.cut.given():
 		err = j.toFile(ctx, func(w io.Writer) error { return j.stripServer(ctx, w) })
 		return "It is still a server's recording, so it joins with those of the others.", err
 	case j.output == input.Stdin:

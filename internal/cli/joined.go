@@ -72,6 +72,9 @@ func hasJoin(path string, opt window.Options) bool {
 func (in *runFiles) cachedJoin(shortened bool, opt window.Options) string {
 	var total int64
 	facts := []any{engine.Versions(), in.cut.words(), in.ignored, shortened}
+	if c := in.cluster; c != nil { // these depend on the files of other clusters
+		facts = append(facts, c.From.UnixNano(), c.Unjoined.String())
+	}
 	for _, path := range in.servers {
 		full := fsutil.Absolute(path)
 		info, err := os.Stat(path)

@@ -61,6 +61,10 @@ func newReplay(s streams) *cobra.Command {
 
 // replayFiles opens a run in the terminal.
 func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, follow bool) error {
+	if in.needsList(follow) {
+		return replayClusters(c, s, look, in, follow)
+	}
+
 	p, err := s.newCockpit(look, "raftscope events "+in.words())
 	if err != nil {
 		return err

@@ -197,7 +197,9 @@ func TestServersBadInput(t *testing.T) {
 		"tree n1.rsc n2.rsc n4.rsc":                 "open recording n4.rsc: ",
 		"slow n1.rsc n4":                            "open recording n4: ",
 		"slow n1.rsc notes.md":                      "notes.md: not a raftscope recording",
-		"check n1.rsc OTHER":                        "cluster",
+		"slow n1.rsc OTHER":                         "add --cluster N",
+		"check n1.rsc OTHER --cluster 3":            "2 clusters",
+		"slow all.rsc --cluster 1":                  "only the recordings of servers",
 		"check n1.rsc all.rsc":                      "all.rsc is the recording of a whole run",
 		"open n1.rsc all.rsc":                       "all.rsc is the recording of a whole run",
 		"slow all.rsc runs/run.rsc":                 "all.rsc and runs/run.rsc are recordings of whole runs",
@@ -239,6 +241,31 @@ func TestServersBadInput(t *testing.T) {
 	}
 	if after, _ := filepath.Glob("*"); !slices.Equal(after, before) {
 		t.Errorf("the files are %v, expected %v", after, before)
+	}
+}
+
+// recordLoners changes into a directory with the servers a and b, which have each bootstrapped alone. They take 1 and 2 writes.
+func recordLoners(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for i, id := range []string{"a", "b"} {
+		paths := servertest.Record(t, servertest.Options{IDs: []string{id}}, func(c *servertest.Cluster) { c.Write(1, 1+i) })
+		if err := os.Rename(paths[0], id+".rsc"); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestServersThatNeverJoined(t *testing.T) {
+	recordLoners(t)
+	succeed(t, "merge . --cluster 2 -o second.rsc")
+	succeed(t, "export second.rsc --payload off -o stripped.rsc")
+	for line, want := range map[string]int{"check .": 2, "slow . --cluster 1": 1, "check second.rsc": 1, "check stripped.rsc": 1, "check a.rsc": 0} {
+		if out := succeed(t, line); strings.Count(out, "a and b never joined") != want {
+			t.Errorf("%s: expected the finding %d times in:\n%s", line, want, out)
+		}
+	}
+	if got := decode[struct{ OK int }](t, succeed(t, "slow --json . --cluster 2")).OK; got != 2 {
+		t.Errorf("the second cluster has %d writes, expected 2", got)
 	}
 }
 

@@ -39,6 +39,27 @@ func TestServersInTheCockpit(t *testing.T) {
 	}
 }
 
+func TestServersChosenFromAList(t *testing.T) {
+	recordLoners(t)
+	presses := [][]string{{"down", "enter"}, {"q"}}
+	var opened []string
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+		if src.Cover == nil {
+			err := src.Load(ctx)
+			opened = append(opened, src.Timeline.View().Roster()...)
+			return err
+		}
+		for _, key := range presses[0] {
+			src.Cover.Key(key, "")
+		}
+		presses = presses[1:]
+		return nil
+	}, "replay", ".")
+	if status != 0 || len(presses) > 0 || strings.Join(opened, " ") != "b" {
+		t.Errorf("it has opened %q, and the keys %q are left. Status %d, errors %q", opened, presses, status, errs)
+	}
+}
+
 func TestServersFollowed(t *testing.T) {
 	tier.Slow(t)
 	recordServers(t)
