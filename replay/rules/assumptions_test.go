@@ -86,6 +86,28 @@ func TestConfigurationWithoutMembers(t *testing.T) {
 	}
 }
 
+// The leader has made no call since the commit, so no event shows it.
+func TestWipeRightAfterTheRemoval(t *testing.T) {
+	for holders, want := range map[int]string{2: "", 1: rules.DurableLog} {
+		all := []string{"n1", "n2", "n3"}
+		s := joined(t, all, nil)
+		for _, name := range all {
+			s.resumes(name, catalog.NodeFollower, 7, "1..99", "7/100 64 B")
+			s.usesConfig(name, "1: n1 n2 n3")
+		}
+		s.commits(100, all...)
+		for _, name := range all[:holders] {
+			s.stores("7/101 configuration n1 n2", name)
+			s.usesConfig(name, "101: n1 n2")
+		}
+
+		s.crashes("n3")
+		s.start("n3")
+		s.works("n3", 0)
+		wantBroken(t, holders, s.watchJoined(), want)
+	}
+}
+
 func TestLeaderDeposedDuringItsShutdown(t *testing.T) {
 	for term, want := range map[int64]string{8: "", 7: rules.LeaderAppendOnly} {
 		s := joined(t, []string{"n1"}, nil)

@@ -62,6 +62,21 @@ func (n *node) isReplaced() bool {
 	return n.asMember.isOver() || wipedNonvoter
 }
 
+// inferCommit takes the newest configuration for committed if a majority of its voters has stored it. A recording only shows a commit
+// at the leader's next call. By then, RemoveServer has returned, and a test may have replaced the server.
+func (w *Watcher) inferCommit() {
+	newest := w.newestConfig
+	var holders []string
+	for _, n := range w.order {
+		if n.members.index == newest.index && n.members.Same(newest.Members) {
+			holders = append(holders, n.name)
+		}
+	}
+	if newest.hasQuorum(holders) {
+		w.commitMembers(newest)
+	}
+}
+
 // mayBeRemoved reports whether the other voters can have committed the removal of a server without a recording that shows it.
 func (n *node) mayBeRemoved(w *Watcher) bool {
 	others := n.left.members

@@ -66,6 +66,7 @@ func (n *node) checkKept(w *Watcher, before *log) {
 		return
 	}
 
+	w.inferCommit()
 	switch {
 	case n.isReplaced():
 		n.votes = nil
