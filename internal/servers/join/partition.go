@@ -284,9 +284,8 @@ func mergeByMembers(ctx context.Context, lives []*life) {
 	mergeAll(ctx, lives, kinThat(ranTogether), contradict, repeatCommits)
 	mergeAll(ctx, lives, kinThat(areNeighbors), beginAnew, contradict)
 	mergeAll(ctx, lives, kinThat(areConcurrent), beginAnew, contradict)
-	mergeAll(ctx, lives, func(c, d *cluster) bool { return c.has(d, areKin) }, beginAnew, contradict)
-
 	mergeAll(ctx, lives, func(c, d *cluster) bool { return c.misses(d) || d.misses(c) }, contradict)
+	mergeAll(ctx, lives, func(c, d *cluster) bool { return c.has(d, areKin) }, beginAnew, contradict)
 }
 
 // misses reports whether another cluster is only a blank member of c that no message has reached, although c still ran.
