@@ -258,7 +258,7 @@ func recordLoners(t *testing.T) {
 func TestServersThatNeverJoined(t *testing.T) {
 	recordLoners(t)
 	succeed(t, "merge . --cluster 2 -o second.rsc")
-	succeed(t, "export second.rsc --payload off -o stripped.rsc")
+	succeed(t, "export second.rsc --to recording --payload off -o stripped.rsc")
 	for line, want := range map[string]int{"check .": 2, "slow . --cluster 1": 1, "check second.rsc": 1, "check stripped.rsc": 1, "check a.rsc": 0} {
 		if out := succeed(t, line); strings.Count(out, "a and b never joined") != want {
 			t.Errorf("%s: expected the finding %d times in:\n%s", line, want, out)
