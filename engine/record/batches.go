@@ -142,6 +142,8 @@ func (l *life) tick() {
 	l.skipUnlessWanted()
 	if l.ticks++; l.recording && (l.urgent || l.ticks >= idleTicks) {
 		l.cut()
+	} else if l.recording && l.recorder.spool.IsFollowed() {
+		l.recorder.spool.IfRequested(l.flush)
 	}
 	l.tickLater()
 	l.unlock()

@@ -37,6 +37,8 @@ func newFolder(path string, o Options) *folder {
 
 func (f *folder) hidden(suffix string) string { return filepath.Join(f.dir, "."+f.stem+suffix) }
 
+func (f *folder) lockPath() string { return f.hidden(".lock") }
+
 // open makes sure that the lock is held and the current file is open. Both may have been deleted or moved since the last call.
 func (f *folder) open() error {
 	if err := f.takeLock(); err != nil || f.OnlyDumps {
@@ -72,7 +74,7 @@ func (f *folder) takeLock() (err error) {
 	if err := checkRegular(f.path); err != nil { // before a lock file appears next to /dev/null
 		return err
 	}
-	if f.lock, err = newLock(f.hidden(".lock")); err != nil {
+	if f.lock, err = newLock(f.lockPath()); err != nil {
 		var at *fs.PathError
 		if errors.As(err, &at) && !errors.Is(err, ErrOtherFile) {
 			err = at.Err

@@ -10,6 +10,8 @@ import (
 type lock struct {
 	file *os.File
 	info fs.FileInfo
+
+	touched bool // held has seen its time change, see RequestBatch
 }
 
 // newLock fails with ErrLocked if another spool has the lock.
@@ -32,10 +34,16 @@ func newLock(path string) (*lock, error) {
 	return l, nil
 }
 
-// held reports whether others still find the locked file at its path.
+// held reports whether others still find the locked file at its path. It also updates touched.
 func (l *lock) held() bool {
 	info, err := os.Lstat(l.file.Name())
-	return err == nil && os.SameFile(info, l.info)
+	if err != nil || !os.SameFile(info, l.info) {
+		return false
+	}
+
+	l.touched = l.touched || !info.ModTime().Equal(l.info.ModTime())
+	l.info = info
+	return true
 }
 
 func (l *lock) release() {

@@ -44,9 +44,11 @@ type Spool struct {
 	path       string // empty if there is only the ring
 	continuous bool   // batches go to the file
 	dropped    atomic.Uint64
+	requested  atomic.Pointer[time.Time] // when it last saw a RequestBatch, or nil
 
 	toPack, toWrite chan struct{} // wake the two goroutines
 	dumps           chan dump
+	offers          chan func()   // see IfRequested
 	closing         chan struct{} // closed when the backlog has its last batch
 	finished        chan struct{} // closed when the files are closed
 
@@ -88,7 +90,7 @@ func Open(ctx context.Context, path string, o Options) (*Spool, error) {
 	o = o.withDefaults()
 	s := &Spool{path: path, continuous: path != "" && !o.OnlyDumps, ring: ring{window: o.Window, sizeMax: o.MemoryMax},
 		packer: wire.Packer{RatioMax: calls.RatioMax}, strip: o.Strip,
-		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dump),
+		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dump), offers: make(chan func()),
 		closing: make(chan struct{}), finished: make(chan struct{})}
 	go s.packLoop()
 	if path == "" {

@@ -62,6 +62,9 @@ func (s *Spool) writeLoop(f *folder, opened chan<- error) {
 		select {
 		case <-toWrite:
 			err = s.writeNext(f)
+			s.takeRequest(f.lock) // this batch has answered it
+		case put := <-s.offers:
+			s.answerRequest(f.lock, put)
 		case <-retry:
 			retry, err = nil, s.writeNext(f)
 		case d := <-s.dumps:
