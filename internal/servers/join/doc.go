@@ -43,6 +43,12 @@
 // Steps reads the files again, a second ahead of the step that it returns (merge.go). It links a Receive only if a single Send can be
 // its cause (match.go). If the clocks put a step before its cause, the step waits for it.
 //
+// # Following
+//
+// With Options.Follow, a step is returned once all running servers have reported up to its time (follow.go). Only a request with
+// several possible causes waits for their answers, for at most that second. Servers that start later are found (watch.go), and
+// join the run unless they are a new cluster (admit.go).
+//
 // # Events
 //
 // A server only records raft's calls. [Retrace] repeats the steps for a probe, as if raft ran here (retrace*.go). So a real cluster

@@ -1,7 +1,9 @@
 package join
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"raftscope/internal/servers/calls"
@@ -29,6 +31,7 @@ type contacts struct {
 type contact struct {
 	from, to time.Duration
 	lost     bool // then the peer no longer answered
+	refused  bool // and nobody listened at its address
 }
 
 // begin notes a Send or a Receive.
@@ -45,12 +48,27 @@ func (c *contacts) hear(at time.Duration) {
 	n := len(c.spans)
 	if n > 0 && !c.spans[n-1].lost && at-c.spans[n-1].to < tailMax {
 		c.spans[n-1].to = at
+		c.spans[n-1].refused = false
 		return
 	}
 	if n == contactsMax {
 		c.spans = slices.Delete(c.spans, 0, n/2)
 	}
 	c.spans = append(c.spans, contact{from: at, to: at})
+}
+
+// refusals are how transports say that nobody listens: TCP on Unix and on Windows, and raft's InmemTransport. A process that is only
+// paused keeps its sockets, so requests to it time out.
+var refusals = []string{"connection refused", "actively refused", "failed to connect to peer"}
+
+// fail notes the error of a Send.
+func (c *contacts) fail(at time.Duration, failure string) {
+	c.failed = cmp.Or(c.failed, at)
+
+	isRefusal := slices.ContainsFunc(refusals, func(words string) bool { return strings.Contains(failure, words) })
+	if n := len(c.spans); n > 0 && isRefusal {
+		c.spans[n-1].refused = true
+	}
 }
 
 // wait notes that the life has run until a time.
@@ -73,7 +91,8 @@ func endingOf(l, next *life) Ending {
 		return Closed
 	}
 	end, margin := l.clock.read(l.last().until)
-	limit, lost := never, false
+	limit := never
+	var lost, refused bool
 	if next != nil {
 		limit = next.clock.at(0) - tailMax
 	}
@@ -89,11 +108,15 @@ func endingOf(l, next *life) Ending {
 				return Unknown
 			case c.lost && to > end-margin-quietMax && to < end+margin+tailMax:
 				lost = true
+				refused = refused || c.refused
 			}
 		}
 	}
-	if lost || next != nil {
+	switch {
+	case refused || next != nil:
 		return Died
+	case lost:
+		return Silent
 	}
 	return Unknown
 }

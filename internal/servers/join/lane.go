@@ -124,7 +124,7 @@ func (m *merger) endStretch(l *lane) {
 	}
 	switch life, next := l.upcoming(); {
 	case life != l.life:
-		if life == nil && m.following && (m.run.isLive(l.life) || l.life.ending == Unknown) {
+		if life == nil && m.following && (m.run.isLive(l.life) || l.life.mayContinue()) {
 			return
 		}
 		s.Ending = l.life.ending

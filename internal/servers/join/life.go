@@ -20,7 +20,7 @@ type life struct {
 
 	cluster  *cluster // nil until Run.partition has seen it
 	home     string   // see Run.homeOf
-	excluded bool     // by Options.Cluster
+	excluded bool     // by Options.Cluster or Options.After
 
 	survey
 	clock  clock
@@ -29,6 +29,11 @@ type life struct {
 	grew   time.Time // when its last batch was found
 	listed bool      // it is in Run.lives
 	ending Ending    // of its last stretch
+
+	// These are for Options.Follow.
+	appeared  time.Time // when its first batch was found
+	requested time.Time // when its server was last asked for a batch
+	admitted  bool      // it is known to be of the run's cluster
 }
 
 // entry describes a batch, and says where it is.
@@ -61,7 +66,7 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 	if len(r.lifeOf) == livesMax {
 		return nil, fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
 	}
-	if r.options.Cluster.excludes(key) {
+	if r.options.Cluster.excludes(key) || r.options.After.leavesOut(key) {
 		r.lifeOf[key] = &life{excluded: true}
 		return r.lifeOf[key], nil
 	}
@@ -69,7 +74,7 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.lifeOf[key] = &life{number: len(r.lifeOf), server: s}
+	r.lifeOf[key] = &life{number: len(r.lifeOf), server: s, appeared: r.polled}
 	return r.lifeOf[key], nil
 }
 

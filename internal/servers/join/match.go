@@ -226,6 +226,17 @@ func (m *matcher) decide(r *message) {
 	m.remove(r)
 }
 
+// isClear reports whether a Receive can be decided already. known says whether all calls up to a time are read.
+func (r *message) isClear(known func(time.Duration) bool) bool {
+	var room [candidatesMax]*message
+	candidates := r.twins.candidates(r, room[:0])
+
+	// A request that was only sent once need not be answered. Retries are told apart by their answers.
+	isOnlyTry := len(candidates) == 1 && len(r.twins.receives) == 1 && r.twins.choose(r, candidates) != nil
+	isOpen := func(s *message) bool { return s.outcome == pending || !known(s.answered) }
+	return known(r.at) && (isOnlyTry || !slices.ContainsFunc(candidates, isOpen))
+}
+
 func (r *message) unlink() { r.other.other, r.other = nil, nil }
 
 // candidates returns the Sends that a Receive can belong to. If there are more than fit into room, it returns the newest.

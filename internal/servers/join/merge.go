@@ -32,7 +32,7 @@ func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
 				if !yield(m.take(l), nil) {
 					return
 				}
-			case err == nil && m.following && yield(Step{At: sm.Time(m.now - r.origin), Phase: Waits}, nil):
+			case err == nil && m.following && yield(m.pause(), nil):
 				err = m.wait(ctx)
 			case err == nil:
 				return
@@ -55,15 +55,17 @@ type merger struct {
 	unread time.Duration // everything before this time is read
 	queued int           // steps in all lanes
 
-	following bool
-	horizon   time.Duration // see Run.horizon; never if it does not follow the files
-	described time.Time     // when it last described the clocks
+	following   bool
+	horizon     time.Duration // see Run.horizon; never if it does not follow the files
+	uncertainty time.Duration // see Run.uncertainty
+	described   time.Time     // when it last described the clocks
 }
 
 func newMerger(r *Run) *merger {
 	m := &merger{run: r, matcher: &matcher{peers: &r.peers, twins: map[route]*twins{}}, now: r.origin, unread: -never, horizon: never}
 	if m.following = r.options.Follow; m.following {
 		m.horizon = r.horizon()
+		m.uncertainty = r.uncertainty()
 	}
 	m.addLanes()
 	return m
@@ -85,10 +87,12 @@ func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 				return first, nil
 			}
 			// The clocks have left an error: this step waits for one that seems to be later.
-			if other := m.earliest(func(it *item) bool { return m.hasRead(it) && m.matcher.ready(it) }); other != nil {
+			unread := m.earliest(func(it *item) bool { return !m.hasRead(it) })
+			overtakes := func(it *item) bool { return m.following && unread != nil && it.at > unread.head().at }
+			if other := m.earliest(func(it *item) bool { return m.hasRead(it) && !overtakes(it) && m.matcher.ready(it) }); other != nil {
 				return other, nil
 			}
-			if m.earliest(func(it *item) bool { return !m.hasRead(it) }) == nil {
+			if unread == nil {
 				return m.breakCycle(first), nil
 			}
 		}
@@ -100,6 +104,10 @@ func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 
 // hasRead reports whether the lanes are read far enough for a step.
 func (m *merger) hasRead(it *item) bool {
+	if isAllRead := m.following && m.unread == m.horizon; isAllRead && m.isCertain(it) {
+		return true
+	}
+
 	at := it.at
 	if it.message != nil {
 		at += it.message.margin

@@ -3,6 +3,7 @@ package join
 import (
 	"context"
 	"iter"
+	"slices"
 	"time"
 
 	"raftscope/internal/explain/unjoined"
@@ -34,9 +35,7 @@ const (
 func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 	r := &run{source: source, nodes: map[string]*node{}}
 	r.tracker = sm.NewTracker(sm.Options{Clock: &r.clock, Sink: sink})
-	for _, s := range source.Servers() {
-		r.names = append(r.names, s.Node)
-	}
+	r.addNames()
 	facts := newFacts(r.tracker.Buffer("", 0), source)
 	waiting := 0
 	for step, err := range source.Steps(ctx) {
@@ -53,6 +52,10 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 				return err
 			}
 			waiting = 0
+		}
+		if step.Phase == Begins && !facts.hasFiles(step.Stretch.Node) { // it has started while the others were followed
+			r.addNames()
+			facts.update(r.clock.now)
 		}
 		if step.Stretch != nil {
 			effort, err := r.take(step)
@@ -77,6 +80,15 @@ type run struct {
 	nodes   map[string]*node
 	writes  int64 // so far, on all servers
 	effort  int64 // beyond what the steps so far allow
+}
+
+// addNames adds the names of the servers that are new.
+func (r *run) addNames() {
+	for _, s := range r.source.Servers() {
+		if !slices.Contains(r.names, s.Node) {
+			r.names = append(r.names, s.Node)
+		}
+	}
 }
 
 // node is a server.

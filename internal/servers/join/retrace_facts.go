@@ -38,6 +38,12 @@ func newFacts(buffer *sm.Buffer, source Source) *facts {
 	return f
 }
 
+// hasFiles reports whether the events so far name a file of a server.
+func (f *facts) hasFiles(node string) bool {
+	s := f.servers[node]
+	return s != nil && len(s.said.Files) > 0
+}
+
 // update records what has changed.
 func (f *facts) update(now sm.Time) {
 	f.at = now

@@ -69,6 +69,7 @@ func ending(e Ending) (state sm.State, reason string) {
 // whyUnseen has the reasons for the endings after which a server may have run on.
 var whyUnseen = map[Ending]string{
 	Unknown: "its recording ends here",
+	Silent:  "its recording ends here, and it no longer answers",
 	Off:     "the recorder was switched off",
 	Closed:  "the recorder was closed while raft was running",
 	Sampled: catalog.SampledOut,

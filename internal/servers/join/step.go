@@ -53,13 +53,14 @@ type Ending uint8
 const (
 	Unknown  Ending = iota // the files end here; the server may have run on
 	ShutDown               // it has a Become with the role Shutdown; only clients' calls follow that
-	Died                   // the life ended without a shutdown: a later life is recorded, or its peers lost it here
+	Died                   // the life ended without a shutdown: a later life is recorded, or its address refused its peers
 	Off                    // the recorder was switched off
 	Sampled                // sampling left out what follows
 	Dropped                // the recorder's disk was slow, or failed
 	Missing                // what follows was written, but is damaged or in a file that is not here
 	Long                   // its log has grown by 250,000 entries; the next stretch begins at once
 	Closed                 // the recorder was closed while raft ran
+	Silent                 // the files end here, and it no longer answered; it may be paused, cut off or dead
 )
 
 // Server is what the files say about one server.

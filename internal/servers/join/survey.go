@@ -1,10 +1,10 @@
 package join
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftscope/internal/servers/calls"
 	"raftscope/replay/frames"
@@ -19,6 +19,7 @@ type survey struct {
 	evidence  evidence
 	stretches int
 	shutDown  bool
+	active    time.Duration // of its last call that an idle server does not make
 }
 
 // peer is what a life has exchanged with another server.
@@ -61,6 +62,21 @@ func (rs requests) note(record calls.Record, peers *peers) (req request, ok bool
 		rs[op] = req
 	}
 	return req, req.peer != nil
+}
+
+// isRoutine reports whether an idle server makes a call too. Ask before note has taken it.
+func (rs requests) isRoutine(call calls.Call) bool {
+	switch c := call.(type) {
+	case calls.Send:
+		return isIdle(c.Request)
+	case calls.Receive:
+		return isIdle(c.Request)
+	case calls.Take:
+		return isIdle(rs[c.Op].Request)
+	case calls.Answer:
+		return isIdle(rs[c.Op].Request) && c.Err == ""
+	}
+	return false
 }
 
 // surveyAll reads the batches that the scans have found, and forgets lives without an intact one.
@@ -171,6 +187,10 @@ func (r *Run) surveyMembers(l *life, members []calls.Member) {
 }
 
 func (r *Run) surveyRecord(l *life, record calls.Record) {
+	if r.options.Follow && !l.requests.isRoutine(record.Call) {
+		l.active = record.At
+	}
+
 	l.evidence.write(record.Call)
 	switch c := record.Call.(type) {
 	case calls.Become:
@@ -195,7 +215,7 @@ func (r *Run) surveyRecord(l *life, record calls.Record) {
 		}
 	case calls.Answer:
 		if req, ok := l.requests.note(record, &r.peers); ok {
-			l.peer(req.peer).answer(&req, c.Err == "", r.anchorsMax())
+			l.peer(req.peer).answer(&req, c.Err, r.anchorsMax())
 			if c.Err == "" && req.IsHeartbeat() {
 				l.evidence.heartbeat(&req)
 			}
@@ -210,15 +230,15 @@ func (s *survey) peer(other *server) *peer {
 	return s.peers[other]
 }
 
-func (p *peer) answer(req *request, responded bool, limit int) {
-	switch {
+func (p *peer) answer(req *request, failure string, limit int) {
+	switch responded := failure == ""; {
 	case responded && req.sent:
 		p.sent.add(req.Request, req.exchange, limit)
 		p.contacts.hear(req.to)
 	case responded:
 		p.received.add(req.Request, req.exchange, limit)
 	case req.sent:
-		p.contacts.failed = cmp.Or(p.contacts.failed, req.to)
+		p.contacts.fail(req.to, failure)
 	}
 }
 

@@ -61,7 +61,7 @@ type seen struct {
 
 func (s seen) endings() string { return strings.Join(s.stretches, ", ") }
 
-var endingNames = [...]string{"unknown", "shut down", "died", "off", "sampled", "dropped", "missing", "long"}
+var endingNames = [...]string{"unknown", "shut down", "died", "off", "sampled", "dropped", "missing", "long", "closed", "silent"}
 
 // verify fails if a link is wrong, or if the steps could not have happened.
 func (w *world) verify(r *Run) seen {

@@ -60,6 +60,9 @@ func newServer(c *Cluster, member raft.Server, path string, members raft.Configu
 // ID returns raft's ID of the server.
 func (s *Server) ID() string { return string(s.member.ID) }
 
+// Path returns the path of its recording.
+func (s *Server) Path() string { return s.path }
+
 // Member returns the server as a member of a configuration.
 func (s *Server) Member() raft.Server { return s.member }
 
