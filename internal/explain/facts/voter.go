@@ -2,9 +2,11 @@ package facts
 
 import (
 	"cmp"
+	"time"
 
 	"raftscope/internal/base/majority"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -18,7 +20,8 @@ type Voter struct {
 	// The other fields are about one entry, so only a Majority has them.
 	Request replay.MachineView // the newest one with the entry; may be the zero view
 	Stage   AnswerStage
-	Fault   Fault // that slows this stage down
+	Fault   Fault   // that slows this stage down
+	Busy    sm.Time // for how long a real server's disk has been writing, if that is unusually long
 }
 
 // AnswerStage says how close a voter's answer is.
@@ -61,6 +64,9 @@ func (x Voter) answer() majority.Answer {
 	return majority.Answer{Lost: gone, Held: x.Fault.Held(), Steps: int(x.Stage), Delayed: x.Fault.Slows() || x.BacksOff}
 }
 
+// slowDiskMin is how long a real disk must be busy to get the blame for a request that has not been seen to arrive.
+const slowDiskMin = sm.Time(20 * time.Millisecond)
+
 // locate finds out where the request is.
 func (x *Voter) locate(v replay.View) {
 	r := x.Request
@@ -80,7 +86,16 @@ func (x *Voter) locate(v replay.View) {
 	}
 	// If a disk is busy for long, requests time out. The entry really waits for the disk, unless the request never arrived.
 	arrived := x.Stage == Handling || x.Stage == Resending && !lost
-	if disk := BlockerOf(v, x.Node).Root; disk.Known() && (arrived || Slowing(disk).Slows()) {
+	disk := BlockerOf(v, x.Node).Root
+	if !disk.Known() {
+		return
+	}
+
+	// No fault explains a real disk. And a real server only records the next request once raft has answered the last one.
+	if busy := v.Now() - disk.Born(); v.Timeline().Joined() && busy >= slowDiskMin {
+		x.Busy = busy
+	}
+	if arrived || x.Busy > 0 || Slowing(disk).Slows() {
 		x.Stage, x.Fault = Storing, Slowing(disk)
 	}
 }

@@ -1,7 +1,7 @@
 package health
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/base/errtext"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -23,7 +23,7 @@ func down(v replay.View, x Incident) Text {
 		t.Line += ", and " + back
 	}
 	if catalog.ParseCrash(d.Reason).IsPanic() {
-		t.More = "The reason: “" + human.Clip(d.Reason, reasonMax) + "”."
+		t.More = "The reason: “" + errtext.Clip(d.Reason, reasonMax) + "”."
 	}
 	return t
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/calls"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
@@ -55,7 +56,7 @@ func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 	each := func(do func(facts.Fate, []string)) error {
 		return facts.EachFinal(ctx, end, 0, facts.FailedIn, func(v replay.View, m *replay.Machine) {
 			fate := facts.FateOf(v, m)
-			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.Clip(latency.ErrorOf(v.Of(m)), errorMax)})
+			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], errtext.Clip(latency.ErrorOf(v.Of(m)), errorMax)})
 		})
 	}
 	var tab human.Table

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -59,7 +60,7 @@ func (s *Summary) FailuresText() string {
 		} else if !f.Unknown {
 			then = replay.FateNeverStored
 		}
-		t.Add(human.Clean(human.Clip(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)
+		t.Add(human.Clean(errtext.Clip(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)
 	}
 	return t.String()
 }

@@ -54,6 +54,10 @@ func clusterFinding(v replay.View) finding {
 
 // leaderless says why there is no leader.
 func leaderless(v replay.View) finding {
+	if v.Timeline().Events() == 0 {
+		return found("There are no events yet")
+	}
+
 	all := v.Roster()
 	if members := v.Cluster(); members != nil {
 		all = members.Voters

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,6 +25,9 @@ func (q *quorum) waits() string {
 	case facts.Answering:
 		return "is waiting for " + owned(names, needed, "answer") + by
 	case facts.Storing:
+		if least := slices.MinFunc(group, func(a, b facts.Voter) int { return cmp.Compare(a.Busy, b.Busy) }).Busy; least > 0 {
+			by = ", writing for " + human.Duration(least)
+		}
 		return "is waiting for " + owned(names, needed, "disk") + by
 	case facts.Handling:
 		return "is waiting for " + whom

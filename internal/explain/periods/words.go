@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -159,7 +160,7 @@ func errorsText(p *Period) string {
 // Quote returns an error in quotes, and cuts a long one.
 func Quote(err string) string {
 	const errorMax = 48 // characters
-	return strconv.Quote(human.Clip(catalog.ShortError(err), errorMax))
+	return strconv.Quote(errtext.Clip(catalog.ShortError(err), errorMax))
 }
 
 func inFlight(p *Period) string {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -85,5 +86,5 @@ func quote(reason string) string {
 	if reason == "" {
 		return "an error that is not recorded"
 	}
-	return `"` + human.Clip(reason, reasonMax) + `"`
+	return `"` + errtext.Clip(reason, reasonMax) + `"`
 }

@@ -3,6 +3,7 @@ package pane
 import (
 	"slices"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
@@ -137,6 +138,6 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 	case catalog.ToldOK:
 		return o.Told, o.Told
 	default:
-		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100)), "error"
+		return "error, " + grid.Clean(errtext.Clip(catalog.ShortError(o.Told), 100)), "error"
 	}
 }

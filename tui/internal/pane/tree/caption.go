@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
@@ -109,7 +110,7 @@ func stateOf(m replay.MachineView) string {
 
 // reasonRemark says why a machine has failed, or will.
 func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
-	long := s.Shown(human.Clip(why, copyWidth))
+	long := s.Shown(errtext.Clip(why, copyWidth))
 	if loss := facts.LossOf(s.View, m); loss.Cause != reasons.NotLost {
 		return remark{long: long, brief: loss.Brief(), matters: true, mayBeCut: true}
 	}
@@ -117,6 +118,10 @@ func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 	brief := long
 	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
 		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation
+	} else if isForeign := failed && s.View.Timeline().Joined() && catalog.ParseFailure(err) == ""; isForeign {
+		if cause := errtext.Cause(err); cause != err { // a real transport or store wraps it
+			return remark{long: long, brief: s.Shown(human.Clip(cause, copyWidth)), matters: true, mayBeCut: true}
+		}
 	}
 	return remark{long: long, brief: catalog.ShortReason(brief), matters: true, mayBeCut: true}
 }
