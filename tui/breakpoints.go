@@ -53,6 +53,7 @@ func (m *Model) showHit(i int) {
 	subject, selected := debugger.FocusOfHit(m.dbg.Window().Part(), i)
 	was := *m.subjects()
 	m.display.pick(subject)
+	m.subjects().offer(&m.scene)
 	if subject == was.chosen { // if this election fails, the next one still takes its place
 		m.subjects().awaited = was.awaited
 	}

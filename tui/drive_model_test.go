@@ -67,6 +67,9 @@ func (c *cockpit) refresh() { c.update(resumeMsg(nothing)) }
 // nextFrame delivers the tick of a frame, however much work is pending.
 func (c *cockpit) nextFrame() { c.update(frameMsg{}) }
 
+// endReading acts as if Source.Load had returned.
+func (c *cockpit) endReading() { c.update(resumeMsg(func() { c.m.onLoaded(nil) })) }
+
 // The screen.
 
 // frame returns what the terminal gets.

@@ -135,7 +135,10 @@ func (st *status) likelyKeys() []hint {
 		return append(append(all, bothWays), hints("s w x tab :")...)
 	case !st.Present:
 		all := append(make([]hint, 0, 16), bothWays, hint{"space", "play"})
-		if st.Cluster {
+		switch {
+		case st.Follows && st.Moment.End:
+			all[1] = hint{"space", "stop"}
+		case st.Cluster, st.Follows, st.outdated:
 			all = append(all, hintFor("end"))
 		}
 		if st.Part.Joined() {

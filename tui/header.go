@@ -171,10 +171,14 @@ func (st *status) state() headerPart {
 		return headerPart{wallClock, theme.Ink}
 	case st.Cluster:
 		return headerPart{"paused", theme.Ink}
+	case st.outdated, l.Following && !st.Moment.End:
+		return headerPart{" PAST ", theme.Past}
 	case l.Awaited != "":
 		return headerPart{recording + "waiting for " + l.Awaited, theme.Strong}
 	case l.Following && l.Stale > 0:
 		return headerPart{recording + "no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
+	case l.Following && st.awaitsStop:
+		return headerPart{recording + "following until a hit", theme.Ink}
 	case l.Following:
 		return headerPart{recording + "following", theme.Ink}
 	case st.Reading && l.Size > 0:
@@ -196,6 +200,9 @@ func (st *status) problems() (out []string) {
 	}
 	if st.memory != "" {
 		out = append(out, st.memory)
+	}
+	if silence := st.silence(); silence != "" {
+		out = append(out, silence)
 	}
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))

@@ -32,7 +32,10 @@ func (m *Model) onLoaded(err error) {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
+	m.checkTail() // a hit among the last events keeps the user in an outdated run
 	m.dbg.FinishReading()
+	m.noteOutdated()
+	m.checkTail()
 	switch {
 	case err != nil && m.ctx.Err() == nil && m.current().Run().Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true

@@ -57,6 +57,9 @@ func (g *message) clear() {
 	g.unhealed = false
 }
 
+// keepFor lets the message stay for a time, instead of messageShown.
+func (g *message) keepFor(d time.Duration) { g.since = g.clock.Now().Add(d - messageShown) }
+
 // expire removes a message that has been there long enough.
 func (g *message) expire() {
 	if g.clock.Now().Sub(g.since) > messageShown {

@@ -34,6 +34,7 @@ type Model struct {
 	queue    queue
 	pace     pace
 	watch    watch
+	tail     tail
 	peeking  peeking
 	timers   timerReader
 	paging   paging
@@ -109,6 +110,9 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.look()
 	m.display.enter(regionSubject)
 	m.message.say(src.Notice)
+	if src.Servers != nil {
+		m.message.keepFor(noticeShown)
+	}
 	if m.message.fail(b.Report().Err); b.Report().Dead != nil {
 		m.clusterEnded()
 	}
@@ -164,7 +168,7 @@ func (m *Model) look() {
 		s.Touch()
 	}
 	s.Unmoved = s.Mode == pane.Replay && (b.Moment() == m.placed || m.subjects().recap)
-	if now := s.End.Now(); s.Mode != pane.Replay && now != m.display.frame.now {
+	if now := s.End.Now(); (s.Mode != pane.Replay || m.src.Follow) && now != m.display.frame.now {
 		m.display.frame.now = now
 		s.Touch()
 	}

@@ -50,6 +50,8 @@ type Source struct {
 	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
+
+	Servers Servers // nil unless it follows real servers
 }
 
 // hidesValues reports whether the screen has keys and values that the user wants to keep out of files.

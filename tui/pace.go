@@ -239,6 +239,10 @@ func (m *Model) runOrStop() {
 		return
 	}
 	b := m.current()
+	if m.cursor().Follows && b.Moment().End {
+		m.leaveTail()
+		return
+	}
 	if b.AtPresent() && m.queue.blocked() {
 		m.sayBusy()
 		return
@@ -362,6 +366,10 @@ func (m *Model) onward(to debugger.Moment) bool {
 		return false
 	}
 	b := m.current()
+	if here >= t.Events() && m.cursor().Follows { // it has caught up
+		m.take(m.cursor().Resume())
+		return false
+	}
 	if here >= t.Events() && !b.Live() {
 		m.pace.on = false
 		m.message.say(m.cursor().Edge(true))

@@ -22,18 +22,20 @@ type status struct {
 	name  string
 	seed  uint64
 
-	canAct  bool // at the moment on the screen
-	last    debugger.Report
-	busy    bool   // a job is running
-	doing   string // what the user waits for, or empty
-	waits   bool   // for a moment to be loaded
-	awaits  bool   // a command will soon cause the next subject
-	toLive  bool   // backspace shows the live view
-	planned bool   // a plan has just ended, so space does nothing
-	pace    pace
-	load    health.Demand // of the clients in the background
-	loading load.Progress
-	memory  string // a warning, or empty
+	canAct     bool // at the moment on the screen
+	last       debugger.Report
+	busy       bool   // a job is running
+	doing      string // what the user waits for, or empty
+	waits      bool   // for a moment to be loaded
+	awaits     bool   // a command will soon cause the next subject
+	toLive     bool   // backspace shows the live view
+	planned    bool   // a plan has just ended, so space does nothing
+	pace       pace
+	load       health.Demand // of the clients in the background
+	loading    load.Progress
+	awaitsStop bool   // at the end of a followed recording
+	outdated   bool   // see Servers.Outdated
+	memory     string // a warning, or empty
 
 	branch  string // empty if there is only one
 	unsaved bool   // in a lesson: the learner has work that is in no file
@@ -51,7 +53,7 @@ func (m *Model) status() *status {
 		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool), awaits: m.subjects().awaited.kind != nil,
 		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
-		toLive: m.watch.isNext(&m.display), planned: m.overshoot,
+		toLive: m.watch.isNext(&m.display), planned: m.overshoot, awaitsStop: m.dbg.AwaitsStop(), outdated: m.tail.outdated,
 	}
 	if st.waits = m.paging.waiting(); st.waits {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)

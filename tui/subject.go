@@ -18,6 +18,8 @@ const trailMax = 100
 
 // subjects decides what the subject of a branch is: what the user chose or caused, or else the newest request.
 type subjects struct {
+	offered offered
+
 	chosen  sm.ID // 0: the newest request
 	roots   bool  // show the list of all subjects
 	recap   bool  // it covers view 1; see recap.go
@@ -184,6 +186,7 @@ func (u *subjects) pick(s *pane.Scene, id sm.ID) {
 	u.closeRecap(s)
 	u.chosen, u.roots, u.awaited = id, false, awaited{}
 	u.treeOf, u.stall.shown = 0, false
+	u.offered = offered{}
 	s.Choose(pane.Select{Machine: id})
 	if s.Subject != id {
 		s.Subject = id
@@ -211,6 +214,9 @@ func (m *Model) follow() {
 	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
 		showSubject(&m.scene, m.subjects().chosen)
 		return
+	}
+	if m.src.Follow && m.current().IsRecording() && m.current().Moment().End {
+		m.subjects().yieldToNewCall(&m.scene)
 	}
 	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
 	m.scene.Loaded = !page && (m.branch().clients.Demand(m.scene.View).Exists() || m.current().Run().Joined() && health.Steady(m.scene.View))

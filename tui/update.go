@@ -94,6 +94,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.scan()
 	m.prepare()
 	m.keep()
+	m.reopenAtPresent()
 	if m.quits {
 		m.spawned = nil
 		return m, tea.Quit
@@ -132,6 +133,7 @@ func (m *Model) onFrame() {
 		m.message.sayWhileBusy(warning)
 	}
 	m.followWallClock()
+	m.checkTail()
 	n := b.Run().Events()
 	grown := n != m.display.frame.seen
 	if grown {

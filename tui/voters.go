@@ -38,6 +38,7 @@ func (u *subjects) followStall(s *pane.Scene, takesOver bool) bool {
 	hasWinner := was.shown && !u.roots && s.View.Events() > was.events // a step back also leads to a leader
 	if won := s.View.Newest(catalog.Election, s.View.NewestLeader()); hasWinner && won.Known() {
 		u.chosen, u.awaited = won.ID(), awaited{}
+		u.offer(s)
 	}
 	return false
 }

@@ -196,7 +196,10 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 
 // interrupt stops whatever is running. It returns false if nothing was.
 func (m *Model) interrupt() bool {
-	on := m.queue.busy || m.pace.on
+	on := m.queue.busy || m.pace.on || m.dbg.AwaitsStop()
+	if m.dbg.AwaitsStop() {
+		m.leaveTail()
+	}
 	if m.queue.busy {
 		m.queue.cancel()
 		m.queue.stopped = true

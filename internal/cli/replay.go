@@ -35,7 +35,9 @@ func newReplay(s streams) *cobra.Command {
 		Long: "Open a recording in the cockpit, on a list of what happened. You can go to any moment.\n" +
 			"If you write or cause a fault there, a simulated run continues live from that moment.\n\n" +
 			filesHelp + "\n\n" +
-			"With --follow, the cockpit shows new events while another process records them.",
+			"With --follow, the cockpit shows new events while another process records them.\n" +
+			"In a directory, it waits for servers that start later. A breakpoint stops the\n" +
+			"screen, but not the servers.",
 		Example: "  raftscope run --record run.rsc FILE\n" +
 			"  raftscope replay run.rsc\n" +
 			"  raftscope replay n1.rsc n2.rsc n3.rsc\n" +
@@ -45,7 +47,11 @@ func newReplay(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to")); err != nil {
 				return misuse(err)
 			}
-			in, err := s.findInput(c.Context(), args, cut)
+			find := s.findInput
+			if follow {
+				find = s.findFollowed
+			}
+			in, err := find(c.Context(), args, cut)
 			if err != nil {
 				return err
 			}
@@ -71,12 +77,18 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 	}
 	return cleanly(c, s, func() error {
 		for src := (tui.Source{Config: debugger.Config{Follow: follow}, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
+			in.prepareFollowing()
 			err := p.showRecording(c.Context(), in, src)
-			if !errors.Is(err, errNoRoom) {
+			switch f := in.followed; {
+			case err == nil && f != nil && f.reopens:
+				src.Breakpoints = f.breakpoints
+				src.Notice = f.Outdated() + ", so the run begins again"
+			case errors.Is(err, errNoRoom):
+				in.cut.from = followedAgain
+				src.Notice = errNoRoom.Error() + ", so it begins again at the last minute. To open an earlier part, use --from and --to"
+			default:
 				return err
 			}
-			in.cut.from = followedAgain
-			src.Notice = errNoRoom.Error() + ", so it begins again at the last minute. To open an earlier part, use --from and --to"
 		}
 	})
 }
@@ -104,6 +116,10 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	if err != nil {
 		return err
 	}
+	if in.followed != nil {
+		in.followed.newest = l.Timeline
+		src.Servers = in.followed
+	}
 	ctx, leave := context.WithCancelCause(ctx)
 	defer leave(nil)
 	wanted, stop := context.WithCancel(ctx)
@@ -112,7 +128,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		reading.Lock()
 		defer reading.Unlock()
 		defer context.AfterFunc(shown, stop)()
-		err := l.Read(wanted)
+		err := in.followed.failure(l.Read(wanted))
 		if src.Follow && in.canBeginAgain(err, l.Timeline()) {
 			leave(errNoRoom)
 		}
@@ -120,7 +136,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	}
 	loading := func() load.Progress {
 		p := l.Progress()
-		p.Err = in.copies.ShownError(p.Err)
+		p.Err = in.copies.ShownError(in.followed.failure(p.Err))
 		return p
 	}
 	outside := &unasked{recording: l.Run(), end: end, reach: in.reach()}
@@ -149,7 +165,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	reading.Lock()
 	defer reading.Unlock()
 	// The cockpit has room for a part of this error only.
-	if failed := l.Progress().Err; err == nil && !errors.Is(failed, context.Canceled) {
+	if failed := in.followed.failure(l.Progress().Err); err == nil && !errors.Is(failed, context.Canceled) {
 		err = in.explain(failed, l.Timeline())
 	}
 	return err

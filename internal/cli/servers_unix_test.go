@@ -5,6 +5,8 @@ package cli
 import (
 	"context"
 	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -71,6 +73,24 @@ func TestServersFollowed(t *testing.T) {
 		}
 		return nil
 	}, "replay", "--follow", ".")
+	if status != 0 || errs != "" {
+		t.Errorf("status %d, errors %q", status, errs)
+	}
+}
+
+func TestFollowWaitsForServers(t *testing.T) {
+	tier.Slow(t)
+	recordServers(t)
+	dir := t.TempDir()
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+		go src.Load(ctx)
+		until(t, "it waits", func() bool { return src.Loading().Awaited == "a server to record" })
+		if err := os.Rename("n1.rsc", filepath.Join(dir, "n1.rsc")); err != nil {
+			return err
+		}
+		until(t, "all writes were read", func() bool { return src.Timeline.View().Calls() == 10 })
+		return nil
+	}, "replay", "--follow", dir)
 	if status != 0 || errs != "" {
 		t.Errorf("status %d, errors %q", status, errs)
 	}

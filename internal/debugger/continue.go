@@ -13,7 +13,8 @@ import (
 )
 
 // Continue goes forward through the recorded events, to where a breakpoint or the condition until would have stopped the
-// cluster. until may be nil. It never runs the cluster: without a hit, it goes to the end and fails.
+// cluster. until may be nil. It never runs the cluster: without a hit, it goes to the end and fails. In a followed recording, it waits
+// there instead, see [Debugger.CheckTail].
 func (d *Debugger) Continue(until cond.Cond) Trip {
 	c := d.Cursor()
 	switch {
@@ -22,24 +23,35 @@ func (d *Debugger) Continue(until cond.Cond) Trip {
 	case until != nil && c.At.Holds(until):
 		return Trip{}
 	}
-	pass := d.breakpoints.pass()
-	from := c.At.Events()
+
+	rest := tail{checked: c.At.Events(), until: until, awaited: true}
+	if c.Follows && c.Moment.End {
+		rest.checked = d.tail.checked
+		return d.breakpoints.pass().waitAt(rest)
+	}
+	return c.searchForward(d.breakpoints.pass(), rest)
+}
+
+// searchForward looks for the first stop after the events that are checked.
+func (c Cursor) searchForward(pass *pass, rest tail) Trip {
+	from, until := rest.checked, rest.until
 	var stop *Stop
 	return c.search(from, search{
 		dir: 1,
 		meets: func(t *replay.Timeline, i int) bool {
-			if i == from || t.IsSettled(i) {
-				stop = pass.checkStep(t, i)
-			}
-			if stop == nil && until != nil && t.At(i+1).Holds(until) {
-				stop = &Stop{Event: i}
-			}
+			stop = pass.checkEvent(t, i, i == from, until)
+			rest.checked = i + 1
 			return stop != nil
 		},
 		found: func(c Cursor, _ int) Trip { return pass.trip(c.momentOf(stop), stop) },
 		none: func(c Cursor) Trip {
+			if c.Follows {
+				return pass.waitAt(rest)
+			}
+
 			t := pass.trip(c.MomentAfter(c.Run.Events()), nil)
 			switch {
+			case !rest.awaited:
 			case until != nil:
 				t.Err = fmt.Errorf("run until %s: this did not happen before the end (%s)", until, c.End.Saw(until))
 			case c.Live:
@@ -50,6 +62,17 @@ func (d *Debugger) Continue(until cond.Cond) Trip {
 			return t
 		},
 	})
+}
+
+// checkEvent returns the stop at position i, or nil. The breakpoints check a whole step at its first event, or where a search begins.
+func (p *pass) checkEvent(t *replay.Timeline, i int, begins bool, until cond.Cond) (stop *Stop) {
+	if begins || t.IsSettled(i) {
+		stop = p.checkStep(t, i)
+	}
+	if stop == nil && until != nil && t.At(i+1).Holds(until) {
+		stop = &Stop{Event: i}
+	}
+	return stop
 }
 
 // ReverseContinue goes back to the previous hit of a breakpoint. Without one, it goes to the beginning, as gdb and Delve do.

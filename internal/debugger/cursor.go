@@ -27,6 +27,7 @@ type Cursor struct {
 	Present bool // Live, and the moment is the end. Only then does a trip have a Command
 	Wall    bool // the cluster runs on the wall clock
 	Reading bool // more events of a recording may follow
+	Follows bool // Reading, and another process still writes them
 }
 
 // Trip is the answer to a wish to go elsewhere in time. At most one of Moves, Command and Far is set.
@@ -49,6 +50,7 @@ type Trip struct {
 	in      *replay.Timeline // what a Leg has loaded for the moment
 	pinned  sm.ID            // the old machine that this has; may be 0
 	counted counted          // the hits on the way
+	tail    *tail            // how a search continues at the end of a followed recording, or nil
 }
 
 // TripTo returns the trip straight to a moment. It passes no breakpoint, and says nothing.
@@ -160,6 +162,8 @@ func (c Cursor) Edge(forward bool) string {
 		return "this is the present, and the wall clock keeps running"
 	case c.Cluster:
 		return AtPresent
+	case c.Follows:
+		return "nothing later is recorded yet"
 	case c.Reading:
 		return "later events are not loaded yet"
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/replay"
@@ -18,6 +19,8 @@ type Config struct {
 	Pool     *Pool            // nil: the user cannot act in the past
 	Saver    *Saver           // nil: nothing can be saved
 	Follow   bool             // the recording grows while another process writes it
+
+	Breakpoints []breaks.Break // those of the run that this one replaces
 
 	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
 	Resumed *replay.Timeline
@@ -41,6 +44,7 @@ type Debugger struct {
 	pool      *Pool
 	saver     *Saver
 	follow    bool
+	tail      tail
 	restoring *restoring // what waits for the events of the recording, or nil
 }
 
@@ -59,6 +63,7 @@ func Failed(err error) Commit {
 // New opens an investigation. Call [Debugger.Restore] next.
 func New(c Config) *Debugger {
 	d := &Debugger{pool: c.Pool, saver: c.Saver, follow: c.Follow}
+	d.breakpoints.Replace(c.Breakpoints)
 	var b *Branch
 	if c.Resumed != nil {
 		recording := d.add(newBranch(1, c.Resumed, nil))
@@ -114,12 +119,14 @@ func (d *Debugger) Cursor() Cursor {
 	return Cursor{
 		Views: d.window.views, Moment: b.moment, Part: d.window.part, Run: b.run,
 		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.reading,
+		Follows: d.follow && d.reading && b.IsRecording(),
 	}
 }
 
-// Travel takes a trip that moves. It changes the moment and counts hits, and nothing else. A client has no other way to set
+// Travel takes a trip that moves. It changes the moment, counts hits, and begins or ends a wait. A client has no other way to set
 // the moment.
 func (d *Debugger) Travel(t Trip) {
+	d.moveTail(t)
 	d.current.moveTo(t.To)
 	d.breakpoints.count(t.counted)
 	d.breakpoints.spend(t.Stop)

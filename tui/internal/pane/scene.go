@@ -57,6 +57,8 @@ type Scene struct {
 	Heartbeats bool                     // followers that hear their leader show their timers too
 	Readings   map[string]facts.Reading // of the timers, by node; see Timer
 
+	Silent map[string]sm.Time // by node: since when a followed server has recorded nothing
+
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
@@ -199,4 +201,13 @@ func (s *Scene) Timers(yield func(Timer) bool) {
 			return
 		}
 	}
+}
+
+// SilenceOf returns for how long a followed server has recorded nothing, or 0. An idle one only writes once a second.
+func (s *Scene) SilenceOf(node string) time.Duration {
+	since, ok := s.Silent[node]
+	if !ok {
+		return 0
+	}
+	return max(0, time.Duration(s.View.Now()-since).Truncate(time.Second))
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
@@ -40,7 +41,9 @@ func (p *Pane) read(s *pane.Scene) {
 	for i := range p.logs.Nodes {
 		n := node{Node: &p.logs.Nodes[i]}
 		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
-		if n.State.Up && !n.State.Frozen {
+		if silence := s.SilenceOf(n.Name); silence > 0 {
+			n.doing = "silent for " + human.Lasting(silence)
+		} else if n.State.Up && !n.State.Frozen {
 			n.read(s)
 		} else if n.State.Unseen {
 			n.doing = narrate.Doing(s.View, n.Name).Text

@@ -1,0 +1,87 @@
+package debugger
+
+import (
+	"raftscope/internal/window"
+	"raftscope/replay/cond"
+)
+
+// tail is the search through the new events of a followed recording, while the user is at its end. A hit only stops the cursor:
+// the process that records keeps running.
+type tail struct {
+	checked int       // how many events
+	until   cond.Cond // also stops it; may be nil
+	awaited bool      // a command waits for the stop
+}
+
+// tailEventsMax is how many new events are checked between two frames. More need a search in the background.
+const tailEventsMax = 1 << 15
+
+// waitAt ends the pass at the end of a followed recording, where the search continues.
+func (p *pass) waitAt(rest tail) Trip {
+	t := p.trip(Moment{End: true}, nil)
+	t.tail = &rest
+	return t
+}
+
+// moveTail prepares for a trip. One that jumps to the end passes no breakpoint.
+func (d *Debugger) moveTail(t Trip) {
+	switch {
+	case t.tail != nil:
+		d.tail = *t.tail
+	case !t.To.End || !d.current.moment.End:
+		d.tail = tail{checked: d.current.run.Events()}
+	}
+}
+
+// AwaitsStop reports whether [Debugger.Continue] waits at the end of a followed recording.
+func (d *Debugger) AwaitsStop() bool { return d.tail.awaited && d.current.IsRecording() }
+
+// CheckTail checks the new events of a followed recording, if the user is at its end. Call it when the recording may have grown, and
+// after [Debugger.FinishReading]. If ok is true, take the trip: it goes to a stop, searches in the background, or ends the wait.
+func (d *Debugger) CheckTail() (t Trip, ok bool) {
+	b := d.current
+	if !d.follow || !b.IsRecording() || !b.moment.End {
+		return Trip{}, false
+	}
+
+	b.followRun()
+	end, rest := b.run.View(), d.tail
+	if rest.until == nil && !d.breakpoints.Active() {
+		d.tail = tail{checked: end.Events()}
+		return Trip{}, false
+	}
+
+	c, pass := d.Cursor(), d.breakpoints.pass()
+	c.Part = b.run
+	c.End = end
+	switch {
+	case rest.checked < window.Own(b.run):
+		return c.via(LoadBeyond(c.whole(), rest.checked, 1), func(c Cursor) Trip { return c.searchForward(pass, rest) }), true
+	case end.Events()-rest.checked > tailEventsMax:
+		return c.searchForward(pass, rest), true
+	case !d.reading && rest.awaited:
+		d.tail = tail{checked: end.Events()}
+		return c.searchForward(pass, rest), true
+	}
+
+	for i := rest.checked; i < end.Events(); i++ {
+		if stop := pass.checkEvent(b.run, i, i == rest.checked, rest.until); stop != nil {
+			return pass.trip(c.momentOf(stop), stop), true
+		}
+	}
+	if rest.until != nil && end.Holds(rest.until) { // time alone has made it true
+		return pass.trip(momentAt(end), nil), true
+	}
+
+	rest.checked = end.Events()
+	d.Travel(pass.waitAt(rest))
+	return Trip{}, false
+}
+
+// Stay leaves the end of a growing run for the moment that is shown.
+func (c Cursor) Stay() Trip { return TripTo(momentAt(c.At)) }
+
+// Resume is the opposite of Stay. Unlike a jump to the end, it misses no hit.
+func (c Cursor) Resume() Trip {
+	return Trip{Moves: true, To: Moment{End: true}, tail: &tail{checked: c.At.Events()}}
+}

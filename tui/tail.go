@@ -1,0 +1,136 @@
+package tui
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+)
+
+// This file has what is different at the end of a recording that another process still writes.
+
+// Servers tells the cockpit about running servers what is not in their events.
+type Servers interface {
+	// Silent returns the last recorded moment of each node that has stopped writing, but may still run.
+	Silent() map[string]sm.Time
+	// Outdated says why the files no longer continue the run, once Source.Load has returned. It is empty if they do.
+	Outdated() string
+	// Reopen asks for another cockpit on the files as they are now. This one then quits.
+	Reopen([]breaks.Break)
+}
+
+// tail is the cockpit's state for such a recording.
+type tail struct {
+	afterStop sequel // the rest of the line that waits for a stop, or nil
+	outdated  bool   // going to the present opens the files again
+}
+
+// noticeShown is how long the first message about running servers stays. Nobody has pressed a key that would draw the eye to it.
+const noticeShown = 8 * time.Second
+
+// checkTail stops at a breakpoint among the new events, and updates which servers are silent.
+func (m *Model) checkTail() {
+	if !m.src.Follow {
+		return
+	}
+	if servers := m.src.Servers; servers != nil && !maps.Equal(servers.Silent(), m.scene.Silent) {
+		m.scene.Silent = servers.Silent()
+		m.scene.Touch()
+	}
+	if m.paging.trip.Far != nil { // a search has its own copy of the breakpoints
+		return
+	}
+
+	then := sequel(nothing)
+	if m.dbg.AwaitsStop() && m.tail.afterStop != nil {
+		then = m.tail.afterStop
+	}
+	before := m.dbg.BreakpointStates()
+	if trip, ok := m.dbg.CheckTail(); ok {
+		m.travelToStop(trip, then)
+	} else if !slices.Equal(before, m.dbg.BreakpointStates()) { // it has ignored a hit
+		m.showBreaks()
+	}
+}
+
+// travelToStop is travel for a trip that may have to wait for its stop to be recorded.
+func (m *Model) travelToStop(t debugger.Trip, then sequel) {
+	m.travel(t, func() {
+		if !m.dbg.AwaitsStop() {
+			then()
+			return
+		}
+
+		m.tail.afterStop = then
+		m.message.say("waiting at the present. Press space to stop")
+		if !m.dbg.Reading() { // no frame will come
+			m.checkTail()
+		}
+	})
+}
+
+// leaveTail keeps the screen at its moment while the recording grows.
+func (m *Model) leaveTail() {
+	m.take(m.cursor().Stay())
+	m.message.say("the recording continues. Press end to return to the present")
+}
+
+// noteOutdated reacts if reading has ended because the files need another run. A user who is at work on this one decides when to leave.
+func (m *Model) noteOutdated() {
+	if m.src.Servers == nil || m.src.Servers.Outdated() == "" {
+		return
+	}
+
+	m.tail.outdated = true
+	text := m.src.Servers.Outdated() + ". Press end to follow that"
+	if len(m.dbg.Notes()) > 0 {
+		m.take(m.cursor().Stay())
+		text += ", but save your notes first"
+	}
+	m.message.say(text)
+}
+
+// reopenAtPresent leaves an outdated run.
+func (m *Model) reopenAtPresent() {
+	isAtWork := m.display.dialogs.top() != nil || m.queue.busy || m.paging.waiting()
+	if m.tail.outdated && m.current().Moment().End && !isAtWork && !m.quits {
+		m.src.Servers.Reopen(m.dbg.Breakpoints())
+		m.quits = true
+	}
+}
+
+// offered is a subject that the cockpit has chosen, and not the user: a hit, or the election that has ended a stall.
+type offered struct {
+	subject sm.ID
+	calls   uint64 // how many the run had then
+}
+
+// offer notes that the cockpit has chosen the subject.
+func (u *subjects) offer(s *pane.Scene) { u.offered = offered{u.chosen, s.View.Calls()} }
+
+// yieldToNewCall lets the next call replace an offered subject. In a simulation, the key that makes the call does that.
+func (u *subjects) yieldToNewCall(s *pane.Scene) {
+	if u.chosen == u.offered.subject && s.View.Calls() > u.offered.calls {
+		u.chosen = 0
+	}
+}
+
+// silence names the servers that are silent at the moment on the screen, or returns "".
+func (st *status) silence() string {
+	var names []string
+	for _, node := range slices.Sorted(maps.Keys(st.scene.Silent)) {
+		if st.scene.SilenceOf(node) > 0 {
+			names = append(names, st.scene.Alias.In(node))
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return narrate.List(names) + human.Pick(len(names), " is silent", " are silent")
+}
