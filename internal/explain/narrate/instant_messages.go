@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
@@ -135,10 +136,16 @@ func (s *scene) describeFailed(c *change) {
 	s.say(rankArrived, text)
 }
 
+// transportErrorMax is the length from which a real transport's error would lose its end in a row of the screen.
+const transportErrorMax = 48
+
 // unanswered says how far a message got before its sender gave up.
 func (s *scene) unanswered(c *change, what string) string {
 	from, to := c.from, c.to
 	reason := clipReason(c.failure())
+	if s.before.Timeline().Joined() && len(reason) > transportErrorMax {
+		reason = errtext.Cause(reason)
+	}
 	text := from + " gets no answer from " + to + " to " + what
 	was := ""
 	if m := s.before.Of(c.m.Machine); m.Known() {
