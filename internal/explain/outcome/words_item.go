@@ -201,7 +201,7 @@ func names(writes []Write) string {
 
 	for i, name := range all {
 		if counts[name] > 1 {
-			all[i] += " (" + human.Times(counts[name]) + ")"
+			all[i] = human.Count(counts[name], "call") + " of " + name
 		}
 	}
 	return human.JoinAnd(all)
