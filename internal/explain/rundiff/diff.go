@@ -85,6 +85,14 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)
+	if d.Same() && x.kept != y.kept { // one outcome stands for both, and it must not tell what a copy has left out
+		stripped := 0
+		if y.kept == kept {
+			stripped = 1
+		}
+		d.summaries[1-stripped] = d.summaries[stripped]
+	}
+
 	d.calls = pairingOf(&x.calls, &y.calls, kept)
 	if d.haveRoles() {
 		d.entries, d.leaders = pairingOf(&x.entries, &y.entries, kept), pairingOf(&x.leaders, &y.leaders, whole)

@@ -44,6 +44,9 @@ func summaryOf(s *health.Survey) summary {
 	return x
 }
 
+// items returns the lines before the totals.
+func (x summary) items() []string { return x.lines[:max(0, len(x.lines)-1)] }
+
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
 func optionsOf(runs [2]Run) (own [2][]string) {
 	a, knownA := recorded.Cluster(runs[0].View.Timeline())
@@ -161,24 +164,36 @@ func (d *Diff) growthSentence() string {
 	return fmt.Sprintf("%s What grew most is %s, by %s.", text, human.Clean(most.Name()), human.Duration(most.Took))
 }
 
-// outcomes says what happened in each run, the worse one first.
+// outcomes says what happened in each run, the worse one first. It says once what happened in both.
 func (d *Diff) outcomes(width int) string {
-	section := func(name string, x summary) string {
-		if len(x.lines) == 0 {
+	section := func(name string, lines []string) string {
+		if len(lines) == 0 {
 			return ""
 		}
-		return human.Indent("", "In "+name+": "+strings.Join(x.lines, " "), width)
+		return human.Indent("", "In "+name+": "+strings.Join(lines, " "), width)
 	}
 	a, b := d.summaries[0], d.summaries[1]
 	if slices.Equal(a.lines, b.lines) {
-		return section("both runs", a)
+		return section("both runs", a.lines)
+	}
+
+	shared := slices.DeleteFunc(slices.Clone(a.items()), func(line string) bool { return !slices.Contains(b.items(), line) })
+	isShared := func(line string) bool { return slices.Contains(shared, line) }
+	var own []string
+	for s, x := range d.summaries {
+		own = append(own, section(d.runs[s].Name, slices.DeleteFunc(slices.Clone(x.lines), isShared)))
 	}
 
 	worstFirst := append(outcome.Kinds(), "")
 	if slices.Index(worstFirst, b.outcome.WorstKind()) < slices.Index(worstFirst, a.outcome.WorstKind()) {
-		return section(d.runs[1].Name, b) + section(d.runs[0].Name, a)
+		slices.Reverse(own)
 	}
-	return section(d.runs[0].Name, a) + section(d.runs[1].Name, b)
+
+	both := section("both runs", shared)
+	if haveSameWorst := len(shared) > 0 && a.lines[0] == b.lines[0]; haveSameWorst {
+		return both + own[0] + own[1]
+	}
+	return own[0] + own[1] + both
 }
 
 // overview returns the paragraphs on how the writes fared.

@@ -39,7 +39,7 @@ func TestOverviewNamesTheOptionAndThePart(t *testing.T) {
 
 func TestOverviewNeedsWrites(t *testing.T) {
 	d := of(run(t, leads), run(t, leads+"crash n1"))
-	if text := d.Text(80, seeAll); !strings.HasPrefix(text, "Up to ") || d.JSON().Table != nil {
+	if text := d.Text(80, seeAll); !strings.Contains(text, "There were no writes.\n\nUp to ") || d.JSON().Table != nil {
 		t.Errorf("got a table:\n%s", text)
 	}
 }
@@ -69,15 +69,15 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 		a, b         replay.View
 		begins, once string
 	}{
-		"healthy":      {healthy, run(t, load+"advance 700ms"), "On average", "write takes"},
+		"healthy":      {healthy, run(t, load+"advance 700ms"), "In a.rsc: 86 writes: all ok.", "write takes"},
 		"pause":        {healthy, run(t, load+"freeze n1 fully for=300ms\nadvance 1s"), "In b.rsc", "most is the frozen node n1"},
 		"all disks":    {healthy, run(t, load+"delay append all by=8ms\nadvance 1s"), "In b.rsc", "most is a node's disk"},
-		"wrong data":   {run(t, start+write), run(t, start+"corrupt apply n2\n"+write), "In b.rsc: - n2's data", "diverged"},
-		"lost write":   {run(t, commits), run(t, truncates), "In a.rsc: - From ", "1 lost"},
-		"panic":        {run(t, start), run(t, start+"disk n2 full\nrestart n2\nadvance 1s"), "In b.rsc: - n2", "In b.rsc:"},
-		"known bug":    {tornVote, healthy, "In a.rsc: - An invariant is broken", "bug torn-vote"},
+		"wrong data":   {run(t, start+write), run(t, start+"corrupt apply n2\n"+write), "In b.rsc: n2's data", "diverged"},
+		"lost write":   {run(t, commits), run(t, truncates), `In b.rsc: set y 2 failed with "leadership lost" and was lost`, "1 lost"},
+		"panic":        {run(t, start), run(t, start+"disk n2 full\nrestart n2\nadvance 1s"), "In b.rsc: At 1.419 s, n2 crashed: raft would panic", "In b.rsc:"},
+		"known bug":    {tornVote, healthy, "In a.rsc: set y 1 was acknowledged and then lost", "bug torn-vote"},
 		"same bug":     {tornVote, tornVote, "Both runs are the same. In both runs:", "bug torn-vote"},
-		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs: - From ", "failed while there was no leader"},
+		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs: No write succeeded", "103 writes failed"},
 		"unset option": {run(t, start), run(t, leads), "The runs differ", "and no option leader"},
 	} {
 		full := of(tt.a, tt.b).Text(80, seeAll)
@@ -97,7 +97,7 @@ func TestTableOfPeriodsOnlyIfItFits(t *testing.T) {
 		if strings.Count(text, "when (s)") != tables || strings.Count(text, "b.rsc:\n   when (s)") != tables {
 			t.Errorf("at width %d, want %d tables for b.rsc:\n%s", width, tables, text)
 		}
-		if !strings.HasPrefix(text, "In b.rsc:\n- From ") || !strings.Contains(strings.Join(strings.Fields(text), " "), "Writes waited for n1's disk") {
+		if !strings.HasPrefix(text, "In b.rsc: No write succeeded") || !strings.Contains(strings.Join(strings.Fields(text), " "), "Writes mostly waited for n1's disk") {
 			t.Errorf("at width %d, the worst row is not first:\n%s", width, text)
 		}
 	}
