@@ -102,7 +102,7 @@ func init() {
 			help: "the same, in the other direction"},
 		{keys: "backspace", short: "back", is: looks, do: (*Model).back,
 			help: "go back to the previous subject. From the first one: list all requests, elections, truncations and so on"},
-		{keys: "o", short: "outcome", do: recapKey,
+		{keys: "O", short: "outcome", do: recapKey,
 			help: "show the run's outcome, and list what happened. There, space plays from the start"},
 		{keys: "p", short: "parent", is: looks, do: parentKey,
 			help: "go up the path above the tree"},

@@ -80,7 +80,7 @@ var (
 		":break commit", ":break kind:election once", ":delete all", ":run timeout=1s", ":reverse-continue", ":run back until leader",
 		":print nodes", ":print tree exec@NUMBER", ":print outcomes", ":expect leader", ":changed n1 term",
 		":view tree ; root exec@NUMBER ; why",
-		"d g enter", "d g enter G enter", "d g enter p", "o", "o enter", "o k enter backspace",
+		"d g enter", "d g enter G enter", "d g enter p", "O", "O enter", "O k enter backspace",
 		":save run.rsc force", ":save other.rsc force", renameInput,
 	}
 	actingInputs = []string{

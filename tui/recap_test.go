@@ -63,7 +63,7 @@ func TestRecapOfALostWrite(t *testing.T) {
 	runtest.Compare(t, func(s *runtest.Session) {
 		c := newCockpit(s.T, lostWriteSource(s.T), 80, 24)
 		opened := c.screen()
-		c.matches(`(?s)★ n2.*✓ set x 1.*✓ set x 2.*◆ cut.*› +[\d.]+  ✗ set y 7.*↓ n2.*★ n[13].*× n2.*✓ set x 3`)
+		c.matches(`(?s)★ n2.*✓ set x 1.*✓ set x 2.*◆ cut.*› +[\d.]+  ✗ set y 7.*↓ n2.*★ n[13].*◆ a fault's time is up: heal [^#]*× n2.*✓ set x 3`)
 		c.saysOutcome()
 
 		c.keys("enter").shows("set y 7 is lost")
@@ -86,7 +86,7 @@ func TestRecapOfALostWrite(t *testing.T) {
 			s.Errorf("it plays from %v, after the first election", c.at().Now())
 		}
 		c.hides(onRecap)
-		c.keys("o").matches(`›.*set y 7`)
+		c.keys("O").matches(`›.*set y 7`)
 	})
 }
 
@@ -131,10 +131,10 @@ func TestRecapAndOtherKeys(t *testing.T) {
 		c.keys("/", "leads", "esc").shows(onRecap)
 
 		c.command("goto 1.5s ; note look here")
-		c.keys("o").shows("1.500  ¶ look here")
+		c.keys("O").shows("1.500  ¶ look here")
 		c.command("crash n1")
 		c.hides(onRecap)
-		c.keys("o").shows("n1 crashes")
+		c.keys("O").shows("n1 crashes")
 		c.hides("set x 3")
 	})
 }
@@ -155,7 +155,7 @@ func TestRecapYieldsToAChosenMoment(t *testing.T) {
 			c := newCockpit(s.T, src, 80, 24)
 			c.shows("set x 3 took")
 			c.hides(onRecap)
-			c.keys("o").matches(`›.*set y 7`)
+			c.keys("O").matches(`›.*set y 7`)
 		}
 	})
 }

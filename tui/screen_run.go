@@ -36,7 +36,7 @@ func (runScreen) likelyKeys(d *display, st *status) []hint {
 	all = d.withLiveKeys(st.bug.withKeys(all), st)
 	all = d.withPeriodKeys(d.withSourceKeys(all, st), st)
 	if !st.Cluster && !st.pace.on {
-		all = append(all, hintFor("o"))
+		all = append(all, hintFor("O"))
 	}
 	return d.withFigureKeys(all)
 }

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -76,11 +77,19 @@ var eventSigns = map[periods.Kind]rune{
 	periods.Unrecorded: theme.Unknown,
 }
 
+// commandText returns a command as it was typed. Nobody has typed the one that ends a timed fault.
+func commandText(e periods.Event) string {
+	if grammar.IsExpiry(e.Text) {
+		return "a fault's time is up: " + strings.TrimSuffix(e.Text, grammar.ExpiryMark)
+	}
+	return e.Detail()
+}
+
 func (r *Run) eventRows() (all []row) {
 	for _, e := range r.events {
 		text := e.String()
 		if e.Kind == periods.Command { // its sign has a column here
-			text = e.Detail()
+			text = commandText(e)
 		}
 		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
 		all = append(all, row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place})
