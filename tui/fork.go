@@ -109,6 +109,7 @@ func (m *Model) switchToEnd(b *debugger.Branch) {
 	m.dbg.Switch(b)
 	m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
 	m.look()
+	m.display.busyPane() // the view must notice the switch now, or it takes a move on the same line for a part of it
 }
 
 // followBranch notices that the debugger has switched or dropped a branch, and resets what was about the old one. Only look calls it.
