@@ -217,7 +217,7 @@ func (r Row) troubles() (sentences []string) {
 		what string
 		of   func(RunFigures) string
 	}{
-		{"Broke an invariant", func(r RunFigures) string { return r.Broke }},
+		{"Broke an invariant", brokenInvariant},
 		{"Stopped early", func(r RunFigures) string { return r.Stopped }},
 		{"Failed an expectation", func(r RunFigures) string { return r.Missed }},
 	} {
@@ -227,6 +227,14 @@ func (r Row) troubles() (sentences []string) {
 		}
 	}
 	return sentences
+}
+
+// brokenInvariant returns the violation that has failed a run, or an expected one that its outcome does not begin with.
+func brokenInvariant(r RunFigures) string {
+	if r.Broke == "" && r.Outcome.WorstKind() != outcome.Violation {
+		return r.Violation
+	}
+	return r.Broke
 }
 
 // share says how many runs something is true for, and introduces the example.
