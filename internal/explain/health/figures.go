@@ -161,7 +161,7 @@ func causeOf(s *Survey) Cause {
 
 	switch {
 	case s.Outcome.Counts.All() == 0:
-		return Cause{Kind: noWrites, Text: "The run has no writes."}
+		return Cause{Kind: noWrites, Text: "There were no writes."}
 	case s.Writes.Finished() == 0:
 		return Cause{Kind: noWrites, Text: "No write has finished."}
 	}

@@ -44,7 +44,7 @@ func (o *Outcome) Totals() string {
 	case c.All() == 0 && o.isReal:
 		return "These recordings have no write. Only the leader records writes."
 	case c.All() == 0:
-		return "The run has no writes."
+		return "There were no writes."
 	case c.OK == c.All() && !o.Has(Lost, Violation, WrongData, Stuck, Undecided, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
@@ -89,7 +89,7 @@ func (o *Outcome) Usual() string {
 		all = append(all, names(done)+" took "+durations(done)+".")
 	}
 	if open := where(o.Writes, func(w Write) bool { return !w.OK && w.Error == "" }); len(open) > 0 {
-		all = append(all, "The run has no answer to "+names(open)+".")
+		all = append(all, "There is no answer to "+names(open)+".")
 	}
 	return narrate.JoinSentences(all...)
 }
