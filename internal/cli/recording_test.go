@@ -45,8 +45,8 @@ func TestRecordingCommands(t *testing.T) {
 		{"logs --json", `"log": [`},
 		{"logs --json", `"leader_knows": {`},
 		{"slow", "6 writes: 3 ok"},
-		{"slow --at 1s", "No write has finished yet.\n"},
-		{"slow --at 1.485s", "1 write: 1 pending\n"},
+		{"slow --at 1s", "There were no writes.\n"},
+		{"slow --at 1.485s", "1 write: 1 pending. There is no answer to set x 0.\n"},
 		{"slow --top 1 --json", `"slowest": [`},
 	} {
 		args := []string{}

@@ -57,7 +57,7 @@ func TestReport(t *testing.T) {
 	// Copies of raft.db files can have entries that got lost, though nobody wrote them in this run.
 	run(0, "run", "--record", "incident.rsc", incident)
 	out, _ := run(0, "report", "incident.rsc")
-	if !strings.HasPrefix(out, "## n1 removed its entries 6–7\n") || !strings.Contains(out, ": n1 with alpha.db, n2 with beta.db, n3 with gamma.db.") {
+	if !strings.Contains(out, "\n\n## n1 removed its entries 6–7\n") || !strings.Contains(out, ": n1 with alpha.db, n2 with beta.db, n3 with gamma.db.") {
 		t.Error(out)
 	}
 }

@@ -55,8 +55,9 @@ func TestRunTableShowsEndlessInstalls(t *testing.T) {
 	const text = "cluster leader=n1 bandwidth=1Gbit snapshot-size=500MB SnapshotThreshold=5 SnapshotInterval=1s\n" +
 		"run until leader ; client rate=5 set=1 ; advance 1s ; stop n3 ; advance 6s ; restart n3 ; advance 25s"
 	_, out, errs := call(t.Context(), text, "run", "-", "--seeds", "1", "--with", "TrailingLogs=2", "--with", "TrailingLogs=200")
-	few, many, _ := strings.Cut(out, "\nTrailingLogs=200\n   To open")
-	if !strings.Contains(few, "installs  behind") || !strings.Contains(few, "Stuck at the end: n3 has installed") || many == "" || strings.Contains(out, "Main cause") {
+	few, many, _ := strings.Cut(out, "\nTrailingLogs=200\n")
+	onlyLags := strings.Contains(many, "n3 was up to") && !strings.Contains(many, "has installed")
+	if !strings.Contains(out, "installs  behind") || !strings.Contains(few, "n3 has installed 5 snapshots") || !onlyLags || strings.Contains(out, "Writes waited") {
 		t.Errorf("got\n%s%s", out, errs)
 	}
 }

@@ -48,6 +48,7 @@ func TestViewsShowTheSameRows(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SampleFew(t, i)
 			views := summariesOf(t, c.scenario)
+			headline := decode[struct{ Outcome struct{ Text string } }](t, views["slow --json"]).Outcome.Text
 			delete(views, "slow --json") // it does not join periods to fit a screen
 			_, slow, _ := command(t, "slow", "story.rsc")
 			line := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(c.line), "#", `[\d,.]+`)).FindString(oneLine(slow))
@@ -63,12 +64,16 @@ func TestViewsShowTheSameRows(t *testing.T) {
 				}
 			}
 
-			headline, _, _ := strings.Cut(slow, "\n\n")
+			if headline == "" || !strings.HasPrefix(oneLine(slow), headline) {
+				t.Errorf("slow does not begin with %q:\n%s", headline, slow)
+			}
+
 			settings := answers(t, "", "run --with rpc-timeout=500ms --seeds 1 story.txt", "")
-			if !strings.Contains(views["HTML"], oneLine(headline)) {
+			rejoin := strings.NewReplacer(". That came after ", ", after ", ". That began after ", ", after ").Replace // a title ends there
+			if !strings.Contains(rejoin(views["HTML"]), rejoin(headline)) {
 				t.Errorf("the page lacks %q:\n%s", headline, views["HTML"])
 			}
-			if isSameRun := !strings.Contains(c.scenario, "seed="); isSameRun && !strings.Contains(settings, "Main cause: "+oneLine(headline)) {
+			if isSameRun := !strings.Contains(c.scenario, "seed="); isSameRun && !strings.Contains(settings, headline) {
 				t.Errorf("the table of settings lacks %q:\n%s", headline, settings)
 			}
 		})
@@ -179,7 +184,8 @@ func TestPageCountsLikeSlow(t *testing.T) {
 		}
 		s := slowOf(t, answers(t, "", "slow --json a.rsc"+part, ""))
 		if failed := s.Failed + s.Unknown; failed > 0 {
-			want = append(want, fmt.Sprintf("%d of %d writes got an error", failed, s.OK+failed+s.Pending))
+			totals := fmt.Sprintf("%d writes: %d ok, %d failed", s.OK+failed+s.Pending, s.OK, failed)
+			want = append(want, strings.Replace(totals, " 0 ok,", "", 1))
 		}
 
 		for _, text := range want {
@@ -196,7 +202,7 @@ func TestReportOnlyTellsItsOwnTime(t *testing.T) {
 	t.Chdir(t.TempDir())
 	answers(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; crash n1; advance 5s", "run --record a.rsc -", "")
 	answers(t, "", "report a.rsc", outage)
-	if page := answers(t, "", "report a.rsc exec@1", "at other times"); strings.Contains(page, outage) {
+	if page := answers(t, "", "report a.rsc exec@1", "No write succeeded for"); strings.Contains(page, outage) {
 		t.Error(page)
 	}
 }

@@ -11,11 +11,10 @@ import (
 )
 
 // slowTrace leaves out the statement that failed before it wrote anything.
-const slowTrace = `From 0.000 to 0.001 s, 1 write succeeded after 1.21 ms.
+const slowTrace = `1 write: ok. exec#1 took 1.21 ms.
 
-   when (s)  ok  failed   median  in flight
-0.000–0.001   1       0  1.21 ms        1.0
-1 write: all ok
+   when (s)  ok  failed
+0.000–0.001   1       0
 
 the slowest    ms  longest part    ms
 write        1.21  t7101's disk  0.49  exec#1

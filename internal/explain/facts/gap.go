@@ -36,14 +36,6 @@ func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
 	return g, true
 }
 
-// GapOf returns who sent the snapshot of an install, and why. The Gap is zero if the events do not show one.
-func GapOf(v replay.View, install *replay.Machine) (leader string, g Gap) {
-	then := v.Timeline().At(install.BornEvent())
-	leader, peer, _ := install.Ends()
-	g, _ = GapBefore(then, leader, then.Progress(leader, peer).Next)
-	return leader, g
-}
-
 // TrailingLogs returns the option of a node at a moment, as commands spell it. Real servers do not record the value, so they get
 // only the name.
 func TrailingLogs(v replay.View, node string) string {

@@ -80,7 +80,8 @@ func TestSnapshotNamesTrailingLogs(t *testing.T) {
 	} {
 		end := after(t, c.options, "crash n3; write n1 set a 1 x9 wait; snapshot n1 wait; "+c.commands+"restart n3; run until states equal")
 		run, sent := end.Timeline(), end.Newest(catalog.InstallRPC, "n1").BornEvent()
-		if _, gap := facts.GapOf(end, end.Newest(catalog.Install, "n3").Machine); gap.Compacted != (c.want != "") {
+		then := run.At(sent)
+		if gap, _ := facts.GapBefore(then, "n1", then.Progress("n1", "n3").Next); gap.Compacted != (c.want != "") {
 			t.Errorf("%s: %+v", c.options, gap)
 		}
 		got := narrate.TellInstant(run, sent, run.EndOfInstant(sent))

@@ -6,7 +6,7 @@
 //	err := s.Add(ctx, part) // for each part
 //	s.Outcome               // what has happened, the worst first; every summary begins with it
 //	s.Table(rows)           // the same by time; see package periods
-//	s.AllClear()            // may a view say that all is well?
+//	s.IsWrong()             // is something wrong at the end?
 //
 // A run of any length comes in parts, and a short one is a single part. What outlives a part must be a value, because a machine or
 // a view keeps its whole part in memory. [StateAt] only says what is wrong at one moment.

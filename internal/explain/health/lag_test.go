@@ -91,7 +91,7 @@ func TestFollowerThatKeepsUpNeverLags(t *testing.T) {
 func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
 	v := scenariotest.Lines(t, slowDisk+"clear 1; advance 1s").View()
 	s := surveyOfView(t, v)
-	if !s.AllClear() {
+	if s.IsWrong() || s.Undecided {
 		t.Errorf("got %q after n3 has caught up", s.Findings.Texts())
 	}
 

@@ -164,10 +164,7 @@ func StateAt(v replay.View) State {
 	return s
 }
 
-// AllClear reports whether a view may claim health, in words or with a check mark.
-func (s State) AllClear() bool { return !s.IsWrong() && !s.Undecided }
-
-// IsWrong reports whether something is known to be wrong. After lost events, neither this nor AllClear may hold.
+// IsWrong reports whether something is known to be wrong. A view may only claim health if the state is not Undecided either.
 func (s State) IsWrong() bool {
 	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != ""
 }

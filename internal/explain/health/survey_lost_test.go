@@ -37,7 +37,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 	tier.Slow(t)
 	const lostEvents = 150
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=40 set=1 calls=20; advance 5s; read n1 get a wait")
-	if intact := health.StateAt(run.View()); !intact.AllClear() {
+	if intact := health.StateAt(run.View()); intact.IsWrong() || intact.Undecided {
 		t.Fatalf("the intact run has %+v", intact)
 	}
 
@@ -49,7 +49,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 		}
 		lostAnswers += s.Writes.Pending
 
-		if s.AllClear() || s.IsWrong() || len(s.Findings.Of(health.Undecided)) != 1 {
+		if !s.Undecided || s.IsWrong() || len(s.Findings.Of(health.Undecided)) != 1 {
 			t.Errorf("from event %d: the state is %+v", first, s.State)
 		}
 		if claims := s.Findings.Of(health.Stuck, health.Overdue); len(claims) > 0 {

@@ -160,7 +160,7 @@ func TestSlowNamesCauses(t *testing.T) {
 			`^exec#\d+ waited 5\d\d ms for n2's state machine, which was applying entries 4 to 32\. See entry#\d+\.$`},
 		"key-queue":    {`Writes waited for earlier writes on the key \(9\d %\)`, `^exec#\d+ waited \d+ ms for 99 earlier writes on the key\.$`},
 		"group-commit": {`^exec#\d+ spent \d\d\d ms on n1's disk, most of it waiting for n\d's main goroutine, which was writing .*entries \d+ to \d+ in \d+ batches\.`},
-		"persist":      {`\AFrom .* \(median \d\d?\.\d+ ms`, `!snapshot write`},
+		"persist":      {`\A4 writes: all ok\. 3 calls of set warm 1 and set a 1 took .* to \d\d?\.\d+ ms`, `!snapshot write`},
 		"single-voter": {`Writes waited for n1's disk \((9\d|100) %\)`, `^commit waits for n1's disk`, `!majority`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -198,7 +198,7 @@ func TestNeverAnswered(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster nodes=1\nrun until leader; write n1 set a 1 wait; hold fsm n1; client rate=100 set=1 calls=50; advance 1s\n"+
 		"stop n1; advance 1s; clear 1; advance 5s").View()
 	slowSays(t, v, `\A\d\d writes will never get an answer: raft shut down with them in its queues at \d\.\d+ s\.`,
-		`^51 writes: \d+ ok, \d\d never answered$`, `!unknown`)
+		`^51 writes: \d+ ok, \d\d never answered\.$`, `!unknown`)
 	if !slices.ContainsFunc(surveyOf(v, 51).Slowest, func(w latency.Listed) bool { return strings.HasSuffix(w.Label, " (never answered)") }) {
 		t.Error("no label says that a write is never answered")
 	}

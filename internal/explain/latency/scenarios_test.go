@@ -79,7 +79,7 @@ func sameFigures(t *testing.T, v replay.View) {
 	run := surveyOf(v, 10)
 	s := run.Writes
 	if s.OK != len(ok) || s.Finished() != len(all) {
-		t.Fatalf("after %d events: %s, expected %d, %d of them ok", v.Events(), s.Answers(), len(all), len(ok))
+		t.Fatalf("after %d events: %d finished, %d ok, expected %d, %d of them ok", v.Events(), s.Finished(), s.OK, len(all), len(ok))
 	}
 	for i, w := range run.Slowest {
 		if w.Took != all[i] {

@@ -112,7 +112,7 @@ func TestFinalShutdownIsNoTrouble(t *testing.T) {
 			s.Stop()
 		}
 	})
-	slowSays(t, run.View(), `^2 writes: all ok$`, `!no leader`)
+	slowSays(t, run.View(), `\A2 writes: all ok\.`, `!no leader`)
 }
 
 func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
@@ -174,7 +174,7 @@ func TestSlowSnapshot(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	slowSays(t, run.View(), `\A.* Writes waited for n1's FSM.Snapshot \((99|100) %\)`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
+	slowSays(t, run.View(), `\A.* Writes mostly waited for n1's FSM.Snapshot\.`, `n1's FSM.Snapshot (99|100) %`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
 	waitsAddUp(t, run.View(), summaryOf(run.View()))
 	took := map[string]sm.Time{}
 	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {

@@ -58,7 +58,7 @@ advance 2s`, 0, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.
 			if c.exec > 0 {
 				m = v.Exec(c.exec).Machine
 			}
-			title, rest, _ := strings.Cut(Page(v, m, Source{}), "\n")
+			title, rest := cutTitle(Page(v, m, Source{}))
 			if !strings.Contains(title, c.title) || !strings.Contains(rest, c.rest) {
 				t.Errorf("want %q in the title, and %q below:\n%s\n%s", c.title, c.rest, title, rest)
 			}

@@ -55,13 +55,23 @@ func TestPages(t *testing.T) {
 	}
 }
 
+// cutTitle returns the first line after the outcome of a page, and what follows it.
+func cutTitle(page string) (title, rest string) {
+	if strings.HasPrefix(page, "- ") {
+		_, page, _ = strings.Cut(page, "\n\n")
+	}
+	title, rest, _ = strings.Cut(page, "\n")
+	return title, rest
+}
+
 // TestEveryMachine: there is a page about every machine at any moment.
 func TestEveryMachine(t *testing.T) {
 	tier.Slow(t)
 	tl := scenariotest.Run(t, "snapshot-errors")
 	for i, m := range tl.View().Machines() {
 		v := tl.At(m.BornEvent() + 1 + i*i%tl.Events())
-		if page := Page(v, m, Source{}); !strings.HasPrefix(page, "## ") {
+		page := Page(v, m, Source{})
+		if title, _ := cutTitle(page); !strings.HasPrefix(title, "## ") {
 			t.Errorf("%s: %s", m.Name(), page)
 		}
 	}

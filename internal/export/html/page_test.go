@@ -115,61 +115,64 @@ func TestSaysWhatMatters(t *testing.T) {
 		lacks    string
 	}{
 		{
-			recorded("tui/internal/pane/testdata/truncation.rsc"), "From 1.564 to 2.577 s, no write succeeded (3.0 in flight). Writes waited for the cut link to n1 or n2 (100 %).",
+			recorded("tui/internal/pane/testdata/truncation.rsc"), `set a 1, set b 2 and set c 3 failed with "leadership lost" and were lost.`,
 			[]string{
-				"3 writes failed while there was no leader.", "3 unacknowledged writes were lost. A leader had accepted them, but no client was told ok.",
+				"the cut link to n1 or n2", "At 2.577 s, n3 stepped down: its lease", "6 writes: 3 ok, 3 failed (lost).",
 				"1.564 ◆ cut n3 | n1 n2", "3.312 n1 wins term 3", "3.826 n3 has removed entries 4–6", "length 3.829 s", safe,
 			}, "leaves out",
 		},
 		{
-			scenario("told-error-applied"), "1 write was applied more than once.",
-			[]string{"This is a simulation", "1 of 2 writes got an error. 1 write was applied despite the error."}, "acknowledged write was lost",
+			scenario("told-error-applied"), `incr d failed with "connection lost: the node went down" and was applied anyway.`,
+			[]string{"This is a simulation", "incr c was retried and applied more than once.", "2 writes: 1 ok, 1 failed (applied anyway)."}, "and then lost",
 		},
-		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's invariants.", []string{"The invariant “election-safety”"}, safe},
+		{
+			recorded("testdata/violations/election-safety.rsc"), "An invariant is broken: n1 and n2 were both elected leader of term 2.",
+			[]string{"Two nodes were elected leader of the same term.", "The invariant “election-safety”"}, safe,
+		},
 		{
 			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
 		},
 		{
-			scenario("restore-backup"), "At 1.156 s, the restore of a backup undid 1 acknowledged write.",
-			[]string{"1 acknowledged write was lost. 1 unacknowledged write was lost too.", "n1 has installed a snapshot up to entry 6"}, "installed 1 snapshot",
+			scenario("restore-backup"), "set x 2 was acknowledged and then lost.",
+			[]string{"which undoes 1 acknowledged write", "2 ok (1 lost later), 1 failed (lost).", "n1 has installed a snapshot up to entry 6"}, "installed 1 snapshot",
 		},
 		{
-			servers("1"), "From 0.300 to 0.500 s, 16 writes succeeded (median 57.5 ms, 3.9 in flight). Writes waited for consul-server-1's disk (97 %).",
-			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "269 writes: 268 ok, 1 not recorded", "0 s is 00:00:00", "slow writes"}, "No server is recorded",
+			servers("1"), "Writes were slow from 0.300 to 0.500 s (median 57.5 ms).",
+			[]string{"Writes waited for consul-server-1's disk (97 %).", "At the end: consul-server-1 stopped recording", "269 writes: 268 ok, 1 not recorded", "0 s is 00:00:00", "slow writes"}, "No server is recorded",
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
-			scenario("findings/stuck-install"), "A healthy node never caught up. That breaks raft's invariants.",
-			[]string{"n1 installed the same snapshot 11 times.", "more snapshots, until"}, "✓ raftscope",
+			scenario("findings/stuck-install"), "An invariant is broken: n1 has been stuck at commit index 12",
+			[]string{"A healthy node never caught up.", "n3 has sent n1 a snapshot 12 times", "more snapshots, until"}, "✓ raftscope",
 		},
 		{
-			scenario("stale-read"), "1 stale read returned old data.",
-			[]string{"This stale read missed set x new.", "1 leadership transfer got an error.", "This is the first read that returned old data."}, "is told old",
+			scenario("stale-read"), "1 stale read returned old data at 1.204 s.",
+			[]string{"This stale read missed set x new.", "n3's leadership transfer failed with", "This is an example of the stale reads."}, "is told old",
 		},
 		{
-			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's invariants.",
+			scenario("findings/torn-vote"), "set y 1 was acknowledged and then lost.",
 			[]string{"its log lacks entry 5 (term 3)", "only 1 of 3 nodes may still have it: n2"}, "entry 3/5",
 		},
 		{
-			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's invariants.",
-			[]string{"A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
+			scenario("findings/wrong-commit"), "An invariant is broken: entry 4 (term 3) is committed on n2, and at the same index entry 4 (term 2) on n3.",
+			[]string{"Nodes disagreed about committed data.", "A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
 		},
 		{
-			scenario("restart-replay"), "From 1.056 to 1.523 s, 7 writes succeeded (median 11.7 ms, 0.2 in flight).",
+			scenario("restart-replay"), "At 1.168 s, n1 crashed. That began a series of 3 such crashes.",
 			[]string{"1.368 n1 crashes; n1 starts", "7 writes: all ok"}, "1 snapshot failed",
 		},
 		{
-			scenario("hold-quorum"), "From 1.482 to 3.488 s, 1 write succeeded (median 312 ms, 1.0 in flight). Writes waited for n2's disk (100 %).",
-			[]string{"rule 2: hold append n2 count=1"}, "✓ raftscope",
+			scenario("hold-quorum"), "set x 1 and set x 2 took 312 ms to 2.01 s.",
+			[]string{"They mostly waited for n2's disk.", "rule 2: hold append n2 count=1"}, "✓ raftscope",
 		},
 		{
-			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "From 1.057 to 1.067 s, 1 write succeeded after 10.1 ms.",
-			[]string{"At the end: n1, n2 and n3 shut down cleanly. The last leader was n3."}, "At the end: No leader",
+			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "1 write: ok.",
+			[]string{"set a 1 took 10.1 ms.", "At the end: n1, n2 and n3 shut down cleanly. The last leader was n3."}, "At the end: No leader",
 		},
 		{
 			lines("cluster leader=n1\nrun until leader; crash n3; transfer n3; advance 200ms; stop n1; advance 1s; restart n1; advance 3s\n"),
-			"This run has 3 nodes, and no write is recorded.", []string{"◆ transfer n3", "the leader n1 shuts down"}, "was transferred",
+			"At 1.415 s, n3 crashed.", []string{"There were no writes.", "◆ transfer n3", "the leader n1 shuts down"}, "was transferred",
 		},
 		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
 	} {
@@ -228,8 +231,11 @@ func TestFailover(t *testing.T) {
 	if len(s.Folded()) > 0 || !slices.ContainsFunc(s.Lines, func(l line) bool { return strings.Contains(l.Repeats, "The same error goes to 39 more calls") }) {
 		t.Errorf("the story does not sum up the errors: %v", s.Lines)
 	}
-	if !strings.Contains(p.content.Headline, "40 writes failed while there was no leader") || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
+	if !strings.Contains(p.content.Headline, `40 writes failed with "node is not the leader"`) || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
 		t.Errorf("the headline is %q, and the first picture is %s", p.content.Headline, p.content.First.Why)
+	}
+	if got := p.content.Subheads[0]; !strings.Contains(got, "after the crash of the leader n3") {
+		t.Errorf("below the headline: %q", got)
 	}
 	var ticks []string
 	for _, tick := range o.Ticks {
@@ -380,10 +386,10 @@ func TestHeadlineSaysWhatIsStuck(t *testing.T) {
 		troubles = "crash n1 for=3s; advance 4s; "
 	)
 	for fault, want := range map[string]string{
-		troubles + "hold append leader":            "writes were stuck",
-		"hold fsm follower":                        "'s state machine was stuck",
-		"fail append follower":                     "replication to n",
-		"crash follower; crash leader; advance 5s": "elections were stuck",
+		troubles + "hold append leader":            "writes have had no answer",
+		"hold fsm follower":                        "n2's state machine is 22 entries behind",
+		"fail append follower":                     "n2 is 22 entries behind, and has made no progress",
+		"crash follower; crash leader; advance 5s": "3 elections in 7 s had no winner",
 	} {
 		p, _ := written(t, scenariotest.Lines(t, load+fault+"; advance 2s").View().Timeline(), Budget)
 		if got := p.content.Headline; !strings.Contains(strings.ToLower(got), want) {

@@ -74,13 +74,14 @@ func TestTableOfAPart(t *testing.T) {
 }
 
 func TestHeadlineHasLostWritesOnce(t *testing.T) {
+	const lost = "3 calls of set b 1 were acknowledged and then lost."
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait")
 	p, _ := written(t, run, Budget/10)
 	all := p.content.Headline + strings.Join(p.content.Subheads, " ")
-	if !strings.Contains(p.content.Headline, "undid 3 acknowledged writes") || strings.Count(all, "acknowledged") != 1 {
+	if p.content.Headline != lost || !strings.Contains(all, "restore from=n1") || strings.Count(all, "acknowledged") != 1 {
 		t.Errorf("the headline is %q", all)
 	}
-	if f := p.content.Findings[0]; f.Title != "3 acknowledged writes were lost." || len(f.Links) != 3 {
+	if f := p.content.Findings[0]; f.Title != lost || len(f.Links) != 3 {
 		t.Errorf("the first finding is %q, with %d links", f.Title, len(f.Links))
 	}
 }

@@ -146,7 +146,7 @@ func (d *demo) testSlow(t *testing.T) {
 	took := slices.Sorted(slices.Values(d.took))
 	if took[len(took)/2] > diskDelay/2 || took[len(took)-delayedWrites-20] > diskDelay || took[len(took)-1] > 5*diskDelay {
 		t.Log("The headline is not checked, because the clients saw other delays too.")
-	} else if want := "Writes waited for " + d.slowed + "'s disk ("; !strings.Contains(d.said, want) {
+	} else if want := "Writes waited for " + d.slowed + "'s disk ("; !strings.Contains(strings.Join(strings.Fields(d.said), " "), want) {
 		t.Errorf("slow does not say %q", want)
 	}
 }

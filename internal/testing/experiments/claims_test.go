@@ -140,7 +140,7 @@ func readRun(t *testing.T, end replay.View) reading {
 // isCalm reports whether any summary would only say how long a write usually takes.
 func (r reading) isCalm() bool {
 	usual := r.figures.Cause.Kind == "usual" && r.figures.Broke == ""
-	return usual || r.AllClear() || len(r.Findings) == 0
+	return usual || !r.IsWrong() && !r.Undecided || len(r.Findings) == 0
 }
 
 // values returns the figures and verdicts, in a form that can be compared between timelines.

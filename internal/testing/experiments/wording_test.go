@@ -41,8 +41,7 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 // allSaid returns what several views say at the end of a run.
 func allSaid(t *testing.T, v replay.View) string {
 	r := readRun(t, v)
-	table := r.Table(health.PeriodsMax)
-	lines := slices.Concat(r.Findings.Texts(), r.Headline(&table), []string{"diff: " + rundiff.Writes(v)})
+	lines := slices.Concat(r.Findings.Texts(), r.Outcome.Texts(), []string{"diff: " + rundiff.Writes(v)})
 	for _, x := range slices.Concat(r.Incidents, r.Census.Incidents) {
 		lines = append(lines, health.TextOf(v, x).String())
 	}

@@ -29,7 +29,8 @@ func TestNeedSnapshot(t *testing.T) {
 		}
 		carryOut(t, s, it.Command, "run until install@n3 DONE")
 		v := s.Timeline().View()
-		_, gap := facts.GapOf(v, v.Newest(catalog.InstallRPC, "n1").Machine)
+		then := s.Timeline().At(v.Newest(catalog.InstallRPC, "n1").BornEvent())
+		gap, _ := facts.GapBefore(then, "n1", then.Progress("n1", "n3").Next)
 		if now := facts.TrailingLogs(v, "n1"); gap.Setting != "TrailingLogs=2" || now != "TrailingLogs=10240" {
 			t.Errorf("after %s, n1 compacted with %q and now has %s", lines, gap.Setting, now)
 		}
