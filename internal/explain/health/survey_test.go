@@ -80,7 +80,7 @@ func TestTable(t *testing.T) {
 			` *` + anyTime + `  ◆ transfer n3`, ` *` + anyTime + `  n[12] wins term \d`,
 		},
 		"write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait": {
-			`set b.* were acknowledged and then lost, after "restore .*`,
+			`3 calls of set b 1 were acknowledged and then lost, after .*"restore .*`,
 		},
 		load + "remove n3 wait; advance 100ms":    {` *` + anyTime + `  .*the members are now n1 n2`},
 		load + "client rate=50 get=1; advance 1s": {` *when \(s\) +ok +failed +reads +median +in flight`},

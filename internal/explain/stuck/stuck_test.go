@@ -101,9 +101,9 @@ func TestAt(t *testing.T) {
 		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
 		{"two installs for two partitions", "cut n1 | n2 n3; write n2 set a 1 x10 wait; snapshot n2 wait; heal; run until states equal; cut n1 | n2 n3; " +
 			"write n2 set a 1 x10 wait; advance 2s; snapshot n2 wait; heal; run until count install n1 DONE = 2; advance 4ms", ""},
-		{"install that fails", n1Late + "fail restore n1; restart n1; advance 3s", `install: n2 has sent n1 a snapshot # times, and the last one failed with "…" (rule 1)`},
+		{"install that fails", n1Late + "fail restore n1; restart n1; advance 3s", `install: n2 has sent n1 a snapshot # times, and the last one failed with "…" (rule 1). n1 is # entries behind`},
 		{"install that failed", n1Late + "fail snapshot n1; restart n1; advance 8s; clear 1; advance 10ms",
-			`install: … the last one failed with "input/output error" (rule 1). Rule 1 has been cleared since. n2 backs off for another # s`},
+			`install: … the last one failed with "input/output error" (rule 1). Rule 1 has been cleared since. n2 backs off for another # s. n1 is # entries behind`},
 		{"install that timed out", installLoop + "; clear all; advance 10ms", `install: … the last one failed with "rpc timeout after 500ms". Rule 1 has been cleared since…`},
 		{"repaired disk", "disk n1 full" + five + "; disk n1 heal", stalled + `it rejected …. Its disk has been repaired since…`},
 		{"healed cut", "cut n2 > n1; write n2 set a 1; advance 22s; heal; advance 600ms", "follower: …. The link was cut, and has been healed since. n2 backs off for another # s"},
@@ -214,7 +214,7 @@ func TestSummariesBeginWithTheWorst(t *testing.T) {
 	if h := narrate.HeadlineOf(v, v.Newest(catalog.Node, "n3").Machine); !strings.HasPrefix(h.Text, "n3 follows") {
 		t.Errorf("headline of a healthy node: %q", h.Text)
 	}
-	if page := report.Page(v, v.LastExec().Machine, report.Source{}); !strings.Contains(page, "\n- "+want) {
+	if page := report.Page(v, v.LastExec().Machine, report.Source{}); !strings.HasPrefix(page, "- "+want) {
 		t.Errorf("page:\n%s", page)
 	}
 }
