@@ -41,6 +41,9 @@ func TestOutcomeBeginsWithTheHarm(t *testing.T) {
 			"expect violation leader-completeness; expect violation acknowledged-write; expect violation state-machine-safety",
 			`^[345]\d acknowledged writes were lost, after "cut n3 .*"forge n2 `},
 		{"wrong data before an edit", load + "corrupt apply n2 count=1; client stop 1; write n1 set z 1 wait; advance 1s; crash n3; forge n3 snapshots=none", `^n2's data has diverged[^"]*$`},
+		{"restart", load + "restart n1; advance 5s", `^No write succeeded for .* after the shutdown of the leader n1\.`},
+		{"one success in a stall", load + "delay fsm n1 by=1s count=2; advance 4s", `^Only 1 write succeeded in (1\.9|2\.0)\d s`},
+		{"burst", load + "write n1 incr c x40; advance 2s", `, after "write n1 incr c x40"`},
 		{"fewer members", load + "remove n2 wait; remove n3 wait; advance 3s", `^\d+ writes: `},
 		{"worst of three", load + "delay disk n1 by=60ms for=1s; advance 3s; delay message n1>all by=150ms for=2s; advance 5s",
 			`^Writes were slow from 5\.615 to 7\.\d+ s \(median 1\d\d ms\), after "delay message [^"]*"\.`},
@@ -144,8 +147,8 @@ func checkAgainstNaiveCount(t *testing.T, v replay.View, o *outcome.Outcome) {
 	}
 	inItems := 0
 	for _, x := range o.Items {
-		if x.Kind == outcome.Stall && between(ok, x.From+1, x.To-1) > 0 {
-			t.Errorf("a write succeeded, but: %s", x.Text())
+		if x.Kind == outcome.Stall && between(ok, x.From+1, x.To-1) != x.Count {
+			t.Errorf("%d writes succeeded, but: %s", between(ok, x.From+1, x.To-1), x.Text())
 		}
 		if x.Kind == outcome.Failed {
 			inItems += x.Count

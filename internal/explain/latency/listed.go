@@ -159,13 +159,11 @@ func labelOf(v replay.View, call facts.Call, answer Answer) string {
 		label += ", applied " + human.Times(n)
 	}
 	switch answer {
-	case Failed:
-		label += " (failed)"
-	case Unknown:
+	case Failed, Unknown:
 		if facts.StatusOf(v, call.Last().Machine) == calls.Never {
 			return label + " (never answered)"
 		}
-		label += " (outcome unknown)"
+		label += " (failed)"
 	case InFlight:
 		label += " (in flight)"
 	case Unseen:

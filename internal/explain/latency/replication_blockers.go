@@ -60,7 +60,7 @@ func (r Replication) Noun() string {
 	case Delivers:
 		return r.Peer + "'s answer"
 	case CatchesUp:
-		return r.Peer + " to catch up, one batch of MaxAppendEntries at a time"
+		return r.Peer + " to catch up, one batch at a time"
 	case StepsBack:
 		return "the search for where " + r.Peer + "'s log matches, one rejection at a time"
 	case SendsSnapshot:

@@ -52,7 +52,7 @@ func (s *Summary) FailuresText() string {
 		return ""
 	}
 	const errorMax = 80 // characters
-	t := newTable("lrl", "error", "writes", "")
+	t := newTable("lrl", "error", "times", "")
 	for _, f := range s.Failures {
 		then := f.fates.String()
 		if f.Retried {

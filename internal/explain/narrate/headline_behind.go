@@ -93,5 +93,5 @@ func whyUntold(v replay.View, node string) string {
 	case n.Life > 1 && n.Commit <= n.Snapshot:
 		return "A node forgets the commit index when it restarts, and needs a leader to learn it again."
 	}
-	return "It needs a leader that reaches it to learn the commit index."
+	return "It learns the commit index when it accepts a request from a leader."
 }

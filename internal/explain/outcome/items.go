@@ -21,7 +21,7 @@ func (r *Run) placeOf(kind *sm.Kind, s periods.Sample) Place {
 // summed returns the stalls, the failures and the slow times of a run with many writes.
 func (r *Run) summed() (all []Item) {
 	stalls := slices.DeleteFunc(slices.Clone(r.Episodes.Stalls), r.isBetweenBatches)
-	for _, p := range stalls {
+	for _, p := range joinStalls(stalls) {
 		all = append(all, r.stall(p))
 	}
 
@@ -49,8 +49,24 @@ func (r *Run) summed() (all []Item) {
 	return all
 }
 
+// joinStalls joins those that only a single success parts, and counts it in OK.
+func joinStalls(stalls []periods.Period) (all []periods.Period) {
+	for _, p := range stalls {
+		last := len(all) - 1
+		if last < 0 || !p.LastOK.Exists() || all[last].FirstOK != p.LastOK {
+			all = append(all, p)
+			continue
+		}
+
+		all[last] = periods.Join(all[last], p)
+		all[last].OK++
+		all[last].FirstOK = p.FirstOK
+	}
+	return all
+}
+
 func (r *Run) stall(p periods.Period) Item {
-	x := Item{Kind: Stall, Span: p.Span, Period: p, onset: p.From, weight: float64(p.Took())}
+	x := Item{Kind: Stall, Span: p.Span, Count: p.OK, Period: p, onset: p.From, weight: float64(p.Took())}
 	x.Open = p.To == r.Calls.end && !p.FirstOK.Exists()
 	x.isPartial = r.Calls.isPartial
 

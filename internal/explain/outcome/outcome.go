@@ -21,7 +21,7 @@ const (
 	Stuck     Kind = "stuck"        // at the end; see stuck.Item
 	Undecided Kind = "undecided"    // events are missing, so something may be stuck
 	Unjoined  Kind = "never-joined" // real servers
-	Stall     Kind = "stall"
+	Stall     Kind = "stall"        // the single writes that succeeded in it
 	Failed    Kind = "failed-writes"
 	Slow      Kind = "slow-writes" // those that succeeded meanwhile
 

@@ -78,7 +78,7 @@ func (x *Item) isUnder(e periods.Event) bool {
 		return false
 	case isAboutData && (e.Effect == periods.Edits || e.Lasts && e.Until >= x.onset):
 		return true
-	case e.Lasts:
+	case e.Lasts && !isRestart(e):
 		return e.Until > max(x.onset, e.At)
 	case e.Effect == periods.Asks && !isAboutData: // most of these are done within a round trip
 		return e.At >= x.onset-periods.StallMin
@@ -89,7 +89,7 @@ func (x *Item) isUnder(e periods.Event) bool {
 // followsSoon reports whether an item began soon after a fault had ended, or after more load had come.
 func (x *Item) followsSoon(e periods.Event) bool {
 	if e.Effect == periods.Loads {
-		return e.At >= x.onset-periods.StallMin && (x.Kind == Slow || x.Kind == Stuck || x.Kind == Failed)
+		return e.At >= x.onset-periods.StallMin && slices.Contains([]Kind{Stuck, Stall, Failed, Slow}, x.Kind)
 	}
 	return e.Disturbs() && e.Until >= x.onset-recent
 }
@@ -117,6 +117,9 @@ func unquoted(events []periods.Event, items []Item) (all []Item) {
 	}
 	return all
 }
+
+// isRestart reports whether a node went down, and started again at once.
+func isRestart(e periods.Event) bool { return e.Kind != periods.Command && e.Lasts && e.Until == e.At }
 
 // isPlain reports whether an event has no reason that a text should give.
 func isPlain(e periods.Event) bool {

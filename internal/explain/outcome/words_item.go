@@ -100,14 +100,21 @@ func (x Item) firstAt() string {
 }
 
 func (x Item) stall() string {
-	subject := "No write"
+	noun := "write"
 	if x.isPartial {
-		subject = "No recorded write"
+		noun = "recorded write"
+	}
+	subject := "No " + noun
+	if x.Count > 0 {
+		subject = "Only " + human.Count(x.Count, noun)
 	}
 
 	length := human.Duration(x.To - x.From)
 	if x.Open {
 		return subject + " succeeded in the last " + length + ", from " + moment(x.From) + " on"
+	}
+	if x.Count > 0 {
+		return subject + " succeeded in " + length + ", " + when(x.Span)
 	}
 	return subject + " succeeded for " + length + ", " + when(x.Span)
 }
@@ -178,7 +185,7 @@ func stallDetails(p *periods.Period) (all []string) {
 	const most = 60 // percent. The figures of a stall lack its ends
 	if shares := p.Shares(); len(shares) > 0 && shares[0].Percent >= most && p.Leaderless < p.Took()/2 && p.Waited() >= p.Took()/2 {
 		if s := shares[0]; s.Resource != latency.OnRetry && s.Resource != latency.OnElection {
-			all = append(all, "Writes mostly waited for "+s.Name()+".")
+			return append(all, "Writes mostly waited for "+s.Name()+".") // errors can be those of other clients
 		}
 	}
 

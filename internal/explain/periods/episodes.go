@@ -10,7 +10,7 @@ import (
 // Episodes are the bad times of a run. They come from its shortest periods, so they do not depend on the rows of any table.
 type Episodes struct {
 	// In a stall, clients tried to write and no write succeeded. Its span and its Leaderless are exact. Its other figures
-	// lack the parts of a slice at both ends. FirstOK is the success that has ended it, if any.
+	// lack the parts of a slice at both ends. LastOK is the success right before it, and FirstOK the one that has ended it, if any.
 	Stalls []Period
 
 	// Each of these reaches from one failed write to the last one before a pause. Together, they have all failed writes.
@@ -85,7 +85,8 @@ func clusters(parts []Period, isMember, isStop func(*Period) bool) (all []indexe
 func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
 	stall = Join(parts[r.first:r.end]...)
 	if r.first > 0 && parts[r.first-1].OK > 0 {
-		stall.From = parts[r.first-1].LastOK.At
+		stall.LastOK = parts[r.first-1].LastOK
+		stall.From = stall.LastOK.At
 	}
 	if r.end < len(parts) && parts[r.end].OK > 0 {
 		stall.To = parts[r.end].FirstOK.At
@@ -99,7 +100,9 @@ func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
 	for i := r.first - 1; i >= 0 && parts[i].To >= earliest; i-- {
 		earliest = max(earliest, parts[i].LastOK.At)
 	}
-	isAtStart := func(e Event) bool { return e.Disturbs() && e.At >= earliest && e.At <= stall.From+usualGap }
+	isAtStart := func(e Event) bool {
+		return (e.Disturbs() || e.Effect == Loads) && e.At >= earliest && e.At <= stall.From+usualGap
+	}
 	if i := slices.IndexFunc(log.Events, isAtStart); i >= 0 {
 		stall.From = log.Events[i].At
 	}

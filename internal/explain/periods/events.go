@@ -60,6 +60,7 @@ type Event struct {
 	Writes      int            // that were acknowledged, and are undone
 	AtLeast     bool           // a long run may have had more of them
 
+	isStep    bool // of a recovery, which starts and stops a node at once
 	isRoutine bool // it is a part of the cluster's first start
 	command   grammar.Command
 	rule      int // the number of the fault rule that it sets
@@ -186,7 +187,10 @@ func (l *Log) hasViolation(rule string, at sm.Time) bool {
 
 // isListed reports whether a command is an event. If it takes effect at once, what it does to the node is the event.
 func isListed(c recorded.Command) bool {
-	switch c.Done().(type) {
+	switch typed := c.Done().(type) {
+	case grammar.Write:
+		const large = 1e6 // bytes
+		return typed.Times > Handful || typed.Size >= large
 	case nil, grammar.Crash, grammar.Restart, grammar.Start:
 		return false
 	case grammar.Client, grammar.ClientStop, grammar.Snapshot:
@@ -280,6 +284,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		}
 	case state == catalog.Stopped:
 		e.Kind = Stop
+		e.isStep = life.Born() == e.At
 		e.Lasts = true
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded

@@ -17,7 +17,7 @@ const (
 	Injects Effect = 1 + iota // a fault
 	Edits                     // the files of a node
 	Asks                      // raft for a change
-	Loads                     // starts a client
+	Loads                     // starts a client, or makes many or large writes
 	Undoes                    // ends a fault or a client
 )
 
@@ -26,8 +26,8 @@ func (e Event) IsFault() bool { return e.Kind == Crash || e.Effect == Injects ||
 
 // Disturbs reports whether an event can lead to harm.
 func (e Event) Disturbs() bool {
-	if isStep := e.Kind == Stop && e.Until == e.At || is[grammar.Stop](e.command) && e.Until-e.At < Step; isStep {
-		return false // of a recovery, or of a shutdown that has its own event
+	if hasOwnEvent := is[grammar.Stop](e.command) && e.Until-e.At < Step; hasOwnEvent || e.isStep {
+		return false
 	}
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }

@@ -58,7 +58,7 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 	}
 	most = max(1, most)
 	if t.KeepsFaults {
-		most = max(most, len(slices.DeleteFunc(slices.Clone(all), func(l Line) bool { return l.faults() == 0 })))
+		most = max(most, len(slices.DeleteFunc(slices.Clone(all), func(l Line) bool { return l.faults() == 0 && !l.asks() })))
 	}
 	if len(all) <= most {
 		return all
@@ -68,7 +68,7 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 		if l.faults() > 0 {
 			return -2
 		}
-		if slices.ContainsFunc(l.Events, func(e Event) bool { return e.Effect == Asks }) {
+		if l.asks() {
 			return -1
 		}
 		if Seconds(l.At()) == Seconds(border) && !l.has(Violation) && !l.has(Restore) {
@@ -85,6 +85,10 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 		kept[most-1].Faults += l.faults()
 	}
 	return kept
+}
+
+func (l Line) asks() bool {
+	return slices.ContainsFunc(l.Events, func(e Event) bool { return e.Effect == Asks })
 }
 
 func (l Line) faults() (n int) {

@@ -14,7 +14,7 @@ type Table struct {
 	Events  []Event  // in order, also those before the first period and after the last
 	Origin
 
-	KeepsFaults bool // Lines has every fault, however many lines that takes
+	KeepsFaults bool // Lines has every fault and request, however many lines that takes
 
 	usual  sm.Time // see usualTime
 	hasFew bool    // at most a Handful of writes

@@ -32,8 +32,10 @@ type positions struct {
 // Of takes a survey that is complete at a view, and any of its tables. It fails like window.VisitMachines.
 func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View) (*Run, error) {
 	r := &Run{outcome: s.Outcome, events: s.Outcome.Events, unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
-	lines := s.Outcome.Lines(1)
-	r.headline = narrate.Headline{Text: lines[0], More: narrate.JoinSentences(lines[1:]...)}
+	r.headline.Text = s.Outcome.Lines(1)[0]
+	if len(s.Outcome.Items) > 0 { // the list has the other items
+		r.headline.More = s.Outcome.Totals()
+	}
 
 	first, hadLeader := s.FirstLeader()
 	isFirst := func(e periods.Event) bool { return e.Kind == first.Kind && e.Position == first.Position }
