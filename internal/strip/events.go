@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/strip/clip"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -200,6 +201,11 @@ func (s *Stripper) attribute(e *sm.Event) string {
 		return s.secret.state(text)
 	case e.Key == catalog.AttrTold, e.Key == catalog.AttrReason, e.Key == catalog.AttrUnchecked:
 		return s.limit.Error(text)
+	case e.Key == reasons.AttrPanic:
+		if p, ok := reasons.ParsePanic(text); ok {
+			p.Text = s.limit.Text(p.Text)
+			return p.String()
+		}
 	case e.Key == catalog.AttrFault:
 		if f, ok := catalog.ParseFault(text); ok {
 			return strings.TrimSuffix(text, f.Error) + s.limit.Error(f.Error)
@@ -224,6 +230,8 @@ func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 	switch {
 	case e.Key == catalog.NoteMark:
 		return s.limit.Mark(e.Text), true
+	case e.Key == reasons.NoteApplyError:
+		return reasons.SaysReturned + s.limit.Text(strings.TrimPrefix(e.Text, reasons.SaysReturned)), true
 	case e.Text == s.note, planned:
 		return commands{s.limit}.plan(e.Text), true
 	case forged, e.Key == catalog.NoteGap, notes().Has(e.Text):

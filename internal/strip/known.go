@@ -32,7 +32,7 @@ var (
 		heartbeat-interval held index inferred last-index last-term loaded lost margin modeled moment new-entries new_entries_nr no-year
 		outlives paused pipelined prev-index prev-term process raft-last-index raft-last-term rank rate read reading real received
 		repeats resumed retransmit retry seconds sent-before served size sm_id stopping term thread timeout timeout-now transfer unlinked until
-		wire wrote`)
+		test test-ended wire wrote`)
 	snapshotKeys = clip.SetOf("size reading arrived") // numbers that are always bytes of a snapshot
 	byteKeys     = clip.SetOf("bytes modeled")        // and those that can be
 
@@ -41,7 +41,7 @@ var (
 		leader path reaches recovery release rolls-back skipped snapshot start stored timeouts type unjoined-alone unjoined-empty
 		unreadable untracked warning why`)
 	// otherKeys have texts that are stripped. A condition can also ask for a label.
-	otherKeys = clip.SetOf("answer broken changes detail differs fault hash label reason result result-hash told unchecked")
+	otherKeys = clip.SetOf("answer broken changes detail differs fault hash label panic reason result result-hash told unchecked")
 )
 
 // labels are those of raft's own work.

@@ -52,7 +52,7 @@ const ownPhrases = `
 	the process ended without a shutdown, and its last moments are not recorded
 	raftscope forgets the older entries of a long log to save memory, and continues at once
 	the recorder dropped what follows, because its disk was slow or failed
-	the recorder was closed while raft was running | the recorder was switched off
+	the recorder was closed while raft was running | the recorder was switched off | it panicked
 
 	previous entry missing | previous term differs | a later line has its ID, so it continues under that name
 	it starts again, and the trace does not show that it stopped | its trace ends here, and the others continue

@@ -121,7 +121,7 @@ func (l Limit) Argument(key, value string) string {
 	return l.Text(value)
 }
 
-var storageError = Lazy(`storage error: .*? cannot [a-z ]+: `)
+var storageError = Lazy(`storage error: .*? cannot [a-z ]+: |^raft did not start: `)
 
 // Mark strips a mark in a server's recording. Marks are notes, so they stay, except for an error that the recorder has quoted.
 func (l Limit) Mark(s string) string {
