@@ -106,6 +106,10 @@ func addClient[C calls.Call](l *life, call C) {
 
 // claimProposals links entries that raft begins to store to their proposals.
 func (l *life) claimProposals(logs []*raft.Log, entries []calls.Entry) {
+	for i := 0; i < len(logs) && len(l.queued) > 0; i++ {
+		entries[i].Proposal = l.queued[logs[i]]
+		delete(l.queued, logs[i])
+	}
 	for i := 0; i < len(logs) && len(l.proposals.waiting) > 0; i++ {
 		if data := logs[i].Data; len(data) > 0 && l.state.Role == calls.Leader {
 			if op := l.proposals.take(&data[0]); l.has(op) {

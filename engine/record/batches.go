@@ -120,10 +120,15 @@ func (l *life) flush() {
 }
 
 func (l *life) tickLater() {
+	wait := batchTime
+	if l.server.InTest && !l.stopping.Load() {
+		wait = testBatchTime
+	}
+
 	if l.timer == nil {
-		l.timer = time.AfterFunc(batchTime, l.tick)
+		l.timer = time.AfterFunc(wait, l.tick)
 	} else {
-		l.timer.Reset(batchTime)
+		l.timer.Reset(wait)
 	}
 }
 

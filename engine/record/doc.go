@@ -71,6 +71,9 @@
 // A crash takes the memory with it. To see crashes, keep the continuous file. Raft panics if it cannot store its term. The recorder
 // delays that by up to 100 ms, so that the file has the error.
 //
+// If a wrapped call panics, the file names the method and its entries, but not the panic's value. All recorders of the process get
+// up to 1 s to write their files, and then the panic continues.
+//
 // # HTTP
 //
 // A Recorder is an http.Handler, see [Recorder.ServeHTTP]. Nothing is served unless you mount it:

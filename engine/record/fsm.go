@@ -5,11 +5,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/servers/calls"
 )
 
 // stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.
 type stateMachine struct {
+	tap.Original
 	inner          raft.FSM
 	batching       raft.BatchingFSM        // inner, or nil
 	configurations raft.ConfigurationStore // inner, or nil
@@ -18,31 +20,43 @@ type stateMachine struct {
 }
 
 func (l *life) wrapFSM(inner raft.FSM) raft.FSM {
-	f := &stateMachine{inner: inner, life: l}
+	f := &stateMachine{Original: tap.Original{Value: inner}, inner: inner, life: l}
 	f.batching, _ = inner.(raft.BatchingFSM)
 	f.configurations, _ = inner.(raft.ConfigurationStore)
 	switch {
 	case f.batching != nil && f.configurations != nil:
 		return f
 	case f.batching != nil:
-		return struct{ raft.BatchingFSM }{f}
+		return struct {
+			raft.BatchingFSM
+			tap.Original
+		}{f, f.Original}
 	case f.configurations != nil:
-		return struct{ raft.ConfigurationStore }{f}
+		return struct {
+			raft.ConfigurationStore
+			tap.Original
+		}{f, f.Original}
 	}
-	return struct{ raft.FSM }{f}
+	return struct {
+		raft.FSM
+		tap.Original
+	}{f, f.Original}
 }
 
 // Apply implements raft.FSM.
-func (f *stateMachine) Apply(log *raft.Log) any {
+func (f *stateMachine) Apply(log *raft.Log) (response any) {
 	f.indexes = append(f.indexes[:0], log.Index)
 	f.begin()
-	response := f.inner.Apply(log)
+	f.life.guardEntries("FSM.Apply", log.Index, log.Index, func() { response = f.inner.Apply(log) })
+	if f.life.server.InTest {
+		f.life.responded(log.Index, response)
+	}
 	f.end()
 	return response
 }
 
 // ApplyBatch implements raft.BatchingFSM.
-func (f *stateMachine) ApplyBatch(logs []*raft.Log) []any {
+func (f *stateMachine) ApplyBatch(logs []*raft.Log) (responses []any) {
 	if len(logs) == 0 {
 		return f.batching.ApplyBatch(logs)
 	}
@@ -51,7 +65,12 @@ func (f *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 		f.indexes = append(f.indexes, log.Index)
 	}
 	f.begin()
-	responses := f.batching.ApplyBatch(logs)
+	f.life.guardEntries("FSM.ApplyBatch", logs[0].Index, logs[len(logs)-1].Index, func() { responses = f.batching.ApplyBatch(logs) })
+	if f.life.server.InTest && len(responses) == len(logs) { // otherwise raft panics
+		for i, index := range f.indexes {
+			f.life.responded(index, responses[i])
+		}
+	}
 	f.end()
 	return responses
 }
@@ -60,7 +79,7 @@ func (f *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 func (f *stateMachine) StoreConfiguration(index uint64, configuration raft.Configuration) {
 	f.indexes = append(f.indexes[:0], index)
 	f.begin()
-	f.configurations.StoreConfiguration(index, configuration)
+	f.life.guardEntries("FSM.StoreConfiguration", index, index, func() { f.configurations.StoreConfiguration(index, configuration) })
 	f.end()
 }
 
@@ -90,20 +109,20 @@ func (f *stateMachine) end() {
 }
 
 // Snapshot implements raft.FSM.
-func (f *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
+func (f *stateMachine) Snapshot() (s raft.FSMSnapshot, err error) {
 	op := f.life.beginCapture()
-	s, err := f.inner.Snapshot()
+	f.life.guard("FSM.Snapshot", func() { s, err = f.inner.Snapshot() })
 	f.life.finish(op, errorText(err))
 	if err != nil {
 		return s, err
 	}
-	return fsmSnapshot{s}, nil
+	return fsmSnapshot{s, f.life}, nil
 }
 
 // Restore implements raft.FSM.
-func (f *stateMachine) Restore(snapshot io.ReadCloser) error {
+func (f *stateMachine) Restore(snapshot io.ReadCloser) (err error) {
 	f.life.beginRestore()
-	err := f.inner.Restore(snapshot)
+	f.life.guard("FSM.Restore", func() { err = f.inner.Restore(snapshot) })
 	f.life.endRestore(errorText(err))
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/servers/calls"
 )
 
@@ -28,53 +29,73 @@ type leveled interface {
 // directly, so that the caller is always one frame further up.
 type logger struct {
 	hclog.Logger
+	tap.Original
 	life    *life
 	implied []any // from With; not those that the application's logger had before
+}
+
+func (l *life) wrapLogger(inner hclog.Logger, implied []any) hclog.Logger {
+	return &logger{inner, tap.Original{Value: inner}, l, implied}
 }
 
 // Log implements hclog.Logger.
 func (g *logger) Log(level hclog.Level, msg string, args ...any) {
 	g.record(level, msg, args)
+	call := site{method: "Logger.Log"}
+	defer g.life.watch(&call)
 	g.Logger.(leveled).Log(level, msg, args...)
+	call.returned = true
 }
 
 // Debug implements hclog.Logger.
 func (g *logger) Debug(msg string, args ...any) {
 	g.record(hclog.Debug, msg, args)
+	call := site{method: "Logger.Debug"}
+	defer g.life.watch(&call)
 	g.Logger.Debug(msg, args...)
+	call.returned = true
 }
 
 // Info implements hclog.Logger.
 func (g *logger) Info(msg string, args ...any) {
 	g.record(hclog.Info, msg, args)
+	call := site{method: "Logger.Info"}
+	defer g.life.watch(&call)
 	g.Logger.Info(msg, args...)
+	call.returned = true
 }
 
 // Warn implements hclog.Logger.
 func (g *logger) Warn(msg string, args ...any) {
 	g.record(hclog.Warn, msg, args)
+	call := site{method: "Logger.Warn"}
+	defer g.life.watch(&call)
 	g.Logger.Warn(msg, args...)
+	call.returned = true
 }
 
 // Error implements hclog.Logger.
 func (g *logger) Error(msg string, args ...any) {
 	g.record(hclog.Error, msg, args)
+	call := site{method: "Logger.Error"}
+	defer g.life.watch(&call)
 	g.Logger.Error(msg, args...)
+	call.returned = true
 }
 
 // With implements hclog.Logger.
 func (g *logger) With(args ...any) hclog.Logger {
-	return &logger{g.Logger.With(args...), g.life, slices.Concat(g.implied, args)}
+	return g.life.wrapLogger(g.Logger.With(args...), slices.Concat(g.implied, args))
 }
 
 // Named implements hclog.Logger.
 func (g *logger) Named(name string) hclog.Logger {
-	return &logger{g.Logger.Named(name), g.life, g.implied}
+	return g.life.wrapLogger(g.Logger.Named(name), g.implied)
 }
 
 // ResetNamed implements hclog.Logger.
 func (g *logger) ResetNamed(name string) hclog.Logger {
-	return &logger{g.Logger.ResetNamed(name), g.life, g.implied}
+	return g.life.wrapLogger(g.Logger.ResetNamed(name), g.implied)
 }
 
 func (g *logger) record(level hclog.Level, msg string, args []any) {

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
+	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
 )
 
@@ -15,6 +16,9 @@ import (
 func (l *life) attach(r *raft.Raft) {
 	l.attached.Do(func() {
 		l.raft.Store(r)
+		if l.server.InTest {
+			plug.Connect(r, witness{l})
+		}
 		// Raft calls a filter synchronously. A channel would lose the order.
 		r.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
 			l.observe(o.Data)

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"os"
 	"runtime/debug"
+	"strings"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
+	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
 )
 
@@ -31,7 +33,8 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 		return raft.NewRaft(&own, fsm, logs, stable, snaps, trans)
 	}
 	l := newLife(r, r.describeServer(conf, trans), trans)
-	l.state = readState(conf, logs, stable, snaps, trans)
+	early := earlyReader{logs, stable, snaps, &l.owed}
+	l.state = readState(conf, early, early, early, trans)
 	r.lives.add(l)
 
 	failure := "it panicked" // unless it returns
@@ -42,8 +45,8 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 			l.end()
 		}
 	}()
-	own.Logger = &logger{Logger: loggerOf(conf), life: l}
-	node, err := raft.NewRaft(&own, l.wrapFSM(fsm), l.wrapLogs(logs), &stableStore{stable, l}, &snapshotStore{snaps, l}, l.wrapTransport())
+	own.Logger = l.wrapLogger(loggerOf(conf), nil)
+	node, err := raft.NewRaft(&own, l.wrapFSM(fsm), l.wrapLogs(logs), l.wrapStable(stable), l.wrapSnapshots(snaps), l.wrapTransport())
 	if failure = errorText(err); err != nil {
 		return nil, err
 	}
@@ -56,7 +59,7 @@ func (r *Recorder) describeServer(conf *raft.Config, trans raft.Transport) calls
 	return calls.Server{
 		ID: calls.ServerID(conf.LocalID), Address: string(trans.LocalAddr()), Name: r.options.Name, Raft: raftVersion(),
 		HeartbeatTimeout: conf.HeartbeatTimeout, CommitTimeout: conf.CommitTimeout,
-		NoPreVote: tap.PreVoteDisabled(conf) || !canPreVote, NoRestore: conf.NoSnapshotRestoreOnStart,
+		NoPreVote: tap.PreVoteDisabled(conf) || !canPreVote, NoRestore: conf.NoSnapshotRestoreOnStart, InTest: r.test != "",
 	}
 }
 
@@ -67,7 +70,11 @@ func raftVersion() string {
 		return ""
 	}
 	for _, m := range info.Deps {
-		if m.Path == "github.com/hashicorp/raft" {
+		switch {
+		case m.Path != "github.com/hashicorp/raft":
+		case m.Replace != nil && strings.Contains(m.Replace.Path, plug.CopyPrefix):
+			return m.Version
+		default:
 			return cmp.Or(m.Replace, m).Version
 		}
 	}

@@ -32,7 +32,8 @@ func TestDependencies(t *testing.T) {
 		must(t, err)
 		return strings.Fields(string(out))
 	}
-	allowed := append(list("github.com/hashicorp/raft", "raftscope/internal/servers/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap")
+	allowed := append(list("github.com/hashicorp/raft", "raftscope/internal/servers/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap",
+		"raftscope/internal/gocmd/plug")
 	for _, p := range list(".") {
 		if !slices.Contains(allowed, p) || strings.Contains(p, "bolt") || strings.Contains(p, "catalog") {
 			t.Errorf("it depends on %s", p)

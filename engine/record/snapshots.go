@@ -23,7 +23,12 @@ type snapshots struct {
 // snapshotStore records the snapshots that raft writes.
 type snapshotStore struct {
 	raft.SnapshotStore
+	tap.Original
 	life *life
+}
+
+func (l *life) wrapSnapshots(inner raft.SnapshotStore) raft.SnapshotStore {
+	return &snapshotStore{inner, tap.Original{Value: inner}, l}
 }
 
 // sink is a snapshot that is being written.
@@ -37,7 +42,15 @@ type sink struct {
 }
 
 // fsmSnapshot gives the application the sink of its own store.
-type fsmSnapshot struct{ raft.FSMSnapshot }
+type fsmSnapshot struct {
+	raft.FSMSnapshot
+	life *life
+}
+
+// Release implements raft.FSMSnapshot.
+func (f fsmSnapshot) Release() {
+	f.life.guard("FSMSnapshot.Release", func() { f.FSMSnapshot.Release() })
+}
 
 // Persist implements raft.FSMSnapshot. Afterwards, raft closes or cancels the wrapped sink (snapshot.go, takeSnapshot).
 func (f fsmSnapshot) Persist(to raft.SnapshotSink) error {
@@ -45,22 +58,27 @@ func (f fsmSnapshot) Persist(to raft.SnapshotSink) error {
 	if !ok {
 		return f.FSMSnapshot.Persist(to)
 	}
-	s.err = f.FSMSnapshot.Persist(s.SnapshotSink)
+	f.life.guard("FSMSnapshot.Persist", func() { s.err = f.FSMSnapshot.Persist(s.SnapshotSink) })
 	return s.err
 }
 
 // List implements raft.SnapshotStore. It is the last thing that NewRaft asks for before it searches the log.
-func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
+func (s *snapshotStore) List() (all []*raft.SnapshotMeta, err error) {
+	if s.life.owed.snapshots != nil {
+		return nil, pay(&s.life.owed.snapshots)
+	}
+
 	if tap.CalledBy(tap.NewRaft) != "" {
 		s.life.scanning.Store(true)
 	}
-	return s.SnapshotStore.List()
+	s.life.guard("SnapshotStore.List", func() { all, err = s.SnapshotStore.List() })
+	return all, err
 }
 
 // Open implements raft.SnapshotStore. Raft opens a snapshot to restore it, to send it, or for the application.
-func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+func (s *snapshotStore) Open(id string) (meta *raft.SnapshotMeta, data io.ReadCloser, err error) {
 	l := s.life
-	meta, data, err := s.SnapshotStore.Open(id)
+	l.guard("SnapshotStore.Open", func() { meta, data, err = s.SnapshotStore.Open(id) })
 	l.storageFailed("open a snapshot", errorText(err))
 	if err == nil && meta != nil && tap.CalledBy(tap.RunFSM, tap.NewRaft) != "" {
 		opened := calls.Restore{Position: calls.Position{Term: meta.Term, Index: meta.Index}, Size: max(meta.Size, 0),
@@ -75,16 +93,17 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 // Create implements raft.SnapshotStore.
 func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration,
 	configurationIndex uint64, _ raft.Transport,
-) (raft.SnapshotSink, error) {
+) (_ raft.SnapshotSink, err error) {
 	k := &sink{store: s, call: calls.Snapshot{Position: calls.Position{Term: term, Index: index},
 		Configuration: configurationOf(configuration, configurationIndex)}}
 	k.begin(tap.CalledBy(tap.InstallSnapshot, tap.RestoreUserSnapshot))
-	inner, err := s.SnapshotStore.Create(version, index, term, configuration, configurationIndex, s.life.trans)
+	s.life.guard("SnapshotStore.Create", func() {
+		k.SnapshotSink, err = s.SnapshotStore.Create(version, index, term, configuration, configurationIndex, s.life.trans)
+	})
 	if err != nil {
 		k.end(0, err)
 		return nil, err
 	}
-	k.SnapshotSink = inner
 	return k, nil
 }
 
@@ -110,8 +129,8 @@ func (k *sink) begin(caller tap.Function) {
 }
 
 // Write implements raft.SnapshotSink.
-func (k *sink) Write(p []byte) (int, error) {
-	n, err := k.SnapshotSink.Write(p)
+func (k *sink) Write(p []byte) (n int, err error) {
+	k.store.life.guard("SnapshotSink.Write", func() { n, err = k.SnapshotSink.Write(p) })
 	k.written += int64(n)
 	if err != nil {
 		k.err = err
@@ -120,8 +139,8 @@ func (k *sink) Write(p []byte) (int, error) {
 }
 
 // Close implements raft.SnapshotSink.
-func (k *sink) Close() error {
-	err := k.SnapshotSink.Close()
+func (k *sink) Close() (err error) {
+	k.store.life.guard("SnapshotSink.Close", func() { err = k.SnapshotSink.Close() })
 	if err != nil {
 		k.end(0, err)
 		return err
@@ -131,8 +150,8 @@ func (k *sink) Close() error {
 }
 
 // Cancel implements raft.SnapshotSink.
-func (k *sink) Cancel() error {
-	err := k.SnapshotSink.Cancel()
+func (k *sink) Cancel() (err error) {
+	k.store.life.guard("SnapshotSink.Cancel", func() { err = k.SnapshotSink.Cancel() })
 	k.end(0, cmp.Or(k.err, errIncomplete))
 	return err
 }

@@ -19,12 +19,27 @@ const (
 // stableStore records terms and votes.
 type stableStore struct {
 	raft.StableStore
+	tap.Original
 	life *life
 }
 
+func (l *life) wrapStable(inner raft.StableStore) raft.StableStore {
+	return &stableStore{inner, tap.Original{Value: inner}, l}
+}
+
+// GetUint64 implements raft.StableStore.
+func (s *stableStore) GetUint64(key []byte) (value uint64, err error) {
+	if s.life.owed.term != nil {
+		return 0, pay(&s.life.owed.term)
+	}
+
+	s.life.guard("StableStore.GetUint64", func() { value, err = s.StableStore.GetUint64(key) })
+	return value, err
+}
+
 // Get implements raft.StableStore.
-func (s *stableStore) Get(key []byte) ([]byte, error) {
-	value, err := s.StableStore.Get(key)
+func (s *stableStore) Get(key []byte) (value []byte, err error) {
+	s.life.guard("StableStore.Get", func() { value, err = s.StableStore.Get(key) })
 	if l := s.life; err == nil && string(key) == keyLastVoteCand {
 		l.settle()
 		l.lock()
@@ -35,19 +50,21 @@ func (s *stableStore) Get(key []byte) ([]byte, error) {
 }
 
 // Set implements raft.StableStore.
-func (s *stableStore) Set(key, value []byte) error {
+func (s *stableStore) Set(key, value []byte) (err error) {
 	set := calls.Set{Key: string(key), Size: len(value)}
 	if set.Key == keyLastVoteCand {
 		set.Value = string(value)
 	}
 	op := s.begin(set)
-	return s.end(op, s.StableStore.Set(key, value))
+	s.life.guard("StableStore.Set", func() { err = s.StableStore.Set(key, value) })
+	return s.end(op, err)
 }
 
 // SetUint64 implements raft.StableStore.
-func (s *stableStore) SetUint64(key []byte, value uint64) error {
+func (s *stableStore) SetUint64(key []byte, value uint64) (err error) {
 	op := s.begin(calls.Set{Key: string(key), Number: value})
-	err := s.end(op, s.StableStore.SetUint64(key, value))
+	s.life.guard("StableStore.SetUint64", func() { err = s.StableStore.SetUint64(key, value) })
+	err = s.end(op, err)
 	if err != nil && string(key) == keyCurrentTerm {
 		s.life.lastWords()
 	}

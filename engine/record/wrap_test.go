@@ -23,7 +23,7 @@ func (r *Recorder) Wrap(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, sta
 	l := newLife(r, r.describeServer(conf, trans), trans)
 	l.state = readState(conf, logs, stable, snaps, trans)
 	r.lives.add(l)
-	return Wrapped{&logger{Logger: loggerOf(conf), life: l}, l.wrapFSM(fsm), l.wrapLogs(logs), &stableStore{stable, l}, &snapshotStore{snaps, l},
+	return Wrapped{l.wrapLogger(loggerOf(conf), nil), l.wrapFSM(fsm), l.wrapLogs(logs), l.wrapStable(stable), l.wrapSnapshots(snaps),
 		l.wrapTransport(), l.attach}
 }
 

@@ -91,7 +91,7 @@ func TestPromiseRecordingsOfATestJoin(t *testing.T) {
 	if events := strings.Count(succeeds(t, "events", "--json", dir), "\n"); events != 721 {
 		t.Errorf("got %d events, want 721", events)
 	}
-	if out := succeeds(t, "slow", dir); !strings.Contains(out, "3 writes: all ok") {
+	if out := succeeds(t, "slow", dir); !strings.Contains(out, "3 writes: 3 ok. Refused writes are not recorded.") {
 		t.Errorf("want the three writes of the test:\n%s", out)
 	}
 	succeeds(t, "check", dir)

@@ -50,6 +50,11 @@ func (b *build) flags(ctx context.Context) ([]string, error) {
 	if err := pl.apply(hookPath); err != nil {
 		return nil, err
 	}
+	if b.line.verb == "test" {
+		if err := b.plugRaft(hookPath); err != nil {
+			return nil, err
+		}
+	}
 
 	overlayPath, err := b.overlay.save()
 	if err != nil {

@@ -77,7 +77,7 @@ func TestFailedTestsKeepAllClusters(t *testing.T) {
 
 	var dir string
 	var got []string
-	for _, line := range regexp.MustCompile(`raftscope replay ['"]?(.*)[/\\](Test[\w.-]+)['"]?( --cluster \d)?`).FindAllStringSubmatch(stderr, -1) {
+	for _, line := range regexp.MustCompile(`raftscope replay --worst ['"]?(.*)[/\\](Test[\w.-]+)['"]?( --cluster \d)?`).FindAllStringSubmatch(stderr, -1) {
 		dir = line[1]
 		got = append(got, line[2]+line[3])
 	}

@@ -120,7 +120,7 @@ func (c coverage) skip(sources, outputs []string, run func() error) error {
 func (c coverage) redirect(sources, outputs []string) error {
 	for i, path := range sources {
 		planned, _ := c.overlay.read(path) // the tool has just read it
-		if !bytes.Contains(planned, []byte("import "+hookName)) {
+		if c.overlay.Replace[path] == "" || !bytes.Contains(planned, []byte("import "+hookName)) {
 			continue
 		}
 
@@ -133,6 +133,11 @@ func (c coverage) redirect(sources, outputs []string) error {
 			return err
 		}
 
+		imported := c.hookPath
+		if isRaft := bytes.Contains(planned, []byte(plugPath(c.hookPath))); isRaft {
+			imported = plugPath(c.hookPath)
+			s.plugRaft()
+		}
 		s.redirect()
 		if s.syntax.Name.Name == "main" {
 			s.flushInMain()
@@ -140,7 +145,7 @@ func (c coverage) redirect(sources, outputs []string) error {
 		if len(s.insertions) == 0 { // the user's own overlay has the call, and the tool ignores that too
 			continue
 		}
-		if err := os.WriteFile(outputs[i], s.rewritten(c.hookPath), 0o600); err != nil {
+		if err := os.WriteFile(outputs[i], s.rewritten(imported), 0o600); err != nil {
 			return err
 		}
 	}

@@ -8,7 +8,9 @@
 //     of the language, so the user's go line stays.
 //  4. unpack.go makes them a module in raftscope's cache. Its path is the same in each run, so Go's build cache works. modfile.go
 //     requires it in a copy of go.mod.
-//  5. run.go runs the command, and failures.go then prints where the recordings of failed tests are.
+//  5. For tests, rewrite_raft.go inserts calls of package plug into raft itself: they see ApplyLog, raft's panics and its own
+//     calls of NewRaft. plugged.go puts them into the overlay, or into a copy if raft is in the module cache.
+//  6. run.go runs the command, and failures.go then prints what happened in the clusters of failed tests.
 //
 // The overlay does not reach three things: Go's module cache, vendor/modules.txt (see unpack.go), and the tool for coverage (see cover.go).
 //

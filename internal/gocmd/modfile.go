@@ -44,17 +44,17 @@ func (m modCopy) flags() []string {
 	return []string{"-modfile=" + string(m)}
 }
 
-// withRecorder returns a go.mod that also requires the recorder's module, which is in dir.
-func withRecorder(goMod []byte, dir string) ([]byte, error) {
+// edited returns a go.mod after a change.
+func edited(goMod []byte, edit func(*modfile.File) error) ([]byte, error) {
 	f, err := modfile.Parse("go.mod", goMod, nil)
 	if err != nil {
 		return nil, err
 	}
 
-	f.AddNewRequire(recorderModule, "v0.0.0", false)
-	if err := f.AddReplace(recorderModule, "", dir, ""); err != nil {
+	if err := edit(f); err != nil {
 		return nil, err
 	}
+	f.Cleanup()
 	return f.Format()
 }
 

@@ -27,6 +27,9 @@ func newPlan(all packages, o *overlay, moduleCache string) *plan {
 	records := map[string]bool{} // by ImportPath: the package or one of its dependencies is redirected
 
 	for _, p := range all {
+		if isRaftWithTests := p.path() == raftPath && p.ForTest == raftPath; isRaftWithTests {
+			pl.redirected = append(pl.redirected, raftPath)
+		}
 		if p.Standard || isRaftOrRaftscope(p) {
 			continue
 		}
@@ -39,13 +42,17 @@ func newPlan(all packages, o *overlay, moduleCache string) *plan {
 		case hasCall:
 			pl.redirected = append(pl.redirected, p.path())
 		}
+		if !hasCall && pl.makesCluster(p) {
+			pl.redirected = append(pl.redirected, p.path())
+			hasCall = true
+		}
 		records[p.ImportPath] = hasCall || slices.ContainsFunc(p.Imports, func(path string) bool { return records[path] })
 	}
 
 	prepared := map[string]bool{}
 	for _, p := range all {
 		// An internal test can get a node from a helper that an external one has set up, so the whole program counts.
-		if records[p.ImportPath] || records[p.ForTest+".test"] {
+		if isRecorded := records[p.ImportPath] || records[p.ForTest+".test"]; isRecorded && p.path() != raftPath {
 			pl.prepare(p, prepared)
 		}
 	}
@@ -54,10 +61,10 @@ func newPlan(all packages, o *overlay, moduleCache string) *plan {
 	return pl
 }
 
-// isRaftOrRaftscope reports whether a package must stay as it is. The recorder's own raft.NewRaft would record a node twice, and the
-// simulation's has probes.
+// isRaftOrRaftscope reports whether a plan leaves a package alone. The recorder's own raft.NewRaft would record a node twice, and the
+// simulation's has probes. For raft, see plugged.go.
 func isRaftOrRaftscope(p *pkg) bool {
-	return p.Module != nil && (p.Module.Path == raftPath || p.Module.Path == "raftscope")
+	return p.path() == raftPath || p.Module != nil && p.Module.Path == "raftscope"
 }
 
 // redirect reports whether a package has a raft.NewRaft. calls remembers that for each file, because tests list files again.
@@ -74,6 +81,14 @@ func (pl *plan) redirect(p *pkg, calls map[string]bool) (found bool) {
 		found = found || calls[path]
 	}
 	return found
+}
+
+// makesCluster reports whether a package lets raft start its nodes.
+func (pl *plan) makesCluster(p *pkg) bool {
+	return p.imports(raftPath) && slices.ContainsFunc(p.files(), func(path string) bool {
+		s := pl.sourceWith(path, "MakeCluster")
+		return s != nil && s.makesCluster()
+	})
 }
 
 // prepare changes the tests and function main of a package. done has the files that are changed already.

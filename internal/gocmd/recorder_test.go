@@ -59,13 +59,13 @@ func TestRecorderFitsTheOldestGo(t *testing.T) {
 	for name, text := range files {
 		s.write(name, string(text))
 	}
-	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./internal/...")
+	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./plug", "./internal/...")
 }
 
 func TestUnpackRepairs(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	files := map[string][]byte{"a/b.go": []byte("intact")}
-	first, err := unpack(files)
+	first, err := unpack("recorder", files)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestUnpackRepairs(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	second, err := unpack(files)
+	second, err := unpack("recorder", files)
 	text, _ := os.ReadFile(filepath.Join(first, "a/b.go"))
 	if err != nil || second != first || string(text) != "intact" {
 		t.Errorf("%s has %q after unpacking to %s: %v", first, text, second, err)

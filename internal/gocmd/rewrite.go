@@ -48,12 +48,24 @@ func (s *source) redirect() (found bool) {
 		if !s.refersTo(n, names, "NewRaft") {
 			return true
 		}
-		s.insert(n.Pos(), hookName+".Record(")
-		s.insert(n.End(), ")")
+		s.surround(n, hookName+".Record(", ")")
 		found = true
 		return false
 	})
 	return found
+}
+
+// makesCluster reports whether a file uses one of raft's helpers for tests that call NewRaft.
+func (s *source) makesCluster() bool {
+	names := s.namesOf(raftPath)
+	for n := range ast.Preorder(s.syntax) {
+		for _, helper := range []string{"MakeCluster", "MakeClusterNoBootstrap", "MakeClusterCustom"} {
+			if s.refersTo(n, names, helper) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // flushInMain makes function main write the recordings when it returns or panics.
@@ -160,13 +172,21 @@ func (s *source) beginWith(body *ast.BlockStmt, statement string) {
 	}
 }
 
+func (s *source) surround(n ast.Node, before, after string) {
+	s.insert(n.Pos(), before)
+	s.insert(n.End(), after)
+}
+
 func (s *source) insert(at token.Pos, text string) {
 	s.insertions = append(s.insertions, insertion{at, text})
 }
 
 // rewritten returns the file with its insertions. Line directives keep its path, lines and columns, for errors and stack traces.
 func (s *source) rewritten(hookPath string) []byte {
-	all := append([]insertion{{s.syntax.Name.End(), fmt.Sprintf("; import %s %q", hookName, hookPath)}}, s.insertions...)
+	all := slices.Clone(s.insertions)
+	if len(all) > 0 {
+		all = append(all, insertion{s.syntax.Name.End(), fmt.Sprintf("; import %s %q", hookName, hookPath)})
+	}
 	slices.SortStableFunc(all, func(a, b insertion) int { return cmp.Compare(a.at, b.at) })
 
 	out := fmt.Appendf(nil, "//line %s:1:1\n", s.path)

@@ -55,7 +55,7 @@ func (c Command) Run(ctx context.Context) (status int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return c.runRecorded(line, flags, signals)
+	return c.runRecorded(ctx, line, flags, signals)
 }
 
 // runBroken lets the go command report a fault of the module or the command line, in its own words and with its own status.
@@ -67,7 +67,7 @@ func (c Command) runBroken(args []string, fault error, signals <-chan os.Signal)
 	return status, err
 }
 
-func (c Command) runRecorded(line *commandLine, flags []string, signals <-chan os.Signal) (int, error) {
+func (c Command) runRecorded(ctx context.Context, line *commandLine, flags []string, signals <-chan os.Signal) (int, error) {
 	var env []string
 	kept := os.Getenv(ledger.RecordEnv)
 	if kept != "" {
@@ -94,7 +94,10 @@ func (c Command) runRecorded(line *commandLine, flags []string, signals <-chan o
 	}
 
 	status, err := c.runGo(line.with(flags...), append(env, ledger.RunEnv+"="+runDir), signals)
-	c.finishTests(runDir, status != 0)
+
+	ctx, stop := untilSignal(ctx, signals)
+	defer stop()
+	c.finishTests(ctx, runDir, status != 0)
 	return status, err
 }
 

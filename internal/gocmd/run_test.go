@@ -31,10 +31,10 @@ func (s shop) wantWrites(path string, want int) {
 	}
 }
 
-// wantOneCluster checks that stderr is the line for one cluster, and returns its directory.
+// wantOneCluster checks that stderr is the lines for one cluster, and returns its directory.
 func (s shop) wantOneCluster(stderr, sentence string) string {
 	s.Helper()
-	line := regexp.MustCompile(`^raftscope: ` + sentence + `\. To open its cluster, type: raftscope replay ['"]?(.*?)['"]?\n$`)
+	line := regexp.MustCompile(`^raftscope: ` + sentence + `\. (?:.*\n){1,3}raftscope:   To open its cluster, type: raftscope replay --worst ['"]?(.*?)['"]?\n$`)
 	match := line.FindStringSubmatch(stderr)
 	if match == nil {
 		s.Fatalf("want the line for %q, got:\n%s", sentence, stderr)

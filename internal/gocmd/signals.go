@@ -50,3 +50,16 @@ func statusOfSignal(sig os.Signal) int {
 	number, _ := sig.(syscall.Signal)
 	return 128 + int(number)
 }
+
+// untilSignal returns a context that the next signal ends.
+func untilSignal(ctx context.Context, signals <-chan os.Signal) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		select {
+		case <-signals:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
+}

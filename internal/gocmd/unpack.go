@@ -36,15 +36,23 @@ func (b *build) addRecorder(l libraries) (hookPath string, err error) {
 		return "", err
 	}
 	files["go.mod"] = []byte(recorderGoMod)
-	dir, err := unpack(files)
+	dir, err := unpack("recorder", files)
 	if err != nil {
 		return "", fmt.Errorf("unpack the recorder: %w. Set XDG_CACHE_HOME to a directory that you can write", err)
 	}
 	return path.Join(recorderModule, hookDir), b.require(dir)
 }
 
-// require adds the module in dir to the copy of go.mod. A workspace accepts no copy, but reads an overlay for any of its modules.
+// require adds the recorder's module, which is in dir.
 func (b *build) require(dir string) error {
+	return b.editMod(func(f *modfile.File) error {
+		f.AddNewRequire(recorderModule, "v0.0.0", false)
+		return f.AddReplace(recorderModule, "", dir, "")
+	})
+}
+
+// editMod changes the copy of go.mod. A workspace accepts no copy, but reads an overlay for any of its modules.
+func (b *build) editMod(edit func(*modfile.File) error) error {
 	goMod, err := b.goMod()
 	if err != nil {
 		return err
@@ -53,7 +61,7 @@ func (b *build) require(dir string) error {
 	if err != nil {
 		return err
 	}
-	contents, err = withRecorder(contents, dir)
+	contents, err = edited(contents, edit)
 	if err != nil {
 		return err
 	}
@@ -124,12 +132,12 @@ func (b *build) isRequired(goMod []byte, importPath string) bool {
 }
 
 // unpack writes files to a directory of the cache that is named after their contents. It repairs what is missing or changed there.
-func unpack(files map[string][]byte) (dir string, err error) {
+func unpack(prefix string, files map[string][]byte) (dir string, err error) {
 	sum := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		fmt.Fprintf(sum, "%s %d\n%s", name, len(files[name]), files[name])
 	}
-	dir = userfile.Cache(fmt.Sprintf("recorder-%x", sum.Sum(nil)[:8]))
+	dir = userfile.Cache(fmt.Sprintf("%s-%x", prefix, sum.Sum(nil)[:8]))
 	if dir == "" {
 		return "", errors.New("there is no directory for caches")
 	}

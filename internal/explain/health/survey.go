@@ -80,6 +80,9 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	}
 	s.Findings = s.Wrong(p.View)
 	s.Outcome = s.outcomeAt(p.View)
+	if err := s.Outcome.LocateWrites(ctx, p.View); err != nil {
+		return err
+	}
 
 	s.Incidents = s.tracker.At(p.View)
 	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)

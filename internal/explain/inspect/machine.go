@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -109,7 +110,7 @@ func fieldOf(name string, a replay.Attr) Field {
 		return Field{name, Bytes(a.Num)}
 	case catalog.AttrPipelined, catalog.AttrFast, catalog.AttrCopy, catalog.AttrTransfer, catalog.AttrTimeoutNow, catalog.AttrLoaded, catalog.AttrHeld,
 		catalog.AttrInferred, catalog.AttrBlocks, catalog.AttrFrozen, catalog.AttrPaused, catalog.AttrStopping, catalog.AttrDiskFull, catalog.AttrResumed,
-		catalog.AttrOutlives:
+		catalog.AttrOutlives, reasons.AttrTest, reasons.AttrTestEnded:
 		if a.Num == 0 {
 			return Field{}
 		}

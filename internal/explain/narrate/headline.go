@@ -82,6 +82,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 		return withShutdown(v, f)
 	}
 	f = withData(v, withPayload(v, f, w), w)
+	f = withPanic(v, f, w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."

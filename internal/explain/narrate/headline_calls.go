@@ -53,7 +53,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	}
 	f.Why = JoinSentences(comparison(m), f.Why, timeoutWords(v, m))
 	f.Side, f.Value = "client", told(m, o)
-	return f
+	return withApplyError(v, f, m)
 }
 
 // Told says what the client of a call knows: "ok", "error: leadership lost", "no answer yet". It is not yet safe to print.

@@ -48,6 +48,10 @@ func (s *scene) describeRunEvents() {
 			s.say(rankViolation, violationOf(s.after.Machine(e.Machine), e))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(e))
+		case e.Type == sm.Attributed && e.Key == reasons.AttrPanic, e.Type == sm.Note && e.Key == reasons.NoteApplyError:
+			s.say(rankViolation, "on ", e.Node, ", ", clipReason(e.Text))
+		case e.Type == sm.Attributed && e.Key == reasons.AttrTestEnded:
+			s.say(rankUser, "the test of ", e.Node, " has ended")
 		case e.Type == sm.Note:
 			if _, isPlan := catalog.ParsePlan(e.Text); isPlan {
 				continue

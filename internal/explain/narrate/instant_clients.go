@@ -39,6 +39,10 @@ func (s *scene) describeWriteOK(c *change) {
 			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s state machine " + hasApplied(e, "it")
 		}
 	}
+	if err := facts.ApplyError(s.after, c.m); err != "" {
+		s.say(rankAnswer, "the client of ", called(c.m), " gets the state machine's error ", QuoteProgram(err))
+		return
+	}
 	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why)
 }
 

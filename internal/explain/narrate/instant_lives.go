@@ -90,6 +90,10 @@ func (s *scene) describeEnd(c *change, how string) {
 	}
 	if s.t.Joined() && c.entered(catalog.Crashed) {
 		s.markAbandoned(c.node)
+		if p, ok := facts.PanicOf(c.m); ok {
+			s.say(rankLife, c.node, ", ", was, ", crashes: ", clipReason(p.String()))
+			return
+		}
 		s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
 		return
 	}

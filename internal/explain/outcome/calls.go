@@ -27,6 +27,7 @@ type Calls struct {
 	from    int
 	first   []cond.Ref // of the first writes, up to one more than a handful
 	stale   tally
+	program program
 
 	// These are complete after the last part.
 	few       []Write
@@ -35,6 +36,7 @@ type Calls struct {
 	end       sm.Time
 	events    int
 	isPartial bool
+	test      *TestEnd
 }
 
 // tally counts some calls.
@@ -71,9 +73,13 @@ func (c *Calls) Add(ctx context.Context, p window.Part) error {
 			c.stale.add(p.Of(read))
 		}
 	}
+	c.program.read(p)
 
 	if !p.Last {
 		return nil
+	}
+	if !p.Cut {
+		c.test = testEndOf(p.View)
 	}
 	return c.finish(ctx, p.View)
 }

@@ -11,4 +11,5 @@
 //     with their times, never with "because". Only a step-down has a cause, which its own events show.
 //  3. A group is counted. If its members differ, the words say "mostly" or give a count.
 //  4. A run with a handful of writes names them, and has no medians or percentages.
+//  5. The cleanup of a test is no item, see testend.go.
 package outcome

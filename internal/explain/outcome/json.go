@@ -21,6 +21,9 @@ type ItemJSON struct {
 	Open      bool                `json:"open,omitempty"`
 	Count     int                 `json:"count,omitempty"`
 	Operation string              `json:"operation,omitempty"`
+	Node      string              `json:"node,omitempty"`
+	Write     int                 `json:"write,omitempty"`
+	Entry     uint64              `json:"entry,omitempty"`
 	After     []periods.EventJSON `json:"after,omitempty"`
 	During    []periods.EventJSON `json:"during,omitempty"`
 	Text      string              `json:"text"`
@@ -31,6 +34,9 @@ func (o *Outcome) JSON() JSON {
 	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}}
 	for _, x := range o.Items {
 		item := ItemJSON{Kind: x.Kind, Span: x.Span, Open: x.Open, Count: x.Count, Text: x.Text()}
+		item.Node = x.Subject.Node
+		item.Write = x.Subject.Write
+		item.Entry = x.Subject.First
 		item.After = periods.EventsJSON(x.After)
 		item.During = periods.EventsJSON(x.During)
 		if x.Operation.ID != 0 {

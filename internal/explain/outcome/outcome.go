@@ -25,6 +25,11 @@ const (
 	Failed    Kind = "failed-writes"
 	Slow      Kind = "slow-writes" // those that succeeded meanwhile
 
+	// These have a Fault, and count its calls on one node. Only tests have the last two.
+	Panic      Kind = "panic"
+	ApplyError Kind = "apply-error"
+	StoreError Kind = "store-error" // also of a snapshot or a restore
+
 	Twice       Kind = "applied-twice"
 	FailedReads Kind = "failed-reads"
 	StaleReads  Kind = "stale-reads"
@@ -32,7 +37,10 @@ const (
 	Other       Kind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
-var worstFirst = []Kind{Lost, Violation, WrongData, Stuck, Unjoined, Undecided, Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag}
+var worstFirst = []Kind{
+	Lost, Violation, WrongData, Panic, Stuck, Unjoined, Undecided, ApplyError, StoreError,
+	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
+}
 
 // Outcome is what happened in a run.
 type Outcome struct {
@@ -41,9 +49,12 @@ type Outcome struct {
 	Writes []Write         // all of them in the order of their starts, if there is only a handful
 	Events []periods.Event // all that the table has
 	End    sm.Time
+	Test   *TestEnd // nil unless the run is that of a test
 
 	busiest string // restates the row with the most writes
 	isReal  bool   // the run is from real servers
+
+	lacksRefusals bool // its writes are inferred from their entries
 }
 
 // Item is one harm.
@@ -61,6 +72,8 @@ type Item struct {
 	Writes  []Write        // if the run has only a handful
 	Finding string         // of the kinds that another package has worded: whole sentences
 	Remarks []string       // further sentences, such as the known bug behind a violation
+	Subject Subject        // only on real servers
+	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
 
 	onset     sm.Time // when the first write that it harmed began
 	weight    float64 // orders the items of a kind
@@ -82,7 +95,8 @@ type Counts struct {
 	Never   int `json:"never_answered"`
 	Unseen  int `json:"not_recorded"`
 
-	Fates latency.FateCounts `json:"-"` // of the Failed
+	Rejected int                `json:"apply_errors,omitempty"` // those of OK for which the state machine returned an error
+	Fates    latency.FateCounts `json:"-"`                      // of the Failed
 }
 
 // All returns the number of writes.
@@ -102,6 +116,9 @@ func Of(r Run) Outcome {
 	s := r.Summary
 	o := Outcome{Writes: r.Calls.few, Events: r.Table.Events, End: r.Calls.end, isReal: r.Table.Zero != ""}
 	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
+	o.Counts.Rejected = r.Calls.program.rejected
+	o.Test = r.Calls.test
+	o.lacksRefusals = s.Inferred > 0
 	if p := r.Table.Busiest(); p != nil && len(o.Writes) == 0 {
 		o.busiest = r.Table.Sentence(p)
 	}
@@ -115,13 +132,19 @@ func Of(r Run) Outcome {
 	} else {
 		o.Items = append(o.Items, r.summed()...)
 	}
-	o.Items = slices.Concat(o.Items, r.lost(), r.oddities())
+	o.Items = slices.Concat(o.Items, r.lost(), r.oddities(), r.Calls.program.items)
+	if o.Test != nil {
+		o.Items = o.Test.withHung(o.Items)
+	}
 	o.Items = append(o.Items, r.lags(o.Items)...)
 
 	for i := range o.Items {
 		o.Items[i].quote(&r.Table)
 	}
 	o.Items = append(o.Items, unquoted(o.Events, o.Items)...)
+	if o.Test != nil {
+		o.Items = o.Test.withoutCleanup(o.Items)
+	}
 	slices.SortStableFunc(o.Items, func(a, b Item) int { return cmp.Or(a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight)) })
 	return o
 }
@@ -153,4 +176,18 @@ func (o *Outcome) Has(kinds ...Kind) bool {
 // HasHarm reports whether any item IsHarm.
 func (o *Outcome) HasHarm() bool {
 	return slices.ContainsFunc(o.Items, func(x Item) bool { return x.Kind.IsHarm() })
+}
+
+// Opening returns the place of the worst item, or else the end of a test. ok is false if the run has neither.
+func (o *Outcome) Opening() (_ Place, ok bool) {
+	worst, ok := o.Worst()
+	switch {
+	case !ok && o.Test != nil:
+		return o.Test.Place, true
+	case worst.Kind == Failed && len(worst.Writes) > 0:
+		return worst.Writes[0].Place, true
+	case worst.Kind == Lost && o.Test != nil && worst.From <= o.Test.At: // after the cleanup, no node has a role
+		return Place{o.Test.Events, worst.Operation}, true
+	}
+	return worst.Place, ok
 }

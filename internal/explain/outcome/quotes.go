@@ -102,7 +102,8 @@ func unquoted(events []periods.Event, items []Item) (all []Item) {
 		quoted.add(items[i].During...)
 	}
 	rest := slices.DeleteFunc(quoted.without(events), func(e periods.Event) bool {
-		return !e.Disturbs() || e.Kind == periods.Command || e.Kind == periods.Stop
+		followsPanic := e.Kind == periods.Crash && slices.ContainsFunc(items, func(x Item) bool { return x.panickedBefore(e) })
+		return followsPanic || !e.Disturbs() || e.Kind == periods.Command || e.Kind == periods.Stop
 	})
 
 	for _, alike := range grouped(rest) {
@@ -120,6 +121,12 @@ func unquoted(events []periods.Event, items []Item) (all []Item) {
 
 // isRestart reports whether a node went down, and started again at once.
 func isRestart(e periods.Event) bool { return e.Kind != periods.Command && e.Lasts && e.Until == e.At }
+
+// panickedBefore reports whether an item is a panic on the node of an event, just before it.
+func (x *Item) panickedBefore(e periods.Event) bool {
+	isOnNode := x.Subject.Node == e.Node || slices.Contains(x.Fault.Others, e.Node)
+	return x.Kind == Panic && isOnNode && x.From <= e.At && e.At <= x.To+recent
+}
 
 // isPlain reports whether an event has no reason that a text should give.
 func isPlain(e periods.Event) bool {

@@ -13,7 +13,7 @@ import (
 func (o *Outcome) Lines(items int) []string {
 	all := o.Texts()
 	if len(all) == 0 {
-		return []string{narrate.JoinSentences(o.Totals(), o.Usual())}
+		return []string{narrate.JoinSentences(o.Totals(), o.Usual(), o.atTestEnd())}
 	}
 
 	all = all[:min(len(all), items)]
@@ -41,11 +41,11 @@ func (o *Outcome) Headline() string {
 func (o *Outcome) Totals() string {
 	c := o.Counts
 	switch {
-	case c.All() == 0 && o.isReal:
+	case c.All() == 0 && o.isReal && o.Test == nil:
 		return "These recordings have no write. Only the leader records writes."
 	case c.All() == 0:
 		return "There were no writes."
-	case c.OK == c.All() && !o.Has(Lost, Violation, WrongData, Stuck, Undecided, Twice):
+	case c.OK == c.All() && !o.lacksRefusals && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, ApplyError, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
 
@@ -59,12 +59,18 @@ func (o *Outcome) Totals() string {
 	if lost, ok := o.Worst(Lost); ok {
 		lostLater = " (" + human.Thousands(lost.Count) + " lost later)"
 	}
-	add(c.OK, "ok"+lostLater)
+	add(c.OK-c.Rejected, "ok"+lostLater)
+	add(c.Rejected, "with an error from the state machine")
 	add(c.Failed, "failed"+narrate.Around(" (", c.fates(), ")"))
 	add(c.Unseen, "not recorded")
 	add(c.Never, "never answered")
 	add(c.Pending, "pending")
-	return human.Count(c.All(), "write") + ": " + strings.Join(parts, ", ") + "."
+
+	text := human.Count(c.All(), "write") + ": " + strings.Join(parts, ", ") + "."
+	if o.lacksRefusals {
+		text += " Refused writes are not recorded."
+	}
+	return text
 }
 
 // fates counts the failed writes by what became of them.
@@ -102,6 +108,7 @@ var topics = map[Kind]string{
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
 	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",
 	Unjoined: "nodes that never joined",
+	Panic:    "panics", ApplyError: "errors of the state machine", StoreError: "errors of stores or snapshots",
 }
 
 // leftOut names the harm after the first items.

@@ -62,10 +62,14 @@ func (x Item) rest(earlier *told) string {
 		during := where(x.During, func(e periods.Event) bool { return e.Kind != periods.Command || len(x.After) == 0 })
 		events = sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
 	}
-	return narrate.JoinSentences(slices.Concat(events, x.details(), x.Remarks)...)
+	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
 }
 
 func (x Item) harm() string {
+	if x.Fault.Call != "" {
+		return x.fault()
+	}
+
 	switch x.Kind {
 	case Lost:
 		if len(x.Writes) > 0 {

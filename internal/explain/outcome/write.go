@@ -24,6 +24,8 @@ type Write struct {
 	IsLost  bool       // although it is OK
 	IsTwice bool       // it was applied more than once
 
+	ApplyError string // see facts.ApplyError
+
 	Waits []latency.Wait // the longest first; nil after a retry
 }
 
@@ -43,6 +45,7 @@ func writeOf(v replay.View, first *replay.Machine) Write {
 	}
 
 	if w.OK {
+		w.ApplyError = strings.Clone(facts.ApplyError(v, last))
 		w.IsLost = facts.MayUnsettle(v) && facts.IsTakenBack(v, v, last.Machine)
 	} else if call.Told != "" {
 		w.Error = strings.Clone(call.Told)

@@ -97,7 +97,7 @@ func answer(v replay.View, m *replay.Machine) string {
 		return ""
 	case m.Kind().Model() == catalog.DqliteNewExec && o.Entry == nil:
 		return "" // it ends in the same state if it fails
-	case o.Told == catalog.ToldOK && v.Of(m).Inferred():
+	case o.Told == catalog.ToldOK && v.Of(m).Inferred(), facts.ApplyError(v, v.Of(m)) != "":
 		return "" // the explanation says how that is known
 	case o.Told == catalog.ToldOK:
 		return " The client was told ok."

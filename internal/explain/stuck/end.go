@@ -3,21 +3,37 @@ package stuck
 import (
 	"time"
 
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // End returns the moment to ask about for the last view of joined recordings: that before they end. After it, nothing is open anymore.
-// It returns other views as they are.
+// For a test, it is the moment before its cleanup. It returns other views as they are.
 func End(v replay.View) replay.View {
 	if t := v.Timeline(); !t.Joined() || v.Events() != t.Events() {
 		return v
 	}
+	if end, ok := TestEnd(v); ok {
+		return end
+	}
+
+	from := v.Now() - together
+	if facts.IsTest(v) { // a test can be shorter than that, and stop a node halfway
+		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Node} {
+			if m := v.Newest(kind, ""); m.Known() {
+				from = max(from, m.Born())
+			}
+		}
+	}
+
 	last := v
 	for _, node := range v.Nodes() {
 		life := v.Newest(catalog.Node, node)
-		if !life.Known() || life.Open() || life.Since() < v.Now()-together {
+		if !life.Known() || life.Open() || life.Since() < from {
 			continue
 		}
 		if at := life.Since() - 1; at < last.Now() {
@@ -29,3 +45,19 @@ func End(v replay.View) replay.View {
 
 // together is within what time the recordings of servers count as ending together.
 const together = sm.Time(time.Second)
+
+// TestEnd returns the moment at which a test had failed or returned. ok is false if it died, or had stopped all nodes by then.
+func TestEnd(v replay.View) (end replay.View, ok bool) {
+	end = v
+	for _, node := range v.Nodes() {
+		life := v.Newest(catalog.Node, node)
+		if !life.Known() {
+			continue
+		}
+		if event := facts.SetAt(life, reasons.AttrTestEnded); keyframe.First(v.Timeline()) < event && event < end.Events() {
+			end = v.Timeline().At(event + 1)
+			ok = true
+		}
+	}
+	return end, ok
+}

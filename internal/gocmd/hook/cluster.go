@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
+	"testing"
 	"unicode"
 
 	"github.com/hashicorp/raft"
@@ -20,9 +21,10 @@ const nameMax = 100
 
 // scope is a test, or the process outside of all tests.
 type scope struct {
-	id       string // in the ledger
-	name     string // of the test
-	parent   *scope // the test that this is a subtest of, or nil
+	id       string     // in the ledger
+	name     string     // of the test
+	t        *testing.T // nil for the process
+	parent   *scope     // the test that this is a subtest of, or nil
 	subtests []*scope
 	folders  []*folder
 	listed   bool         // the ledger has its beginning

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
+	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/spool"
 )
 
@@ -21,6 +22,7 @@ const closeDelay = 100 * time.Millisecond
 // node is one raft, from its start to its shutdown.
 type node struct {
 	identity
+	owner    *scope
 	recorder *record.Recorder // nil until it is open
 	stopped  atomic.Bool
 }
@@ -34,7 +36,7 @@ func openNode(who identity) (*node, error) {
 		return nil, err
 	}
 
-	n := &node{identity: who}
+	n := &node{identity: who, owner: currentScope()}
 	earlier := f.nodes[who.id]
 	f.nodes[who.id] = n
 	path := filepath.Join(f.dir, fileName(who.id))
@@ -51,6 +53,9 @@ func openNode(who identity) (*node, error) {
 	}
 	if err != nil {
 		warn("cannot record %q yet: %q", who.id, err)
+	}
+	if inTests() {
+		plug.BeginTest(recorder, n.owner.top().name)
 	}
 
 	mu.Lock()
@@ -78,6 +83,9 @@ func (n *node) stopWith(r *raft.Raft) {
 }
 
 func (n *node) stop() {
+	if n.owner.isCleaningUp() {
+		plug.EndTest(n.recorder)
+	}
 	n.stopped.Store(true)
 	time.AfterFunc(closeDelay, func() { n.recorder.Close() })
 }
@@ -85,6 +93,7 @@ func (n *node) stop() {
 // close ends the recording now. Many tests never stop their nodes, and readers should not advise them to call Close later.
 func (n *node) close() {
 	if !n.stopped.Load() {
+		plug.EndTest(n.recorder)
 		n.recorder.Off()
 	}
 	n.recorder.Close()

@@ -43,7 +43,7 @@ func Enter(t *testing.T) {
 	}
 	entered[t] = true
 
-	s := &scope{id: fmt.Sprint(process.id, "/", len(entered)), name: t.Name(), parent: parentOf(t.Name())}
+	s := &scope{id: fmt.Sprint(process.id, "/", len(entered)), name: t.Name(), t: t, parent: parentOf(t.Name())}
 	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("test", s.name)))
 	byLabels[goroutineLabels()] = s
 	running = append(running, s)
@@ -152,8 +152,18 @@ func (s *scope) dispose(t *testing.T, failed bool) {
 	}
 
 	if failed && runDir == "" && dirs != "" { // the program is from "go test -c", so nobody reads a ledger
-		t.Logf("To open its cluster, type: raftscope replay%s", dirs)
+		t.Logf("To open its cluster, type: raftscope replay --worst%s", dirs)
 	}
+}
+
+// isCleaningUp reports whether a test has failed. After its end, its nodes belong to its parent.
+func (s *scope) isCleaningUp() bool {
+	mu.Lock()
+	for s.result != "" && s.parent != nil {
+		s = s.parent
+	}
+	mu.Unlock()
+	return s.t != nil && (s.t.Failed() || panicking())
 }
 
 // panicking reports whether a panic has called this cleanup. Package testing only marks the test as failed after its cleanups.

@@ -60,6 +60,7 @@ type Server struct {
 	HeartbeatTimeout, CommitTimeout time.Duration
 	NoPreVote                       bool
 	NoRestore                       bool // raft.Config.NoSnapshotRestoreOnStart
+	InTest                          bool // "raftscope go test" has recorded it
 }
 
 // State is what a server knows at a moment. A Store or a Delete that is in progress counts as done.

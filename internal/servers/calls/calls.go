@@ -133,3 +133,25 @@ type Line struct {
 
 // Mark is a remark of the application or of the recorder, such as why the flight recorder wrote a file.
 type Mark struct{ Text string }
+
+// Panic says that a call has panicked. The process usually ends soon after it. A life has at most one.
+type Panic struct {
+	Method      string // like "FSM.Apply", or "raft" for raft's own code
+	First, Last uint64 // the entries of that call, or zero
+	Text        string // only in a test
+}
+
+// Reject says that the state machine has returned an error for an entry of the [Apply] in progress. Only tests record it.
+type Reject struct {
+	Index uint64
+	Err   string
+}
+
+// Refuse is a call of Raft.Apply on another server, which has shut down and closed its recording. Only tests record it.
+type Refuse struct {
+	Server ServerID
+	Size   int // of the command, in bytes
+}
+
+// EndTest says that the server's test has failed or returned. What follows is its cleanup.
+type EndTest struct{}

@@ -15,7 +15,7 @@ func everything() *Batch {
 	config := Configuration{7, members}
 	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members}
 	b := &Batch{Until: time.Minute, Stop: StopClosed, Head: Head{
-		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true},
+		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true, true},
 		Life:   1<<63 + 5, Number: 9, After: AfterSample, At: time.Second, Wall: time.Unix(1e9, 5).UTC(), Operations: 70, Dropped: 3,
 		State: State{Leader, 3, "a", 4, entry, 1 << 40, Position{2, 6}, 8, 7, config, Configuration{1, members[:1]}},
 	}}
@@ -25,7 +25,7 @@ func everything() *Batch {
 		Propose{76, 12, "set y"}, Done{71, 1 << 33, "full"}, Send{77, "b", Request{InstallSnapshot, 3, Position{2, 9}, 4, 8, 1 << 33, true}, true},
 		Receive{78, "c", Request{Term: 4}, true}, Take{78}, Answer{77, Response{4, true, 12, true}, "late"}, Commit{12}, Become{Shutdown},
 		Follow{"c"}, Find{config}, Line{3, "added peer", []Arg{{"peer", "b", true}, {"term", "3", false}}}, Mark{"slow write"},
-		Capture{79, Threshold},
+		Capture{79, Threshold}, Panic{"FSM.ApplyBatch", 11, 12, "no key"}, Reject{12, "no key"}, Refuse{"b", 3}, EndTest{},
 	} {
 		b.Records = append(b.Records, Record{time.Second + time.Duration(i*i), c})
 	}

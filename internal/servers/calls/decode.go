@@ -130,15 +130,23 @@ func (d *decoder) call() Call {
 		return Line{Level(d.upTo(math.MaxUint8)), d.text(), list(d, 0, d.arg)}
 	case tagMark:
 		return Mark{d.text()}
+	case tagPanic:
+		return Panic{d.text(), d.logIndex(), d.logIndex(), d.text()}
+	case tagReject:
+		return Reject{d.logIndex(), d.text()}
+	case tagRefuse:
+		return Refuse{ServerID(d.name()), d.count()}
+	case tagEndTest:
+		return EndTest{}
 	}
-	d.fail("unknown type of record", "1 to 21")
+	d.fail("unknown type of record", "1 to 25")
 	return nil
 }
 
 func (d *decoder) server() Server {
 	s := Server{ID: ServerID(d.name()), Address: d.name(), Name: d.text(), Raft: d.text(),
 		HeartbeatTimeout: time.Duration(d.int()), CommitTimeout: time.Duration(d.int())}
-	s.NoPreVote, s.NoRestore, _ = d.flags()
+	s.NoPreVote, s.NoRestore, s.InTest = d.flags()
 	return s
 }
 

@@ -54,6 +54,10 @@ const (
 	tagLine
 	tagMark
 	tagCapture
+	tagPanic
+	tagReject
+	tagRefuse
+	tagEndTest
 )
 
 // Encoder builds one batch at a time. It allocates nothing once its buffer is large enough. It is not safe for concurrent use.
@@ -259,6 +263,28 @@ func (c Mark) put(e *Encoder) {
 	e.text(c.Text)
 }
 
+func (c Panic) put(e *Encoder) {
+	e.uint(tagPanic)
+	e.text(c.Method)
+	e.logIndex(c.First)
+	e.logIndex(c.Last)
+	e.text(c.Text)
+}
+
+func (c Reject) put(e *Encoder) {
+	e.uint(tagReject)
+	e.logIndex(c.Index)
+	e.text(c.Err)
+}
+
+func (c Refuse) put(e *Encoder) {
+	e.uint(tagRefuse)
+	e.name(string(c.Server))
+	e.int(int64(c.Size))
+}
+
+func (EndTest) put(e *Encoder) { e.uint(tagEndTest) }
+
 func (e *Encoder) server(s *Server) {
 	e.name(string(s.ID))
 	e.name(s.Address)
@@ -266,7 +292,7 @@ func (e *Encoder) server(s *Server) {
 	e.text(s.Raft)
 	e.int(int64(s.HeartbeatTimeout))
 	e.int(int64(s.CommitTimeout))
-	e.flags(s.NoPreVote, s.NoRestore, false)
+	e.flags(s.NoPreVote, s.NoRestore, s.InTest)
 }
 
 func (e *Encoder) state(s *State) {

@@ -54,6 +54,12 @@ func stripCall(call Call, limit clip.Limit) Call {
 		}
 		c.Message = limit.Error(c.Message)
 		return c
+	case Panic:
+		c.Text = limit.Text(c.Text)
+		return c
+	case Reject:
+		c.Err = limit.Text(c.Err)
+		return c
 	case Mark:
 		return Mark{limit.Mark(c.Text)}
 	}

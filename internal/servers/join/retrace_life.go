@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/servers/calls"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,6 +28,8 @@ type retracedLife struct {
 	messages messages
 	clients  clients
 	backup   *backup // nil unless the application is restoring one
+
+	hasPanicked bool
 }
 
 func (r *run) begin(s *Stretch, number uint32) *retracedLife {
@@ -46,12 +49,19 @@ func (r *run) begin(s *Stretch, number uint32) *retracedLife {
 	}
 	l.probe = probe.NewRecorded(probe.Options{Buffer: l.buffer, Node: s.Node, Peers: r.names, Runtime: runtime{&r.clock},
 		CommitTimeout: server.CommitTimeout, NoPreVote: server.NoPreVote}, past)
+	if server.InTest {
+		l.probe.Machine().Attr(reasons.AttrTest, 1)
+	}
 	return l
 }
 
 // end ends the life. What is still in progress is abandoned, because nobody knows how it ended.
 func (l *retracedLife) end() {
-	l.probe.Stop(ending(l.stretch.Ending))
+	if wasFatal := l.hasPanicked && (l.stretch.Ending == Unknown || l.stretch.Ending == Died); wasFatal {
+		l.probe.Stop(catalog.NodeCrashed, "it panicked")
+	} else {
+		l.probe.Stop(ending(l.stretch.Ending))
+	}
 	l.clients.buffer.AbandonAll()
 	*l = retracedLife{stretch: l.stretch, messages: l.messages}
 }
@@ -122,6 +132,14 @@ func (l *retracedLife) take(step Step) {
 		l.probe.Finds(l.run.configuration(c.Configuration))
 	case calls.Line:
 		l.line(c)
+	case calls.Panic:
+		l.panics(c)
+	case calls.Reject:
+		l.reject(c)
+	case calls.Refuse:
+		l.run.refuse(c)
+	case calls.EndTest:
+		l.probe.Machine().Attr(reasons.AttrTestEnded, 1)
 	case calls.Mark:
 		l.buffer.NoteOf(catalog.NoteMark, 0, c.Text)
 	}

@@ -1,0 +1,147 @@
+package record
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/gocmd/plug"
+	"raftscope/internal/servers/calls"
+)
+
+// This file has what only "raftscope go test" records.
+
+// testBatchTime replaces batchTime. A test can be shorter than that, and a timeout or os.Exit ends it without notice.
+const testBatchTime = 10 * time.Millisecond
+
+func init() {
+	plug.Unwrap = tap.Unwrap
+	plug.BeginTest = func(recorder any, test string) { recorder.(*Recorder).test = test }
+	plug.EndTest = func(recorder any) {
+		for _, l := range recorder.(*Recorder).lives.all() {
+			l.endTest()
+		}
+	}
+}
+
+// inTest is the part of a life that only a test uses.
+type inTest struct {
+	queued    map[*raft.Log]calls.Op // the calls of ApplyLog whose entries are not stored yet
+	testEnded bool
+}
+
+func (l *life) endTest() {
+	l.lock()
+	defer l.unlock()
+	if !l.testEnded {
+		add(l, calls.EndTest{})
+	}
+	l.testEnded = true
+}
+
+// witness is a life as a plug.Witness.
+type witness struct{ *life }
+
+// WantsPanic implements plug.Witness.
+func (w witness) WantsPanic() bool { return !w.hasPanicked.Load() }
+
+// Panicked implements plug.Witness.
+func (w witness) Panicked(value any) { w.panicked(site{method: raftItself}, value) }
+
+// Propose implements plug.Witness. Unlike Recorder.Apply, it also sees the answers that nobody waits for.
+func (w witness) Propose(entry any) plug.Answer {
+	log := entry.(*raft.Log)
+	op := w.enqueue(log)
+	if op == 0 {
+		return func(err error) {
+			if err == raft.ErrRaftShutdown {
+				w.refuseElsewhere(len(log.Data))
+			}
+		}
+	}
+
+	return func(err error) {
+		failure := errorText(err)
+		w.lock()
+		defer w.unlock()
+		delete(w.queued, log)
+		if w.has(op) {
+			addClient(w.life, calls.Done{Op: op, Err: failure})
+		}
+	}
+}
+
+// enqueue records a Propose. It returns zero if the life is not recording.
+func (l *life) enqueue(log *raft.Log) calls.Op {
+	l.lock()
+	defer l.unlock()
+	if !l.recording {
+		return 0
+	}
+
+	if l.queued == nil {
+		l.queued = map[*raft.Log]calls.Op{}
+	}
+	l.lastOp++
+	l.queued[log] = l.lastOp
+	addClient(l, calls.Propose{Op: l.lastOp, Size: len(log.Data)})
+	return l.lastOp
+}
+
+// refuseElsewhere records a write to a life that has ended. Its file is closed, so a running server of its cluster stands in.
+func (l *life) refuseElsewhere(size int) {
+	for _, r := range reachableRecorders() {
+		for _, peer := range r.lives.all() {
+			if r.test == l.recorder.test && peer.isPeerOf(l.server) {
+				peer.lock()
+				add(peer, calls.Refuse{Server: l.server.ID, Size: size})
+				peer.unlock()
+				return
+			}
+		}
+	}
+}
+
+// isPeerOf reports whether the life runs, and has a server in its configuration or the one before.
+func (l *life) isPeerOf(s calls.Server) bool {
+	l.lock()
+	defer l.unlock()
+	members := slices.Concat(l.state.Configuration.Members, l.state.Before.Members)
+	return !l.stopping.Load() && slices.ContainsFunc(members, func(m calls.Member) bool { return m.ID == s.ID && m.Address == s.Address })
+}
+
+// responded records the error in a response of the state machine, if there is one.
+func (l *life) responded(index uint64, response any) {
+	if failure := errorIn(response); failure != "" {
+		l.lock()
+		defer l.unlock()
+		add(l, calls.Reject{Index: index, Err: failure})
+	}
+}
+
+// errorIn returns the text of a response that is an error, or a struct with one in an exported field. Otherwise it returns "".
+func errorIn(response any) string {
+	defer func() { _ = recover() }() // a response can embed a nil error
+
+	value := reflect.Indirect(reflect.ValueOf(response))
+	if !value.IsValid() {
+		return ""
+	}
+	if err, ok := response.(error); ok {
+		return cmp.Or(err.Error(), "error")
+	}
+	if value.Kind() != reflect.Struct {
+		return ""
+	}
+
+	for i := range value.NumField() {
+		if field := value.Field(i); field.Type() == reflect.TypeFor[error]() && field.CanInterface() && !field.IsNil() {
+			return errorIn(field.Interface())
+		}
+	}
+	return ""
+}

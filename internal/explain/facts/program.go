@@ -1,0 +1,33 @@
+package facts
+
+import (
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// IsTest reports whether "raftscope go test" has recorded a run.
+func IsTest(v replay.View) bool {
+	return v.Timeline().Joined() && slices.ContainsFunc(v.Nodes(), func(node string) bool {
+		life := v.Newest(catalog.Node, node)
+		return life.Known() && life.Number(reasons.AttrTest) != 0
+	})
+}
+
+// PanicOf returns the panic in a life of a real server. life may be the zero view.
+func PanicOf(life replay.MachineView) (_ reasons.Panic, ok bool) {
+	if !life.Known() {
+		return reasons.Panic{}, false
+	}
+	return reasons.ParsePanic(life.Text(reasons.AttrPanic))
+}
+
+// ApplyError returns the error that a real server's state machine has returned for a write, or "".
+func ApplyError(v replay.View, write replay.MachineView) string {
+	if !v.Timeline().Joined() {
+		return ""
+	}
+	return write.Text(catalog.AttrResult)
+}

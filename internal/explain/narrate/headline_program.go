@@ -1,0 +1,54 @@
+package narrate
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// QuoteProgram quotes an error or a panic of a user's program. It returns "" for none.
+func QuoteProgram(text string) string {
+	const textMax = 120 // characters
+	if text == "" {
+		return ""
+	}
+	return strconv.Quote(human.Clip(text, textMax))
+}
+
+// withPanic puts the panic of a real server into the headlines of its node, its entries and their writes.
+func withPanic(v replay.View, f finding, m replay.MachineView) finding {
+	if !v.Timeline().Joined() {
+		return f
+	}
+	life := v.Newest(catalog.Node, m.Node())
+	p, ok := facts.PanicOf(life)
+	if !ok {
+		return f
+	}
+
+	if facts.Is(m, catalog.Exec) {
+		m = v.Of(v.Outcome(m.Machine).Entry)
+	}
+	isItsEntry := m.Known() && facts.Is(m, catalog.Entry) && p.First <= facts.IndexOf(m.Machine) && facts.IndexOf(m.Machine) <= p.Last
+	if isItsEntry || m.Machine == life.Machine {
+		p.Text = QuoteProgram(p.Text)
+		f.Text = "On " + life.Node() + ", " + p.String() + "."
+		f.More = ""
+		f.Why = "Raft recovers no panic. The program's output has the stack."
+	}
+	return f
+}
+
+// withApplyError puts the error of a real server's state machine into the headline of its write.
+func withApplyError(v replay.View, f finding, write replay.MachineView) finding {
+	if err := facts.ApplyError(v, write); err != "" {
+		f.Text = write.Node() + "'s state machine returned the error " + QuoteProgram(err) + " for " + called(write) + "."
+		f.More = "Its entry is committed."
+		f.Why = "The future's Error is nil, and its Response has this error."
+		f.Value = "error in the response"
+	}
+	return f
+}

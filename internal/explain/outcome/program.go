@@ -1,0 +1,193 @@
+package outcome
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Subject is where something happened on a real server. What does not apply is zero.
+type Subject struct {
+	Node        string
+	Write       int    // its number in the run
+	First, Last uint64 // of the entries
+}
+
+// Fault is a call of a real server's own code that went wrong.
+type Fault struct {
+	Call   string   // "FSM.Apply", or "taking a snapshot"
+	Text   string   // of the error or the panic, as recorded. It can be empty
+	Others []string // the further nodes on which the same happened at the same entry
+}
+
+// faultsMax is how many items of one kind a program has. The newest stay, because a test ends at its failure.
+const faultsMax = 8
+
+// storeWork names the calls that raft makes for each kind of operation.
+var storeWork = [...]struct {
+	kind *sm.Kind
+	call string
+}{
+	{catalog.Append, "LogStore.StoreLogs"}, {catalog.Truncate, "LogStore.DeleteRange"}, {catalog.Compact, "LogStore.DeleteRange"},
+	{catalog.Meta, "storing a term or a vote"}, {catalog.Snapshot, "taking a snapshot"}, {catalog.Restore, "FSM.Restore"},
+}
+
+// program collects the faults of real servers' own code. A copy continues on its own.
+type program struct {
+	items    []Item
+	rejected int // writes for which the state machine has returned an error
+}
+
+func (g *program) read(p window.Part) {
+	if !p.Timeline().Joined() {
+		return
+	}
+
+	g.items = slices.Clone(g.items)
+	g.readPanics(p)
+	if facts.IsTest(p.View) {
+		g.readApplyErrors(p)
+		g.readStoreErrors(p)
+	}
+}
+
+func (g *program) readPanics(p window.Part) {
+	var events []int
+	for _, life := range p.ByKind(catalog.Node) {
+		if event := facts.SetAt(p.Of(life), reasons.AttrPanic); event > 0 && event >= p.From {
+			events = append(events, event)
+		}
+	}
+	slices.Sort(events)
+
+	for _, event := range events {
+		e := p.Timeline().Event(event)
+		if found, ok := reasons.ParsePanic(e.Text); ok {
+			x := faultAt(Panic, p.Timeline().At(event+1), Subject{Node: e.Node, First: found.First, Last: found.Last})
+			g.add(x, found.Method, found.Text)
+		}
+	}
+}
+
+func (g *program) readApplyErrors(p window.Part) {
+	t := p.Timeline()
+	for i := p.From; i < p.Events(); i++ {
+		if e := t.Event(i); e.Type == sm.Note && e.Key == reasons.NoteApplyError {
+			x := faultAt(ApplyError, t.At(t.EndOfInstant(i)), Subject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
+			g.add(x, "FSM.Apply", strings.TrimPrefix(e.Text, reasons.SaysReturned))
+		}
+	}
+
+	for _, write := range acknowledged(p) {
+		if facts.ApplyError(p.View, p.Of(write)) != "" {
+			g.rejected++
+		}
+	}
+}
+
+func (g *program) readStoreErrors(p window.Part) {
+	for _, work := range storeWork {
+		for event, m := range p.Finished(work.kind, p.From) {
+			if reason, _, failed := p.Of(m).Failure(); failed {
+				x := faultAt(StoreError, p.Timeline().At(event+1), subjectOfWork(m))
+				x.Operation = m.Ref()
+				g.add(x, work.call, reason)
+			}
+		}
+	}
+}
+
+// add counts a fault for an item that is alike, or else makes it one.
+func (g *program) add(x Item, call, text string) {
+	i := slices.IndexFunc(g.items, func(old Item) bool { return old.Kind == x.Kind && old.Fault.Call == call && old.Fault.Text == text })
+	if i < 0 {
+		isOfKind := func(old Item) bool { return old.Kind == x.Kind }
+		if len(where(g.items, isOfKind)) == faultsMax {
+			oldest := slices.IndexFunc(g.items, isOfKind)
+			g.items = slices.Delete(g.items, oldest, oldest+1)
+		}
+		x.Fault = Fault{Call: strings.Clone(call), Text: strings.Clone(text)}
+		g.items = append(g.items, x)
+		return
+	}
+
+	old := &g.items[i]
+	old.To = max(old.To, x.To)
+	switch node := x.Subject.Node; {
+	case node == old.Subject.Node:
+		old.Count++
+		old.weight = x.weight
+	case x.Subject.First == old.Subject.First && !slices.Contains(old.Fault.Others, node):
+		old.Fault.Others = append(slices.Clip(old.Fault.Others), node)
+	}
+}
+
+// faultAt returns an item for the last moment of a view. Its operation is the write if that went to this node, or else the entry,
+// or else the node.
+func faultAt(kind Kind, v replay.View, s Subject) Item {
+	shows := v.Newest(catalog.Node, s.Node)
+	if entries := v.LogBetween(s.Node, s.First, s.First); s.First > 0 && len(entries) > 0 {
+		shows = v.Of(entries[0])
+		s.Write = int(shows.Number(catalog.AttrExec))
+		write := v.Writer(entries[0])
+		isCurrent := write.Known() && (write.Open() || write.Since() == v.Now()) // a restart applies old entries again
+		if isCurrent && write.Node() == s.Node {
+			shows = write
+		}
+	}
+	s.Node = strings.Clone(s.Node)
+
+	x := Item{Kind: kind, Span: latency.Span{From: v.Now(), To: v.Now()}, Count: 1, Subject: s, onset: v.Now(), weight: float64(v.Now())}
+	x.Events = v.Events()
+	if shows.Known() {
+		x.Operation = shows.Ref()
+	}
+	return x
+}
+
+func subjectOfWork(m *replay.Machine) Subject {
+	s := Subject{Node: m.Node()}
+	s.First, s.Last, _ = m.Range()
+	return s
+}
+
+func subjectOfWrite(v replay.View, write *replay.Machine) Subject {
+	s := Subject{Node: strings.Clone(write.Node())}
+	s.Write, _ = strconv.Atoi(write.Subject())
+	if entry := v.Outcome(write).Entry; entry != nil {
+		s.First = facts.IndexOf(entry)
+		s.Last = s.First
+	}
+	return s
+}
+
+// LocateWrites gives a Subject to the items of a test that point to a write. It fails like window.VisitMachines.
+func (o *Outcome) LocateWrites(ctx context.Context, end replay.View) error {
+	if o.Test == nil {
+		return nil
+	}
+
+	var writes []cond.Ref
+	for _, x := range o.Items {
+		if x.Operation.Kind == catalog.Exec.Name() && x.Kind != Lag {
+			writes = append(writes, x.Operation)
+		}
+	}
+	return window.VisitMachines(ctx, end, writes, func(v replay.View, write *replay.Machine) {
+		for i := range o.Items {
+			if x := &o.Items[i]; x.Operation.ID == uint64(write.ID()) && x.Subject.Node == "" {
+				x.Subject = subjectOfWrite(v, write)
+			}
+		}
+	})
+}

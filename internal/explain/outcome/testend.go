@@ -1,0 +1,181 @@
+package outcome
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// TestEnd is the cluster of a test, just before its cleanup. Raft cannot see a wrong restore or a read that comes too early, but
+// this shows where one can be.
+type TestEnd struct {
+	At sm.Time
+	Place
+
+	Leader       string
+	Acknowledged Subject // the newest such write
+	Waiting      Subject // the oldest write without an answer
+	Nodes        []NodeEnd
+
+	isRecorded bool // otherwise At is where the nodes begin to stop
+	hung       []Item
+}
+
+// NodeEnd is a node at the end of a test.
+type NodeEnd struct {
+	Name      string
+	Standing  Standing
+	Restarted bool
+	Restored  uint64 // the last entry of the snapshot that its state machine has restored, or zero
+}
+
+// Standing says how far a node has got.
+type Standing uint8
+
+// The standings. The last two are about TestEnd.Acknowledged.
+const (
+	Current Standing = iota
+	NeverSeen
+	Down
+	NoMember
+	NotStored
+	NotApplied
+)
+
+const (
+	// hungMin is from when a call that is open at the end of a test is notable. Tests give up long before package stuck does.
+	hungMin sm.Time = 100e6
+	// writesBack is among how many of the newest writes TestEnd looks for an acknowledged one.
+	writesBack = 256
+)
+
+// testEndOf takes the last view of a run. It returns nil unless that is the end of a test.
+func testEndOf(last replay.View) *TestEnd {
+	if !facts.IsTest(last) {
+		return nil
+	}
+	v := stuck.End(last)
+	e := &TestEnd{At: v.Now(), Place: Place{Events: v.Events()}, Leader: strings.Clone(v.NewestLeader())}
+	_, e.isRecorded = stuck.TestEnd(last)
+
+	for write := range v.Recent(catalog.Exec, "", writesBack) {
+		if write.Text(catalog.AttrTold) == catalog.ToldOK {
+			e.Acknowledged = subjectOfWrite(v, write.Machine)
+			e.Operation = write.Ref()
+			break
+		}
+	}
+	for _, write := range v.Unfinished(catalog.Exec) {
+		if s := subjectOfWrite(v, write.Machine); e.Waiting.Write == 0 || s.Write < e.Waiting.Write {
+			e.Waiting = s
+			e.Operation = write.Ref()
+		}
+	}
+
+	for _, node := range v.Roster() {
+		n := NodeEnd{Name: strings.Clone(node), Standing: e.standingOf(v, node), Restarted: v.Node(node).Life > 1}
+		if restore := v.Newest(catalog.Restore, node); restore.Known() && restore.StateName() == catalog.Done {
+			n.Restored = restore.Number(catalog.AttrIndex)
+		}
+		e.Nodes = append(e.Nodes, n)
+		e.hung = append(e.hung, hungCalls(v, node)...)
+	}
+	return e
+}
+
+func (e *TestEnd) standingOf(v replay.View, node string) Standing {
+	members := v.Cluster()
+	isMember := members != nil && (slices.Contains(members.Voters, node) || slices.Contains(members.Others, node))
+
+	switch n := v.Node(node); {
+	case n.Life == 0:
+		return NeverSeen
+	case n.Unseen: // its file ends a moment before the others, so nothing is known against it
+		return Current
+	case !n.Up:
+		return Down
+	case !isMember:
+		return NoMember
+	case n.Last < e.Acknowledged.First:
+		return NotStored
+	case n.Applied < e.Acknowledged.First:
+		return NotApplied
+	}
+	return Current
+}
+
+// hungCalls returns an item for each call of a node's own code that has been open for hungMin.
+func hungCalls(v replay.View, node string) (all []Item) {
+	add := func(call string, m replay.MachineView, s Subject) {
+		if v.Now()-m.Since() < hungMin {
+			return
+		}
+		x := faultAt(Stuck, v, s)
+		x.From = m.Since()
+		x.onset = x.From
+		x.weight = float64(x.To - x.From)
+		x.Open = true
+		x.Operation = m.Ref()
+		x.Fault.Call = call
+		all = append(all, x)
+	}
+
+	if _, panicked := facts.PanicOf(v.Newest(catalog.Node, node)); panicked {
+		return nil
+	}
+	if entry := facts.Applying(v, node); entry.Known() {
+		index := facts.IndexOf(entry.Machine)
+		add("FSM.Apply", entry, Subject{Node: node, First: index, Last: index})
+	}
+	for _, work := range storeWork {
+		if m := v.Newest(work.kind, node); m.Known() && m.Open() {
+			add(work.call, m, subjectOfWork(m.Machine))
+		}
+	}
+	return all
+}
+
+// withHung adds the hung calls to some items. Each replaces what is stuck at the same operation.
+func (e *TestEnd) withHung(items []Item) []Item {
+	var merged program
+	for _, x := range e.hung {
+		items = slices.DeleteFunc(items, func(old Item) bool { return old.Kind == Stuck && old.Operation == x.Operation })
+	}
+	for _, x := range slices.SortedStableFunc(slices.Values(e.hung), func(a, b Item) int { return cmp.Compare(a.From, b.From) }) {
+		merged.add(x, x.Fault.Call, "")
+	}
+	return append(items, merged.items...)
+}
+
+// withoutCleanup removes what only comes from stopping the nodes one by one.
+func (e *TestEnd) withoutCleanup(items []Item) []Item {
+	isLate := func(event periods.Event) bool { return event.Position >= e.Events }
+	for i := range items {
+		if x := &items[i]; x.Kind != Other {
+			x.After = slices.DeleteFunc(x.After, isLate)
+			x.During = slices.DeleteFunc(x.During, isLate)
+		}
+	}
+
+	return slices.DeleteFunc(items, func(x Item) bool {
+		switch x.Kind {
+		case Other, Lag:
+			return x.From > e.At
+		case Failed, StoreError:
+			if len(x.Writes) > 0 {
+				return e.isRecorded && x.Writes[0].To > e.At
+			}
+			return e.isRecorded && x.From > e.At
+		case Stall, Slow:
+			return e.isRecorded && x.From > e.At-hungMin && x.To > e.At
+		}
+		return false
+	})
+}

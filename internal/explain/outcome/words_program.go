@@ -1,0 +1,123 @@
+package outcome
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+)
+
+// TestLines returns at most three texts about the cluster of a failed test. All are safe to print.
+func (o *Outcome) TestLines() []string {
+	const itemsMax = 2
+	if len(o.Items) == 0 {
+		return where([]string{"Raft did nothing notable. " + o.Totals(), o.atTestEnd()}, func(line string) bool { return line != "" })
+	}
+
+	lines := o.Lines(itemsMax)
+	lines[len(lines)-1] = narrate.JoinSentences(lines[len(lines)-1], o.atTestEnd())
+	return lines
+}
+
+// what returns "write 4 (entry 6)", or as much of that as is known.
+func (s Subject) what() string {
+	switch {
+	case s.First < s.Last && s.Write > 0:
+		return fmt.Sprintf("entries %d..%d (from write %d on)", s.First, s.Last, s.Write)
+	case s.First < s.Last:
+		return fmt.Sprintf("entries %d..%d", s.First, s.Last)
+	case s.First > 0 && s.Write > 0:
+		return fmt.Sprintf("write %d (entry %d)", s.Write, s.First)
+	case s.First > 0:
+		return fmt.Sprint("entry ", s.First)
+	case s.Write > 0:
+		return fmt.Sprint("write ", s.Write)
+	}
+	return ""
+}
+
+// fault is the harm of an item with a Fault.
+func (x Item) fault() string {
+	nodes := append([]string{x.Subject.Node}, slices.Sorted(slices.Values(x.Fault.Others))...)
+	who := "On " + human.JoinAnd(nodes) + ", " + x.Fault.Call
+	what := x.Subject.what()
+	quote := narrate.Around(": ", narrate.QuoteProgram(x.Fault.Text), "")
+
+	switch x.Kind {
+	case Panic:
+		return who + " panicked" + narrate.Around(" at ", what, "") + quote
+	case ApplyError:
+		return who + " returned an error" + narrate.Around(" for ", what, "") + quote
+	case Stuck:
+		return who + " had not finished" + narrate.Around(" ", what, "") + " after " + human.Duration(x.To-x.From)
+	}
+	return who + " failed" + narrate.Around(" for ", what, "") + quote
+}
+
+// aboutSubject returns a sentence with what the harm leaves out of the Subject, or "".
+func (x Item) aboutSubject() string {
+	switch s := x.Subject; {
+	case x.Fault.Call != "" && x.Count > 1:
+		return "That happened " + human.Times(x.Count) + " on " + s.Node + "."
+	case len(x.Writes) == 1 && s.Write > 0:
+		return "It went to " + s.Node + narrate.Around(", as ", Subject{First: s.First}.what(), "") + "."
+	case x.Fault.Call == "" && s.Write > 0:
+		return human.Capital(s.what()) + " went to " + s.Node + "."
+	}
+	return ""
+}
+
+// atTestEnd describes the nodes at the end of a test in one sentence. It is empty for other runs, and after a panic.
+func (o *Outcome) atTestEnd() string {
+	e := o.Test
+	if e == nil || o.Has(Panic) {
+		return ""
+	}
+
+	parts := []string{cmp.Or(e.Leader, "no node") + " led"}
+	if e.Waiting.Write > 0 {
+		parts = append(parts, e.Waiting.what()+" still waited on "+e.Waiting.Node)
+	}
+
+	var phrases []string
+	nodes := map[string][]string{}
+	for _, n := range e.Nodes {
+		for _, phrase := range e.phrasesOf(n) {
+			if nodes[phrase] == nil {
+				phrases = append(phrases, phrase)
+			}
+			nodes[phrase] = append(nodes[phrase], n.Name)
+		}
+	}
+	for _, phrase := range phrases {
+		parts = append(parts, human.JoinAnd(nodes[phrase])+" "+phrase)
+	}
+	return human.Clean("At the test's end, " + strings.Join(parts, "; ") + ".")
+}
+
+// phrasesOf returns what is worth saying of a node. Each phrase also fits several nodes.
+func (e *TestEnd) phrasesOf(n NodeEnd) (all []string) {
+	switch n.Standing {
+	case NeverSeen:
+		return []string{"had no recording"}
+	case Down:
+		return []string{"had stopped"}
+	case NoMember:
+		all = append(all, "ran outside of the configuration")
+	case NotStored:
+		all = append(all, "had not stored "+e.Acknowledged.what())
+	case NotApplied:
+		all = append(all, "had not applied "+e.Acknowledged.what())
+	}
+
+	if n.Restored > 0 {
+		return append(all, fmt.Sprint("had restored a snapshot up to entry ", n.Restored))
+	}
+	if n.Restarted {
+		return append(all, "had restarted")
+	}
+	return all
+}

@@ -1,0 +1,137 @@
+package gocmd
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftscope/internal/servers/join"
+	"raftscope/internal/testing/tier"
+)
+
+func TestOutcomesOfFailedTests(t *testing.T) {
+	tier.Slow(t)
+	bugs, err := os.ReadFile("testdata/bugs.txt")
+	s := newShop(t)
+	s.check(err)
+	s.write("bugs/bugs_test.go", string(bugs))
+	program := filepath.Join(t.TempDir(), "bugs.exe")
+	s.run(0, "test", "-c", "-o", program, "./bugs")
+
+	for _, c := range []struct{ test, want, output string }{
+		{"Healthy", `^Raft did nothing notable. 3 writes: all ok.\nAt the test's end, a led.$`, ""},
+		{"EarlyRead", `^Raft did nothing notable.*\n.*b and c had not applied write 3 \(entry 5\)`, ""},
+		{"Restored", `a, b and c had restored a snapshot up to entry 5`, ""},
+		{"Panic", `^On b, FSM.Apply panicked at write 3 \(entry 5\): "unknown command".\n3 writes: 3 ok.$`, "bugs.(*node).Apply("},
+		{"RaftPanics", `^On b, raft panicked: ".*no more terms"`, "hashicorp/raft@v1.7.3/raft.go:2144"},
+		{"LeaderRejects", `^On a, FSM.Apply returned an error for write 3 \(entry 5\): "no such account".\n3 writes: 2 ok, 1 with an error`, ""},
+		{"FollowerRejects", `^On c, FSM.Apply returned an error for write 3 \(entry 5\).*\n3 writes: 3 ok`, ""},
+		{"Hangs", `^On c, FSM.Apply had not finished write 3 \(entry 5\) after 3\d\d`, ""},
+		{"Timeout", `^On a, FSM.Apply had not finished write 3 \(entry 5\)`, "test timed out"},
+		{"LossyStore", `^On b, raft panicked at write 3 \(entry 5\): "log not found"`, "processLogs"},
+		{"FullStore", `^On b, LogStore.StoreLogs failed for .*entry 5.*"disk full". That happened \d+ times on b.\n`, ""},
+		{"NotLeader", `^write 3 failed with "node is not the leader" and was never stored.* went to b`, ""},
+		{"Stopped", `^write 3 failed with "raft is already shutdown".* went to b`, ""},
+	} {
+		dir := filepath.Join(s.keep(), "bugs", "Test"+c.test)
+		cmd := exec.Command(program, "-test.run=^Test"+c.test+"$")
+		if c.test == "Timeout" {
+			cmd.Args = append(cmd.Args, "-test.timeout=3s")
+		}
+		output, _ := cmd.CombinedOutput()
+		s.wantText(string(output), c.output)
+
+		lines, err := outcomeLines(t.Context(), join.Recordings{Paths: recordingsIn(dir)})
+		if got := strings.Join(lines, "\n"); len(lines) > 3 || !regexp.MustCompile(c.want).MatchString(got) {
+			t.Errorf("%s: got %v and\n%s\nwant %s", c.test, err, got, c.want)
+		}
+	}
+}
+
+func TestMakeCluster(t *testing.T) {
+	tier.Slow(t)
+	s := newShop(t)
+	s.write("made/made_test.go", `package made
+import ("testing"; "github.com/hashicorp/raft")
+func TestMade(t *testing.T) {
+	c := raft.MakeClusterCustom(t, &raft.MakeClusterOpts{Peers: 1, Bootstrap: true})
+	defer c.Close()
+	c.Leader().Apply(nil, 0).Error()
+	t.Error("on purpose")
+}`)
+
+	stdout, stderr := s.run(1, "test", "-json", "./made")
+	s.wantOneCluster(stderr, "TestMade failed")
+	s.wantText(stderr, "1 write: ok.")
+	for line := range strings.Lines(stdout) {
+		if !json.Valid([]byte(line)) {
+			t.Errorf("this is no JSON: %s", line)
+		}
+	}
+}
+
+func TestCheckoutOfRaft(t *testing.T) {
+	tier.FullOnly(t)
+	s := newShop(t)
+	for name, text := range s.files(s.plainGo("list", "-f", "{{.Dir}}", raftPath)) {
+		if !strings.HasSuffix(name, "_test.go") {
+			s.write("raft/"+name, text)
+		}
+	}
+	s.plainGo("mod", "edit", "-replace", raftPath+"=./raft")
+	s.write("raft/own_test.go", `package raft
+import "testing"
+func TestOwn(t *testing.T) {
+	c := MakeCluster(1, t, nil)
+	defer c.Close()
+	old := c.Leader()
+	old.Apply(nil, 0).Error()
+	old.Shutdown().Error()
+
+	conf := old.config()
+	r, _ := NewRaft(&conf, old.fsm, old.logs, old.stable, old.snapshots, old.trans)
+	_, _, _ = r.fsm.(*MockFSM), r.logs.(*InmemStore), r.trans.(*InmemTransport)
+	c.rafts[0] = r
+	<-r.LeaderCh()
+	r.Apply(nil, 0).Error()
+	t.Error("on purpose")
+}`)
+
+	for _, flag := range []string{"-cover=false", "-cover"} {
+		_, stderr := s.run(1, "test", flag, raftPath)
+		s.wantOneCluster(stderr, "TestOwn failed")
+		s.wantText(stderr, "2 writes: all ok.")
+	}
+}
+
+func TestServerRecordsNoTextsOfItsFSM(t *testing.T) {
+	tier.Slow(t)
+	s := newShop(t)
+	s.write("node/node.go", strings.Replace(s.read("node/node.go"), "&hraft.MockFSM{}", "&quoting{id: n.id}", 1))
+	s.write("node/quoting.go", `package node
+import ("errors"; "github.com/hashicorp/raft")
+type quoting struct { raft.MockFSM; id string }
+func (q *quoting) Apply(log *raft.Log) any {
+	if q.id == "n2" { panic(string(log.Data)) }
+	return errors.New(string(log.Data))
+}`)
+
+	dir := s.keep()
+	_, stderr := s.run(1, "run", ".")
+	s.wantText(stderr, "panic: top secret\n")
+	s.wantRecordings(dir, "n1.rsc", "n2.rsc") // this searches them for the command
+	s.wantWrites(filepath.Join(dir, "n1.rsc"), 1)
+
+	for file, want := range map[string]string{
+		"n1.rsc": "1 write: 1 ok. Refused writes are not recorded.",
+		"n2.rsc": "On n2, FSM.Apply panicked at write 1 (entry 3).",
+	} {
+		lines, err := outcomeLines(t.Context(), join.Recordings{Paths: []string{filepath.Join(dir, file)}})
+		s.check(err)
+		s.wantText(strings.Join(lines, "\n"), want)
+	}
+}
