@@ -61,6 +61,14 @@ func (m *Model) findOpening() {
 	b := m.current()
 	switch d := &m.display; {
 	case b.Run().Events() == 0:
+	case m.src.OpenOn != nil && !d.derived():
+		if !m.dbg.Reading() {
+			m.opening = false
+			m.travel(m.cursor().ToPlace(*m.src.OpenOn), func() {
+				m.placed = m.current().Moment()
+				m.message.say(m.src.Notice)
+			})
+		}
 	case m.src.OpenAt != nil && !d.derived():
 		if at := *m.src.OpenAt; !m.dbg.Reading() || b.Run().Now() > at {
 			m.opening = false

@@ -11,7 +11,8 @@ import (
 
 // opensOnRecap reports whether nothing says where a recording should open.
 func (s *Source) opensOnRecap() bool {
-	return s.OpenAt == nil && !s.Follow && !s.Return && s.Lesson == nil && s.Bug == nil && s.Files == nil && s.Cover == nil
+	isPlaced := s.OpenAt != nil || s.OpenOn != nil
+	return !isPlaced && !s.Follow && !s.Return && s.Lesson == nil && s.Bug == nil && s.Files == nil && s.Cover == nil
 }
 
 // showsRecap reports whether the recap is on the screen.

@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/save"
@@ -157,6 +158,19 @@ func TestRecapYieldsToAChosenMoment(t *testing.T) {
 			c.hides(onRecap)
 			c.keys("O").matches(`›.*set y 7`)
 		}
+	})
+}
+
+func TestOpensOnTheWorstItem(t *testing.T) {
+	tier.Slow(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		place, _ := newCockpit(s.T, lostWriteSource(s.T), 80, 24).surveyed().Opening()
+		src := openedSource(s.T, runtest.Replayed, ownFile)
+		src.OpenOn = &debugger.Place{Events: place.Events, Operation: sm.ID(place.Operation.ID)}
+		c := newCockpit(s.T, src, 80, 24)
+		c.shows("set y 7", "leadership lost")
+		c.hides(onRecap)
+		c.keys("o").shows(onRecap, "set x 3")
 	})
 }
 

@@ -20,7 +20,8 @@ func newGo(s streams) *cobra.Command {
 		Short: "Run the go command so that your raft nodes record",
 		Long: "Run the go command so that each raft.NewRaft of your module records.\n\n" +
 			"No file of the module changes. ARGS, the output and the exit status are the go\n" +
-			"command's. After a failed test, raftscope prints the line that opens its cluster.\n\n" +
+			"command's. After a failed test, raftscope prints what happened in its cluster,\n" +
+			"and the line that opens it there.\n\n" +
 			"A program only records if RAFTSCOPE_RECORD names a directory. With that variable,\n" +
 			"the recordings of passed tests are kept too.",
 		Example: "  raftscope go test ./...\n" +

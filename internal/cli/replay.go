@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -28,7 +29,7 @@ import (
 func newReplay(s streams) *cobra.Command {
 	var look cockpitFlags
 	var cut cutFlags
-	var follow bool
+	var follow, worst bool
 	c := &cobra.Command{
 		Use:   "replay [flags] FILE...",
 		Short: "Open a recording in the cockpit",
@@ -44,7 +45,7 @@ func newReplay(s streams) *cobra.Command {
 			"  raftscope replay --follow --from -1m recordings/",
 		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to")); err != nil {
+			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to"), notBoth(c.Flags(), "worst", "follow", "from", "to")); err != nil {
 				return misuse(err)
 			}
 			find := s.findInput
@@ -55,6 +56,7 @@ func newReplay(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			in.worst = worst
 			return replayFiles(c, s, look, in, follow)
 		},
 		ValidArgsFunction: completeRecordings,
@@ -62,6 +64,7 @@ func newReplay(s streams) *cobra.Command {
 	look.add(c)
 	cut.add(c)
 	c.Flags().BoolVar(&follow, "follow", false, "show new events while another process records them")
+	c.Flags().BoolVar(&worst, "worst", false, "open at the worst thing that happened, or else at the end")
 	return c
 }
 
@@ -111,6 +114,11 @@ func (in *runFiles) canBeginAgain(err error, t *replay.Timeline) bool {
 func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Source) (err error) {
 	if src.OpenAt, err = in.opening(ctx, p.s.err); err != nil {
 		return err
+	}
+	if in.worst {
+		if err := in.openOnWorst(ctx, p.s.err, &src); err != nil {
+			return err
+		}
 	}
 	l, end, err := in.openAtEnd(ctx, src.Follow)
 	if err != nil {
@@ -217,6 +225,31 @@ func (in *runFiles) opening(ctx context.Context, progress io.Writer) (*sm.Time, 
 		at = to
 	}
 	return new(sm.Time(max(0, at))), err
+}
+
+// openOnWorst adds up a run, and makes src open where its outcome points to.
+func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tui.Source) error {
+	var run health.Survey
+	_, err := in.index(ctx, verified.Options, progress, func(l *window.Reader, ctx context.Context) error {
+		return l.Scan(ctx, func(p window.Part) error {
+			if p.Timeline().Derived() { // server logs open at their findings anyway
+				return nil
+			}
+			return run.Add(ctx, p)
+		})
+	})
+	if err != nil {
+		return err
+	}
+
+	place, ok := run.Outcome.Opening()
+	src.OpenOn = &debugger.Place{IsEnd: !ok, Events: place.Events, Operation: sm.ID(place.Operation.ID), IsExact: true}
+	if worst, ok := run.Outcome.Worst(); ok {
+		src.OpenOn.IsExact = worst.Open
+		src.Notice = sentences(src.Notice, strings.TrimSuffix(worst.Harm(), "."))
+	}
+	src.Notice = sentences(src.Notice, "press o to list what happened")
+	return nil
 }
 
 // copyHeader returns the header for a copy of a run that was read with one.
