@@ -25,6 +25,7 @@ type node struct {
 	owner    *scope
 	recorder *record.Recorder // nil until it is open
 	stopped  atomic.Bool
+	closer   atomic.Pointer[time.Timer] // closes the recorder after a stop
 }
 
 // openNode opens the file for a raft that the calling goroutine is about to start. If it is a restart, that is the old file.
@@ -41,7 +42,11 @@ func openNode(who identity) (*node, error) {
 	f.nodes[who.id] = n
 	path := filepath.Join(f.dir, fileName(who.id))
 	options := recorderOptions()
+	n.recorder = earlier.handOver()
 	mu.Unlock()
+	if n.recorder != nil {
+		return n, nil
+	}
 
 	if earlier != nil {
 		earlier.recorder.Close() // it may still have the file
@@ -86,8 +91,23 @@ func (n *node) stop() {
 	if n.owner.isCleaningUp() {
 		plug.EndTest(n.recorder)
 	}
-	n.stopped.Store(true)
-	time.AfterFunc(closeDelay, func() { n.recorder.Close() })
+	isFirst := !n.stopped.Swap(true)
+	if isFirst {
+		n.closer.Store(time.AfterFunc(closeDelay, func() { n.recorder.Close() }))
+	}
+}
+
+// handOver returns the recorder of a node that has just stopped, and keeps it open. Otherwise it returns nil, also for a nil node.
+// Opening a file again takes milliseconds, and some tests need a restart to fit between two heartbeats.
+func (n *node) handOver() *record.Recorder {
+	if n == nil || n.closer.Load() == nil {
+		return nil
+	}
+	wasWaiting := n.closer.Load().Stop()
+	if !wasWaiting || !n.recorder.IsOn() {
+		return nil
+	}
+	return n.recorder
 }
 
 // close ends the recording now. Many tests never stop their nodes, and readers should not advise them to call Close later.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -140,11 +141,16 @@ func (s *Spool) Dropped() uint64 { return s.dropped.Load() }
 
 // Drain waits until the file has all batches, the disk has failed, or ctx ends. It is for a process that is about to die, so it polls.
 func (s *Spool) Drain(ctx context.Context) {
-	for ctx.Err() == nil {
+	const yields = 200 // a write usually takes far less time than the shortest sleep
+	for round := 0; ctx.Err() == nil; round++ {
 		if stats := s.Stats(); stats.Backlog == 0 || stats.Err != nil {
 			return
 		}
-		time.Sleep(time.Millisecond)
+		if round < yields {
+			runtime.Gosched()
+		} else {
+			time.Sleep(time.Millisecond)
+		}
 	}
 }
 
