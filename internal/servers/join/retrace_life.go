@@ -2,6 +2,7 @@ package join
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -57,7 +58,7 @@ func (r *run) begin(s *Stretch, number uint32) *retracedLife {
 
 // end ends the life. What is still in progress is abandoned, because nobody knows how it ended.
 func (l *retracedLife) end() {
-	if wasFatal := l.hasPanicked && (l.stretch.Ending == Unknown || l.stretch.Ending == Died); wasFatal {
+	if wasFatal := l.hasPanicked && slices.Contains([]Ending{Unknown, Died, Silent}, l.stretch.Ending); wasFatal {
 		l.probe.Stop(catalog.NodeCrashed, "it panicked")
 	} else {
 		l.probe.Stop(ending(l.stretch.Ending))
