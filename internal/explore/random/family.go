@@ -15,6 +15,7 @@ type Family struct {
 	Doc     string // for the help
 	actions []action
 	chores  []func(*trial) // an operator's everyday requests. Any trial may make them, whatever its actions
+	finale  func(*trial)   // ends each trial that has found no damage, whatever its actions; may be nil
 }
 
 // action is one kind of trouble. It is general: it must not replay a known bug.
@@ -71,6 +72,16 @@ func choresOf(families []Family) []func(*trial) {
 	all := []func(*trial){(*trial).readAndIdle}
 	for _, f := range families {
 		all = append(all, f.chores...)
+	}
+	return all
+}
+
+// finalesOf returns the finales of some families.
+func finalesOf(families []Family) (all []func(*trial)) {
+	for _, f := range families {
+		if f.finale != nil {
+			all = append(all, f.finale)
+		}
 	}
 	return all
 }

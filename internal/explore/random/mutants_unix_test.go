@@ -4,6 +4,7 @@ package random
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -16,10 +17,14 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/mutant"
+	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
+	"raftscope/replay/rules"
 )
 
 var (
@@ -36,7 +41,7 @@ const (
 )
 
 // TestMutants is the measure of the search. It builds this test with a changed copy of raft, and prints the CPU seconds until
-// the first violation that no known bug explains:
+// the first violation that no known bug explains, and that unchanged raft does not repeat:
 //
 //	go test ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2,old-term
 func TestMutants(t *testing.T) {
@@ -134,20 +139,28 @@ func untilNew(t *testing.T) string {
 	defer stop()
 	name, tally := os.Getenv(mutant.Env), newTally(t)
 	result, trials, changed := "survives", 0, 0
-	var known []Trial // with known bugs, and a changed condition
+	var known []Trial      // with known bugs, and a changed condition
+	var notItsOwn []string // new classes that unchanged raft has too
 	for seed := *yieldFirst; ctx.Err() == nil; seed++ {
 		err := Run(ctx, seed, SeedLength, Options{}, func(r Trial) {
 			printTrial(t, seed, r, Options{})
 			before := changed
 			trials, changed = trials+1, tally()
-			switch i := slices.IndexFunc(r.Found, func(d knownbugs.Diagnosis) bool { return d.Class.New() }); {
+
+			own, repeated := newViolations(t, r)
+			for _, class := range classes(repeated) {
+				notItsOwn = append(notItsOwn, class)
+				keep(t, "unchanged-"+class, r.Scenario)
+			}
+
+			switch {
 			case processorTime() >= *budget:
 				stop()
-			case i >= 0:
-				result = r.Found[i].Class.String()
-				keep(t, fmt.Sprintf("%s-%d-%s", name, *yieldFirst, result), "# "+r.Found[i].Violation.String()+"\n"+r.Scenario)
+			case len(own) > 0:
+				result = own[0].Class.String()
+				keep(t, fmt.Sprintf("%s-%d-%s", name, *yieldFirst, result), "# "+own[0].Violation.String()+"\n"+r.Scenario)
 				stop()
-			case len(r.Found) > 0 && changed > before:
+			case len(r.Found) > 0 && len(repeated) == 0 && changed > before:
 				known = append(known, r)
 			}
 		})
@@ -159,7 +172,67 @@ func untilNew(t *testing.T) string {
 	if bugs := onlyWithMutant(t, name, known); len(bugs) > 0 {
 		line += fmt.Sprint("; only with the mutant: ", bugs)
 	}
+	if len(notItsOwn) > 0 {
+		line += fmt.Sprint("; also on unchanged raft: ", notItsOwn)
+	}
 	return line
+}
+
+// newViolations returns what no known bug explains in a trial. If its scenario breaks the same rule on unchanged raft, that is a
+// false alarm or a bug of raft itself, and says nothing about the mutant.
+func newViolations(t *testing.T, r Trial) (own, repeated []knownbugs.Diagnosis) {
+	unexplained := slices.DeleteFunc(slices.Clone(r.Found), func(d knownbugs.Diagnosis) bool { return !d.Class.New() })
+	if len(unexplained) == 0 {
+		return nil, nil
+	}
+
+	unchanged := onUnchangedRaft(t, r.Scenario)
+	for _, d := range unexplained {
+		if slices.ContainsFunc(unchanged, func(u knownbugs.Diagnosis) bool { return u.Class.Rule == d.Class.Rule }) {
+			repeated = append(repeated, d)
+		} else {
+			own = append(own, d)
+		}
+	}
+	return own, repeated
+}
+
+// onUnchangedRaft returns what a scenario breaks without the mutant. It may stop early, at a command that needs the mutant's run.
+func onUnchangedRaft(t *testing.T, text string) []knownbugs.Diagnosis {
+	defer t.Setenv(mutant.Env, os.Getenv(mutant.Env))
+	t.Setenv(mutant.Env, "")
+
+	file, err := grammar.ParseFile("trial", strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{Whole: true})
+	if v.Kept == nil {
+		t.Fatal(err)
+	}
+
+	found := knownbugs.Diagnose(v.Kept.View())
+	if errors.Is(err, engine.ErrDied) {
+		found = append(found, knownbugs.Diagnosis{Class: knownbugs.Class{Rule: knownbugs.ProcessRule}})
+	}
+	return found
+}
+
+func TestMutantGetsNoCreditForUnchangedRaft(t *testing.T) {
+	tier.Slow(t)
+	needsSameSchedule(t)
+	text, err := os.ReadFile(repo.Root + "/testdata/scenarios/findings/torn-vote.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	r := Trial{Scenario: string(text)}
+	for _, rule := range []string{rules.LeaderCompleteness, rules.DurableLog} {
+		r.Found = append(r.Found, knownbugs.Diagnosis{Class: knownbugs.Class{Rule: rule}})
+	}
+	if own, repeated := newViolations(t, r); len(own) != 1 || own[0].Class.Rule != rules.DurableLog || len(repeated) != 1 {
+		t.Errorf("the mutant gets %v, and unchanged raft %v", classes(own), classes(repeated))
+	}
 }
 
 // newTally returns a function that counts the trials in which a mechanical mutant has changed its condition's value.
@@ -181,16 +254,10 @@ func newTally(t *testing.T) func() int {
 // onlyWithMutant repeats trials on unchanged raft, and counts the known bugs that are gone then. Such a bug may have taken
 // the mutant's blame. Or the mutant has only changed the timing, so read the scenario.
 func onlyWithMutant(t *testing.T, name string, trials []Trial) map[string]int {
-	t.Setenv(mutant.Env, "")
 	bugs := map[string]int{}
 	for _, r := range trials {
-		file, err := grammar.ParseFile(name, strings.NewReader(r.Scenario))
-		if err != nil {
-			t.Fatal(err)
-		}
 		first := r.Found[0]
-		v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{Whole: true})
-		if err != nil || !slices.Contains(classes(knownbugs.Diagnose(v.Kept.View())), first.Class.String()) {
+		if !slices.Contains(classes(onUnchangedRaft(t, r.Scenario)), first.Class.String()) {
 			bugs[first.Class.Findings[0]]++
 			keep(t, name+"-"+first.Class.String(), "# "+first.Violation.String()+"\n"+r.Scenario)
 		}

@@ -41,6 +41,9 @@ func (t *trial) play() {
 	}
 	t.checkUp()
 	t.finishUpgrade()
+	for _, finale := range t.finales {
+		finale(t)
+	}
 	if t.lingers && !t.looping {
 		t.linger()
 	}

@@ -21,6 +21,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 func needsSameSchedule(t *testing.T) {
@@ -188,6 +189,31 @@ func TestLeavesLoopEarly(t *testing.T) {
 	if again := replayed(t, tr.scenario()); !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(knownbugs.Diagnose(again)), classes(r.Found)) {
 		t.Errorf("the scenario gives another run:\n%s", tr.scenario())
 	}
+}
+
+func TestElectsWithoutLogs(t *testing.T) {
+	tier.Slow(t)
+	for options, want := range map[string]bool{"TrailingLogs=0": true, "TrailingLogs=1": false} {
+		tr, r := scripted(t, options, func(*trial) {})
+		if got := electionsWithoutLogs(tr.view()); got > 0 != want || len(r.Found) > 0 {
+			t.Errorf("%s: got %d such elections and %v from\n%s", options, got, r.Found, tr.scenario())
+		}
+	}
+}
+
+// electionsWithoutLogs counts the elections that begin while several nodes run, and none of them has an entry in its log.
+func electionsWithoutLogs(v replay.View) (count int) {
+	for i := range v.Events() {
+		if e := v.Timeline().Event(i); e.Type != sm.Born || e.Kind != catalog.Election.Name() {
+			continue
+		}
+		then := v.Timeline().At(i)
+		running := slices.DeleteFunc(slices.Clone(then.Nodes()), func(node string) bool { return !then.Node(node).Up })
+		if len(running) > 1 && !slices.ContainsFunc(running, func(node string) bool { return len(then.Log(node)) > 0 }) {
+			count++
+		}
+	}
+	return count
 }
 
 // These runs resemble bugs of raft, but a trial must not blame raft for them.

@@ -9,6 +9,7 @@ import (
 var snapshotsFamily = Family{
 	Name: "snapshots", Doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
 	chores: []func(*trial){(*trial).snapshot},
+	finale: (*trial).electWithoutLogs,
 	actions: []action{
 		{weight: 5, traps: onConflict, do: (*trial).snapshot, shape: shortLogs},                // take snapshots
 		{weight: 4, stages: onInstall | onAbsence, do: (*trial).leaveBehind, shape: shortLogs}, // leave a node behind
@@ -59,6 +60,37 @@ func (t *trial) leaveBehind() {
 func (t *trial) outrun() {
 	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, shortLog))+pick(t.rnd, 1, 3), true)
 	t.ask(t.leader(), "snapshot %s")
+}
+
+// electWithoutLogs stages an election among nodes whose logs are wholly compacted, so that only their snapshots say who is ahead.
+// They all restart first, because raft remembers its last entry after a compaction. Usually, one candidate has missed a write.
+func (t *trial) electWithoutLogs() {
+	if t.cluster.TrailingLogs > 0 || t.looping || t.leader() == "" {
+		return
+	}
+
+	var stale string
+	if !t.chance(4) {
+		stale = t.successor()
+		t.ask(stale, "snapshot %s")
+		t.on(stale, "crash %s")
+	}
+	t.writeToAll()
+
+	running := t.up()
+	for _, node := range running {
+		t.ask(node, "snapshot %s")
+	}
+	for _, node := range running {
+		t.do("crash %s", node)
+	}
+
+	t.restartAll()
+	if !t.chance(4) {
+		t.do("advance %s", t.roundTrip()) // until the nodes have restored their snapshots
+		t.on(stale, "elect %s")
+	}
+	t.recover()
 }
 
 // disturbInstall loses, delays or duplicates the next snapshot that a leader sends.

@@ -25,6 +25,7 @@ type trial struct {
 	rnd     *rand.Rand
 	actions []*action      // the few that this trial uses
 	chores  []func(*trial) // none in half of the trials, and with an app
+	finales []func(*trial)
 	cluster grammar.Cluster
 	nodes   []string
 	session *engine.Session
@@ -51,7 +52,7 @@ var errDamaged = errors.New("an invariant is broken")
 const loopBreak = "break count install DONE >= 15 or count append-follower REJECTED >= 200 once"
 
 func newTrial(ctx context.Context, opt *Options, families []Family, rnd *rand.Rand) *trial {
-	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families))}
+	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families)), finales: finalesOf(families)}
 	if opt.app == nil && t.chance(2) {
 		t.chores = choresOf(families)
 	}

@@ -30,15 +30,16 @@ func TestYield(t *testing.T) {
 	if *yieldSeeds == 0 {
 		t.Skip("needs -seeds")
 	}
-	opt := Options{Families: strings.Split(*yieldFamilies, ",")}
+	opt := Options{Families: strings.Split(*yieldFamilies, ","), Runs: true}
 	hits, shortest := map[string]int{}, map[string]string{}
 	var all Coverage
-	var trials, events, perSeed int
+	var trials, events, perSeed, withoutLogs int
 	for i := range uint64(*yieldSeeds) {
 		var covered Coverage
 		err := Run(t.Context(), *yieldFirst+i, SeedLength, opt, func(r Trial) {
 			printTrial(t, *yieldFirst+i, r, opt)
 			trials, events = trials+1, events+r.Events
+			withoutLogs += electionsWithoutLogs(r.Run.View())
 			perSeed += covered.Add(r.Coverage)
 			for _, d := range r.Found {
 				class := d.Class.String()
@@ -57,6 +58,7 @@ func TestYield(t *testing.T) {
 	cpu := processorTime()
 	fmt.Printf("%d trials, %d events, %s of CPU time\n", trials, events, cpu.Round(100*time.Millisecond))
 	fmt.Printf("%d of %d cells, %d per seed\n", all.Covered(), all.Total(), perSeed / *yieldSeeds)
+	fmt.Printf("%d elections among nodes with empty logs\n", withoutLogs)
 	columns := map[string]int{}
 	for _, c := range all.Cells() {
 		columns[c.Fault] += c.Covered

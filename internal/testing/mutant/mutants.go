@@ -27,6 +27,8 @@ func Classic() []Change {
 		{"early-change", "a membership change does not wait for a commit in the leader's term", "raft.go", 659, force(true)},
 		{"old-term", "entries of older terms commit by counting copies", "commitment.go", 100, force(true)},
 		{"over-compact", "a compaction goes beyond the snapshot", "snapshot.go", 234, then("maxLog = lastLogIdx - trailingLogs")},
+		{"voter-without-snapshot", "a voter only compares its log, even if that is wholly compacted", "raft.go", 1708, then("lastIdx, lastTerm = r.getLastLog()")},
+		{"candidate-without-snapshot", "a candidate only names its log, even if that is wholly compacted", "raft.go", 1985, then("lastIdx, lastTerm = r.getLastLog()")},
 	}
 }
 
