@@ -58,7 +58,8 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
+  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2,voter-without-snapshot -harmful
+  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -seeds 1
   go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
   # These seeds only count while the detectors have not been improved with them.
   go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
