@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -85,20 +84,23 @@ func TestWhatAServerMayLose(t *testing.T) {
 
 // A removal of n3 needs both other servers, so either file would show it.
 func TestWipeWithoutWitnessIsUndecided(t *testing.T) {
-	tier.Slow(t)
-	paths := operate(t, "stop wipe start")
-	if broken := servertest.Join(t, paths[1:]...).View().BrokenRules(); ruleNames(broken) != rules.DurableLog {
-		t.Errorf("with a witness: got %v", broken)
-	}
+	all := []string{"n3", "n2", "n1"}
+	for files, want := range map[int]string{1: "", 2: rules.DurableLog} {
+		s := joined(t, all[:files], all[files:])
+		for _, name := range all[:files] {
+			s.resumes(name, catalog.NodeFollower, 7, "1..99", "7/100 64 B")
+			s.usesConfig(name, "1: n1 n2 n3")
+		}
+		s.commits(100, "n3")
+		s.crashes("n3")
+		s.start("n3")
+		s.works("n3", 0)
 
-	run := servertest.Join(t, paths[2])
-	var events []sm.Event
-	for i := range run.Events() {
-		events = append(events, run.Event(i))
-	}
-	alone := watched(catalog.JoinedSpecs(), events)
-	if broken := alone.Violations(); len(broken) > 0 || !isUndecided(alone.Undecided(), rules.DurableLog) {
-		t.Errorf("alone: got %v, and undecided %v", broken, alone.Undecided())
+		w := s.watchJoined()
+		wantBroken(t, files, w, want)
+		if isUndecided(w.Undecided(), rules.DurableLog) != (want == "") {
+			t.Errorf("%d files: got undecided %v", files, w.Undecided())
+		}
 	}
 }
 
