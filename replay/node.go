@@ -119,7 +119,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	l := &life{node: n, number: p.life, place: no}
 	t.lives[no] = l
 	if old := lastValue(&n.lives); old == nil || old.number < l.number {
-		if old != nil {
+		if old != nil && t.keepsDisk(lifeView{old, event}) {
 			l.inherit(old, event)
 		}
 		t.leaveLog(l, old, event)
@@ -127,6 +127,10 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	}
 	return l
 }
+
+// keepsDisk reports whether the next life finds what this one has left. A real server can lose its files while it is down, and
+// records what it finds. A gap in its recording is no restart.
+func (t *Timeline) keepsDisk(old lifeView) bool { return !t.Joined() || old.unseen() }
 
 // inherit takes over what the life before has left on the disk. Raft's start only reports the term after writing it again,
 // and the snapshot after restoring it.

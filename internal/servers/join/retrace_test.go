@@ -95,6 +95,28 @@ func (s *script) run(t *testing.T) *replay.Timeline {
 	return run
 }
 
+func TestRestartedServerOnlyHasWhatItFinds(t *testing.T) {
+	for _, ending := range []join.Ending{join.ShutDown, join.Died} {
+		for _, found := range []calls.State{{}, {Term: 2, Snapshot: calls.Position{Term: 2, Index: 3}}} {
+			s := &script{}
+			before := s.begin("b", calls.Follower)
+			before.Head.State.Snapshot = calls.Position{Term: 2, Index: 5}
+			s.end(before, ending)
+
+			after := s.begin("b", calls.Follower)
+			after.Head.Life = 2
+			after.Head.After = calls.AfterStart
+			after.Head.State = found
+			s.end(after, join.ShutDown)
+
+			run := s.run(t)
+			if got := run.At(run.Events()).Node("b"); got.Term != found.Term || got.Snapshot != found.Snapshot.Index {
+				t.Errorf("after %v: got term %d and snapshot %d, want %d and %d", ending, got.Term, got.Snapshot, found.Term, found.Snapshot.Index)
+			}
+		}
+	}
+}
+
 // Raft keeps the trailing entries of its log when it installs a snapshot, even if the cluster has others (raft.go, installSnapshot).
 func TestEntryBelowAnInstalledSnapshotIsNotCommitted(t *testing.T) {
 	s := &script{}
