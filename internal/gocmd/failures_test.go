@@ -24,13 +24,16 @@ func TestOutcomesOfFailedTests(t *testing.T) {
 
 	for _, c := range []struct{ test, want, output string }{
 		{"Healthy", `^Raft did nothing notable. 3 writes: all ok.\nAt the test's end, a led.$`, ""},
+		{"Jitter", `^Raft did nothing notable`, ""},
+		{"Slow", `^write 3 took 200`, ""},
+		{"Restarted", `^On b, FSM.Apply returned an error .*, after the restart of b\.`, ""},
 		{"EarlyRead", `^Raft did nothing notable.*\n.*b and c had not applied write 3 \(entry 5\)`, ""},
 		{"Restored", `a, b and c had restored a snapshot up to entry 5`, ""},
 		{"Panic", `^On b, FSM.Apply panicked at write 3 \(entry 5\): "unknown command".\n3 writes: 3 ok.$`, "bugs.(*node).Apply("},
 		{"RaftPanics", `^On b, raft panicked: ".*no more terms"`, "hashicorp/raft@v1.7.3/raft.go:2144"},
 		{"LeaderRejects", `^On a, FSM.Apply returned an error for write 3 \(entry 5\): "no such account".\n3 writes: 2 ok, 1 with an error`, ""},
 		{"FollowerRejects", `^On c, FSM.Apply returned an error for write 3 \(entry 5\).*\n3 writes: 3 ok`, ""},
-		{"Hangs", `^On c, FSM.Apply had not finished write 3 \(entry 5\) after 3\d\d`, ""},
+		{"Hangs", `^On c, FSM.Apply had not finished write 3 \(entry 5\) after (3\d\d|40[01]) ms`, ""}, // c hears of the commit within 100 ms
 		{"Timeout", `^On a, FSM.Apply had not finished write 3 \(entry 5\)`, "test timed out"},
 		{"LossyStore", `^On b, raft panicked at write 3 \(entry 5\): "log not found"`, "processLogs"},
 		{"FullStore", `^On b, LogStore.StoreLogs failed for .*entry 5.*"disk full". That happened \d+ times on b.\n`, ""},

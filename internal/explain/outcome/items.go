@@ -36,7 +36,9 @@ func (r *Run) summed() (all []Item) {
 	haveOneCause := func(a, b *periods.Period) bool { return a.Waits[0].Resource == b.Waits[0].Resource }
 	for _, p := range r.Table.Streaks(isSlow, haveOneCause) {
 		x := Item{Kind: Slow, Span: p.Span, Open: p.To == r.Calls.end, Count: p.OK, Period: p, onset: p.From, weight: r.Table.Harm(&p)}
-		x.Place = r.placeOf(catalog.Exec, r.slowestOf(&p))
+		slowest := r.slowestOf(&p)
+		x.Place = r.placeOf(catalog.Exec, slowest)
+		x.longest = slowest.Took
 		x.isTail = !r.Table.IsSlow(p.Median())
 		all = append(all, x)
 	}

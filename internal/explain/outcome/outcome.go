@@ -77,6 +77,7 @@ type Item struct {
 
 	onset     sm.Time // when the first write that it harmed began
 	weight    float64 // orders the items of a kind
+	longest   sm.Time // Slow, without Writes: the time of the slowest one
 	isTail    bool    // Slow: most writes were quick
 	isPartial bool    // Stall: there can be writes that are not recorded
 }
@@ -134,6 +135,7 @@ func Of(r Run) Outcome {
 	}
 	o.Items = slices.Concat(o.Items, r.lost(), r.oddities(), r.Calls.program.items)
 	if o.Test != nil {
+		o.Items = slices.DeleteFunc(o.Items, Item.isJitter)
 		o.Items = o.Test.withHung(o.Items)
 	}
 	o.Items = append(o.Items, r.lags(o.Items)...)

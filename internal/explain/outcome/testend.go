@@ -154,6 +154,17 @@ func (e *TestEnd) withHung(items []Item) []Item {
 	return append(items, merged.items...)
 }
 
+// isJitter reports whether an item only has delays that any busy machine causes. In a test, they would point at an innocent write.
+func (x Item) isJitter() bool {
+	if x.Kind != Slow {
+		return false
+	}
+	if len(x.Writes) == 0 {
+		return x.Count > 0 && x.longest < hungMin
+	}
+	return !slices.ContainsFunc(x.Writes, func(w Write) bool { return w.To-w.From >= hungMin })
+}
+
 // withoutCleanup removes what only comes from stopping the nodes one by one.
 func (e *TestEnd) withoutCleanup(items []Item) []Item {
 	isLate := func(event periods.Event) bool { return event.Position >= e.Events }

@@ -44,7 +44,16 @@ func (x Item) after(earlier *told) string {
 		return ""
 	}
 	earlier.add(plain...)
-	return nounsOf(plain)
+
+	if x.Fault.Call == "" {
+		return nounsOf(plain)
+	}
+
+	// "After the shutdown" would suggest that raft has called a node that was down.
+	isOver := func(e periods.Event) bool { return e.Kind == periods.Stop && e.Until <= x.From }
+	restarts := narrate.Around("the restart of ", nodesOf(where(plain, isOver)), "")
+	others := nounsOf(slices.DeleteFunc(plain, isOver))
+	return human.JoinAnd(where([]string{others, restarts}, func(nouns string) bool { return nouns != "" }))
 }
 
 func (x Item) cameAfter(nouns string) string {
