@@ -170,7 +170,7 @@ func TestOpensOnTheWorstItem(t *testing.T) {
 		c := newCockpit(s.T, src, 80, 24)
 		c.shows("set y 7", "leadership lost")
 		c.hides(onRecap)
-		c.keys("o").shows(onRecap, "set x 3")
+		c.keys("O").shows(onRecap, "set x 3")
 	})
 }
 

@@ -248,7 +248,7 @@ func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tu
 		src.OpenOn.IsExact = worst.Open
 		src.Notice = sentences(src.Notice, strings.TrimSuffix(worst.Harm(), "."))
 	}
-	src.Notice = sentences(src.Notice, "press o to list what happened")
+	src.Notice = sentences(src.Notice, "press O to list what happened")
 	return nil
 }
 
