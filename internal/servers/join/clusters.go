@@ -30,8 +30,11 @@ type Cluster struct {
 // excludes reports whether a life is known to be of another cluster. A nil Cluster excludes none.
 func (c *Cluster) excludes(key lifeKey) bool { return c != nil && cmp.Or(c.owners[key], c) != c }
 
-// endBatches is how many batches Clusters reads at each end of a life.
-const endBatches = 48
+// How much Clusters reads at least at each end of a life. A test writes many tiny batches.
+const (
+	endBatches = 48
+	endBytes   = 512 << 10
+)
 
 // Clusters lists the clusters in some files. It only reads both ends of long lives. Of the options, it uses Name and Home.
 func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, error) {
@@ -67,7 +70,13 @@ func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, err
 func (l *life) keepEnds() {
 	found := l.takeFound()
 	first, last := found[0].number, found[len(found)-1].number
-	l.found = slices.DeleteFunc(found, func(e entry) bool { return min(e.number-first, last-e.number) >= endBatches })
+	var bytes uint64
+	for _, e := range found {
+		bytes += uint64(e.length)
+	}
+
+	kept := max(endBatches, endBytes*uint64(len(found))/max(bytes, 1))
+	l.found = slices.DeleteFunc(found, func(e entry) bool { return min(e.number-first, last-e.number) >= kept })
 }
 
 func (r *Run) describe(found []*cluster, files map[*life][]string) (all []*Cluster) {

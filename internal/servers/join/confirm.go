@@ -1,6 +1,7 @@
 package join
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -70,7 +71,8 @@ type excerpt struct {
 func (r *Run) excerpt(x *excerpt, l *life, peer *server, sent bool, own time.Duration) error {
 	x.requests = map[calls.Request][]exchange{}
 	mid, open := l.near(own), requests{}
-	first, last := max(l.near(own-confirmReach), mid-confirmBatches), min(l.near(own+confirmReach), mid+confirmBatches)
+	first := l.towards(mid, l.near(own-confirmReach))
+	last := l.towards(mid, l.near(own+confirmReach))
 	for i := first; i <= last; i++ {
 		b, err := r.reader.batch(&l.batches[i])
 		if err != nil {
@@ -89,6 +91,21 @@ func (r *Run) excerpt(x *excerpt, l *life, peer *server, sent bool, own time.Dur
 		}
 	}
 	return nil
+}
+
+// towards returns how far an excerpt reads from one batch to another. A test writes many tiny batches, so it passes
+// confirmBatches while they have few operations.
+func (l *life) towards(from, to int) int {
+	const fewOperations = 1024
+	step := cmp.Compare(to, from)
+	for batches, operations := 0, 0; from != to; batches++ {
+		if batches >= confirmBatches && operations >= fewOperations {
+			break
+		}
+		from += step
+		operations += 1 + int(l.batches[from].operations)
+	}
+	return from
 }
 
 func (x *excerpt) covers(span exchange) bool {
