@@ -189,8 +189,7 @@ func (l *Log) hasViolation(rule string, at sm.Time) bool {
 func isListed(c recorded.Command) bool {
 	switch typed := c.Done().(type) {
 	case grammar.Write:
-		const large = 1e6 // bytes
-		return typed.Times > Handful || typed.Size >= large
+		return typed.Times > Handful || isLargeWrite(typed)
 	case nil, grammar.Crash, grammar.Restart, grammar.Start:
 		return false
 	case grammar.Client, grammar.ClientStop, grammar.Snapshot:

@@ -16,8 +16,8 @@ type Effect uint8
 const (
 	Injects Effect = 1 + iota // a fault
 	Edits                     // the files of a node
-	Asks                      // raft for a change
-	Loads                     // starts a client, or makes many or large writes
+	Asks                      // raft for a change, a snapshot or a large write
+	Loads                     // starts a client, or makes many writes at once
 	Undoes                    // ends a fault or a client
 )
 
@@ -62,10 +62,16 @@ func effectOf(c recorded.Command) Effect {
 		return Injects
 	case c.Class == grammar.EditClass:
 		return Edits
-	case c.Class == grammar.AdminClass || is[grammar.Snapshot](c.Done()):
+	case c.Class == grammar.AdminClass || is[grammar.Snapshot](c.Done()) || isLargeWrite(c.Done()):
 		return Asks
 	}
 	return Loads
+}
+
+func isLargeWrite(c grammar.Command) bool {
+	const large = 1e6 // bytes
+	write, _ := c.(grammar.Write)
+	return write.Size >= large
 }
 
 // endFaults sets the Until of the events that a new one ends.
