@@ -115,9 +115,20 @@ func (t *tracer) commit(from, to sm.Time) {
 	isStuck := func(m replay.MachineView) bool { return m.Node() == t.proposer() && m.StateName() == catalog.Stuck }
 	if to-from > promptly && slices.ContainsFunc(t.at(to-1).Unfinished(catalog.Replication), isStuck) {
 		t.majority("", from, to)
-	} else {
-		t.main(t.proposer(), from, to, OnRaft)
+		return
 	}
+
+	// The answer may only count in a new configuration.
+	if to-from > promptly {
+		node := t.proposer()
+		voters := t.at(to).Voters(node)
+		if before := t.at(from); !slices.Equal(before.Voters(node), voters) {
+			changed := facts.First(t.at(to), before.Events(), func(v replay.View) bool { return slices.Equal(v.Voters(node), voters) }).Now()
+			t.wait(Cause{Resource: OnMajority}, from, changed)
+			from = changed
+		}
+	}
+	t.main(t.proposer(), from, to, OnRaft)
 }
 
 // entry returns the write's entry on its leader, or nil. Outcome has it too, but works out its fate first.

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -209,5 +210,13 @@ func TestBurstsStayApart(t *testing.T) {
 	slowSays(t, run.View(), `^0 s is .* UTC\.$`)
 	if b := summaryOf(run.View()).Slow[0].Bursts; b.Count != 3 || b.Worst.To-b.Worst.From > 1e9 || b.To-b.From < 20e9 {
 		t.Errorf("got %+v", b)
+	}
+}
+
+func TestAnswerOfANonvoterDoesNotBlameTheLeader(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 100ms; demote n2 wait; delay append n3 by=300ms; "+
+		"write n1 set x 1; advance 100ms; promote n2 wait; advance 1s").View()
+	if got := latency.Waits(v, v.Exec(1).Machine)[0]; got.Resource != latency.OnMajority {
+		t.Errorf("the write mostly waited for %s, want a majority", got.Name())
 	}
 }
