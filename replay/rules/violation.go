@@ -31,7 +31,7 @@ type Violation struct {
 	// App means that your own state machine or log store shows it. A run reports only its first such bug.
 	App bool `json:"-"`
 
-	reasonBridge `json:"-"`
+	reasonBridge `json:"-"` //lint:ignore U1000 package reasons reaches it through an interface
 }
 
 // reasonBridge lets a Violation embed the bridge without an exported field.

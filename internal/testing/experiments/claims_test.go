@@ -130,7 +130,7 @@ type reading struct {
 
 func readRun(t *testing.T, end replay.View) reading {
 	s := new(health.Survey)
-	s.Top, s.WantsCensus = 1, window.Has(end, 0)
+	s.Top = 1
 	if err := window.Scan(t.Context(), end, func(p window.Part) error { return s.Add(t.Context(), p) }); err != nil {
 		t.Fatal(err)
 	}

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -39,7 +41,8 @@ func checkTotals(t *testing.T, n *naive, r reading) {
 	}
 	equal(t, "ok", r.figures.OK, count(calls, func(c call) bool { return c.ok }))
 	equal(t, "failed", r.figures.Failed, count(calls, func(c call) bool { return !c.ok && c.ended != never }))
-	equal(t, "lost", r.Census.Last(health.LostWrites).Count, n.lost())
+	acknowledged, _ := r.Outcome.Worst(outcome.Lost)
+	equal(t, "lost", acknowledged.Count+r.Outcome.Counts.Fates[facts.Lost], n.lost())
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
 	equal(t, "slowest", r.Slowest[0].Took, longest(func(call) bool { return true }))

@@ -42,7 +42,7 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 func allSaid(t *testing.T, v replay.View) string {
 	r := readRun(t, v)
 	lines := slices.Concat(r.Findings.Texts(), r.Outcome.Texts(), []string{"diff: " + rundiff.Writes(v)})
-	for _, x := range slices.Concat(r.Incidents, r.Census.Incidents) {
+	for _, x := range r.Incidents {
 		lines = append(lines, health.TextOf(v, x).String())
 	}
 	if hung := v.Hung("n1"); hung.Known() {
