@@ -160,6 +160,6 @@ func TestWriteWaitsForRealDisks(t *testing.T) {
 	})...)
 
 	c := newCockpit(t, runSource(run), 120, 36)
-	c.types("goto " + (time.Duration(run.View().Exec(1).Born()) + 14500*time.Millisecond).Round(time.Millisecond).String())
-	c.shows("is waiting for n2's or n3's disk, writing for 14.", "i/o timeout")
+	c.types("goto " + (time.Duration(run.View().Exec(1).Born()) + 12500*time.Millisecond).Round(time.Millisecond).String()) // a disk varies by a tenth
+	c.shows("is waiting for n2's or n3's disk, writing for 12.", "i/o timeout")
 }

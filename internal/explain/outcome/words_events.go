@@ -45,7 +45,7 @@ func nounOf(alike []periods.Event) string {
 func nodesOf(events []periods.Event) string {
 	var followers, leaders []string
 	for _, e := range events {
-		if e.Led {
+		if slices.ContainsFunc(events, func(other periods.Event) bool { return other.Node == e.Node && other.Led }) {
 			leaders = append(leaders, "the leader "+e.Node)
 		} else {
 			followers = append(followers, e.Node)

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/outcome"
+	runoutcome "raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -41,7 +41,7 @@ func checkTotals(t *testing.T, n *naive, r reading) {
 	}
 	equal(t, "ok", r.figures.OK, count(calls, func(c call) bool { return c.ok }))
 	equal(t, "failed", r.figures.Failed, count(calls, func(c call) bool { return !c.ok && c.ended != never }))
-	acknowledged, _ := r.Outcome.Worst(outcome.Lost)
+	acknowledged, _ := r.Outcome.Worst(runoutcome.Lost)
 	equal(t, "lost", acknowledged.Count+r.Outcome.Counts.Fates[facts.Lost], n.lost())
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
