@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -26,20 +27,27 @@ func BehindIn(v replay.View, span latency.Span) (most map[string]int, lags bool)
 }
 
 // addLastingLags measures the followers at each Step before which their leader has stored nothing. They can stay behind meanwhile.
+// It leaves out the steps without any event, so that a long silence costs nothing.
 func (p *pen) addLastingLags(v replay.View, from int) {
+	measure := func(before replay.View, at sm.Time) {
+		leader := before.NewestLeader()
+		stored := before.Newest(catalog.Append, leader)
+		isIdle := leader != "" && stored.Known() && stored.Since() <= at-Step
+		if isIdle && before.Now() < at && at >= p.log.Since {
+			p.addLags(before.Later(at), leader)
+		}
+	}
+
 	t := v.Timeline()
 	for from < v.Events() {
-		// The step at or before the next event belongs to this part if the event before it is older.
 		at := min(t.Event(from).At, timeMax) / Step * Step
-		then := t.At(from)
+		measure(t.At(from), at)
 		from = max(from+1, facts.At(v, at+Step-1).Events())
+	}
 
-		leader := then.NewestLeader()
-		stored := then.Newest(catalog.Append, leader)
-		isIdle := leader != "" && stored.Known() && stored.Since() <= at-Step
-		if isIdle && then.Now() < at {
-			p.addLags(then.Later(at), leader)
-		}
+	// A chosen span can end between a step and its first event.
+	if next := v.Events(); next < t.Events() && t.Event(next).At/Step*Step < v.Now() {
+		measure(t.At(next), t.Event(next).At/Step*Step)
 	}
 }
 

@@ -110,7 +110,7 @@ func checkHealth(t *testing.T, end replay.View, whole reading) {
 			t.Errorf("%d writes are overdue, but the cockpit only says: %s", n.waiting(overdue), f.Sentence)
 		}
 		for i, row := range f.Table.Periods {
-			checkAnswers(t, fmt.Sprint("live row ", row.Span), row, n, rowTime{row.Span, i == len(f.Table.Periods)-1})
+			checkAnswers(t, fmt.Sprint("live row ", row.Span), row, n, rowTime{row.Span, i == len(f.Table.Periods)-1, f.Table.Events})
 		}
 	}
 	if isUnhealthy(end, naiveAt(end)) && whole.isCalm() {

@@ -46,10 +46,7 @@ func checkTotals(t *testing.T, n *naive, r reading) {
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
 	equal(t, "slowest", r.Slowest[0].Took, longest(func(call) bool { return true }))
-	var leaderless sm.Time
-	for _, s := range n.leaderless() {
-		leaderless += s.To - s.From
-	}
+	leaderless := n.withoutLeader(latency.Span{From: n.tenures[0].from, To: n.now})
 	equal(t, "time without a leader", r.figures.Leaderless, leaderless)
 }
 

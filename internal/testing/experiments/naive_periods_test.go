@@ -1,9 +1,12 @@
 package experiments
 
 import (
+	"maps"
 	"slices"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +22,7 @@ type answers struct {
 func (n *naive) answersIn(kind string, in rowTime) answers {
 	all := answers{errors: map[string]int{}}
 	for _, r := range n.byKind[kind] {
-		if r.told == "" || !in.has(r.ended) {
+		if r.told == "" || !in.has(in.countsAt(r)) {
 			continue
 		}
 		first := r
@@ -82,19 +85,38 @@ func (n *naive) withoutLeader(s latency.Span) (sum sm.Time) {
 	return sum
 }
 
-// mostBehind returns the most entries that each follower lacked when its leader had stored some.
-func (n *naive) mostBehind(nodes []string, in rowTime) map[string]int {
+// mostBehind returns the most entries that each follower lacked: when its leader had stored some, and at each step of the table
+// before which it had not.
+func (n *naive) mostBehind(end replay.View, in rowTime) map[string]int {
 	most := map[string]int{}
-	for _, r := range n.byKind["append"] {
-		if !in.has(r.ended) || r.node != n.leader(r.ended).node {
-			continue
-		}
-		has := int(n.stored(r.node, r.ended))
-		for _, node := range nodes {
-			if lacks := has - int(n.stored(node, r.ended)); lacks > most[node] {
+	measure := func(at sm.Time) {
+		has := int(n.stored(n.leader(at).node, at))
+		for _, node := range end.Nodes() {
+			if lacks := has - int(n.stored(node, at)); lacks > most[node] {
 				most[node] = lacks
 			}
 		}
 	}
+
+	for _, r := range n.byKind["append"] {
+		if in.has(r.ended) && r.node == n.leader(r.ended).node {
+			measure(r.ended)
+		}
+	}
+	for at := in.From / periods.Step * periods.Step; at <= in.To; at += periods.Step {
+		leader := n.leader(at - 1)
+		hasEvents := end.Timeline().AtTime(at+periods.Step-1).Events() > end.Timeline().AtTime(at-1).Events()
+		if in.has(at) && hasEvents && leader.node != "" && at <= leader.stopping && !n.wroteBefore(leader.node, at) {
+			measure(at - 1)
+		}
+	}
 	return most
+}
+
+// wroteBefore reports whether a write of a node's log has moved within the step before a time.
+func (n *naive) wroteBefore(node string, at sm.Time) bool {
+	isRecent := func(moved sm.Time) bool { return at-periods.Step < moved && moved < at }
+	return slices.ContainsFunc(n.byKind["append"], func(r *record) bool {
+		return r.node == node && slices.ContainsFunc(slices.Collect(maps.Values(r.entered)), isRecent)
+	})
 }

@@ -28,6 +28,7 @@ type record struct {
 	kind, node       string
 	state, why, told string
 	born, ended      sm.Time
+	moved            int // the position of the move that has ended it
 	entered          map[string]sm.Time
 	numbers          map[string]int64
 	retry, retryOf   *record
@@ -75,6 +76,7 @@ func (n *naive) advance(v replay.View) {
 			}
 			if k.Is(e.State, sm.Final) {
 				r.ended = e.At
+				r.moved = n.events
 			}
 		case sm.Abandoned:
 			r.ended = min(r.ended, e.At)

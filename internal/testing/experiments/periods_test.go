@@ -3,6 +3,7 @@ package experiments
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"testing"
 
 	"raftscope/internal/explain/facts"
@@ -26,9 +27,9 @@ func checkPeriods(t *testing.T, end replay.View, whole reading) {
 
 	for i, row := range rows {
 		what := fmt.Sprint("row ", row.Span)
-		in := rowTime{row.Span, i == len(rows)-1}
+		in := rowTime{row.Span, i == len(rows)-1, whole.Outcome.Events}
 		checkAnswers(t, what, row, n, in)
-		equal(t, what+": behind", behindIn(row), fmt.Sprint(n.mostBehind(end.Nodes(), in)))
+		equal(t, what+": behind", behindIn(row), fmt.Sprint(n.mostBehind(end, in)))
 		checkWaits(t, what, row, legs)
 
 		if !row.IsIdle() {
@@ -42,11 +43,19 @@ func checkPeriods(t *testing.T, end replay.View, whole reading) {
 
 // checkParts surveys the time of a row on its own, and then each half of it.
 func checkParts(t *testing.T, what string, row periods.Period, end replay.View, n *naive, in rowTime) {
-	equal(t, what+" on its own", cellsOf(surveyOf(t, end, in)), cellsOf(row))
+	own := surveyOf(t, end, in)
+	crossesBorder := func(r *record) bool { return in.has(r.ended) != in.has(in.countsAt(r)) }
+	if slices.ContainsFunc(slices.Concat(n.byKind["exec"], n.byKind["read"]), crossesBorder) { // a chosen span only goes by the clock
+		checkAnswers(t, what+" by the clock", own, n, rowTime{Span: in.Span, isLast: in.isLast})
+		behind := row.Behind
+		row.Counts = own.Counts
+		row.Behind = behind
+	}
+	equal(t, what+" on its own", cellsOf(own), cellsOf(row))
 
 	middle := row.From + row.Took()/2
 	var halves []periods.Period
-	for _, half := range []rowTime{{Span: latency.Span{From: row.From, To: middle}}, {latency.Span{From: middle, To: row.To}, in.isLast}} {
+	for _, half := range []rowTime{{Span: latency.Span{From: row.From, To: middle}}, {latency.Span{From: middle, To: row.To}, in.isLast, nil}} {
 		p := surveyOf(t, end, half)
 		if p.IsIdle() { // a time without clients has no table
 			equal(t, "time in flight in an idle half of "+what, n.inFlight(half.Span), 0)
@@ -62,6 +71,18 @@ func checkParts(t *testing.T, what string, row periods.Period, end replay.View, 
 type rowTime struct {
 	latency.Span
 	isLast bool
+	events []periods.Event // of the table; nil for a span that only goes by the clock
+}
+
+// countsAt returns the time at which an answer counts. That is earlier if it came before the events of its instant. A success only
+// has to come before one of them.
+func (r rowTime) countsAt(answer *record) sm.Time {
+	all := count(r.events, func(e periods.Event) bool { return e.At == answer.ended })
+	later := count(r.events, func(e periods.Event) bool { return e.At == answer.ended && e.Position > answer.moved })
+	if later > 0 && (later == all || answer.told == catalog.ToldOK) {
+		return answer.ended - 1
+	}
+	return answer.ended
 }
 
 func (r rowTime) has(at sm.Time) bool { return r.From <= at && (at < r.To || r.isLast && at == r.To) }

@@ -19,14 +19,14 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 	for _, c := range []struct{ name, options, commands, want string }{
 		{"single node", "nodes=1", "advance 1s; hold append n1; set x 1; advance 2s", `without its vote`},
 		{"frozen one of two", "nodes=2", "advance 1s; hold append n1; set x 1; advance 1ms; freeze n1; advance 2s", `without its vote`},
-		{"lost on a frozen disk", "", "advance 1s; freeze n1; set x 1; advance 5s", `unacknowledged writes? (was|were) lost`},
+		{"lost on a frozen disk", "", "advance 1s; freeze n1; set x 1; advance 5s", `diff: 1 pending \(1 lost\)`},
 		{"panic at the start", "", "set x 1 wait; crash n1; disk n1 unreadable 2; advance 1s; restart n1; advance 1s", `restarted at`},
 		{"called node is down", "", "crash n1 n2; write n1 set x 1; advance 1s", `n1 and n2 are down`},
 		{"retries", "", "client rate=15 set=1 retry=on; crash n1; advance 6s", `diff: \d+ ok, \d+ retried attempts`},
 		{
 			"failing restores", "TrailingLogs=1",
 			"stop n3; set x 1 x9 wait; snapshot n1 wait; fail restore n3; restart n3; advance 1s; crash n2; set y 1; advance 4s",
-			`no write succeeded .* waited for`,
+			`No write succeeded .* waited for`,
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
