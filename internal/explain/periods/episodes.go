@@ -100,8 +100,9 @@ func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
 	for i := r.first - 1; i >= 0 && parts[i].To >= earliest; i-- {
 		earliest = max(earliest, parts[i].LastOK.At)
 	}
+	damages := func(e Event) bool { return e.Disturbs() && e.IsFault() }
 	asksOrLoads := func(e Event) bool { return e.Disturbs() || e.Effect == Loads }
-	for _, canBegin := range [...]func(Event) bool{Event.IsFault, asksOrLoads} {
+	for _, canBegin := range [...]func(Event) bool{damages, asksOrLoads} {
 		i := slices.IndexFunc(log.Events, func(e Event) bool { return e.At >= earliest && e.At <= stall.From+usualGap && canBegin(e) })
 		if i >= 0 {
 			stall.From = log.Events[i].At
