@@ -218,6 +218,7 @@ func FailedIn(p window.Part) (all []*replay.Machine) {
 }
 
 // IsTakenBack reports whether a write that was told ok is lost. Its entry is gone, or the only leader has a later term and lacks it.
+// Without a leader, a node must have committed a later entry in its place.
 // A node that is down or cut off can still have it then, but will have to remove it. v has the write, and end is the end of its run.
 func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 	o := v.Outcome(write)
@@ -226,6 +227,13 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 	}
 
 	term, index, isPlaced := o.Entry.Position()
+	if isPlaced && end.NewestLeader() == "" { // as after a test, which stops all nodes
+		return slices.ContainsFunc(end.Nodes(), func(node string) bool {
+			other, _ := TermAt(end, node, index)
+			return other > term && end.Node(node).Commit >= index
+		})
+	}
+
 	leader := end.Node(end.NewestLeader())
 	alsoLeads := func(node string) bool { return node != leader.Name && end.Node(node).Role == catalog.Leader }
 	if !isPlaced || leader.Term <= term || end.Missing() > 0 || slices.ContainsFunc(end.Nodes(), alsoLeads) {

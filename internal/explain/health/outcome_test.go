@@ -7,12 +7,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -186,5 +188,29 @@ func checkEveryWidth(t *testing.T, s *health.Survey) {
 				t.Errorf("at %d columns, it hides %q:\n%s", width, e, text)
 			}
 		}
+	}
+}
+
+func TestLostWritesCountAfterAllServersHaveStopped(t *testing.T) {
+	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		c.Write(1, 10)
+		c.Sleep(time.Second)
+		for _, s := range c.Servers {
+			s.Stop()
+			s.LoseEntries(2)
+		}
+		for _, s := range c.Servers {
+			s.Start()
+		}
+		c.Write(1, 3)
+		c.Sleep(time.Second)
+		for _, s := range c.Servers {
+			s.Stop()
+		}
+	})
+
+	o := surveyOfView(t, servertest.Join(t, paths...).View()).Outcome
+	if worst, _ := o.Worst(); worst.Kind != outcome.Lost || worst.Count != 2 {
+		t.Errorf("got %q, want 2 lost writes first", o.Texts())
 	}
 }
