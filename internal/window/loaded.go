@@ -9,7 +9,7 @@ import (
 )
 
 // Loaded yields the events of a view from a position on, with their positions. In a long run, it skips the time before the
-// loaded part, of which the timeline only has a selection. [Events] reads that from the disk.
+// loaded part, because the timeline only has some of those events. [Events] reads them from the disk.
 func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {
 		t := v.Timeline()
