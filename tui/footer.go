@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -187,7 +188,7 @@ func (st *status) withNextLesson(all []hint) []hint {
 func (st *status) lessonKeys() (all []hint) {
 	w := st.stage.Walk
 	switch {
-	case !st.Live || st.message.text == walk.ErrChanged.Error():
+	case !st.Live || errors.Is(st.message.err, walk.ErrChanged):
 		return hints("r q")
 	case w.Hurrying() && st.busy:
 		return hints("q")

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"errors"
 	"strings"
 	"time"
 
@@ -16,8 +17,9 @@ type message struct {
 	clock clock // required
 
 	text  string
-	bad   bool // an error
-	busy  bool // only true while the running command runs
+	err   error // what the text tells of, or nil
+	bad   bool  // an error
+	busy  bool  // only true while the running command runs
 	since time.Time
 
 	unhealed bool // it names the faults that heal has left
@@ -32,8 +34,9 @@ const messageShown = time.Second
 // say shows a text, unless it is empty.
 func (g *message) say(text string) {
 	if text != "" {
-		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text+keyHints[text])), false, false, g.clock.Now()
+		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, g.clock.Now()
 		g.unhealed = false
+		g.err = nil
 	}
 }
 
@@ -46,7 +49,8 @@ func (g *message) sayWhileBusy(text string) {
 // fail shows an error. It returns false if that is nil.
 func (g *message) fail(err error) bool {
 	if err != nil {
-		g.say(err.Error())
+		g.say(errorText(err))
+		g.err = err
 		g.bad, g.busy = true, false
 	}
 	return err != nil
@@ -55,6 +59,7 @@ func (g *message) fail(err error) bool {
 func (g *message) clear() {
 	g.text, g.bad, g.busy = "", false, false
 	g.unhealed = false
+	g.err = nil
 }
 
 // keepFor lets the message stay for a time, instead of messageShown.
@@ -104,14 +109,32 @@ func firstWord(text string) string {
 	return w
 }
 
-// keyHints end the sentences of the debugger, which knows no keys.
-var keyHints = map[string]string{
-	debugger.AtPresent:               ": s steps",
-	debugger.NodeNeverFinishes:       ". Press S to run until it changes",
-	debugger.AlreadyFinished:         ". Select another row, or press s to see what follows",
-	debugger.ErrDead.Error():         ". You can go back and act there, or undo with u. print log shows its last output",
-	debugger.ErrWallPast.Error():     ". Press end to return there",
-	debugger.ErrManyBranches.Error(): ". Press | to drop one",
-	debugger.ErrOneBranch.Error():    ". To start another one, go back with [ and act there",
-	debugger.ErrNoRedo.Error():       ". Press | to see all branches",
+// tripText returns what a trip says, and which key helps. The debugger knows no keys.
+func tripText(t debugger.Trip) string { return t.Say + obstacleHints[t.Obstacle] }
+
+var obstacleHints = map[debugger.Obstacle]string{
+	debugger.AtPresent:         ": s steps",
+	debugger.NodeNeverFinishes: ". Press S to run until it changes",
+	debugger.AlreadyFinished:   ". Select another row, or press s to see what follows",
+}
+
+// errorText is tripText for an error.
+func errorText(err error) string {
+	for _, h := range errorHints {
+		if errors.Is(err, h.err) {
+			return err.Error() + ". " + h.hint
+		}
+	}
+	return err.Error()
+}
+
+var errorHints = []struct {
+	err  error
+	hint string
+}{
+	{debugger.ErrDead, "You can go back and act there, or undo with u. print log shows its last output"},
+	{debugger.ErrWallPast, "Press end to return there"},
+	{debugger.ErrManyBranches, "Press | to drop one"},
+	{debugger.ErrOneBranch, "To start another one, go back with [ and act there"},
+	{debugger.ErrNoRedo, "Press | to see all branches"},
 }

@@ -372,7 +372,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 	}
 	if here >= t.Events() && !b.Live() {
 		m.pace.on = false
-		m.message.say(m.cursor().Edge(true))
+		m.message.say(tripText(m.cursor().Edge(true)))
 		return false
 	}
 	trip := m.cursor().Skip(to)

@@ -44,7 +44,7 @@ func (m *Model) take(t debugger.Trip) {
 		m.look()
 		m.showStop(*t.Stop)
 	}
-	m.message.say(m.scene.Alias.In(t.Say))
+	m.message.say(m.scene.Alias.In(tripText(t)))
 	if m.message.fail(t.Err) || t.Command == nil {
 		return
 	}
@@ -147,7 +147,7 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	switch p.Form {
 	case prompt.AtTime:
 		if m.take(c.ToTime(p.Time)); p.Time > m.scene.End.Now() {
-			m.message.say(c.Edge(true))
+			m.message.say(tripText(c.Edge(true)))
 			if wait := time.Duration(p.Time - c.End.Now()); c.Live && !c.Wall {
 				wait = min(max(wait.Round(time.Microsecond), grammar.DurationMin), grammar.DurationMax)
 				m.message.say(fmt.Sprintf("that is in the future. To run the cluster, type: %s", grammar.Advance{Duration: wait}))

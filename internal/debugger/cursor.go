@@ -39,6 +39,8 @@ type Trip struct {
 	Say   string
 	Err   error
 
+	Obstacle Obstacle // what Say is about; may be 0
+
 	Command grammar.Command // the future is not recorded yet, so the cluster must run this
 	Late    string          // what it means if that times out; empty: its error says so
 
@@ -59,11 +61,14 @@ func TripTo(to Moment) Trip { return Trip{Moves: true, To: to} }
 // Leg is a part of a trip that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
 type Leg func(context.Context) Trip
 
-// What a trip can say, where a client may want to add how to continue.
+// Obstacle is why a trip goes no further, where a client may want to add how to continue.
+type Obstacle int
+
+// The obstacles.
 const (
-	AtPresent         = "this is the present"
-	NodeNeverFinishes = "a node does not finish"
-	AlreadyFinished   = "this has already finished"
+	AtPresent Obstacle = iota + 1
+	NodeNeverFinishes
+	AlreadyFinished
 )
 
 // MomentAfter returns the moment after a number of events. After the last event, it is the end, and follows new events. While a
@@ -145,29 +150,29 @@ func (c Cursor) Hop(dir int) Trip {
 	case dir > 0 && (here < t.Events() || (c.Live || isPast(here)) && !c.Moment.End):
 		return c.Jump(c.Run.Events())
 	default:
-		return Trip{Say: c.Edge(dir > 0)}
+		return c.Edge(dir > 0)
 	}
 }
 
-// Edge returns the message for the beginning or the end of the run.
-func (c Cursor) Edge(forward bool) string {
+// Edge returns the trip that stays at the beginning or the end of the run.
+func (c Cursor) Edge(forward bool) Trip {
 	switch {
 	case !forward:
-		return "this is the beginning of the run"
+		return Trip{Say: "this is the beginning of the run"}
 	case c.Part.Derived() && !c.Reading:
-		return "the logs end here"
+		return Trip{Say: "the logs end here"}
 	case c.Cluster && !c.Live:
-		return "this is the end: the cluster's process died here"
+		return Trip{Say: "this is the end: the cluster's process died here"}
 	case c.Wall:
-		return "this is the present, and the wall clock keeps running"
+		return Trip{Say: "this is the present, and the wall clock keeps running"}
 	case c.Cluster:
-		return AtPresent
+		return Trip{Say: "this is the present", Obstacle: AtPresent}
 	case c.Follows:
-		return "nothing later is recorded yet"
+		return Trip{Say: "nothing later is recorded yet"}
 	case c.Reading:
-		return "later events are not loaded yet"
+		return Trip{Say: "later events are not loaded yet"}
 	}
-	return "the recording ends here"
+	return Trip{Say: "the recording ends here"}
 }
 
 // None says that there is nothing to go to in a direction.
@@ -229,7 +234,7 @@ func (c Cursor) toRest(id sm.ID) Trip {
 func (c Cursor) ToNote(note notes.Note) Trip {
 	switch {
 	case c.Reading && note.Seq > c.End.Seq():
-		return Trip{Say: c.Edge(true)}
+		return c.Edge(true)
 	case !c.HasSeq(note.Seq):
 		return c.via(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Trip { return c.toLoadedNote(note) })
 	}

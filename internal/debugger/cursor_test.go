@@ -27,11 +27,13 @@ func TestCursorAtTheEdges(t *testing.T) {
 		"the recording ends here":                          last.Step(),
 		"later events are not loaded yet":                  reading.Step(),
 		"this is the end: the cluster's process died here": dead.Step(),
-		"this is the present":                              present.Hop(1),
 	} {
 		if !reflect.DeepEqual(got, Trip{Say: want}) {
 			t.Errorf("%+v, expected only %q", got, want)
 		}
+	}
+	if got := present.Hop(1); !reflect.DeepEqual(got, Trip{Say: "this is the present", Obstacle: AtPresent}) {
+		t.Errorf("a hop in the present is %+v", got)
 	}
 	if got := present.Step(); got.Moves || got.Command != (grammar.Step{N: 1}) {
 		t.Errorf("a step in the present is %+v", got)

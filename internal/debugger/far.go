@@ -167,7 +167,7 @@ func (c Cursor) hopFarBack(skip bool) Trip {
 	case ok:
 		return c.Jump(to)
 	case keyframe.First(c.Part) == 0:
-		return Trip{Say: c.Edge(false)}
+		return c.Edge(false)
 	}
 	return c.beyond(-1, nil, func(c Cursor) Trip { return c.hopFarBack(skip) })
 }

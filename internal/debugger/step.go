@@ -51,7 +51,7 @@ func (c Cursor) Finish() Trip {
 	w := c.At.Machine(c.Selected)
 	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
 		if w = c.At.Machine(c.Subject); !w.Known() || w.Kind().Model() == catalog.Node {
-			return Trip{Say: NodeNeverFinishes}
+			return Trip{Say: "a node does not finish", Obstacle: NodeNeverFinishes}
 		}
 	}
 	if !w.Known() {
@@ -63,7 +63,7 @@ func (c Cursor) Finish() Trip {
 				Late: "this write may still take effect: neither its entry nor another one in its place is committed yet"}
 		}
 		if !w.Open() {
-			return Trip{Say: AlreadyFinished}
+			return alreadyFinished()
 		}
 		return Trip{Command: grammar.Finish{Machine: w.Ref()}, Late: "this has not finished for a long time"}
 	}
@@ -81,7 +81,7 @@ func (c Cursor) Finish() Trip {
 		events = Ended(c.Part, w.Machine)
 	}
 	if events <= c.At.Events() {
-		return Trip{Say: AlreadyFinished}
+		return alreadyFinished()
 	}
 	return c.Jump(events)
 }
@@ -100,7 +100,10 @@ func (c Cursor) replay(cmd grammar.Command) Trip {
 				return c.beyond(1, nil, func(c Cursor) Trip { return c.replay(cmd) })
 			}
 			if !ok {
-				return Trip{Moves: true, To: c.MomentAfter(here), Say: c.Edge(true)}
+				edge := c.Edge(true)
+				edge.Moves = true
+				edge.To = c.MomentAfter(here)
+				return edge
 			}
 			here = to
 		}
@@ -154,3 +157,5 @@ func (c Cursor) AfterTime(d time.Duration) Moment {
 	}
 	return Moment{Events: c.Part.Events()}
 }
+
+func alreadyFinished() Trip { return Trip{Say: "this has already finished", Obstacle: AlreadyFinished} }
