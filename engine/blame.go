@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
+	"raftscope/engine/internal/rawio"
 	"raftscope/internal/source"
 )
 
@@ -18,7 +19,7 @@ func (s *Session) deathOfApp(silent time.Duration) *Death {
 	d := &Death{Reason: crash.Reason, Stacks: cmp.Or(crash.Report, output), Blame: crash.Blame(silent)}
 	switch {
 	case d.Blame != nil:
-	case strings.HasPrefix(crash.LastLine, "raftscope: "):
+	case strings.HasPrefix(crash.LastLine, rawio.ExitMark):
 		d.Reason = crash.LastLine
 	case !s.greeted:
 		d.Reason = fmt.Sprintf("it runs this program again, but did not get to sim.Use or sim.Test for the app %s (%s)%s",

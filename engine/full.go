@@ -5,7 +5,6 @@ import (
 	"errors"
 	"regexp"
 	"runtime"
-	"strings"
 	"syscall"
 
 	"raftscope/engine/internal/protocol"
@@ -47,8 +46,10 @@ func noSpaceOn(system string, words func(syscall.Errno) string) *regexp.Regexp {
 // located adds to an error of this computer's disk where the nodes' files are.
 func located(st Status) Status {
 	host := st.Class == protocol.ClassHost || noSpace.MatchString(st.Error)
-	if host && !strings.Contains(st.Error, datadir.Env) {
-		st.Error += " (" + datadir.Advice(st.Dir) + ")"
+	if host && !st.Located {
+		where := " (" + datadir.Advice(st.Dir) + ")"
+		st.Error += where
+		st.Reason += where
 	}
 	if host && st.Class == protocol.ClassBroken {
 		st.Class = protocol.ClassHost

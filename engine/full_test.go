@@ -22,13 +22,18 @@ func TestFullDiskIsLocated(t *testing.T) {
 		{protocol.ClassBroken, "bootstrap n1: failed to save current term: write n1/raft.db: no space left on device", true, true},
 		{protocol.ClassBroken, "make the directory of n3: mkdir n3: no space left on device", true, true},
 		{"refused", "forge n1: write n1.new/raft.db: no space left on device", true, false},
-		{protocol.ClassHost, "write n1/raft.db: no space left on device (set RAFTSCOPE_DATA)", false, true},
+		{protocol.ClassHost, "write RAFTSCOPE_DATA/raft.db: no space left on device", true, true},
 		{protocol.ClassBroken, "start raft on n1: failed to save current term: no space left on device", false, false}, // injected
 	} {
 		err := commandError(Status{Class: c.class, Error: c.text, Dir: "/dev/shm/raftscope-1-2"})
 		if strings.HasSuffix(err.Error(), c.text+advice) != c.advised || errors.Is(err, ErrHost) != c.host {
 			t.Errorf("got %q, want advice: %t, ErrHost: %t", err, c.advised, c.host)
 		}
+	}
+
+	err := commandError(Status{Class: protocol.ClassHost, Error: "/dev/shm is full", Located: true})
+	if !strings.HasSuffix(err.Error(), "is full") || !errors.Is(err, ErrHost) {
+		t.Errorf("got %q, want an ErrHost that names the place once", err)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -26,10 +27,12 @@ func (m Misfit) String() string {
 	return human.Sentence(human.Clean(fmt.Sprintf("At %s, %q %s", human.Rounded(m.At.At, 3), human.Clip(m.Command, 60), m.What)))
 }
 
-// withoutAdvice returns the first sentence of an error. The rest says what to type at a moment that has passed.
+// withoutAdvice returns only the reason of an error. Its advice says what to type at a moment that has passed.
 func withoutAdvice(err error) error {
-	first, _, _ := strings.Cut(err.Error(), ". ")
-	return errors.New(first)
+	if failed, ok := errors.AsType[*CommandError](err); ok {
+		return errors.New(failed.reason)
+	}
+	return errors.New(errtext.WithoutAdvice(err))
 }
 
 // Act is what one typed command stood for in a run, and the cluster that it met.

@@ -128,3 +128,26 @@ func TestVariationStops(t *testing.T) {
 		t.Errorf("a journal that gives another run: %v", err)
 	}
 }
+
+func TestRefusalsComeWithAndWithoutAdvice(t *testing.T) {
+	s, err := Start(grammar.DefaultCluster(), SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+
+	for _, c := range []struct{ line, reason, advice string }{
+		{"write leader set x 1", "there is no leader", ". To wait for one, type: run until leader"},
+		{"release all", "nothing is held", ". To thaw a frozen node, type: thaw NODE"},
+		{"forge n1 empty", "n1 is running", ". Stop or crash it first"},
+		{"thaw n1", "n1 is not frozen", ""},
+	} {
+		err := s.doLine(c.line)
+		if err == nil || err.Error() != c.reason+c.advice {
+			t.Fatalf("%s: got %v, want %q", c.line, err, c.reason+c.advice)
+		}
+		if got := withoutAdvice(err).Error(); got != c.reason {
+			t.Errorf("%s: the reason is %q, want %q", c.line, got, c.reason)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond/words"
@@ -98,7 +99,7 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 		able := slices.DeleteFunc(slices.Clone(r.commands), func(c Command) bool { return s.refuses(c) && !(roles.group && is[Restart](c)) })
 		switch {
 		case roles.missing == habit.Leader:
-			return nil, errors.New(NoLeader)
+			return nil, ErrNoLeader
 		case roles.missing != "":
 			return nil, fmt.Errorf("no node is left for %q", roles.missing)
 		case r.err != nil:
@@ -115,8 +116,8 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 	return fallback, nil
 }
 
-// NoLeader is why a command for the leader is refused.
-const NoLeader = "there is no leader. To wait for one, type: run until leader"
+// ErrNoLeader is why a command for the leader is refused.
+var ErrNoLeader = errtext.Advise(errors.New("there is no leader"), "To wait for one, type: run until leader")
 
 func (n Node) leads() bool { return n.Leads }
 

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
 )
 
-// A hint is a sentence that ends with "type:" and a line. That line must work where the hint is shown.
-var hintedLine = regexp.MustCompile(`\b[Tt]ype: (.*)`)
+// A hint is a sentence that ends with human.TypeMark and a line. That line must work where the hint is shown.
+var hintedLine = regexp.MustCompile(`\b(?:` + regexp.QuoteMeta(human.TypeMark) + `|` + regexp.QuoteMeta(human.FirstTypeMark) + `)(.*)`)
 
 // namesLine reports whether a text has a hint or an example.
 func namesLine(text string) bool {
@@ -76,13 +77,13 @@ func settingsHint(settings []string, mayReload, mayRepeat bool) string {
 	})
 	switch {
 	case len(settings) == 0:
-		return "To see its options, type: print settings"
+		return "To see its options, " + human.TypeMark + "print settings"
 	case mayReload && !needsStart:
-		return "To change it, type: reload all " + strings.Join(settings, " ")
+		return "To change it, " + human.TypeMark + "reload all " + strings.Join(settings, " ")
 	case mayRepeat:
-		return "To repeat this run with it, type: " + WithVerb + " " + strings.Join(settings, " ")
+		return "To repeat this run with it, " + human.TypeMark + WithVerb + " " + strings.Join(settings, " ")
 	}
-	return "To start another cluster, type: raftscope --" + strings.Join(settings, " --")
+	return "To start another cluster, " + human.TypeMark + "raftscope --" + strings.Join(settings, " --")
 }
 
 // withTimeoutsFor adds the timeouts that must change along with some settings. Raft requires lease <= heartbeat <= election.
@@ -127,6 +128,6 @@ func (r *Reader) spacedValue(w Write) {
 	}
 	if len(value) > 1 {
 		w.Args = []string{strings.Join(value, " ")}
-		r.Fail(rest[0], "one value. To put it in quotes, type: "+Typed(w)+options)
+		r.Fail(rest[0], "one value. To put it in quotes, "+human.TypeMark+Typed(w)+options)
 	}
 }

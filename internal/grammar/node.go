@@ -4,6 +4,8 @@ import (
 	"errors"
 	"reflect"
 	"strings"
+
+	"raftscope/internal/base/errtext"
 )
 
 // Node is the state of a node that decides which commands are possible. The engine gets it from
@@ -41,60 +43,67 @@ func NodeOf(c Command) string {
 // Refuses returns an error if the node's state makes a command impossible. The error says why.
 func (n Node) Refuses(c Command) error {
 	type reason struct {
-		holds bool
-		text  string
+		holds  bool
+		text   string
+		advice string // may be empty
 	}
 	var all []reason
-	down, stopping := reason{!n.Up, "NODE is not running"}, reason{n.Stopping, "NODE is stopping"}
-	queue := reason{n.Queue && !n.Stopping, "the queue of NODE is open. Close it first: disk-queue NODE close"}
-	running := reason{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}
-	outside := reason{n.Suffrage == "", "NODE is not a member. The members are " + n.Members}
+	down, stopping := reason{!n.Up, "NODE is not running", ""}, reason{n.Stopping, "NODE is stopping", ""}
+	queue := reason{n.Queue && !n.Stopping, "the queue of NODE is open", "Close it first: disk-queue NODE close"}
+	running := reason{n.Up && !n.Stopping, "NODE is running", "Stop or crash it first"}
+	outside := reason{n.Suffrage == "", "NODE is not a member", "The members are " + n.Members}
 	switch c := c.(type) {
 	case Stop:
-		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop. Release it first, or crash the node"},
-			{n.Up && n.Stopping, "NODE is already stopping"}, {!n.Up, "NODE is not running. To start it, type: restart NODE"}}
+		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop", "Release it first, or crash the node"},
+			{n.Up && n.Stopping, "NODE is already stopping", ""}, {!n.Up, "NODE is not running", "To start it, type: restart NODE"}}
 	case Crash:
-		all = []reason{{!n.Up && !n.Queue, "NODE is not running. To start it, type: restart NODE"}}
+		all = []reason{{!n.Up && !n.Queue, "NODE is not running", "To start it, type: restart NODE"}}
 	case Restart, Start:
-		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running"}}
+		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running", ""}}
 	case Forge, Address:
 		all = []reason{running, queue}
 	case Recover:
-		all = []reason{running, queue, {n.Full, "the disk of NODE is full, and a recovery writes a snapshot"}}
+		all = []reason{running, queue, {n.Full, "the disk of NODE is full, and a recovery writes a snapshot", ""}}
 	case Freeze:
-		all = []reason{down, stopping, {n.Frozen, "NODE is already frozen"}}
+		all = []reason{down, stopping, {n.Frozen, "NODE is already frozen", ""}}
 	case Thaw:
-		all = []reason{{!n.Frozen, "NODE is not frozen"}}
+		all = []reason{{!n.Frozen, "NODE is not frozen", ""}}
 	case Snapshot:
-		all = []reason{down, stopping, {n.Snapshot, "NODE is already taking a snapshot"}}
+		all = []reason{down, stopping, {n.Snapshot, "NODE is already taking a snapshot", ""}}
 	case Elect:
 		all = []reason{down}
 	case Truncate:
-		all = []reason{down, {n.Frozen, "NODE is frozen. Thaw it first"}}
+		all = []reason{down, {n.Frozen, "NODE is frozen", "Thaw it first"}}
 	case Disk:
-		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full"},
-			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal"}}
+		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full", ""},
+			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal", ""}}
 	case Transfer:
 		if c.Node != "" {
-			all = []reason{{n.Leads, "NODE is already the leader"}, outside}
+			all = []reason{{n.Leads, "NODE is already the leader", ""}, outside}
 		}
 	case Change:
-		lastVoter := reason{(c.Verb == Demote || c.Verb == Remove) && n.OnlyVoter, "NODE is the last voter, and the cluster needs one"}
+		lastVoter := reason{(c.Verb == Demote || c.Verb == Remove) && n.OnlyVoter, "NODE is the last voter, and the cluster needs one", ""}
 		if c.Anyway {
 			all = []reason{lastVoter}
 			break
 		}
 		if c.Verb == AddVoter || c.Verb == AddNonvoter {
-			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage}}
+			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage, ""}}
 			break
 		}
-		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter"},
-			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote"}, lastVoter}
+		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter", ""},
+			{c.Verb == Demote && n.Suffrage != VoterWord, "NODE has no vote", ""}, lastVoter}
 	}
 	for _, r := range all {
-		if r.holds {
-			return errors.New(strings.ReplaceAll(r.text, "NODE", n.Name))
+		if !r.holds {
+			continue
 		}
+
+		err := errors.New(strings.ReplaceAll(r.text, "NODE", n.Name))
+		if r.advice == "" {
+			return err
+		}
+		return errtext.Advise(err, "%s", strings.ReplaceAll(r.advice, "NODE", n.Name))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -86,7 +87,7 @@ func (r *Reader) ops(verb FaultVerb) Ops {
 	if verb == Fail && r.script.hasApp() && !r.Peek().Is(FSM) {
 		kinds = slices.DeleteFunc(kinds, func(c words.Choice) bool { return c.Text == FSM })
 	}
-	o := Ops{Kind: r.Choose("an operation like "+example+", or a kind of operation: ", kinds)}
+	o := Ops{Kind: r.Choose("an operation "+human.LikeMark+example+", or a kind of operation: ", kinds)}
 	if o.Kind != AnyMessage && !isMessageKind(o.Kind) {
 		o.Node = r.nodeOrAll()
 		return o
@@ -187,7 +188,7 @@ func (r *Reader) release() Command {
 		return Release{Pos: r.At, Machine: r.ref()}
 	}
 	if !r.Word(cond.AllNodes, "everything that is held but not frozen") {
-		r.Fail(r.Peek(), "all, or something that is held, like append#57. To list those, type: print held")
+		r.Fail(r.Peek(), "all, or something that is held, "+human.LikeMark+"append#57. To list those, "+human.TypeMark+"print held")
 	}
 	return Release{Pos: r.At, All: true}
 }

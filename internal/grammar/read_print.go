@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -88,7 +89,7 @@ func (r *Reader) print() Command {
 func (r *Reader) explainVariable(w words.Word) {
 	e, failed := r.Err.(*Error)
 	if failed && w.Text != "" && r.script.hasMore("debug") {
-		e.Expected = "a node, an operation, a field like r.commitIndex, or a subject like logs. For a local variable, type: debug"
+		e.Expected = "a node, an operation, a field like r.commitIndex, or a subject like logs. For a local variable, " + human.TypeMark + "debug"
 	}
 }
 

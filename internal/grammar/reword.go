@@ -150,7 +150,7 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
 	case r.Example == "":
 	case unknownVerb:
 		return &Error{Line: refusal.Line, Column: refusal.Column, Unfinished: true, Problem: "the arguments do not fit this command" + forExample + r.Example}
-	case strings.HasPrefix(refusal.Expected, "a node:"): // the form is right
+	case strings.HasPrefix(refusal.Expected, human.NodeMark): // the form is right
 	case refusal.Word != "" && refusal.Column == typed[min(1, len(typed)-1)].Column && !namesLine(refusal.Expected):
 		refusal.Expected += forExample + r.Example // not even the first argument fits
 	}

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -78,7 +79,7 @@ func TestRolesFitTheCommand(t *testing.T) {
 	}
 	state.All[0].Leads = false
 	all, _ := ParseLine(1, "crash leader")
-	if all, err := state.Resolve(all[0]); fmt.Sprint(err) != NoLeader {
+	if all, err := state.Resolve(all[0]); !errors.Is(err, ErrNoLeader) {
 		t.Errorf("without a leader: got %v, %v", all, err)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
 )
 
@@ -55,7 +56,7 @@ func decimal(n uint64) string { return strconv.FormatUint(n, 10) }
 const (
 	lastWord    = "last"
 	entryKind   = "entry"
-	refExpected = "an operation like exec#57, exec@last, exec@3, append@n2, append@n2@3 or n3:2/4"
+	refExpected = "an operation " + human.LikeMark + "exec#57, exec@last, exec@3, append@n2, append@n2@3 or n3:2/4"
 )
 
 // IsRef reports whether a word is the beginning of a reference to a machine.

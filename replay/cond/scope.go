@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
@@ -29,7 +30,7 @@ func (k Kind) has(state string) bool {
 	return slices.ContainsFunc(k.States, func(name string) bool { return strings.EqualFold(name, state) })
 }
 
-// explain returns the first sentence that the catalog has about a state.
+// explain returns the synopsis of a state: its Doc up to the first period or parenthesis.
 func (k Kind) explain(state string) string {
 	for _, model := range catalog.All() {
 		if s, ok := model.State(state); ok && model.Name() == k.Name {
@@ -107,7 +108,7 @@ func (s Scope) checkNode(c *words.Cursor, w words.Word, or string) error {
 	if s.Nodes == nil {
 		return c.Fail(w, or+"a node, like n1")
 	}
-	return c.Fail(w, or+"a node: "+words.OneOf(s.Nodes))
+	return c.Fail(w, or+human.NodeMark+words.OneOf(s.Nodes))
 }
 
 // NodeDoc explains the name of a node in completions.

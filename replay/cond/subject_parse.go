@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
 )
@@ -117,7 +118,7 @@ func (p *parser) nodeIs(w words.Word) (Cond, error) {
 	case nodes == nil || p.scope.HasNode(w):
 		return NodeIs{Node: w.Text}, nil
 	}
-	return nil, p.Fail(w, "a node: "+words.OneOf(nodes))
+	return nil, p.Fail(w, human.NodeMark+words.OneOf(nodes))
 }
 
 func (p *parser) kindIs(w words.Word) (Cond, error) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 )
 
@@ -35,7 +36,8 @@ func (w *World) checkAddresses(starting ...*node) error {
 			continue
 		}
 		if other, taken := users[w.address(name)]; taken {
-			return refuse("%s and %s both have the address %s. Give one of them another: address %[2]s ADDRESS", other, name, w.address(name))
+			return errtext.Advise(refuse("%s and %s both have the address %s", other, name, w.address(name)),
+				"Give one of them another: address %s ADDRESS", name)
 		}
 		users[w.address(name)] = name
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -47,7 +48,7 @@ func (w *World) startClient(cmd grammar.Client) error {
 		}
 	}
 	if running >= grammar.ClientsMax {
-		return refuse("%d clients are running, the maximum. Stop one first: client stop N", running)
+		return errtext.Advise(refuse("%d clients are running, the maximum", running), "Stop one first: client stop N")
 	}
 	if cmd.Node != grammar.LeaderNode {
 		if _, err := w.nodeFor(cmd.Node); err != nil {

@@ -24,8 +24,8 @@ func (l *life) hostFailed(err error) {
 }
 
 func (w *World) hostError(n *node, err error) error {
-	return HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another directory)",
-		n.name, err, w.home(), datadir.Env)}
+	return HostError{LocatedError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another directory)",
+		n.name, err, w.home(), datadir.Env)}}
 }
 
 // home returns the folder that has the world's folder.
@@ -40,6 +40,11 @@ type HostError struct{ Err error }
 func (e HostError) Error() string { return e.Err.Error() }
 
 func (e HostError) Unwrap() error { return e.Err }
+
+// LocatedError is an error that already says where the nodes' files are.
+type LocatedError struct{ error }
+
+func (e LocatedError) Unwrap() error { return e.error }
 
 // fail ends the run with an error that the cluster did not cause.
 func (w *World) fail(err error) {

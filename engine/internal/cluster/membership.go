@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/probe"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -228,7 +229,8 @@ func (w *World) elect(cmd grammar.Elect) error {
 		return err
 	}
 	if w.reservedAgainst(n) {
-		return refuse("with leader=%[1]s, the first election is for %[1]s. To wait for it, type: run until leader", w.cfg.Leader)
+		return errtext.Advise(refuse("with leader=%s, the first election is for %[1]s", w.cfg.Leader),
+			"To wait for it, type: run until leader")
 	}
 	from := w.nodes[w.leader()]
 	for l := range w.running {

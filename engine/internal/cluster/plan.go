@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -66,7 +67,8 @@ func planTruncation(c plannedCluster, cmd grammar.Truncate) (plan, error) {
 	case exists && (err != nil || wouldCommit):
 		return planLoss(c, entry)
 	case wouldCommit && cmd.Node != "" && !cmd.Plan:
-		return plan{}, fmt.Errorf("%s does not have entry %d yet. To lose it, type: truncate %s from=%[2]d", cmd.Node, cmd.From, leader)
+		return plan{}, errtext.Advise(fmt.Errorf("%s does not have entry %d yet", cmd.Node, cmd.From),
+			"To lose it, type: truncate %s from=%d", leader, cmd.From)
 	}
 	return pl, err
 }

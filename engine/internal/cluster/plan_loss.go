@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
@@ -63,7 +64,7 @@ func (p *planner) lose(stake facts.Stake) (pl plan, err error) {
 	}
 	for _, name := range slices.Concat(t.Electors, t.Losers) {
 		if p.IsFull(name) {
-			return pl, fmt.Errorf("the disk of %s is full. Heal it first: disk %[1]s heal", name)
+			return pl, errtext.Advise(fmt.Errorf("the disk of %s is full", name), "Heal it first: disk %s heal", name)
 		}
 	}
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -25,7 +26,7 @@ func (p *planner) electable(node string) error {
 	}
 	for _, other := range p.members() {
 		if p.runs(other) && p.IsFrozen(other) {
-			return fmt.Errorf("%s is frozen. Thaw it first", other)
+			return errtext.Advise(fmt.Errorf("%s is frozen", other), "Thaw it first")
 		}
 	}
 	if needed, up := p.majority(), len(p.others(node)); up < needed {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -42,10 +43,12 @@ func (p *planner) forNode(node string, from uint64) (plan, error) {
 		return p.isolatedSuffix(node, from, own)
 	}
 	if p.busy && from != 0 {
-		return plan{}, fmt.Errorf("background clients decide what is at index %d. Leave out from=, or type: client stop", from)
+		return plan{}, errtext.Advise(fmt.Errorf("background clients decide what is at index %d", from),
+			"Leave out from=, or type: client stop")
 	}
 	if last := p.View.Node(node).Last; from != 0 && from <= last {
-		return plan{}, fmt.Errorf("the log of %s has entry %d already, and ends at %d. Use entries=%d", node, from, last, last+1-from)
+		return plan{}, errtext.Advise(fmt.Errorf("the log of %s has entry %d already, and ends at %d", node, from, last),
+			"Use entries=%d", last+1-from)
 	}
 	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
 		return plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
@@ -63,11 +66,11 @@ const fillMax = 1000
 func (p *planner) possible(node string, from uint64) error {
 	switch {
 	case p.config.Of(node) == replay.Outside:
-		return fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries. Add it first", node)
+		return errtext.Advise(fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries", node), "Add it first")
 	case !p.runs(node):
-		return fmt.Errorf("%s is not running. Restart it first", node)
+		return errtext.Advise(fmt.Errorf("%s is not running", node), "Restart it first")
 	case p.IsFrozen(node):
-		return fmt.Errorf("%s is frozen. Thaw it first", node)
+		return errtext.Advise(fmt.Errorf("%s is frozen", node), "Thaw it first")
 	}
 	if err := p.electable(node); err != nil {
 		return err
@@ -76,7 +79,8 @@ func (p *planner) possible(node string, from uint64) error {
 	case from != 0 && from <= p.highestCommit():
 		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)
 	case from > last+1+fillMax:
-		return fmt.Errorf("the log of %s ends at %d. A plan writes at most %d entries, which is too few to reach %d", node, last, fillMax, from)
+		return errtext.Advise(fmt.Errorf("the log of %s ends at %d", node, last),
+			"A plan writes at most %d entries, which is too few to reach %d", fillMax, from)
 	}
 	return nil
 }
@@ -169,7 +173,8 @@ func someLeader(names []string) (c cond.Cond) {
 // need a connection.
 func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (plan, error) {
 	if from != 0 && from != split.Index {
-		return plan{}, fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated. Use from=%[3]d", node, leader, split.Index)
+		return plan{}, errtext.Advise(fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated", node, leader, split.Index),
+			"Use from=%d", split.Index)
 	}
 	var pl plan
 	if !p.healthy(p.members()) {
@@ -182,7 +187,8 @@ func (p *planner) conflicting(node, leader string, from uint64, split replay.Div
 // enough returns an error if the entries that a node is about to lose are too few.
 func (p *planner) enough(node string, from uint64) error {
 	if last := p.View.Node(node).Last; last+1 < from+p.entries {
-		return fmt.Errorf("%s is already about to lose its %s. Use entries=%d", node, catalog.Range{First: from, Last: last}.Entries(), last+1-from)
+		return errtext.Advise(fmt.Errorf("%s is already about to lose its %s", node, catalog.Range{First: from, Last: last}.Entries()),
+			"Use entries=%d", last+1-from)
 	}
 	return nil
 }
@@ -191,7 +197,8 @@ func (p *planner) enough(node string, from uint64) error {
 // others only need to elect a leader. Its first entry replaces them.
 func (p *planner) isolatedSuffix(node string, from, own uint64) (plan, error) {
 	if from != 0 && from != own {
-		return plan{}, fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated. Use from=%[2]d", node, own)
+		return plan{}, errtext.Advise(fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated", node, own),
+			"Use from=%d", own)
 	}
 	var pl plan
 	others := p.others(node)

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -97,7 +98,8 @@ func (r *recovery) rehearse() error {
 		return nil
 	}
 	if has, failed := raft.HasExistingState(r.log, r.log, r.snaps); !has && failed == nil {
-		return refuse("%[1]s is empty, so raft answers: %[2]q. Recover the others, and name %[1]s in peers= or add it later", r.node.name, err)
+		return errtext.Advise(refuse("%s is empty, so raft answers: %q", r.node.name, err),
+			"Recover the others, and name %s in peers= or add it later", r.node.name)
 	}
 	return refuse("raft cannot recover %s: %w", r.node.name, err)
 }

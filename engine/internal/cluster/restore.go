@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -51,7 +52,7 @@ func (n *node) backup(a application) (b backup, err error) {
 	defer done()
 	all, err := snaps.List() // newest first
 	if err != nil || len(all) == 0 {
-		return b, refuse("%s has no snapshot. To take one, type: snapshot %[1]s wait", n.name)
+		return b, errtext.Advise(refuse("%s has no snapshot", n.name), "To take one, type: snapshot %s wait", n.name)
 	}
 	meta, r, err := snaps.Open(all[0].ID)
 	if err == nil {

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 )
 
@@ -29,7 +30,7 @@ func (w *World) startNew(name string) error {
 	}
 	for _, other := range w.names {
 		if w.address(other) == w.address(name) {
-			return refuse("%s has the address %s. Choose another name", other, name)
+			return errtext.Advise(refuse("%s has the address %s", other, name), "Choose another name")
 		}
 	}
 	w.launch(w.addNode(name), 0)

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/sm"
@@ -55,7 +56,7 @@ func (w *World) diskQueue(c grammar.DiskQueue) error {
 		return err
 	}
 	if !w.cfg.Pipelined {
-		return refuse("only pipelined disks have a queue. Begin the scenario with: cluster disk-mode=pipelined")
+		return errtext.Advise(refuse("only pipelined disks have a queue"), "Begin the scenario with: cluster disk-mode=pipelined")
 	}
 	b := n.standaloneDisk()
 	switch {
@@ -94,13 +95,13 @@ func (n *node) standaloneDisk() *standalone {
 // openDisk opens the disk of a stopped node. It becomes a life of the node in begin.
 func (w *World) openDisk(n *node) (*standalone, error) {
 	if l := n.up(); l != nil && !l.stopping.Load() {
-		return nil, refuse("%s is running. Stop or crash it first", n.name)
+		return nil, errtext.Advise(refuse("%s is running", n.name), "Stop or crash it first")
 	}
 	if err := w.awaitStop(n, n.hasClosedFiles); err != nil {
 		return nil, err
 	}
 	if !n.booted {
-		return nil, refuse("%s has no files yet. Start or forge it first", n.name)
+		return nil, errtext.Advise(refuse("%s has no files yet", n.name), "Start or forge it first")
 	}
 	db, err := n.openLog()
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/sm/catalog"
@@ -69,10 +70,10 @@ func (w *World) leave(rest []grammar.Command) error {
 // clear names a fault that would get in the way of a plan, or returns nil.
 func (w *World) clear() error {
 	if op := w.faults.Holding(nil); op != nil {
-		return fmt.Errorf("%s is held. Release it first", w.nameOf(op))
+		return errtext.Advise(fmt.Errorf("%s is held", w.nameOf(op)), "Release it first")
 	}
 	if r, ok := w.faults.InTheWay(); ok {
-		return fmt.Errorf("rule %d (%s) is in the way. Clear it first", r.N, r.Text)
+		return errtext.Advise(fmt.Errorf("rule %d (%s) is in the way", r.N, r.Text), "Clear it first")
 	}
 	return nil
 }

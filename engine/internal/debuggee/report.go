@@ -11,7 +11,9 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/memory"
+	"raftscope/internal/grammar"
 )
 
 // report writes the events so far and a status.
@@ -31,6 +33,9 @@ func (s *server) status(phase string, failed error) protocol.Report {
 	}
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
+		st.Reason = errtext.WithoutAdvice(failed)
+		st.NoLeader = errors.Is(failed, grammar.ErrNoLeader)
+		_, st.Located = errors.AsType[cluster.LocatedError](failed)
 	}
 	drawn := s.drawn
 	s.drawn = nil

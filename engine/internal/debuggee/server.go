@@ -26,7 +26,7 @@ func (s *server) run() int {
 	err := s.serve()
 	datadir.Remove(s.dir) // a copy has another folder
 	if !errors.Is(err, errInputEnded) {
-		fmt.Fprintln(os.Stderr, "raftscope:", err)
+		fmt.Fprintln(os.Stderr, rawio.ExitMark+err.Error())
 		return 2
 	}
 	return 0

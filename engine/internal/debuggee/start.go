@@ -65,13 +65,13 @@ func runCluster(wall bool) int {
 	dir := datadir.Name(os.Getenv(protocol.DirEnv)).Of(os.Getpid())
 	datadir.ClearLeftovers(filepath.Dir(dir))
 	if err := datadir.Make(dir); err != nil {
-		fmt.Fprintln(os.Stderr, "raftscope:", err)
+		fmt.Fprintln(os.Stderr, rawio.ExitMark+err.Error())
 		return 2
 	}
 	prepareSignals(dir, wall)
 	// Raft logs file names. They must be the same in every run, so they are relative.
 	if err := os.Chdir(dir); err != nil {
-		fmt.Fprintln(os.Stderr, "raftscope: enter the directory for the nodes' files:", err)
+		fmt.Fprintln(os.Stderr, rawio.ExitMark+"enter the directory for the nodes' files:", err)
 		datadir.Remove(dir)
 		return 2
 	}

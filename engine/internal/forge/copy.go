@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"
@@ -60,7 +61,8 @@ func Check(s *evidence.Server) error {
 	from, snapshot := s.Store, s.Snapshot()
 	switch {
 	case from.Damaged:
-		return fmt.Errorf("a part of its log cannot be read. %s", human.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
+		return errtext.Advise(errors.New("a part of its log cannot be read"),
+			"%s", human.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
 	case s.Broken != "":
 		return fmt.Errorf("raft cannot start from these files: %s", s.Broken)
 	case from.Skipped > 0 && from.Entries[0].Index > snapshot.Index+1 && !s.SnapshotMissing:

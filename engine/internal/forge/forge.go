@@ -19,6 +19,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 )
@@ -212,7 +213,7 @@ const snapshotsDir = "snapshots"
 
 func (f *Files) keepFiles(n Node) error {
 	if !n.Started {
-		return refuse("%s has no log yet. Add terms=, from= or empty", f.node)
+		return errtext.Advise(refuse("%s has no log yet", f.node), "Add terms=, from= or empty")
 	}
 	if err := os.CopyFS(f.Dir, os.DirFS(n.Dir)); err != nil {
 		return fmt.Errorf("copy the files of %s: %w", f.node, err)

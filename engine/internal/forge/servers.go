@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
@@ -59,7 +60,8 @@ func (s *servers) assign(ids []string, latest evidence.Configuration) error {
 		}
 		free := slices.IndexFunc(s.nodes, func(node string) bool { return !s.taken[node] })
 		if free < 0 {
-			return refuse("no node is left for the server %s. Start with more than %d nodes, or choose the servers with servers=", kv.Show(m.ID), len(s.nodes))
+			return errtext.Advise(refuse("no node is left for the server %s", kv.Show(m.ID)),
+				"Start with more than %d nodes, or choose the servers with servers=", len(s.nodes))
 		}
 		s.set(m.ID, s.nodes[free])
 	}

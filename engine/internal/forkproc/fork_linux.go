@@ -52,7 +52,7 @@ func (o *Order) Fork() (isCopy bool, size Size, err error) {
 		}
 		if err != nil {
 			datadir.Remove(o.Dir())
-			fmt.Fprintln(os.Stderr, "raftscope: copy the process:", err)
+			fmt.Fprintln(os.Stderr, rawio.ExitMark+"copy the process:", err)
 			os.Exit(2)
 		}
 		return true, size, nil

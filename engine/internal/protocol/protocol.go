@@ -178,6 +178,10 @@ type Status struct {
 	Draws  uint64 // see cluster.World.Draws
 	Stats  Stats
 
+	Reason   string // Error without its advice
+	NoLeader bool   // the error is a grammar.ErrNoLeader
+	Located  bool   // the error says where the nodes' files are
+
 	Rules  []grammar.RuleState // all fault rules
 	Stop   *breaks.Stop        // why the last command stopped early, or nil
 	Breaks []breaks.State      // all breakpoints; empty while a command runs

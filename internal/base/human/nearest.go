@@ -76,7 +76,7 @@ func OneOf(known []string) string {
 	case 1:
 		return known[0]
 	}
-	return "one of " + strings.Join(known, ", ")
+	return OneOfMark + strings.Join(known, ", ")
 }
 
 // QuoteWord quotes a wrong word for an error. It cuts a long one, which can be a whole line.

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
@@ -146,7 +147,7 @@ func TestNothingToShrink(t *testing.T) {
 		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.Class{},
 			"nothing to shrink: scenario shows no bug in raft. To see what breaks its invariants, run it"},
 		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant"},
-		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant. Line 1 failed: " + grammar.NoLeader},
+		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant. Line 1 failed: " + grammar.ErrNoLeader.Error()},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
 	} {
 		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {
@@ -201,4 +202,28 @@ func count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int,
 		return 0, err
 	}
 	return first.given, nil
+}
+
+func TestStoryTellsACrashOnce(t *testing.T) {
+	file, err := grammar.ParseFile("crashes", strings.NewReader(
+		"cluster leader=n1\nrun until leader\nadvance 50ms\ncrash append n2 after\nwrite n1 set x 1\nadvance 50ms\ncrash n3"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := engine.Start(file.Cluster, engine.SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	for _, c := range file.Commands()[1:] {
+		if err := s.Do(c); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	v := s.Timeline().View()
+	got := strings.Join(sentences(v, 0, v.Events(), faultClause), " ")
+	if want := "n2 crashes right after its append. n3 crashes."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

@@ -72,13 +72,18 @@ func enters(v replay.View, e sm.Event, kind *sm.Kind, state string) bool {
 // can lead again after another one. If there are too many, it keeps the first and the last ones.
 func sentences(v replay.View, from, to int, clause func(replay.View, int) string) (all []string) {
 	leader := ""
+	crashTold := map[string]bool{} // for each node, whether diskFault has said that it crashes
 	for i := from; i < min(to, v.Events()); i++ {
 		if text := clause(v, i); text != "" {
 			text = narrate.Sentence(v, text)
-			said := func(s string) bool { return s == text || strings.HasPrefix(s, strings.TrimSuffix(text, ".")+" ") }
-			fresh := !slices.ContainsFunc(all, said)
-			if e := v.Timeline().Event(i); enters(v, e, catalog.Node, catalog.Leader) {
+			fresh := !slices.Contains(all, text)
+			switch e := v.Timeline().Event(i); {
+			case enters(v, e, catalog.Node, catalog.Leader):
 				fresh, leader = e.Node != leader, e.Node
+			case isCrashFault(e):
+				crashTold[v.Machine(e.Machine).Node()] = true
+			case isCrash(v, e) && crashTold[e.Node]:
+				fresh = false
 			}
 			if fresh {
 				all = append(all, text)
@@ -89,6 +94,23 @@ func sentences(v replay.View, from, to int, clause func(replay.View, int) string
 		all = slices.Replace(all, sentencesMax/2, len(all)-sentencesMax/2, "Later:")
 	}
 	return all
+}
+
+// isCrashFault reports whether an event marks an operation at which its node crashes.
+func isCrashFault(e sm.Event) bool {
+	if e.Type != sm.Attributed || e.Key != catalog.AttrFault {
+		return false
+	}
+
+	f, _ := catalog.ParseFault(e.Text)
+	return f.Verb == catalog.FaultCrashes || f.Verb == catalog.FaultCrashed
+}
+
+// isCrash reports whether a node crashes at an event.
+func isCrash(v replay.View, e sm.Event) bool {
+	m := v.Machine(e.Machine)
+	moves := e.Type == sm.Moved || e.Type == sm.Failed
+	return moves && m.Known() && m.Kind().Model() == catalog.Node && m.Kind().StateName(e.State) == catalog.Crashed
 }
 
 // outlineClause is faultClause, and also says who becomes leader.
@@ -154,7 +176,7 @@ func diskFault(v replay.View, i int) string {
 		return narrate.Brief(v, i)
 	}
 	operation := operationName(m.Machine)
-	switch crashes := f.Verb == catalog.FaultCrashes || f.Verb == catalog.FaultCrashed; {
+	switch crashes := isCrashFault(e); {
 	case crashes && f.How == catalog.WhenDone:
 		return m.Node() + " crashes right after its " + operation
 	case crashes:

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -61,7 +62,7 @@ type watch struct {
 func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 	switch {
 	case len(s.all) >= Max:
-		return 0, fmt.Errorf("%w: the maximum is %d. Delete one first", ErrFull, Max)
+		return 0, errtext.Advise(fmt.Errorf("%w: the maximum is %d", ErrFull, Max), "Delete one first")
 	case len(b.Cond.String()) > CondBytesMax:
 		return 0, fmt.Errorf("%w: the maximum is %d bytes", ErrLong, CondBytesMax)
 	}

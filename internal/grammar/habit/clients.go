@@ -38,7 +38,7 @@ func call(s sentence) (r Reading) {
 		case operands[cmp.Or(operations[first], first)] > 0:
 			op, all = cmp.Or(operations[first], first), all[1:]
 		case number.MatchString(first) && s.verb == "write":
-			return Reading{Advice: "for that many writes, type: set x 1 x" + first + ". For that key, type: set " + first + " VALUE"}
+			return Reading{Advice: "for that many writes, " + human.TypeMark + "set x 1 x" + first + ". For that key, " + human.TypeMark + "set " + first + " VALUE"}
 		case first == "", notAKey.MatchString(first), human.Nearest(first, keywords) != "": // more likely a count or a typing error
 			return r
 		case s.verb == "read":
@@ -114,7 +114,7 @@ func deletion(s sentence) (r Reading) {
 	case len(s.implied) > 0, first == "", human.Nearest(first, []string{All, "breakpoints"}) != "":
 		return means(s.verb, join(s.implied...), join(s.typed...))
 	case nodeWord(first, s) != "":
-		return Reading{Advice: "to take a node out of the cluster, type: remove " + first}
+		return Reading{Advice: "to take a node out of the cluster, " + human.TypeMark + "remove " + first}
 	case strings.ContainsAny(first[:1], "-0123456789"):
 		for _, n := range s.typed {
 			r.add(s.verb, n)

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"raftscope/internal/base/human"
 )
 
 // passTime reads how long to run: for a duration, for some steps, or until a condition holds.
@@ -67,7 +69,7 @@ func speed(s sentence) Reading {
 func compare(s sentence) Reading {
 	hint := s.ToSet(s.typed, false)
 	if hint == "" || len(s.typed) == 0 {
-		return Reading{Advice: "the cockpit's command diff compares two branches, and with compares settings. To see how, type: help with"}
+		return Reading{Advice: "the cockpit's command diff compares two branches, and with compares settings. To see how, " + human.TypeMark + "help with"}
 	}
 	return Reading{Advice: "a comparison needs a second run. " + hint}
 }

@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"raftscope/internal/base/human"
 )
 
 // A guess names the line that may do what an invalid command was meant to. It need not be careful: package grammar drops
@@ -44,7 +46,7 @@ func (s sentence) guessSnapshot() string {
 	}
 	nodes, _ := s.subjects(s.typed)
 	return join("a new node only needs a snapshot once the leader has removed entries, and TrailingLogs keeps them.",
-		"Type: reload leader TrailingLogs=0 ; snapshot leader wait ; add", join(s.implied...), cmp.Or(at(nodes, 0), s.unusedName()))
+		human.FirstTypeMark+"reload leader TrailingLogs=0 ; snapshot leader wait ; add", join(s.implied...), cmp.Or(at(nodes, 0), s.unusedName()))
 }
 
 // guessBreakpoint is for a field after break, and for a condition after watch.
@@ -52,9 +54,9 @@ func (s sentence) guessBreakpoint() string {
 	rest := join(join(s.typed...), join(s.implied...))
 	switch {
 	case s.verb == "break" && rest != "":
-		return "to stop at each change, type: watch " + rest
+		return "to stop at each change, " + human.TypeMark + "watch " + rest
 	case s.verb == "watch" && len(s.typed) > 0 && nodeWord(rest, s) == "":
-		return "to stop at a condition, type: break " + rest
+		return "to stop at a condition, " + human.TypeMark + "break " + rest
 	}
 	return ""
 }
@@ -80,13 +82,13 @@ func (s sentence) guessTrigger(typed []string) string {
 		if trigger == "before" || trigger == "during" {
 			when = "before"
 		}
-		return join("to crash it", when, "its next disk write, type: crash", kind, nodes[0], when, "count=1")
+		return join("to crash it", when, "its next disk write, "+human.TypeMark+"crash", kind, nodes[0], when, "count=1")
 	case trigger == "before", trigger == "during":
 		return ""
 	case event == "write": // nobody may be writing
-		return "to write first, type: set x 1 wait ; " + command
+		return "to write first, " + human.TypeMark + "set x 1 wait ; " + command
 	}
-	return join("to wait for that first, type: run until", join(awaited...), ";", command)
+	return join("to wait for that first, "+human.TypeMark+"run until", join(awaited...), ";", command)
 }
 
 var eventFillers = setOf("the a an its next")
@@ -98,7 +100,7 @@ func (s sentence) guessDelay(typed []string) string {
 	if len(rest) < 2 || !s.IsOperation(rest[0]) || !isDuration(rest[1]) {
 		return ""
 	}
-	return join("to slow that down, type: delay", join(s.pieces()...))
+	return join("to slow that down, "+human.TypeMark+"delay", join(s.pieces()...))
 }
 
 // tools are other programs whose command lines people type.
@@ -120,13 +122,13 @@ func guessForTool(typed []string, c Cluster) string {
 
 	switch r := read(plain, c); {
 	case slices.ContainsFunc(typed, func(w string) bool { return rangeFlags[w] }):
-		return "a command has one key. To see all keys, type: print data leader"
+		return "a command has one key. To see all keys, " + human.TypeMark + "print data leader"
 	case len(plain) < len(typed) && len(r.Commands) > 0:
-		return "raftscope lacks these flags, so type: " + strings.Join(r.Commands, " ; ")
+		return "raftscope lacks these flags, so " + human.TypeMark + strings.Join(r.Commands, " ; ")
 	case len(plain) == 3 && plain[1] == "watch":
-		return "watch is for the fields of a node. To go to the writes of a key, type: find key:" + plain[2]
+		return "watch is for the fields of a node. To go to the writes of a key, " + human.TypeMark + "find key:" + plain[2]
 	case len(plain) > 1 && len(r.Commands) == 0 && r.Example == "":
-		return "raftscope has no such command. For a list, type: help"
+		return "raftscope has no such command. For a list, " + human.TypeMark + "help"
 	}
 	return ""
 }

@@ -19,6 +19,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"raftscope/internal/base/human"
 )
 
 // Cluster is what the meaning of a command can depend on.
@@ -101,10 +103,10 @@ func read(typed []string, c Cluster) Reading {
 	}
 	all := tidy(typed)
 	if n := len(all); n > 3 && (all[n-2] == "in" || all[n-2] == "after") && isDuration(all[n-1]) {
-		return Reading{Advice: join("to do that later, type: advance", all[n-1], ";", join(all[:n-2]...))}
+		return Reading{Advice: join("to do that later, "+human.TypeMark+"advance", all[n-1], ";", join(all[:n-2]...))}
 	}
 	if i := slices.Index(typed, "then"); i > 0 && i < len(typed)-1 {
-		return Reading{Advice: "type: " + strings.NewReplacer(" and then ", " ; ", " then ", " ; ").Replace(join(typed...))}
+		return Reading{Advice: human.TypeMark + strings.NewReplacer(" and then ", " ; ", " then ", " ; ").Replace(join(typed...))}
 	}
 	head := strings.Fields(meaning)
 	s := sentence{c, head[0], head[1:], rest}

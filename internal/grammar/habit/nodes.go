@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"raftscope/internal/base/human"
 )
 
 // eachNode repeats a command for each of its nodes.
@@ -107,7 +109,7 @@ func partition(s sentence) (r Reading) {
 	case p.isPair() && (verb == "heal" || p.kind != ""):
 		p.sides = [][]string{first[:1], first[1:]}
 	case p.isPair() && s.verb == "cut" && len(p.rest) == 0:
-		return Reading{Advice: join("to cut their link, type: cut", first[0], "|", first[1]+". To cut both off, type: isolate", first[0], first[1])}
+		return Reading{Advice: join("to cut their link, "+human.TypeMark+"cut", first[0], "|", first[1]+". To cut both off, "+human.TypeMark+"isolate", first[0], first[1])}
 	case len(p.sides) == 1:
 		p.sides = append(p.sides, []string{All})
 	}

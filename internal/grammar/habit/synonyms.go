@@ -1,11 +1,13 @@
 package habit
 
+import "raftscope/internal/base/human"
+
 // adviceMark begins a meaning that is no command, but says what to do. In it, ... stands for the other words.
 const adviceMark = "!"
 
 const (
-	useDelve = "raft's lines, functions and local variables need Delve. Type: debug"
-	useOpen  = "that starts another run. In a shell, type: raftscope open "
+	useDelve = "raft's lines, functions and local variables need Delve. " + human.FirstTypeMark + "debug"
+	useOpen  = "that starts another run. In a shell, " + human.TypeMark + "raftscope open "
 )
 
 // preambles can come before a verb, and mean nothing.
@@ -123,29 +125,29 @@ var synonyms = newTable([]row{
 
 	{"!" + useDelve, `locals|args|vars|frame|regs|disassemble|whatis|ptype|call|return|funcs|types|examinemem|p/x|print/x, up|down.,
 		info locals|args|frame|registers|line|functions|types, bt|backtrace|where|stack full|-full`},
-	{"!to run or stop the clock, press space. To pause a node, type: freeze leader fully", "pause|halt."},
-	{"!to go back one step, press [. Or type: goto -10ms", "back., prev|rev|reverse-step|reverse-next|reverse-stepi|reverse-finish|rs|rn, step back, reverse step|next|finish"},
-	{"!in view 6, j and k select a goroutine. To list them, type: goroutines", "thread|goroutine|gr"},
-	{"!to turn a breakpoint on or off, use enable and disable. To see their numbers, type: print breaks", "toggle"},
-	{"!a breakpoint runs no commands. To list events without stopping, type: filter kind:election", "commands|trace|dprintf"},
-	{"!to make the leader step down, type: transfer. To choose the next one, type: transfer follower", "stepdown|step-down|resign|failover, step down"},
+	{"!to run or stop the clock, press space. To pause a node, " + human.TypeMark + "freeze leader fully", "pause|halt."},
+	{"!to go back one step, press [. Or " + human.TypeMark + "goto -10ms", "back., prev|rev|reverse-step|reverse-next|reverse-stepi|reverse-finish|rs|rn, step back, reverse step|next|finish"},
+	{"!in view 6, j and k select a goroutine. To list them, " + human.TypeMark + "goroutines", "thread|goroutine|gr"},
+	{"!to turn a breakpoint on or off, use enable and disable. To see their numbers, " + human.TypeMark + "print breaks", "toggle"},
+	{"!a breakpoint runs no commands. To list events without stopping, " + human.TypeMark + "filter kind:election", "commands|trace|dprintf"},
+	{"!to make the leader step down, " + human.TypeMark + "transfer. To choose the next one, " + human.TypeMark + "transfer follower", "stepdown|step-down|resign|failover, step down"},
 	{"!a breakpoint cannot change. Set another one, for example: break term n1 > 2 ignore=3", "cond|condition|ignore"},
-	{"!press + or -, or type: pace 2x", "faster|slower, speed up, slow down., slow motion"},
-	{"!all nodes share one clock. To make a node's timers fast, type: timeouts follower x0.5", "skew|clock|clock-skew|bump|strobe|drift"},
-	{"!to end all cuts and see how to end the other faults, type: heal", "reset|unslow|undelay, qdisc del, clear faults, clear|heal all faults"},
-	{"!to block a link, type: cut leader > follower", "iptables|bridge"},
-	{"!for many writes at once, type: set x 1 x100. For a steady stream, type: load 100", "send|burst|bench|benchmark"},
-	{"!a write has one key. Type: set a 1 ; set b 2", "mset|txn|multi"},
-	{"!a read has one key. Type: get a ; get b", "mget"},
-	{"!to delete a key, type: del KEY. To erase all disks, type: crash all ; wipe all ; start all", "flushall|flushdb"},
-	{"!to start a branch, act in the past. To mark this moment, type: note TEXT", "checkpoint|fork"},
+	{"!press + or -, or " + human.TypeMark + "pace 2x", "faster|slower, speed up, slow down., slow motion"},
+	{"!all nodes share one clock. To make a node's timers fast, " + human.TypeMark + "timeouts follower x0.5", "skew|clock|clock-skew|bump|strobe|drift"},
+	{"!to end all cuts and see how to end the other faults, " + human.TypeMark + "heal", "reset|unslow|undelay, qdisc del, clear faults, clear|heal all faults"},
+	{"!to block a link, " + human.TypeMark + "cut leader > follower", "iptables|bridge"},
+	{"!for many writes at once, " + human.TypeMark + "set x 1 x100. For a steady stream, " + human.TypeMark + "load 100", "send|burst|bench|benchmark"},
+	{"!a write has one key. " + human.FirstTypeMark + "set a 1 ; set b 2", "mset|txn|multi"},
+	{"!a read has one key. " + human.FirstTypeMark + "get a ; get b", "mget"},
+	{"!to delete a key, " + human.TypeMark + "del KEY. To erase all disks, " + human.TypeMark + "crash all ; wipe all ; start all", "flushall|flushdb"},
+	{"!to start a branch, act in the past. To mark this moment, " + human.TypeMark + "note TEXT", "checkpoint|fork"},
 	{"!" + useOpen + "...", "open|replay"},
-	{"!notes are deleted by their number. Type: notes ... delete", "del|delete|remove|rm note"},
-	{"!type: save run.rsc ; quit", "wq"},
-	{"!to write a key, type: set x 1. To write the run to a file, type: save run.rsc", "w."},
-	{"!the course is another run. In a shell, type: raftscope learn", "learn|tutorial|lesson"},
-	{"!that needs a recording. To write one, type: save run.rsc. In a shell, type: raftscope export run.rsc --to html -o run.html", "export"},
-	{"!that needs a recording. To write one, type: save run.rsc. In a shell, type: raftscope report run.rsc", "report"},
+	{"!notes are deleted by their number. " + human.FirstTypeMark + "notes ... delete", "del|delete|remove|rm note"},
+	{"!" + human.TypeMark + "save run.rsc ; quit", "wq"},
+	{"!to write a key, " + human.TypeMark + "set x 1. To write the run to a file, " + human.TypeMark + "save run.rsc", "w."},
+	{"!the course is another run. In a shell, " + human.TypeMark + "raftscope learn", "learn|tutorial|lesson"},
+	{"!that needs a recording. To write one, " + human.TypeMark + "save run.rsc. In a shell, " + human.TypeMark + "raftscope export run.rsc --to html -o run.html", "export"},
+	{"!that needs a recording. To write one, " + human.TypeMark + "save run.rsc. In a shell, " + human.TypeMark + "raftscope report run.rsc", "report"},
 })
 
 // topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the one

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/habit"
 	"raftscope/internal/grammar/resolve"
@@ -48,13 +49,13 @@ type Completions struct {
 }
 
 // example is a made-up machine in the parser's texts.
-var example = regexp.MustCompile(`like [a-z-]+#\d+`)
+var example = regexp.MustCompile(regexp.QuoteMeta(human.LikeMark) + `[a-z-]+#\d+`)
 
 // WithExample replaces the made-up machine in a hint or an error with the first one that is offered.
 // People type examples as they see them.
 func (r Completions) WithExample(text string) string {
 	for _, c := range r.Candidates {
-		if like := "like " + c.Text; example.MatchString(like) {
+		if like := human.LikeMark + c.Text; example.MatchString(like) {
 			return example.ReplaceAllLiteralString(text, like)
 		}
 	}
@@ -344,7 +345,7 @@ const hintMax = 50
 func short(expected string) string {
 	var out strings.Builder
 	for {
-		before, list, ok := strings.Cut(expected, "one of ")
+		before, list, ok := strings.Cut(expected, human.OneOfMark)
 		if !ok {
 			break
 		}
@@ -354,12 +355,12 @@ func short(expected string) string {
 		}
 		switch {
 		case len(list) <= hintMax:
-			out.WriteString(before + "one of " + list)
+			out.WriteString(before + human.OneOfMark + list)
 		case strings.HasSuffix(before, ": "):
 			out.WriteString(strings.TrimSuffix(before, ": "))
 			expected = strings.TrimPrefix(expected, ";")
 		default:
-			out.WriteString(before + "one of " + list[:strings.LastIndexByte(list[:hintMax], ' ')+1] + "and more")
+			out.WriteString(before + human.OneOfMark + list[:strings.LastIndexByte(list[:hintMax], ' ')+1] + "and more")
 		}
 	}
 	out.WriteString(expected)
