@@ -2,7 +2,6 @@ package incident
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -99,7 +98,7 @@ func readStore(ctx context.Context, copies *archive.Copies, path string) (*evide
 	case copies.Real(path) == path:
 		return s, err
 	case err != nil:
-		return nil, errors.New(copies.Shown(err.Error()))
+		return nil, copies.ShownError(err)
 	}
 	s.Path, s.Unpacked, s.Problems = path, s.Path, mapped(s.Problems, copies.Shown)
 	for i, snap := range s.Snapshots {

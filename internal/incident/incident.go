@@ -8,7 +8,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -29,8 +28,15 @@ type Incident struct {
 	Unused  []evidence.Unused `json:"unused,omitempty"`
 }
 
-// ErrNothing says that the paths have neither a server's data nor its log.
-var ErrNothing = errors.New("expected a raft.db, a data directory, a server's log, a recording or a scenario")
+// NothingError says that the paths have neither a server's data nor its log.
+type NothingError struct {
+	Found    string // what they have instead
+	Expected string // what the caller accepts, if that is less than raftscope can open
+}
+
+func (e *NothingError) Error() string {
+	return e.Found + ": expected " + cmp.Or(e.Expected, "a raft.db, a data directory, a server's log, a recording or a scenario")
+}
 
 // Open reads files and folders, and those that are named. A file that cannot be used does not
 // stop it if there are others.
@@ -154,8 +160,8 @@ func hasUnusableLog(snapshots string, found store.Found) bool {
 
 // reason returns an error as the end of "PATH is ...".
 func reason(path string, err error) string {
-	if rest, ok := strings.CutPrefix(err.Error(), path+" is "); ok {
-		return rest
+	if unusable, ok := errors.AsType[*store.UnusableError](err); ok && filepath.Base(unusable.Path) == filepath.Base(path) {
+		return unusable.What.Error()
 	}
 	return "unreadable: " + strings.TrimPrefix(err.Error(), path+": ")
 }
@@ -198,7 +204,7 @@ func nothing(paths []string, unused []evidence.Unused) error {
 		all = append(all, "there are "+human.Plural(len(unused)-most, "other file"))
 	}
 	if len(all) == 0 {
-		return fmt.Errorf("there are no files in %s: %w", human.JoinAnd(paths), ErrNothing)
+		return &NothingError{Found: "there are no files in " + human.JoinAnd(paths)}
 	}
-	return fmt.Errorf("%s: %w", human.JoinAnd(all), ErrNothing)
+	return &NothingError{Found: human.JoinAnd(all)}
 }

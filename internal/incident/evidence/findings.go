@@ -15,6 +15,8 @@ type Finding struct {
 	Text  string `json:"text"`            // one sentence
 	More  string `json:"more,omitempty"`  // further sentences
 	Index uint64 `json:"index,omitempty"` // the first entry that it is about, or 0
+
+	Server *Server `json:"-"` // the server that it is about, or nil
 }
 
 // Topic is what a finding is about. The most important one comes first.
@@ -51,7 +53,11 @@ func (t Topic) MarshalText() ([]byte, error) {
 func (c *Cluster) add(t Topic, text, more string) { c.addAt(t, 0, text, more) }
 
 func (c *Cluster) addAt(t Topic, index uint64, text, more string) {
-	c.Findings = append(c.Findings, Finding{t, text, strings.TrimSpace(more), index})
+	c.addAbout(nil, t, index, text, more)
+}
+
+func (c *Cluster) addAbout(s *Server, t Topic, index uint64, text, more string) {
+	c.Findings = append(c.Findings, Finding{t, text, strings.TrimSpace(more), index, s})
 }
 
 // find adds the findings.
@@ -74,21 +80,21 @@ func (c *Cluster) find() {
 func (c *Cluster) findDamage() {
 	for _, s := range c.Servers {
 		if s.Broken != "" {
-			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", "")
+			c.addAbout(s, Damaged, 0, s.Name+" cannot start from these files: "+s.Broken+".", "")
 		}
 		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
-			c.add(Damaged, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
+			c.addAbout(s, Damaged, 0, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
 		}
 		if leaders := c.stuckUnder(s); len(leaders) > 0 {
-			c.addAt(Damaged, s.log[0].Index, s.Name+" may never catch up if "+either(leaders)+" leads.",
+			c.addAbout(s, Damaged, s.log[0].Index, s.Name+" may never catch up if "+either(leaders)+" leads.",
 				"Their entries conflict right after its snapshot, and raft cannot repair that. Let it join again empty.")
 		}
 		for _, problem := range s.Store.Problems {
-			c.add(Damaged, s.Name+": "+cleanSentences(problem), "")
+			c.addAbout(s, Damaged, 0, s.Name+": "+cleanSentences(problem), "")
 		}
 		for _, snap := range s.Store.Snapshots {
 			if snap.Problem != "" {
-				c.add(Damaged, fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem)), "")
+				c.addAbout(s, Damaged, 0, fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem)), "")
 			}
 		}
 	}
@@ -262,9 +268,9 @@ func (c *Cluster) findMembership() {
 		switch own := s.Latest(); {
 		case s.hasNoData() || len(own.Members) == 0 || len(c.Configuration.Members) == 0:
 		case c.isRemoved(s):
-			c.add(Membership, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
+			c.addAbout(s, Membership, 0, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
 		case !sameMembers(own.Members, c.configurationOf(s).Members):
-			c.addAt(Membership, own.Index, s.Name+" has another configuration than "+c.newestFor(s).Name+".", "It has "+c.Members(own)+".")
+			c.addAbout(s, Membership, own.Index, s.Name+" has another configuration than "+c.newestFor(s).Name+".", "It has "+c.Members(own)+".")
 		}
 	}
 }
@@ -297,7 +303,7 @@ func (c *Cluster) findBehind() {
 		} else if !ok && newest.snapshot.Index > s.Last.Index {
 			more = newest.Name + "'s raft log no longer has them all, so it would send a snapshot."
 		}
-		c.addAt(Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, human.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
+		c.addAbout(s, Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, human.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
 	}
 	if c.forked() || slices.ContainsFunc(c.Ranges, Range.Conflict) {
 		return

@@ -120,7 +120,7 @@ func (c *Cluster) findMoves() {
 		if other := c.first(func(other *Server) bool { return other.ownAddress == s.Address }); other != nil {
 			more = "Requests for it reach " + other.Name + ", and raft does not notice."
 		}
-		c.add(Moved, s.Name+" calls itself "+m.Own+", and the configuration has "+m.Configured+".",
+		c.addAbout(s, Moved, 0, s.Name+" calls itself "+m.Own+", and the configuration has "+m.Configured+".",
 			more+" Give it the old address back, or put the new one into the configuration.")
 	}
 

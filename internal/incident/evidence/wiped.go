@@ -65,6 +65,6 @@ func (c *Cluster) findWipes() {
 		} else if c.isRemoved(s) {
 			more += " It is not a member: the configuration lacks its ID."
 		}
-		c.add(Wiped, text, more)
+		c.addAbout(s, Wiped, 0, text, more)
 	}
 }

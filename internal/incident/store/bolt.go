@@ -48,7 +48,7 @@ func readBolt(ctx context.Context, path string) (*collector, error) {
 			}
 			return nil, fmt.Errorf("%s changes faster than it can be read. Stop the server, or open a snapshot of its disk", path)
 		case errors.Is(err, boltfile.ErrDamaged):
-			return nil, fmt.Errorf("%s is %w. If it was copied while the server was running, copy it again", path, err)
+			return nil, &UnusableError{path, fmt.Errorf("%w. If it was copied while the server was running, copy it again", err)}
 		case err != nil:
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}

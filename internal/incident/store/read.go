@@ -80,8 +80,17 @@ func (s *survey) locate(path string) (layout, error) {
 	}
 	for _, file := range f.rest {
 		if file.path == filepath.Clean(path) || filepath.Base(file.path) == usualLog {
-			return layout{}, fmt.Errorf("%s is %s, expected a raft log", file.path, file.what)
+			return layout{}, &UnusableError{file.path, fmt.Errorf("%s, expected a raft log", file.what)}
 		}
 	}
 	return layout{}, fmt.Errorf("%s has no raft log and no snapshot", path)
 }
+
+// UnusableError says that a file is damaged, or is something other than a raft log.
+type UnusableError struct {
+	Path string
+	What error // follows "PATH is"
+}
+
+func (e *UnusableError) Error() string { return e.Path + " is " + e.What.Error() }
+func (e *UnusableError) Unwrap() error { return e.What }

@@ -38,7 +38,7 @@ func (p *View) openOverview() {
 			}
 		},
 	})
-	about := slices.IndexFunc(c.Servers, func(s *evidence.Server) bool { return strings.HasPrefix(first.Text, s.Name+" ") })
+	about := slices.Index(c.Servers, first.Server)
 	p.page().move(troubles + max(0, about))
 	if i := slices.IndexFunc(c.Ranges, func(r evidence.Range) bool { return r.First <= first.Index && first.Index <= r.Last }); i >= 0 {
 		p.page().move(troubles + len(c.Servers) + len(p.absent()) + i)
