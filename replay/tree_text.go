@@ -215,7 +215,7 @@ func (b *branch) remark(blocker string) string {
 		reason = b.Reason()
 	}
 	if blocker != "" && catalog.ParseFailure(reason) == catalog.FailEnqueueTimeout {
-		reason = "timed out waiting for " + strings.TrimPrefix(blocker, "waiting for ")
+		reason = "timed out waiting for " + blocker
 	} else if why := Refusal(reason); why != "" {
 		reason = why
 	} else if failed && code != 0 {

@@ -69,7 +69,7 @@ func (w *WaitRow) Sentence() string { return w.total.Sentence() }
 // TreeWaits returns the WaitRows of a machine for replay.Options. Only a write has some.
 func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
 	for _, w := range WaitRows(Path(v, root)) {
-		all = append(all, replay.TreeWait{From: w.From, Took: w.Took, Cause: w.Cause.Name(), Text: w.Sentence(), On: w.Operation()})
+		all = append(all, replay.TreeWait{From: w.From, Took: w.Took, Cause: w.Cause.Awaited(), Text: w.Sentence(), On: w.Operation()})
 	}
 	return all
 }

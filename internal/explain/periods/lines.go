@@ -134,6 +134,9 @@ type Column struct {
 	IsText bool // else it is aligned to the right
 }
 
+// WaitedFor introduces Cells.Waits.
+const WaitedFor = "waited for"
+
 // Columns returns the columns that have something to say. The first one is the time, and the last one has the Remarks.
 func (t *Table) Columns() []Column {
 	has := func(test func(p *Period) bool) bool {
@@ -160,7 +163,7 @@ func (t *Table) Columns() []Column {
 
 	remarks := Column{Of: Cells.Remarks, IsText: true}
 	if t.HasCauses && has(func(p *Period) bool { return p.Slow }) {
-		remarks.Header = "writes waited for"
+		remarks.Header = "writes " + WaitedFor
 	}
 	return append(all, remarks)
 }

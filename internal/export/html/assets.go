@@ -38,7 +38,7 @@ func loadAssets() (*template.Template, assets, error) {
 	a := assets{Style: template.CSS(style), Script: template.JS(script)}
 	a.Policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'",
 		hash(style), hash(script))
-	funcs := template.FuncMap{"number": human.Thousands, "count": count, "list": human.JoinAnd}
+	funcs := template.FuncMap{"number": human.Thousands, "count": human.Count, "list": human.JoinAnd}
 	t, err := template.New("page.html").Funcs(funcs).Parse(unindent(pageHTML + treeHTML))
 	return t, a, err
 }

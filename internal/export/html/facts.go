@@ -38,7 +38,7 @@ func (b *builder) describe(c *content, n *run, src Source) {
 		c.Warnings = append(c.Warnings, clean(narrate.Sentence(b.v, text)))
 	}
 	if more := len(warnings) - len(c.Warnings); more > 0 {
-		c.Warnings = append(c.Warnings, "raftscope info shows "+count(more, "more warning")+".")
+		c.Warnings = append(c.Warnings, "raftscope info shows "+human.Count(more, "more warning")+".")
 	}
 	names := slices.Sorted(maps.Keys(src.Header.Versions))
 	for _, name := range atMost(versionsMax, names) {

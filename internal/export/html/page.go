@@ -138,11 +138,11 @@ func (p *Page) LeftOut() []string { return p.content.LeftOut }
 func leftOut(c *content) (all []string) {
 	for _, g := range c.Groups {
 		if n := g.Missing(); n > 0 {
-			all = append(all, human.Thousands(n)+" of "+count(g.Total(), g.noun))
+			all = append(all, human.Thousands(n)+" of "+human.Count(g.Total(), g.noun))
 		}
 	}
 	if n := c.Story.Missing; n > 0 {
-		all = append(all, count(n, "event")+" of the story")
+		all = append(all, human.Count(n, "event")+" of the story")
 	}
 	return all
 }

@@ -367,18 +367,6 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-func TestCount(t *testing.T) {
-	for _, c := range [][2]string{
-		{count(1, "write"), "1 write"},
-		{count(1234567, "entry"), "1,234,567 entries"},
-		{count(200, "write that got an error"), "200 writes that got an error"},
-	} {
-		if c[0] != c[1] {
-			t.Errorf("got %q, want %q", c[0], c[1])
-		}
-	}
-}
-
 func TestHeadlineSaysWhatIsStuck(t *testing.T) {
 	tier.Slow(t)
 	const (

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -87,6 +88,6 @@ func (b *builder) withoutRepeats(events []weighed) (kept []weighed, rest map[int
 // repeat adds what followed to the line of the first event of a series. s may be nil.
 func (b *builder) repeat(l *line, s *series) {
 	if s != nil {
-		l.Repeats, l.later = sentences(l.Repeats, s.lead, count(len(s.later), s.noun)+", until "+b.moment(s.until)+"."), s.later
+		l.Repeats, l.later = sentences(l.Repeats, s.lead, human.Count(len(s.later), s.noun)+", until "+b.moment(s.until)+"."), s.later
 	}
 }

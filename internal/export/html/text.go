@@ -34,12 +34,6 @@ func sentences(texts ...string) string {
 	return clean(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
 }
 
-// count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
-func count(n int, thing string) string {
-	noun, _, _ := strings.Cut(thing, " that ")
-	return human.Count(n, noun) + thing[len(noun):]
-}
-
 // moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
 func (b *builder) moment(at sm.Time) string {
 	if b.t.Derived() {

@@ -1,8 +1,6 @@
 package times
 
 import (
-	"strings"
-
 	"raftscope/internal/explain/periods"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -114,7 +112,7 @@ func (t *sheet) measure(f *figures, s *pane.Scene) (ofPeriods [][]sheetRow) {
 		}
 		below := sheetRow{period: i, text: row.text, style: row.style}
 		if hasWaits[i] {
-			below.text = strings.TrimPrefix(columns[last].Header, "writes ") + " " + row.text
+			below.text = periods.WaitedFor + " " + row.text
 		}
 		row.text = ""
 		ofPeriods = append(ofPeriods, []sheetRow{row, below})
