@@ -95,7 +95,9 @@ func identities(story *serverlog.Story) (all []evidence.Identity) {
 }
 
 // sameInLogs has the topics of the files that the logs can show too.
-var sameInLogs = map[evidence.Topic]serverlog.Topic{evidence.Moved: serverlog.TopicMoved, evidence.Wiped: serverlog.TopicLostData}
+var sameInLogs = map[evidence.Topic]serverlog.Topic{
+	evidence.Cloned: serverlog.TopicSameID, evidence.Moved: serverlog.TopicMoved, evidence.Wiped: serverlog.TopicLostData,
+}
 
 // addCauses puts what the files show on the first screen of the story, unless the logs say it already.
 func addCauses(story *serverlog.Story, c *evidence.Cluster) {

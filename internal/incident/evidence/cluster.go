@@ -107,6 +107,7 @@ type Server struct {
 
 	ownAddress    string // from its log, if that contradicts Address
 	formerAddress string // likewise, but Address is newer
+	cloned        bool   // another server has run with its ID
 	rejoined      bool   // see hasRejoined
 	wiped         bool   // it is in Cluster.Wiped
 }

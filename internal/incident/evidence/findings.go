@@ -25,6 +25,7 @@ type Topic uint8
 // The topics.
 const (
 	Split      Topic = iota // there are several clusters, or raft's promises are broken
+	Cloned                  // two servers have the same ID
 	Moved                   // a server is not at its configured address
 	Wiped                   // a server has no data, or has lost it
 	Mixed                   // the files are not those of one cluster at one moment
@@ -45,7 +46,7 @@ func (t Topic) IsTrouble() bool { return t <= Addresses }
 // MarshalText implements encoding.TextMarshaler.
 func (t Topic) MarshalText() ([]byte, error) {
 	return []byte([...]string{
-		"split", "moved", "wiped", "mixed", "damaged", "quorum", "addresses",
+		"split", "cloned", "moved", "wiped", "mixed", "damaged", "quorum", "addresses",
 		"diverged", "tail", "membership", "behind", "agreed", "remark",
 	}[t]), nil
 }

@@ -112,7 +112,11 @@ func (c *Cluster) identify(f Files) {
 		}
 	}
 	c.matchSnapshots()
-	c.dropCopies()
+	logs := map[*Server]Identity{}
+	for _, s := range c.Servers {
+		logs[s] = identityNamed(cmp.Or(f.Names[s.Store.Path], labels[s]), f.Known)
+	}
+	c.dropCopies(logs)
 	c.separate()
 	c.chooseConfiguration()
 	c.assume()
@@ -231,20 +235,46 @@ func (c *Cluster) matchSnapshots() {
 	}
 }
 
-// dropCopies keeps one store of each server, so that no server votes twice.
-func (c *Cluster) dropCopies() {
+// original returns the newest of the stores with one ID. Of equal ones, it prefers that whose server log has the configured address.
+func original(same Group, logs map[*Server]Identity) *Server {
+	newest := best(same)
+	for _, s := range same {
+		m, isMember := s.Latest().member(s.ID)
+		if isMember && s.Last == newest.Last && logs[s].Address == m.Address {
+			return s
+		}
+	}
+	return newest
+}
+
+// dropCopies keeps one store of each server, so that no server votes twice. logs has the server logs that are named like the stores.
+func (c *Cluster) dropCopies(logs map[*Server]Identity) {
 	for _, s := range c.Servers {
 		same := c.Servers.where(func(other *Server) bool { return s.ID != "" && other.ID == s.ID })
-		if len(same) < 2 || best(same) == s {
+		if len(same) < 2 {
 			continue
 		}
-		kept := show(best(same).Store.Path)
-		if index := firstTwin(s, best(same)); index > 0 {
+		other := original(same, logs)
+		if other == s {
+			continue
+		}
+
+		kept := show(other.Store.Path)
+		if index := firstTwin(s, other); index > 0 {
 			c.setAside(s, "a server of another cluster")
 			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
 				fmt.Sprintf("Their entry %d differs, with the same term. Open the directories of one cluster at a time.", index))
 			continue
 		}
+
+		if a, b := logs[s], logs[other]; a.OwnAddress != "" && b.OwnAddress != "" && a.OwnAddress != b.OwnAddress {
+			other.cloned = true
+			c.setAside(s, "a server with the ID of "+kept)
+			c.add(Cloned, "The data directories of "+a.Name+" and "+b.Name+" have the same ID, so one may be a clone.",
+				"That of "+a.Name+" is left out, because its raft log is not newer. Let "+a.Name+" join again empty, with an ID of its own.")
+			continue
+		}
+
 		c.setAside(s, "the same server as "+kept)
 		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
 			"Both have the ID "+show(s.ID)+", and its raft log is not newer. It is a copy, or a server was cloned with its ID.")
@@ -296,8 +326,8 @@ func (c *Cluster) name(f Files, labels map[*Server]string) {
 		if !s.Assumed && !nodename.IsUUID(s.ID) && nodename.Valid(s.ID) {
 			plain = s.ID
 		}
-		if i := slices.IndexFunc(f.Known, func(k Identity) bool { return !s.Assumed && k.ID != "" && k.ID == s.ID }); i >= 0 {
-			known = f.Known[i].Name
+		if !s.Assumed {
+			known = identityByID(s, labels[s], f.Known).Name
 		}
 		if !nodename.Valid(given) || nodename.IsUUID(given) { // it was only given to find the member
 			given = ""

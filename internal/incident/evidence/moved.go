@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"net"
 	"slices"
 	"time"
@@ -15,14 +16,31 @@ type Move struct {
 
 // identity returns what the logs say about a server, or zero.
 func identity(s *Server, known []Identity) Identity {
-	i := slices.IndexFunc(known, func(k Identity) bool { return k.ID != "" && k.ID == s.ID })
-	if i < 0 {
-		i = slices.IndexFunc(known, func(k Identity) bool { return k.Name == s.Name })
-	}
-	if i < 0 || s.Assumed {
+	if s.Assumed {
 		return Identity{}
 	}
-	return known[i]
+	return cmp.Or(identityByID(s, s.Name, known), identityNamed(s.Name, known))
+}
+
+func identityNamed(name string, known []Identity) Identity {
+	if i := slices.IndexFunc(known, func(k Identity) bool { return k.Name == name }); i >= 0 {
+		return known[i]
+	}
+	return Identity{}
+}
+
+// identityByID returns the log that has a server's ID, or zero. A clone has it too, so then the name decides, or else the address.
+func identityByID(s *Server, name string, known []Identity) (found Identity) {
+	for _, k := range known {
+		hasID := k.ID != "" && k.ID == s.ID
+		switch {
+		case k.Name == name && (hasID || s.cloned):
+			return k
+		case hasID && (found.Name == "" || k.Address == s.Address):
+			found = k
+		}
+	}
+	return found
 }
 
 // locate compares each server's own address with the configuration, and sets Moved.

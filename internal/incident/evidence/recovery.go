@@ -224,7 +224,7 @@ func (r *Recovery) doubt() {
 		}
 	}
 
-	repeat(Split, Moved, Wiped)
+	repeat(Split, Cloned, Moved, Wiped)
 	for _, u := range c.Unused {
 		switch {
 		case u.Partly:

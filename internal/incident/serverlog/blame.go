@@ -122,7 +122,10 @@ func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
 		}
 		return some
 	}
-	host := cmp.Or(string(f.hostOf(l)), string(hostOfLogger(l.Logger)))
+	host := string(f.hostOf(l))
+	if host == "" && f.latest != nil { // only raft's lines can show that loggers are named after servers
+		host = string(hostOfLogger(l.Logger))
+	}
 	near := where(func(s *stream) bool { return s.host == human.Clean(host) })
 	if near == nil && rec.Crash != nil { // a supervisor names the container in its message
 		words := strings.FieldsFunc(rec.Line.Text, func(c rune) bool { return strings.ContainsRune(" \t\"'/_=:,()[]", c) })

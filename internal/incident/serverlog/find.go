@@ -17,6 +17,7 @@ const (
 	TopicSameTerm      Topic = "two-leaders-in-a-term"
 	TopicLoopback      Topic = "loopback-address"
 	TopicSameAddress   Topic = "same-address"
+	TopicSameID        Topic = "same-id"
 	TopicPanic         Topic = "panic"
 	TopicDeath         Topic = "death"
 	TopicFailedStart   Topic = "failed-start"
@@ -58,7 +59,7 @@ const (
 
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
-	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress,
+	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress, TopicSameID,
 	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicMoved, TopicSealed,
 	TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicFlapping, TopicNotMember,
 	TopicLostLeader, TopicPartition, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
@@ -146,7 +147,7 @@ func (c *scene) applyRules() {
 	c.membership()
 	c.recoveries()
 	c.stoppedAtTheEnd()
-	each(c.lostData, c.moved)
+	each(c.clones, c.lostData, c.moved)
 	each(c.failures, c.outsider, c.campaignsAlone, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts)
 	each(c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself, c.slowPeers, c.mismatches, c.unfinished, c.appErrors, c.neighbors)
 	c.refusals()

@@ -165,6 +165,7 @@ type source struct {
 	stem           string // its file's path without what rotation adds
 	ids, addresses []string
 	first, last    time.Time
+	hasOwnHost     bool // its host is no word that the logs of other servers can have too
 }
 
 // group puts the streams of each server together.
@@ -211,6 +212,8 @@ func (r *reader) sources(streams []*stream) (all []source) {
 			src.given = s.file.name
 		}
 		src.ids, src.addresses = selves(s.records)
+		src.addAdvertised()
+		src.hasOwnHost = !strings.HasPrefix(s.host, "localhost") && (s.file.places.areExplicit() || len(hosts[s.file]) > 1 || hasDigit(s.host))
 		src.first, src.last = span(s.records)
 		all = append(all, src)
 	}
@@ -218,30 +221,78 @@ func (r *reader) sources(streams []*stream) (all []source) {
 	return all
 }
 
+// addAdvertised adds what the application says of itself. Servers on different hosts can have the same loopback address.
+func (a *source) addAdvertised() {
+	for _, rec := range a.records {
+		if id := rec.advertised.id; id != "" {
+			a.ids = addNew(a.ids, id)
+		}
+		if address := rec.advertised.address; address != "" && !isLoopback(address) {
+			a.addresses = addNew(a.addresses, address)
+		}
+	}
+}
+
 // rotation matches what follows the name of a log: .log.2.gz, .log-20240131, -1706659200000000000.log.
-var rotation = regexp.MustCompile(`(?i)([-_.](\d{8,}|\d{4}-\d\d-\d\d[-T_.\d]*))?(\.(log|txt|jsonl?|ndjson|[ct]sv|out|err)([-_.][-_\d]+)?|\.\d{1,2})?(\.gz)?$`)
+var rotation = regexp.MustCompile(`(?i)([-_.](\d{8,}|\d{4}-\d\d-\d\d[-T_.\d]*))?(\.(log|txt|jsonl?|ndjson|[ct]sv|out|err)([-_.][-_\d]+)?|\.\d{1,2})?(\.(gz|bz2|zstd?))?$`)
 
 func stemOf(path string) string {
 	dir, name := filepath.Split(path)
 	return dir + strings.TrimSuffix(name, rotation.FindString(name))
 }
 
-// sameServer reports whether anything says that one server wrote both.
+// sameServer reports whether anything says that one server wrote both. b begins first.
 func (a source) sameServer(b source) bool {
+	arePlain := !a.part && !b.part
+	haveHosts := arePlain && a.host != "" && b.host != ""
 	switch {
-	case a.given != "" && a.given == b.given, shareAny(a.ids, b.ids):
+	case a.given != "" && a.given == b.given:
 		return true
-	case a.host != "" && b.host != "" && !a.part && !b.part:
-		return a.host == b.host
+	case shareAny(a.ids, b.ids) && (!arePlain || b.endsStopped()): // otherwise, one can be a clone
+		return true
+	case haveHosts && a.host != b.host:
+		return shareAny(a.ids, b.ids) && shareAny(a.addresses, b.addresses)
+	case arePlain && a.stem == b.stem && a.host == b.host:
+		return true
+	case arePlain && a.hasOtherIdentity(b):
+		return false
+	case haveHosts && (a.hasOwnHost || b.hasOwnHost):
+		return true
 	case shareAny(slices.DeleteFunc(slices.Clone(a.addresses), isWildcard), b.addresses):
 		return true
-	case a.part || b.part:
+	case shareAny(a.ids, b.ids) && !areDisjoint(a.addresses, b.addresses):
+		return true
+	}
+	return arePlain && a.isCopyOf(b)
+}
+
+// endsStopped reports whether the last line that tells a role shows the end of the process.
+func (a source) endsStopped() bool {
+	for _, rec := range slices.Backward(a.records) {
+		if role := kinds[rec.Kind].leaves; role != "" {
+			return role == Stopped && rec.Kind != Launched
+		}
+	}
+	return false
+}
+
+// hasOtherIdentity reports whether the IDs tell two servers apart. One that generates its ID gets a new one when it is wiped.
+func (a source) hasOtherIdentity(b source) bool {
+	return areDisjoint(a.ids, b.ids) && (areDisjoint(a.addresses, b.addresses) || !uuid.MatchString(a.ids[0]))
+}
+
+// isCopyOf reports whether both have the same lines, and two servers cannot. Followers often log the same in the same second.
+func (a source) isCopyOf(b source) bool {
+	if a.form == envelope.NoTime || len(a.records) != len(b.records) || len(a.records) <= 2 {
 		return false
 	}
-	// Without times, two servers can well log the same few lines.
-	mayBeCopy := a.form != envelope.NoTime && len(a.records) == len(b.records) && len(a.records) > 2
-	return a.stem == b.stem && a.host == b.host || mayBeCopy && shared(a, b) == len(a.records)
+
+	leads := slices.ContainsFunc(a.records, func(rec *record) bool { return senseOf(&rec.Event).traits&(leading|replicating) != 0 })
+	return (!a.whole || leads) && shared(a, b) == len(a.records)
 }
+
+// areDisjoint reports whether both have elements, and none in common.
+func areDisjoint(a, b []string) bool { return len(a) > 0 && len(b) > 0 && !shareAny(a, b) }
 
 // otherServer reports whether anything says that different servers wrote them.
 func (a source) otherServer(b source) bool {
@@ -255,9 +306,8 @@ func (a source) otherServer(b source) bool {
 	case !a.first.Before(b.last) || !b.first.Before(a.last):
 		return false
 	}
-	differ := func(a, b []string) bool { return len(a) > 0 && len(b) > 0 && !shareAny(a, b) }
 	mayShare := (a.sampled || b.sampled) && shareAny(a.addresses, b.addresses) // in lines that the samples lack
-	return differ(a.ids, b.ids) || differ(a.addresses, b.addresses) || !mayShare && shared(a, b) == 0
+	return areDisjoint(a.ids, b.ids) || areDisjoint(a.addresses, b.addresses) || !mayShare && shared(a, b) == 0
 }
 
 func shareAny(a, b []string) bool {

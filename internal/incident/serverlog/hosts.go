@@ -41,15 +41,35 @@ type column struct {
 	addresses map[string]string     // the first name of each such address
 	mixes     bool                  // a name has the lines of several servers
 	splits    bool                  // a server has several names
+
+	components map[string]string // the first name of each: see componentOf
+	shares     bool              // a component has several names, so they are not its logger's prefix
+	hasRaft    bool              // a line is raft's
 }
 
 func newColumn(place envelope.Place) *column {
-	return &column{Place: place, names: map[string]bool{}, writers: map[[2]string]*record{}, addresses: map[string]string{}}
+	return &column{
+		Place: place, names: map[string]bool{}, writers: map[[2]string]*record{}, addresses: map[string]string{}, components: map[string]string{},
+	}
+}
+
+// componentOf tells the parts of a program apart: by their loggers, or else by their messages.
+func componentOf(s *sampled) string {
+	if len(s.line.Logger) > 0 || !isForeign(s.rec.Kind) {
+		return string(s.line.Logger)
+	}
+	return withoutDigits(attemptOf(&s.rec.Event))
 }
 
 func (c *column) add(name string, s *sampled) {
 	c.lines++
 	c.names[name] = true
+	c.hasRaft = c.hasRaft || !isForeign(s.rec.Kind)
+
+	component := componentOf(s)
+	c.components[component] = cmp.Or(c.components[component], name)
+	c.shares = c.shares || c.components[component] != name
+
 	key, address := [2]string{name, appOf(&s.line)}, s.rec.self.address
 	last := c.writers[key]
 	if s.rec.Kind == Started && last != nil && last.At.Sub(s.rec.At) < time.Second {
@@ -75,8 +95,10 @@ func (c *column) all(test func(name string) bool) bool {
 }
 
 func (c *column) numbered() bool {
-	return c.all(func(name string) bool { return strings.ContainsAny(name, "0123456789") })
+	return c.all(hasDigit)
 }
+
+func hasDigit(name string) bool { return strings.ContainsAny(name, "0123456789") }
 
 // namesServers reports whether the names can be those of servers. whole is the sample under one name,
 // and members has the IDs and hosts that its messages mention.
@@ -84,7 +106,10 @@ func (c *column) namesServers(whole *column, members map[string]bool) bool {
 	const largeCluster = 7
 	varies := len(c.names) > 1
 	separates := varies && whole.mixes && !c.mixes && !c.splits
+	likeServers := c.shares || c.numbered()
 	switch {
+	case !c.hasRaft && !likeServers && 2*c.lines <= whole.lines: // after a time, "cluster join:" passes for syslog's host and tag
+		return false
 	case c.Source <= envelope.Container, c.Source == envelope.Path:
 		return true
 	case c.Source != envelope.Spare && c.all(func(name string) bool { return members[filepath.Base(stemOf(name))] }):
@@ -98,7 +123,7 @@ func (c *column) namesServers(whole *column, members map[string]bool) bool {
 	case c.Source == envelope.Heading:
 		return separates || varies && c.numbered()
 	}
-	return c.Source == envelope.Word || varies || c.numbered()
+	return likeServers || separates || c.Source == envelope.Word && c.hasRaft
 }
 
 // hostPlaces says for each place in a file's lines how likely it has the server. 0 is never.
@@ -121,6 +146,7 @@ func rankPlaces(sample []*sampled) (places hostPlaces) {
 		}
 		whole.add("", s)
 		mention(s.rec.self)
+		mention(s.rec.advertised)
 		s.rec.eachRef(mention)
 		for _, n := range s.line.Names {
 			i := slices.IndexFunc(columns, func(c *column) bool { return c.Place == n.Place })
@@ -172,4 +198,11 @@ func (p hostPlaces) host(names []envelope.Name) (best envelope.Name) {
 		}
 	}
 	return best
+}
+
+// areExplicit reports whether the form of the lines says that a name is a server's. A word or a container can be a program's.
+func (p hostPlaces) areExplicit() bool {
+	return slices.ContainsFunc(p, func(r rankedPlace) bool {
+		return r.rank > 0 && (r.Source <= envelope.Host || r.Source == envelope.Path || r.Source == envelope.Heading)
+	})
 }

@@ -79,13 +79,21 @@ func giveNames(all []*server, wishes []string, known []Known) {
 		wishes = nil
 	}
 	var taken []string
+	// An ID can be cloned and an address reused, so neither gives a log the name of another one.
+	barred := func(i int) []string {
+		if i >= len(wishes) {
+			return taken
+		}
+		return slices.Concat(taken, wishes[:i], wishes[i+1:])
+	}
 	for _, nameOf := range []func(i int, v *server) string{
 		func(_ int, v *server) string { return v.given },
-		func(_ int, v *server) string {
-			return knownName(known, taken, func(k Known) bool { return k.ID != "" && k.ID == v.ID })
+		func(i int, v *server) string {
+			isBorrowed := v.clone != nil && v.clone.id == v.ID
+			return knownName(known, barred(i), func(k Known) bool { return k.ID != "" && k.ID == v.ID && !isBorrowed })
 		},
-		func(_ int, v *server) string {
-			return knownName(known, taken, func(k Known) bool {
+		func(i int, v *server) string {
+			return knownName(known, barred(i), func(k Known) bool {
 				return k.Address != "" && k.Address == v.Address && (k.ID == "" || v.ID == "")
 			})
 		},
@@ -132,6 +140,8 @@ func ownName(v *server, all []*server) string {
 		return slices.ContainsFunc(all, func(other *server) bool { return other != v && part(other.Address) == part(address) })
 	}
 	switch {
+	case v.clone != nil && v.Address != "":
+		return v.Address
 	case v.ID != "" && hostOf(v.ID) == v.ID && !uuid.MatchString(v.ID):
 		return v.ID
 	case (v.Address != "" || hostOf(v.ID) != v.ID) && shortHost(address) != "" && !shares(shortHost):

@@ -7,7 +7,7 @@ import (
 
 // lasting are the topics that no later line settles. They are about lost data, broken guarantees, or faults that can recur.
 var lasting = []Topic{
-	TopicSameTerm, TopicLoopback, TopicSameAddress, TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData,
+	TopicSameTerm, TopicLoopback, TopicSameAddress, TopicSameID, TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData,
 	TopicLoneVoter, TopicTwoLeaders, TopicSealed, TopicStopped, TopicRecovery, TopicNeighbors, TopicLeaders,
 }
 

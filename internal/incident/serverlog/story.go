@@ -49,6 +49,8 @@ type Server struct {
 	Clock Clock     `json:"clock,omitzero"`
 	Gaps  []Gap     `json:"gaps,omitempty"` // by time
 
+	clone *cloning // nil unless it has taken the ID of another server
+
 	OwnAddress string    `json:"own_address,omitempty"` // the last one that it gives itself, if callers can use it
 	LostData   time.Time `json:"lost_data,omitzero"`    // when a line shows that it has come back empty
 

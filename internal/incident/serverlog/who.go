@@ -27,6 +27,7 @@ type directory struct {
 	pairs   []pair          // by time
 	full    bool            // a server did not fit
 	known   map[string]bool // all IDs and addresses, once the servers are named
+	cloned  map[string]bool // the IDs that several logs have
 	named   bool            // so no server can be added
 }
 
@@ -59,6 +60,7 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 	for _, v := range logs {
 		d.adoptFormerIDs(v)
 	}
+	d.findClones(logs)
 	r.noteAnonymous(d.resolve(logs, wishes, known))
 	slices.SortStableFunc(d.servers, func(a, b *server) int { return strings.Compare(a.Name, b.Name) })
 	return d
@@ -133,7 +135,7 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 		if score > 0 && v.HasLog() && filepath.Dir(v.Files[0]) == filepath.Dir(from.Files[0]) {
 			score++
 		}
-		if score > bestScore || score == bestScore && score > 0 && v == from {
+		if score > bestScore || score == bestScore && score > 0 && (v == from || best != from && best.isCloneOf(v)) {
 			best, bestScore = v, score
 		}
 	}
@@ -155,7 +157,7 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 type namer struct {
 	*directory
 	from    *server
-	holders map[string]*server // of the addresses, which can change hands
+	holders map[string]*server // of the addresses and of cloned IDs, which can change hands
 }
 
 func (d *directory) namer(from *server) namer { return namer{d, from, map[string]*server{}} }
@@ -172,6 +174,8 @@ func (n namer) nameOf(to ref, at time.Time) string {
 	ok := false
 	if to.id == "" {
 		of, ok = n.holders[to.address]
+	} else if to.address == "" && n.cloned[to.id] && !slices.Contains(n.from.ids, to.id) {
+		of, ok = n.holders[to.id]
 	}
 	if !ok {
 		of, ok = n.from.mentions[to]
@@ -186,6 +190,9 @@ func (n namer) nameOf(to ref, at time.Time) string {
 			clear(n.holders)
 		}
 		n.holders[to.address] = of
+		if n.cloned[to.id] {
+			n.holders[to.id] = of
+		}
 	}
 	// Another server can have the same wildcard address as this one.
 	if of == nil || to.id == "" && slices.Contains(n.from.addresses, to.address) && isWildcard(to.address) {

@@ -296,7 +296,7 @@ var rareChecks = []string{"transfer", "two leaders", "stalled"}
 var impossible = []serverlog.Topic{
 	serverlog.TopicUnread, serverlog.TopicClusters, serverlog.TopicSameTerm, serverlog.TopicLoopback, serverlog.TopicSameAddress,
 	serverlog.TopicPanic, serverlog.TopicDeath, serverlog.TopicLostData, serverlog.TopicRecovery,
-	serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped,
+	serverlog.TopicSameID, serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped,
 }
 
 // judge calls verdict for each claim of a story.

@@ -1,0 +1,83 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+)
+
+// cloning says that a server's log has the ID of another one, as after a start from a copy of its data directory.
+type cloning struct {
+	id       string
+	original *server
+	line     Line // the first in which the clone has that ID
+}
+
+// findClones marks the logs that have taken the ID of another log.
+func (d *directory) findClones(logs []*server) {
+	d.cloned = map[string]bool{}
+	for _, v := range logs {
+		for _, other := range logs {
+			// Two files of one server can also end up apart, so something else must differ.
+			onOtherHost := hostName(v) != "" && hostName(other) != "" && hostName(v) != hostName(other)
+			if !onOtherHost && !areDisjoint(v.addresses, other.addresses) {
+				continue
+			}
+
+			for _, id := range v.ids {
+				isNew := v.clone == nil || d.hadFirst(other, v.clone.original, id)
+				if isNew && slices.Contains(other.ids, id) && v.claimOf(id) != nil && d.hadFirst(other, v, id) {
+					v.clone = &cloning{id, other, v.claimOf(id).Line}
+					d.cloned[id] = true
+				}
+			}
+		}
+	}
+}
+
+// claimOf returns the first line in which a server gives an ID as its own, or nil.
+func (v *server) claimOf(id string) *record {
+	for _, rec := range v.records {
+		if rec.self.id == id || rec.advertised.id == id {
+			return rec
+		}
+	}
+	return nil
+}
+
+// hadFirst reports whether an ID was a's before it was b's. The oldest configuration counts most, because a log can lack its beginning.
+func (d *directory) hadFirst(a, b *server, id string) bool {
+	for _, p := range d.pairs {
+		isOfA := slices.Contains(a.addresses, p.address)
+		if p.id == id && p.by != nil && isOfA != slices.Contains(b.addresses, p.address) {
+			return isOfA
+		}
+	}
+
+	first, second := a.claimOf(id), b.claimOf(id)
+	switch {
+	case first == nil || second == nil:
+		return second != nil
+	case first.At.Equal(second.At):
+		return slices.Index(d.servers, a) < slices.Index(d.servers, b)
+	}
+	return first.At.Before(second.At)
+}
+
+func (v *server) isCloneOf(other *server) bool { return v.clone != nil && v.clone.original == other }
+
+// clones reports a server that has run with the ID of another one. Two clusters can use the same IDs.
+func (c *scene) clones(v *Server) {
+	if v.clone == nil || v.clone.original.Cluster != v.Cluster {
+		return
+	}
+
+	claim := c.by[v.Name].firstWhere(func(e *Event) bool { return e.Line == v.clone.line })
+	if claim == nil {
+		return
+	}
+
+	original := v.clone.original.Name
+	c.report(Problem, TopicSameID, fmt.Sprintf("%s ran with the ID of %s, so it may be a clone.", v.Name, original),
+		fmt.Sprintf("A copy of a data directory or of the settings has the same ID, and raft takes both servers for one. "+
+			"Unless %s replaces %s, let it join again empty, with an ID of its own.", v.Name, original), claim)
+}
