@@ -26,6 +26,8 @@ type Incident struct {
 	Cluster *evidence.Cluster `json:"files,omitempty"` // nil without data folders
 	Story   *serverlog.Story  `json:"logs,omitempty"`  // nil without server logs
 	Unused  []evidence.Unused `json:"unused,omitempty"`
+
+	skipped []serverlog.Skipped // files that may hold logs
 }
 
 // NothingError says that the paths have neither a server's data nor its log.
@@ -83,6 +85,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, copies, found.Texts, paths, names), in.Cluster, opt); err != nil {
 		return nil, err
 	}
+	in.noteSkipped(copies, found)
 	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
 	switch {
 	case in.Cluster != nil:

@@ -70,13 +70,6 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 		}
 		return nil, nil
 	}
-	if i := slices.IndexFunc(files.Unused, func(u evidence.Unused) bool { return u.Matters }); i >= 0 && err == nil {
-		if u := files.Unused[i]; u.Partly {
-			story.Lacks("The end of "+u.Path, "cut off")
-		} else {
-			story.Lacks(u.Path, u.What)
-		}
-	}
 	return story, err
 }
 

@@ -79,7 +79,7 @@ func ofBytes(begin []byte) Kind {
 	format, _ := magic.Of(begin)
 	return map[magic.Format]Kind{
 		magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database,
-		magic.Tar: Archive, magic.Zip: Archive, magic.Gzip: Archive, magic.Packed: Archive,
+		magic.Tar: Archive, magic.Zip: Archive, magic.Compressed: Archive, magic.Packed: Archive,
 	}[format]
 }
 

@@ -10,9 +10,11 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/archive"
+	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/scenario"
@@ -211,19 +213,21 @@ func (r *Resolver) pick(ctx context.Context, found store.Found, want []Kind) (Ki
 	return Other, nil
 }
 
-// decompress makes plain copies of the files that gzip has compressed, and drops those that fail. Logs can be huge, and their reader
+// decompress makes plain copies of the files that are compressed, and drops those that fail. Logs can be huge, and their reader
 // does that by itself.
 func (r *Resolver) decompress(ctx context.Context, in *Input) {
 	if in.Kind == Log || in.Kind == Unreadable {
-		if name := in.Name(); ofBinary(r.Real(name)) != Archive && isCutGzip(r.Real(name)) {
+		if name := in.Name(); ofBinary(r.Real(name)) != Archive && isCutCompressed(r.Real(name)) {
 			in.Problems = []string{name + " is " + archive.CutOff}
 		}
 		return
 	}
 	in.Files = slices.DeleteFunc(in.Files, func(path string) bool {
-		err := r.Gunzip(ctx, path)
+		err := r.Decompress(ctx, path)
 		if err != nil {
-			in.Problems = append(in.Problems, fmt.Sprintf("%s is a gzip file that cannot be unpacked (%v)", path, err))
+			begin, _ := fsutil.ReadHead(r.Real(path), magic.Size) // Decompress has just read it
+			_, what := magic.Of(begin)
+			in.Problems = append(in.Problems, fmt.Sprintf("%s is %s that cannot be unpacked (%v)", path, what, err))
 		}
 		return err != nil
 	})
@@ -232,7 +236,7 @@ func (r *Resolver) decompress(ctx context.Context, in *Input) {
 	}
 }
 
-func isCutGzip(path string) bool {
+func isCutCompressed(path string) bool {
 	_, compressed, _ := archive.Head(path, 0)
 	if !compressed {
 		return false

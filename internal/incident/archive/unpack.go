@@ -20,7 +20,7 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-var extension = regexp.MustCompile(`(?i)\.(tar\.gz|tgz|tar|zip)$`)
+var extension = regexp.MustCompile(`(?i)\.(tar\.(gz|bz2|zst)|tgz|tbz2?|tzst|tar|zip)$`)
 
 // Stem returns a name without the extension of an archive.
 func Stem(name string) string { return extension.ReplaceAllString(name, "") }
@@ -64,7 +64,7 @@ func (c *Copies) Depth(path string) (n int) {
 	return n
 }
 
-// Unpack copies the members of a zip file, or of a tar file that may be compressed with gzip. Then Real takes its path for a folder.
+// Unpack copies the members of a zip file, or of a tar file that may be compressed. Then Real takes its path for a folder.
 // It only tries each archive once.
 //
 // It creates only folders and regular files, replaces none, and cannot leave its own folder, whatever the members are called.
@@ -124,7 +124,7 @@ func (u *unpacker) unpack() error {
 		if u.hasTooMany(file, info.Size()) {
 			return ErrTooMany
 		}
-		in, err := gunzipped(file, info.Size())
+		in, err := contentsOf(file, info.Size())
 		if err != nil {
 			return err
 		}
@@ -138,7 +138,7 @@ const countedMin = 256 << 20
 // hasTooMany counts the members of a tar file, which is far faster than creating them. It leaves all errors to readTar. In a compressed
 // one, it gives up if the members are so large that BytesMax would be reached first.
 func (u *unpacker) hasTooMany(file io.ReaderAt, size int64) bool {
-	in, err := gunzipped(file, size)
+	in, err := contentsOf(file, size)
 	_, skipsAtOnce := in.(io.Seeker)
 	r, members, bytes := tar.NewReader(in), u.members, int64(0)
 	for (err == nil || errors.Is(err, tar.ErrInsecurePath)) && members <= MembersMax && u.ctx.Err() == nil {

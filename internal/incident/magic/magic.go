@@ -20,11 +20,12 @@ const (
 	ServerRecording
 	Bolt
 	SQLite
-	Segment // of raft-wal
-	Gzip
+	Segment    // of raft-wal
+	Compressed // in a way that package archive reads
 	Tar
 	Zip
 	Packed    // other archives and compressions
+	Journal   // of systemd
 	Unrelated // it cannot have a server's data
 )
 
@@ -44,12 +45,15 @@ func Of(begin []byte) (format Format, what string) {
 		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database", SQLite},
 		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database", SQLite},
 		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db", Segment},
-		{0, "\x1f\x8b", "a gzip file", Gzip},
+		{0, "\x1f\x8b", "a gzip file", Compressed},
 		{0, "PK\x03\x04", "a zip archive", Zip},
-		{0, "\x28\xb5\x2f\xfd", "a zstd file", Packed},
+		{0, "\x28\xb5\x2f\xfd", "a zstd file", Compressed},
 		{0, "\xfd7zXZ\x00", "an xz file", Packed},
-		{4, "1AY&SY", "a bzip2 file", Packed},
-		{0, "LPKSHHRH", "a journal of systemd", Unrelated},
+		{4, "1AY&SY", "a bzip2 file", Compressed},
+		{0, "\x04\x22\x4d\x18", "an lz4 file", Packed},
+		{0, "7z\xbc\xaf\x27\x1c", "a 7z archive", Packed},
+		{0, "Rar!\x1a\x07", "a rar archive", Packed},
+		{0, "LPKSHHRH", "a journal of systemd", Journal},
 		{0, "\x7fELF", "a program", Unrelated},
 		{0, "\x89PNG", "a picture", Unrelated},
 		{257, "ustar", "a tar archive", Tar},

@@ -15,12 +15,14 @@ import (
 // process is what raft's latest line in a stream tells about the process that wrote it.
 type process struct {
 	seen    bool
-	program string        // syslog's tag
-	local   time.Duration // how far the host's times without a zone are ahead of the stream's
+	program string         // syslog's tag
+	stamp   envelope.Stamp // tells the zones of the process and of its collector
 }
 
 func (p *process) see(l *envelope.Line) {
-	if p.seen, p.local = true, l.Time.East+l.Time.Syslog; p.program != string(l.Program) {
+	p.seen = true
+	p.stamp = l.Time
+	if p.program != string(l.Program) {
 		p.program = string(l.Program)
 	}
 }
@@ -176,12 +178,41 @@ func (s *stream) timeOfOther(stamp envelope.Stamp) time.Time {
 		return s.previous
 	}
 	t := stamp.Time
-	if stamp.Form != s.form {
-		t = t.Add(stamp.East - s.process.local)
+	switch rafts := s.process.stamp; {
+	case stamp.Outer == envelope.NoTime && stamp.Form == rafts.Outer: // only the collector has dated it
+		t = t.Add(-rafts.Ahead)
+		if newestFirst := s.back > s.forward; newestFirst && lags(t, s.previous) {
+			t = s.previous
+		}
+	case stamp.Form != s.form:
+		t = t.Add(stamp.East - rafts.East)
 	}
 	t = s.continuing(t, min(stamp.Form, s.form))
 	if sameSecond := stamp.Whole && s.previous.Truncate(time.Second).Equal(t); !sameSecond {
 		s.previous = t
 	}
 	return s.previous
+}
+
+// lags reports whether a collector's time is only after a program's because lines take a while to reach the collector.
+func lags(collected, own time.Time) bool {
+	return collected.After(own) && collected.Sub(own) <= maxError
+}
+
+// backdateBanner keeps a banner before the line of raft's that follows it. Otherwise, the server would seem to start twice.
+func (s *stream) backdateBanner(next envelope.Stamp) {
+	if next.Outer == envelope.NoTime || s.back > s.forward {
+		return
+	}
+
+	for _, e := range slices.Backward(s.unsaved) {
+		if e.alarm == nil {
+			return
+		}
+		if isBanner := e.alarm.kind == Launched || e.alarm.kind == Advertised; isBanner && lags(e.at, next.Time) {
+			e.at = next.Time
+			e.until = next.Time
+			s.previous = next.Time
+		}
+	}
 }

@@ -1,9 +1,7 @@
 package serverlog
 
 import (
-	"bufio"
 	"cmp"
-	"compress/gzip"
 	"context"
 	"fmt"
 	"io"
@@ -14,6 +12,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
+	"raftscope/internal/incident/archive"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
@@ -104,16 +103,11 @@ func (c contextReader) Read(p []byte) (int, error) {
 	return c.Reader.Read(p)
 }
 
-// scan unzips and decodes a file, and gives at most limit bytes of its text to a scanner.
+// scan decompresses and decodes a file, and gives at most limit bytes of its text to a scanner.
 func scan(src io.Reader, limit int64, s *envelope.Scanner) (envelope.Counts, error) {
-	in := bufio.NewReaderSize(src, 16<<10)
-	src = in
-	if magic, _ := in.Peek(2); string(magic) == "\x1f\x8b" {
-		unzipped, err := gzip.NewReader(in)
-		if err != nil {
-			return envelope.Counts{}, err
-		}
-		src = unzipped
+	src, err := archive.Decompressed(src)
+	if err != nil {
+		return envelope.Counts{}, err
 	}
 	return s.Scan(io.LimitReader(plaintext.NewReader(src), limit))
 }
@@ -190,8 +184,27 @@ func (r *reader) decide(f *file) {
 			f.latest = cmp.Or(f.latest, own)
 		}
 	}
+	if len(rafts) == 0 {
+		alignCollected(sample)
+	}
 	for _, s := range sample {
 		r.admit(f, &s.line, &s.rec)
+	}
+}
+
+// alignCollected moves the times that only a collector has written into the zone of the program's own. It does for a file
+// without lines of raft what timeOfOther does for the others.
+func alignCollected(sample []*sampled) {
+	i := slices.IndexFunc(sample, func(s *sampled) bool { return s.line.Time.Outer >= envelope.NoZone })
+	if i < 0 {
+		return
+	}
+
+	own := sample[i].line.Time
+	for _, s := range sample {
+		if stamp := &s.line.Time; stamp.Outer == envelope.NoTime && stamp.Form == own.Outer {
+			*stamp = envelope.Stamp{Time: stamp.Time.Add(-own.Ahead), Form: own.Form, East: own.East, Whole: stamp.Whole}
+		}
 	}
 }
 
@@ -209,6 +222,7 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 		rec.At = s.timeOfOther(l.Time)
 	} else {
 		s.process.see(l)
+		s.backdateBanner(l.Time)
 		rec.At = s.timeOf(l.Time)
 	}
 	r.add(s, rec)

@@ -139,7 +139,7 @@ func TestUnopenedFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Lacks("b.log.xz", "compressed with xz")
+	s.Lacks(Skipped{Path: "b.log.xz", What: "compressed with xz"})
 	checkFirst(t, s, "b.log.xz was not read, so the findings may be incomplete.", "It is compressed with xz.")
 }
 

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
-// Input is a log file: text, JSON, logfmt or CSV, also compressed with gzip.
+// Input is a log file: text, JSON, logfmt or CSV, also compressed with gzip, bzip2 or zstd.
 type Input struct {
 	Path string
 	From string // the file to read, if it is a copy of Path

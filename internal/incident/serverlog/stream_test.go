@@ -49,3 +49,38 @@ func TestTimesOfDay(t *testing.T) {
 		}
 	}
 }
+
+// A banner only has its collector's time, which can be in any zone.
+func TestZonesOfCollectors(t *testing.T) {
+	start := time.Date(2025, 3, 9, 9, 59, 58, 0, time.UTC)
+	for name, minutes := range map[string]int{"CET": 60, "MSK": 180, "CST": -360, "IST": 330, "PST": 480, "GMT-3": -180, "Asia/Tokyo": 540} {
+		for _, form := range []struct{ header, layout, line string }{
+			{"", "Mon 2006-01-02 15:04:05 MST", "%s h1 consul[7]: %s\n"},
+			{"", "Mon 2006-01-02 15:04:05.000000 MST", "%s [s=1;i=2]\n    _HOSTNAME=h1\n    MESSAGE=%s\n"},
+			{"", time.UnixDate, "%s h1 | %s\n"},
+			{"", "2006-01-02 15:04:05 MST", `{"time":%q,"host":"h1","log":%q}` + "\n"},
+			{"Time\tpod\tLine\n", time.DateTime, "%s\th1\t%s\n"},
+		} {
+			local := start.In(time.FixedZone(name, 60*minutes))
+			log := form.header + fmt.Sprintf(form.line, local.Format(form.layout), "==> Starting Consul agent...") +
+				fmt.Sprintf(form.line, local.Add(2*time.Second).Format(form.layout), strings.TrimSpace(follows))
+
+			s := readWithin(t, 1<<20, strings.NewReader(log))
+			if e := s.Events[0]; e.Kind != Launched || !e.At.Equal(start) || e.Server != "h1" {
+				t.Errorf("got %s of %s at %v from\n%s", e.Kind, e.Server, e.At, log)
+			}
+		}
+	}
+}
+
+func TestABannerThatIsCollectedLateComesFirst(t *testing.T) {
+	lines := []string{
+		"2025-03-09T10:00:00.020Z ==> Starting Consul agent...\n", "2025-03-09T10:00:00.021Z " + follows, "2025-03-09T10:00:01.020Z " + campaigns,
+	}
+	for range 2 {
+		if s := readWithin(t, 1<<20, strings.NewReader(strings.Join(lines, ""))); s.Events[0].Kind != Launched {
+			t.Errorf("the first event is %s in %q", s.Events[0].Kind, lines)
+		}
+		slices.Reverse(lines)
+	}
+}

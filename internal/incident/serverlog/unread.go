@@ -99,10 +99,36 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 	return newFinding(Problem, TopicUnread, what+" not read, so the findings may be incomplete or wrong.", sentences(append(detail, advice)...), nil)
 }
 
-// Lacks withdraws the all-clear because of a file that cannot be opened and may hold a log. what ends "PATH is ...".
-func (s *Story) Lacks(path, what string) {
-	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicHealthy || f.Topic == TopicUndecided }); i >= 0 {
-		f := newFinding(Problem, TopicUnread, human.Clean(path)+" was not read, so the findings may be incomplete.", human.Clean("It is "+what+"."), nil)
-		s.Findings = slices.Insert(slices.Delete(s.Findings, i, i+1), 0, f)
+// Skipped is a file that was not opened.
+type Skipped struct {
+	Path   string
+	What   string // ends "PATH is ..."
+	Partly bool   // its beginning was read
+}
+
+// SkippedFinding is the warning about at least one file that may hold a log.
+func SkippedFinding(files []Skipped) Finding {
+	subject := sayIf(files[0].Partly, "The end of ") + files[0].Path
+	if len(files) > 1 {
+		subject += " and " + human.Count(len(files)-1, "other file")
+	}
+
+	var detail []string
+	for _, f := range files[:min(len(files), maxGroups)] {
+		detail = append(detail, human.Pick(len(files), "It", f.Path)+" is "+f.What+".")
+	}
+	headline := subject + human.Pick(len(files), " was", " were") + " not read, so the findings may be incomplete."
+	return newFinding(Problem, TopicUnread, human.Clean(headline), human.Clean(sentences(detail...)), nil)
+}
+
+// Lacks puts the warning about some files first, and withdraws the all-clear.
+func (s *Story) Lacks(files ...Skipped) {
+	if len(files) > 0 {
+		s.Findings = slices.Insert(slices.DeleteFunc(s.Findings, findsNoFault), 0, SkippedFinding(files))
 	}
 }
+
+// FindsNoFault reports whether a finding says that the lines show nothing wrong.
+func (s *Story) FindsNoFault() bool { return slices.ContainsFunc(s.Findings, findsNoFault) }
+
+func findsNoFault(f Finding) bool { return f.Topic == TopicHealthy || f.Topic == TopicUndecided }

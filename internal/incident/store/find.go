@@ -17,7 +17,7 @@ type Found struct {
 	Stores     []string // paths for Read, one for each server: its raft.db, or else its folder of raft-wal or of snapshots
 	Peers      []string // files like peers.json, in either format
 	Recordings []string // raftscope's own
-	Texts      []string // text, which may be compressed with gzip
+	Texts      []string // text, which may be compressed
 	Others     []Other  // everything else, except for the parts of stores
 	Archives   []string // those of Others that are tar or zip files
 }

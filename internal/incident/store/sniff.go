@@ -29,7 +29,7 @@ const (
 	kindOther     kind = iota // it may have a server's data
 	kindUnrelated             // it cannot
 	kindDatabase              // of a program, without a raft log
-	kindArchive               // tar, tar with gzip, or zip
+	kindArchive               // tar, compressed tar, or zip
 	kindText
 	kindPeers
 	kindRecording
@@ -79,7 +79,7 @@ func sniff(ctx context.Context, path string) (kind, string) {
 		return kindRecording, what
 	case magic.SQLite:
 		return kindDatabase, what
-	case magic.Unrelated:
+	case magic.Unrelated, magic.Journal:
 		return kindUnrelated, what
 	case magic.Segment:
 		return kindOther, what
@@ -90,8 +90,8 @@ func sniff(ctx context.Context, path string) (kind, string) {
 		return kindArchive, what + unpack
 	case magic.Packed:
 		return kindOther, what + unpack
-	case magic.Gzip:
-		return sniffGzip(path)
+	case magic.Compressed:
+		return sniffCompressed(path, what)
 	}
 	if db, err := boltfile.Open(path); err == nil { // also finds the second meta page if the first one is lost
 		defer db.Close()
@@ -120,7 +120,7 @@ func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", fsutil
 
 const unpack = " (unpack it first)"
 
-func sniffGzip(path string) (kind, string) {
+func sniffCompressed(path, what string) (kind, string) {
 	begin, _, cut := archive.Head(path, magic.Size)
 	switch format, _ := magic.Of(begin); {
 	case format == magic.Tar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
@@ -130,11 +130,11 @@ func sniffGzip(path string) (kind, string) {
 	case isText(begin):
 		return kindText, "compressed text"
 	case cut:
-		return kindOther, "a gzip file that is cut off or damaged"
+		return kindOther, what + " that is cut off or damaged"
 	case len(begin) == 0:
-		return kindOther, "a damaged gzip file"
+		return kindOther, what + " that is damaged"
 	}
-	return kindOther, "a gzip file" + unpack
+	return kindOther, what + unpack
 }
 
 // sniffBolt tells databases apart by their buckets. It only reads a few pages.

@@ -36,6 +36,7 @@ const (
 	hostRole
 	containerRole
 	pathRole
+	labelsRole // several fields in one
 	ignoredRole
 )
 
@@ -44,14 +45,15 @@ var roles = func() map[string]role {
 	all := map[string]role{}
 	for r, keys := range map[role]string{
 		messageRole:   "message msg log line raw content text textpayload body bodystringvalue shortmessage logmessage logentry logline event",
-		timeRole:      "time timestamp ts t date datetime realtimetimestamp timeunixnano timegenerated eventtime timeutc timestamputc",
+		timeRole:      "time timestamp ts t date datetime realtimetimestamp timeunixnano timegenerated eventtime timeutc timestamputc tsns",
 		levelRole:     "level lvl severity severitytext loglevel status",
 		loggerRole:    "module logger loggername component subsystem action",
 		programRole:   "syslogidentifier program programname ident app appname service",
-		podRole:       "pod podname",
-		hostRole:      "host hostname node nodename nodeid server servername instance instanceid computer machine",
+		podRole:       "pod podname kspodname kubernetespodname",
+		hostRole:      "host hostname node nodename nodeid server servername instance instanceid computer machine ksnodename",
 		containerRole: "container containername logstream logstreamname",
 		pathRole:      "filename filepath",
+		labelsRole:    "labels labelset streamlabels tags fields metadata attributes resource resourceattributes kubernetes",
 		ignoredRole:   "caller stream stacktrace pid",
 	} {
 		for key := range strings.FieldsSeq(keys) {
@@ -85,9 +87,16 @@ func appendLetters(to []byte, key string) []byte {
 
 // describe takes what a field says about a line, other than its time. A field is near if the program wrote it, not a collector.
 func (l *Line) describe(f field, near bool) {
+	if f.parent == "labelTypes" { // Grafana says there how it stores each label
+		return
+	}
+
 	value, source := plaintext.Tidy(bytes.TrimSpace(f.value)), Spare
 	switch f.role() {
 	case messageRole, timeRole, ignoredRole:
+		return
+	case labelsRole:
+		l.describeLabels(value)
 		return
 	case levelRole:
 		if level := levelOf(value); level != "" && (l.Level == "" || near && !strings.EqualFold(f.key, "status")) {
@@ -111,6 +120,23 @@ func (l *Line) describe(f field, near bool) {
 	}
 	if source != Spare && !isBlank(value) || wordLen(value) == len(value) && isName(value) {
 		l.addName(source, f.key, value)
+	}
+}
+
+// describeLabels reads the labels in a cell, however they are quoted: {"pod": "a"}, {pod="a"}, pod=a or pod:a.
+func (l *Line) describeLabels(text []byte) {
+	const quotes = `"' `
+	for len(text) > 0 {
+		key := text[:wordLen(text)]
+		text = bytes.TrimLeft(text[max(len(key), 1):], quotes)
+		if len(key) == 0 || !hasPrefix(text, ":") && !hasPrefix(text, "=") {
+			continue
+		}
+
+		text = bytes.TrimLeft(text[1:], quotes)
+		f := newField("", string(key), text[:wordLen(text)])
+		text = text[len(f.value):]
+		l.describe(f, false)
 	}
 }
 

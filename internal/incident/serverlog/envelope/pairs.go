@@ -2,6 +2,8 @@ package envelope
 
 import (
 	"bytes"
+	"strconv"
+	"time"
 
 	"github.com/go-logfmt/logfmt"
 )
@@ -29,7 +31,7 @@ func startsEntry(line []byte) bool {
 // readEntry reads an entry of the journal, which has a field on each line.
 func (s *Scanner) readEntry() {
 	l := s.newLine()
-	l.Time, _ = readStamp(trimLeft(s.in.take())[len("Mon "):])
+	l.Time = timeOfEntry(trimLeft(s.in.take()))
 	var fields []field
 	for s.in.fill() {
 		line := bytes.TrimSpace(s.in.rest())
@@ -44,4 +46,18 @@ func (s *Scanner) readEntry() {
 		s.in.take()
 	}
 	s.openRecord(l, fields, 0)
+}
+
+// timeOfEntry reads the first line of an entry. Its cursor has the microseconds since 1970, which tell what the name of the zone means.
+func timeOfEntry(line []byte) Stamp {
+	stamp, _ := readStamp(line[len("Mon "):])
+	_, hex, _ := bytes.Cut(line, []byte(";t="))
+	micros, err := strconv.ParseInt(string(hex[:wordLen(hex)]), 16, 64)
+	local := stamp.Time.Add(stamp.East)
+	if east := local.Sub(time.UnixMicro(micros)); err == nil && isZoneOffset(east) {
+		stamp.East = east.Round(zoneStep)
+		stamp.Time = local.Add(-stamp.East)
+		stamp.Form = Zoned
+	}
+	return stamp
 }

@@ -116,6 +116,7 @@ func timeIn(fields []field, message field) (best Stamp, at int) {
 			!stamp.Whole,
 			f.parent == message.parent,
 			f.key == "@timestamp",
+			stamp.Form == Zoned,
 		} {
 			if score *= 2; good {
 				score++

@@ -11,7 +11,8 @@ type Stamp struct {
 	Time    time.Time // in UTC. A time without a zone is taken as UTC, one without a year as in AnyYear.
 	Form    Form
 	East    time.Duration // how far the zone in which it was written is ahead of UTC
-	Syslog  time.Duration // how far the zone of a time without a year around it is ahead of East
+	Outer   Form          // of the time that a collector has put around it, if any
+	Ahead   time.Duration // how far that one is ahead of Time, because its zone is missing or ambiguous
 	Whole   bool          // it has no fraction of a second
 	Guessed bool          // its date is like 3/1/2026, and the month is taken to come first
 }
@@ -34,18 +35,25 @@ const AnyYear = 2000
 // better combines the time that a collector added with the one that the program wrote, which is closer to the event.
 func better(outer, inner Stamp) Stamp {
 	switch {
+	case outer.Form == NoTime:
+		return inner
 	case outer.Form == Zoned && inner.Form == NoZone && inner.Time.Sub(outer.Time).Abs() > 24*time.Hour: // it was collected later
 	case outer.Form == Zoned && inner.Form == NoZone && (outer.Whole || !inner.Whole):
-		inner.East = inner.Time.Sub(outer.Time).Round(15 * time.Minute)
+		inner.East = inner.Time.Sub(outer.Time).Round(zoneStep)
 		inner.Time, inner.Form = inner.Time.Add(-inner.East), Zoned
 	case outer.Form == NoYear && inner.Form > NoYear:
 		const day, quarter = 24 * 60 * 60, 15 * 60
 		ahead := (outer.Time.Unix() - inner.Time.Add(inner.East).Unix()) % day
 		ahead = (ahead+day+day/2+quarter/2)%day/quarter*quarter - day/2
-		inner.Syslog = time.Duration(ahead) * time.Second
+		inner.Ahead = inner.East + time.Duration(ahead)*time.Second
 	case outer.Form > inner.Form:
 		return outer
+	case outer.Form > NoDate && isZoneOffset(outer.Time.Sub(inner.Time)):
+		inner.Ahead = outer.Time.Sub(inner.Time).Round(zoneStep)
+	case outer.Form < Zoned:
+		inner.Ahead = inner.East
 	}
+	inner.Outer = outer.Form
 	return inner
 }
 
@@ -89,7 +97,13 @@ func readStamp(text []byte) (Stamp, int) {
 	} else if c.word(" AM") {
 		hour %= 12
 	}
+	beforeZone := c.at
 	east, zoned := c.zone()
+	if s.Form == NoYear && c.at > beforeZone && hasPrefix(text[c.at:], " 20") && wordLen(text[c.at+1:]) == len("2025") { // as date(1) prints it
+		c.accept(" ")
+		d.year = c.number(4)
+		s.Form = NoZone
+	}
 	if zoned && s.Form == NoZone {
 		s.Form, s.East = Zoned, east
 	}
@@ -189,35 +203,6 @@ func (c *cursor) nanos() (n int) {
 		c.at++
 	}
 	return n
-}
-
-// zone reads Z, UTC, +0800 or -07:00, and returns how far that is ahead of UTC. It skips names like CST, which are ambiguous.
-func (c *cursor) zone() (east time.Duration, ok bool) {
-	if c.accept("Z") {
-		return 0, true
-	}
-	offset, sign := *c, time.Minute
-	if offset.accept(" "); offset.accept("-") {
-		sign = -sign
-	} else {
-		offset.expect("+")
-	}
-	minutes := 60 * offset.number(2)
-	if offset.accept(":") || digits(c.text[offset.at:]) > 0 {
-		minutes += offset.number(2)
-	}
-	if !offset.bad && wordLen(c.text[offset.at:]) == 0 {
-		*c, east, ok = offset, sign*time.Duration(minutes), true
-	}
-	if c.word(" UTC") || c.word(" GMT") {
-		return east, true
-	}
-	if rest, spaced := bytes.CutPrefix(c.text[c.at:], []byte(" ")); spaced && len(rest) > 0 && rest[0] >= 'A' && rest[0] <= 'Z' {
-		if n := wordLen(rest); (n == 3 || n == 4) && rest[n-1] == 'T' {
-			c.at += 1 + n
-		}
-	}
-	return east, ok
 }
 
 // digits counts the digits at the start of text.

@@ -1,0 +1,100 @@
+package archive
+
+import (
+	"bufio"
+	"bytes"
+	"compress/bzip2"
+	"compress/gzip"
+	"context"
+	"errors"
+	"io"
+
+	"github.com/klauspost/compress/zstd"
+
+	"raftscope/internal/base/fsutil"
+)
+
+// magicSize is how many bytes tell the compression.
+const magicSize = len("BZh91AY&SY")
+
+// zstdWindowMax limits the memory for a file. The program zstd has the same limit.
+const zstdWindowMax = 128 << 20
+
+// decoderOf returns the decoder for a file that begins with these bytes, or nil.
+func decoderOf(begin []byte) func(io.Reader) (io.Reader, error) {
+	switch {
+	case bytes.HasPrefix(begin, []byte("\x1f\x8b")):
+		return func(in io.Reader) (io.Reader, error) { return gzip.NewReader(in) }
+	case bytes.HasPrefix(begin, []byte("BZh")) && bytes.HasSuffix(begin, []byte("1AY&SY")):
+		return func(in io.Reader) (io.Reader, error) { return bzip2.NewReader(in), nil }
+	case bytes.HasPrefix(begin, []byte("\x28\xb5\x2f\xfd")):
+		return func(in io.Reader) (io.Reader, error) { // without goroutines, it needs no Close
+			return zstd.NewReader(in, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(zstdWindowMax))
+		}
+	}
+	return nil
+}
+
+// Decompressed returns the contents of a stream that may be compressed with gzip, bzip2 or zstd.
+func Decompressed(src io.Reader) (io.Reader, error) {
+	in := bufio.NewReaderSize(src, 16<<10)
+	begin, _ := in.Peek(magicSize) // the next read has the error
+	if decode := decoderOf(begin); decode != nil {
+		return decode(in)
+	}
+	return in, nil
+}
+
+func isCompressed(file io.ReaderAt) bool {
+	begin := make([]byte, magicSize)
+	n, _ := file.ReadAt(begin, 0)
+	return decoderOf(begin[:n]) != nil
+}
+
+func begins(file io.ReaderAt, magic string) bool {
+	begin := make([]byte, len(magic))
+	n, _ := file.ReadAt(begin, 0)
+	return string(begin[:n]) == magic
+}
+
+// contentsOf returns the first size bytes of a file, decompressed.
+func contentsOf(file io.ReaderAt, size int64) (io.Reader, error) {
+	in := io.NewSectionReader(file, 0, size)
+	if !isCompressed(file) {
+		return in, nil
+	}
+	return Decompressed(bufio.NewReaderSize(in, 64<<10))
+}
+
+// Head returns up to n bytes of what a regular file has, decompressed. cut says that the end is missing
+// within them. A file that cannot be read has nothing.
+func Head(path string, n int64) (head []byte, compressed, cut bool) {
+	file, info, err := fsutil.OpenRegular(path)
+	if err != nil {
+		return nil, false, false
+	}
+	defer file.Close()
+	var b bytes.Buffer
+	in, err := contentsOf(file, info.Size())
+	if err == nil {
+		_, err = b.ReadFrom(io.LimitReader(in, n))
+	}
+	return b.Bytes(), isCompressed(file), errors.Is(err, io.ErrUnexpectedEOF)
+}
+
+// Decompress makes Real lead to the contents of a file that is compressed. It leaves other files alone.
+func (c *Copies) Decompress(ctx context.Context, path string) error {
+	file, info, err := fsutil.OpenRegular(c.Real(path))
+	if err != nil {
+		return nil // its reader says why
+	}
+	defer file.Close()
+	if !isCompressed(file) {
+		return nil
+	}
+	in, err := contentsOf(file, info.Size())
+	if err == nil {
+		err = c.Spool(ctx, path, in)
+	}
+	return plainly(err)
+}
