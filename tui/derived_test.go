@@ -71,6 +71,33 @@ func TestDerivedScreens(t *testing.T) {
 	}
 }
 
+func TestChronologyUsesTheScreen(t *testing.T) {
+	paths, err := scenario.SaveLogs(t.Context(), t.TempDir(), scenariotest.Run(t, "outage").View(), scenario.LogOptions{Level: "INFO"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	opened := derivedCockpit(t, readLogs(t, paths...))
+	path := filepath.Join(t.TempDir(), "incident")
+	opened.command("save " + path)
+
+	for _, c := range []*cockpit{opened, replayCockpit(t, path, 120, 36)} {
+		c.tell(tea.WindowSizeMsg{Width: 80, Height: 24})
+		c.shows("not shown", "pgup")
+
+		c.tell(tea.WindowSizeMsg{Width: 200, Height: 70})
+		c.shows("alpha, beta and gamma start", "gamma fails to reach beta: connection refused: beta is down")
+		c.hides("not shown")
+		c.hides("pgup")
+	}
+}
+
+func TestPrintedChronologyOfARelease(t *testing.T) {
+	c := replayCockpit(t, "../testdata/released/173a02dd/recordings/server-logs.rsc", 100, 44)
+	c.shows("At 00:00:04.212, gamma loses its quorum, and steps down.", "That is one of 2 outages.", "when (UTC)",
+		"alpha hears from no leader", "842 ms  up       unreachable  unreachable  no leader", "3 changes are not shown")
+	c.keys("j").shows("The next leader in raft's lines is gamma")
+}
+
 func TestDerivedKeys(t *testing.T) {
 	tier.Slow(t)
 	story := splitLogs(t)

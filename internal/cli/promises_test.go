@@ -137,7 +137,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 7, thirdRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 5, fourthRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 4, fifthRelease, "*/*.rsc")...)
-	paths = append(paths, releasedFiles(t, 8, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 9, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

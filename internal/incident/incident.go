@@ -93,7 +93,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 		files.Known = identities(in.Story)
 		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
 		in.Unused = in.Cluster.Unused
-		addCauses(in.Story, in.Cluster)
+		addProblems(in.Story, in.Cluster)
 	case in.Story != nil:
 		in.Unused = unused
 	case failed != nil:

@@ -92,19 +92,19 @@ var sameInLogs = map[evidence.Topic]serverlog.Topic{
 	evidence.Cloned: serverlog.TopicSameID, evidence.Moved: serverlog.TopicMoved, evidence.Wiped: serverlog.TopicLostData,
 }
 
-// addCauses puts what the files show on the first screen of the story, unless the logs say it already.
-func addCauses(story *serverlog.Story, c *evidence.Cluster) {
-	if story == nil || story.Chronology == nil {
+// addProblems tells the story what is wrong with the files, unless the logs say it already.
+func addProblems(story *serverlog.Story, c *evidence.Cluster) {
+	if story == nil {
 		return
 	}
 
 	for _, f := range c.Findings {
-		isCause := f.Topic <= evidence.Wiped || f.Topic == evidence.Damaged
 		isTold := slices.ContainsFunc(story.Findings, func(told serverlog.Finding) bool {
 			return told.Topic == sameInLogs[f.Topic] && told.Severity == serverlog.Problem
 		})
-		if isCause && !isTold {
-			story.Chronology.Files = append(story.Chronology.Files, human.Clean(f.Text))
+		if f.Topic < evidence.Behind && !isTold {
+			isCause := f.Topic <= evidence.Wiped || f.Topic == evidence.Damaged || f.Topic == evidence.Addresses
+			story.StoreProblems = append(story.StoreProblems, serverlog.StoreProblem{Text: human.Clean(f.Text), IsCause: isCause})
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/incident/serverlog/overview"
 )
 
 func changeAt(now *moment) Change {
@@ -14,7 +15,7 @@ func changeAt(now *moment) Change {
 	if now.subject != nil {
 		subject = now.subject.Name
 	}
-	return Change{At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line, weight: weightOf(now)}
+	return Change{At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line, weight: weightOf(now), plural: pluralAt(now)}
 }
 
 // textAt words a change. Most are what their line says.
@@ -53,6 +54,8 @@ func textAt(now *moment, subject string) string {
 		return "the last line that shows the lack of a leader"
 	case now.kind == ChangeSilence:
 		return subject + " falls silent"
+	case now.kind == ChangeRestore:
+		return subject + " restores a backup"
 	case now.kind == ChangeWipe:
 		return subject + " is back without its data"
 	case now.kind == ChangeMove:
@@ -67,11 +70,11 @@ func textAt(now *moment, subject string) string {
 
 // The weights of changes. If a chronology has no room for all, the lightest go first.
 const (
-	weightRoutine = iota
-	weightLifecycle
-	weightTrouble
-	weightOutage
-	weightFault
+	weightRoutine   = int(overview.Routine)
+	weightLifecycle = int(overview.Lifecycle)
+	weightTrouble   = int(overview.Trouble)
+	weightOutage    = int(overview.Outage)
+	weightFault     = int(overview.Fault)
 )
 
 func weightOf(now *moment) int {
@@ -79,7 +82,7 @@ func weightOf(now *moment) int {
 	switch {
 	case now.hidden:
 		return weightRoutine
-	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeStall}, now.kind):
+	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeRestore, ChangeStall}, now.kind):
 		return weightFault
 	case now.kind == ChangeTimeout && now.vacancy != nil && now.vacancy.first != now:
 		return weightLifecycle

@@ -63,6 +63,8 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 			c.note(ChangeDisk, m, e)
 		}
 		m.diskAt = e.Until
+	case UserRestored:
+		c.note(ChangeRestore, m, e)
 	case InstalledSnapshot:
 		c.note(ChangeSnapshot, m, e)
 	}

@@ -27,9 +27,6 @@ type Chronology struct {
 	LongestElection time.Duration `json:"longest_election_ns,omitempty"`
 	LastLeader      string        `json:"last_leader,omitempty"`
 	Shutdown        time.Time     `json:"shutdown,omitzero"` // when it begins, if the logs end with an orderly stop of all servers
-
-	// Files has sentences about what the data directories add. The caller of Read fills it in.
-	Files []string `json:"-"`
 }
 
 func (ch *Chronology) stateIn(p *Period, server string) State {
@@ -97,7 +94,8 @@ type Change struct {
 	Text   string     `json:"text"`
 	Line   Line       `json:"line"`
 
-	weight int // see weightOf
+	weight int    // see weightOf
+	plural string // see pluralAt
 }
 
 // ChangeKind says what happens.
@@ -121,6 +119,7 @@ const (
 	ChangeMove        ChangeKind = "moved"
 	ChangeDisk        ChangeKind = "disk"
 	ChangeRecovery    ChangeKind = "recovered"
+	ChangeRestore     ChangeKind = "restored" // from a backup
 	ChangeSnapshot    ChangeKind = "snapshot"
 	ChangeMember      ChangeKind = "member"
 	ChangeOther       ChangeKind = "other" // any line that changes a state, such as the first one of a server

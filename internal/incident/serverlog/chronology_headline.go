@@ -1,141 +1,131 @@
 package serverlog
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
-
-	"raftscope/internal/base/human"
 )
 
-// Headline restates the worst time in the chronology, and its end. It is empty if the story has none.
-func (s *Story) Headline() string {
+// headline is what the first lines say. chronology_sentences.go words it.
+type headline struct {
+	kind    headlineKind
+	finding *Finding // of headEpisode
+	cause   cause    // of headCause
+	missing missing
+
+	absence *absence // nil unless it adds something
+	causes  []cause  // that follow the sentences
+}
+
+// headlineKind says what the first sentence is about.
+type headlineKind uint8
+
+const (
+	headEpisode   headlineKind = iota // a partition, failing replication, or a restored backup
+	headOutage                        // the worst time without a leader
+	headCause                         // a problem that has led to no known outage
+	headState                         // who was away, and how the logs end: only the directories have a problem, and it is no cause
+	headUndecided                     // there is no problem, but evidence is missing
+	headAllClear
+)
+
+// episode is an incident that the times without a leader do not describe.
+type episode struct {
+	from, to time.Time // of its first line, and of its last one or of answer
+	servers  []string  // that are cut off, or the leader
+	peers    []string  // that they fail to reach
+	answer   *Event    // that ends it, or nil
+
+	failure *Event // a typical failure to replicate
+	certain bool   // a line tells how many voters there are
+}
+
+// explains reports whether something at a time can follow from the episode or from its end.
+func (p *episode) explains(at time.Time) bool {
+	return !at.Before(p.from.Add(-requestTimeout)) && !at.After(p.to.Add(requestTimeout))
+}
+
+// missing is the evidence whose lack rules out an all-clear.
+type missing struct {
+	logs   []string // servers without one
+	levels []string // servers whose logs lack raft's INFO lines
+	files  bool     // one was not read, or not all of it
+	leader bool     // it is unknown at some time after the first one, or always
+}
+
+func (m missing) any() bool { return m.logs != nil || m.levels != nil || m.files || m.leader }
+
+// headline chooses what the story begins with. It needs a chronology.
+func (s *Story) headline() headline {
 	ch := s.Chronology
-	if ch == nil {
-		return ""
-	}
-	return sentences(s.worstTime(), s.endState())
-}
+	h := headline{finding: s.mainEpisode(), missing: s.missing()}
+	h.causes = s.causes(h.finding)
+	fault := slices.IndexFunc(h.causes, func(c cause) bool { return !c.isCaveat })
+	problem := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Severity == Problem && !slices.Contains(caveats, f.Topic) })
 
-func (s *Story) worstTime() string {
-	ch := s.Chronology
-	o := ch.Worst
 	switch {
-	case o == nil && ch.LongestElection >= rowMin:
-		return sentences(fmt.Sprintf("The logs show no leader for up to %s after a start or an orderly stop, and no other outage.",
-			human.Lasting(ch.LongestElection)), s.longestAbsence())
-	case o == nil:
-		return sentences(sayIf(ch.LastLeader != "", "The logs show no outage."), s.longestAbsence())
+	case h.finding != nil:
+		h.kind = headEpisode
+	case ch.Worst != nil:
+		h.kind = headOutage
+	case fault >= 0:
+		h.kind = headCause
+		h.cause = h.causes[fault]
+		h.causes = slices.Delete(h.causes, fault, fault+1)
+	case problem >= 0:
+		h.kind = headCause
+		h.cause = cause{text: s.Findings[problem].Headline}
+	case len(s.StoreProblems) > 0:
+		h.kind = headState
+		h.causes = append(h.causes, cause{text: s.StoreProblems[0].Text})
+	case h.missing.any() || len(h.causes) > 0:
+		h.kind = headUndecided
+	default:
+		h.kind = headAllClear
 	}
 
-	length := "for " + human.Lasting(o.Duration())
-	switch {
-	case o.Ongoing && o.Duration() < time.Second:
-		length = "until they end"
-	case o.Duration() < time.Millisecond:
-		length = "for a moment"
-	case o.Ongoing:
-		length = "until they end " + human.Lasting(o.Duration()) + " later"
+	isBrief := ch.Worst == nil || !ch.Worst.Ongoing && ch.Outages == 1
+	if isBrief && h.kind != headEpisode {
+		h.absence = ch.longestAbsence()
 	}
-	text := fmt.Sprintf("At %s, %s. Then the logs show no leader %s.", s.timeText(o.From), o.cause.Text, length)
-
-	if ch.Outages > 1 {
-		text += fmt.Sprintf(" That is one of %s.", human.Count(ch.Outages, "outage"))
-	}
-	return sentences(text, sayIf(!o.Ongoing && ch.Outages == 1, s.longestAbsence()))
+	return h
 }
 
-// absence is a time in which a server was away, until it came back or was removed.
-type absence struct {
-	server string
-	from   time.Time
-	length time.Duration
-	states []string
-}
-
-func (ch *Chronology) absencesOf(server string) (all []absence) {
-	var open absence
-	hasWorked := false
-	for _, p := range ch.beforeShutdown() {
-		state := ch.stateIn(&p, server)
-		if state.works() || state == StateRemoved {
-			if open.length >= briefFailure {
-				all = append(all, open)
+// mainEpisode returns the finding whose episode explains the worst outage or matters more, or nil.
+func (s *Story) mainEpisode() *Finding {
+	worst := s.Chronology.Worst
+	for _, topic := range []Topic{TopicRestore, TopicReplication, TopicPartition} {
+		for i := range s.Findings {
+			f := &s.Findings[i]
+			if f.Topic != topic || f.episode == nil || s.Server(f.episode.servers[0]).untimed {
+				continue
 			}
-			hasWorked = true
-			open = absence{}
-			continue
+			if worst == nil || f.outranks(worst) {
+				return f
+			}
 		}
-
-		if !hasWorked || open.states == nil && !state.isAway() {
-			continue
-		}
-		if open.states == nil {
-			open = absence{server: server, from: p.From, states: []string{string(state)}}
-		}
-		if p.Duration() >= rowMin {
-			open.states = addNew(open.states, string(state))
-		}
-		open.length = p.To.Sub(open.from)
 	}
-	return all
+	return nil
 }
 
-func (s *Story) longestAbsence() string {
-	var all []absence
-	for _, name := range s.Chronology.Servers {
-		all = append(all, s.Chronology.absencesOf(name)...)
+func (f *Finding) outranks(o *Outage) bool {
+	switch p := f.episode; f.Topic {
+	case TopicRestore:
+		return !o.Ongoing && o.Duration() <= maxSplitVote
+	case TopicReplication:
+		return !o.Ongoing && o.Duration() <= p.to.Sub(p.from)
+	default:
+		outlasts := p.answer != nil && (o.Ongoing || o.From.Sub(p.to) > time.Second)
+		return p.explains(o.From) && !outlasts
 	}
-	if all == nil {
-		return ""
-	}
-
-	longest := slices.MaxFunc(all, func(a, b absence) int { return cmp.Compare(a.length, b.length) })
-	times := len(s.Chronology.absencesOf(longest.server))
-	return fmt.Sprintf("From %s, %s is %s for %s%s.", s.timeText(longest.from), longest.server, strings.Join(longest.states, " or "),
-		human.Lasting(longest.length), sayIf(times > 1, fmt.Sprintf(", which is one of %d such times", times)))
 }
 
-// beforeShutdown returns the rows without those of a final shutdown, unless there are no others.
-func (ch *Chronology) beforeShutdown() []Period {
-	n := slices.IndexFunc(ch.Rows, func(p Period) bool { return !p.From.Before(ch.Shutdown) })
-	if ch.Shutdown.IsZero() || n <= 0 {
-		return ch.Rows
-	}
-	return ch.Rows[:n]
-}
-
-// endState names the last leader, and the servers that do not work in the last row.
-func (s *Story) endState() string {
-	ch := s.Chronology
-	rows := ch.beforeShutdown()
-	last := rows[len(rows)-1]
-
-	var clauses []string
-	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting, StateUnreachable, StateCutOff, StateRemoved, StateSilent} {
-		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return ch.stateIn(&last, name) != state })
-		if len(names) > 0 {
-			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+string(state))
+func (s *Story) missing() (m missing) {
+	for _, v := range s.Servers {
+		if !v.HasLog() {
+			m.logs = append(m.logs, v.Name)
 		}
 	}
-
-	leader := ""
-	switch {
-	case last.Outage:
-	case ch.LastLeader != "":
-		leader = "The last leader is " + ch.LastLeader + "."
-	case ch.Worst == nil:
-		leader = "No server leads in these lines."
-	}
-
-	states := strings.Join(clauses, ", and ")
-	switch endsInShutdown := len(rows) < len(ch.Rows); {
-	case endsInShutdown && states != "":
-		return sentences(leader, "The logs end with an orderly shutdown. Before it, "+states+".")
-	case endsInShutdown:
-		return sentences(leader, "The logs end with an orderly shutdown.")
-	}
-	return sentences(leader, sayIf(states != "", "At the end, "+states+"."))
+	m.files = slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicUnread })
+	m.leader = s.Chronology.LastLeader == ""
+	return m
 }

@@ -55,14 +55,16 @@ const (
 	TopicStall         Topic = "stalled-leader"
 	TopicStopped       Topic = "stopped"
 	TopicSealed        Topic = "sealed"
+	TopicRestore       Topic = "restored-backup"
+	TopicReplication   Topic = "failing-replication"
 )
 
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
 	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress, TopicSameID,
 	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicMoved, TopicSealed,
-	TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicFlapping, TopicNotMember,
-	TopicLostLeader, TopicPartition, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
+	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
+	TopicLostLeader, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
 	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers,
 }
@@ -142,12 +144,13 @@ func (c *scene) applyRules() {
 	c.loopback()
 	c.sameAddress()
 	c.sameTerm()
-	c.lostLeaders()
 	c.partitions()
+	c.lostLeaders()
 	c.membership()
 	c.recoveries()
 	c.stoppedAtTheEnd()
-	each(c.clones, c.lostData, c.moved)
+	c.restores()
+	each(c.clones, c.lostData, c.moved, c.failingReplication)
 	each(c.failures, c.outsider, c.campaignsAlone, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts)
 	each(c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself, c.slowPeers, c.mismatches, c.unfinished, c.appErrors, c.neighbors)
 	c.refusals()

@@ -250,7 +250,7 @@ func (c *scene) flapping() {
 		}
 	}
 	spell := c.heaviest(c.events.where(func(e *Event) bool { return e.marks&endsByLoss != 0 }), spellRule{name: "losses", pause: flapPause})
-	if spell.lines() < 2 {
+	if spell.lines() < 2 || c.followFromPartition(spell) {
 		return
 	}
 	first := spell[0]

@@ -107,48 +107,9 @@ func lostInNetwork(e *Event) bool {
 	return e.is(unanswered) && e.Peer != "" && hasAny(gistOf(e), []string{"timeout", "timed out", "deadline", "no route", "unreachable"})
 }
 
-// partitions reports servers whose requests to several peers fail while requests to them fail too.
-func (c *scene) partitions() {
-	type cut struct {
-		name    string
-		out, in events
-	}
-	var cuts []cut
-	for _, v := range c.servers {
-		ends := func(e *Event) bool { return e.Kind == Started || e.is(hearing|following|winning) }
-		spells, _ := c.spells(c.by[v.Name].where(func(e *Event) bool { return ends(e) || lostInNetwork(e) }), spellRule{
-			name: "requests of " + v.Name, pause: 2 * repeatWindow, ends: ends, spare: 3, weight: func(out events) int {
-				if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
-					return 0
-				}
-				return out.lines()
-			},
-		})
-		for _, out := range spells {
-			peers := out.names(peerOf)
-			in := c.about[v.Name].during(out[0].At, out.end().Add(maxError)).where(func(e *Event) bool {
-				return lostInNetwork(e) && slices.Contains(peers, e.Server)
-			})
-			if in != nil {
-				cuts = append(cuts, cut{v.Name, out, in})
-			}
-		}
-	}
-	// The server that misses the most peers is the one on the other side.
-	slices.SortStableFunc(cuts, func(a, b cut) int { return cmp.Compare(len(b.out.names(peerOf)), len(a.out.names(peerOf))) })
-	reported := map[string]bool{}
-	for _, cut := range cuts {
-		if reported[cut.name] || len(cut.out.untold().names(peerOf)) < 2 {
-			continue
-		}
-		reported[cut.name] = true
-		all := slices.Concat(cut.out, cut.in).untold()
-		slices.SortFunc(all, inOrder)
-		back := c.contactAfter(cut.name, cut.out)
-		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, peersIn(cut.out)),
-			sentences("Requests from it and to it failed at least "+c.often(all)+withErrors(all), c.answerAt(back)),
-			all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back).cover(all)
-	}
+// wasRefused reports whether a request failed as it does if its peer is down, or if a firewall rejects it.
+func wasRefused(e *Event) bool {
+	return e.is(unanswered) && e.Peer != "" && hasAny(gistOf(e), []string{"refused", "not permitted"})
 }
 
 // contactAfter returns the first line after some failures in which a server gives or gets an answer.

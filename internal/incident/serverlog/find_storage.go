@@ -96,3 +96,21 @@ func (c *scene) truncation(v *Server) {
 	}
 	c.report(Notice, TopicTruncation, headline, "That is normal for entries that an earlier leader could not commit.", cuts[0], cmp.Or(failed, cuts.last())).cover(cuts)
 }
+
+// restores reports the backups that users gave to a leader. Older versions of raft log a wrong index for them.
+func (c *scene) restores() {
+	restored := c.among(c.events, UserRestored)
+	if restored == nil {
+		return
+	}
+
+	last := restored.last()
+	headline := fmt.Sprintf("%s restored a backup at %s.", last.Server, c.when(last))
+	if n := restored.lines(); n > 1 {
+		headline = fmt.Sprintf("%s restored a backup %s, last at %s.", writersIn(restored), human.Times(n), c.when(last))
+	}
+	f := c.report(Problem, TopicRestore, headline, restoreEffect+" The followers get it as a snapshot.", last, restored[0])
+	f.episode = &episode{from: last.At, to: last.At, servers: []string{last.Server}}
+}
+
+const restoreEffect = "That replaces the data, so it undoes any write that is not in the backup."

@@ -2,7 +2,6 @@ package serverlog
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -78,7 +77,7 @@ func TestClonedID(t *testing.T) {
 		}
 		checkStory(t, s)
 
-		isTold := slices.Contains(s.Causes(), "a ran with the ID of b, so it may be a clone.")
+		isTold := strings.Contains(firstLines(s), "a ran with the ID of b, so it may be a clone.")
 		if logNames(s) != c.want || isTold != c.isClone || s.Server("b").Files[0] != "b.log" || events(s.Events).last().Peer != "b" {
 			t.Errorf("%s: got\n%s", c.name, textOf(t, s))
 		}

@@ -55,9 +55,9 @@ func textOf(t testing.TB, s *Story) string {
 func TestScenarios(t *testing.T) {
 	for name, first := range map[string]Topic{
 		"election":        TopicHealthy,
-		"lost-write":      TopicLostLeader,
+		"lost-write":      TopicPartition,
 		"truncations":     TopicFlapping,
-		"disruptive":      TopicLostLeader,
+		"disruptive":      TopicPartition,
 		"two-nodes":       TopicLostLeader,
 		"one-way":         TopicUnreachable,
 		"disk-full":       TopicDisk,

@@ -8,7 +8,7 @@ import (
 // lasting are the topics that no later line settles. They are about lost data, broken guarantees, or faults that can recur.
 var lasting = []Topic{
 	TopicSameTerm, TopicLoopback, TopicSameAddress, TopicSameID, TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData,
-	TopicLoneVoter, TopicTwoLeaders, TopicSealed, TopicStopped, TopicRecovery, TopicNeighbors, TopicLeaders,
+	TopicLoneVoter, TopicTwoLeaders, TopicSealed, TopicStopped, TopicRecovery, TopicRestore, TopicReplication, TopicNeighbors, TopicLeaders,
 }
 
 // settle turns the findings into notices whose trouble has ended, and did not overlap an outage.

@@ -22,6 +22,9 @@ type Story struct {
 	// NoDate is set if no line has a day either. Do not show the dates then.
 	NoDate bool `json:"-"`
 
+	// StoreProblems are those of the data directories. The caller of Read fills them in.
+	StoreProblems []StoreProblem `json:"-"`
+
 	first, last time.Time // of the events
 }
 
@@ -134,7 +137,8 @@ type Finding struct {
 	// Settled is set if later lines show that the trouble has ended, and it did not overlap an outage. It is a Notice then.
 	Settled bool `json:"settled,omitempty"`
 
-	wasProblem bool // until it was settled
+	wasProblem bool     // until it was settled
+	episode    *episode // nil unless it can be the headline
 
 	// Covers says how many warnings and errors of each server it counts or shows. Exactly one finding covers each.
 	Covers map[string]int `json:"-"`

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/incident/serverlog/overview"
 )
 
 // TextOptions say how a story is printed.
@@ -32,34 +33,7 @@ func (s *Story) Overview(opt TextOptions) string {
 	if s.Chronology == nil {
 		return ""
 	}
-
-	width := max(opt.Width, widthMin)
-	text := human.Hang("", s.Headline(), width)
-	for _, cause := range s.Causes() {
-		text += human.Hang("! ", cause, width)
-	}
-	return text + "\n" + s.ChronologyText(width, opt.All) + "\n"
-}
-
-// causesMax is how many causes come before the chronology.
-const causesMax = 3
-
-// Causes returns the first problems that are no effect of another one, in a sentence each. Those of the files come right after a
-// warning about unread lines.
-func (s *Story) Causes() (all []string) {
-	var unread []string
-	for _, f := range s.Findings {
-		isCause := slices.Index(importance, f.Topic) < slices.Index(importance, TopicLostLeader)
-		switch {
-		case f.Topic == TopicUnread:
-			unread = append(unread, f.Headline)
-		case f.Severity == Problem && isCause && f.Topic != TopicSealed: // the headline says that
-			all = append(all, f.Headline)
-		}
-	}
-
-	all = slices.Concat(unread, s.Chronology.Files, all)
-	return all[:min(len(all), causesMax)]
+	return s.Page().Text(max(opt.Width, widthMin), opt.All) + "\n"
 }
 
 // chronicled are the topics of the notices that a chronology shows better.
@@ -208,11 +182,10 @@ func (s *Story) summary() string {
 
 // timeText returns a time, with its day if the story has several.
 func (s *Story) timeText(t time.Time) string {
-	if !s.NoDate && s.day(s.first) != s.day(s.last) {
-		return t.In(s.Zone).Format("Jan 2 15:04:05.000")
-	}
-	return t.In(s.Zone).Format("15:04:05.000")
+	return overview.TimeText(t.In(s.Zone), s.spansDays())
 }
+
+func (s *Story) spansDays() bool { return !s.NoDate && s.day(s.first) != s.day(s.last) }
 
 func (s *Story) day(t time.Time) string { return t.In(s.Zone).Format(time.DateOnly) }
 

@@ -44,9 +44,6 @@ type builder struct {
 // serversMax is how many servers a run can have. The story itself takes the place of one.
 const serversMax = replay.NodesMax - 1
 
-// overviewWidth lets the overview fit into the narrowest cockpit.
-const overviewWidth = 78
-
 // begin writes the first instant: the story, its servers, and the findings without lines.
 func (b *builder) begin(story *serverlog.Story, steps []step) {
 	if len(steps) > 0 {
@@ -60,8 +57,10 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 		b.flag(root, catalog.AttrNoYear, story.NoYear)
 	}
 	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
-	for line := range strings.Lines(story.Overview(serverlog.TextOptions{Width: overviewWidth})) {
-		b.text(root, catalog.AttrDetail, strings.TrimSuffix(line, "\n"))
+	if page := story.Page(); page != nil {
+		for _, a := range page.Attrs() {
+			b.text(root, a.Key, a.Text)
+		}
 	}
 	for _, note := range story.Notes {
 		b.add(sm.Event{Type: sm.Note, Text: note})

@@ -275,9 +275,11 @@ var checks = map[string]check{
 		})
 	}},
 	"runs": {says(`NAME (?:still logs|starts) at TIME`), true, func(c claim) bool { return c.count(c.words[1], c.time(2), c.time(2), "") > 0 }},
-	"cut": {says(`^NAME may have been cut off from NAMES`), true, func(c claim) bool {
-		return c.each(2, func(peer string) bool {
-			return c.ever(c.from-lingering, c.to, func(v replay.View) bool { return v.IsCut(c.words[1], peer) || v.IsCut(peer, c.words[1]) })
+	"cut": {says(`^NAMES may have been cut off from NAMES`), true, func(c claim) bool {
+		return c.each(1, func(name string) bool {
+			return c.each(2, func(peer string) bool {
+				return c.ever(c.from-lingering, c.to, func(v replay.View) bool { return v.IsCut(name, peer) || v.IsCut(peer, name) })
+			})
 		})
 	}},
 	"answer": {says(`NAME gets an answer from NAME at TIME`), true, func(c claim) bool {
@@ -296,7 +298,7 @@ var rareChecks = []string{"transfer", "two leaders", "stalled"}
 var impossible = []serverlog.Topic{
 	serverlog.TopicUnread, serverlog.TopicClusters, serverlog.TopicSameTerm, serverlog.TopicLoopback, serverlog.TopicSameAddress,
 	serverlog.TopicPanic, serverlog.TopicDeath, serverlog.TopicLostData, serverlog.TopicRecovery,
-	serverlog.TopicSameID, serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped,
+	serverlog.TopicSameID, serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped, serverlog.TopicRestore, serverlog.TopicReplication,
 }
 
 // judge calls verdict for each claim of a story.

@@ -1,11 +1,8 @@
 package story
 
 import (
-	"slices"
-	"strings"
-
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/incident/serverlog/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,49 +10,23 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// chronology is the first screen of open --text, as the run has stored it. It is empty in a recording of 0.5.0 or earlier.
+// chronology is the first screen.
 type chronology struct {
-	text    string
-	summary string
-	causes  []string
-	table   []string // the first line is its header
+	*overview.Page // nil if the run has none
 
-	back int // how many rows the table is scrolled back from its end
+	table []overview.Line // as it was last laid out
+	size  [2]int          // for which it was
+	back  int             // how many rows the table is scrolled back from its end
 }
 
 func chronologyOf(run replay.View) chronology {
-	var lines []string
+	var attrs []overview.Attr
 	for _, i := range run.Newest(catalog.LoggedStory, "").Events() {
-		if e := run.Timeline().Event(int(i)); e.Type == sm.Attributed && e.Key == catalog.AttrDetail {
-			lines = append(lines, e.Text)
+		if e := run.Timeline().Event(int(i)); e.Type == sm.Attributed {
+			attrs = append(attrs, overview.Attr{Key: e.Key, Text: e.Text})
 		}
 	}
-	header := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "when (") })
-	if header < 0 {
-		return chronology{}
-	}
-
-	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	paragraphs := strings.Split(strings.Join(lines[:header], "\n"), "\n! ")
-	o := chronology{text: strings.Join(lines, "\n"), summary: unwrapped(paragraphs[0]), table: lines[header:]}
-	for _, cause := range paragraphs[1:] {
-		o.causes = append(o.causes, unwrapped(cause))
-	}
-	return o
-}
-
-// headline has the first sentence. The others lead the page, which has more room.
-func (o *chronology) headline() narrate.Headline {
-	first, _ := o.sentences()
-	return narrate.Headline{Text: first}
-}
-
-func (o *chronology) sentences() (first, rest string) {
-	first, rest, found := strings.Cut(o.summary, ". ")
-	if found {
-		first += "."
-	}
-	return first, rest
+	return chronology{Page: overview.Load(attrs)}
 }
 
 // layOut returns the rows of the page. If the table does not fit, it shows its end, below its header.
@@ -66,16 +37,21 @@ func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
 		}
 	}
 
-	if _, rest := o.sentences(); rest != "" {
-		prose(rest, false)
+	if o.More != "" {
+		prose(o.More, false)
 	}
-	for _, cause := range o.causes {
+	for _, cause := range o.Causes {
 		prose(cause, true)
+	}
+
+	if size := [2]int{w - 2, h - len(page)}; o.table == nil || size != o.size {
+		o.table = o.Table(size[0], size[1])
+		o.size = size
 	}
 	if len(page) > 0 && len(page)+len(o.table) < h {
 		page = append(page, row{})
 	}
-	page = append(page, row{text: grid.Clean(o.table[0])})
+	page = append(page, row{text: grid.Clean(o.table[0].Text)})
 
 	lines := o.table[1:]
 	if room := max(h-len(page), 2); len(lines) > room {
@@ -85,7 +61,7 @@ func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
 		lines = lines[hidden-o.back:][:room-1]
 	}
 	for _, line := range lines {
-		page = append(page, row{text: grid.Clean(line), bad: strings.HasSuffix(line, "  no leader")})
+		page = append(page, row{text: grid.Clean(line.Text), bad: line.NoLeader})
 	}
 	return page
 }

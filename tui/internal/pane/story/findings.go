@@ -37,7 +37,12 @@ type row struct {
 func (f *findings) rows() int { return f.first() + len(f.all) + 1 }
 
 // first returns the row of the first finding.
-func (f *findings) first() int { return min(len(f.chronology.table), 1) }
+func (f *findings) first() int {
+	if f.chronology.Page == nil {
+		return 0
+	}
+	return 1
+}
 
 func (f *findings) onChronology() bool { return f.list.At < f.first() }
 

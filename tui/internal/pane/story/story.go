@@ -62,7 +62,7 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 	case !p.listing:
 		return narrate.HeadlineOf(whole(s.View), nil)
 	case p.findings.onChronology():
-		return p.findings.chronology.headline()
+		return narrate.Headline{Text: p.findings.chronology.Headline}
 	case f != nil:
 		return narrate.HeadlineOf(s.Last, f)
 	case all == 0:
@@ -128,13 +128,16 @@ func (p *Story) Wheel(lines int, s *pane.Scene) pane.Action {
 	return nil
 }
 
+// ticketWidth is the width of a copied chronology.
+const ticketWidth = 80
+
 // Copy implements pane.Pane. It returns the finding with its lines, or the line of the moment.
 func (p *Story) Copy(s *pane.Scene) string {
 	if !p.listing {
 		return quote(s.View.Newest(catalog.LoggedLine, ""))
 	}
 	if p.findings.onChronology() {
-		return p.findings.chronology.text + "\n"
+		return p.findings.chronology.Text(ticketWidth, false)
 	}
 
 	f := p.findings.selected()

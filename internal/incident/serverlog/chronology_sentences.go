@@ -1,0 +1,144 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+)
+
+// sentencesOf words a headline, in at least one sentence.
+func (s *Story) sentencesOf(h headline) []string {
+	var opening []string
+	switch h.kind {
+	case headEpisode:
+		opening = append(s.episodeSentences(h.finding), s.outageSentences()...)
+	case headOutage:
+		opening = s.outageSentences()
+	case headCause:
+		opening = []string{h.cause.text}
+	case headAllClear:
+		opening = []string{s.allClearSentence()}
+	}
+
+	all := slices.Concat(opening, []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences())
+	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+}
+
+func (s *Story) allClearSentence() string {
+	if d := s.Chronology.LongestElection; d >= rowMin {
+		return fmt.Sprintf("The logs show no leader for up to %s after a start or an orderly stop, and no other outage.", human.Lasting(d))
+	}
+	return "The logs show no outage."
+}
+
+func (m missing) sentence() string {
+	why := "they do not always show who led"
+	switch {
+	case m.files:
+		why = "a part of them was not read"
+	case m.levels != nil:
+		why = "some of raft's levels are missing"
+	case m.logs != nil:
+		why = "there are no lines from " + list(m.logs)
+	}
+	return "These logs cannot tell whether the cluster always worked: " + why + "."
+}
+
+func (s *Story) outageSentences() []string {
+	ch := s.Chronology
+	o := ch.Worst
+	if o == nil {
+		return nil
+	}
+
+	length := "for " + human.Lasting(o.Duration())
+	switch {
+	case o.Ongoing && o.Duration() < time.Second:
+		length = "until they end"
+	case o.Duration() < time.Millisecond:
+		length = "for a moment"
+	case o.Ongoing:
+		length = "until they end " + human.Lasting(o.Duration()) + " later"
+	}
+	return []string{
+		fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text),
+		"Then the logs show no leader " + length + ".",
+		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
+	}
+}
+
+func (s *Story) episodeSentences(f *Finding) []string {
+	p := f.episode
+	from := s.timeText(p.from)
+	switch f.Topic {
+	case TopicRestore:
+		return []string{f.Headline, restoreEffect}
+	case TopicReplication:
+		return []string{
+			fmt.Sprintf("From %s, the leader %s fails to replicate to %s%s", from, list(p.servers), list(p.peers), withReplicationError(p.failure)),
+			p.quorumSentence(),
+			s.episodeEnd(p),
+		}
+	}
+	return []string{
+		fmt.Sprintf("From %s, a partition may separate %s from %s.", from, list(p.servers), list(p.peers)),
+		"Both sides run, and fail to reach each other.",
+		s.episodeEnd(p),
+	}
+}
+
+func (s *Story) episodeEnd(p *episode) string {
+	length := human.Lasting(p.to.Sub(p.from))
+	if e := p.answer; e != nil {
+		return fmt.Sprintf("%s reaches %s again %s later, at %s.", e.Server, e.Peer, length, s.timeText(e.At))
+	}
+	return fmt.Sprintf("The last of these failures is %s later.", length)
+}
+
+// absenceSentence returns nothing for nil.
+func (s *Story) absenceSentence(a *absence) string {
+	if a == nil {
+		return ""
+	}
+	return fmt.Sprintf("From %s, %s is %s for %s%s.", s.timeText(a.from), a.server, strings.Join(a.states, " or "),
+		human.Lasting(a.length), sayIf(a.times > 1, fmt.Sprintf(", which is one of %d such times", a.times)))
+}
+
+// leaderSentence says who leads in the last row, unless the sentences about an outage do.
+func (s *Story) leaderSentence() string {
+	ch := s.Chronology
+	rows := ch.beforeShutdown()
+	switch last := rows[len(rows)-1]; {
+	case last.Outage && ch.Worst != nil:
+		return ""
+	case ch.LastLeader == "":
+		return "Who leads at the end is unknown."
+	case last.Leader == "" && !last.NoLeader:
+		return "The last known leader is " + ch.LastLeader + ", but who leads at the end is unknown."
+	}
+	return "The last leader is " + ch.LastLeader + "."
+}
+
+// endSentences name the servers that do not work in the last row.
+func (s *Story) endSentences() []string {
+	ch := s.Chronology
+	rows := ch.beforeShutdown()
+	last := rows[len(rows)-1]
+
+	var clauses []string
+	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting, StateUnreachable, StateCutOff, StateRemoved, StateSilent} {
+		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return ch.stateIn(&last, name) != state })
+		if len(names) > 0 {
+			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+string(state))
+		}
+	}
+
+	states := strings.Join(clauses, ", and ")
+	if len(rows) < len(ch.Rows) {
+		return []string{"The logs end with an orderly shutdown.", sayIf(states != "", "Before it, "+states+".")}
+	}
+	return []string{sayIf(states != "", "At the end, "+states+".")}
+}

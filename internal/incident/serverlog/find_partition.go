@@ -1,0 +1,210 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// requestTimeout is how long after its cause a request can fail. Most programs give up after 10 s.
+const requestTimeout = 10*time.Second + maxError
+
+// isolation is a time in which a server runs, and requests from it and to it fail.
+type isolation struct {
+	server  string
+	peers   []string // that it fails to reach
+	first   *Event   // in which it misses them
+	out, in events
+}
+
+func (a isolation) overlaps(b isolation) bool {
+	return !a.first.At.After(b.out.end()) && !b.first.At.After(a.out.end())
+}
+
+// partitions reports the servers that were cut off together, once for each side.
+func (c *scene) partitions() {
+	var all []isolation
+	for _, v := range c.servers {
+		all = append(all, c.isolationsOf(v)...)
+	}
+	// The servers that miss the most peers are on the smaller side.
+	slices.SortStableFunc(all, func(a, b isolation) int { return cmp.Compare(len(b.peers), len(a.peers)) })
+
+	reported := map[string]bool{}
+	for _, one := range all {
+		if reported[one.server] || len(one.out.untold().names(peerOf)) < 2 {
+			continue
+		}
+
+		var side []isolation
+		for _, other := range all {
+			if slices.Equal(other.peers, one.peers) && other.overlaps(one) {
+				side = append(side, other)
+				reported[other.server] = true
+			}
+		}
+		c.reportPartition(side)
+	}
+}
+
+// endsIsolation reports whether a line shows a start, or contact with a majority or its leader. Votes can come from the same side.
+func endsIsolation(e *Event) bool {
+	return e.Kind == Started || e.Kind == Launched || e.Kind == Pipelining || e.is(following|winning)
+}
+
+// isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
+func (c *scene) isolationsOf(v *Server) (all []isolation) {
+	lines := c.by[v.Name].where(func(e *Event) bool {
+		return endsIsolation(e) || e.marks&whileLeaving == 0 && (lostInNetwork(e) || e.Reason == Vote && wasRefused(e))
+	})
+	spells, _ := c.spells(lines, spellRule{
+		name: "requests of " + v.Name, pause: 2 * repeatWindow, ends: endsIsolation, spare: 3,
+		weight: func(out events) int {
+			if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
+				return 0
+			}
+			return out.lines()
+		},
+	})
+
+	for _, out := range spells {
+		one := c.dropped(out.where(lostInNetwork))
+		if one.in == nil {
+			one = c.rejected(out.where(wasRefused))
+		}
+		if one.in != nil {
+			all = append(all, one)
+		}
+	}
+	return all
+}
+
+// dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
+func (c *scene) dropped(out events) isolation {
+	peers := out.names(peerOf)
+	if len(peers) < 2 {
+		return isolation{}
+	}
+
+	one := isolation{server: out[0].Server, peers: peers, first: c.firstMiss(out[0]), out: out}
+	missedIn := func(from, to time.Time) events {
+		return c.about[one.server].during(from, to).where(func(e *Event) bool {
+			return (lostInNetwork(e) || e.Kind == NoContact) && slices.Contains(peers, e.Server)
+		})
+	}
+	one.in = missedIn(one.first.At, out.end().Add(maxError))
+
+	// A leader that runs misses the others before they miss it.
+	ran := ranThrough(out) || missedIn(one.first.At.Add(-repeatWindow), one.first.At) == nil
+	if one.in == nil || !ran || !ranThrough(one.in) && c.wasPaused(one.in[0]) {
+		return isolation{}
+	}
+	if earlier := one.first.At.Sub(one.in[0].At); earlier > 0 && earlier < requestTimeout {
+		one.first = one.in[0]
+	}
+	return one
+}
+
+// ranThrough reports whether failures are more than those of a leader that wakes from a pause: all its requests expire at once.
+func ranThrough(failed events) bool {
+	return failed.because(Vote) != nil || failed.duration() >= time.Second
+}
+
+// wasPaused reports whether the writer of a failure may just have woken up. Then its leadership ends at once.
+func (c *scene) wasPaused(failure *Event) bool {
+	around := c.by[failure.Server].during(failure.At.Add(-time.Second), failure.At.Add(time.Second))
+	return around.of(SteppedDown, PeerNewerTerm, BecameFollower) != nil
+}
+
+// rejected is dropped for a firewall that refuses connections. So does a server that is down, so the two directions must fail together.
+func (c *scene) rejected(out events) isolation {
+	peers := out.names(peerOf)
+	if len(peers) < 2 {
+		return isolation{}
+	}
+
+	one := isolation{server: out[0].Server, peers: peers, first: c.firstMiss(out[0]), out: out}
+	for _, sent := range out.groups(peerOf) {
+		in := c.about[one.server].during(sent[0].At, sent.end()).where(func(e *Event) bool { return e.Server == sent[0].Peer && wasRefused(e) })
+		if in != nil && sent.during(in[0].At, in.end()).lines() >= minRounds && overlap(sent, in) > maxError {
+			one.in = append(one.in, in...)
+		}
+	}
+	slices.SortFunc(one.in, inOrder)
+	return one
+}
+
+// overlap returns how long the times of two series of lines have in common.
+func overlap(a, b events) time.Duration {
+	from := later(a[0].At, b[0].At)
+	return min(a.end().Sub(from), b.end().Sub(from))
+}
+
+// firstMiss returns the line at which a server began to miss the others. Its first request only fails a timeout later.
+func (c *scene) firstMiss(failure *Event) *Event {
+	first := failure
+	for _, e := range slices.Backward(c.by[failure.Server].before(failure.order)) {
+		if failure.At.Sub(e.At) > requestTimeout {
+			break
+		}
+		if e.Kind == HeartbeatTimeout || e.Reason == NoQuorum {
+			first = e
+		}
+		if endsIsolation(e) {
+			break
+		}
+	}
+	keep(first)
+	return first
+}
+
+func (c *scene) reportPartition(side []isolation) {
+	var firsts, out events
+	for _, one := range side {
+		firsts = append(firsts, one.first)
+		out = append(out, one.out...)
+	}
+	slices.SortFunc(firsts, inOrder)
+	slices.SortFunc(out, inOrder)
+
+	p := &episode{from: firsts[0].At, servers: out.names(writerOf), peers: side[0].peers}
+	crossing := c.events.from(out[0].order).where(p.crosses)
+	answer := crossing.firstWhere(func(e *Event) bool {
+		return e.is(answered) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
+	})
+	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
+		return (lostInNetwork(e) || wasRefused(e) && wasRefused(out[0])) && p.crosses(e)
+	})
+	p.end(out, answer)
+
+	f := c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", list(p.servers), list(p.peers)),
+		sentences("Requests between the two sides failed at least "+c.often(failed)+withErrors(failed), c.answerAt(answer)),
+		firsts[0], failed[0], out[0], side[0].in[0], out.commonError(), out.last(), answer)
+	f.cover(failed)
+	f.episode = p
+}
+
+// end ends an episode at an answer or, if that is nil, at its last failure.
+func (p *episode) end(failed events, answer *Event) {
+	p.to = failed.end()
+	if answer != nil {
+		p.to = answer.At
+		p.answer = answer
+	}
+}
+
+// crosses reports whether a line is about a request from one side to the other.
+func (p *episode) crosses(e *Event) bool {
+	return slices.Contains(p.servers, e.Server) && slices.Contains(p.peers, e.Peer) ||
+		slices.Contains(p.peers, e.Server) && slices.Contains(p.servers, e.Peer)
+}
+
+// followFromPartition reports whether one partition explains some losses of the leadership. It can cost one when it begins,
+// and one for each server that returns with a newer term.
+func (c *scene) followFromPartition(losses events) bool {
+	return slices.ContainsFunc(c.findings, func(f Finding) bool {
+		p := f.episode
+		return f.Topic == TopicPartition && losses.lines() <= 1+len(p.servers) && p.explains(losses[0].At) && p.explains(losses.end())
+	})
+}

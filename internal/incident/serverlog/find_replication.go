@@ -1,0 +1,154 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/majority"
+)
+
+// failingReplication reports the longest time in which a server kept leading, but could not replicate to a majority.
+// Heartbeats are small and touch no disk, so they can pass meanwhile, and then no election ends it.
+func (c *scene) failingReplication(v *Server) {
+	ends := func(e *Event) bool {
+		return e.Kind == Pipelining || e.Kind == SteppedDown || e.Kind == BecameFollower || e.Kind == Launched || e.is(winning|newRound)
+	}
+	lines := c.by[v.Name].where(func(e *Event) bool {
+		return ends(e) || failsToReplicate(e) || e.Kind == PipelineEnded && e.Role == Leader
+	})
+	spell := c.heaviest(lines, spellRule{
+		name: "replication of " + v.Name, pause: repeatWindow, ends: ends,
+		weight: func(spell events) int {
+			if p := c.blockedIn(spell); p != nil {
+				return int(p.to.Sub(p.from) / time.Second)
+			}
+			return 0
+		},
+	})
+	if spell == nil {
+		return
+	}
+
+	p := c.blockedIn(spell)
+	failed := spell.where(func(e *Event) bool { return p.crosses(e) && failsToReplicate(e) })
+	next := c.by[v.Name].after(spell.last()).firstWhere(ends)
+	if next != nil && next.Kind == Pipelining && p.crosses(next) {
+		p.end(failed, next)
+	}
+
+	headline := fmt.Sprintf("%s led, but failed to replicate to %s%s", v.Name, list(p.peers), withReplicationError(p.failure))
+	detail := sentences(p.quorumSentence(), "No line shows that it steps down meanwhile, so large messages or the followers' disks may be at fault.",
+		c.answerAt(p.answer))
+	f := c.report(Problem, TopicReplication, headline, detail, append(failed.firstOfEach(peerOf), p.failure, failed.last(), p.answer)...)
+	f.episode = p
+}
+
+// failsToReplicate reports whether a leader's line says that a peer has not taken its entries.
+func failsToReplicate(e *Event) bool {
+	isFailure := e.Kind == AppendRejected || e.Reason == Append || e.Reason == Snapshot
+	return isFailure && e.Peer != "" && e.marks&whileLeaving == 0
+}
+
+// blockedIn returns the time in which a leader's lines show failures for too many voters at once, or nil.
+func (c *scene) blockedIn(spell events) *episode {
+	if spell.duration() <= maxError {
+		return nil
+	}
+
+	failing := slices.DeleteFunc(spell.groups(peerOf), func(own events) bool { return !keepsFailing(own) })
+	if len(failing) == 0 {
+		return nil
+	}
+	voters := c.votersAt(spell[0])
+	failing = slices.DeleteFunc(failing, func(own events) bool { return !voters.hasPeerOf(own[0]) })
+	spare := voters.most - majority.Of(voters.most)
+	if len(failing) <= spare || !voters.proven && len(failing) < 2 {
+		return nil
+	}
+
+	// It begins with the first failure for one voter too many, and ends with the last one.
+	slices.SortStableFunc(failing, func(a, b events) int { return b.end().Compare(a.end()) })
+	to := failing[spare].end()
+	failing = slices.DeleteFunc(failing, func(own events) bool { return to.Sub(own[0].At) <= maxError || to.Sub(own.end()) > 2*requestTimeout })
+	if len(failing) <= spare {
+		return nil
+	}
+	slices.SortFunc(failing, func(a, b events) int { return inOrder(a[0], b[0]) })
+	from := failing[spare][0].At
+	failing = slices.DeleteFunc(failing, func(own events) bool { return own.end().Before(from) })
+
+	// Without a majority's heartbeats, the leader steps down. That is an outage, even if the log lacks its level.
+	leader := spell[0].Server
+	silent := c.by[leader].during(from.Add(-requestTimeout), to).where(func(e *Event) bool {
+		return (e.Reason == Heartbeat || wasRefused(e)) && voters.hasPeerOf(e)
+	})
+	if len(failing) <= spare || len(silent.names(peerOf)) > spare {
+		return nil
+	}
+
+	p := &episode{from: from, to: to, servers: []string{leader}, peers: slices.Concat(failing...).names(peerOf)}
+	p.failure = failing[spare].lastWhere(failsToReplicate)
+	p.certain = voters.proven
+	differs := func(own events) bool { return gistOf(own.lastWhere(failsToReplicate)) != gistOf(p.failure) }
+	if slices.ContainsFunc(failing, differs) {
+		p.failure = nil
+	}
+	return p
+}
+
+// keepsFailing reports whether the lines about a peer follow each other as closely as raft's retries do.
+func keepsFailing(own events) bool {
+	return slices.ContainsFunc(own, failsToReplicate) && own.duration() > maxError && own.duration()/repeatWindow < time.Duration(own.lines()-1)
+}
+
+// electorate is what a leader's log tells of its voters.
+type electorate struct {
+	most    int
+	proven  bool     // otherwise, most counts the known servers
+	members []Member // nil unless it has changed them
+}
+
+// hasPeerOf reports whether the peer in a line has a vote. The line itself has the suffrage with which the replication began.
+func (v electorate) hasPeerOf(e *Event) bool {
+	if v.members == nil {
+		return !strings.Contains(e.Line.Text, "{Nonvoter ")
+	}
+	return slices.ContainsFunc(v.members, func(m Member) bool { return m.Name == e.Peer })
+}
+
+// votersAt returns the voters of a leader at one of its lines.
+func (c *scene) votersAt(e *Event) electorate {
+	proof := c.by[e.Server].before(e.order).lastWhere(func(e *Event) bool {
+		return e.Kind == Reconfigured || e.Kind == Won && !e.PreVote || e.is(newRound)
+	})
+	keep(proof)
+
+	switch {
+	case proof != nil && len(proof.Members) > 0:
+		voters := slices.DeleteFunc(slices.Clone(proof.Members), func(m Member) bool { return m.Nonvoter })
+		return electorate{most: max(len(voters), 1), proven: true, members: voters}
+	case proof != nil && proof.Tally > 0: // a candidate stops counting at the quorum, and then names all its peers
+		return electorate{most: min(2*min(proof.Tally, maxServers)-1, len(c.servers)), proven: true}
+	}
+
+	quiet := slices.DeleteFunc(slices.Clone(c.Files), func(f File) bool { return f.Used() })
+	logged := slices.DeleteFunc(slices.Clone(c.servers), func(v *Server) bool { return !v.HasLog() })
+	return electorate{most: max(len(c.servers), len(logged)+len(quiet))}
+}
+
+// withReplicationError ends a sentence with what all peers have in common. e is nil if they fail in different ways.
+func withReplicationError(e *Event) string {
+	if e != nil && e.Kind == AppendRejected {
+		return ": its entries are rejected."
+	}
+	return withError(e)
+}
+
+func (p *episode) quorumSentence() string {
+	if !p.certain {
+		return "Unless it has a majority without them, it cannot commit writes while that lasts."
+	}
+	return "That leaves no majority, so it cannot commit writes while that lasts."
+}
