@@ -187,7 +187,7 @@ func parseDeath(l *envelope.Line, r *record) bool {
 			return ""
 		}
 		why := cmp.Or(group("why"), m[0])
-		recovered := w.kind == Panicked && l.Logger != nil && !l.Fatal && !l.FromRaft() // the runtime has no logger
+		recovered := w.kind == Panicked && len(l.Logger) > 0 && !l.Fatal && !l.FromRaft() // the runtime has no logger
 		quoted := !l.Logged() && (strings.HasPrefix(text, "#") || sentenceWord.MatchString(text[:strings.Index(text, m[0])]))
 		if recovered || quoted || w.reason == Exited && orderly.MatchString(why) {
 			return false

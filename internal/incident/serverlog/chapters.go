@@ -22,6 +22,8 @@ type history struct {
 	pasts  map[int]*past
 	absent map[Kind]bool // see sample
 
+	hasLoopback bool // a line so far passes namesLoopback
+
 	chronicles map[string]*chronicle // by server. They are only complete in the last run
 
 	// The finders have seen the lines before the order settled for the last time with all their neighbors.
@@ -98,6 +100,7 @@ func (t *teller) add(next *Event) bool {
 	t.unused = t.unused[:len(t.unused)-1]
 	*e = *next
 	e.order = t.next
+	t.hasLoopback = t.hasLoopback || namesLoopback(e)
 	t.lines, t.next = append(t.lines, e), t.next+1
 	// Chapters that fit into the processor's cache are fastest. The last one is shown in full, so it is as long as possible.
 	if t.room, t.rest = t.room-e.weight(), t.rest-int64(e.weight()); t.room > 0 || t.rest < int64(t.budget) {
@@ -105,8 +108,10 @@ func (t *teller) add(next *Event) bool {
 	}
 	// The newest lines wait for those that follow them.
 	t.settling = t.next - min((t.next-t.settled)/6, maxWaiting)
+	classes := make(chan []lineClass)
+	go func() { classes <- classify(t.lines.before(t.settling), t.words, t.crowded) }()
 	t.find()
-	t.thin()
+	t.thin(<-classes)
 	t.settled = t.settling
 	left := 0
 	for _, e := range t.lines {

@@ -16,6 +16,7 @@ type Event struct {
 	told   bool // a finding covers it
 	traits trait
 	marks  mark
+	gist   string // of Err; see gistOf
 
 	Server string `json:"server"`
 	Kind   Kind   `json:"kind"`
@@ -42,7 +43,6 @@ type Event struct {
 	Thinned bool `json:"thinned,omitempty"`
 
 	moves *move  // see showsMove
-	gist  string // of Err; see gistOf
 	words string // see wordsOf
 }
 

@@ -70,14 +70,27 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
 	r.files, f.streams, f.loggers = append(r.files, f), map[string]*stream{}, map[string]bool{}
+	lines := pipe[envelope.Line]{take: func(l *envelope.Line) { r.readLine(f, l) }}
 	counts, err := scan(contextReader{ctx, io.TeeReader(src, &r.progress)}, math.MaxInt64, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
-		Found:      func(l envelope.Line) { r.readLine(f, &l) },
-		Other:      func(l envelope.Line) bool { return r.readOther(f, &l) },
+		Found: func(l envelope.Line) {
+			if len(l.Message)+len(l.Logger)+len(l.Program) <= maxMessage { // longer ones would fill the memory
+				l.CopyTo(lines.next())
+				return
+			}
+			lines.flush()
+			r.readLine(f, &l)
+		},
+		Other: func(l envelope.Line) bool {
+			lines.flush()
+			return r.readOther(f, &l)
+		},
 		Missed: func(number int, text []byte) {
+			lines.flush()
 			f.skip(UnreadForm, 1, Line{File: f.Path, Number: number, Text: clipped(text)})
 		},
 	})
+	lines.close()
 	r.admitBanner(f, envelope.Stamp{})
 	if r.decide(f); ctx.Err() != nil {
 		return cmp.Or(r.failure, ctx.Err())

@@ -18,11 +18,17 @@ func isLoopback(address string) bool {
 	})
 }
 
+func namesLoopback(e *Event) bool {
+	return e.Address != "" && isLoopback(e.Address) || slices.ContainsFunc(e.Members, func(m Member) bool { return isLoopback(m.Address) })
+}
+
 // loopback finds a member with a loopback address in a cluster that is not on one host.
 func (c *scene) loopback() {
-	suspects := c.events.where(func(e *Event) bool {
-		return e.Address != "" && isLoopback(e.Address) || slices.ContainsFunc(e.Members, func(m Member) bool { return isLoopback(m.Address) })
-	})
+	if !c.history.hasLoopback {
+		return
+	}
+
+	suspects := c.events.where(namesLoopback)
 	for _, v := range c.servers {
 		address := ""
 		mentions := suspects.where(func(e *Event) bool {

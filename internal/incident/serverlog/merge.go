@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"sync/atomic"
 	"time"
 )
 
@@ -77,16 +78,31 @@ func (c *cursor) advance(r *reader) error {
 // inOrder calls do with the events of all logs, by aligned time, until it returns false. An event is only valid during the call. It also fills in the times and the gaps
 // of the servers.
 func (r *reader) inOrder(ctx context.Context, logs []*logReader, do func(*Event) bool) error {
+	type named struct {
+		log *logReader
+		record
+	}
+	var stopped atomic.Bool
+	records := pipe[named]{take: func(next *named) {
+		if !stopped.Load() && !do(next.log.event(&next.record)) {
+			stopped.Store(true)
+		}
+	}}
+	defer records.close()
+
 	queue := cursorsOf(logs)
-	for done := int64(0); len(queue) > 0; done++ {
+	for done := int64(0); len(queue) > 0 && !stopped.Load(); done++ {
 		if done%1024 == 0 {
 			if r.progress.found(done, r.spill.records); ctx.Err() != nil {
 				return ctx.Err()
 			}
 		}
 		c := queue[0]
-		if c.rec != nil && !c.log.copies.repeats(c.stream, c.rec) && !do(c.log.event(c.rec)) {
-			return nil
+		if c.rec != nil && !c.log.copies.repeats(c.stream, c.rec) {
+			c.log.prepare(c.rec)
+			next := records.next()
+			next.log = c.log
+			next.record = *c.rec
 		}
 		switch err := c.advance(r); err {
 		case nil:
@@ -109,10 +125,15 @@ func requeue(queue []*cursor) {
 	}
 }
 
-// event gives the next record of a server its names, its aligned time and its role.
-func (v *logReader) event(rec *record) *Event {
+// prepare gives the next record of a server its names and its aligned time. It runs ahead of event, and shares no changing state with it.
+func (v *logReader) prepare(rec *record) {
 	v.names.name(rec)
 	rec.At, rec.Until = rec.At.Add(-v.Clock.Offset), rec.Until.Add(-v.Clock.Offset)
+	wordsOf(&rec.Event)
+}
+
+// event gives a prepared record its role.
+func (v *logReader) event(rec *record) *Event {
 	v.roles.follow(rec)
 	v.chronicle.read(v.member, rec)
 	if v.First.IsZero() {

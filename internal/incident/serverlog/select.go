@@ -64,7 +64,7 @@ func (all events) during(from, to time.Time) events {
 		if e.Until.Before(from) {
 			return false
 		}
-		return !e.Thinned || !e.At.Before(from) && !e.Until.After(to)
+		return !e.At.Before(from) && !e.Until.After(to) || !e.Thinned
 	})
 }
 

@@ -9,8 +9,8 @@ import (
 // maxNeighbors is how many lines remain on each side of one that is kept, if there is room.
 const maxNeighbors = 50
 
-// thin replaces the settled lines that no finder needs by counts.
-func (t *teller) thin() {
+// thin replaces the settled lines that no finder needs by counts. It gets their classes.
+func (t *teller) thin(classes []lineClass) {
 	old := t.lines.before(t.settling)
 	bound(old[0], old.last())
 	for _, f := range t.story.Findings {
@@ -21,12 +21,11 @@ func (t *teller) thin() {
 		}
 	}
 	keepNeighbors(old, t.budget/16)
-	words := commonWords(old, t.words)
 	lines := make(events, 0, len(t.lines))
 	for rest := old; len(rest) > 0; {
 		n := slices.IndexFunc(rest, func(e *Event) bool { return e.bounds || e.kept && !t.crowded })
-		lines, rest = append(t.appendThinned(lines, rest[:n], words[:n], rest[n].At), rest[n]), rest[n+1:]
-		words = words[n+1:]
+		lines, rest = append(t.appendThinned(lines, rest[:n], classes[:n], rest[n].At), rest[n]), rest[n+1:]
+		classes = classes[n+1:]
 	}
 	t.lines = append(lines, t.lines[len(old):]...)
 	thinned := thinnedGaps(t.lines)
@@ -63,16 +62,14 @@ func keepNeighbors(lines events, budget int) {
 	}
 }
 
-// likeness is what the finders can tell lines apart by, without their numbers.
+// likeness is what the finders can tell lines apart by, without their numbers. It lacks what they can change: the role and the marks.
 type likeness struct {
 	topic
-	role                    Role
 	reason                  Reason
 	peer, leader, level     string
 	rare, preVote, termless bool
 	short                   bool // see shortLease
 	index, tally            uint8
-	marks                   mark
 }
 
 // topic is the lines of a server that say the same.
@@ -84,34 +81,63 @@ type topic struct {
 
 func likenessOf(e *Event, words wordsOfLine) likeness {
 	return likeness{
-		topic: topic{e.Server, e.Kind, words.text}, rare: words.rare, role: e.Role, reason: e.Reason, peer: e.Peer, leader: e.Leader, level: e.Line.Level,
+		topic: topic{e.Server, e.Kind, words.text}, rare: words.rare, reason: e.Reason, peer: e.Peer, leader: e.Leader, level: e.Line.Level,
 		preVote: e.PreVote, termless: e.Term == 0, short: e.Silence <= defaultLease/2,
-		index: uint8(min(e.Index, 2)), tally: uint8(min(e.Tally, 3)), marks: e.marks,
+		index: uint8(min(e.Index, 2)), tally: uint8(min(e.Tally, 3)),
 	}
 }
 
 // blur removes what few rules ask for.
 func (l *likeness) blur() {
-	if l.short = false; l.role != Leader {
-		l.role = ""
-	}
+	l.short = false
 	if l.kind != HeartbeatTimeout && l.leader != "" {
 		l.leader = "any"
 	}
 }
 
+// lineClass stands for a likeness.
+type lineClass struct {
+	number uint32
+	rare   bool // see wordsOfLine
+}
+
+// classify returns the class of each line. It can run next to the finders, because each line already has its words.
+func classify(lines events, words int, crowded bool) []lineClass {
+	classes := make([]lineClass, len(lines))
+	numbers := map[likeness]uint32{}
+	for i, words := range commonWords(lines, words) {
+		key := likenessOf(lines[i], words)
+		if crowded {
+			key.blur()
+		}
+
+		number, ok := numbers[key]
+		if !ok {
+			number = uint32(len(numbers))
+			numbers[key] = number
+		}
+		classes[i] = lineClass{number, words.rare}
+	}
+	return classes
+}
+
 // appendThinned appends the first and the last of similar lines, and an event that counts those between them.
 // A line whose repeats go on after the end remains as it is, so no count reaches past a line that is kept.
-func (t *teller) appendThinned(to, lines events, words []wordsOfLine, end time.Time) events {
+func (t *teller) appendThinned(to, lines events, classes []lineClass, end time.Time) events {
 	type trio struct{ middle, last *Event }
-	trios := map[likeness]*trio{}
+	type similar struct {
+		class uint32
+		marks mark
+		role  Role
+	}
+	trios := map[similar]*trio{}
 	for i, e := range lines {
 		if e.kept || e.Until.After(end) {
 			continue
 		}
-		key := likenessOf(e, words[i])
-		if t.crowded {
-			key.blur()
+		key := similar{classes[i].number, e.marks, e.Role}
+		if t.crowded && key.role != Leader { // few rules ask for the others
+			key.role = ""
 		}
 		switch t := trios[key]; {
 		case t == nil:
@@ -121,7 +147,7 @@ func (t *teller) appendThinned(to, lines events, words []wordsOfLine, end time.T
 		case t.last == nil:
 			t.last = e
 		default:
-			t.middle.count(t.last, !words[i].rare)
+			t.middle.count(t.last, !classes[i].rare)
 			t.last.Count, t.last = 0, e
 		}
 	}
@@ -149,6 +175,7 @@ func (e *Event) count(other *Event, sameWords bool) {
 	case !strings.HasSuffix(e.Line.Text, differing):
 		e.Err, e.gist, e.words, e.Line.Text = "", "", "", attemptOf(e)+": "+differing
 	}
+	wordsOf(e) // see classify
 }
 
 // wordsOf returns what a line says beyond its kind. It remembers its result.

@@ -13,6 +13,7 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+	"slices"
 )
 
 // Limits for what comes from outside.
@@ -45,6 +46,24 @@ type Line struct {
 
 // Logged reports whether a line has a time, a level or a record around it, as prose does not.
 func (l *Line) Logged() bool { return l.Level != "" || l.Time.Form != NoTime || l.nesting > 0 }
+
+// CopyTo makes a copy that stays valid after the call of Found. It reuses the slices of an earlier copy.
+func (l *Line) CopyTo(to *Line) {
+	names := slices.Grow(to.Names[:0], len(l.Names))[:len(l.Names)]
+	for i, n := range l.Names {
+		names[i] = Name{n.Place, append(names[i].Text[:0], n.Text...)}
+	}
+	program := append(to.Program[:0], l.Program...)
+	logger := append(to.Logger[:0], l.Logger...)
+	message := append(to.Message[:0], l.Message...)
+
+	*to = *l
+	to.Names = names
+	to.Program = program
+	to.Logger = logger
+	to.Message = message
+	to.values = nil
+}
 
 // fatal is the level of a line until it is reported.
 const fatal = "FATAL"
