@@ -17,3 +17,12 @@ func TestRecoveryNamesWhatWasNotUsed(t *testing.T) {
 	c.shows("No recovery: In peers.json, the ID typo is not")
 	c.seeing("enter").shows("If you keep consul-1,", "In peers.json, the ID typo is not")
 }
+
+func TestRecoveryLeavesOutFailedSnapshot(t *testing.T) {
+	files := incidentFiles()
+	files.Stores[2].Snapshots[0].Problem = "its state.bin is missing"
+
+	c := newCockpit(t, filesSource(files), 160, 70).seeing("R")
+	c.shows("consul-3 is left out.", "If you keep consul-1 and consul-2,", "1. Stop all servers, and copy", "6. Compare the data")
+	c.seeing(":", "recover consul-3", "enter").shows("Do not keep consul-3", "consul-3 cannot restore its snapshot", "Keep only consul-1.")
+}

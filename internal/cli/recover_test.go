@@ -122,7 +122,7 @@ func TestRecoverHidesNothing(t *testing.T) {
 		status, out, errs := call(t.Context(), "", args...)
 		got := strings.Join(strings.Fields(filepath.ToSlash(out+errs)), " ")
 		refused, doubts := strings.HasPrefix(c.begins, "raftscope:"), strings.HasPrefix(c.begins, "!")
-		if !strings.HasPrefix(got, c.begins) || (status == statusInput) != refused || doubts && strings.Contains(got, "you lose nothing") {
+		if !strings.HasPrefix(got, c.begins) || (status == statusInput) != refused || doubts && strings.Contains(got, "log keeps") {
 			t.Errorf("%s: got status %d and %s, expected %s", c.args, status, got, c.begins)
 		}
 		var result struct{ Doubts []string }
@@ -164,7 +164,7 @@ func TestRecoverFindsCleanSnapshot(t *testing.T) {
 	packFolder(t, "all.tar", "all")
 	for _, paths := range []string{"all", "all.tar", "all/gamma/raft.db", "all/gamma/raft.db all/gamma/clean_snapshot"} {
 		for flag, want := range map[string]string{
-			"--text":  "If you keep gamma, and first delete the file clean_snapshot on gamma, you keep",
+			"--text":  "If you keep gamma, and first delete the file clean_snapshot on gamma, raft's log keeps",
 			"--peers": "raftscope: Then delete the file clean_snapshot on gamma,",
 			"--json":  `"delete_first": [{"server": "gamma", "file": "clean_snapshot"}]`,
 		} {
@@ -173,6 +173,27 @@ func TestRecoverFindsCleanSnapshot(t *testing.T) {
 			if status != statusOK || !strings.Contains(unspaced(out+errs), unspaced(want)) {
 				t.Errorf("%s %s: status %d, want %q in\n%s%s", paths, flag, status, want, out, errs)
 			}
+		}
+	}
+}
+
+func TestRecoverReadsDeathFromServerLog(t *testing.T) {
+	db, err := os.ReadFile("../../testdata/stores/gamma.db")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	saveAs(t, "all/gamma/raft.db", string(db))
+	saveAs(t, "all/gamma.log", `2040-01-01T00:00:00.000Z [ERROR] agent: Error starting agent: error="Failed to start Raft: invalid database"`+"\n")
+
+	for flag, want := range map[string]string{
+		"--text":  "! gamma died of its files",
+		"--peers": "No server here is safe to keep.",
+		"--json":  `"died_of_files"`,
+	} {
+		status, out, errs := command(t, "recover", flag, "all", "--keep", "gamma")
+		if status != statusOK || !strings.Contains(out+errs, want) {
+			t.Errorf("%s: status %d, want %q in\n%s%s", flag, status, want, out, errs)
 		}
 	}
 }

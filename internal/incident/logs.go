@@ -81,10 +81,24 @@ func identities(story *serverlog.Story) (all []evidence.Identity) {
 			if !story.NoYear { // otherwise its times cannot be compared with those of entries
 				k.LastLine = s.Last
 			}
+			k.Death = deathOfFiles(s.Death, story.NoYear)
 			all = append(all, k)
 		}
 	}
 	return all
+}
+
+// deathOfFiles returns nil unless a server has died of its files.
+func deathOfFiles(d *serverlog.Death, noYear bool) *evidence.Death {
+	if d == nil || d.Cause != serverlog.DamagedFiles {
+		return nil
+	}
+
+	death := &evidence.Death{File: d.Line.File, Line: d.Line.Number, Error: d.Err}
+	if !noYear {
+		death.At = d.At
+	}
+	return death
 }
 
 // sameInLogs has the topics of the files that the logs can show too.

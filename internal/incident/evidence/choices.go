@@ -53,9 +53,9 @@ func (r *Recovery) worst() Outcome {
 	return slices.MaxFunc(r.Outcomes, func(a, b Outcome) int { return cmp.Compare(r.lost(a), r.lost(b)) })
 }
 
-// alternatives returns the outcome for each set of servers with the same log. No election decides their result.
+// alternatives returns the outcome for each set of fit servers with the same log. No election decides their result.
 func (c *Cluster) alternatives() (all []Outcome) {
-	for _, s := range c.worthKeeping() {
+	for _, s := range c.worthKeeping().fit() {
 		all = c.addOutcome(all, s)
 	}
 	return all
@@ -105,19 +105,22 @@ func (r *Recovery) choice(o Outcome, advantage string) Choice {
 	if skipping := r.cluster.skippingRestore(o.Leaders); len(skipping) > 0 {
 		advantage = "Before a recovery, " + deleteCleanSnapshot(skipping) + ". " + advantage
 	}
-	return Choice{o.Leaders, advantage}
+	return Choice{o.Leaders, advantage + unverifiedText(o.Leaders)}
 }
 
 // advantage says why an outcome is better than one that loses up to limit.
 func (r *Recovery) advantage(o Outcome, limit uint64) string {
-	text := "Then you lose no committed entry."
+	text := "Then raft's log loses no committed entry."
+	avoidsUnfit := len(r.Keep.unfit()) > 0
 	switch lost := r.lost(o); {
-	case lost >= limit:
+	case avoidsUnfit && lost > 0:
+		text = "That avoids the damaged files, but you lose " + r.lostText(o) + "."
+	case !avoidsUnfit && lost >= limit:
 		text = "If you recover at all, that is safer: no election decides the result."
 	case lost > 0:
 		text = "Then you only lose " + r.lostText(o) + "."
 	case r.Unseen || len(r.Doubts) > 0:
-		text = "Then you lose no committed entry that raftscope could read."
+		text = "Then raft's log loses no committed entry that raftscope could read."
 	}
 
 	if len(r.Doubts) == 0 && canElect(o.Leaders) {
@@ -128,7 +131,7 @@ func (r *Recovery) advantage(o Outcome, limit uint64) string {
 
 // sideAdvantage says what speaks for and against the outcome of one history.
 func (r *Recovery) sideAdvantage(o Outcome) string {
-	text := "Then you lose no committed entry that raftscope could compare."
+	text := "Then raft's log loses no committed entry that raftscope could compare."
 	if len(o.Lost) > 0 {
 		text = "Then you lose " + r.lostText(o) + " of the other servers."
 	}
@@ -148,7 +151,9 @@ func (r *Recovery) risk() string {
 		longer = append(longer, o.Leaders...)
 	}
 
-	switch {
+	switch unfit := r.Keep.unfit(); {
+	case len(unfit) > 0:
+		return against + list(unfit) + " can exit during the recovery or after it, and leave the cluster without a quorum."
 	case r.Keep.spansHistories():
 		return against + "It mixes servers with different histories, and raft does not merge them. " +
 			"A server that loses the election loses its own writes. It can also get stuck, return to its old data, panic, or " + diverge + "."

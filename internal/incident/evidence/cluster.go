@@ -37,6 +37,7 @@ type Identity struct {
 	OwnAddress string    // what the server called itself at its last start
 	LastLine   time.Time // when its log ends
 	LostData   time.Time // when it came back empty
+	Death      *Death    // nil unless it has died of its files
 }
 
 // Unused is a file or a folder that plays no part.
@@ -100,7 +101,7 @@ type Server struct {
 	// raft.db was copied, so the server is taken to have one that reaches its log.
 	SnapshotMissing bool
 
-	snapshot Snapshot // the one that raft would restore, or zero
+	snapshot Snapshot // the one that raft would restore, or else the newest one, or zero
 	log      []Entry  // Store.Entries without leftovers from before the snapshot
 	configs  []Configuration
 	history  int // in Cluster.histories
@@ -110,6 +111,7 @@ type Server struct {
 	cloned        bool   // another server has run with its ID
 	rejoined      bool   // see hasRejoined
 	wiped         bool   // it is in Cluster.Wiped
+	death         *Death
 }
 
 // New compares the stores. There must be at least one. Stores that do not belong to the cluster
@@ -118,7 +120,7 @@ func New(f Files) *Cluster {
 	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers}
 	c.cleanSnapshots = f.CleanSnapshots
 	for _, store := range f.Stores {
-		c.Servers = append(c.Servers, newServer(store))
+		c.Servers = append(c.Servers, newServer(store, f.CleanSnapshots[store.Path]))
 	}
 	for _, u := range slices.Concat(f.Unreadable, f.BadPeers) {
 		c.add(Damaged, u.sentence(), "It is left out.")
@@ -128,11 +130,15 @@ func New(f Files) *Cluster {
 	c.identify(f)
 	c.locate(f.Known)
 	c.noteWipes(f.Known)
+	c.noteDeaths(f.Known)
 	c.compare()
 	for _, s := range c.Servers {
 		s.Election = c.election(s)
 		if s.Election.Chance != CannotWin {
 			s.Election.Lost = c.removedBy(s)
+		}
+		if canWin(s) && s.isUnfit() {
+			s.Election.Text = "yes, if it can run"
 		}
 	}
 	c.find()

@@ -17,6 +17,8 @@ type Finding struct {
 	Index uint64 `json:"index,omitempty"` // the first entry that it is about, or 0
 
 	Server *Server `json:"-"` // the server that it is about, or nil
+
+	ofSnapshot bool // it follows from the failure of that server's newest snapshot
 }
 
 // Topic is what a finding is about. The most important one comes first.
@@ -58,7 +60,7 @@ func (c *Cluster) addAt(t Topic, index uint64, text, more string) {
 }
 
 func (c *Cluster) addAbout(s *Server, t Topic, index uint64, text, more string) {
-	c.Findings = append(c.Findings, Finding{t, text, strings.TrimSpace(more), index, s})
+	c.Findings = append(c.Findings, Finding{Topic: t, Text: text, More: strings.TrimSpace(more), Index: index, Server: s})
 }
 
 // find adds the findings.
@@ -81,7 +83,8 @@ func (c *Cluster) find() {
 func (c *Cluster) findDamage() {
 	for _, s := range c.Servers {
 		if s.Broken != "" {
-			c.addAbout(s, Damaged, 0, s.Name+" cannot start from these files: "+s.Broken+".", "")
+			text := s.Name + " cannot start from these files: " + s.Broken + "."
+			c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: text, Server: s, ofSnapshot: s.snapshot.Integrity() == Failed})
 		}
 		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
 			c.addAbout(s, Damaged, 0, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
@@ -93,9 +96,10 @@ func (c *Cluster) findDamage() {
 		for _, problem := range s.Store.Problems {
 			c.addAbout(s, Damaged, 0, s.Name+": "+cleanSentences(problem), "")
 		}
-		for _, snap := range s.Store.Snapshots {
-			if snap.Problem != "" {
-				c.addAbout(s, Damaged, 0, fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem)), "")
+		for i, snap := range s.Store.Snapshots {
+			mayBeTried := i == 0 || !s.Store.RqliteSnapshots
+			if mayBeTried && snap.Integrity() == Failed {
+				c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: s.cannotRestore(snap), Server: s, ofSnapshot: i == 0})
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package evidence
 
 import (
 	"encoding/json"
-	"slices"
 	"time"
 )
 
@@ -48,6 +47,8 @@ type snapshotJSON struct {
 	Term    uint64 `json:"term"`
 	Size    int64  `json:"size"`
 	Problem string `json:"problem,omitempty"`
+
+	Integrity Integrity `json:"integrity"`
 }
 
 type versionJSON struct {
@@ -102,7 +103,7 @@ func (c *Cluster) serverJSON(s *Server) serverJSON {
 		out.ID, out.Address = s.ID, s.Address
 	}
 	for _, snap := range store.Snapshots {
-		out.Snapshots = append(out.Snapshots, snapshotJSON{snap.Path, snap.Index, snap.Term, snap.Size, snap.Problem})
+		out.Snapshots = append(out.Snapshots, snapshotJSON{snap.Path, snap.Index, snap.Term, snap.Size, snap.Problem, snap.Integrity()})
 	}
 	return out
 }
@@ -126,6 +127,11 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Promoted   []Stretch `json:"newly_committed,omitempty"`
 		Uncompared []Stretch `json:"not_compared,omitempty"`
 	}
+	type server struct {
+		Name     string    `json:"name"`
+		Snapshot Integrity `json:"snapshot,omitempty"`
+		Death    *Death    `json:"died_of_files,omitempty"`
+	}
 	type file struct {
 		Server string `json:"server"`
 		File   string `json:"file"`
@@ -143,8 +149,13 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Delete   []file     `json:"delete_first,omitempty"`
 		Peers    []Member   `json:"peers"`
 		Warnings []string   `json:"warnings,omitempty"`
+		Servers  []server   `json:"servers"`
+		Steps    []Step     `json:"steps"`
 	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
-		Risk: r.Risk, Start: names(r.Start), Warnings: slices.Concat(r.Doubts, r.Advice(""), r.Warnings)}
+		Risk: r.Risk, Start: names(r.Start), Warnings: r.Notices(""), Steps: r.Steps}
+	for _, s := range r.cluster.Servers {
+		out.Servers = append(out.Servers, server{s.Name, s.integrity(), s.death})
+	}
 	for _, o := range r.Outcomes {
 		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted, o.Uncompared})
 	}

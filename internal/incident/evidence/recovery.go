@@ -30,6 +30,7 @@ type Recovery struct {
 	Unseen   bool     // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
 	Warnings []string // sentences
+	Steps    []Step   // from a copy to a comparison of the data
 
 	Incomplete string // why Peers has placeholders; or empty
 
@@ -54,7 +55,7 @@ type Outcome struct {
 }
 
 // Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
-// those of a peers.json, or else all that have data.
+// those of a peers.json, or else all that have data and sound files. It only warns of an unfit server that it has to keep.
 // It fails if a server is unknown, if that peers.json is wrong, or if raft would refuse.
 func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	if c.incomplete {
@@ -78,13 +79,14 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 
 	r.writePeers()
 	r.warn()
+	r.Steps = r.steps()
 	return r, nil
 }
 
 // startable returns the kept servers that form one sound cluster if they start as they are, or nil.
 func (c *Cluster) startable(kept Group) Group {
 	ready := kept.where(func(s *Server) bool {
-		return s.Member && !s.hasMoved() && !s.hasNoData() && len(c.stuckUnder(s)) == 0 && c.histories[s.history].elects
+		return s.Member && !s.isUnfit() && !s.hasMoved() && !s.hasNoData() && len(c.stuckUnder(s)) == 0 && c.histories[s.history].elects
 	})
 	if ready.spansHistories() || !canElect(ready) || c.haveDiverged(ready) {
 		return nil
@@ -118,6 +120,9 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 	}
 	if len(keep) == 0 {
 		kept = c.worthKeeping()
+		if fit := kept.fit(); len(fit) > 0 {
+			return fit, nil
+		}
 		if len(kept) > 0 {
 			return kept, nil
 		}
@@ -138,7 +143,7 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 	return c.sorted(kept), nil
 }
 
-// worthKeeping returns the servers that raft can recover. Those without data only count if there is no other.
+// worthKeeping returns the servers that are not refused, fit or not. Those without data only count if there is no other.
 func (c *Cluster) worthKeeping() Group {
 	recoverable := c.Servers.where(func(s *Server) bool { return s.refusal() == "" })
 	if withData := recoverable.where(func(s *Server) bool { return !s.hasNoData() }); len(withData) > 0 {
@@ -153,7 +158,7 @@ func (s *Server) refusal() string {
 	switch {
 	case s.isEmpty():
 		return refuses + "it has no term, no entries and no snapshot"
-	case s.Broken != "":
+	case s.Broken != "" && s.integrity() != Failed: // a failed snapshot gets a warning, because only the copy may be damaged
 		return refuses + s.Broken
 	case s.recovered().Term < s.snapshot.Term: // raft sorts snapshots by term first (file_snapshot.go)
 		return fmt.Sprintf("%s would ignore a recovery: its raft log ends in term %d, but its snapshot is of term %d, so raft would start from that snapshot again",
@@ -218,12 +223,13 @@ func (r *Recovery) doubt() {
 	c := r.cluster
 	repeat := func(topics ...Topic) {
 		for _, f := range c.Findings {
-			if slices.Contains(topics, f.Topic) {
+			if slices.Contains(topics, f.Topic) && !f.ofSnapshot {
 				r.Doubts = append(r.Doubts, strings.TrimSpace(f.Text+" "+f.More))
 			}
 		}
 	}
 
+	r.doubtUnfit()
 	repeat(Split, Cloned, Moved, Wiped)
 	for _, u := range c.Unused {
 		switch {
@@ -295,14 +301,9 @@ func (r *Recovery) writePeers() {
 }
 
 func (r *Recovery) warn() {
-	r.warnf("Stop all servers, and back up their data directories. A recovery cannot be undone.")
-	if step := r.FirstStep(); step != "" {
-		r.warnf("Then %s, before you use the peers.json. It is next to raft.db. "+
-			"Otherwise rqlite keeps its old database, and silently loses the writes after its last snapshot.", step)
-	}
-	if len(r.Keep) < len(r.cluster.Servers) || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
-		r.warnf("Other servers must join again empty, so move their data away. With their old raft logs, they can form a second cluster, or keep entries that this one lacks.")
-	}
+	r.warnOfUnverified()
+	r.warnOfUnfit()
+
 	// A leader with a low term steps down at once. Its no-op follows its snapshot, where raft cannot remove it: see stuckUnder.
 	canBeDeposed := func(leader *Server) bool {
 		return slices.ContainsFunc(r.Keep, func(s *Server) bool { return s.Store.Term > leader.Store.Term+1 })

@@ -19,6 +19,10 @@ type Line struct {
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
 func (r *Recovery) Headline() (text, more string) {
+	if unfit := r.Keep.unfit(); len(unfit) > 0 {
+		return r.unfitHeadline(unfit)
+	}
+
 	most := r.worst()
 	losesNothing := len(most.Lost) == 0
 	if allClear := r.Needless && losesNothing && !r.Unseen && len(r.Doubts) == 0; allClear {
@@ -38,19 +42,18 @@ func (r *Recovery) Headline() (text, more string) {
 		text += loses + r.lostText(most) + " for which clients may have been told ok."
 	case !losesNothing:
 		text += loses + r.lostText(most) + " that may or may not be committed."
-		if len(r.Better) == 0 && !r.cluster.forked() {
+		if len(r.Better) == 0 && !r.cluster.forked() && len(r.leftOut().unfit()) == 0 {
 			more = "No other choice loses less."
 		}
 	case r.doubtsData():
 		text += "raftscope cannot rule out a loss."
 		more = "It finds none in what it could use."
 	case r.Unseen:
-		text += "you keep all committed entries that are in these files."
+		text += "raft's log keeps all committed entries that are in these files."
 	default:
-		text += "you lose nothing that was committed."
+		text += "raft's log keeps all committed entries."
 	}
 
-	more += r.rqliteCaveats()
 	if r.Unseen && losesNothing {
 		more += " Servers whose raft logs are not here may have committed more."
 	}
@@ -60,12 +63,27 @@ func (r *Recovery) Headline() (text, more string) {
 	if r.Risk != "" {
 		more += " Do not recover these servers together."
 	}
-	return text, strings.TrimSpace(more + " " + r.withoutRecovery())
+	if plain := r.withoutRecovery(); plain != "" {
+		more += " " + plain
+	}
+	return text, strings.TrimSpace(more + r.caveats())
+}
+
+// caveats returns the sentences that limit the prediction, each after a space.
+func (r *Recovery) caveats() (text string) {
+	if len(r.worst().Lost) == 0 {
+		text = " " + ownFiles
+	}
+	if len(r.skipRestore) > 0 {
+		text += " With " + CleanSnapshot + " in place, a recovered rqlite loses the writes after its last snapshot."
+	}
+	return text + unverifiedText(r.Keep)
 }
 
 // doubtsData reports whether there is a doubt about the entries. A move raises none, nor does an empty server that is no member.
+// Nor does the failed snapshot of a server that is left out.
 func (r *Recovery) doubtsData() bool {
-	harmless := len(r.cluster.Moved)
+	harmless := len(r.cluster.Moved) + len(r.leftOut().where((*Server).onlySnapshotFails))
 	for _, w := range r.cluster.Wiped {
 		if r.cluster.isRemoved(w.Server) {
 			harmless++
@@ -77,16 +95,16 @@ func (r *Recovery) doubtsData() bool {
 // anyway says what a needless recovery does.
 func (r *Recovery) anyway() string {
 	if r.Risk != "" {
-		return "Do not recover them together: their raft logs differ."
+		return "Do not recover them together: their raft logs differ." + unverifiedText(r.Keep)
 	}
 
 	text := "If you recover " + verb(r.Keep, "it", "them") + " anyway, "
 	if step := r.FirstStep(); step != "" {
-		text += "first " + step + ". Only then do you keep all that was committed."
+		text += "first " + step + ". Raft's log keeps all committed entries."
 	} else {
-		text += "you lose nothing that was committed."
+		text += "raft's log keeps all committed entries."
 	}
-	return text + r.rqliteCaveats()
+	return text + r.caveats()
 }
 
 // withoutRecovery says what a plain start does, if the headline is no all-clear.
@@ -101,6 +119,8 @@ func (r *Recovery) withoutRecovery() string {
 	case len(c.Sides) > 0:
 		others := c.Servers.where(func(s *Server) bool { return s.history != r.Start[0].history })
 		return can + ", but the split only ends when you stop " + list(others) + " and move " + verb(others, "its", "their") + " data away."
+	case len(r.Doubts) > 0 && len(r.Doubts) == len(c.Servers.unfit()):
+		return can + ". Then let " + list(c.Servers.unfit()) + " join again empty."
 	case len(r.Doubts) > 0 && !r.doubtsData():
 		out := slices.Concat(c.Servers, c.Absent).where(func(s *Server) bool { return s.hasMoved() || s.wiped })
 		return can + ", but " + list(out) + " would not take part."
@@ -115,7 +135,10 @@ func (r *Recovery) Advice(flags string) (all []string) {
 	if r.Risk != "" {
 		all = append(all, r.Risk)
 	}
-	if len(r.worst().Lost) > 0 {
+	if unfit := r.Keep.unfit(); len(unfit) > 0 {
+		text, more := r.unfitHeadline(unfit)
+		all = append(all, strings.TrimSpace(text+" "+more))
+	} else if len(r.worst().Lost) > 0 {
 		loss, _ := r.Headline()
 		all = append(all, loss)
 	}
@@ -142,9 +165,6 @@ func (r *Recovery) FirstDoubts(n int) []string {
 	return append(r.Doubts[:n-1:n-1], "The files have "+human.Plural(len(r.Doubts)-n+1, "more problem")+". To see all, use recover --json.")
 }
 
-// peersPlace says where programs look for a peers.json.
-const peersPlace = "Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data directory."
-
 // enough names the kept servers that have to start, if they need no recovery.
 func (r *Recovery) enough() string {
 	if len(r.Start) > r.cluster.Configuration.Quorum() && len(r.Start) == r.cluster.Configuration.Voters() &&
@@ -169,6 +189,8 @@ func (r *Recovery) Lines(o Outcome) []Line {
 	all := []Line{{Label: "survives", Text: fmt.Sprintf("Its whole raft log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
 	if o.Survives.Index == 0 {
 		all[0].Text = "Nothing: it has no entries."
+	} else if len(r.Keep.unfit()) > 0 {
+		all[0].Text += " That only holds if the recovery works."
 	}
 	for _, s := range o.Lost {
 		was := pick(s.Range, "It is", "They are") + " committed, so clients may have been told ok."

@@ -54,6 +54,10 @@ func TestReports(t *testing.T) {
 		{"wiped", files(store("a", three, "1 2x9", snapshot(8, 2)), store("b", three, "1 2x3"), store("c", three, "")), []string{"c"}},
 		{"removed", files(store("a", three, "1 2x9", configured(8, three[:2])), store("b", three, "1 2x9", configured(8, three[:2])), store("c", three, "1 2x5", term(9))), nil},
 		{"cannot-start", files(store("a", three, "1 2x9", snapshot(5, 2), damaged), store("b", three, "1 2x9", snapshot(2, 2), from(5)), store("c", three, "1 2x9")), []string{"a", ""}},
+		{"unfit", evidence.Files{ // only the unfit servers have the last entries
+			Stores: []*evidence.Store{store("a", three, "1 2x9", snapshot(7, 2), snapshot(3, 2), damaged), store("b", three, "1 2x9"), store("c", three, "1 2x7")},
+			Known:  []evidence.Identity{{Name: "b", Death: &evidence.Death{File: "b.log", Line: 7, Error: "page 4 already freed"}}},
+		}, []string{"", "b"}},
 		{"only-logs", files(store("a.db", three, "1 2x30", from(11)), store("b.db", three, "1 2x25 3x9", from(14)), store("c.db", three, "1 2x25 3x8", from(21))), []string{"a"}},
 		{"one-snapshot", files(store("a", three, "1 2x30", snapshot(20, 2), from(11)), store("b.db", three, "1 2x25 3x9", from(14)), store("c.db", three, "1 2x25 3x8", from(21))), nil},
 		{"running", files( // a leads, and was copied first

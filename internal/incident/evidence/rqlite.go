@@ -23,14 +23,3 @@ func (r *Recovery) FirstStep() string {
 	}
 	return deleteCleanSnapshot(r.skipRestore)
 }
-
-// rqliteCaveats returns the sentences that limit the prediction for servers of rqlite, each after a space.
-func (r *Recovery) rqliteCaveats() (text string) {
-	if len(r.skipRestore) > 0 {
-		text = " With " + CleanSnapshot + " in place, a recovered rqlite loses the writes after its last snapshot."
-	}
-	if len(r.Keep.where(r.cluster.hasCleanSnapshot)) > 0 {
-		text += " raftscope has not checked that the snapshots are intact."
-	}
-	return text
-}

@@ -36,17 +36,21 @@ func TestRecoveryDeletesCleanSnapshotFirst(t *testing.T) {
 		}
 
 		headline, more := r.Headline()
-		beforeAllClear, _, _ := strings.Cut(headline+more, "lose nothing")
-		for _, text := range []string{beforeAllClear, strings.Join(r.Warnings, " ")} {
+		beforeAllClear, _, _ := strings.Cut(headline+more, "log keeps")
+		for _, text := range []string{beforeAllClear, strings.Join(stepTexts(r), " ")} {
 			if strings.Contains(text, step+c.on) != (c.on != "") {
 				t.Errorf("keep %s: want the step for %q in %q", c.keep, c.on, text)
 			}
-		}
-		if isRqlite := strings.ContainsAny(c.keep, "abd"); strings.Contains(more, "snapshots are intact") != isRqlite {
-			t.Errorf("keep %s: only rqlite's snapshots are unchecked, got %q", c.keep, more)
 		}
 		if c.betterOn != "" && !strings.Contains(r.Better[0].Why, step+c.betterOn+".") {
 			t.Errorf("keep %s: the better choice lacks its step: %s", c.keep, r.Better[0].Why)
 		}
 	}
+}
+
+func stepTexts(r *evidence.Recovery) (all []string) {
+	for _, step := range r.Steps {
+		all = append(all, step.Text)
+	}
+	return all
 }

@@ -10,13 +10,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// newServer reads a store as raft does when it starts (api.go, NewRaft).
-func newServer(store *Store) *Server {
+// newServer reads a store as raft does when it starts (api.go, NewRaft). skipsRestore says that it has a CleanSnapshot.
+func newServer(store *Store, skipsRestore bool) *Server {
 	s := &Server{Store: store, log: store.Entries}
-	if i := slices.IndexFunc(store.Snapshots, func(snap Snapshot) bool { return snap.Problem == "" }); i >= 0 {
-		s.snapshot = store.Snapshots[i]
-	} else if len(store.Snapshots) > 0 {
-		s.Broken = "none of its snapshots can be restored"
+	if len(store.Snapshots) > 0 {
+		s.chooseSnapshot(skipsRestore)
 	} else if first := s.afterLastGap(); first.Index > store.Skipped+1 && !store.Damaged {
 		s.SnapshotMissing, s.snapshot = true, Snapshot{Index: first.Index - 1, Term: first.Term, guessed: true}
 	}
@@ -37,6 +35,24 @@ func newServer(store *Store) *Server {
 		}
 	}
 	return s
+}
+
+// chooseSnapshot sets snapshot. If none can be restored, the newest one still tells the members, and what the server had committed.
+func (s *Server) chooseSnapshot(skipsRestore bool) {
+	all := s.Store.Snapshots
+	usable := slices.IndexFunc(all, func(snap Snapshot) bool { return snap.Integrity() != Failed })
+
+	s.snapshot = all[0]
+	switch {
+	case s.Store.RqliteSnapshots:
+		if usable != 0 && !skipsRestore {
+			s.Broken = "its newest snapshot cannot be restored"
+		}
+	case usable < 0:
+		s.Broken = "none of its snapshots can be restored"
+	default:
+		s.snapshot = all[usable]
+	}
 }
 
 // afterLastGap returns the first entry from which the log is complete, or zero.
@@ -134,7 +150,7 @@ func (s *Server) Span() catalog.Range {
 
 // Snapshot returns the snapshot that raft would restore. It is zero if there is none.
 func (s *Server) Snapshot() Snapshot {
-	if s.SnapshotMissing {
+	if s.SnapshotMissing || s.Broken != "" && s.snapshot.Integrity() == Failed {
 		return Snapshot{}
 	}
 	return s.snapshot

@@ -22,6 +22,9 @@ type Store struct {
 	Configurations []Configuration // those in the log, by index
 	Snapshots      []Snapshot      // newest first, as raft sorts them
 
+	// RqliteSnapshots says that the snapshots are in rqlite's own store, which never falls back on an older one.
+	RqliteSnapshots bool
+
 	// Skipped is the number of old entries that Entries leaves out, because the log has too many.
 	Skipped uint64
 	// Damaged says that entries or configurations are left out, because they cannot be read. So a gap
@@ -102,8 +105,9 @@ type Snapshot struct {
 	Path          string // its folder, or its file
 	Index, Term   uint64 // of the last entry that it covers
 	Configuration Configuration
-	Size          int64  // bytes
-	Problem       string // why it cannot be restored, like "its state.bin is missing"; or empty
+	Size          int64    // bytes
+	Problem       string   // why it cannot be restored, like "its state.bin is missing"; or empty
+	Checksum      Checksum // see Integrity
 
 	guessed bool // it is not here: it reaches at least Index, where the term is at most Term
 }

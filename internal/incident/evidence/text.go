@@ -227,12 +227,15 @@ func (r *Recovery) Report(width int) string {
 		p.say("! ", r.Risk)
 	}
 	p.WriteString(r.PeersJSON())
-	p.say("", peersPlace)
 	if len(r.Warnings) > 0 {
 		p.section("Before you recover")
 		for _, warning := range r.Warnings {
 			p.say("- ", warning)
 		}
+	}
+	p.section("Steps of a recovery")
+	for i, step := range r.Steps {
+		p.say(fmt.Sprintf("%d. ", i+1), step.Text)
 	}
 	return p.String()
 }

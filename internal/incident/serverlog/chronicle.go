@@ -40,6 +40,7 @@ type member struct {
 	column  int  // -1 if it has none
 	verbose bool // its log has lines of the level INFO
 
+	deaths deathWatch
 	lifetime
 	leadership
 	contact
@@ -155,6 +156,7 @@ func (c *chronicle) read(m *member, rec *record) {
 		c.changed = true
 	}
 	c.followProcess(m, rec)
+	m.deaths.read(&m.Server, e)
 	c.followLeader(m, e)
 	if e.Peer != "" && e.Peer != m.Name {
 		c.followContact(m, c.byName[e.Peer], e)

@@ -56,6 +56,7 @@ type Server struct {
 
 	OwnAddress string    `json:"own_address,omitempty"` // the last one that it gives itself, if callers can use it
 	LostData   time.Time `json:"lost_data,omitzero"`    // when a line shows that it has come back empty
+	Death      *Death    `json:"-"`                     // nil if it has not died, or has been at work since
 
 	untimed bool // its lines have no times, so theirs are made up
 }

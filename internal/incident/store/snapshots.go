@@ -8,8 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc64"
-	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -84,6 +82,7 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 // addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
 func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 	var list []*snapshotMeta
+	unreadable := ""
 	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
 	if hasMeta(folder.path) {
 		dirs = []string{folder.path}
@@ -97,6 +96,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		switch meta, err := readMeta(dir); {
 		case err != nil:
 			c.problem("The snapshot %s is left out, because its %s cannot be read: %v.", name, metaName, err)
+			unreadable = name
 		case meta.Version != 0 && meta.Version != 1:
 			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
 		default:
@@ -112,69 +112,38 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 			return err
 		}
 	}
-	budget := int64(checksumMax)
+
+	v := verifier{budget: checksumMax}
+	c.RqliteSnapshots = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
 	for _, meta := range list {
 		s := evidence.Snapshot{Path: meta.dir, Index: meta.Index, Term: meta.Term, Size: meta.Size}
 		var err error
 		if s.Configuration, err = meta.configuration(); err != nil {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
-		} else if meta.CRC == nil && !exists(filepath.Join(meta.dir, stateName)) {
-			s.Size, s.Problem = checkSQLite(meta.dir)
-		} else {
-			s.Problem = checkState(meta, &budget)
+		} else if !c.RqliteSnapshots {
+			s.Checksum, s.Problem = v.checkState(meta)
 		}
 		c.Snapshots = append(c.Snapshots, s)
+	}
+	if c.RqliteSnapshots {
+		v.checkRqlite(folder.path, c.Snapshots, unreadable)
 	}
 	return ctx.Err()
 }
 
-// checkState says why the state of a snapshot cannot be restored, or returns "". It only checks the
-// CRC if the file fits into the budget of bytes.
-func checkState(meta *snapshotMeta, budget *int64) string {
-	f, info, err := fsutil.OpenRegular(filepath.Join(meta.dir, stateName))
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return "its " + stateName + " is missing"
-	case err != nil:
-		return fmt.Sprintf("its %s cannot be read: %v", stateName, err)
+// checkState verifies a snapshot of raft's own store.
+func (v *verifier) checkState(meta *snapshotMeta) (_ evidence.Checksum, problem string) {
+	path := filepath.Join(meta.dir, stateName)
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() != meta.Size {
+		return evidence.NoChecksum, fmt.Sprintf("its %s has %d bytes, expected %d", stateName, info.Size(), meta.Size)
 	}
-	defer f.Close()
-	if info.Size() != meta.Size {
-		return fmt.Sprintf("its %s has %d bytes, expected %d", stateName, info.Size(), meta.Size)
-	}
-	if meta.CRC == nil {
-		return "its " + metaName + " has no checksum"
-	}
-	if meta.Size > *budget {
-		return ""
-	}
-	*budget -= meta.Size
-	sum := crc64.New(crc64.MakeTable(crc64.ECMA))
-	if _, err := io.Copy(sum, io.LimitReader(f, meta.Size)); err != nil {
-		return fmt.Sprintf("its %s cannot be read: %v", stateName, fsutil.Reason(err))
-	}
-	if !bytes.Equal(sum.Sum(nil), meta.CRC) {
-		return "its " + stateName + " does not match its checksum"
-	}
-	return ""
-}
 
-// checkSQLite returns the size of one of rqlite's snapshots, or its problem. These have no CRC in their
-// meta.json. rqlite 8 and 9 keep an SQLite database next to the folder. Later versions keep it inside,
-// or only the changes since the snapshot before (its snapshot/store.go).
-func checkSQLite(dir string) (size int64, problem string) {
-	paths := []string{dir + ".db"}
-	names, _, _ := fsutil.ReadNames(dir, 1000) // without names, the database is missing
-	for _, name := range names {
-		if ext := filepath.Ext(name); ext == ".db" || ext == ".wal" {
-			paths = append(paths, filepath.Join(dir, name))
-		}
+	checksum, problem := v.check(path, crc64.New(crc64.MakeTable(crc64.ECMA)), meta.CRC)
+	switch {
+	case problem != "":
+		return checksum, "its " + problem
+	case meta.CRC == nil:
+		return checksum, "its " + metaName + " has no checksum"
 	}
-	problem = "its data is missing"
-	for _, path := range paths {
-		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
-			size, problem = size+info.Size(), ""
-		}
-	}
-	return size, problem
+	return checksum, ""
 }

@@ -2,6 +2,7 @@ package files
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -55,13 +56,9 @@ func (p *View) showRecovery(r recovery, h narrate.Headline) {
 	*page.recovery, page.headline, page.copy, page.words = r, h, func() string { return "" }, nil
 	if r.result != nil {
 		page.copy = r.result.PeersJSON
-		begin := "To recover, "
-		if step := r.result.FirstStep(); step != "" {
-			begin += "first " + step + ". Next, "
-		}
 		page.words = []string{
 			"This is a prediction: your files stay as they are.",
-			begin + "put this peers.json into the directory called raft of each kept server. Then start them, and unseal them if they are Vault.",
+			"It is about raft's log, and the program's own files can differ. To recover, follow the steps at the end of this page.",
 		}
 	}
 	p.relay()
@@ -102,7 +99,7 @@ func (p *View) layRecovery(r *recovery) []section {
 		}
 		all = append(all, fixed(title(r.result.Title(o), ""), items...))
 	}
-	return append(all, p.better(r.result.Better), p.peers(r.result), p.warnings(r.result.Warnings))
+	return append(all, p.better(r.result.Better), p.peers(r.result), p.warnings(r.result.Warnings), p.steps(r.result.Steps))
 }
 
 // choice returns the servers, with a mark for those that are kept.
@@ -175,5 +172,12 @@ func (p *View) peers(r *evidence.Recovery) section {
 func (p *View) warnings(all []string) section {
 	return section{title("before you recover", ""), len(all), func(i int) item {
 		return item{lines: labeled(at(margin, theme.Soft, "-"), margin+2, p.w, all[i])}
+	}}
+}
+
+// steps returns a section with what the operator does.
+func (p *View) steps(all []evidence.Step) section {
+	return section{title("steps", ""), len(all), func(i int) item {
+		return item{lines: labeled(at(margin, theme.Soft, strconv.Itoa(i+1)+"."), margin+3, p.w, all[i].Text)}
 	}}
 }

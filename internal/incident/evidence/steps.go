@@ -1,0 +1,98 @@
+package evidence
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Step is something that the operator does in a recovery.
+type Step struct {
+	Action  Action   `json:"action"`
+	Servers []string `json:"servers,omitempty"` // as far as the files name them
+	File    string   `json:"file,omitempty"`
+	Text    string   `json:"text"` // sentences
+}
+
+// Action is the kind of a step.
+type Action string
+
+// The actions, in their order.
+const (
+	CopyData    Action = "copy" // after stopping the servers
+	DeleteFile  Action = "delete"
+	MoveData    Action = "move-away"
+	WritePeers  Action = "write-peers"
+	StartKept   Action = "start"
+	JoinEmpty   Action = "join"
+	CompareData Action = "compare"
+)
+
+// ownFiles limits each prediction: raftscope does not know what a program makes of raft's files.
+const ownFiles = "The program's own files can differ from raft's log."
+
+func (r *Recovery) steps() (steps []Step) {
+	add := func(action Action, servers Group, file, text string) {
+		steps = append(steps, Step{action, names(servers), file, text})
+	}
+
+	c := r.cluster
+	others := r.leftOut()
+	if c.assumed() == nil { // otherwise nothing says which members are absent
+		others = slices.Concat(others, c.Absent)
+	}
+	all := slices.Concat(r.Keep, others)
+	mayHaveOthers := len(others)+len(c.Absent) > 0 || len(c.Configuration.Members) == 0
+
+	add(CopyData, all, "", "Stop all servers, and copy their data directories. A recovery cannot be undone. "+
+		"If a server has run since you collected these files, run recover again on the copy.")
+	if len(r.skipRestore) > 0 {
+		add(DeleteFile, r.skipRestore, CleanSnapshot, "Then "+r.FirstStep()+", before you use the peers.json. It is next to raft.db. "+
+			"Otherwise rqlite keeps its old database, and silently loses the writes after its last snapshot.")
+	}
+	if mayHaveOthers {
+		add(MoveData, others, "", "Move away the data of all servers but "+list(r.Keep)+". "+
+			"With their old raft logs, they can form a second cluster, or keep entries that this one lacks.")
+	}
+
+	put := "Put"
+	if r.Risk != "" {
+		put = "If you accept the risk, put"
+	}
+	add(WritePeers, r.Keep, "peers.json", put+" the peers.json on "+list(r.Keep)+". "+
+		"Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data directory. Other programs may read none.")
+	add(StartKept, r.Keep, "", "Start "+list(r.Keep)+", and wait for a leader."+r.startHint())
+	if mayHaveOthers {
+		add(JoinEmpty, others, "", "Let the other servers join again empty, one at a time.")
+	}
+
+	add(CompareData, all, "", r.compareText())
+	return steps
+}
+
+// startHint says after a space what can keep a recovered server from running.
+func (r *Recovery) startHint() string {
+	switch {
+	case !r.Keep[0].Store.RqliteSnapshots:
+		return " If you run Vault, unseal it."
+	case len(r.Keep) == 1: // cmd/rqlited/main.go, createCluster
+		return " A single rqlite exits if it has -join without -bootstrap-expect."
+	}
+	return ""
+}
+
+func (r *Recovery) compareText() string {
+	text := "Compare the data on all servers, and look for the last acknowledged writes, before clients return. "
+	if end := r.Outcomes[0].Survives.Index; r.Risk == "" && !r.doubtsData() && end > 0 {
+		return text + fmt.Sprintf("Raft's log keeps the entries up to %d, but the program's own files can differ.", end)
+	}
+	return text + ownFiles
+}
+
+// Notices returns all sentences that go with a bare peers.json, and the steps last. Commands in them end with flags.
+func (r *Recovery) Notices(flags string) []string {
+	all := slices.Concat(r.Doubts, r.Advice(flags), r.Warnings)
+	for _, step := range r.Steps {
+		all = append(all, step.Text)
+	}
+	return all
+}

@@ -1,0 +1,107 @@
+package evidence
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Death is the line of a server log in which the server dies of its files. No later line shows it at work.
+type Death struct {
+	At    time.Time `json:"-"` // zero if it cannot be compared with the times of entries
+	File  string    `json:"file"`
+	Line  int       `json:"line"`
+	Error string    `json:"error"`
+}
+
+// noteDeaths gives each server its Death, unless its files are newer than that.
+func (c *Cluster) noteDeaths(known []Identity) {
+	for _, s := range c.Servers {
+		death := identity(s, known).Death
+		if i := slices.IndexFunc(known, func(k Identity) bool { return k.Name == s.Name }); death == nil && i >= 0 {
+			death = known[i].Death // a server that fails to start may never log its ID
+		}
+		if death == nil || s.hasNoData() {
+			continue
+		}
+
+		ranSince := !death.At.IsZero() && s.LastAppended().After(death.At.Add(catchUpMax))
+		if !ranSince {
+			s.death = death
+		}
+	}
+}
+
+// isUnfit reports whether a server's files may fail it in a recovery. Such a server is never recommended.
+func (s *Server) isUnfit() bool { return s.integrity() == Failed || s.death != nil }
+
+// onlySnapshotFails reports whether a server's snapshot fails, but all entries that it had still count in the comparison.
+func (s *Server) onlySnapshotFails() bool {
+	return s.integrity() == Failed && s.Last.Index >= s.Store.Snapshots[0].Index
+}
+
+func (g Group) unfit() Group { return g.where((*Server).isUnfit) }
+func (g Group) fit() Group   { return g.without(g.unfit()...) }
+
+func (s *Server) cannotRestore(snap Snapshot) string {
+	return fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem))
+}
+
+// unfitText says why a server is unfit.
+func (s *Server) unfitText() string {
+	if s.integrity() != Failed {
+		return fmt.Sprintf("%s died of its files, and nothing shows it at work since. %s:%d says: %s.",
+			s.Name, show(s.death.File), s.death.Line, strings.TrimSuffix(show(s.death.Error), "."))
+	}
+
+	text := s.cannotRestore(s.Store.Snapshots[0])
+	switch {
+	case s.death != nil:
+		text += fmt.Sprintf(" It died of its files (%s:%d).", show(s.death.File), s.death.Line)
+	case s.Broken != "":
+		text += " It cannot start from these files."
+	case s.snapshot.Integrity() != Failed:
+		text += " Raft can fall back on an older one."
+	}
+	return text
+}
+
+// doubtUnfit adds a doubt for each unfit server, first for the kept ones.
+func (r *Recovery) doubtUnfit() {
+	for _, s := range r.Keep.unfit() {
+		r.Doubts = append(r.Doubts, s.unfitText())
+	}
+	for _, s := range r.leftOut().unfit() {
+		r.Doubts = append(r.Doubts, s.unfitText()+" "+s.Name+" is left out.")
+	}
+}
+
+// leftOut returns the servers with files that are not kept.
+func (r *Recovery) leftOut() Group { return r.cluster.Servers.without(r.Keep...) }
+
+// unfitHeadline is the headline if unfit servers are kept.
+func (r *Recovery) unfitHeadline(unfit Group) (text, more string) {
+	text = "Do not keep " + either(unfit) + ": a recovery from " + verb(unfit, "its", "their") + " files can fail."
+	if most := r.worst(); len(most.Lost) > 0 {
+		more = "Even if it works, you can lose " + r.lostText(most) + "."
+	}
+	if len(r.cluster.worthKeeping().fit()) == 0 {
+		more += " No server here is safe to keep. Look for another server, an intact copy or a backup."
+	}
+	return text, strings.TrimSpace(more)
+}
+
+// warnOfUnfit says so if leaving out the unfit servers costs entries.
+func (r *Recovery) warnOfUnfit() {
+	limit := r.lost(r.worst())
+	for _, choice := range r.Better {
+		limit = min(limit, r.lost(r.cluster.outcome(choice.Keep[0])))
+	}
+
+	ahead := r.leftOut().unfit().where(func(s *Server) bool { return r.lost(r.cluster.outcome(s)) < limit })
+	if len(ahead) > 0 {
+		r.warnf("%s %s entries that this recovery can lose. If you can repair %s files, do that first, and run recover again.",
+			list(ahead), verb(ahead, "has", "have"), verb(ahead, "its", "their"))
+	}
+}
