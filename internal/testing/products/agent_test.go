@@ -47,11 +47,15 @@ disable_update_check = true
 server = true
 bootstrap_expect = %[4]d
 retry_join = ["%[5]s"]
-retry_interval = "1s"
 `
 
-func configureNomad(s *server, peers []string) string  { return configureAgent(nomadConfig, s, peers) }
-func configureConsul(s *server, peers []string) string { return configureAgent(consulConfig, s, peers) }
+func configureNomad(s *server, peers []string) []string {
+	return []string{"agent", "-config", s.writeConfig(configureAgent(nomadConfig, s, peers))}
+}
+
+func configureConsul(s *server, peers []string) []string {
+	return []string{"agent", "-config-file", s.writeConfig(configureAgent(consulConfig, s, peers))}
+}
 
 func configureAgent(format string, s *server, peers []string) string {
 	return fmt.Sprintf(format, s.name, s.dataDir(), s.host, len(peers)+1, strings.Join(peers, `", "`))
@@ -88,3 +92,27 @@ func writeToNomad(s *server, key string) error {
 }
 
 func writeToConsul(s *server, key string) error { return s.call("PUT", "kv/"+key, "value", nil) }
+
+// With "stale", a follower answers by itself.
+
+func nomadKeys(s *server) (keys []string, err error) {
+	var namespaces []struct{ Name string }
+	err = s.call("GET", "namespaces?stale", nil, &namespaces)
+	for _, n := range namespaces {
+		keys = append(keys, n.Name)
+	}
+	return keys, err
+}
+
+func consulKeys(s *server) (keys []string, err error) {
+	err = s.call("GET", "kv/?keys&stale", nil, &keys)
+	return keys, err
+}
+
+func snapshotNomad(s *server) error {
+	return s.callWith(patientClient, "GET", "operator/snapshot?stale", nil, nil)
+}
+
+func snapshotConsul(s *server) error {
+	return s.callWith(patientClient, "GET", "snapshot?stale", nil, nil)
+}

@@ -31,7 +31,7 @@ func (s *server) callWith(client *http.Client, method, path string, request, res
 			return err
 		}
 	}
-	url := fmt.Sprintf("http://%s:%d/v1/%s", s.host, s.cluster.product.port, path)
+	url := fmt.Sprintf("http://%s:%d%s/%s", s.host, s.cluster.product.port, s.cluster.product.prefix, path)
 	r, err := http.NewRequest(method, url, &body)
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func (s *server) callWith(client *http.Client, method, path string, request, res
 	return json.Unmarshal(text, response)
 }
 
-// A raftConfiguration is the list of members, which all products return in the same form.
+// A raftConfiguration is the list of members, which Nomad, Vault and Consul return in the same form.
 type raftConfiguration struct {
 	Servers []struct{ Voter bool }
 }

@@ -19,6 +19,9 @@ const (
 	pollInterval = 500 * time.Millisecond
 )
 
+// keyPrefix tells the keys that the test writes from a product's own.
+const keyPrefix = "key-"
+
 // A cluster is the servers of one incident.
 type cluster struct {
 	t       *testing.T
@@ -70,7 +73,7 @@ func (c *cluster) bootstrap() {
 func (c *cluster) observe() *server {
 	var found *server
 	o := observation{from: time.Now()}
-	key := "key-" + strconv.Itoa(len(c.truth.observations))
+	key := keyPrefix + strconv.Itoa(len(c.truth.observations))
 	for _, s := range c.servers {
 		if !s.running() || s.frozen {
 			continue
@@ -86,6 +89,7 @@ func (c *cluster) observe() *server {
 		if err := c.product.write(s, key); err == nil {
 			found = s
 			o.leader = s.name
+			c.truth.acknowledged = append(c.truth.acknowledged, key)
 		}
 	}
 

@@ -24,6 +24,7 @@ type story struct {
 type row struct {
 	From, To time.Time
 	Leader   string
+	NoLeader bool     `json:"no_leader"`
 	States   []string // of the chronology's servers
 }
 
@@ -57,19 +58,27 @@ var eventKinds = map[verb][]string{
 }
 
 func open(t *testing.T, dir string) story {
+	var report struct{ Logs story }
+	runJSON(t, &report, "open", "--json", dir)
+	return report.Logs
+}
+
+// run returns the standard output of raftscope.
+func run(t *testing.T, arguments ...string) []byte {
 	var stderr bytes.Buffer
-	command := exec.Command(*raftscope, "open", "--json", dir)
+	command := exec.Command(*raftscope, arguments...)
 	command.Stderr = &stderr
 	output, err := command.Output()
 	if err != nil {
 		t.Fatalf("%s: %v\n%s", command, err, &stderr)
 	}
+	return output
+}
 
-	var report struct{ Logs story }
-	if err := json.Unmarshal(output, &report); err != nil {
-		t.Fatalf("%s: %v", command, err)
+func runJSON(t *testing.T, result any, arguments ...string) {
+	if err := json.Unmarshal(run(t, arguments...), result); err != nil {
+		t.Fatalf("%v: %v", arguments, err)
 	}
-	return report.Logs
 }
 
 func compare(t *testing.T, s story, truth *truth, harmless bool) {
@@ -124,7 +133,7 @@ func checkRow(t *testing.T, servers []string, r row, truth *truth) {
 
 // contradiction returns a fact that a row denies, or "".
 func contradiction(servers []string, r row, o observation, truth *truth) string {
-	if o.leader != "" && r.Leader != "" && r.Leader != o.leader {
+	if claimsToKnow := r.Leader != "" || r.NoLeader; claimsToKnow && o.leader != "" && r.Leader != o.leader {
 		return o.leader + " led"
 	}
 	for i, state := range r.States {

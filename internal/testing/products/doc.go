@@ -1,4 +1,5 @@
-// Package products compares raftscope's story of an incident with what was done to real servers of Nomad, Vault and Consul.
+// Package products compares raftscope's story of an incident with what was done to real servers of Nomad, Vault, Consul and rqlite.
+// It also follows the steps of raftscope recover on them, and compares their data.
 //
 // Each test starts three servers, causes an incident, and notes the truth: what it did, and who answered and led when. Then
 // it runs raftscope open on the logs and data directories. The tests only run on Linux, with the flag -products, and in a

@@ -16,18 +16,10 @@ var (
 )
 
 const howToInstall = "Run `micromamba create -p DIR -c conda-forge nomad vault` and add DIR/bin to PATH. " +
-	"Give consul a DIR of its own. Or download them from https://developer.hashicorp.com."
+	"Give consul a DIR of its own. Or download them from https://developer.hashicorp.com, and rqlited from https://rqlite.io."
 
 func TestIncidents(t *testing.T) {
-	if *raftscope == "" {
-		t.Skip("it runs with .ci/long products")
-	}
-	installed := installedProducts(t)
-	if err := useLoopback(); err != nil {
-		t.Fatal(err)
-	}
-
-	for _, p := range installed {
+	for _, p := range prepare(t) {
 		for _, incident := range incidents {
 			if incident.needsSeal && p.unseal == nil {
 				continue
@@ -46,11 +38,23 @@ func TestIncidents(t *testing.T) {
 	}
 }
 
+// prepare sets up the network, and returns the products to test.
+func prepare(t *testing.T) []product {
+	if *raftscope == "" {
+		t.Skip("it runs with .ci/long products")
+	}
+	installed := installedProducts(t)
+	if err := useLoopback(); err != nil {
+		t.Fatal(err)
+	}
+	return installed
+}
+
 func installedProducts(t *testing.T) []product {
 	var installed []product
 	for _, p := range products {
-		if _, err := exec.LookPath(p.name); err != nil {
-			t.Logf("Skipping %s, which is not on PATH. %s", p.name, howToInstall)
+		if _, err := exec.LookPath(p.program); err != nil {
+			t.Logf("Skipping %s, which is not on PATH. %s", p.program, howToInstall)
 			continue
 		}
 		installed = append(installed, p)

@@ -4,14 +4,21 @@ package products
 
 // A product says how to run the servers of one program.
 type product struct {
-	name      string   // also the name of the program
-	arguments []string // the path of the configuration follows them
-	port      int      // of the HTTP API
+	name    string
+	program string
+	port    int    // of the HTTP API
+	prefix  string // of its paths
+	raftDir string // where it reads a peers.json, in its data directory
 
-	configure func(s *server, peers []string) string
+	configure func(s *server, peers []string) (arguments []string)
 	role      func(*server) (role, error)
 	voters    func(*server) (int, error)
 	write     func(s *server, key string) error
+	keys      func(*server) ([]string, error) // in the server's own data, without asking the leader
+
+	// Only products whose snapshots have checksums have these.
+	snapshot      func(*server) error
+	snapshotFiles string // a pattern in the data directory
 
 	// Only products with a seal have these.
 	initialize func(*server) error
@@ -29,16 +36,23 @@ const (
 
 var products = []product{
 	{
-		name: "vault", arguments: []string{"server", "-config"}, port: 8200,
-		configure: configureVault, role: vaultRole, voters: vaultVoters, write: writeToVault,
+		name: "vault", program: "vault", port: 8200, prefix: "/v1", raftDir: "raft",
+		configure: configureVault, role: vaultRole, voters: vaultVoters, write: writeToVault, keys: vaultKeys,
 		initialize: initializeVault, unseal: unsealVault,
 	},
 	{
-		name: "nomad", arguments: []string{"agent", "-config"}, port: 4646,
-		configure: configureNomad, role: agentRole, voters: agentVoters, write: writeToNomad,
+		name: "nomad", program: "nomad", port: 4646, prefix: "/v1", raftDir: "server/raft",
+		configure: configureNomad, role: agentRole, voters: agentVoters, write: writeToNomad, keys: nomadKeys,
+		snapshot: snapshotNomad, snapshotFiles: "server/raft/snapshots/*/state.bin",
 	},
 	{
-		name: "consul", arguments: []string{"agent", "-config-file"}, port: 8500,
-		configure: configureConsul, role: agentRole, voters: agentVoters, write: writeToConsul,
+		name: "consul", program: "consul", port: 8500, prefix: "/v1", raftDir: "raft",
+		configure: configureConsul, role: agentRole, voters: agentVoters, write: writeToConsul, keys: consulKeys,
+		snapshot: snapshotConsul, snapshotFiles: "raft/snapshots/*/state.bin",
+	},
+	{
+		name: "rqlite", program: "rqlited", port: 4001, raftDir: "raft",
+		configure: configureRqlite, role: rqliteRole, voters: rqliteVoters, write: writeToRqlite, keys: rqliteKeys,
+		snapshot: snapshotRqlite, snapshotFiles: "wsnapshots/*/data.db",
 	},
 }

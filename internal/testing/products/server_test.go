@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"syscall"
 	"time"
 )
@@ -34,17 +33,22 @@ func (s *server) running() bool {
 	}
 }
 
+// writeConfig returns the path of the file.
+func (s *server) writeConfig(text string) string {
+	path := filepath.Join(s.cluster.home, s.name+".hcl")
+	s.cluster.must(os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
 // start returns once the process exists. It appends to the log of earlier runs.
 func (s *server) start() {
 	c := s.cluster
-	config := filepath.Join(c.home, s.name+".hcl")
-	c.must(os.WriteFile(config, []byte(c.product.configure(s, c.peersOf(s))), 0o600))
 	c.must(os.MkdirAll(s.dataDir(), 0o755))
 	log, err := os.OpenFile(s.dataDir()+".log", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
 	c.must(err)
 	defer log.Close()
 
-	command := exec.Command(c.product.name, slices.Concat(c.product.arguments, []string{config})...)
+	command := exec.Command(c.product.program, c.product.configure(s, c.peersOf(s))...)
 	command.Stdout = log
 	command.Stderr = log
 	// The user's environment may have the tokens and addresses of real clusters.

@@ -14,6 +14,7 @@ import (
 type truth struct {
 	actions      []action
 	observations []observation
+	acknowledged []string // keys
 	collected    time.Time
 }
 
@@ -28,6 +29,7 @@ const (
 	frozen     verb = "froze (SIGSTOP)"
 	resumed    verb = "resumed (SIGCONT)"
 	wiped      verb = "wiped"
+	damaged    verb = "damaged the snapshots of"
 	moved      verb = "moved"
 )
 

@@ -5,7 +5,13 @@ package products
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path"
+	"path/filepath"
 	"strings"
+	"syscall"
+
+	"go.etcd.io/bbolt"
 )
 
 const vaultConfig = `
@@ -24,12 +30,12 @@ storage "raft" {
 %[4]s}
 `
 
-func configureVault(s *server, peers []string) string {
+func configureVault(s *server, peers []string) []string {
 	var joins strings.Builder
 	for _, peer := range peers {
 		fmt.Fprintf(&joins, "  retry_join {\n    leader_api_addr = \"http://%s:8200\"\n  }\n", peer)
 	}
-	return fmt.Sprintf(vaultConfig, s.name, s.dataDir(), s.host, joins.String())
+	return []string{"server", "-config", s.writeConfig(fmt.Sprintf(vaultConfig, s.name, s.dataDir(), s.host, joins.String()))}
 }
 
 func initializeVault(s *server) error {
@@ -93,4 +99,31 @@ func vaultVoters(s *server) (int, error) {
 
 func writeToVault(s *server, key string) error {
 	return s.call("PUT", "cubbyhole/"+key, object{"key": "value"}, nil)
+}
+
+// vaultKeys reads a copy of the server's database, because a standby forwards all requests. Only the values are encrypted.
+func vaultKeys(s *server) (keys []string, err error) {
+	c := s.cluster
+	c.must(s.process.Signal(syscall.SIGSTOP))
+	data, err := os.ReadFile(filepath.Join(s.dataDir(), "vault.db"))
+	c.must(s.process.Signal(syscall.SIGCONT))
+	if err != nil {
+		return nil, err
+	}
+
+	copied := filepath.Join(c.home, "vault.db")
+	c.must(os.WriteFile(copied, data, 0o600))
+	db, err := bbolt.Open(copied, 0o600, &bbolt.Options{ReadOnly: true})
+	if err != nil {
+		return nil, err
+	}
+	defer db.Close()
+
+	err = db.View(func(tx *bbolt.Tx) error {
+		return tx.Bucket([]byte("data")).ForEach(func(key, _ []byte) error {
+			keys = append(keys, path.Base(string(key)))
+			return nil
+		})
+	})
+	return keys, err
 }
