@@ -18,7 +18,7 @@ type Finding struct {
 
 	Server *Server `json:"-"` // the server that it is about, or nil
 
-	ofSnapshot bool // it follows from the failure of that server's newest snapshot
+	ofSnapshot bool // it is about the snapshots of a server whose newest one fails
 }
 
 // Topic is what a finding is about. The most important one comes first.
@@ -99,7 +99,7 @@ func (c *Cluster) findDamage() {
 		for i, snap := range s.Store.Snapshots {
 			mayBeTried := i == 0 || !s.Store.RqliteSnapshots
 			if mayBeTried && snap.Integrity() == Failed {
-				c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: s.cannotRestore(snap), Server: s, ofSnapshot: i == 0})
+				c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: s.cannotRestore(snap), Server: s, ofSnapshot: s.integrity() == Failed})
 			}
 		}
 	}

@@ -37,6 +37,9 @@ func (s *Server) newestSnapshot() (_ Snapshot, ok bool) {
 	if len(s.Store.Snapshots) > 0 {
 		return s.Store.Snapshots[0], true
 	}
+	if s.Store.UnreadableSnapshot != "" {
+		return Snapshot{Problem: "its meta.json cannot be read"}, true
+	}
 	return Snapshot{Checksum: ChecksumPartial}, s.SnapshotMissing
 }
 

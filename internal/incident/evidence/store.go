@@ -22,6 +22,8 @@ type Store struct {
 	Configurations []Configuration // those in the log, by index
 	Snapshots      []Snapshot      // newest first, as raft sorts them
 
+	// UnreadableSnapshot names a snapshot that Snapshots lacks, because its meta.json cannot be read; or is empty.
+	UnreadableSnapshot string
 	// RqliteSnapshots says that the snapshots are in rqlite's own store, which never falls back on an older one.
 	RqliteSnapshots bool
 

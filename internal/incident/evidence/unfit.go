@@ -1,8 +1,8 @@
 package evidence
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 )
@@ -18,10 +18,8 @@ type Death struct {
 // noteDeaths gives each server its Death, unless its files are newer than that.
 func (c *Cluster) noteDeaths(known []Identity) {
 	for _, s := range c.Servers {
-		death := identity(s, known).Death
-		if i := slices.IndexFunc(known, func(k Identity) bool { return k.Name == s.Name }); death == nil && i >= 0 {
-			death = known[i].Death // a server that fails to start may never log its ID
-		}
+		// A server that fails to start may never log its ID, so the name counts too.
+		death := cmp.Or(identity(s, known).Death, identityNamed(s.Name, known).Death)
 		if death == nil || s.hasNoData() {
 			continue
 		}
@@ -38,13 +36,17 @@ func (s *Server) isUnfit() bool { return s.integrity() == Failed || s.death != n
 
 // onlySnapshotFails reports whether a server's snapshot fails, but all entries that it had still count in the comparison.
 func (s *Server) onlySnapshotFails() bool {
-	return s.integrity() == Failed && s.Last.Index >= s.Store.Snapshots[0].Index
+	newest, _ := s.newestSnapshot()
+	return newest.Integrity() == Failed && newest.Index > 0 && s.Last.Index >= newest.Index
 }
 
 func (g Group) unfit() Group { return g.where((*Server).isUnfit) }
 func (g Group) fit() Group   { return g.without(g.unfit()...) }
 
 func (s *Server) cannotRestore(snap Snapshot) string {
+	if snap.Index == 0 {
+		return s.Name + " cannot restore its snapshot: " + show(snap.Problem) + "."
+	}
 	return fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem))
 }
 
@@ -55,13 +57,14 @@ func (s *Server) unfitText() string {
 			s.Name, show(s.death.File), s.death.Line, strings.TrimSuffix(show(s.death.Error), "."))
 	}
 
-	text := s.cannotRestore(s.Store.Snapshots[0])
+	newest, _ := s.newestSnapshot()
+	text := s.cannotRestore(newest)
 	switch {
 	case s.death != nil:
 		text += fmt.Sprintf(" It died of its files (%s:%d).", show(s.death.File), s.death.Line)
 	case s.Broken != "":
 		text += " It cannot start from these files."
-	case s.snapshot.Integrity() != Failed:
+	case s.Snapshot().Index > 0 && s.snapshot.Integrity() != Failed:
 		text += " Raft can fall back on an older one."
 	}
 	return text

@@ -82,7 +82,6 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 // addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
 func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 	var list []*snapshotMeta
-	unreadable := ""
 	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
 	if hasMeta(folder.path) {
 		dirs = []string{folder.path}
@@ -96,7 +95,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		switch meta, err := readMeta(dir); {
 		case err != nil:
 			c.problem("The snapshot %s is left out, because its %s cannot be read: %v.", name, metaName, err)
-			unreadable = name
+			c.UnreadableSnapshot = name
 		case meta.Version != 0 && meta.Version != 1:
 			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
 		default:
@@ -126,7 +125,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		c.Snapshots = append(c.Snapshots, s)
 	}
 	if c.RqliteSnapshots {
-		v.checkRqlite(folder.path, c.Snapshots, unreadable)
+		v.checkRqlite(folder.path, c.Snapshots, c.UnreadableSnapshot)
 	}
 	return ctx.Err()
 }

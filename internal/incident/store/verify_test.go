@@ -167,3 +167,13 @@ func TestLargeSnapshotIsUnverified(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlySnapshotIsUnreadable(t *testing.T) {
+	home := filepath.Join(t.TempDir(), "a")
+	writeBolt(t, filepath.Join(home, "raft.db"), 2, entries(5, 12)...)
+	write(t, filepath.Join(writeSnapshot(t, home, 2, 8), metaName), "{")
+
+	s, err := Read(t.Context(), home)
+	must(t, err)
+	checkAdvice(t, evidence.New(evidence.Files{Stores: []*evidence.Store{s}}), nil, []string{"a"})
+}
