@@ -22,7 +22,8 @@ type history struct {
 	pasts  map[int]*past
 	absent map[Kind]bool // see sample
 
-	hasLoopback bool // a line so far passes namesLoopback
+	hasLoopback       bool // a line so far passes namesLoopback
+	hasFailedSnapshot bool // or has the reason Snapshot
 
 	chronicles map[string]*chronicle // by server. They are only complete in the last run
 
@@ -101,6 +102,7 @@ func (t *teller) add(next *Event) bool {
 	*e = *next
 	e.order = t.next
 	t.hasLoopback = t.hasLoopback || namesLoopback(e)
+	t.hasFailedSnapshot = t.hasFailedSnapshot || e.Reason == Snapshot
 	t.lines, t.next = append(t.lines, e), t.next+1
 	// Chapters that fit into the processor's cache are fastest. The last one is shown in full, so it is as long as possible.
 	if t.room, t.rest = t.room-e.weight(), t.rest-int64(e.weight()); t.room > 0 || t.rest < int64(t.budget) {

@@ -16,6 +16,7 @@ type Event struct {
 	told   bool // a finding covers it
 	traits trait
 	marks  mark
+	reach  uint32 // how many seconds after At its repeats and those of all earlier events end
 	gist   string // of Err; see gistOf
 
 	Server string `json:"server"`

@@ -3,6 +3,7 @@ package serverlog
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 )
@@ -83,6 +84,7 @@ type scene struct {
 	where    string // how sentences refer to it
 	servers  []*Server
 	events   events
+	turns    events            // the few that show a campaign, a win, or that their server leads or follows
 	aside    events            // alarms that say nothing about a server's role
 	by       map[string]events // the lines of each server
 	about    map[string]events // the lines of others that have it as their peer
@@ -182,28 +184,50 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 			sceneOf[v.Name] = byFile[file]
 		}
 	}
-	var v *Server
-	var c *scene
-	for _, e := range h.lines {
-		if v == nil || v.Name != e.Server {
-			v, c = s.Server(e.Server), sceneOf[e.Server]
+	if len(scenes) == 1 {
+		scenes[0].events = make(events, 0, len(h.lines))
+	}
+	distribute(s, h.lines, sceneOf)
+	return scenes
+}
+
+// distribute gives the scenes their lines, and prepares those for a run of the finders.
+func distribute(s *Story, lines events, sceneOf map[string]*scene) {
+	var reach time.Time
+	for len(lines) > 0 {
+		name := lines[0].Server
+		v, c := s.Server(name), sceneOf[name]
+		before := len(c.events)
+		for ; len(lines) > 0 && lines[0].Server == name; lines = lines[1:] {
+			e := lines[0]
+			v.doubtRole(e)
+			reach = later(reach, e.Until)
+			e.reach = uint32(min(max(reach.Unix()-e.At.Unix(), 0), math.MaxUint32))
+			e.kept, e.bounds, e.told = false, false, false
+			c.take(e)
 		}
-		v.doubtRole(e)
-		e.kept, e.bounds, e.told = false, false, false
-		if e.Kind == AppError || e.Kind == NeighborFailed {
-			c.aside = append(c.aside, e)
-			continue
-		}
-		c.events = append(c.events, e)
-		c.by[e.Server] = append(c.by[e.Server], e)
-		if e.Kind == HeartbeatTimeout {
-			c.missed[e.Leader] = append(c.missed[e.Leader], e)
-		}
-		if e.Peer != "" && e.Peer != e.Server {
-			c.about[e.Peer] = append(c.about[e.Peer], e)
+		if own := c.events[before:]; len(own) > 0 {
+			c.by[name] = append(c.by[name], own...)
 		}
 	}
-	return scenes
+}
+
+func (c *scene) take(e *Event) {
+	if e.Kind == AppError || e.Kind == NeighborFailed {
+		c.aside = append(c.aside, e)
+		return
+	}
+
+	c.events = append(c.events, e)
+	if e.is(newRound | winning | leading | following) {
+		c.turns = append(c.turns, e)
+	}
+	if e.Kind == HeartbeatTimeout {
+		c.missed[e.Leader] = append(c.missed[e.Leader], e)
+	}
+	if e.Peer != "" && e.Peer != e.Server {
+		c.about[e.Peer] = append(c.about[e.Peer], e)
+	}
 }
 
 // mayHave reports whether the logs have a line of one of some kinds. A long log lacks most kinds, which saves the search for them.

@@ -82,7 +82,7 @@ func (c *scene) campaignsAlone(v *Server) {
 	if !v.HasLog() {
 		return
 	}
-	lines := c.events.where(func(e *Event) bool { return e.is(winning) || e.is(newRound|following|leading) && e.Server == v.Name })
+	lines := c.turns.where(func(e *Event) bool { return e.is(winning) || e.is(newRound|following|leading) && e.Server == v.Name })
 	ends := func(e *Event) bool { return e.is(following | leading) }
 	rounds := c.heaviest(lines, spellRule{name: "campaigns of " + v.Name, pause: unbounded, ends: ends, weight: stuckRounds})
 	if rounds == nil {

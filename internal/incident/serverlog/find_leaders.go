@@ -259,13 +259,14 @@ func (c *scene) flapping() {
 			first = r.lines.last()
 		}
 	}
-	lines := c.events.during(first.At, spell.end())
-	oldest, newest := termsIn(c.events.having(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
+	oldest, newest := termsIn(c.turns.having(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
 	manyTerms := newest >= oldest+4
 	if spell.lines() < 3 && !manyTerms {
 		return
 	}
-	silent, leases, wins := lines.of(NoContact), spell.because(NoQuorum).lines(), lines.having(winning).of(Won).lines()
+	silent := c.among(c.events, NoContact).during(first.At, spell.end())
+	wins := c.among(c.turns, Won).having(winning).during(first.At, spell.end()).lines()
+	leases := spell.because(NoQuorum).lines()
 	short := shortLease(silent)
 	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s%s.",
 		howOften(spell.lines(), c.lasted(events{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))

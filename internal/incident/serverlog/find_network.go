@@ -137,10 +137,9 @@ func (c *scene) answerAt(e *Event) string {
 
 // unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
 func (c *scene) unreachable(v *Server) {
-	lines := append(c.about[v.Name].having(answered|unanswered), c.own(v, Started)...)
-	slices.SortFunc(lines, inOrder)
-	spells, times := c.spells(lines, spellRule{
-		name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
+	spells, times := c.spells(c.about[v.Name].with(c.own(v, Started)), spellRule{
+		takes: func(e *Event) bool { return e.is(answered|unanswered) || e.Kind == Started },
+		name:  "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
 		weight: func(spell events) int {
 			n := spell.lines()
 			if n < 3 || n < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {

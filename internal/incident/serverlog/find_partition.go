@@ -55,11 +55,11 @@ func endsIsolation(e *Event) bool {
 
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
 func (c *scene) isolationsOf(v *Server) (all []isolation) {
-	lines := c.by[v.Name].where(func(e *Event) bool {
+	takes := func(e *Event) bool {
 		return endsIsolation(e) || e.marks&whileLeaving == 0 && (lostInNetwork(e) || e.Reason == Vote && wasRefused(e))
-	})
-	spells, _ := c.spells(lines, spellRule{
-		name: "requests of " + v.Name, pause: 2 * repeatWindow, ends: endsIsolation, spare: 3,
+	}
+	spells, _ := c.spells(c.by[v.Name], spellRule{
+		name: "requests of " + v.Name, takes: takes, pause: 2 * repeatWindow, ends: endsIsolation, spare: 3,
 		weight: func(out events) int {
 			if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
 				return 0
@@ -169,9 +169,8 @@ func (c *scene) reportPartition(side []isolation) {
 	slices.SortFunc(out, inOrder)
 
 	p := &episode{from: firsts[0].At, servers: out.names(writerOf), peers: side[0].peers}
-	crossing := c.events.from(out[0].order).where(p.crosses)
-	answer := crossing.firstWhere(func(e *Event) bool {
-		return e.is(answered) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
+	answer := c.events.from(out[0].order).firstWhere(func(e *Event) bool {
+		return e.is(answered) && p.crosses(e) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
 	})
 	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
 		return (lostInNetwork(e) || wasRefused(e) && wasRefused(out[0])) && p.crosses(e)

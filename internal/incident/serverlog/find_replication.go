@@ -15,11 +15,11 @@ func (c *scene) failingReplication(v *Server) {
 	ends := func(e *Event) bool {
 		return e.Kind == Pipelining || e.Kind == SteppedDown || e.Kind == BecameFollower || e.Kind == Launched || e.is(winning|newRound)
 	}
-	lines := c.by[v.Name].where(func(e *Event) bool {
+	takes := func(e *Event) bool {
 		return ends(e) || failsToReplicate(e) || e.Kind == PipelineEnded && e.Role == Leader
-	})
-	spell := c.heaviest(lines, spellRule{
-		name: "replication of " + v.Name, pause: repeatWindow, ends: ends,
+	}
+	spell := c.heaviest(c.by[v.Name], spellRule{
+		name: "replication of " + v.Name, takes: takes, pause: repeatWindow, ends: ends,
 		weight: func(spell events) int {
 			if p := c.blockedIn(spell); p != nil {
 				return int(p.to.Sub(p.from) / time.Second)

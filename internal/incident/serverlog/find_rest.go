@@ -40,6 +40,11 @@ func (c *scene) failedRequests(v *Server) {
 		if failed == nil || same.partlyTold() && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue
 		}
+		if !c.history.isLastRun() {
+			c.reportContact(failed, "", "")
+			continue
+		}
+
 		peers := failed.names(peerOf)
 		more := slices.ContainsFunc(same, func(e *Event) bool { return e.told && slices.Contains(peers, e.Peer) })
 		c.reportContact(failed, fmt.Sprintf("%s failed %s%s to send %s to %s%s",

@@ -40,6 +40,10 @@ func snapshotVerb(e *Event) string {
 
 // snapshots reports a follower that is sent snapshots.
 func (c *scene) snapshots(v *Server) {
+	if !c.mayHave(InstalledSnapshot, SendingSnapshot) && !c.history.hasFailedSnapshot {
+		return
+	}
+
 	lines := append(c.own(v, InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
 		return e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot
 	})...)

@@ -40,7 +40,8 @@ func (r *record) fingerprint() {
 
 // weight is about the bytes that an event takes.
 func (e *Event) weight() int {
-	return int(unsafe.Sizeof(*e)) + len(e.Line.Text) + len(e.Err) + len(e.Members)*int(unsafe.Sizeof(Member{}))
+	const fields = 392 // constant, so that a new field does not change which lines a report quotes
+	return fields + len(e.Line.Text) + len(e.Err) + len(e.Members)*int(unsafe.Sizeof(Member{}))
 }
 
 // recordExtra is how many more bytes a record takes than its event.

@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 )
@@ -63,6 +64,7 @@ func (c *scene) recall(e *Event, m mark, is bool) bool {
 // spellRule says how to cut events into stretches.
 type spellRule struct {
 	name   string            // unique in a scene
+	takes  func(*Event) bool // optional: other events are ignored. That is faster than to select them first
 	pause  time.Duration     // a longer one ends a spell
 	ends   func(*Event) bool // optional: such an event ends a spell, and belongs to none
 	weight func(events) int  // optional: 0 if a spell does not count. The default is its lines.
@@ -81,7 +83,7 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 	p := cmp.Or(c.past.spells[rule.name], &pastSpells{})
 	var all []weighed
 	var newest *Event // the start of the last spell that begins in settling lines: it may still grow
-	for _, spell := range rule.cut(lines, p.spans, c.history.settled) {
+	for spell := range rule.cut(lines, p.spans, c.history.settled) {
 		w := weighed{spell, spell.lines()}
 		if rule.weight != nil {
 			w.weight = rule.weight(spell)
@@ -125,33 +127,47 @@ func (c *scene) heaviest(lines events, rule spellRule) events {
 	return nil
 }
 
-// cut returns the spells by time. Settled lines only belong to those with the given spans.
-func (rule spellRule) cut(lines events, spans [][2]int, settled int) (spells []events) {
-	start := 0 // of the current spell
-	var end time.Time
-	for i, e := range lines {
-		outside, begins := rule.ends != nil && rule.ends(e), false
-		if e.order < settled {
-			for len(spans) > 0 && spans[0][1] < e.order {
-				spans, begins = spans[1:], true
+// cut yields the spells by time. Settled lines only belong to those with the given spans.
+func (rule spellRule) cut(lines events, spans [][2]int, settled int) iter.Seq[events] {
+	return func(yield func(events) bool) {
+		spell := make(events, 0, len(lines)) // all spells share this array
+		var end time.Time
+		for len(lines) > 0 {
+			e := lines[0]
+			lines = lines[1:]
+			if rule.takes != nil && !rule.takes(e) {
+				continue
 			}
-			outside = outside || len(spans) == 0 || e.order < spans[0][0]
-		} else {
-			begins = i > start && e.At.Sub(end) > rule.pause
+
+			begins := false
+			for e.order < settled && len(spans) > 0 && spans[0][1] < e.order {
+				spans = spans[1:]
+				begins = true
+			}
+			next := settled // the first order that can be in a spell
+			if len(spans) > 0 {
+				next = min(next, spans[0][0])
+			}
+
+			outside := e.order < next || rule.ends != nil && rule.ends(e)
+			if len(spell) > 0 && (outside || begins || e.order >= settled && e.At.Sub(end) > rule.pause) {
+				if !yield(slices.Clip(spell)) {
+					return
+				}
+				spell = spell[len(spell):]
+			}
+
+			if e.order < next {
+				lines = lines.from(next)
+			} else if !outside {
+				spell = append(spell, e)
+				end = later(end, e.Until)
+			}
 		}
-		if (outside || begins) && i > start {
-			spells, start = append(spells, lines[start:i:i]), i
-		}
-		if outside {
-			start = i + 1
-		} else {
-			end = later(end, e.Until)
+		if len(spell) > 0 {
+			yield(slices.Clip(spell))
 		}
 	}
-	if start < len(lines) {
-		spells = append(spells, slices.Clip(lines[start:]))
-	}
-	return spells
 }
 
 // settleReigns decides which leaderships the next run gets. Call it after the finders.

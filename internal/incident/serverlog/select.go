@@ -60,12 +60,24 @@ func (all events) because(reason Reason) events {
 // during returns the events in a time. One that is thinned must lie within it, or it would count lines that do not.
 func (all events) during(from, to time.Time) events {
 	begun := sort.Search(len(all), func(i int) bool { return all[i].At.After(to) })
-	return all[:begun].where(func(e *Event) bool {
+	ended := sort.Search(begun, func(i int) bool { return all[i].At.Unix()+int64(all[i].reach) >= from.Unix() })
+	return all[ended:begun].where(func(e *Event) bool {
 		if e.Until.Before(from) {
 			return false
 		}
 		return !e.At.Before(from) && !e.Until.After(to) || !e.Thinned
 	})
+}
+
+// with returns the events together with some others. The result must not be changed.
+func (all events) with(others events) events {
+	if others == nil {
+		return all
+	}
+
+	both := slices.Concat(all, others)
+	slices.SortFunc(both, inOrder)
+	return both
 }
 
 // after returns the events that follow one, which need not be among them.
@@ -139,15 +151,25 @@ func (all events) commonError() *Event {
 
 // groups sorts events by the value of a field. The groups are in the order of their first events.
 func (all events) groups(field func(*Event) string) (groups []events) {
+	const few = 8 // values, among which a search is faster than a map
+	first := make([]string, 0, few)
 	index := map[string]int{}
-	previous, i := "", -1
 	for _, e := range all {
-		if value := field(e); i < 0 || value != previous {
-			var known bool
-			if i, known = index[value]; !known {
-				i, index[value], groups = len(groups), len(groups), append(groups, nil)
+		value := field(e)
+		i := slices.Index(first, value)
+		known := i >= 0
+		if !known {
+			i, known = index[value]
+		}
+
+		if !known {
+			i = len(groups)
+			groups = append(groups, nil)
+			if i < few {
+				first = append(first, value)
+			} else {
+				index[value] = i
 			}
-			previous = value
 		}
 		groups[i] = append(groups[i], e)
 	}
