@@ -142,7 +142,7 @@ func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
 	switch {
 	case near != nil:
 		return near
-	case f.latest != nil && (host == "" || f.latest.host == ""):
+	case f.latest != nil && (host == "" || where(func(s *stream) bool { return s.host != "" }) == nil):
 		if rec.Crash != nil {
 			rec.Crash.unnamed = where(func(s *stream) bool { return s.host != f.latest.host }) != nil
 		}

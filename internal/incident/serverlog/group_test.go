@@ -83,3 +83,11 @@ func TestClonedID(t *testing.T) {
 		}
 	}
 }
+
+func TestANamedHostIsNotTheUnnamedOne(t *testing.T) {
+	log := "red | " + follows + strings.ReplaceAll(follows, ".1:7", ".2:7") + "blue | 2025-03-09T10:00:01.000Z panic: boom\n"
+	s := readWithin(t, 1<<20, strings.NewReader(log))
+	if e := events(s.Events).last(); e.Kind != Panicked || e.Server != "blue" {
+		t.Errorf("got %s of %s, expected the panic of blue", e.Kind, e.Server)
+	}
+}
