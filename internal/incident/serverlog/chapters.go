@@ -55,7 +55,8 @@ type teller struct {
 	rest   int64  // bytes of the events to come
 	unused events // that were thinned out. To use them again saves most of the work of the garbage collector.
 
-	garbage func() // see Options.Garbage
+	garbage func()  // see Options.Garbage
+	ballast *[]byte // of the reader
 }
 
 // tell fills in the servers, the events and the findings of a story.
@@ -64,7 +65,7 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 	for {
 		t := &teller{
 			history: history{pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent}, story: s, all: d.servers,
-			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage,
+			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage, ballast: &r.ballast,
 		}
 		t.chronicles = chroniclesOf(d.servers)
 		for _, v := range d.servers {
@@ -120,6 +121,9 @@ func (t *teller) add(next *Event) bool {
 		left += e.weight()
 	}
 	t.crowded = t.crowded || left > t.crowd
+	if t.crowded {
+		*t.ballast = nil
+	}
 	if left > 4*t.crowd {
 		t.garbage()
 	}

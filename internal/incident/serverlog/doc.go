@@ -13,6 +13,8 @@
 //  6. It follows the state of each server through all lines, for the Chronology (chronicle.go).
 //  7. It looks for findings (find.go), a chapter at a time (chapters.go), and decides which of them are over (settle.go).
 //
+// In a long log, steps 1 and 5 run ahead on a second core (pipe.go), and step 7 uses both (survey.go, thin.go).
+//
 // It knows the wording of raft 1.0.0 to 1.7.3.
 //
 // # Add a form of log

@@ -38,7 +38,7 @@ func isOperation(part string) bool {
 
 // gistOf remembers its result, because many rules ask for it.
 func gistOf(e *Event) string {
-	if e.gist == "" && e.Err != "" {
+	if e.gist == "" && e.words == "" && e.Err != "" {
 		e.gist = gist(e.Err)
 	}
 	return e.gist

@@ -90,6 +90,7 @@ type scene struct {
 	about    map[string]events // the lines of others that have it as their peer
 	missed   map[string]events // the heartbeat timeouts that name it as the leader
 	reigns   []*reign
+	surveys  map[*Server]*survey
 	findings []Finding
 
 	history   *history
@@ -143,6 +144,7 @@ func (c *scene) applyRules() {
 	}
 	c.reigns = c.findReigns()
 	c.addWinners()
+	c.surveyServers()
 	c.loopback()
 	c.sameAddress()
 	c.sameTerm()

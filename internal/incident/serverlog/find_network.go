@@ -13,9 +13,8 @@ import (
 
 // isLoopback reports whether an address leads every caller to its own host.
 func isLoopback(address string) bool {
-	return slices.ContainsFunc([]string{"127.", "localhost:", "[::1]", "0.0.0.0", "[::]"}, func(start string) bool {
-		return strings.HasPrefix(address, start)
-	})
+	return strings.HasPrefix(address, "127.") || strings.HasPrefix(address, "localhost:") || strings.HasPrefix(address, "[::1]") ||
+		strings.HasPrefix(address, "0.0.0.0") || strings.HasPrefix(address, "[::]")
 }
 
 func namesLoopback(e *Event) bool {
@@ -135,9 +134,9 @@ func (c *scene) answerAt(e *Event) string {
 	return fmt.Sprintf("%s gets an answer from %s at %s.", e.Server, e.value("peer"), c.when(e))
 }
 
-// unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
-func (c *scene) unreachable(v *Server) {
-	spells, times := c.spells(c.about[v.Name].with(c.own(v, Started)), spellRule{
+// unansweredBy is a step of the survey.
+func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
+	return c.spells(c.about[v.Name].with(c.own(v, Started)), spellRule{
 		takes: func(e *Event) bool { return e.is(answered|unanswered) || e.Kind == Started },
 		name:  "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
 		weight: func(spell events) int {
@@ -148,6 +147,12 @@ func (c *scene) unreachable(v *Server) {
 			return n
 		},
 	})
+}
+
+// unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
+func (c *scene) unreachable(v *Server) {
+	spells := c.surveys[v].unanswered
+	times := c.surveys[v].unansweredTimes
 	var spell events
 	for _, all := range spells {
 		cutOff := all.where(func(e *Event) bool { return e.told && e.Kind == RequestFailed }).names(writerOf)

@@ -53,8 +53,8 @@ func endsIsolation(e *Event) bool {
 	return e.Kind == Started || e.Kind == Launched || e.Kind == Pipelining || e.is(following|winning)
 }
 
-// isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
-func (c *scene) isolationsOf(v *Server) (all []isolation) {
+// unreachedBy is a step of the survey.
+func (c *scene) unreachedBy(v *Server) []events {
 	takes := func(e *Event) bool {
 		return endsIsolation(e) || e.marks&whileLeaving == 0 && (lostInNetwork(e) || e.Reason == Vote && wasRefused(e))
 	}
@@ -67,8 +67,12 @@ func (c *scene) isolationsOf(v *Server) (all []isolation) {
 			return out.lines()
 		},
 	})
+	return spells
+}
 
-	for _, out := range spells {
+// isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
+func (c *scene) isolationsOf(v *Server) (all []isolation) {
+	for _, out := range c.surveys[v].unreached {
 		one := c.dropped(out.where(lostInNetwork))
 		if one.in == nil {
 			one = c.rejected(out.where(wasRefused))

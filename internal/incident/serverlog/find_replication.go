@@ -12,28 +12,14 @@ import (
 // failingReplication reports the longest time in which a server kept leading, but could not replicate to a majority.
 // Heartbeats are small and touch no disk, so they can pass meanwhile, and then no election ends it.
 func (c *scene) failingReplication(v *Server) {
-	ends := func(e *Event) bool {
-		return e.Kind == Pipelining || e.Kind == SteppedDown || e.Kind == BecameFollower || e.Kind == Launched || e.is(winning|newRound)
-	}
-	takes := func(e *Event) bool {
-		return ends(e) || failsToReplicate(e) || e.Kind == PipelineEnded && e.Role == Leader
-	}
-	spell := c.heaviest(c.by[v.Name], spellRule{
-		name: "replication of " + v.Name, takes: takes, pause: repeatWindow, ends: ends,
-		weight: func(spell events) int {
-			if p := c.blockedIn(spell); p != nil {
-				return int(p.to.Sub(p.from) / time.Second)
-			}
-			return 0
-		},
-	})
+	spell := c.surveys[v].blocked
 	if spell == nil {
 		return
 	}
 
 	p := c.blockedIn(spell)
 	failed := spell.where(func(e *Event) bool { return p.crosses(e) && failsToReplicate(e) })
-	next := c.by[v.Name].after(spell.last()).firstWhere(ends)
+	next := c.by[v.Name].after(spell.last()).firstWhere(endsBlock)
 	if next != nil && next.Kind == Pipelining && p.crosses(next) {
 		p.end(failed, next)
 	}
@@ -43,6 +29,27 @@ func (c *scene) failingReplication(v *Server) {
 		c.answerAt(p.answer))
 	f := c.report(Problem, TopicReplication, headline, detail, append(failed.firstOfEach(peerOf), p.failure, failed.last(), p.answer)...)
 	f.episode = p
+}
+
+// blockedSpell is a step of the survey.
+func (c *scene) blockedSpell(v *Server) events {
+	takes := func(e *Event) bool {
+		return endsBlock(e) || failsToReplicate(e) || e.Kind == PipelineEnded && e.Role == Leader
+	}
+	return c.heaviest(c.by[v.Name], spellRule{
+		name: "replication of " + v.Name, takes: takes, pause: repeatWindow, ends: endsBlock,
+		weight: func(spell events) int {
+			if p := c.blockedIn(spell); p != nil {
+				return int(p.to.Sub(p.from) / time.Second)
+			}
+			return 0
+		},
+	})
+}
+
+// endsBlock reports whether a line shows that replication works, or that the leadership is over.
+func endsBlock(e *Event) bool {
+	return e.Kind == Pipelining || e.Kind == SteppedDown || e.Kind == BecameFollower || e.Kind == Launched || e.is(winning|newRound)
 }
 
 // failsToReplicate reports whether a leader's line says that a peer has not taken its entries.

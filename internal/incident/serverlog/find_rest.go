@@ -35,7 +35,7 @@ func (c *scene) reportContact(failures events, headline, detail string) {
 
 // failedRequests reports the failures that fit no pattern, as what they are.
 func (c *scene) failedRequests(v *Server) {
-	for _, same := range c.own(v, RequestFailed).commonest(gistOf) {
+	for _, same := range c.surveys[v].failures {
 		failed := same.untold()
 		if failed == nil || same.partlyTold() && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue

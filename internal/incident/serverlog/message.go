@@ -113,9 +113,9 @@ func (d dictionary) begins(text []byte) bool {
 type messageCache struct {
 	dictionary
 	seed   maphash.Seed
-	recent [512]record
-	missed [512]uint64 // the hash of the last message that was not found in each place
-	once   record      // for a message that has not come before: most of these never come again
+	recent [1024]record
+	missed [1024]uint64 // the hash of the last message that was not found in each place
+	once   record       // for a message that has not come before: most of these never come again
 }
 
 // recordOf returns what a message says, without cleaning it. The result is shared, and only valid until the next call.

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"sync"
 	"time"
 )
 
 // past is what the finders of a cluster have learned from the order of lines that are now thinned: see chapters.go.
 type past struct {
 	spells map[string]*pastSpells
+	mutex  sync.Mutex // for that map: see survey
 
 	reigns     []*reign // those that remain, by time
 	reignCount int      // of all that began in settled lines
@@ -80,7 +82,7 @@ type pastSpells struct {
 // spells returns the heaviest spell and the spare ones, and how many there are in all.
 // Call it in every run, or it misses those of that chapter.
 func (c *scene) spells(lines events, rule spellRule) (spells []events, count int) {
-	p := cmp.Or(c.past.spells[rule.name], &pastSpells{})
+	p := c.past.spellsOf(rule.name)
 	var all []weighed
 	var newest *Event // the start of the last spell that begins in settling lines: it may still grow
 	for spell := range rule.cut(lines, p.spans, c.history.settled) {
@@ -109,8 +111,17 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 		}
 	}
 	slices.SortFunc(next.spans, func(a, b [2]int) int { return a[0] - b[0] })
-	c.past.spells[rule.name] = next
-	return spells[:min(len(spells), 1+rule.spare)], len(spells) + p.dropped
+	count = len(spells) + p.dropped
+	*p = *next
+	return spells[:min(len(spells), 1+rule.spare)], count
+}
+
+func (p *past) spellsOf(rule string) *pastSpells {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+
+	p.spells[rule] = cmp.Or(p.spells[rule], &pastSpells{})
+	return p.spells[rule]
 }
 
 // weighed is a spell.

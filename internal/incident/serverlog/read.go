@@ -51,10 +51,8 @@ func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story
 		}
 	}
 	r.ballast = make([]byte, min(r.progress.size, maxBallast))
-	r.garbage = func() {
-		if r.ballast = nil; opts.Garbage != nil {
-			opts.Garbage()
-		}
+	if opts.Garbage != nil {
+		r.garbage = opts.Garbage
 	}
 	for _, in := range inputs {
 		if err := r.readFile(ctx, in); err != nil {
@@ -109,7 +107,7 @@ type reader struct {
 	progress progress
 	garbage  func()
 	// ballast makes the heap look larger, which saves up to a sixth of the time: most logs keep so little alive that Go would collect
-	// every few thousand lines. Unlike GOGC, it ends with the reader, and does not multiply a large heap. garbage drops it.
+	// every few thousand lines. Unlike GOGC, it ends with the reader, and does not multiply a large heap. A crowded teller drops it.
 	ballast []byte
 
 	spill   spill

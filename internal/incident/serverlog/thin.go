@@ -3,6 +3,7 @@ package serverlog
 import (
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -21,11 +22,15 @@ func (t *teller) thin(classes []lineClass) {
 		}
 	}
 	keepNeighbors(old, t.budget/16)
+	t.countSimilar(old, classes)
+
 	lines := make(events, 0, len(t.lines))
-	for rest := old; len(rest) > 0; {
-		n := slices.IndexFunc(rest, func(e *Event) bool { return e.bounds || e.kept && !t.crowded })
-		lines, rest = append(t.appendThinned(lines, rest[:n], classes[:n], rest[n].At), rest[n]), rest[n+1:]
-		classes = classes[n+1:]
+	for i, e := range old {
+		if classes[i].counted {
+			t.unused = append(t.unused, e)
+		} else {
+			lines = append(lines, e)
+		}
 	}
 	t.lines = append(lines, t.lines[len(old):]...)
 	thinned := thinnedGaps(t.lines)
@@ -97,8 +102,9 @@ func (l *likeness) blur() {
 
 // lineClass stands for a likeness.
 type lineClass struct {
-	number uint32
-	rare   bool // see wordsOfLine
+	number  uint32
+	rare    bool // see wordsOfLine
+	counted bool // another event now stands for the line
 }
 
 // classify returns the class of each line. It can run next to the finders, because each line already has its words.
@@ -116,15 +122,40 @@ func classify(lines events, words int, crowded bool) []lineClass {
 			number = uint32(len(numbers))
 			numbers[key] = number
 		}
-		classes[i] = lineClass{number, words.rare}
+		classes[i] = lineClass{number: number, rare: words.rare}
 	}
 	return classes
 }
 
-// appendThinned appends the first and the last of similar lines, and an event that counts those between them.
+// countSimilar thins the stretches between the lines that no count may reach past. The last line is one of those.
+func (t *teller) countSimilar(lines events, classes []lineClass) {
+	var ends []int
+	for i, e := range lines {
+		if e.bounds || e.kept && !t.crowded {
+			ends = append(ends, i)
+		}
+	}
+
+	var wg sync.WaitGroup
+	for share := range uint32(classShares) {
+		wg.Go(func() {
+			start := 0
+			for _, end := range ends {
+				t.countStretch(lines[start:end], classes[start:end], lines[end].At, share)
+				start = end + 1
+			}
+		})
+	}
+	wg.Wait()
+}
+
+// classShares is how many cores divide the classes among them.
+const classShares = 2
+
+// countStretch leaves the first and the last of similar lines, and an event that counts those between them.
 // A line whose repeats go on after the end remains as it is, so no count reaches past a line that is kept.
-func (t *teller) appendThinned(to, lines events, classes []lineClass, end time.Time) events {
-	type trio struct{ middle, last *Event }
+func (t *teller) countStretch(lines events, classes []lineClass, end time.Time, share uint32) {
+	type trio struct{ middle, last int } // indexes; 0 until there is such a line
 	type similar struct {
 		class uint32
 		marks mark
@@ -132,9 +163,10 @@ func (t *teller) appendThinned(to, lines events, classes []lineClass, end time.T
 	}
 	trios := map[similar]*trio{}
 	for i, e := range lines {
-		if e.kept || e.Until.After(end) {
+		if classes[i].number%classShares != share || e.kept || e.Until.After(end) {
 			continue
 		}
+
 		key := similar{classes[i].number, e.marks, e.Role}
 		if t.crowded && key.role != Leader { // few rules ask for the others
 			key.role = ""
@@ -142,23 +174,16 @@ func (t *teller) appendThinned(to, lines events, classes []lineClass, end time.T
 		switch t := trios[key]; {
 		case t == nil:
 			trios[key] = &trio{}
-		case t.middle == nil:
-			t.middle = e
-		case t.last == nil:
-			t.last = e
+		case t.middle == 0:
+			t.middle = i
+		case t.last == 0:
+			t.last = i
 		default:
-			t.middle.count(t.last, !classes[i].rare)
-			t.last.Count, t.last = 0, e
+			lines[t.middle].count(lines[t.last], !classes[i].rare)
+			classes[t.last].counted = true
+			t.last = i
 		}
 	}
-	for _, e := range lines {
-		if e.Count > 0 {
-			to = append(to, e)
-		} else {
-			t.unused = append(t.unused, e)
-		}
-	}
-	return to
 }
 
 // differing replaces what the lines of an event do not have in common.
