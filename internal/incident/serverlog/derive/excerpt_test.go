@@ -1,6 +1,7 @@
 package derive_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -68,15 +69,18 @@ func truthOf(t *testing.T, run replay.View) *truth {
 			all.moments, last = append(all.moments, run.Timeline().AtTime(e.At-1).Later(e.At-1), run.Timeline().AtTime(e.At)), e.At
 		}
 	}
+	slices.SortStableFunc(all.moments, func(a, b replay.View) int { return cmp.Compare(a.Now(), b.Now()) })
 	return all
 }
 
 // ever reports whether a test holds at some moment in a time. Logs round their times down to milliseconds.
 func (all *truth) ever(from, to time.Duration, test func(replay.View) bool) bool {
-	return slices.ContainsFunc(all.moments, func(v replay.View) bool {
-		now := time.Duration(v.Now())
-		return now >= from-time.Millisecond && now <= to+time.Millisecond && test(v)
-	})
+	index := func(at time.Duration) int {
+		i, _ := slices.BinarySearchFunc(all.moments, sm.Time(at), func(v replay.View, at sm.Time) int { return cmp.Compare(v.Now(), at) })
+		return i
+	}
+	first := index(from - time.Millisecond)
+	return slices.ContainsFunc(all.moments[first:max(first, index(to+time.Millisecond+1))], test)
 }
 
 // count returns how many lines of some servers in a time have a text.

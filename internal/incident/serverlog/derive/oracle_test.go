@@ -37,17 +37,15 @@ func TestMain(m *testing.M) {
 // began is when the runs begin. They cross midnight.
 var began = time.Date(2026, 2, 28, 23, 59, 30, 0, time.UTC)
 
-// randomRun returns about a minute of cuts, crashes, stops, restarts, transfers, changes of members, writes and snapshots.
-func randomRun(t *testing.T, seed uint64) replay.View {
-	rnd := rand.New(rand.NewPCG(seed, 1))
+// randomCluster starts three to five servers, and returns a function that runs commands on them.
+func randomCluster(t *testing.T, seed uint64, rnd *rand.Rand) (*engine.Session, func(format string, args ...any)) {
 	c := grammar.DefaultCluster()
 	c.Seed, c.Nodes, c.PreVoteDisabled, c.TrailingLogs = seed, 3+rnd.IntN(3), rnd.IntN(3) == 0, 1
 	s, err := engine.Start(c, engine.SessionOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Close()
-	do := func(format string, args ...any) {
+	return s, func(format string, args ...any) {
 		file, err := grammar.ParseFile("random", strings.NewReader(fmt.Sprintf("cluster nodes=%d\n", c.Nodes)+fmt.Sprintf(format, args...)))
 		if err != nil {
 			t.Fatal(err)
@@ -61,6 +59,14 @@ func randomRun(t *testing.T, seed uint64) replay.View {
 			}
 		}
 	}
+}
+
+// randomRun returns about a minute of cuts, crashes, stops, restarts, transfers, changes of members, writes and snapshots.
+func randomRun(t *testing.T, seed uint64) replay.View {
+	rnd := rand.New(rand.NewPCG(seed, 1))
+	s, do := randomCluster(t, seed, rnd)
+	defer s.Close()
+
 	do("advance 3s")
 	for range 16 {
 		v := s.Timeline().View()

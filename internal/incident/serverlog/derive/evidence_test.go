@@ -1,0 +1,319 @@
+package derive_test
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/incident/serverlog"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+var (
+	evidenceSeed = flag.Uint64("evidence-seed", 1, "the seed of the first run from whose logs evidence is taken away")
+	evidenceRuns = flag.Int("evidence-runs", 20, "how many such runs there are")
+)
+
+// A claim about a moment is true if it held at some time near it. The runs have raft's default timeouts.
+const (
+	// detection is how long ago that can be. A follower misses its leader after up to three heartbeat timeouts, and a
+	// chronology has no row for a silence of up to a second.
+	detection = 4 * time.Second
+	// anticipation is how much later it can be, and only for "no leader": the first follower can time out before the last one.
+	anticipation = 3 * time.Second
+	// twoLeases is how long a leader can keep its role without a quorum. Each outage is this close to a time without a leader.
+	twoLeases = time.Second
+
+	sampling = 250 * time.Millisecond
+)
+
+// trial is a run whose logs lose evidence.
+type trial struct {
+	*truth
+	healthy  bool
+	restarts []orderlyRestart
+}
+
+type orderlyRestart struct {
+	node        string
+	stop, start time.Duration
+}
+
+// trialOf returns, by turns: random faults, paused leaders, random faults, transfers, and a rolling restart.
+func trialOf(t *testing.T, seed uint64) *trial {
+	if seed%5 == 0 || seed%5 == 2 {
+		return &trial{truth: truthOf(t, randomRun(t, seed))}
+	}
+
+	rnd := rand.New(rand.NewPCG(seed, 3))
+	s, do := randomCluster(t, seed, rnd)
+	defer s.Close()
+	now := func() time.Duration { return time.Duration(s.Timeline().View().Now()).Truncate(time.Millisecond) }
+
+	tr := &trial{healthy: seed%5 != 1}
+	do("advance 6s")
+	for _, node := range s.Timeline().View().Roster()[:3] {
+		leader := cmp.Or(s.Timeline().View().NewestLeader(), node)
+		do("write %s set x 1; advance 50ms", leader)
+
+		switch seed % 5 {
+		case 1:
+			if node != leader && rnd.IntN(2) == 0 {
+				do("crash %s; advance %dms", node, 1+rnd.IntN(3000))
+			}
+			do("freeze %s fully; advance %dms; thaw %[1]s; advance 3s; restart %[3]s", leader, 1000+rnd.IntN(9000), node)
+		case 3:
+			do("%s", []string{"transfer", "transfer", "snapshot " + node}[rnd.IntN(3)])
+		case 4:
+			stop := now()
+			if node == leader {
+				do("transfer; advance 200ms")
+			}
+			do("stop %s; advance %dms", node, 1000+rnd.IntN(3000))
+			tr.restarts = append(tr.restarts, orderlyRestart{node, stop, now()})
+			do("restart %s", node)
+		}
+		do("advance %dms", 6000+rnd.IntN(4000))
+	}
+
+	tr.truth = truthOf(t, s.Timeline().View())
+	for _, r := range tr.restarts { // raft logs no stop, so only the application can tell it from a crash
+		tr.logs[r.node] = append([]logLine{
+			{at: r.stop, text: "==> Caught signal: terminated\n"},
+			{at: r.start, text: "==> Starting Nomad agent...\n"},
+		}, tr.logs[r.node]...)
+		slices.SortStableFunc(tr.logs[r.node], func(a, b logLine) int { return cmp.Compare(a.at, b.at) })
+	}
+	return tr
+}
+
+var levels = []string{"DEBUG", "INFO", "WARN", "ERROR", ""}
+
+// variants is how many excerpts a trial has. The first four are the whole logs at each level.
+const variants = 12
+
+// variant drops levels, servers, beginnings and ends: the same for all servers, or for each its own.
+func (tr *trial) variant(seed uint64, n int) (x *excerpt, description string) {
+	rnd := rand.New(rand.NewPCG(seed, uint64(n)))
+	length := time.Duration(tr.run.Now())
+	cut := func() time.Duration { return time.Duration(rnd.Int64N(2) * rnd.Int64N(int64(length)*2/3)) }
+	sometimes := func() bool { return n >= 4 && rnd.IntN(2) == 0 }
+
+	level, from, to := n%4, time.Duration(0), length
+	if sometimes() {
+		from, to = cut(), length-cut()
+	}
+	ownLevels, ownSpans, fewer := sometimes(), sometimes(), sometimes()
+
+	x = &excerpt{truth: tr.truth, pasted: map[string][]logLine{}}
+	for _, node := range tr.run.Roster() {
+		if ownLevels {
+			level = rnd.IntN(4)
+		}
+		if ownSpans {
+			from, to = cut(), length-cut()
+		}
+
+		lines := slices.DeleteFunc(slices.Clone(tr.logs[node]), func(l logLine) bool {
+			return l.at < from || l.at > to || slices.Index(levels, l.level) < level
+		})
+		hasRaft := slices.ContainsFunc(lines, func(l logLine) bool { return l.level != "" })
+		if hasRaft && !(fewer && sometimes()) {
+			x.pasted[node] = lines
+			x.end = max(x.end, lines[len(lines)-1].at)
+			description += fmt.Sprintf(" %s %s %.0f-%.0f", node, levels[level], from.Seconds(), to.Seconds())
+		}
+	}
+	return x, description
+}
+
+// looksHealthy reports whether an excerpt may have no problem. If it has lines from the time of a restart, it needs that server's
+// stop and start. Without those, the lines are the same as for a server that has failed.
+func (tr *trial) looksHealthy(x *excerpt) bool {
+	for _, r := range tr.restarts {
+		announced, noticed := 0, false
+		for node, lines := range x.pasted {
+			for _, l := range lines {
+				noticed = noticed || l.at >= r.stop && l.at <= r.start+twoLeases
+				if node == r.node && l.level == "" {
+					announced++
+				}
+			}
+		}
+		if noticed && announced < 2 {
+			return false
+		}
+	}
+	return tr.healthy
+}
+
+func serves(name string) func(replay.View) bool {
+	return func(v replay.View) bool { return leads(name)(v) && !v.Node(name).Paused }
+}
+
+func nobodyServes(v replay.View) bool {
+	return !slices.ContainsFunc(v.Roster(), func(name string) bool { return serves(name)(v) })
+}
+
+// judgeChronology returns for how long the rows say who leads, or that nobody does.
+func (x *excerpt) judgeChronology(ch *serverlog.Chronology, verdict verdictFunc) (known time.Duration) {
+	for _, row := range ch.Rows {
+		from, to := row.From.Sub(began), row.To.Sub(began)
+		if row.Leader != "" || row.NoLeader {
+			known += to - from
+		}
+
+		for at := from; at < to; at += sampling {
+			if row.NoLeader {
+				verdict("row: no leader", x.ever(at-detection, at+anticipation, nobodyServes), at.String())
+			}
+			for i, state := range row.States {
+				name := nodeName.FindString(ch.Servers[i])
+				test := map[serverlog.State]func(replay.View) bool{
+					serverlog.StateLeads:    serves(name),
+					serverlog.StateUp:       func(v replay.View) bool { return v.Node(name).Up },
+					serverlog.StateCutOff:   func(v replay.View) bool { return v.Node(name).Up },
+					serverlog.StateStarting: func(v replay.View) bool { return !v.Node(name).Up },
+				}[state]
+				if test != nil {
+					verdict("row: "+string(state), x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
+				}
+			}
+		}
+	}
+
+	for i := 0; i < len(ch.Rows); i++ {
+		if first := ch.Rows[i]; first.Outage {
+			for i+1 < len(ch.Rows) && ch.Rows[i+1].Outage {
+				i++
+			}
+			from, to := first.From.Sub(began), ch.Rows[i].To.Sub(began)
+			verdict("outage", x.ever(from-twoLeases, to+twoLeases, nobodyServes), fmt.Sprint(from, " to ", to))
+		}
+	}
+	return known
+}
+
+// judgeAgreement checks that no row has a leader between the campaigns of a finding that there is none.
+func judgeAgreement(story *serverlog.Story, verdict verdictFunc) {
+	for _, f := range story.Findings {
+		if f.Topic != serverlog.TopicNoLeader {
+			continue
+		}
+
+		last := f.At
+		for _, e := range f.Events {
+			if e.Role == serverlog.Candidate && e.Leader == "" && !e.ProvesLeader() && !e.IsFailure() {
+				last = e.At
+			}
+		}
+		hasLeader := func(p serverlog.Period) bool { return p.Leader != "" && p.From.Before(last) && p.To.After(f.At) }
+		verdict("agreement", !slices.ContainsFunc(story.Chronology.Rows, hasLeader), f.Headline)
+	}
+}
+
+// judgeCockpit returns for how long the cockpit shows a leader.
+func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (led time.Duration) {
+	start, _ := time.Parse(time.RFC3339Nano, derived.View().Nth(catalog.LoggedStory, 1).Text(catalog.AttrStart))
+	for at := start.Sub(began) + sampling; at < x.end; at += sampling {
+		shown := derived.AtTime(sm.Time(began.Add(at).Sub(start)))
+		for name := range x.pasted {
+			state := shown.LoggedServer(name).Role
+			role := catalog.LoggedServer.StateName(state)
+			test := func(v replay.View) bool { return v.Node(name).Up && v.Node(name).Role == role }
+			switch state {
+			case catalog.ServerUnknown:
+				continue
+			case catalog.ServerLeader:
+				test = serves(name)
+				led += sampling
+			case catalog.ServerStopped:
+				if lines := x.pasted[name]; at > lines[len(lines)-1].at { // a log that ends with a stop is taken at its word
+					continue
+				}
+				test = func(v replay.View) bool { return !v.Node(name).Up || v.Node(name).Stopping }
+			}
+			verdict("cockpit: "+role, x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
+		}
+	}
+	return led
+}
+
+func judgeHealth(story *serverlog.Story, verdict verdictFunc) {
+	verdict("healthy: outages", story.Chronology.Outages == 0, story.Headline())
+	for _, f := range story.Findings {
+		verdict("healthy: findings", f.Severity != serverlog.Problem, f.Headline)
+	}
+}
+
+// TestLessEvidenceGivesWeakerClaims takes levels, servers, beginnings and ends away from the logs of runs. A claim may become
+// unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must tell most of the time.
+func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
+	tier.Slow(t)
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+
+	dir, judged, failed := t.TempDir(), map[string]int{}, map[uint64]bool{}
+	var whole, known, shown time.Duration
+	seeds := max(tier.Size(*evidenceRuns), 5)
+	for seed := *evidenceSeed; seed < *evidenceSeed+uint64(seeds); seed++ {
+		tr := trialOf(t, seed)
+		for n := range variants {
+			x, description := tr.variant(seed, n)
+			if len(x.pasted) == 0 {
+				continue
+			}
+
+			wrong := map[string]bool{}
+			verdict := func(sort string, holds bool, text string) {
+				judged[sort]++
+				if !holds && !wrong[sort] {
+					wrong[sort] = true
+					t.Errorf("run %d/%d (%s): wrong %s: %s", seed, n, strings.TrimSpace(description), sort, text)
+				}
+			}
+
+			story := x.read(t, dir)
+			inRows := x.judgeChronology(story.Chronology, verdict)
+			inCockpit := x.judgeCockpit(timeline(t, story), verdict)
+			judgeAgreement(story, verdict)
+			if tr.restarts == nil { // judge only knows raft's own lines
+				x.judge(story, verdict)
+			}
+			if tr.looksHealthy(x) {
+				judgeHealth(story, verdict)
+			}
+
+			if n < 2 {
+				whole += x.end
+				known += inRows
+				shown += inCockpit
+			}
+			if len(wrong) > 0 {
+				failed[seed] = true
+				story.WriteText(t.Output(), serverlog.TextOptions{Width: 200, All: true})
+			}
+		}
+	}
+
+	t.Logf("%d of %d seeds fail. Whole logs tell who leads for %d%% of the time, and the cockpit has a leader for %d%%. Claims: %v",
+		len(failed), seeds, 100*known/whole, 100*shown/whole, judged)
+	if known < whole*80/100 || shown < whole*40/100 {
+		t.Error("expected at least 80% and 40%")
+	}
+	for _, sort := range []string{"row: leads", "row: no leader", "row: up", "outage", "agreement", "cockpit: " + catalog.Leader, "healthy: findings"} {
+		if judged[sort] == 0 {
+			t.Errorf("no claim is judged as %q", sort)
+		}
+	}
+}
