@@ -14,7 +14,7 @@ import (
 //   - Between those, similar lines become three events: the first, the last, and one that counts the others.
 //
 // So a finder can count lines, and look for the first or the last one of a sort, also before or after a line that it cites.
-// It cannot tell which earlier lines were neighbors. For that, it has scene.spells, scene.reigns and scene.recall (past.go).
+// It cannot tell which earlier lines were neighbors. For that, it has scene.spells and scene.recall (past.go), and the chronicle.
 
 // history is the events that the finders see.
 type history struct {
@@ -102,6 +102,9 @@ func (t *teller) add(next *Event) bool {
 	t.unused = t.unused[:len(t.unused)-1]
 	*e = *next
 	e.order = t.next
+	if e.marks&(beginsReign|endsReign) != 0 {
+		t.chronicles[e.Server].cite(e)
+	}
 	t.hasLoopback = t.hasLoopback || namesLoopback(e)
 	t.hasFailedSnapshot = t.hasFailedSnapshot || e.Reason == Snapshot
 	t.lines, t.next = append(t.lines, e), t.next+1
@@ -149,6 +152,12 @@ func (t *teller) find() {
 func (t *teller) show() {
 	s := t.story
 	s.Events = t.lines
+	if levels := missingLevels(t.all); s.Chronology == nil {
+		s.Findings = append(levels, s.Findings...)
+	} else { // the overview has it
+		s.Findings = append(s.Findings, levels...)
+	}
+
 	for name, thinned := range thinnedGaps(t.lines) {
 		v := s.Server(name)
 		gaps := slices.Concat(v.Gaps, thinned)

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// chronicle follows the servers of one scene through all their lines, before any are thinned out. It makes the Chronology, marks
-// the lines that only their past explains, and knows which troubles have ended.
+// chronicle follows the servers of one scene through all their lines, before any are thinned out. It alone decides who led.
+// It makes the Leadership and the Chronology, marks the lines that only their past explains, and knows which troubles have ended.
 //
 // Logs often tell late what has happened: that a server was killed only shows at its next start. So it can rewrite its moments.
 // The files chronicle_*.go follow the processes, their data, the leader, the times without one, and who answers whom.
@@ -27,8 +27,17 @@ type chronicle struct {
 	handover   time.Time // when a follower last became a candidate without a timeout, as in a transfer
 	vacancy    *vacancy  // nil unless the lines show that nobody leads
 	tally      outageTally
+	spans      Leadership // only complete after the last line
 
-	nextExpiry time.Time // before this, no failure or vacancy expires
+	reigns      []*reign  // by time; of a long log, only those that the finders need
+	reignCount  int       // including the others
+	contestedAt time.Time // of the last timeout or outage
+	knowsVoters bool
+
+	detection time.Duration // how long a follower can believe in a leader that is gone: three heartbeat timeouts
+	round     time.Duration // how long a campaign can take, if that is longer
+
+	nextExpiry time.Time // before this, no failure expires
 }
 
 // columnsMax is how many servers a chronology shows.
@@ -37,16 +46,23 @@ const columnsMax = 9
 // member is what a chronicle knows of a server.
 type member struct {
 	*server
-	column  int  // -1 if it has none
-	verbose bool // its log has lines of the level INFO
+	column int // -1 if it has none
 
 	deaths deathWatch
 	lifetime
 	leadership
 	contact
 
-	campaignedAt time.Time
-	round        time.Duration // between its last two campaigns
+	reign   *reign  // nil unless it has the role of leader by its own lines
+	follows *member // as its application has last said
+
+	hasNoVote      bool
+	listensSince   time.Time // its first line, or its last start
+	outUntil       time.Time // see showOut
+	candidateSince time.Time
+	timedOutAt     time.Time
+	campaignedAt   time.Time
+	round          time.Duration // between its last two campaigns
 
 	lastKind Kind
 	lastRole Role
@@ -61,6 +77,8 @@ type citation struct {
 	line   Line
 }
 
+func citationOf(e *Event) citation { return citation{e.At, e.Server, e.Line} }
+
 // moment is a change, with the states from there on.
 type moment struct {
 	at      time.Time
@@ -70,6 +88,7 @@ type moment struct {
 	variant variant
 	follows *vacancy // that it ends
 	hidden  bool     // a later line has shown that it does not matter
+	spanned bool     // it is part of the spans
 
 	standing
 	vacancy *vacancy  // that it lies in
@@ -78,6 +97,7 @@ type moment struct {
 
 // standing is what is known of each column.
 type standing struct {
+	leader *member // also one without a column
 	states [columnsMax]State
 	called [columnsMax]bool // see contact.called
 }
@@ -89,6 +109,10 @@ const (
 	startsSealed      variant = 1 << iota
 	startsUnannounced         // its log shows orderly stops, and has none before this start
 	failuresEnd               // without an answer
+	proofEnds                 // that its subject leads
+	vacancyBegins             // as far as it is proven
+	vacancyEnds
+	logEnds
 )
 
 // presumed is the state of a server that no line shows as running or failing. It is up while a leader calls it without complaint,
@@ -118,13 +142,15 @@ func chroniclesOf(all []*server) map[string]*chronicle {
 }
 
 func newChronicle(all []*server, cluster int) *chronicle {
-	c := &chronicle{byName: map[string]*member{}, covered: true}
+	c := &chronicle{byName: map[string]*member{}, covered: true, detection: 3 * defaultTimeout}
 	for _, v := range all {
 		if v.Cluster == cluster {
-			m := &member{server: v, column: -1, verbose: v.hasInfo}
+			m := &member{server: v, column: -1}
 			c.members = append(c.members, m)
 			c.byName[v.Name] = m
-			c.covered = c.covered && m.verbose && !v.untimed
+			c.covered = c.covered && v.Shows.Leading && !v.untimed
+			c.detection = max(c.detection, 3*v.product.timeout)
+			c.round = max(c.round, 2*v.product.election)
 		}
 	}
 
@@ -148,8 +174,20 @@ func (c *chronicle) read(m *member, rec *record) {
 		return
 	}
 
-	if e.At.Sub(m.last.at) > maxDelay {
-		m.pause = Gap{From: m.last.at, To: e.At}
+	if e.is(newRound) {
+		c.measureRound(m, e)
+	}
+	if c.vacancy != nil {
+		c.reviewVacancy(e.At)
+	}
+	if quiet := e.At.Sub(m.last.at); quiet > maxDelay {
+		c.resume(m, e, quiet)
+	}
+	if m.leads {
+		c.vouchForItself(m, e)
+	}
+	if len(e.Members) > 0 {
+		c.followVoters(e)
 	}
 	if m.lapsed && !isAlarm(e.Kind) {
 		m.lapsed = false
@@ -167,7 +205,30 @@ func (c *chronicle) read(m *member, rec *record) {
 
 	m.lastKind = e.Kind
 	m.lastRole = e.Role
-	m.last = citation{later(m.last.at, e.Until), m.Name, e.Line}
+	m.last = citation{later(m.last.at, c.steadyUntil(m, e)), m.Name, e.Line}
+	if v := c.vacancy; v != nil && (e.is(newRound) || e.Reason == Vote || e.Role == Stopped || e.At.Equal(v.From)) {
+		c.proveVacancy(m, e)
+	}
+}
+
+// resume reads the first line of a server after a quiet time.
+func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
+	m.pause = Gap{From: m.last.at, To: e.At}
+	if m.last.at.IsZero() {
+		m.listensSince = e.At
+		return
+	}
+
+	if quiet > briefSilence {
+		m.wokeAt = e.At
+		m.beforeQuiet = m.proof
+	}
+
+	mayHaveRestarted := !m.Shows.Info && !m.launches && quiet > c.detection && e.Kind != ElectionTimeout
+	if mayHaveRestarted && m.life == lifeRunning {
+		c.fallSilent(m, c.detection, e.At)
+		c.changed = true
+	}
 }
 
 // stateOf returns the state of a server now.
@@ -200,6 +261,7 @@ func (c *chronicle) stateOf(m *member) State {
 }
 
 func (c *chronicle) standing() (now standing) {
+	now.leader = c.leader
 	for i, m := range c.members[:min(len(c.members), columnsMax)] {
 		now.states[i] = c.stateOf(m)
 		now.called[i] = m.called
@@ -292,15 +354,14 @@ func rewrite(moments []*moment, m *member, old, now State) {
 	}
 }
 
-// expire ends the failures and the vacancy that no line has confirmed for long.
+// expire ends the failures that no line has confirmed for long.
 func (c *chronicle) expire(now time.Time) {
 	c.nextExpiry = now.Add(time.Second)
 	for _, m := range c.members {
-		if m.failure != nil && now.Sub(m.failure.last.at) > repeatWindow {
+		if m.failure != nil && now.Sub(m.failure.last.at) > c.patienceWith(m.failure) {
 			c.expireFailure(m)
 		}
 	}
-	c.expireVacancy(now)
 }
 
 // momentsMax limits the memory for a long log, and momentsKept is how many of the older half remain at that limit.
@@ -316,6 +377,12 @@ func (c *chronicle) dropMoments() {
 		index, weight int
 		vacant        time.Duration
 	}
+	settled := c.moments[:momentsMax/2]
+	if i := slices.IndexFunc(settled, func(m *moment) bool { return c.vacancy != nil && m.vacancy == c.vacancy }); i >= 0 {
+		settled = settled[:i]
+	}
+	c.addSpans(settled)
+
 	old := make([]ranked, momentsMax/2)
 	for i, m := range c.moments[:len(old)] {
 		old[i] = ranked{m, i, weightOf(m), m.vacancy.length()}

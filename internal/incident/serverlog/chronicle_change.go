@@ -34,7 +34,9 @@ func textAt(now *moment, subject string) string {
 		return subject + e.fill(" wins [term $term|an election]") + ", after " + human.Lasting(now.follows.Duration()) + " without a leader"
 	case now.kind == ChangeLeader:
 		return subject + e.fill(" wins [term $term|an election]")
-	case e.Kind == HeartbeatTimeout:
+	case now.kind == ChangeTimeout && e.Reason == Vote:
+		return subject + e.fill(" campaigns, and fails to reach $peer")
+	case e.Kind == HeartbeatTimeout && now.kind != ChangeStepDown:
 		return subject + e.fill(" hears [nothing from $leader|from no leader], and campaigns")
 	case now.kind == ChangeStepDown && e.Reason == NoQuorum:
 		return subject + " loses its quorum, and steps down"
@@ -50,7 +52,13 @@ func textAt(now *moment, subject string) string {
 		return fmt.Sprintf("%s fails to reach %s for the last time", e.Server, subject)
 	case now.kind == ChangeReachable:
 		return fmt.Sprintf("%s answers %s", subject, e.Server)
-	case now.kind == ChangeSilence && now.subject == nil:
+	case now.variant&logEnds != 0:
+		return "the last line of " + subject + " about raft"
+	case now.variant&proofEnds != 0:
+		return "the last line that shows " + subject + " as the leader"
+	case now.variant&vacancyBegins != 0:
+		return "a line of " + subject + " shows that nobody can lead"
+	case now.variant&vacancyEnds != 0:
 		return "the last line that shows the lack of a leader"
 	case now.kind == ChangeSilence:
 		return subject + " falls silent"

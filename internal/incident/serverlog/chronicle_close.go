@@ -7,49 +7,91 @@ import (
 
 // closeChronicles ends the chronicles after the last line. It returns the story's Chronology, or nil if it has none.
 func (t *teller) closeChronicles() *Chronology {
-	var all, timed []*chronicle
+	var timed []*chronicle
 	for _, v := range t.logs {
-		all = addNew(all, v.chronicle)
 		if !v.untimed {
 			timed = addNew(timed, v.chronicle)
 		}
 	}
 
-	for _, c := range all {
+	for _, c := range t.allChronicles() {
 		c.close()
+	}
+	for _, v := range t.logs {
+		v.Leadership = v.chronicle.spans
 	}
 	if len(timed) != 1 || len(timed[0].moments) == 0 {
 		return nil
 	}
+
+	t.story.Leadership = timed[0].spans
 	return timed[0].chronology()
+}
+
+func (t *teller) allChronicles() (all []*chronicle) {
+	for _, v := range t.logs {
+		all = addNew(all, v.chronicle)
+	}
+	return all
 }
 
 // close draws the conclusions from the lines that have not come.
 func (c *chronicle) close() {
 	c.expire(c.end)
+	if c.vacancy != nil {
+		c.reviewVacancy(c.end)
+	}
 	if v := c.vacancy; v != nil {
-		v.Ongoing = true
-		v.planned = c.endsInShutdown() && !v.From.Before(c.firstStop())
-		v.To = c.end
-		v.counts = !v.planned
-		c.tally.add(v)
-		if v.suspected != nil {
-			c.doubtLeader(v.suspected, v.lastLine, v.From)
-		}
+		c.closeVacancy(v)
 	}
 
 	for _, m := range c.members {
 		if m.hasRestartedSinceFailure() {
+			m.worked = later(m.worked, m.failure.last.at.Add(1))
 			c.eraseFailure(m)
 		}
 
-		switch {
-		case m.leads && c.end.Sub(m.last.at) > repeatWindow:
-			c.doubtLeader(m, m.last, c.end)
-		case m.life == lifeRunning:
+		runs := m.Shows.Leading && m.stillRuns(c.end.Add(-c.detection))
+		if !runs && c.end.Sub(m.ledUntil) > c.detection {
+			m.suspend(c.end)
+		}
+		c.retract(m)
+		if m.life == lifeRunning && !m.leads && !runs {
 			c.fallSilent(m, m.usualPause(), c.end)
 		}
 	}
+
+	for _, m := range c.members {
+		c.forgetCalls(m)
+	}
+	c.addSpans(c.moments)
+}
+
+// forgetCalls takes back that followers are up because a leader does not complain, where others show it leading after its log ends.
+func (c *chronicle) forgetCalls(leader *member) {
+	if leader.proof.at.Sub(leader.last.at) <= c.detection || leader.stillRuns(leader.proof.at.Add(-c.detection)) {
+		return
+	}
+
+	for i, then := range c.noteEarlier(ChangeSilence, leader, leader.last) {
+		if i == 0 {
+			then.variant = logEnds
+		}
+		if then.leader == leader {
+			clear(then.called[:])
+		}
+	}
+}
+
+// closeVacancy ends the vacancy in which the logs end. The winner of a first campaign may have no line for that.
+func (c *chronicle) closeVacancy(v *vacancy) {
+	if v.doubted != nil && v.doubted.Shows.Leading && !v.stirred.at.IsZero() && !v.isProven {
+		c.withdrawDoubt(v.stirred)
+		return
+	}
+
+	v.Ongoing = (v.repeats || c.covered || v.Duration() > c.detection) && c.nobodyLeads(c.end)
+	c.endVacancy(c.end, nil)
 }
 
 // usualPause returns how long a server can be quiet before that says anything. A candidate logs after each election timeout, and
@@ -114,6 +156,8 @@ func periodAt(now *moment, shown []*member) Period {
 	p := Period{From: now.at, NoLeader: now.vacancy != nil, Outage: now.vacancy != nil && now.vacancy.counts}
 	if i := slices.Index(now.states[:], StateLeads); i >= 0 {
 		p.Leader = shown[i].Name
+	} else if now.leader != nil && now.leader.column < 0 {
+		p.Leader = now.leader.Name
 	}
 
 	for i := range shown {

@@ -23,6 +23,7 @@ type failure struct {
 	// isError is set once a request has failed. That ends a pipeline, so a leader will log the next answer. It does not after a
 	// mere delay.
 	isError bool
+	refused bool // a leader's last request failed at once, so the next one follows soon
 
 	campaigns bool // the server has done so meanwhile, and has not started again since
 	last      citation
@@ -41,6 +42,7 @@ func (c *chronicle) followContact(m, peer *member, e *Event) {
 		c.answer(m, peer, e)
 	case e.Kind == AddedPeer && !peer.called:
 		peer.called = true
+		peer.removed = false
 		c.changed = true
 	case e.Kind == Reconfigured:
 		c.reconfigure(peer, e)
@@ -57,9 +59,20 @@ func (c *chronicle) reconfigure(peer *member, e *Event) {
 }
 
 func (c *chronicle) fail(m, peer *member, e *Event) {
+	refused := isRefusal(e)
+	if refused && !peer.leads {
+		c.showOut(peer, c.steadyUntil(m, e))
+	}
+
 	// A server that is cut off fails to reach all others. So while there is a leader, only its failures count.
 	isDeposed := !m.deposedAt.IsZero()
 	if c.leader != nil && !m.leads || isDeposed || m.life.isLeaving() || peer.removed {
+		return
+	}
+
+	hasWoken := m.missed && e.Silence > c.detection // so the silence was its own
+	hasJoinedSince := peer.follows == m && e.Until.Before(peer.worked)
+	if hasWoken || hasJoinedSince {
 		return
 	}
 
@@ -71,6 +84,7 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		f.first.hidden = c.stateOf(peer) != StateUnreachable && !f.campaigns // its own log has said why
 	}
 	f.caller = m
+	f.refused = refused && m.leads
 	f.isError = f.isError || e.Kind == RequestFailed
 	peer.called = peer.called || m.leads
 	if !e.Until.Before(f.last.at) {
@@ -79,13 +93,19 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 }
 
 func (c *chronicle) answer(m, peer *member, e *Event) {
+	hasLeftItsLog := peer.life.isLeaving() && e.At.Sub(peer.last.at) > maxError && !peer.covers(e.At)
+	if hasLeftItsLog {
+		c.setLife(peer, lifeUnknown, e)
+	}
+
 	switch {
 	case e.Kind == Pipelining:
+		peer.outUntil = time.Time{}
 		m.worked = e.At
 		peer.worked = e.At
 		peer.stored = max(peer.stored, firstEntries)
 		peer.acceptedFrom = m
-	case e.Kind == AppendRejected && peer.acceptedFrom == m && m.leads && e.Index > 0 && e.Index <= firstEntries && !peer.verbose:
+	case e.Kind == AppendRejected && peer.acceptedFrom == m && m.leads && e.Index > 0 && e.Index <= firstEntries && !peer.Shows.Info:
 		c.noteWipe(peer, e) // a follower never removes the entries of its current leader
 	}
 
@@ -106,6 +126,36 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 	}
 }
 
+// join reads a line in which the application names a new leader, which may be nil. So that leader reaches it.
+func (c *chronicle) join(m, leader *member, e *Event) {
+	m.work(e)
+	m.follows = leader
+	m.called = leader != nil && leader.leads
+	c.changed = true
+
+	c.forgive(m, e.At)
+	if f := m.failure; f != nil && f.last.at.Sub(e.At) <= briefSilence {
+		m.failure = nil
+		c.note(ChangeOther, m, e)
+	}
+}
+
+// work records that a server takes part in the cluster at one of its lines, whose time may be rounded down.
+func (m *member) work(e *Event) {
+	m.worked = e.At
+	if isLeaderNews(e.Kind) {
+		m.worked = e.At.Add(briefSilence)
+	}
+}
+
+// patienceWith returns how long a failure lasts without a line. That is less if the caller's log would not show an answer.
+func (c *chronicle) patienceWith(f *failure) time.Duration {
+	if f.refused && !f.caller.Shows.Info {
+		return c.detection
+	}
+	return repeatWindow
+}
+
 // forgive erases a server's failure if that was brief, or if no request has failed since it started.
 func (c *chronicle) forgive(m *member, now time.Time) {
 	f := m.failure
@@ -124,7 +174,15 @@ func (c *chronicle) forgive(m *member, now time.Time) {
 }
 
 func (m *member) hasRestartedSinceFailure() bool {
-	return m.failure != nil && m.life == lifeRunning && !m.failure.last.at.After(m.since)
+	return m.failure != nil && m.life == lifeRunning && !m.failure.last.at.After(m.listening())
+}
+
+// listening returns by when a running server has opened its port. Without INFO, a log only shows when its process starts.
+func (m *member) listening() time.Time {
+	if m.launches && !m.Shows.Info {
+		return m.since.Add(briefFailure)
+	}
+	return m.since
 }
 
 // eraseFailure rewrites the moments as if requests to a server had not failed since it last started.
@@ -147,6 +205,8 @@ func (c *chronicle) rewriteFailure(moments []*moment, m *member) {
 	rewrite(moments, m, StateCutOff, StateUp)
 	if m.missed || m.lapsed {
 		rewrite(moments, m, StateUnreachable, StateSilent)
+	} else if m.launches && m.life == lifeRunning { // fallSilent takes that back if it never logs again
+		rewrite(moments, m, StateUnreachable, StateUp)
 	} else {
 		rewrite(moments, m, StateUnreachable, presumed)
 	}
@@ -155,7 +215,13 @@ func (c *chronicle) rewriteFailure(moments []*moment, m *member) {
 // expireFailure ends a failure at its last line. Raft would have tried again since.
 func (c *chronicle) expireFailure(m *member) {
 	f := m.failure
-	if !f.isError && f.last.at.Sub(f.first.at) < briefFailure && c.leader == f.caller {
+	hidesAnswer := !f.caller.Shows.Info
+	isBack := m.launches && m.hasRestartedSinceFailure()
+	if isBack || hidesAnswer && f.caller.leads && f.caller.wouldShowLeading(f.last.at.Add(c.patienceWith(f))) && f.refused {
+		m.worked = later(m.worked, f.last.at.Add(1))
+	}
+
+	if isBack || !f.isError && f.last.at.Sub(f.first.at) < briefFailure && c.leader == f.caller {
 		c.eraseFailure(m)
 		return
 	}

@@ -64,7 +64,7 @@ type move struct{ own, listed string }
 func differ(own, listed string) bool {
 	ownHost, ownPort, ownErr := net.SplitHostPort(own)
 	listedHost, listedPort, listedErr := net.SplitHostPort(listed)
-	if ownErr != nil || listedErr != nil || isWildcard(own) || isWildcard(listed) {
+	if ownErr != nil || listedErr != nil || !hasPort(own) || isWildcard(own) || isWildcard(listed) {
 		return false
 	}
 

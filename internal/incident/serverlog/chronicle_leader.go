@@ -1,27 +1,43 @@
 package serverlog
 
 import (
+	"slices"
 	"time"
 )
 
 // leadership is what the lines show of a server as the leader.
 type leadership struct {
-	leads    bool
+	leads    bool      // as far as the lines so far tell
 	term     uint64    // that it has won; 0 if no line tells
 	ledUntil time.Time // when its last line as the leader ends
 	transfer time.Time // when it last began one
+
+	proof         citation  // the last line up to which it is known to have led
+	unprovenUntil time.Time // see suspend
 
 	missed    bool      // followers have stopped hearing from it, and it has logged nothing since
 	timedOut  bool      // a follower has timed out before the next win, as it does not in a transfer
 	deposedAt time.Time // when another server won, if its own log lacks the end of its leadership so far
 
-	silence time.Duration // in its last warning about a follower
+	silence  time.Duration // in its last line about a follower that does not answer
+	warnedAt time.Time     // when such a line was last a warning
+
+	wokeAt      time.Time // of its first line after more than briefSilence
+	beforeQuiet citation  // its proof at that time
 }
 
 // followLeader reads what a line says about who leads.
 func (c *chronicle) followLeader(m *member, e *Event) {
+	isSameWin := m.reign.isWonAgain(e)
+	c.followReign(m, e, isSameWin)
+	if e.Leader != "" {
+		c.vouchForLeader(m, e)
+	}
+
 	hasLed := m.leads || m.missed || !m.deposedAt.IsZero()
 	switch {
+	case isSameWin && (m.leads || e.Kind == BecameLeader):
+		m.work(e)
 	case e.is(winning):
 		c.win(m, e)
 	case e.Kind == PeerNewerTerm && e.Role == Leader: // it steps down at once (replication.go, handleStaleTerm)
@@ -32,79 +48,124 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 		c.stepDown(m, e)
 	}
 
+	if e.is(following) {
+		c.follow(m, e)
+	}
+
 	switch {
 	case e.is(newRound):
 		c.campaign(m, e)
-	case e.Kind == CannotCampaign && e.Reason == NotVoter && c.leader != nil:
+	case e.Reason == Vote:
+		c.failVote(m, e)
+	case e.Kind == CannotCampaign && e.Reason == NotVoter && c.leader != nil && c.missesLeader(m, e):
 		c.doubt(m, e)
-	case e.is(following) && c.vacancy != nil:
-		c.follow(m, e)
+	case e.Kind == HandsOver:
+		m.transfer = e.At
+	case e.Kind == TakesOver:
+		c.handOver(e)
 	}
 }
 
 func (c *chronicle) win(m *member, e *Event) {
-	m.worked = e.At
-	isSameWin := m.lastKind == Won && e.Kind == BecameLeader && m.term == e.Term && e.At.Sub(m.ledUntil) < maxError
-	if isSameWin { // raft logs "election won", and then its new state
-		return
-	}
-
+	m.work(e)
 	for _, other := range c.members {
 		isRival := other.leads && e.Term > 0 && other.term == e.Term // of another cluster, so no new term ends it
 		if other != m && (other.leads || other.missed) && !isRival {
-			other.leads = false
-			other.missed = other.last.at.Before(e.At)
-			other.deposedAt = e.At
+			c.depose(other, e)
 		}
 	}
 	c.crown(m, e)
 }
 
+// depose ends a leadership at a line of the next leader.
+func (c *chronicle) depose(m *member, e *Event) {
+	m.suspend(e.At)
+	m.missed = m.last.at.Before(e.At)
+	m.deposedAt = e.At
+	if !m.wouldShowLeading(e.At) { // otherwise, its step-down may be the next line
+		c.retract(m)
+	}
+}
+
+// overlapMax is how long two servers are taken to lead at once without a line. A leader notices within two leases that it has
+// lost its quorum (raft.go, checkLeaderLease), and the slowest usual lease is Consul's, with 2.5 s.
+const overlapMax = 10 * time.Second
+
 // lead reads a line that a server writes as the leader.
 func (c *chronicle) lead(m *member, e *Event) {
-	m.ledUntil = later(m.ledUntil, e.Until)
 	switch e.Kind {
 	case Transferring:
 		m.transfer = e.At
 	case NoContact:
 		m.silence = e.Silence
+		if e.is(complaint) {
+			m.warnedAt = e.Until
+		}
 	}
 
-	mayNotKnow := !m.deposedAt.IsZero() && (e.At.Sub(m.deposedAt) <= maxError || m.wasQuiet(e))
+	isRecent := m.leads && e.At.Sub(m.proof.at) <= briefSilence
+	if !showsOffice(e) && !isRecent && !(m.Shows.Leading && m.reign != nil && m.reign.proven) {
+		return
+	}
+
+	until := c.steadyUntil(m, e)
+	m.ledUntil = later(m.ledUntil, until)
+	isDeposed := !m.deposedAt.IsZero()
+	isDoubted := c.vacancy != nil && c.vacancy.doubted == m
+	isAtWork := provesReign(e) && !e.is(unanswered|complaint) || until.Sub(m.wokeAt) > briefSilence
+	mayNotKnow := isDeposed && (e.At.Sub(m.deposedAt) <= maxError || m.wasQuiet(e) && !isAtWork)
+
 	switch {
-	case m.leads:
-	case c.vacancy != nil && c.vacancy.doubted == m:
-		c.withdrawDoubt(e)
-	case m.life.isLeaving():
-	case c.leader == nil && m.deposedAt.IsZero():
+	case m.leads && (m.Shows.Leading || e.At.Sub(m.proof.at) <= c.detection):
+		m.vouch(until, e)
+	case m.leads: // others may have led in between
 		c.crown(m, e)
-	case provesReign(e) && !mayNotKnow:
-		// The lines lack an election, or there are two leaders.
-		if other := c.leader; other != nil && other.ledUntil.Before(e.At) {
-			other.leads = false
-			other.missed = true
-			other.deposedAt = e.At
-		}
+	case isDoubted && !isAtWork: // it may have been paused, and be about to step down
+		c.vacancy.stir(e)
+	case isDoubted && m.Shows.Leading:
+		c.withdrawDoubt(citationOf(e))
+	case m.life.isLeaving(), !showsOffice(e):
+	case c.leader == nil && !isDeposed:
 		c.crown(m, e)
-	case m.missed:
+	case mayNotKnow && m.Shows.Leading, isDeposed && !isAtWork:
 		m.missed = false
 		c.changed = true
+	case isDeposed && m.Shows.Leading && e.At.Sub(m.deposedAt) <= overlapMax && !m.timedOut: // there are two leaders
+		rewrite(c.since(m.deposedAt), m, StateSilent, StateLeads)
+		m.leadership = leadership{leads: true, term: m.term, ledUntil: until, proof: citationOf(e)}
+		c.changed = true
+	default: // the lines lack an election
+		if other := c.leader; other != nil && other.ledUntil.Before(e.At) {
+			c.depose(other, e)
+		}
+		c.crown(m, e)
 	}
 }
 
 // crown makes a server the leader. It must find out for itself whom it can reach.
 func (c *chronicle) crown(m *member, e *Event) {
-	ended := c.endVacancy(e.At)
-	m.leadership = leadership{leads: true, ledUntil: e.Until}
+	m.suspend(e.At)
+	c.retract(m)
+	ended := c.endVacancy(e.At, e)
+
+	until := c.steadyUntil(m, e)
+	m.leadership = leadership{leads: true, ledUntil: until, silence: m.silence, warnedAt: m.warnedAt}
+	m.vouch(until, e)
 	if e.is(winning) {
 		m.term = e.Term
 	}
+	m.outUntil = time.Time{}
+	m.removed = false
 	c.leader = m
 	c.lastLeader = m
 
 	for _, other := range c.members {
+		if f := other.failure; f != nil && !f.caller.Shows.Info && e.At.Sub(f.last.at) > max(c.detection, c.round) {
+			c.expireFailure(other)
+		}
+
 		other.acceptedFrom = nil
-		other.called = false
+		other.called = other.follows == m && e.At.Sub(other.last.at) <= briefSilence
 		if f := other.failure; f != nil && (f.caller != m || other == m) {
 			other.failure = nil
 			other.lapsed = other != m && other.last.at.Before(f.first.at)
@@ -120,32 +181,70 @@ func (c *chronicle) stepDown(m *member, e *Event) {
 
 	kind := ChangeStepDown
 	wasOvertaken := !m.deposedAt.IsZero()
-	if wasOvertaken && m.hasStalled(e) {
+	switch {
+	case wasOvertaken && m.hasStalled(e), !wasOvertaken && m.timedOut && m.wakesWithoutQuorum(e):
 		kind = ChangeStall
 		e.marks |= endsStall
+		if !wasOvertaken { // it runs again, and no leader is there to say so
+			m.failure = nil
+		}
+	case m.wakesWithoutQuorum(e), c.mayHaveSlept(m, e):
+		m.proof = m.beforeQuiet
+	case e.At.Sub(m.unprovenUntil) <= maxError:
+		c.vouchForItself(m, e)
 	}
 
+	// A later role only shows that the leadership has ended at some time.
+	isLate := e.Kind != SteppedDown && !m.Shows.Leading && e.At.Sub(m.proof.at) > c.detection
 	ledUntilNow := m.leads || !wasOvertaken && (m.missed || e.Kind == SteppedDown || e.Kind == PeerNewerTerm)
 	m.missed = false
+	m.timedOut = false
 	m.deposedAt = time.Time{}
 	c.changed = true
 	if !ledUntilNow && !wasOvertaken {
 		return
 	}
 
-	c.release(m)
-	if ledUntilNow && c.leader == nil {
+	c.release(m, e)
+	if ledUntilNow && c.leader == nil && !isLate {
 		isTransfer := e.Reason != NoQuorum && e.At.Sub(later(m.transfer, c.handover)) < maxError
 		planned := m.life.isLeaving() || isTransfer || e.Reason == Removed || e.Reason == Shutdown
 		c.lastLeader = m
+		c.showOut(m, e.At)
 		c.vacate(e, planned)
+		m.ledUntil = later(m.ledUntil, e.At)
 	}
 	c.note(kind, m, e)
 }
 
+// wakesWithoutQuorum reports whether a leader loses its quorum out of the blue. One that runs first warns of the followers that
+// have not answered for a lease (raft.go, checkLeaderLease).
+func (m *member) wakesWithoutQuorum(e *Event) bool {
+	return e.Reason == NoQuorum && e.At.Sub(m.wokeAt) <= briefSilence && m.warnedAt.Before(m.wokeAt)
+}
+
+// mayHaveSlept reports whether a leader ends a silence by stepping down, and no other log would show that it was missed meanwhile.
+func (c *chronicle) mayHaveSlept(m *member, e *Event) bool {
+	from := m.beforeQuiet.at
+	isExplained := e.Kind == SteppedDown || m.life.isLeaving() || e.At.Sub(later(m.transfer, c.handover)) < maxError
+	if isExplained || !m.leads || e.At.Sub(m.wokeAt) > briefSilence || e.At.Sub(from) <= c.detection {
+		return false
+	}
+
+	return !slices.ContainsFunc(c.members, func(other *member) bool {
+		listens := (other.Shows.Warnings || other.Shows.Leading) && other.failure == nil && !other.removed
+		return other != m && listens && other.covers(from) && other.covers(e.At) && !other.listensSince.After(from)
+	})
+}
+
 // release ends a server's leadership. In a split cluster, another one can remain.
-func (c *chronicle) release(m *member) {
-	m.leads = false
+func (c *chronicle) release(m *member, e *Event) {
+	m.suspend(e.At)
+	c.retract(m)
+	if v := c.vacancy; v != nil && v.doubted == m {
+		v.doubted = nil
+	}
+
 	c.leader = nil
 	c.changed = true
 	for _, other := range c.members {
@@ -164,7 +263,13 @@ func (m *member) wasQuiet(e *Event) bool {
 // hasStalled reports whether a deposed leader cannot have run before it stepped down. One that runs steps down within its lease,
 // and first warns of the followers that have not answered for that long (raft.go, checkLeaderLease).
 func (m *member) hasStalled(stepDown *Event) bool {
-	if !m.timedOut || !m.verbose || !m.wasQuiet(stepDown) {
+	if m.wakesWithoutQuorum(stepDown) {
+		return true
+	}
+
+	mayBeTransfer := !m.timedOut && m.Shows.Warnings
+	lacksStepDown := stepDown.Role == Candidate
+	if mayBeTransfer || lacksStepDown || !m.Shows.Leading || !m.wasQuiet(stepDown) {
 		return false
 	}
 
@@ -177,75 +282,117 @@ func (m *member) hasStalled(stepDown *Event) bool {
 
 // endReign ends the leadership of a server whose raft stops, if it has one.
 func (c *chronicle) endReign(m *member, e *Event, planned bool) {
+	led := m.leads
 	m.deposedAt = time.Time{}
-	if v := c.vacancy; v != nil && v.doubted == m {
-		v.doubted = nil
-	}
-	if !m.leads {
-		return
-	}
-
-	c.release(m)
-	if c.leader != nil {
-		return
-	}
-	c.vacate(e, planned || m.life.isLeaving())
-	if isRestart := e.Kind == Launched || e.Kind == Started; isRestart && !c.vacancy.planned {
-		c.vacancy.suspect(m)
+	c.release(m, e)
+	if led && c.leader == nil {
+		c.vacate(e, planned || m.life.isLeaving())
 	}
 }
 
 // campaign reads a timeout or a candidacy.
 func (c *chronicle) campaign(m *member, e *Event) {
-	if since := e.At.Sub(m.campaignedAt); since > maxDelay && m.lastRole == Candidate {
-		m.round = since
+	if e.Kind == HeartbeatTimeout || m.lastRole != Candidate {
+		m.candidateSince = e.At
 	}
 	m.campaignedAt = e.At
+	m.hasNoVote = false
+	m.follows = nil
+	c.showOut(m, e.At)
 	if f := m.failure; f != nil && !f.campaigns {
 		f.campaigns = true
 		f.isError = true // it was no mere delay
 		c.note(ChangeTimeout, m, e)
 	}
 
-	timedOut := m.lastKind == HeartbeatTimeout || m.lastKind == ElectionTimeout
-	isHandover := e.Kind == BecameCandidate && !timedOut && m.lastKind != BecameCandidate && m.lastKind != Lost && m.life == lifeRunning
-	if isHandover {
-		c.handover = e.At
-	}
-
-	if v := c.vacancy; v != nil {
-		v.planned = v.planned || isHandover && e.At.Sub(v.From) <= maxDelay // the lines of two servers can change places
-		v.confirm(e)
-		if v.suspected != nil && e.Leader == v.suspected.Name {
-			v.suspected = nil
-		}
-		return
-	}
-
+	timedOut := m.lastKind == HeartbeatTimeout || m.lastKind == ElectionTimeout || e.At.Sub(m.timedOutAt) <= maxDelay
 	switch {
+	case e.Kind != BecameCandidate:
+		m.timedOutAt = e.At
+		c.contest(e.At)
+	case !timedOut && m.lastKind != BecameCandidate && m.lastKind != Lost && m.life == lifeRunning:
+		c.handOver(e)
+	}
+
+	switch v := c.vacancy; {
+	case v != nil:
+		v.repeats = v.repeats || e.Kind == ElectionTimeout
+		v.troubled = v.troubled || e.is(complaint)
+		if last := v.doubted; last != nil && v.namedBy == m && e.Term == last.term+1 { // so it was the same leadership
+			last.vouch(v.From, e)
+		}
 	case c.leader == nil:
-		followsStart := e.Leader == ""
-		c.vacate(e, followsStart)
+		mayFollowStart := e.Leader == ""
+		c.vacate(e, mayFollowStart)
 		c.note(ChangeTimeout, m, e)
-	case e.Kind == HeartbeatTimeout:
+	case e.Kind == HeartbeatTimeout && c.missesLeader(m, e), e.is(complaint) && c.hasLostTrack(m, e):
 		c.doubt(m, e)
 	}
 }
 
-// doubt reads a follower's timeout. A leader that still logs, or fails to reach this follower, has only lost this one.
-func (c *chronicle) doubt(m *member, e *Event) {
-	leader := c.leader
-	missesLeader := e.Leader == leader.Name || e.Leader == "" && m.called
-	if !missesLeader || leader.ledUntil.After(e.At) || m.failure != nil {
+// measureRound reads an election timeout. Two of them can differ by a factor of two.
+func (c *chronicle) measureRound(m *member, e *Event) {
+	if since := e.At.Sub(m.campaignedAt); since > maxDelay && m.lastRole == Candidate && e.Kind != HeartbeatTimeout {
+		m.round = since
+		if e.Kind == ElectionTimeout && since > c.detection && since <= maxSplitVote {
+			c.round = max(c.round, min(2*since, maxSplitVote))
+		}
+	}
+}
+
+// handOver reads the line with which a server campaigns because the leader has asked it to.
+func (c *chronicle) handOver(e *Event) {
+	c.handover = e.At
+	if v := c.vacancy; v != nil && e.At.Sub(v.From) <= maxDelay { // the lines of two servers can change places
+		v.planned = true
+	}
+}
+
+// failVote reads a failed request for a vote. Without warnings, a log has no other sign of a campaign.
+func (c *chronicle) failVote(m *member, e *Event) {
+	if m.leads {
 		return
 	}
+	if !m.Shows.Warnings {
+		c.showOut(m, c.steadyUntil(m, e))
+	}
 
+	switch leader := c.leader; {
+	case leader == nil && c.vacancy == nil && !m.Shows.Warnings:
+		c.vacate(e, c.lastLeader == nil)
+		c.note(ChangeTimeout, m, e)
+	case leader != nil && e.Peer == leader.Name && isRefusal(e) && e.At.Sub(leader.ledUntil) > briefSilence:
+		if m.failure == nil || !leader.covers(e.At.Add(-c.detection)) {
+			c.doubt(m, e)
+		}
+	}
+}
+
+// missesLeader reports whether a timeout speaks against the leader. One that still logs, or fails to reach this follower, has only
+// lost this one.
+func (c *chronicle) missesLeader(m *member, e *Event) bool {
+	isOfLeader := e.Leader == c.leader.Name || e.Leader == "" && m.called
+	return isOfLeader && !c.leader.ledUntil.After(e.At) && m.failure == nil && !m.removed
+}
+
+// hasLostTrack reports whether the leader can have gone unnoticed by the time of a follower's timeout.
+func (c *chronicle) hasLostTrack(m *member, e *Event) bool {
+	leader := c.leader
+	isOutsider := m.removed || leader.term > 0 && !m.called // a winner logs whom it replicates to
+	isExplained := isOutsider || m.failure != nil && leader.Shows.Leading
+	return !isExplained && !leader.wouldShowLeading(e.At) && e.At.Sub(leader.proof.at) > c.detection
+}
+
+// doubt begins a vacancy at a follower's line. The leader may yet turn out to run.
+func (c *chronicle) doubt(m *member, e *Event) {
+	leader := c.leader
 	c.vacate(e, leader.life.isLeaving())
 	c.vacancy.doubted = leader
-	if e.Leader == "" { // it has started since, and has never heard from it
-		c.vacancy.suspect(leader)
+	if e.Leader == leader.Name {
+		c.vacancy.namedBy = m
 	}
-	leader.leads = false
+
+	leader.suspend(e.At)
 	leader.missed = true
 	leader.timedOut = true
 	c.note(ChangeTimeout, m, e)
@@ -253,14 +400,31 @@ func (c *chronicle) doubt(m *member, e *Event) {
 
 // follow reads a line that only a server with a leader writes. Right after the leader has failed, it still believes in it.
 func (c *chronicle) follow(m *member, e *Event) {
-	v := c.vacancy
-	mayBeStale := e.Kind == RefusedVote || e.Kind == HeartbeatTimeout
-	switch {
-	case mayBeStale && e.At.Sub(v.From) <= maxSplitVote:
-	case v.doubted != nil && e.Leader == v.doubted.Name:
-		c.withdrawDoubt(e)
-	case !c.covered:
-		c.endVacancy(e.At)
-		c.note(ChangeOther, m, e)
+	named := c.byName[e.Leader]
+	if e.Kind == NowFollows {
+		c.join(m, named, e)
 	}
+
+	v := c.vacancy
+	if v == nil {
+		m.outUntil = time.Time{}
+		return
+	}
+
+	isBelief := e.Kind == RefusedVote || e.Kind == HeartbeatTimeout
+	switch {
+	case named == nil && (c.wouldShowAnyLeader(e.At) || e.At.Sub(v.From) <= maxDelay):
+	case named != nil && named == v.last && isBelief && e.At.Sub(later(v.From, named.ledUntil)) <= c.detection:
+	case named != nil && named == v.doubted && named.Shows.Leading && e.Kind != HeartbeatTimeout:
+		v.stir(e)
+	case named != nil && named != v.doubted && named.wouldShowLeading(e.At): // its own log knows better
+	case named != nil && named == v.last && e.At.Sub(named.ledUntil) <= briefSilence: // a heartbeat was in flight
+	default:
+		m.outUntil = time.Time{}
+		c.endVacancy(e.At, e)
+	}
+}
+
+func (c *chronicle) wouldShowAnyLeader(at time.Time) bool {
+	return !slices.ContainsFunc(c.members, func(m *member) bool { return !m.wouldShowLeading(at) })
 }

@@ -82,7 +82,7 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 // showsRaftRunning reports whether a line contradicts that raft has stopped, or never ran. Its goroutines still log during a stop.
 func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
 	if m.life == lifeUnknown {
-		return !isForeign(e.Kind) || e.Kind == AppError && e.Crash == nil
+		return !isForeign(e.Kind) || isLeaderNews(e.Kind) || e.Kind == AppError && e.Crash == nil
 	}
 	if m.life.isLeaving() && !m.inBanner {
 		return e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
@@ -113,7 +113,11 @@ func (c *chronicle) launch(m *member, e *Event) {
 	m.address = ""
 	c.setLife(m, lifeLaunched, e)
 	m.inBanner = e.Reason == AwaitsUnseal
-	if e.Reason == AwaitsUnseal && m.verbose { // else its log would not show an unseal
+	switch {
+	case !m.Shows.Info: // its log would show neither an unseal nor that raft starts
+		m.life = lifeRunning
+		m.lapsed = e.Reason == AwaitsUnseal
+	case e.Reason == AwaitsUnseal:
 		m.life = lifeSealed
 		variant |= startsSealed
 	}
@@ -125,13 +129,16 @@ func (c *chronicle) endLife(m *member, start *Event) (v variant) {
 	if m.life == lifeRunning {
 		m.leftAt = time.Time{}
 		c.fallSilent(m, time.Second, start.At)
-		if m.launches && m.verbose {
+		if m.launches && m.Shows.Leading {
 			v = startsUnannounced
 		}
 	}
 
 	c.endReign(m, start, false)
 	m.missed = false
+	m.listensSince = start.At
+	m.follows = nil
+	c.showOut(m, start.At)
 	if m.failure != nil {
 		m.failure.campaigns = false
 	}
@@ -154,6 +161,7 @@ func (c *chronicle) startRaft(m *member, e *Event) {
 			rewrite(c.since(launched), m, StateStarting, c.stateOf(m))
 		}
 	case was == lifeRunning && m.launches && m.app() == "vault": // when it is initialized, Vault restarts raft
+		m.vouch(e.At, e)
 		c.endReign(m, e, true)
 	default:
 		variant := c.endLife(m, e)

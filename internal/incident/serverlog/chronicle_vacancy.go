@@ -1,24 +1,38 @@
 package serverlog
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
 
-// vacancy is a time in which the lines show no leader.
+// vacancy is a time in which the lines show no leader. When it ends, only the parts remain in which they rule one out.
 type vacancy struct {
 	Outage
-	first   *moment
-	planned bool // it follows a start, a transfer or an orderly stop
-	counts  bool // it is an outage; only known once it has ended
+	first    *moment
+	planned  bool // it follows a start, a transfer or an orderly stop
+	troubled bool // a line in it cannot be of a transfer
+	repeats  bool // an election in it has timed out
+	counts   bool // it is an outage; only known once it has ended
+
+	last          *member // the leader before it, if a line tells
+	followsLeader bool    // that one is known to have led until it began
 
 	doubted *member  // a leader that may still be one, because only a follower has timed out
-	shown   citation // the last line that shows it
+	namedBy *member  // that follower, if it names this leader
+	stirred citation // the first sign since then that the leader runs
 
-	// The last leader may have been down since its last line, unless a follower misses it only now.
-	suspected *member
-	lastLine  citation
+	proven         []provenPart
+	isProven       bool // the last part lasts until now
+	unprovenRounds int  // since then
+	nextCheck      time.Time
 }
+
+// provenPart is a time in which the lines rule out a leader.
+type provenPart struct{ from, to citation }
+
+// partsMax limits the memory for a vacancy.
+const partsMax = 32
 
 // length is 0 for nil.
 func (v *vacancy) length() time.Duration {
@@ -28,90 +42,192 @@ func (v *vacancy) length() time.Duration {
 	return v.Duration()
 }
 
-func (v *vacancy) suspect(leader *member) {
-	v.suspected = leader
-	v.lastLine = leader.last
+func (v *vacancy) stir(e *Event) {
+	if v.stirred.at.IsZero() {
+		v.stirred = citationOf(e)
+	}
 }
 
-// vacate begins a vacancy, or makes one certain.
+// vacate begins a vacancy, unless there is one.
 func (c *chronicle) vacate(e *Event, planned bool) {
 	if c.vacancy == nil {
-		c.vacancy = &vacancy{Outage: Outage{From: e.At}, planned: planned}
+		last := cmp.Or(c.byName[e.Leader], c.lastLeader)
+		c.vacancy = &vacancy{Outage: Outage{From: e.At, To: e.At}, planned: planned, last: last}
+		c.vacancy.followsLeader = e.Kind == HeartbeatTimeout && e.Leader != "" || last != nil && e.At.Sub(last.proof.at) <= c.detection
 	}
-	c.vacancy.doubted = nil
-	c.vacancy.confirm(e)
+
+	v := c.vacancy
+	v.troubled = v.troubled || e.is(complaint) && e.Kind != PeerNewerTerm && (e.Reason != Vote || c.leader != nil)
 	c.leader = nil
 	c.changed = true
 }
 
-func (v *vacancy) confirm(e *Event) {
+// reviewVacancy draws the conclusions from the time that has passed before a line.
+func (c *chronicle) reviewVacancy(now time.Time) {
+	switch v := c.vacancy; {
+	case v.doubted != nil && v.doubted.Shows.Leading && !v.stirred.at.IsZero() && now.Sub(v.stirred.at) > briefSilence:
+		c.withdrawDoubt(v.stirred)
+	case v.isProven && now.After(v.nextCheck):
+		v.isProven = c.nobodyLeads(now)
+		v.nextCheck = now.Add(maxDelay)
+	case !v.isProven && len(v.proven) == partsMax:
+		c.endVacancy(now, nil)
+	}
+}
+
+// proveVacancy extends the proven time up to a line of m, if it can.
+func (c *chronicle) proveVacancy(m *member, e *Event) {
+	v := c.vacancy
 	v.To = e.At
-	v.shown = citation{e.At, e.Server, e.Line}
+	if !v.isProven && e.Kind == ElectionTimeout {
+		v.unprovenRounds++
+	}
+	if !v.isProven && !c.nobodyLeads(e.At) {
+		return
+	}
+
+	// However long a campaign takes, it shows no leader if the next one of the same candidacy does not either.
+	n := len(v.proven)
+	isNextRound := n > 0 && v.unprovenRounds <= 1 && e.Role == Candidate && m.Shows.Warnings && !m.candidateSince.After(v.proven[n-1].to.at)
+	if !v.isProven && !isNextRound {
+		v.proven = append(v.proven, provenPart{from: citationOf(e)})
+	}
+
+	v.isProven = true
+	v.unprovenRounds = 0
+	v.proven[len(v.proven)-1].to = citationOf(e)
+}
+
+// momentsOf returns the moments that lie in a vacancy.
+func (c *chronicle) momentsOf(v *vacancy) []*moment {
+	return slices.DeleteFunc(slices.Clone(c.since(v.From)), func(then *moment) bool { return then.vacancy != v })
 }
 
 // withdrawDoubt rewrites a vacancy in which the leader has turned out to be running.
-func (c *chronicle) withdrawDoubt(e *Event) {
-	v, leader := c.vacancy, c.vacancy.doubted
-	doubtful := slices.DeleteFunc(slices.Clone(c.since(v.From)), func(then *moment) bool { return then.vacancy != v })
-	for _, then := range doubtful {
-		then.vacancy = nil
-	}
+func (c *chronicle) withdrawDoubt(proof citation) {
+	leader := c.vacancy.doubted
 	for _, m := range c.members {
 		if m.failure != nil && m.failure.caller != leader {
 			c.eraseFailure(m)
 		}
 	}
+
+	doubtful := c.momentsOf(c.vacancy)
 	rewrite(doubtful, leader, StateSilent, StateLeads)
+	for _, then := range doubtful {
+		then.vacancy = nil
+		then.leader = leader
+	}
 
 	leader.leads = true
 	leader.missed = false
 	leader.timedOut = false
-	leader.ledUntil = later(leader.ledUntil, e.At)
+	leader.ledUntil = later(leader.ledUntil, proof.at)
+	leader.proof = citation{leader.ledUntil, proof.server, proof.line}
+	leader.unprovenUntil = time.Time{}
 	c.leader = leader
 	c.vacancy = nil
 	c.changed = true
 }
 
-// expireVacancy ends a vacancy at its last campaign, if a server whose log would not show it may have won.
-func (c *chronicle) expireVacancy(now time.Time) {
-	v := c.vacancy
-	if v == nil || c.covered || now.Sub(v.To) <= maxSplitVote {
-		return
-	}
-
-	c.endVacancy(v.To)
-	for _, then := range c.noteEarlier(ChangeSilence, nil, v.shown) {
-		then.vacancy = nil
-	}
-}
-
-// endVacancy returns the vacancy that it ends, or nil.
-func (c *chronicle) endVacancy(at time.Time) *vacancy {
+// endVacancy keeps the proven parts of the vacancy, or all of it. It returns the vacancy if all of it remains.
+// The line that ends it may be nil.
+func (c *chronicle) endVacancy(now time.Time, by *Event) *vacancy {
 	v := c.vacancy
 	if v == nil {
 		return nil
 	}
 
-	v.To = at
-	v.counts = v.counts || !v.planned || v.Duration() > maxSplitVote
-	c.tally.add(v)
+	isWin := by != nil && by.is(winning)
+	v.isProven = v.isProven && (isWin || v.Ongoing) // any other sign of a leader can come late
+	isWhole := v.isProven && len(v.proven) == 1 && c.beginsProven(v, v.proven[0]) || isWin && c.provesVacancy(by)
+
+	v.To = now
 	c.vacancy = nil
 	c.changed = true
-	if v.suspected != nil {
-		c.doubtLeader(v.suspected, v.lastLine, v.From)
+	if v.doubted != nil {
+		c.retract(v.doubted)
 	}
-	return v
+
+	if isWhole {
+		c.count(v)
+		return v
+	}
+	if v.troubled && !v.planned { // it may have been an outage
+		c.tally.addTime(v.From, v.To)
+	}
+	c.keepProven(v)
+	return nil
 }
 
-// doubtLeader takes back that a server led from its last line until a time.
-func (c *chronicle) doubtLeader(m *member, last citation, until time.Time) {
-	if until.Sub(last.at) <= time.Second {
-		return
+// beginsProven reports whether a part of a vacancy comes as soon as the servers can notice that the leader is gone.
+func (c *chronicle) beginsProven(v *vacancy, part provenPart) bool {
+	return part.from.at.Sub(v.From) <= c.detection
+}
+
+// keepProven replaces a vacancy that has ended by its proven parts.
+func (c *chronicle) keepProven(v *vacancy) {
+	for _, then := range c.momentsOf(v) {
+		then.vacancy = nil
 	}
 
-	if after := c.noteEarlier(ChangeSilence, m, last); after != nil {
-		rewrite(after[:len(after)-len(c.since(until.Add(1)))], m, StateLeads, StateSilent)
+	for i, proven := range v.proven {
+		lasts := v.isProven && i == len(v.proven)-1
+		isBrief := proven.to.at.Sub(proven.from.at) <= briefSilence
+		if isBrief && (!v.troubled || v.planned || !v.followsLeader || i > 0) && !lasts {
+			continue
+		}
+
+		part := &vacancy{Outage: Outage{From: v.From, To: proven.to.at}, first: v.first, planned: v.planned}
+		if i > 0 || !c.beginsProven(v, proven) || v.first == nil {
+			part.From = proven.from.at
+			part.first = c.splitAt(proven.from, vacancyBegins)
+		}
+
+		var end *moment
+		if lasts {
+			part.To = v.To
+			part.Ongoing = v.Ongoing
+		} else {
+			end = c.splitAt(proven.to, vacancyEnds)
+		}
+
+		moments := c.since(part.From)
+		for _, then := range moments[max(slices.Index(moments, part.first), 0):] {
+			if then == end || then.at.After(part.To) {
+				break
+			}
+			then.vacancy = part
+		}
+		c.count(part)
 	}
+}
+
+// splitAt returns a new moment at a line. It is not among the others if that time is no longer known.
+func (c *chronicle) splitAt(cited citation, why variant) *moment {
+	split := &moment{at: cited.at, kind: ChangeSilence, line: Event{Server: cited.server, Line: cited.line}}
+	if after := c.noteEarlier(ChangeSilence, nil, cited); after != nil {
+		split = after[0]
+	}
+	split.variant = why
+	return split
+}
+
+// count adds a proven vacancy to the tally.
+func (c *chronicle) count(v *vacancy) {
+	switch {
+	case v.Ongoing && c.endsInShutdown() && !v.From.Before(c.firstStop()):
+		v.planned = true
+	case v.Ongoing:
+		v.counts = !v.planned || v.Duration() > c.detection
+	default:
+		v.counts = !v.planned || v.Duration() > maxSplitVote
+	}
+
+	if v.counts {
+		c.contest(v.From)
+	}
+	c.tally.add(v)
 }
 
 // outageTally sums up the vacancies.
@@ -119,7 +235,7 @@ type outageTally struct {
 	outages  int
 	worst    *vacancy
 	election time.Duration // the longest vacancy that is no outage
-	times    []Outage      // in a long log, some are joined with the time between them
+	times    []Outage      // of the outages, also unproven ones. In a long log, some are joined with the time between them
 }
 
 func (t *outageTally) add(v *vacancy) {
@@ -134,14 +250,17 @@ func (t *outageTally) add(v *vacancy) {
 	if v.Ongoing || v.length() >= t.worst.length() {
 		t.worst = v
 	}
+	t.addTime(v.From, v.To)
+}
 
+func (t *outageTally) addTime(from, to time.Time) {
 	if len(t.times) == momentsMax {
 		for i := range momentsMax / 2 {
 			t.times[i] = Outage{From: t.times[2*i].From, To: t.times[2*i+1].To}
 		}
 		t.times = t.times[:momentsMax/2]
 	}
-	t.times = append(t.times, Outage{From: v.From, To: v.To})
+	t.times = append(t.times, Outage{From: from, To: to})
 }
 
 // overlaps reports whether a time touches an outage. Its first line comes a timeout after its cause.

@@ -40,7 +40,7 @@ type Period struct {
 	Leader string    `json:"leader"` // empty if nobody is known to lead
 	States []State   `json:"states"` // of the Chronology's Servers
 
-	// NoLeader is set from the end of a leadership or the first campaign, until a line shows a leader.
+	// NoLeader is set if the lines rule out a leader. Without it and without a Leader, they cannot tell.
 	NoLeader bool `json:"no_leader,omitempty"`
 	Outage   bool `json:"outage,omitempty"`
 }
@@ -54,7 +54,7 @@ type State string
 // The states.
 const (
 	StateUnknown     State = "unknown"     // no line has mentioned it yet
-	StateLeads       State = "leads"       // by its own lines, and no follower has timed out since
+	StateLeads       State = "leads"       // lines before and after show it
 	StateUp          State = "up"          // it logs before and after, or the leader logs no failure to reach it
 	StateStarting    State = "starting"    // its process runs, and raft does not yet
 	StateStopped     State = "stopped"     // in order

@@ -24,7 +24,7 @@ type cause struct {
 const causesMax = 4
 
 // caveats are the topics about what the input lacks.
-var caveats = []Topic{TopicUnread}
+var caveats = []Topic{TopicUnread, TopicLevels}
 
 // causes returns the caveats, and the first problems that are no effect of another one. It leaves out a finding, which may be nil.
 func (s *Story) causes(except *Finding) []cause {

@@ -126,6 +126,9 @@ func (s *Story) missing() (m missing) {
 		}
 	}
 	m.files = slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicUnread })
-	m.leader = s.Chronology.LastLeader == ""
+	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicLevels }); i >= 0 {
+		m.levels = s.Findings[i].Servers
+	}
+	m.leader = !s.Leadership.isComplete()
 	return m
 }

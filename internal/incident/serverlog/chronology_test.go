@@ -59,7 +59,8 @@ func TestIncidents(t *testing.T) {
 		problems []Topic
 		says     string // on the first screen
 	}{
-		"healthy": {"; 20 b snapshots", map[float64]string{10: "leads, up, up"}, nil, "The logs show no outage. The last leader is a."},
+		"the leader's log ends early": {"; 20 b snapshots", map[float64]string{10: "silent, up, silent"}, nil, "who leads at the end is unknown"},
+		"healthy":                     {"; 20 b snapshots; 21 a SAYS [INFO]  core: usage is measured", map[float64]string{10: "leads, up, up"}, nil, "The logs show no outage. The last leader is a."},
 		"joins that fail at first": {
 			`; 0.5 b SAYS [ERROR] core: failed to retry join raft cluster: err="waiting for unseal keys"; 5 a pipes b`, nil, nil, "no outage"},
 		"a rolling restart": {

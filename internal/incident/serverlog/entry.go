@@ -33,7 +33,7 @@ type alarm struct {
 func (e *entry) fill(rec *record) {
 	if a := e.alarm; a != nil {
 		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}}
-		if a.kind == Advertised {
+		if a.kind == Advertised || a.kind == NowFollows || a.kind == NowLeads {
 			parseLifecycle(nil, rec)
 		}
 	}

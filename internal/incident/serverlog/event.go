@@ -119,6 +119,16 @@ const (
 	Unsealed     Kind = "unsealed"
 )
 
+// Lines in which the application tells who leads. They stand in for raft's INFO lines. lifecycle.go has their wordings.
+const (
+	NowLeads      Kind = "now-leads"
+	NoLongerLeads Kind = "no-longer-leads"
+	NowFollows    Kind = "now-follows"     // Leader
+	KnowsNoLeader Kind = "knows-no-leader" // in any role
+	HandsOver     Kind = "hands-over"      // it asks raft to transfer the leadership
+	TakesOver     Kind = "takes-over"      // the leader asks it to campaign
+)
+
 // Lines about elections. PreVote is set on those about pre-votes.
 const (
 	HeartbeatTimeout Kind = "heartbeat-timeout" // a follower starts an election: Leader is the one it had

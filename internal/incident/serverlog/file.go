@@ -269,6 +269,7 @@ func (r *reader) finish(f *file, counts envelope.Counts) {
 	if f.guessed {
 		r.note("%s has dates like 3/1/2026. The first number is taken as the month, unless it is above 12.", f.Path)
 	}
+	f.extend(counts.Last)
 	r.order(f)
 	f.streams, f.loggers = nil, nil
 }

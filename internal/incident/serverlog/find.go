@@ -14,6 +14,7 @@ type Topic string
 // The topics.
 const (
 	TopicUnread        Topic = "unread-lines"
+	TopicLevels        Topic = "missing-levels"
 	TopicClusters      Topic = "several-clusters"
 	TopicSameTerm      Topic = "two-leaders-in-a-term"
 	TopicLoopback      Topic = "loopback-address"
@@ -67,7 +68,7 @@ var importance = []Topic{
 	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
 	TopicLostLeader, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
-	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers,
+	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers, TopicLevels,
 }
 
 // maxCited is how many lines a finding shows.
@@ -114,7 +115,6 @@ func find(s *Story, h *history) (all []Finding) {
 		if len(scenes) == 1 {
 			c.allClear()
 		}
-		c.settleReigns()
 		all = append(all, c.findings...)
 	}
 	if clusters := slices.CompactFunc(scenes, func(a, b *scene) bool { return a.servers[0] == b.servers[0] }); len(clusters) > 1 {
@@ -142,7 +142,10 @@ func (c *scene) applyRules() {
 			}
 		}
 	}
-	c.reigns = c.findReigns()
+	c.reigns = c.chronicle.reigns
+	for _, r := range c.reigns {
+		r.explain(c.by[r.leader], c.history.settled)
+	}
 	c.addWinners()
 	c.surveyServers()
 	c.loopback()

@@ -135,13 +135,24 @@ func (c *scene) elections() {
 	}
 }
 
-// noLeader reports campaigns with no sign of a leader between them. A few are only a problem if nothing else is.
+// noLeader reports campaigns with no sign of a leader between them. A few are only a problem in an outage, if nothing else is.
 func (c *scene) noLeader(rounds events) {
 	if rounds.partlyTold() {
 		return
 	}
+
+	isStuck := stuckRounds(rounds) > 0
+	if leader := c.chronicle.ledDuring(rounds); leader != "" && c.history.isLastRun() {
+		if isStuck {
+			c.report(Problem, TopicCampaigns, c.campaigned(rounds)+", although "+leader+" led for at least a part of that time.",
+				"", rounds[0], rounds.last()).cover(rounds)
+		}
+		return
+	}
+
 	severity, topic := Problem, TopicNoLeader
-	if stuckRounds(rounds) == 0 && c.hasProblem() {
+	hasFailed := c.chronicle.tally.overlaps(rounds[0].At, rounds.end()) || slices.ContainsFunc(rounds, wrapped)
+	if !isStuck && (c.hasProblem() || !hasFailed) {
 		severity, topic = Notice, TopicUnfinished
 	}
 	headline, cited := c.campaigned(rounds)+", and no line of raft shows a leader in that time.", events{rounds[0], rounds.last()}

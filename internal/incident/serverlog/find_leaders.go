@@ -69,7 +69,7 @@ func (c *scene) endsToTell() (told []*reign) {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	for _, r := range c.endsToTell() {
-		if r.end != nil && r.end.marks&endsStall != 0 && r.overtaken() {
+		if r.end != nil && r.end.marks&endsStall != 0 && (r.overtaken() || r.how == endLease) {
 			c.stalled(r)
 			continue
 		}
@@ -86,7 +86,7 @@ func (c *scene) lostLeaders() {
 				c.successor(r), r.cause, r.end, r.next.won())
 		case endOnPurpose:
 			headline := r.leader + " stepped down because it is no longer a voter."
-			if r.cause.Kind == Transferring {
+			if r.cause.Kind == Transferring || r.cause.Kind == HandsOver {
 				headline = r.leader + " stepped down after it was asked to transfer the leadership."
 			} else if r.cause.marks&whileLeaving != 0 {
 				headline = r.leader + " gave up the leadership after it was asked to stop or to seal."
@@ -149,18 +149,25 @@ func (c *scene) lostLease(r *reign) {
 		sentences(c.successor(r), shortLease(silent)), slices.Concat(events{r.end, r.next.won()}, silent, earlier)...).cover(silent)
 }
 
-// stalled reports a leader that was replaced while it did not run.
+// stalled reports a leader that was missed or replaced while it did not run.
 func (c *scene) stalled(r *reign) {
-	won := r.next.start()
-	when := "after " + r.next.String() + " had won"
-	if late := c.lasted(events{won, r.end}); late > 0 {
+	var won *Event
+	if r.overtaken() {
+		won = r.next.start()
+	}
+	timeout := c.missed[r.leader].during(r.start().At, cmp.Or(won, r.end).At).last()
+
+	when := "after a follower had missed it"
+	if won != nil {
+		when = "after " + r.next.String() + " had won"
+	}
+	if late := c.lasted(events{cmp.Or(won, timeout, r.end), r.end}); late > 0 {
 		when = human.Lasting(late) + " " + when
 	}
 
-	timeout := c.missed[r.leader].during(r.start().At, won.At).last()
 	c.report(Problem, TopicStall, fmt.Sprintf("%s may have stalled while it led: it logged nothing, and only stepped down %s.", r.leader, when),
 		"A leader that runs steps down within its lease. Its process or its host may have been paused, or its disk may have hung.",
-		r.end, timeout, won)
+		r.end, timeout, won).cover(r.silent())
 }
 
 func shortest(silent events) time.Duration {
@@ -183,11 +190,11 @@ func (r *reign) overtaken() bool {
 func (c *scene) newerTerm(r *reign) {
 	peer := cmp.Or(r.cause.Peer, "a peer")
 	if r.end == r.cause { // it may have stepped down before that line
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", r.leader, peer),
+		c.report(problemIf(c.lost(r) || c.wasMissed(r)), TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", r.leader, peer),
 			sentences("Such an answer ends a leadership.", c.successor(r)), r.cause, r.end, r.next.won())
 		return
 	}
-	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because %s answered with a newer term.", r.leader, peer),
+	c.report(problemIf(c.lost(r)), TopicLostLeader, fmt.Sprintf("%s stepped down because %s answered with a newer term.", r.leader, peer),
 		c.successor(r), r.cause, r.end, r.next.won())
 }
 
@@ -205,7 +212,7 @@ func (c *scene) steppedDown(r *reign) {
 	case r.end.Leader != "" && r.end.Leader != r.leader:
 		why = ", and followed " + r.end.Leader + "."
 	}
-	c.report(Problem, TopicLostLeader, r.leader+" stepped down"+why, c.successor(r), r.cause, r.end, r.next.won())
+	c.report(problemIf(c.lost(r)), TopicLostLeader, r.leader+" stepped down"+why, c.successor(r), r.cause, r.end, r.next.won())
 }
 
 // transferred reports whether the next leader went from follower to candidate without a timeout (raft.go, timeoutNow).
@@ -225,11 +232,12 @@ func (c *scene) transferred(r *reign) bool {
 func (c *scene) vanished(r *reign) {
 	next, last := r.next.start(), r.lastProof()
 	timeout := c.missed[r.leader].during(r.start().At, next.At).last()
+	wouldShowEnd := c.Server(r.leader).Shows.Leading
 	switch {
-	case last.At.Sub(next.At) > maxError:
+	case wouldShowEnd && last.At.Sub(next.At) > maxError:
 		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s logs as the leader both before and after %s does.", r.leader, r.next),
 			"The lines may lack an election, the clocks may differ, or the two may have different configurations.", next, r.start(), last)
-	case r.how == endStopped && r.proven:
+	case wouldShowEnd && r.how == endStopped && r.proven:
 		severity := Notice
 		if timeout != nil {
 			severity = Problem
@@ -237,16 +245,33 @@ func (c *scene) vanished(r *reign) {
 		c.report(severity, TopicLostLeader, fmt.Sprintf("%s stopped or crashed while it was the leader.", r.leader),
 			fmt.Sprintf("Its lines have no step-down, and %s leads later.", r.next), cmp.Or(timeout, next), last, next, r.end)
 	default:
-		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s led before %s, and raft's lines do not say how that ended.", r.leader, r.next),
+		c.report(problemIf(c.lost(r) || c.wasMissed(r)), TopicLostLeader, fmt.Sprintf("%s led before %s, and raft's lines do not say how that ended.", r.leader, r.next),
 			"They may be incomplete. Raft also logs nothing if a leader stops or crashes.", cmp.Or(timeout, next), last, next, r.end)
 	}
+}
+
+// wasMissed reports whether a follower timed out or a request to the leader failed, before the next leader had settled in.
+func (c *scene) wasMissed(r *reign) bool {
+	last := cmp.Or(r.next.won(), r.end)
+	sign := cmp.Or(c.missed[r.leader].during(r.start().At, last.At).last(),
+		c.about[r.leader].during(last.At.Add(-maxError), last.At.Add(maxError)).having(unanswered).first())
+	keep(sign)
+	return sign != nil
+}
+
+// problemIf returns the severity of something that a healthy cluster does too, unless a line shows otherwise.
+func problemIf(shown bool) Severity {
+	if shown {
+		return Problem
+	}
+	return Notice
 }
 
 // flapping finds the time in which the leadership was lost most often.
 func (c *scene) flapping() {
 	for _, r := range c.reigns {
 		if r.end != nil {
-			c.recall(r.end, endsByLoss, r.proven && r.lost() && !c.transferred(r))
+			c.recall(r.end, endsByLoss, r.proven && c.lost(r) && !c.transferred(r))
 		}
 	}
 	spell := c.heaviest(c.events.where(func(e *Event) bool { return e.marks&endsByLoss != 0 }), spellRule{name: "losses", pause: flapPause})

@@ -32,7 +32,8 @@ func (c *scene) outsider(v *Server) {
 	case last.Reason == NoPeers && len(c.reigns) > 0 && v.ID == "":
 		// It may have joined under the name that the leader has for it.
 	case last.Reason == NoPeers:
-		c.report(Problem, TopicNotMember, fmt.Sprintf("%s had no configuration, and no later line of raft shows that it joins a cluster.", v.Name),
+		wouldShowJoin := v.Shows.Leading || c.chronicle.byName[v.Name].product.warns
+		c.report(problemIf(wouldShowJoin), TopicNotMember, fmt.Sprintf("%s had no configuration, and no later line of raft shows that it joins a cluster.", v.Name),
 			"It waits until it is bootstrapped, or until a leader adds it.", last)
 	default:
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s heard from no leader, and did not campaign because it is not a voter in its own configuration.", v.Name),

@@ -87,7 +87,7 @@ func (c *scene) isolationsOf(v *Server) (all []isolation) {
 // dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
 func (c *scene) dropped(out events) isolation {
 	peers := out.names(peerOf)
-	if len(peers) < 2 {
+	if len(peers) < 2 || !c.Server(out[0].Server).Shows.Info && !failTogether(out) {
 		return isolation{}
 	}
 
@@ -119,6 +119,13 @@ func ranThrough(failed events) bool {
 func (c *scene) wasPaused(failure *Event) bool {
 	around := c.by[failure.Server].during(failure.At.Add(-time.Second), failure.At.Add(time.Second))
 	return around.of(SteppedDown, PeerNewerTerm, BecameFollower) != nil
+}
+
+// failTogether reports whether the requests to all peers fail at one time. Without INFO, a log lacks the answers between failures.
+func failTogether(out events) bool {
+	peers := out.groups(peerOf)
+	last := peers[len(peers)-1][0].At
+	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
 }
 
 // rejected is dropped for a firewall that refuses connections. So does a server that is down, so the two directions must fail together.

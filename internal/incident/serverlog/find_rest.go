@@ -78,7 +78,8 @@ func (c *scene) refusals() {
 		case NotMember, NotVoter:
 			why = "the candidate had no vote in the voter's configuration"
 		}
-		c.report(Problem, TopicRefusals, fmt.Sprintf("%s refused %s%s to vote for %s, because %s.",
+		mayHideWinner := !c.chronicle.covered && refused.lines() < minRounds
+		c.report(problemIf(!mayHideWinner), TopicRefusals, fmt.Sprintf("%s refused %s%s to vote for %s, because %s.",
 			writersIn(refused), human.Times(refused.lines()), sayIf(same.partlyTold(), " more"), peersIn(refused), why),
 			detail, append(refused.firstOfEach(writerOf), last)...).cover(refused)
 	}

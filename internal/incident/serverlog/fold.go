@@ -67,6 +67,8 @@ const maxOpen = 256
 // add keeps the entry of a line, or counts it as a repeat. Only failures are folded, and only
 // while the server keeps its role and no peer comes back.
 func (r *reader) add(s *stream, rec *record) {
+	s.closeAfterSilence(rec.At)
+
 	canRepeat := false
 	switch rec.Kind {
 	case RequestFailed, NoContact, DiskFailed, SnapshotFailed, Other, AppError, NeighborFailed:
@@ -74,7 +76,8 @@ func (r *reader) add(s *stream, rec *record) {
 			return
 		}
 		canRepeat = true
-	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched:
+	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched,
+		NowLeads, NowFollows, NoLongerLeads, KnowsNoLeader:
 		clear(s.open)
 	}
 	if rec.Kind == Started {
@@ -101,6 +104,35 @@ func (r *reader) add(s *stream, rec *record) {
 	}
 }
 
+// closeAfterSilence ends all repeats if frequent ones have stopped for a while. The server may not have run or led in that time.
+func (s *stream) closeAfterSilence(now time.Time) {
+	silence := now.Sub(s.addedAt).Abs()
+	s.addedAt = now
+	if silence <= 2*defaultTimeout {
+		return
+	}
+
+	for _, e := range s.open {
+		if e.count > 1 && 3*e.pace() < silence {
+			clear(s.open)
+		}
+	}
+}
+
+// changesPace reports whether a line comes much later or sooner than the repeats so far, with time for an election in between.
+func (e *entry) changesPace(at time.Time) bool {
+	if e.count < 2 {
+		return false
+	}
+
+	pause := max(at.Sub(e.until), e.at.Sub(at))
+	longer := max(pause, e.pace())
+	return longer > 2*defaultTimeout && longer > 3*min(pause, e.pace())
+}
+
+// pace returns the mean time between at least two lines.
+func (e *entry) pace() time.Duration { return e.until.Sub(e.at) / time.Duration(e.count-1) }
+
 // fold counts a line as a repeat, and reports whether it is one.
 func (s *stream) fold(rec *record) bool {
 	first := s.open[rec.sameness]
@@ -109,6 +141,9 @@ func (s *stream) fold(rec *record) bool {
 	}
 	sameSilence := (rec.Silence > first.silence) == (s.forward >= s.back) // it grows with the time
 	if rec.Kind == NoContact && !sameSilence {
+		return false
+	}
+	if rec.Reason == Heartbeat && first.changesPace(rec.At) {
 		return false
 	}
 	first.count++

@@ -134,6 +134,10 @@ func meaning(t *testing.T, log string) (lines []string) {
 		lines = append(lines, fmt.Sprint(e))
 	}
 	for _, v := range s.Servers {
+		for i := range v.Leadership {
+			v.Leadership[i].Begin = Line{}
+			v.Leadership[i].End = Line{}
+		}
 		lines = append(lines, fmt.Sprint(v))
 	}
 	return append(lines, fmt.Sprint("unread: ", s.Files[0].Unread))

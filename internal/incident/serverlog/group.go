@@ -23,7 +23,12 @@ type server struct {
 	ids       []string // oldest first
 	addresses []string
 	mentions  map[ref]*server // whom its lines refer to
-	hasInfo   bool            // a line has that level
+
+	// See survey.
+	product      product
+	lacksInfo    bool
+	begins, ends time.Time // by its own clock
+	runsUntil    time.Time // the same; zero unless its log ends with lines about other things
 }
 
 // untangle returns the streams, with those split that have the lines of several servers but no hosts.
@@ -357,7 +362,7 @@ func merge(sources []source) *server {
 	v.records = slices.DeleteFunc(v.records, func(rec *record) bool { return c.repeats(from[rec], rec) })
 	v.ids, v.addresses = selves(v.records)
 	v.adoptAdvertised()
-	v.hasInfo = slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Line.Level == "INFO" })
+	v.survey()
 	return v
 }
 

@@ -133,6 +133,7 @@ func pageOfTroubles(t *testing.T) *overview.Page {
 	w := newWriter(0)
 	troubles["lease"](w, 12)
 	troubles["disk"](w, 1)
+	routines["snapshots"](w)
 	return readInChapters(t, generous, saved(t, layouts["one file"](w)...)).Page()
 }
 

@@ -53,6 +53,13 @@ var kinds = map[Kind]sense{
 	Sealed:       {"", Stopped, early, "is sealed"},
 	Unsealed:     {"", "", early | upkeep, "is unsealed"},
 
+	NowLeads:      {"", Leader, leading | winning, "says that it leads"},
+	NoLongerLeads: {"", Follower, 0, "says that it no longer leads"},
+	NowFollows:    {"", Follower, following, "follows [$leader|a leader]"},
+	KnowsNoLeader: {"", "", 0, "knows no leader"},
+	HandsOver:     {"", "", 0, "asks raft to transfer its leadership"},
+	TakesOver:     {"", "", hearing, "is asked to take over the leadership"},
+
 	HeartbeatTimeout: {Follower, Candidate, newRound | complaint, "hears [nothing from $leader|from no leader], and starts an election"},
 	CannotCampaign:   {Follower, Follower, complaint, "hears from no leader, and cannot campaign[: $reason]"},
 	ElectionTimeout:  {Candidate, Candidate, newRound | complaint, "gets no majority in time, and tries again"},
@@ -148,6 +155,12 @@ func senseOf(e *Event) sense {
 
 // ProvesLeader reports whether only a server that leads at that time logs the line.
 func (e *Event) ProvesLeader() bool { return senseOf(e).traits&leading != 0 }
+
+// ProvesRole reports whether the line itself shows the Role of its server.
+func (e *Event) ProvesRole() bool {
+	s := senseOf(e)
+	return s.leaves != "" || s.traits&following != 0
+}
 
 // IsAnswer reports whether the line says that its peer has answered.
 func (e *Event) IsAnswer() bool { return senseOf(e).traits&answered != 0 }

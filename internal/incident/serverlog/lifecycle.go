@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
-// lifecycleWording is a line in which a server says that it starts or stops, or who it is. Raft itself logs nothing when it stops.
+// lifecycleWording is a line in which a server says that it starts or stops, who it is, or who leads. Raft itself logs nothing when it stops.
 type lifecycleWording struct {
 	app     string // as appOf names it; empty if several say this
 	kind    Kind
@@ -64,17 +64,40 @@ var lifecycleWordings = []lifecycleWording{
 	announces("rqlite", Advertised, "", "opening store with node ID ", `(?P<id>[^,\s]+)(?:, listening on (?P<address>\S+))?`),
 	announces("rqlite", ShuttingDown, "", "received signal ", `\\?"(?:terminated|interrupt)`),
 	announces("rqlite", ShutDown, "", "rqlite server stopped", ``),
+
+	// rqlite: store/store.go and store/transport.go. Older versions log no addresses here.
+	announces("rqlite", NowLeads, "", "this node (ID=", `(?P<id>[^,\s]+?)(?:, addr=(?P<address>\S+))?\) is now Leader`),
+	announces("rqlite", NowFollows, "", "node ", `(?P<id>\S+)(?: at (?P<address>\S+))? is now Leader`),
+	announces("rqlite", KnowsNoLeader, "", "Leader is now unknown", ``),
+	announces("rqlite", HandsOver, "", "stepping down from leadership, transferring to ", ``),
+	announces("rqlite", TakesOver, "", "TimeoutNowRequest received on this node", ``),
+
+	// SeaweedFS: weed/command/master.go and weed/server/raft_hashicorp.go. Raft uses the port of gRPC.
+	announces("weed", Advertised, "", "current: ", `(?P<id>\S+:\d+) peers:`),
+	announces("weed", Advertised, "", "Start Seaweed Master ", `.* grpc server at (?:0\.0\.0\.0:|(?P<address>\S+))`),
+	announces("weed", Launched, "", "Start Seaweed Master ", `.* at `),
+	announces("weed", NowLeads, "", "is leader true change event", ``),
+	announces("weed", NoLongerLeads, "", "is leader false change event", ``),
 }
 
-// lifecycleWords make a line worth parsing. Each opening has one. The search goes by their ends, so those are rare in other lines.
+// lifecycleWords make a line worth parsing. Each wording has one. The search goes by their ends, so those are rare in other lines.
 var lifecycleWords = []string{
 	"starting", "node id", "caught", "advertise addrs", "shutting", "configuration:", "started!", "proxy env", "cluster address: ",
 	"shutdown trigg", "sealed", "received signal", "server stopp",
+	"is now lead", "is now unk", "transferring to", "timeoutnowreq", "current: ", "seaweed master", "change event",
 }
 
 func isLifecycle(k Kind) bool {
 	switch k {
 	case Launched, Advertised, ShuttingDown, ShutDown, Sealing, Sealed, Unsealed:
+		return true
+	}
+	return isLeaderNews(k)
+}
+
+func isLeaderNews(k Kind) bool {
+	switch k {
+	case NowLeads, NoLongerLeads, NowFollows, KnowsNoLeader, HandsOver, TakesOver:
 		return true
 	}
 	return false
@@ -114,18 +137,23 @@ func parseLifecycle(logger []byte, r *record) bool {
 
 	r.Kind = w.kind
 	r.Reason = w.reason
+
+	named := &r.advertised
+	if w.kind == NowFollows {
+		named = &r.leader
+	}
 	if i := w.rest.SubexpIndex("id"); i > 0 {
-		r.advertised.id = groups[i]
+		named.id = groups[i]
 	}
 	if i := w.rest.SubexpIndex("address"); i > 0 && hasPort(groups[i]) {
-		r.advertised.address = groups[i]
+		named.address = groups[i]
 	}
 	return true
 }
 
 func hasPort(address string) bool {
 	_, port, err := net.SplitHostPort(address)
-	return err == nil && port != ""
+	return err == nil && port != "" && !strings.Contains(port, ".") // SeaweedFS joins two ports like that
 }
 
 // bannerLinesMax is how many lines a banner can have. Vault's has about 20.
@@ -188,7 +216,7 @@ func withoutBystanders(logs []*server) []*server {
 	}
 
 	return slices.DeleteFunc(logs, func(v *server) bool {
-		takesPart := slices.ContainsFunc(v.records, func(rec *record) bool { return !isLifecycle(rec.Kind) })
+		takesPart := slices.ContainsFunc(v.records, func(rec *record) bool { return !isLifecycle(rec.Kind) || isLeaderNews(rec.Kind) })
 		isCalled := slices.ContainsFunc(v.addresses, func(address string) bool { return called[address] })
 		if takesPart || isCalled {
 			return false

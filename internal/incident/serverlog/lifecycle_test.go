@@ -96,9 +96,9 @@ func TestLifecycleLines(t *testing.T) {
 }
 
 func TestEachOpeningHasAWord(t *testing.T) {
-	for _, opening := range lifecycleOpenings() {
-		if !hasAny(strings.ToLower(opening), lifecycleWords) {
-			t.Errorf("no line that begins with %q is parsed", opening)
+	for _, w := range lifecycleWordings {
+		if !hasAny(strings.ToLower(w.opening+w.rest.String()), lifecycleWords) {
+			t.Errorf("no line that begins with %q is parsed", w.opening)
 		}
 	}
 }

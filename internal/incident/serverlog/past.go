@@ -13,10 +13,8 @@ type past struct {
 	spells map[string]*pastSpells
 	mutex  sync.Mutex // for that map: see survey
 
-	reigns     []*reign // those that remain, by time
-	reignCount int      // of all that began in settled lines
-	winners    winners
-	clashed    bool // a term has two winners
+	winners winners
+	clashed bool // a term has two winners
 }
 
 // keep makes lines remain as they are, although no finding cites them. So does the leadership that they belong to.
@@ -36,7 +34,7 @@ func bound(lines ...*Event) {
 }
 
 // mark is a fact about a line that follows from its neighbors.
-type mark uint16
+type mark uint32
 
 const (
 	underLeader    mark = 1 << iota // a campaign between the repeats of a leader's line
@@ -51,6 +49,8 @@ const (
 	showsLostData // its server lacks entries that it had
 	showsMove     // its server's address is not the one in its configuration
 	endsStall     // a leader steps down after it has not run for a while
+	beginsReign   // its server takes the role of leader
+	endsReign     // or leaves it
 )
 
 // recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.
@@ -179,36 +179,6 @@ func (rule spellRule) cut(lines events, spans [][2]int, settled int) iter.Seq[ev
 			yield(slices.Clip(spell))
 		}
 	}
-}
-
-// settleReigns decides which leaderships the next run gets. Call it after the finders.
-func (c *scene) settleReigns() {
-	settling := c.history.settling
-	for _, f := range c.findings {
-		for _, cited := range f.Events {
-			keep(c.events.from(cited.order).first())
-		}
-	}
-	n, _ := slices.BinarySearchFunc(c.reigns, settling, func(r *reign, order int) int { return r.start().order - order })
-	if n == 0 {
-		return
-	}
-	var remain []*reign
-	newest := c.reigns[n-1]
-	for i, r := range c.reigns[:n] {
-		recent := i >= n-maxLosses || i >= n-maxLogs && newest.start().At.Sub(r.start().At) < 2*time.Minute
-		needed := r.end != nil && r.end.kept || slices.ContainsFunc(r.lines, func(e *Event) bool { return e.kept })
-		if r.open(settling) || recent || needed || c.history.clashes[r.term] {
-			remain = append(remain, r)
-		}
-	}
-	for i, r := range remain {
-		keep(r.start(), r.lines.last(), r.left, r.end, r.cause, r.next.won())
-		if r.next != nil && !slices.Contains(remain[i:], r.next) { // only its start remains
-			r.next = &reign{leader: r.next.leader, term: r.next.term, lines: events{r.next.start()}}
-		}
-	}
-	c.past.reigns, c.past.reignCount = remain, max(c.past.reignCount, newest.number+1)
 }
 
 // anyReign reports whether a leadership passes a test, also in later runs.

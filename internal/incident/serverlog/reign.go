@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// reign is one server's leadership, as far as its own lines show it.
+// reign is the time in which a server has the role of leader, by its own lines. Its chronicle begins and ends it.
+// The spans say for how much of that time it is known to have led.
 type reign struct {
 	leader string
 	term   uint64 // 0 if its start is not in the log
@@ -19,6 +20,8 @@ type reign struct {
 	cause  *Event // the line that says why it ended, if there is one
 	next   *reign // the next one in the cluster
 	number int    // among all in the cluster
+
+	contested bool // a timeout or an outage lies near its end, so that was no transfer
 }
 
 // ending is how a leadership ended.
@@ -35,9 +38,17 @@ const (
 	endSilently                // it became a follower without a reason: a request had a newer term
 )
 
-// lost reports whether the server ran on and did not want to step down.
-func (r *reign) lost() bool {
-	return r.how != endUnseen && r.how != endStopped && r.how != endOnPurpose
+// lost reports whether the lines show that the server ran on, and did not want to step down.
+func (c *scene) lost(r *reign) bool {
+	switch r.how {
+	case endLease, endDisk:
+		return true
+	case endNewerTerm, endSilently:
+		return r.contested || r.end.Kind == SteppedDown || c.history.clashes[r.term]
+	case endMissing:
+		return r.contested || c.Server(r.leader).Shows.Leading
+	}
+	return false
 }
 
 func (r *reign) start() *Event { return r.lines[0] }
@@ -51,48 +62,121 @@ func provesReign(e *Event) bool { return e.is(leading) || e.Kind == Pipelining }
 // lastProof returns the last such line, or else the first line.
 func (r *reign) lastProof() *Event { return cmp.Or(r.lines.lastWhere(provesReign), r.start()) }
 
-// findReigns returns the leaderships by time. Of those that began in settled lines, only some remain: see settleReigns.
-func (c *scene) findReigns() []*reign {
-	all, settled := slices.Clone(c.past.reigns), c.history.settled
-	open := map[string]*reign{}
-	for _, r := range all {
-		end := settled
-		if r.open(settled) {
-			r.end, r.left, r.how, r.cause, open[r.leader] = nil, nil, endUnseen, nil, r
-		} else {
-			end = r.left.order
+// isWonAgain reports whether a line tells of the win with which a reign has just begun. The reign may be nil.
+// Raft logs "election won" and then its new state, and an application can log it after the first failed requests.
+func (r *reign) isWonAgain(e *Event) bool {
+	if r == nil || !e.is(winning) {
+		return false
+	}
+
+	first := r.start()
+	return e.Kind == BecameLeader && first.Kind == Won || e.Kind == NowLeads && !first.is(winning)
+}
+
+// followReign marks the lines at which a server takes or leaves the role of leader. The chronicle gets those back in cite.
+func (c *chronicle) followReign(m *member, e *Event, isSameWin bool) {
+	r := m.reign
+	switch {
+	case isSameWin:
+		e.marks |= beginsReign
+	case r == nil && e.Kind == SteppedDown, r != nil && e.is(winning):
+		e.marks |= beginsReign | endsReign
+	case r == nil:
+		if e.is(winning) || e.Role == Leader && e.is(leading|replicating) {
+			e.marks |= beginsReign
 		}
-		rest := c.by[r.leader].after(r.start()).before(end)
-		r.lines = append(r.lines[:1:1], rest.where(func(e *Event) bool { return e.Role == Leader })...)
-		if r.next != nil && r.next.start().order >= settled {
-			r.next = nil
+	case e.Role != Leader && e.Role != "", e.Kind == Launched:
+		e.marks |= endsReign
+	}
+
+	if r != nil && !r.proven && provesReign(e) && (isSameWin || !e.is(winning)) {
+		c.prove(r)
+	}
+}
+
+// cite takes a line that followReign has marked, once it has its place among the events.
+func (c *chronicle) cite(e *Event) {
+	m := c.byName[e.Server]
+	begins, ends := e.marks&beginsReign != 0, e.marks&endsReign != 0
+	if ends && m.reign != nil {
+		c.leave(m, e)
+	}
+	if !begins {
+		return
+	}
+
+	if m.reign != nil { // the second line of its win
+		if e.Kind == BecameLeader {
+			m.reign.lines = events{e}
+		}
+		return
+	}
+
+	r := &reign{leader: m.Name, lines: events{e}, number: c.reignCount}
+	if e.is(winning) {
+		r.term = e.Term
+	}
+	m.reign = r
+	c.reigns = append(c.reigns, r)
+	c.reignCount++
+
+	if provesReign(e) {
+		c.prove(r)
+	}
+	if e.Kind == SteppedDown { // only its last line shows it
+		c.leave(m, e)
+	}
+}
+
+func (c *chronicle) leave(m *member, e *Event) {
+	r := m.reign
+	r.left = e
+	r.contested = r.contested || c.contestedAt.Sub(r.start().At) > maxDelay && e.At.Sub(c.contestedAt) <= maxSplitVote
+	m.reign = nil
+}
+
+// contest records a timeout or the beginning of an outage. A transfer has neither.
+func (c *chronicle) contest(at time.Time) {
+	c.contestedAt = later(c.contestedAt, at)
+	if n := len(c.reigns); n > 0 {
+		r := c.reigns[n-1]
+		r.contested = r.contested || r.left != nil && at.Sub(r.left.At) <= maxSplitVote
+	}
+}
+
+// prove makes a reign the successor of the earlier ones that have none. Without aligned clocks, those can be of a later term.
+func (c *chronicle) prove(r *reign) {
+	r.proven = true
+	for _, earlier := range slices.Backward(c.reigns) {
+		if earlier.number+maxLogs < r.number {
+			return
+		}
+
+		isCloser := earlier.number < r.number && (earlier.next == nil || earlier.next.number > r.number)
+		if isCloser && (r.term == 0 || r.term > earlier.term) {
+			earlier.next = r
 		}
 	}
-	for _, v := range c.servers {
-		all = append(all, c.newReigns(v, open[v.Name])...)
+}
+
+// explain gives a reign the lines that remain of it, and finds out why it ended, unless the lines around its end are thinned.
+func (r *reign) explain(own events, settled int) {
+	rest := own.after(r.start())
+	if r.left != nil {
+		rest = rest.before(r.left.order)
 	}
-	for _, r := range all {
-		if r.open(settled) {
-			r.endAtNewerTerm(c.by[r.leader])
-		}
+	r.lines = append(r.lines[:1:1], rest.where(func(e *Event) bool { return e.Role == Leader })...)
+	if !r.open(settled) {
+		return
 	}
-	fresh := all[len(c.past.reigns):]
-	slices.SortFunc(fresh, func(a, b *reign) int { return inOrder(a.start(), b.start()) })
-	for i, r := range fresh {
-		r.number = c.past.reignCount + i
+
+	r.end = nil
+	r.cause = nil
+	r.how = endUnseen
+	if r.left != nil {
+		r.finish(r.left, own.after(r.left))
 	}
-	for i, r := range all {
-		// Without aligned clocks, a later line can be of an earlier term.
-		for _, next := range all[i+1:] {
-			if r.next != nil || next.number > r.number+maxLogs {
-				break
-			}
-			if next.proven && (next.term == 0 || next.term > r.term) {
-				r.next = next
-			}
-		}
-	}
-	return all
+	r.endAtNewerTerm(own)
 }
 
 // endAtNewerTerm ends a leadership at an answer with a newer term, if the log lacks the step-down, as one without INFO does.
@@ -111,40 +195,9 @@ func (r *reign) endAtNewerTerm(own events) {
 	}
 }
 
-// newReigns returns the leaderships of a server that begin after the settled lines. r is the one that it has there, or nil.
-func (c *scene) newReigns(v *Server, r *reign) (all []*reign) {
-	lines := c.by[v.Name].from(c.history.settled)
-	for i, e := range lines {
-		if r != nil && e.Kind == BecameLeader && r.lastProof().Kind == Won {
-			r.lines = events{e} // both lines tell of one win
-			continue
-		}
-		if r != nil && (e.Role != Leader && e.Role != "" || e.is(winning)) {
-			r.proven = r.proven || e.Kind == SteppedDown
-			r.finish(e, lines[i+1:])
-			if r = nil; !e.is(winning) {
-				continue
-			}
-		}
-		switch {
-		case r != nil && e.Role == Leader:
-			r.lines, r.proven = append(r.lines, e), r.proven || provesReign(e)
-		case e.is(winning), e.Kind == SteppedDown, e.Role == Leader && e.is(leading|replicating):
-			r = &reign{leader: v.Name, lines: events{e}, proven: provesReign(e)}
-			if all = append(all, r); e.is(winning) {
-				r.term = e.Term
-			} else if e.Kind == SteppedDown { // only its last line shows it
-				r.finish(e, nil)
-				r = nil
-			}
-		}
-	}
-	return all
-}
-
 // finish records the line that ends a leadership, and finds out why.
 func (r *reign) finish(end *Event, next events) {
-	r.end, r.left = end, end
+	r.end = end
 	switch {
 	case end.marks&whileLeaving != 0 && end.Kind != Launched:
 		r.how, r.cause = endOnPurpose, end
@@ -154,7 +207,7 @@ func (r *reign) finish(end *Event, next events) {
 		r.how, r.cause = endLease, end
 	case end.Kind == SteppedDown && end.Reason != NewerTerm:
 		r.how, r.cause = endOnPurpose, end
-	case end.Kind != BecameFollower && end.Kind != SteppedDown:
+	case end.Kind != BecameFollower && end.Kind != SteppedDown && !isLeaderNews(end.Kind):
 		r.how = endMissing
 	default:
 		// The lines of different goroutines can change places.
@@ -165,8 +218,8 @@ func (r *reign) finish(end *Event, next events) {
 // findCause looks among the lines around a step-down for one that explains it.
 func (r *reign) findCause(recent events) {
 	switch {
-	case recent.of(Transferring) != nil:
-		r.how, r.cause = endOnPurpose, recent.of(Transferring).last()
+	case recent.of(Transferring, HandsOver) != nil:
+		r.how, r.cause = endOnPurpose, recent.of(Transferring, HandsOver).last()
 	case recent.of(PeerNewerTerm) != nil:
 		r.how, r.cause = endNewerTerm, recent.of(PeerNewerTerm).first()
 	case recent.where(failsToCommit) != nil:

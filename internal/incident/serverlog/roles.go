@@ -18,8 +18,7 @@ type follower struct {
 	proven   time.Time // when a line last showed the role
 	alive    time.Time // when the process last logged something that it does not log while it starts
 
-	missing   int  // gaps for which lines are missing
-	talkative bool // a line is neither a warning nor an error
+	missing int // gaps for which lines are missing
 }
 
 // followRoles sets the role in each record in memory.
@@ -35,20 +34,23 @@ func (v *server) followRoles() {
 
 // follow sets the role and the traits in the next record.
 func (f *follower) follow(rec *record) {
-	s := senseOf(&rec.Event)
+	s := f.senseHere(&rec.Event)
 	needs, leaves := s.needs, s.leaves
 	switch rec.traits = s.traits; {
 	case f.won && rec.Kind == BecameLeader:
 		needs = Leader
-	case !f.talkative && leaves == "" && rec.is(following): // such a log lacks "entering follower state"
+	case f.Shows.Leading || leaves != "":
+	case rec.is(following): // such a log lacks "entering follower state"
 		needs, leaves = Follower, Follower
+	case showsOffice(&rec.Event): // and "entering leader state"
+		needs, leaves = Leader, Leader
 	}
 	if rec.afterDrop && !f.previous.IsZero() {
 		f.addGap(f.previous, rec.At, GapThinned)
 		f.role, f.campaign = "", 0
 	}
 	switch {
-	case rec.Kind == Started && !f.alive.IsZero():
+	case (rec.Kind == Started || rec.Kind == Launched && !f.Shows.Info) && !f.alive.IsZero():
 		f.addGap(f.alive, rec.At, GapRestart)
 	case f.role != "" && needs != "" && needs != f.role,
 		rec.Kind == BecameCandidate && f.role == Leader,
@@ -72,13 +74,27 @@ func (f *follower) follow(rec *record) {
 			f.role = Follower
 		}
 	}
+	if rec.Kind == Launched && !f.Shows.Info { // raft starts without a line
+		f.role = ""
+	}
 	if rec.Role, f.previous = f.role, rec.At; f.won {
 		f.role = Leader
 	}
 	if !rec.is(early) || endsProcess(rec.Kind) && !f.alive.IsZero() {
 		f.alive = later(f.alive, rec.Until)
 	}
-	f.talkative = f.talkative || rec.Line.Level != "WARN" && rec.Line.Level != "ERROR"
+}
+
+// senseHere returns what a line means in this log. The application hears late of a change, so raft's own lines count if they are on.
+func (f *follower) senseHere(e *Event) sense {
+	s := senseOf(e)
+	switch {
+	case f.Shows.Info && isLeaderNews(e.Kind):
+		return sense{traits: early | upkeep}
+	case e.Kind == KnowsNoLeader && f.role == Leader:
+		s.leaves = Follower
+	}
+	return s
 }
 
 // followTerm gives a win the term of its campaign, unless an excerpt may lack other campaigns between them.
@@ -119,9 +135,9 @@ func (v *Server) addGap(from, to time.Time, why GapCause) {
 
 func (r *reader) noteGaps(f *follower) {
 	switch {
-	case f.missing > 0 && !f.talkative:
+	case f.missing > 0 && !f.Shows.Leading:
 		r.note("The log of %s has only warnings and errors. Raft logs changes of role as INFO, so its role is often unknown.", f.Name)
-	case f.missing > 0:
+	case f.missing > 0 && f.Shows.Info:
 		r.note("The log of %s lacks lines in %s. Its role is unknown there.", f.Name, human.Count(f.missing, "place"))
 	}
 }

@@ -76,7 +76,8 @@ func (m *member) wasAwayInOrder(e *Event) bool {
 		return false
 	}
 	isBack := m.life == lifeRunning && m.failure == nil
-	return m.life.isLeaving() || isBack && !e.Until.After(m.since.Add(briefFailure))
+	isStarting := m.life == lifeLaunched
+	return m.life.isLeaving() || (isBack || isStarting) && !e.Until.After(m.since.Add(briefFailure))
 }
 
 // endsInShutdown reports whether the logs end because all their servers were stopped, at about the same time.

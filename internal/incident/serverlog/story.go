@@ -8,6 +8,8 @@ import "time"
 type Story struct {
 	// Chronology is nil if the lines have no times, or are of several clusters.
 	Chronology *Chronology `json:"chronology,omitempty"`
+	// Leadership is that of the Chronology, or nil.
+	Leadership Leadership `json:"-"`
 
 	Findings []Finding `json:"findings"` // most important first
 	Servers  []Server  `json:"servers"`  // by name; also those that are only mentioned by others
@@ -53,6 +55,9 @@ type Server struct {
 	Gaps  []Gap     `json:"gaps,omitempty"` // by time
 
 	clone *cloning // nil unless it has taken the ID of another server
+
+	Shows      Coverage   `json:"shows,omitzero"`
+	Leadership Leadership `json:"-"` // of its cluster, or of its file if that has no times
 
 	OwnAddress string    `json:"own_address,omitempty"` // the last one that it gives itself, if callers can use it
 	LostData   time.Time `json:"lost_data,omitzero"`    // when a line shows that it has come back empty

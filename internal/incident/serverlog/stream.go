@@ -21,6 +21,7 @@ type stream struct {
 
 	open    map[uint64]*entry // by sameness: the entries that can take a repeat
 	unsaved []*entry          // those that are not in the spill yet
+	addedAt time.Time         // of the last line
 	batches []batch
 	starts  int // lines of kind Started
 
@@ -41,9 +42,10 @@ type stream struct {
 	whole           bool          // its times are whole seconds
 	east            time.Duration // of its first time
 	first, previous time.Time
-	years, days     int // that times without them must be moved by
-	direction       int // -1 if the newest line comes first, or else 1
-	forward, back   int // how often the time moves in each direction
+	years, days     int           // that times without them must be moved by
+	quietFor        time.Duration // see file.extend
+	direction       int           // -1 if the newest line comes first, or else 1
+	forward, back   int           // how often the time moves in each direction
 }
 
 // streamOf returns the stream that a line belongs to, or nil if there is none.

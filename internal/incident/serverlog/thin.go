@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"slices"
+	"sort"
 	"strings"
 	"sync"
 	"time"
@@ -21,6 +22,9 @@ func (t *teller) thin(classes []lineClass) {
 			}
 		}
 	}
+	for _, c := range t.allChronicles() {
+		c.thinReigns(t.settling, t.clashes)
+	}
 	keepNeighbors(old, t.budget/16)
 	t.countSimilar(old, classes)
 
@@ -36,6 +40,27 @@ func (t *teller) thin(classes []lineClass) {
 	thinned := thinnedGaps(t.lines)
 	for _, v := range t.logs {
 		v.dropGaps(thinned[v.Name])
+	}
+}
+
+// thinReigns drops the old reigns of which no line is kept, and keeps the lines that the others refer to.
+func (c *chronicle) thinReigns(settling int, clashes map[uint64]bool) {
+	n := sort.Search(len(c.reigns), func(i int) bool { return c.reigns[i].start().order >= settling })
+	var remain []*reign
+	for i, r := range c.reigns[:n] {
+		isRecent := i >= n-maxLosses || i >= n-maxLogs && c.reigns[n-1].start().At.Sub(r.start().At) < 2*time.Minute
+		isCited := r.end != nil && r.end.kept || slices.ContainsFunc(r.lines, func(e *Event) bool { return e.kept })
+		if r.open(settling) || isRecent || isCited || clashes[r.term] {
+			remain = append(remain, r)
+		}
+	}
+
+	c.reigns = append(remain, c.reigns[n:]...)
+	for i, r := range remain {
+		keep(r.start(), r.lines.last(), r.left, r.end, r.cause, r.next.won())
+		if r.next != nil && !slices.Contains(c.reigns[i:], r.next) { // only its start remains
+			r.next = &reign{leader: r.next.leader, term: r.next.term, lines: events{r.next.start()}}
+		}
 	}
 }
 

@@ -87,6 +87,8 @@ func (b *builder) since(t time.Time) sm.Time { return sm.Time(max(0, min(t.Sub(b
 // gapWords says why a server's role is unknown.
 var gapWords = map[serverlog.GapCause]string{
 	logEnds:              "has no more lines from raft, so its role is unknown",
+	leadEnds:             "is no longer known to lead, so its role is unknown",
+	levelLacks:           "logs no INFO lines of raft, so its role is unknown",
 	serverlog.GapRestart: "stops at some time before its next start, so its role is unknown",
 	serverlog.GapThinned: "has too many lines to show them all, so its role is not shown",
 	serverlog.GapMissing: "has lines missing here, so its role is unknown",
@@ -95,7 +97,12 @@ var gapWords = map[serverlog.GapCause]string{
 // step writes the instant of a line, or of the beginning of a gap.
 func (b *builder) step(s *server, st *step) {
 	if st.gap != nil {
-		s.blindUntil = st.gap.To
+		if st.gap.Why == leadEnds && s.machine.state != catalog.ServerLeader {
+			return
+		}
+		if st.gap.To.After(s.blindUntil) {
+			s.blindUntil = st.gap.To
+		}
 		b.lose(s, st.At, gapWords[st.gap.Why])
 		return
 	}
@@ -132,7 +139,8 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 		return catalog.LineNotable
 	case serverlog.Started, serverlog.Recovered, serverlog.BecameLeader, serverlog.Transferring, serverlog.HeartbeatTimeout,
 		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError,
-		serverlog.Launched, serverlog.ShuttingDown, serverlog.ShutDown, serverlog.Sealed, serverlog.Unsealed:
+		serverlog.Launched, serverlog.ShuttingDown, serverlog.ShutDown, serverlog.Sealed, serverlog.Unsealed,
+		serverlog.NowLeads, serverlog.NoLongerLeads, serverlog.HandsOver:
 		return catalog.LineNotable
 	}
 	if e.IsFailure() && b.silenceOf(s, e.Peer) == nil {

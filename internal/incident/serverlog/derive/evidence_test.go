@@ -224,7 +224,8 @@ func judgeAgreement(story *serverlog.Story, verdict verdictFunc) {
 // judgeCockpit returns for how long the cockpit shows a leader.
 func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (led time.Duration) {
 	start, _ := time.Parse(time.RFC3339Nano, derived.View().Nth(catalog.LoggedStory, 1).Text(catalog.AttrStart))
-	for at := start.Sub(began) + sampling; at < x.end; at += sampling {
+	verdict("cockpit: start", !start.Before(began), start.String())
+	for at := max(start.Sub(began), 0) + sampling; at < x.end; at += sampling {
 		shown := derived.AtTime(sm.Time(began.Add(at).Sub(start)))
 		for name := range x.pasted {
 			state := shown.LoggedServer(name).Role
@@ -249,7 +250,7 @@ func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (l
 }
 
 func judgeHealth(story *serverlog.Story, verdict verdictFunc) {
-	verdict("healthy: outages", story.Chronology.Outages == 0, story.Headline())
+	verdict("healthy: outages", story.Chronology.Outages == 0, fmt.Sprint(story.Chronology.Worst))
 	for _, f := range story.Findings {
 		verdict("healthy: findings", f.Severity != serverlog.Problem, f.Headline)
 	}

@@ -268,7 +268,7 @@ var checks = map[string]check{
 		return c.count(c.words[1], max(c.from, time.Second), c.to+rounding, "initial configuration") == c.number(2)
 	}},
 	"stalled": {says(`^NAME may have stalled`), true, func(c claim) bool {
-		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && v.Count(catalog.Node, catalog.Leader) > 1 })
+		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && v.Node(c.words[1]).Paused })
 	}},
 	"silent peers": {says(`^NAME lost its quorum and stepped down: NAMES had not answered`), false, func(c claim) bool {
 		return c.each(2, func(peer string) bool { return c.mentions(c.words[1], c.at-30*time.Second, c.at, peer) })

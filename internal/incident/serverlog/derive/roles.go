@@ -16,11 +16,9 @@ type server struct {
 	machine  machine
 	election machine // zero unless it is a candidate
 	term     uint64
-	source   string    // of its newest line
-	next     time.Time // when its log continues
+	source   string // of its newest line
 
 	blindUntil time.Time // the end of its newest gap
-	doubted    bool      // it led until another server did, and no line has shown its role since
 }
 
 func (b *builder) addServer(of *serverlog.Server) {
@@ -54,10 +52,8 @@ func stateOf(r serverlog.Role) sm.State {
 
 // followRole gives a server the role that it has after a line.
 func (b *builder) followRole(s *server, st *step, line machine) {
-	s.next = st.next
 	role := stateOf(st.Role)
-	s.doubted = s.doubted && role == catalog.ServerLeader && !st.ProvesLeader()
-	if s.doubted || st.At.Before(s.blindUntil) {
+	if !s.knowsRole(st.Event) {
 		role = catalog.ServerUnknown
 	}
 	b.followElection(s, st.Event, role, line)
@@ -69,9 +65,18 @@ func (b *builder) followRole(s *server, st *step, line machine) {
 	case role != s.machine.state:
 		b.become(s, role, 0)
 	}
-	if role == catalog.ServerLeader && st.ProvesLeader() {
-		b.doubtOthers(s, st.At)
+}
+
+// knowsRole reports whether the role after a line holds. The story's Leadership decides who leads, as far back as it reaches.
+func (s *server) knowsRole(e *serverlog.Event) bool {
+	switch {
+	case e.At.Before(s.blindUntil):
+		return false
+	case e.Role == serverlog.Leader:
+		spans := s.Leadership.During(e.At, e.At)
+		return len(spans) == 0 || spans.Has(s.Name)
 	}
+	return s.Shows.Info || e.ProvesRole() || stateOf(e.Role) == s.machine.state
 }
 
 func (b *builder) become(s *server, role sm.State, term uint64) {
@@ -81,20 +86,6 @@ func (b *builder) become(s *server, role sm.State, term uint64) {
 	if term != s.term {
 		s.term = term
 		b.number(s.machine, catalog.AttrTerm, int64(term))
-	}
-}
-
-// stepDownMax is how long a leader can stay silent once another server leads. It logs within two leases that it has lost contact
-// (checkLeaderLease), and the slowest usual lease is Consul's, with 2.5 s.
-const stepDownMax = 10 * time.Second
-
-// doubtOthers makes the role of other leaders unknown, unless their logs continue soon.
-func (b *builder) doubtOthers(leader *server, now time.Time) {
-	for _, s := range b.order {
-		if s != leader && s.Cluster == leader.Cluster && s.machine.state == catalog.ServerLeader && s.next.Sub(now) > stepDownMax {
-			s.doubted = true
-			b.unknown(s, "logs no step-down when "+leader.Name+" leads, so its role is unknown")
-		}
 	}
 }
 

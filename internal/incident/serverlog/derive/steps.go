@@ -13,13 +13,16 @@ type step struct {
 	gap              *serverlog.Gap // nil for a line
 	findings         []int          // that the line shows
 
-	next        time.Time // of the server's next step; zero if there is none
-	lastFailure bool      // it is a failure to reach a peer, and no other one follows soon
-	interrupted bool      // it counts failures between which the peer may have answered
+	lastFailure bool // it is a failure to reach a peer, and no other one follows soon
+	interrupted bool // it counts failures between which the peer may have answered
 }
 
-// logEnds is the cause of the gap after a server's last line.
-const logEnds serverlog.GapCause = "end"
+// The causes of the gaps that only a run has. They last until the next line that shows a role.
+const (
+	logEnds    serverlog.GapCause = "end"   // after a server's last line
+	leadEnds   serverlog.GapCause = "lead"  // the story's Leadership no longer names it
+	levelLacks serverlog.GapCause = "level" // its log would not show the next change of its role
+)
 
 // stepsOf returns the lines and the gaps of a story, by time.
 func stepsOf(story *serverlog.Story) []step {
@@ -29,7 +32,7 @@ func stepsOf(story *serverlog.Story) []step {
 		if s.HasLog() {
 			gaps = append(gaps, serverlog.Gap{From: s.Last, Why: logEnds})
 		}
-		for _, g := range gaps {
+		for _, g := range slices.Concat(gaps, leadGaps(&s), levelGaps(&s, story.Events)) {
 			steps = append(steps, step{Event: &serverlog.Event{At: g.From, Server: s.Name}, gap: &g})
 		}
 	}
@@ -37,6 +40,45 @@ func stepsOf(story *serverlog.Story) []step {
 	markInterrupted(steps)
 	lookAhead(steps)
 	return steps
+}
+
+// leadGaps returns the times at which a server ceases to lead.
+func leadGaps(s *serverlog.Server) (gaps []serverlog.Gap) {
+	for i := 1; i < len(s.Leadership); i++ {
+		if !s.Leadership[i-1 : i].Has(s.Name) {
+			continue
+		}
+
+		end := s.Leadership[i].From
+		if around := s.Leadership.During(end, end); !around[len(around)-1:].Has(s.Name) {
+			gaps = append(gaps, serverlog.Gap{From: end, Why: leadEnds})
+		}
+	}
+	return gaps
+}
+
+// roleLasts is how long a follower or a candidate is taken to stay one if its log would not show a change: three default timeouts.
+const roleLasts = 3 * time.Second
+
+// levelGaps returns the lines of a log without INFO after which no line confirms a follower or a candidate in time.
+func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
+	if s.Shows.Info || !s.HasLog() {
+		return nil
+	}
+
+	next := &serverlog.Event{At: s.Last}
+	for _, e := range slices.Backward(lines) {
+		if e.Server != s.Name || !e.ProvesRole() {
+			continue
+		}
+
+		isConfirmed := e.Kind == serverlog.NowFollows || next.Kind == serverlog.ElectionTimeout || next.At.Sub(e.At) <= roleLasts
+		if !isConfirmed && e.Role != serverlog.Leader {
+			gaps = append(gaps, serverlog.Gap{From: e.At, Why: levelLacks})
+		}
+		next = e
+	}
+	return gaps
 }
 
 // linesOf returns the lines of a story. It adds those of its findings that were thinned out.
@@ -97,10 +139,9 @@ const retryMax = 30 * time.Second
 
 // lookAhead tells each step what follows it.
 func lookAhead(steps []step) {
-	next, failsAgain := map[string]time.Time{}, map[[2]string]time.Time{}
+	failsAgain := map[[2]string]time.Time{}
 	for i := len(steps) - 1; i >= 0; i-- {
 		st := &steps[i]
-		st.next, next[st.Server] = next[st.Server], st.At
 		switch link := [2]string{st.Server, st.Peer}; {
 		case st.IsFailure():
 			again, ok := failsAgain[link]

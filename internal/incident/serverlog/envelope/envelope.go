@@ -100,10 +100,18 @@ type Scanner struct {
 type Counts struct {
 	Lines  int
 	Binary int // lines with a zero byte
+	Last   LastLine
 }
 
 // Scan reads src up to its end or its first error.
 func (s *Scanner) Scan(src io.Reader) (Counts, error) {
+	var end tail
+	counts, err := s.scan(io.TeeReader(src, &end))
+	counts.Last = end.lastLine(s.Vocabulary)
+	return counts, err
+}
+
+func (s *Scanner) scan(src io.Reader) (Counts, error) {
 	s.in = input{src: bufio.NewReaderSize(src, maxLine)}
 	for s.in.fill() {
 		text := trimLeft(s.in.rest())

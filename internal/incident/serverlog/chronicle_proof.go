@@ -1,0 +1,176 @@
+package serverlog
+
+import (
+	"strings"
+	"time"
+)
+
+// While it reads, a chronicle assumes that a leader stays one, and that nobody leads after it. The rules here decide how much of
+// that the lines prove. The rest is rewritten as unknown.
+
+const (
+	// defaultTimeout is raft's default HeartbeatTimeout (config.go).
+	defaultTimeout = time.Second
+	// briefSilence is the longest time without evidence that gets no row.
+	briefSilence = time.Second
+)
+
+// wouldShowLeading reports whether the server's log would have a line if it began or ceased to lead at a time.
+func (m *member) wouldShowLeading(at time.Time) bool { return m.Shows.Leading && m.covers(at) }
+
+// steadyUntil returns until when the repeats of a line follow each other too closely for an election between them.
+func (c *chronicle) steadyUntil(m *member, e *Event) time.Time {
+	lasts := e.Until.Sub(e.At)
+	if m.Shows.Leading || lasts <= c.detection {
+		return e.Until
+	}
+
+	backsOff := e.Reason == Append || e.Reason == Snapshot // for up to 10 s
+	if backsOff || lasts > time.Duration(e.Count-1)*c.detection/2 {
+		return e.At
+	}
+	return e.Until
+}
+
+// showsOffice reports whether a line shows that its server leads, whatever came before it. The goroutines that replicate can each
+// fail once or twice after a step-down.
+func showsOffice(e *Event) bool {
+	return provesReign(e) || e.is(replicating) && e.Count > 2
+}
+
+// vouch records that a server has led up to a line.
+func (m *member) vouch(at time.Time, e *Event) {
+	if !at.Before(m.proof.at) {
+		m.proof = citation{at, e.Server, e.Line}
+	}
+}
+
+// vouchForItself reads a line of the leader. If its log would have a step-down, any line of the same process will do.
+func (c *chronicle) vouchForItself(m *member, e *Event) {
+	switch e.Kind {
+	case Launched, Advertised, Recovered, Restoring, Restored, Started, StartFailed:
+		return
+	}
+
+	lacksStepDown := e.Role == Candidate || e.Kind == CannotCampaign
+	if m.Shows.Leading && !lacksStepDown {
+		m.vouch(e.Until, e)
+	}
+}
+
+// vouchForLeader reads a line in which a follower names its leader. If it had missed that leader earlier, it would have said so.
+func (c *chronicle) vouchForLeader(m *member, e *Event) {
+	leader := c.byName[e.Leader]
+	if leader == nil || leader == m || !leader.leads && leader.unprovenUntil.IsZero() {
+		return
+	}
+
+	hasListened := m.Shows.Warnings && m.listensSince.Sub(leader.proof.at) <= briefSilence && m.campaignedAt.Sub(leader.ledUntil) <= maxDelay
+	if hasListened {
+		leader.vouch(e.At, e)
+	}
+}
+
+// suspend ends the time in which a server is taken to lead. Later lines can still prove that time.
+func (m *member) suspend(at time.Time) {
+	if m.leads {
+		m.leads = false
+		m.unprovenUntil = at
+	}
+}
+
+// retract takes back that a suspended leader led after the last line that proves it.
+func (c *chronicle) retract(m *member) {
+	until := m.unprovenUntil
+	m.unprovenUntil = time.Time{}
+	if until.IsZero() || until.Sub(m.proof.at) <= briefSilence {
+		return
+	}
+
+	after := c.noteEarlier(ChangeSilence, m, m.proof)
+	if after == nil {
+		after = c.since(m.proof.at.Add(1))
+	} else if !m.Shows.Leading || m.proof.server != m.Name {
+		after[0].variant = proofEnds
+	}
+
+	rewrite(after, m, StateLeads, StateSilent)
+	for _, then := range after {
+		if then.leader == m {
+			then.leader = nil
+		}
+	}
+}
+
+// isRefusal reports whether a request has failed because nothing listens at the address of its peer.
+func isRefusal(e *Event) bool {
+	return e.Kind == RequestFailed && strings.Contains(gistOf(e), "refused")
+}
+
+// isOut reports whether a server neither leads nor follows.
+func (c *chronicle) isOut(m *member, now time.Time) bool {
+	hasEnded := m.life == lifeStopped || m.life == lifeSealed || m.life == lifeDead
+	stillCampaigns := m.lastRole == Candidate && m.Shows.Info && m.covers(now)
+	return hasEnded || stillCampaigns || !now.After(m.outUntil)
+}
+
+// showOut records that a server neither leads nor follows at a time. If that lasts, the next campaign shows it again.
+func (c *chronicle) showOut(m *member, at time.Time) {
+	m.outUntil = later(m.outUntil, at.Add(max(c.detection, c.round)))
+}
+
+// nobodyLeads reports whether the lines rule out a leader in the current vacancy: the log of each voter would show one, or too few
+// voters remain for a quorum.
+func (c *chronicle) nobodyLeads(now time.Time) bool {
+	voters, out, watched := 0, 0, 0
+	for _, m := range c.members {
+		if m.removed || m.hasNoVote {
+			continue
+		}
+
+		voters++
+		switch {
+		case c.isOut(m, now):
+			out++
+		case m == c.vacancy.doubted && !m.Shows.Info: // it may have removed the follower that misses it
+		case m.wouldShowLeading(now) && (m.lastRole != "" || m.launches):
+			watched++
+		}
+	}
+
+	if !c.knowsVoters {
+		voters = max(voters, votersMin)
+	}
+	return out+watched == voters || 2*out >= voters
+}
+
+// votersMin is the size of a cluster whose lines mention fewer servers, and have no configuration.
+const votersMin = 3
+
+// followVoters reads a configuration. One that a server starts with can be outdated, so it never takes a vote away.
+func (c *chronicle) followVoters(e *Event) {
+	isCurrent := e.Kind == Reconfigured || !c.knowsVoters
+	if isCurrent {
+		for _, m := range c.members {
+			m.hasNoVote = true
+		}
+	}
+
+	c.knowsVoters = true
+	for _, listed := range e.Members {
+		if m := c.byName[listed.Name]; m != nil && !listed.Nonvoter {
+			m.hasNoVote = false
+		}
+	}
+}
+
+// provesVacancy reports whether a win shows that nobody has led since the vacancy began. The winner has the entries of any leader
+// in between, so it would have named that one when it timed out.
+func (c *chronicle) provesVacancy(e *Event) bool {
+	v := c.vacancy
+	winner := c.byName[e.Server]
+	last := c.lastLeader
+	isNextTerm := last != nil && last.term > 0 && e.Term == last.term+1 && v.followsLeader
+	hasListened := winner.Shows.Warnings && !winner.listensSince.After(v.From) && !winner.timedOutAt.Before(v.From)
+	return isNextTerm || hasListened && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
+}
