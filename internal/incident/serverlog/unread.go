@@ -92,7 +92,7 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 	if len(all) > maxGroups {
 		detail = append(detail, "--json lists the rest.")
 	}
-	what := "A part of the logs was"
+	what := "A part of " + human.Pick(len(all), s.shortPath(all[0].Example.File), "the logs") + " was"
 	if lines > 0 {
 		what = human.Count(lines, "line") + human.Pick(lines, " that looks like raft's was", " that look like raft's were")
 	}
