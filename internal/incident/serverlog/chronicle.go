@@ -276,7 +276,9 @@ func (c *chronicle) note(kind ChangeKind, subject *member, e *Event) *moment {
 	}
 
 	now := c.newMoment()
-	*now = moment{at: e.At, kind: kind, subject: subject, line: *e, standing: c.standing(), vacancy: c.vacancy}
+	*now = moment{at: e.At, kind: kind, subject: subject, vacancy: c.vacancy}
+	now.line = *e
+	now.standing = c.standing()
 	if c.vacancy != nil && c.vacancy.first == nil {
 		c.vacancy.first = now
 	}
@@ -358,7 +360,7 @@ func rewrite(moments []*moment, m *member, old, now State) {
 func (c *chronicle) expire(now time.Time) {
 	c.nextExpiry = now.Add(time.Second)
 	for _, m := range c.members {
-		if m.failure != nil && now.Sub(m.failure.last.at) > c.patienceWith(m.failure) {
+		if m.failure != nil && now.After(m.failure.last.at.Add(c.patienceWith(m.failure))) {
 			c.expireFailure(m)
 		}
 	}
@@ -388,7 +390,13 @@ func (c *chronicle) dropMoments() {
 		old[i] = ranked{m, i, weightOf(m), m.vacancy.length()}
 	}
 	slices.SortFunc(old, func(a, b ranked) int {
-		return cmp.Or(b.weight-a.weight, cmp.Compare(b.vacant, a.vacant), a.index-b.index)
+		if a.weight != b.weight {
+			return b.weight - a.weight
+		}
+		if a.vacant != b.vacant {
+			return cmp.Compare(b.vacant, a.vacant)
+		}
+		return a.index - b.index
 	})
 
 	for _, r := range old[momentsKept:] {

@@ -236,6 +236,7 @@ type outageTally struct {
 	worst    *vacancy
 	election time.Duration // the longest vacancy that is no outage
 	times    []Outage      // of the outages, also unproven ones. In a long log, some are joined with the time between them
+	end      time.Time     // the latest of those
 }
 
 func (t *outageTally) add(v *vacancy) {
@@ -261,9 +262,18 @@ func (t *outageTally) addTime(from, to time.Time) {
 		t.times = t.times[:momentsMax/2]
 	}
 	t.times = append(t.times, Outage{From: from, To: to})
+	t.end = later(t.end, to)
 }
 
 // overlaps reports whether a time touches an outage. Its first line comes a timeout after its cause.
 func (t *outageTally) overlaps(from, to time.Time) bool {
-	return slices.ContainsFunc(t.times, func(o Outage) bool { return !from.After(o.To) && !to.Before(o.From.Add(-maxError)) })
+	if from.After(t.end) {
+		return false
+	}
+	for _, o := range slices.Backward(t.times) { // most questions are about the newest one
+		if !from.After(o.To) && !to.Before(o.From.Add(-maxError)) {
+			return true
+		}
+	}
+	return false
 }

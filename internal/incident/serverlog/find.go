@@ -91,8 +91,12 @@ type scene struct {
 	about    map[string]events // the lines of others that have it as their peer
 	missed   map[string]events // the heartbeat timeouts that name it as the leader
 	reigns   []*reign
-	surveys  map[*Server]*survey
 	findings []Finding
+
+	// See surveyServers.
+	surveys       map[*Server]*survey
+	campaigns     events
+	formerLeaders []string
 
 	history   *history
 	past      *past
@@ -189,11 +193,25 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 			sceneOf[v.Name] = byFile[file]
 		}
 	}
-	if len(scenes) == 1 {
-		scenes[0].events = make(events, 0, len(h.lines))
+	for _, c := range scenes {
+		c.reuseLists()
 	}
 	distribute(s, h.lines, sceneOf)
 	return scenes
+}
+
+// reuseLists takes over the memory of the last run's longest lists. The thinning leaves none of them empty.
+func (c *scene) reuseLists() {
+	if last := c.past.scene; last != nil {
+		c.events = last.events[:0]
+		for name, lines := range last.by {
+			c.by[name] = lines[:0]
+		}
+		for name, lines := range last.about {
+			c.about[name] = lines[:0]
+		}
+	}
+	c.past.scene = c
 }
 
 // distribute gives the scenes their lines, and prepares those for a run of the finders.

@@ -107,10 +107,10 @@ func (c *scene) campaignsAlone(v *Server) {
 		refused, rounds[0], rounds.last(), refusals.first(), sign).cover(rounds, refusals)
 }
 
-// elections reports the campaigns between two signs of a leader, and those after the last one.
-func (c *scene) elections() {
+// campaignsAndSigns returns the lines of campaigns, and the signs of a leader that end them. It is a step of the survey.
+func (c *scene) campaignsAndSigns() events {
 	var led time.Time // the repeats of a leader's line can reach past later lines
-	lines := c.events.where(func(e *Event) bool {
+	return c.events.where(func(e *Event) bool {
 		if showsLeader(e) && !e.Thinned {
 			led = later(led, e.Until)
 		} else if e.is(newRound | voting) {
@@ -118,6 +118,11 @@ func (c *scene) elections() {
 		}
 		return e.is(newRound|voting) || endsElections(e)
 	})
+}
+
+// elections reports the campaigns between two signs of a leader, and those after the last one.
+func (c *scene) elections() {
+	lines := c.campaigns
 	open := lines
 	if sign := lines.lastWhere(endsElections); sign != nil {
 		bound(sign)

@@ -319,7 +319,7 @@ func (c *scene) leaders() {
 		lines = append(lines, r.start())
 	}
 	count := c.past.winners.count + len(termless)
-	others := slices.DeleteFunc(c.events.names(formerLeader), func(name string) bool {
+	others := slices.DeleteFunc(c.formerLeaders, func(name string) bool {
 		return c.anyReign(func(r *reign) bool { return r.leader == name })
 	})
 	var absent []string

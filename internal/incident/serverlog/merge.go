@@ -79,12 +79,13 @@ func (c *cursor) advance(r *reader) error {
 // of the servers.
 func (r *reader) inOrder(ctx context.Context, logs []*logReader, do func(*Event) bool) error {
 	type named struct {
-		log *logReader
+		log   *logReader
+		sense sense
 		record
 	}
 	var stopped atomic.Bool
 	records := pipe[named]{take: func(next *named) {
-		if !stopped.Load() && !do(next.log.event(&next.record)) {
+		if !stopped.Load() && !do(next.log.event(&next.record, next.sense)) {
 			stopped.Store(true)
 		}
 	}}
@@ -102,6 +103,7 @@ func (r *reader) inOrder(ctx context.Context, logs []*logReader, do func(*Event)
 			c.log.prepare(c.rec)
 			next := records.next()
 			next.log = c.log
+			next.sense = senseOf(&c.rec.Event)
 			next.record = *c.rec
 		}
 		switch err := c.advance(r); err {
@@ -133,8 +135,8 @@ func (v *logReader) prepare(rec *record) {
 }
 
 // event gives a prepared record its role.
-func (v *logReader) event(rec *record) *Event {
-	v.roles.follow(rec)
+func (v *logReader) event(rec *record, s sense) *Event {
+	v.roles.follow(rec, s)
 	v.chronicle.read(v.member, rec)
 	if v.First.IsZero() {
 		v.First = rec.At

@@ -12,6 +12,7 @@ import (
 type past struct {
 	spells map[string]*pastSpells
 	mutex  sync.Mutex // for that map: see survey
+	scene  *scene     // of the last run
 
 	winners winners
 	clashed bool // a term has two winners

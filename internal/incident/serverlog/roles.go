@@ -25,7 +25,7 @@ type follower struct {
 func (v *server) followRoles() {
 	f := follower{server: v}
 	for _, rec := range v.records {
-		f.follow(rec)
+		f.follow(rec, senseOf(&rec.Event))
 	}
 	for _, rec := range v.records {
 		v.doubtRole(&rec.Event)
@@ -33,8 +33,8 @@ func (v *server) followRoles() {
 }
 
 // follow sets the role and the traits in the next record.
-func (f *follower) follow(rec *record) {
-	s := f.senseHere(&rec.Event)
+func (f *follower) follow(rec *record, general sense) {
+	s := f.senseHere(&rec.Event, general)
 	needs, leaves := s.needs, s.leaves
 	switch rec.traits = s.traits; {
 	case f.won && rec.Kind == BecameLeader:
@@ -86,8 +86,7 @@ func (f *follower) follow(rec *record) {
 }
 
 // senseHere returns what a line means in this log. The application hears late of a change, so raft's own lines count if they are on.
-func (f *follower) senseHere(e *Event) sense {
-	s := senseOf(e)
+func (f *follower) senseHere(e *Event, s sense) sense {
 	switch {
 	case f.Shows.Info && isLeaderNews(e.Kind):
 		return sense{traits: early | upkeep}

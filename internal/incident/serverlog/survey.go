@@ -18,8 +18,9 @@ func (c *scene) surveyServers() {
 	for _, v := range c.servers {
 		c.surveys[v] = &survey{}
 	}
+
+	var wg sync.WaitGroup
 	each := func(step func(*Server, *survey)) {
-		var wg sync.WaitGroup
 		for v, s := range c.surveys {
 			wg.Go(func() { step(v, s) })
 		}
@@ -31,5 +32,8 @@ func (c *scene) surveyServers() {
 		s.unreached = c.unreachedBy(v)
 		s.blocked = c.blockedSpell(v)
 	})
+
+	wg.Go(func() { c.campaigns = c.campaignsAndSigns() }) // it sets marks, which only the steps above read
+	wg.Go(func() { c.formerLeaders = c.events.names(formerLeader) })
 	each(func(v *Server, s *survey) { s.unanswered, s.unansweredTimes = c.unansweredBy(v) })
 }

@@ -275,6 +275,10 @@ func commonWords(lines events, most int) []wordsOfLine {
 
 // rareWords returns the indexes of the words that are not among the most frequent ones of their server and kind.
 func rareWords(lines events, words []string, most int) (rare []int) {
+	if !hasMoreThan(most, words) {
+		return nil
+	}
+
 	counts := map[topic]int{}
 	var topics []topic
 	for i, e := range lines {
@@ -299,6 +303,20 @@ func rareWords(lines events, words []string, most int) (rare []int) {
 		}
 	}
 	return rare
+}
+
+// hasMoreThan reports whether more than n of some words differ.
+func hasMoreThan(n int, words []string) bool {
+	seen := map[string]bool{}
+	for _, w := range words {
+		if w != "" && !seen[w] {
+			seen[w] = true
+		}
+		if len(seen) > n {
+			return true
+		}
+	}
+	return false
 }
 
 // thinnedGaps returns for each server the times in which its lines are only counted.
