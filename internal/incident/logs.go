@@ -55,6 +55,7 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 		return nil, nil
 	}
 	if c != nil {
+		opt.Stored = storedIn(c)
 		for _, s := range c.Servers {
 			known := serverlog.Known{Name: s.Name}
 			if !s.Assumed {

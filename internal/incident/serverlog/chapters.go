@@ -76,6 +76,9 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 				})
 			}
 		}
+		if all := t.allChronicles(); len(all) == 1 {
+			all[0].compareWith(r.stored)
+		}
 		if err := r.inOrder(ctx, t.logs, t.add); err != nil {
 			return nil, err
 		}

@@ -34,6 +34,8 @@ type chronicle struct {
 	contestedAt time.Time // of the last timeout or outage
 	knowsVoters bool
 
+	directories
+
 	detection time.Duration // how long a follower can believe in a leader that is gone: three heartbeat timeouts
 	round     time.Duration // how long a campaign can take, if that is longer
 
@@ -192,6 +194,9 @@ func (c *chronicle) read(m *member, rec *record) {
 	if m.lapsed && !isAlarm(e.Kind) {
 		m.lapsed = false
 		c.changed = true
+	}
+	if e.is(newRound | winning) {
+		c.followTerms(e)
 	}
 	c.followProcess(m, rec)
 	m.deaths.read(&m.Server, e)

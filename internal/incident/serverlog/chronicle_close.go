@@ -41,6 +41,8 @@ func (c *chronicle) close() {
 	if c.vacancy != nil {
 		c.reviewVacancy(c.end)
 	}
+	c.findLaterTerm()
+	c.checkMembers()
 	if v := c.vacancy; v != nil {
 		c.closeVacancy(v)
 	}
@@ -52,7 +54,7 @@ func (c *chronicle) close() {
 		}
 
 		runs := m.Shows.Leading && m.stillRuns(c.end.Add(-c.detection))
-		if !runs && c.end.Sub(m.ledUntil) > c.detection {
+		if !runs && c.end.Sub(m.ledUntil) > c.detection || c.overruled.doubtsEnd() {
 			m.suspend(c.end)
 		}
 		c.retract(m)
@@ -90,7 +92,7 @@ func (c *chronicle) closeVacancy(v *vacancy) {
 		return
 	}
 
-	v.Ongoing = (v.repeats || c.covered || v.Duration() > c.detection) && c.nobodyLeads(c.end)
+	v.Ongoing = (v.repeats || c.covered || v.Duration() > c.detection) && c.nobodyLeads(c.end) && !c.overruled.doubtsEnd()
 	c.endVacancy(c.end, nil)
 }
 
@@ -109,7 +111,10 @@ func (c *chronicle) chronology() *Chronology {
 	for _, m := range shown {
 		ch.Servers = append(ch.Servers, m.Name)
 	}
-	if c.lastLeader != nil {
+	ch.overruled = c.overruled
+	ch.storedVoters = c.stored.voters()
+	ch.withoutLogs = c.withoutLogs()
+	if c.lastLeader != nil && !c.overruled.doubtsEnd() {
 		ch.LastLeader = c.lastLeader.Name
 	}
 	if c.endsInShutdown() {

@@ -63,7 +63,7 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 			c.note(ChangeDisk, m, e)
 		}
 		m.diskAt = e.Until
-	case UserRestored:
+	case UserRestored, LoadedBackup:
 		c.note(ChangeRestore, m, e)
 	case InstalledSnapshot:
 		c.note(ChangeSnapshot, m, e)

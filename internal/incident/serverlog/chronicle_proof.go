@@ -122,6 +122,10 @@ func (c *chronicle) showOut(m *member, at time.Time) {
 // nobodyLeads reports whether the lines rule out a leader in the current vacancy: the log of each voter would show one, or too few
 // voters remain for a quorum.
 func (c *chronicle) nobodyLeads(now time.Time) bool {
+	if c.entriesShowLeader(now) {
+		return false
+	}
+
 	voters, out, watched := 0, 0, 0
 	for _, m := range c.members {
 		if m.removed || m.hasNoVote {
@@ -139,7 +143,7 @@ func (c *chronicle) nobodyLeads(now time.Time) bool {
 	}
 
 	if !c.knowsVoters {
-		voters = max(voters, votersMin)
+		voters = max(voters, votersMin, c.stored.voters())
 	}
 	return out+watched == voters || 2*out >= voters
 }

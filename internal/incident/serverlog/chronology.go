@@ -27,6 +27,10 @@ type Chronology struct {
 	LongestElection time.Duration `json:"longest_election_ns,omitempty"`
 	LastLeader      string        `json:"last_leader,omitempty"`
 	Shutdown        time.Time     `json:"shutdown,omitzero"` // when it begins, if the logs end with an orderly stop of all servers
+
+	overruled    overruled
+	withoutLogs  []string
+	storedVoters int // 0 without data directories
 }
 
 func (ch *Chronology) stateIn(p *Period, server string) State {

@@ -76,7 +76,6 @@ func (s *Story) headline() headline {
 		h.cause = cause{text: s.Findings[problem].Headline}
 	case len(s.StoreProblems) > 0:
 		h.kind = headState
-		h.causes = append(h.causes, cause{text: s.StoreProblems[0].Text})
 	case h.missing.any() || len(h.causes) > 0:
 		h.kind = headUndecided
 	default:
@@ -120,15 +119,11 @@ func (f *Finding) outranks(o *Outage) bool {
 }
 
 func (s *Story) missing() (m missing) {
-	for _, v := range s.Servers {
-		if !v.HasLog() {
-			m.logs = append(m.logs, v.Name)
-		}
-	}
+	m.logs = s.Chronology.withoutLogs
 	m.files = slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicUnread })
 	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicLevels }); i >= 0 {
 		m.levels = s.Findings[i].Servers
 	}
-	m.leader = !s.Leadership.isComplete()
+	m.leader = !s.Leadership.isComplete() || s.Chronology.overruled.term > 0
 	return m
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 )
 
 // sentencesOf words a headline, in at least one sentence.
@@ -23,7 +24,8 @@ func (s *Story) sentencesOf(h headline) []string {
 		opening = []string{s.allClearSentence()}
 	}
 
-	all := slices.Concat(opening, []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences())
+	all := slices.Concat(opening, []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences(),
+		s.Chronology.overruled.memberSentences())
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
@@ -42,7 +44,7 @@ func (m missing) sentence() string {
 	case m.levels != nil:
 		why = "some of raft's levels are missing"
 	case m.logs != nil:
-		why = "there are no lines from " + list(m.logs)
+		why = "no log is known to be from " + list(m.logs)
 	}
 	return "These logs cannot tell whether the cluster always worked: " + why + "."
 }
@@ -54,12 +56,15 @@ func (s *Story) outageSentences() []string {
 		return nil
 	}
 
-	length := "for " + human.Lasting(o.Duration())
+	next := s.Leadership.During(o.To, o.To)
+	endsUnseen := len(next) > 0 && next[len(next)-1].Led == LedByUnknown
+
+	length := "for " + sayIf(endsUnseen, "at least ") + human.Lasting(o.Duration())
 	switch {
 	case o.Ongoing && o.Duration() < time.Second:
 		length = "until they end"
 	case o.Duration() < time.Millisecond:
-		length = "for a moment"
+		length = "for " + sayIf(endsUnseen, "at least ") + "a moment"
 	case o.Ongoing:
 		length = "until they end " + human.Lasting(o.Duration()) + " later"
 	}
@@ -67,7 +72,13 @@ func (s *Story) outageSentences() []string {
 		fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text),
 		"Then the logs show no leader " + length + ".",
 		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
+		sayIf(o.Ongoing && ch.overruled.term == 0, quorumOf(ch.storedVoters)),
 	}
+}
+
+// quorumOf returns nothing for fewer than two voters.
+func quorumOf(voters int) string {
+	return sayIf(voters > 1, fmt.Sprintf("The newest configuration has %d voters, so a leader needs %d.", voters, majority.Of(voters)))
 }
 
 func (s *Story) episodeSentences(f *Finding) []string {
@@ -112,6 +123,8 @@ func (s *Story) leaderSentence() string {
 	ch := s.Chronology
 	rows := ch.beforeShutdown()
 	switch last := rows[len(rows)-1]; {
+	case ch.overruled.term > 0:
+		return s.laterTermSentence(&ch.overruled)
 	case last.Outage && ch.Worst != nil:
 		return ""
 	case ch.LastLeader == "":

@@ -117,6 +117,7 @@ const (
 	Sealing      Kind = "sealing"       // Vault begins to seal, also in a shutdown
 	Sealed       Kind = "sealed"        // raft has stopped for that
 	Unsealed     Kind = "unsealed"
+	LoadedBackup Kind = "loaded-backup" // it has replaced its data with a command, not with raft's Restore
 )
 
 // Lines in which the application tells who leads. They stand in for raft's INFO lines. lifecycle.go has their wordings.

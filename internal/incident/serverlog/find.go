@@ -57,6 +57,7 @@ const (
 	TopicStall         Topic = "stalled-leader"
 	TopicStopped       Topic = "stopped"
 	TopicSealed        Topic = "sealed"
+	TopicDirectories   Topic = "beyond-the-logs"
 	TopicRestore       Topic = "restored-backup"
 	TopicReplication   Topic = "failing-replication"
 )
@@ -68,7 +69,7 @@ var importance = []Topic{
 	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
 	TopicLostLeader, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
-	TopicRecovery, TopicHealthy, TopicUndecided, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers, TopicLevels,
+	TopicRecovery, TopicHealthy, TopicUndecided, TopicDirectories, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers, TopicLevels,
 }
 
 // maxCited is how many lines a finding shows.
@@ -161,6 +162,7 @@ func (c *scene) applyRules() {
 	c.recoveries()
 	c.stoppedAtTheEnd()
 	c.restores()
+	c.beyondLogs()
 	each(c.clones, c.lostData, c.moved, c.failingReplication)
 	each(c.failures, c.outsider, c.campaignsAlone, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts)
 	each(c.failedRequests, c.otherErrors, c.loneVoter, c.callsItself, c.slowPeers, c.mismatches, c.unfinished, c.appErrors, c.neighbors)

@@ -29,6 +29,7 @@ func (c *scene) outsider(v *Server) {
 	last := c.own(v, CannotCampaign).last()
 	switch {
 	case last == nil || joined(last) != nil:
+	case last.Reason == NoPeers && slices.Contains(c.chronicle.stored.Joined, v.Name):
 	case last.Reason == NoPeers && len(c.reigns) > 0 && v.ID == "":
 		// It may have joined under the name that the leader has for it.
 	case last.Reason == NoPeers:

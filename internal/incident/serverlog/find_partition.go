@@ -104,7 +104,10 @@ func (c *scene) dropped(out events) isolation {
 	if one.in == nil || !ran || !ranThrough(one.in) && c.wasPaused(one.in[0]) {
 		return isolation{}
 	}
-	if earlier := one.first.At.Sub(one.in[0].At); earlier > 0 && earlier < requestTimeout {
+
+	// A leader misses a follower before that one times out.
+	earlier := one.first.At.Sub(one.in[0].At)
+	if one.in[0].Server == one.first.Leader && earlier > 0 && earlier < requestTimeout {
 		one.first = one.in[0]
 	}
 	return one

@@ -142,7 +142,7 @@ func (c *scene) votersAt(e *Event) electorate {
 
 	quiet := slices.DeleteFunc(slices.Clone(c.Files), func(f File) bool { return f.Used() })
 	logged := slices.DeleteFunc(slices.Clone(c.servers), func(v *Server) bool { return !v.HasLog() })
-	return electorate{most: max(len(c.servers), len(logged)+len(quiet))}
+	return electorate{most: max(len(c.servers), len(logged)+len(quiet), c.chronicle.stored.voters())}
 }
 
 // withReplicationError ends a sentence with what all peers have in common. e is nil if they fail in different ways.

@@ -103,7 +103,7 @@ func (c *scene) truncation(v *Server) {
 
 // restores reports the backups that users gave to a leader. Older versions of raft log a wrong index for them.
 func (c *scene) restores() {
-	restored := c.among(c.events, UserRestored)
+	restored := c.among(c.events, UserRestored, LoadedBackup)
 	if restored == nil {
 		return
 	}
@@ -113,7 +113,7 @@ func (c *scene) restores() {
 	if n := restored.lines(); n > 1 {
 		headline = fmt.Sprintf("%s restored a backup %s, last at %s.", writersIn(restored), human.Times(n), c.when(last))
 	}
-	f := c.report(Problem, TopicRestore, headline, restoreEffect+" The followers get it as a snapshot.", last, restored[0])
+	f := c.report(Problem, TopicRestore, headline, restoreEffect, last, restored[0])
 	f.episode = &episode{from: last.At, to: last.At, servers: []string{last.Server}}
 }
 

@@ -52,6 +52,7 @@ var kinds = map[Kind]sense{
 	Sealing:      {"", "", early, "begins to seal"},
 	Sealed:       {"", Stopped, early, "is sealed"},
 	Unsealed:     {"", "", early | upkeep, "is unsealed"},
+	LoadedBackup: {"", "", upkeep, "has loaded a backup"},
 
 	NowLeads:      {"", Leader, leading | winning, "says that it leads"},
 	NoLongerLeads: {"", Follower, 0, "says that it no longer leads"},

@@ -70,6 +70,7 @@ var lifecycleWordings = []lifecycleWording{
 	announces("rqlite", NowFollows, "", "node ", `(?P<id>\S+)(?: at (?P<address>\S+))? is now Leader`),
 	announces("rqlite", KnowsNoLeader, "", "Leader is now unknown", ``),
 	announces("rqlite", HandsOver, "", "stepping down from leadership, transferring to ", ``),
+	announces("rqlite", LoadedBackup, "", "node loaded in ", `\S+ \(\d+ bytes\)`),
 	announces("rqlite", TakesOver, "", "TimeoutNowRequest received on this node", ``),
 
 	// SeaweedFS: weed/command/master.go and weed/server/raft_hashicorp.go. Raft uses the port of gRPC.
@@ -84,12 +85,12 @@ var lifecycleWordings = []lifecycleWording{
 var lifecycleWords = []string{
 	"starting", "node id", "caught", "advertise addrs", "shutting", "configuration:", "started!", "proxy env", "cluster address: ",
 	"shutdown trigg", "sealed", "received signal", "server stopp",
-	"is now lead", "is now unk", "transferring to", "timeoutnowreq", "current: ", "seaweed master", "change event",
+	"is now lead", "is now unk", "transferring to", "timeoutnowreq", "current: ", "seaweed master", "change event", "node loaded",
 }
 
 func isLifecycle(k Kind) bool {
 	switch k {
-	case Launched, Advertised, ShuttingDown, ShutDown, Sealing, Sealed, Unsealed:
+	case Launched, Advertised, ShuttingDown, ShutDown, Sealing, Sealed, Unsealed, LoadedBackup:
 		return true
 	}
 	return isLeaderNews(k)

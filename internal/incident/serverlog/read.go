@@ -23,7 +23,8 @@ type Input struct {
 
 // Options are what the caller knows apart from the logs.
 type Options struct {
-	Known []Known
+	Known  []Known
+	Stored Stored
 	// Progress is optional. It is called often, with how much of the work is done.
 	Progress func(done, total int64)
 	// Garbage is optional. It is called when so many events remain that the garbage between two collections matters.
@@ -45,6 +46,7 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 	defer r.spill.close()
 	r.progress.tell = opts.Progress
+	r.stored = opts.Stored
 	for _, in := range inputs {
 		if info, err := os.Stat(cmp.Or(in.From, in.Path)); err == nil { // readFile has the error
 			r.progress.size += info.Size()
@@ -103,6 +105,7 @@ type reader struct {
 	files      []*file
 	streams    []*stream
 	notes      []string
+	stored     Stored
 
 	progress progress
 	garbage  func()

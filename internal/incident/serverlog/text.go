@@ -37,7 +37,7 @@ func (s *Story) Overview(opt TextOptions) string {
 }
 
 // chronicled are the topics of the notices that a chronology shows better.
-var chronicled = []Topic{TopicLevels, TopicLeaders, TopicLostLeader, TopicRestart, TopicMembership, TopicSnapshot, TopicStopped}
+var chronicled = []Topic{TopicLevels, TopicLeaders, TopicLostLeader, TopicRestart, TopicMembership, TopicSnapshot, TopicStopped, TopicDirectories}
 
 // FindingsText returns the findings with their lines. Unless opt.All is set, one line counts those that need no attention.
 func (s *Story) FindingsText(opt TextOptions) string {

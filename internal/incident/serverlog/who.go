@@ -57,6 +57,7 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 			}
 		}
 	}
+	d.identifyMembers(logs, wishes, &r.stored)
 	for _, v := range logs {
 		d.adoptFormerIDs(v)
 	}

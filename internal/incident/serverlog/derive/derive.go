@@ -140,7 +140,7 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 	case serverlog.Started, serverlog.Recovered, serverlog.BecameLeader, serverlog.Transferring, serverlog.HeartbeatTimeout,
 		serverlog.PeerNewerTerm, serverlog.Reconfigured, serverlog.InstalledSnapshot, serverlog.UserRestored, serverlog.AppError,
 		serverlog.Launched, serverlog.ShuttingDown, serverlog.ShutDown, serverlog.Sealed, serverlog.Unsealed,
-		serverlog.NowLeads, serverlog.NoLongerLeads, serverlog.HandsOver:
+		serverlog.NowLeads, serverlog.NoLongerLeads, serverlog.HandsOver, serverlog.LoadedBackup:
 		return catalog.LineNotable
 	}
 	if e.IsFailure() && b.silenceOf(s, e.Peer) == nil {
