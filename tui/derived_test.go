@@ -91,6 +91,19 @@ func TestChronologyUsesTheScreen(t *testing.T) {
 	}
 }
 
+func TestChronologyScrollsBelowManyCauses(t *testing.T) {
+	story := splitLogs(t)
+	for range 4 {
+		story.StoreProblems = append(story.StoreProblems, serverlog.StoreProblem{Text: strings.Repeat("It is damaged. ", 14), IsCause: true})
+	}
+
+	c := derivedCockpit(t, story)
+	c.tell(tea.WindowSizeMsg{Width: 80, Height: 24})
+	c.hides("when (")
+	c.keys("pgdown").shows("when (")
+	c.keys("pgdown", "pgdown", "pgdown").shows("the last line about raft")
+}
+
 func TestPrintedChronologyOfARelease(t *testing.T) {
 	c := replayCockpit(t, "../testdata/released/173a02dd/recordings/server-logs.rsc", 100, 44)
 	c.shows("At 00:00:04.212, gamma loses its quorum, and steps down.", "That is one of 2 outages.", "when (UTC)",

@@ -23,7 +23,7 @@ const (
 	AttrUntil   = "until"    // when the last of them was logged
 	AttrRank    = "rank"     // of a finding: 1 is the most important one
 	AttrMoment  = "moment"   // of a finding: the time to look at
-	AttrDetail  = "detail"   // of a finding: more sentences. The story gets one for each line of its first screen
+	AttrDetail  = "detail"   // of a finding or the story: the sentences after its headline
 	ShownBy     = "shown by" // finding, election or silence; line
 )
 

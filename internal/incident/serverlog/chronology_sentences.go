@@ -96,7 +96,7 @@ func (s *Story) episodeSentences(f *Finding) []string {
 	}
 	return []string{
 		fmt.Sprintf("From %s, a partition may separate %s from %s.", from, list(p.servers), list(p.peers)),
-		"Both sides run, and fail to reach each other.",
+		"Requests fail in both directions.",
 		s.episodeEnd(p),
 	}
 }

@@ -17,6 +17,7 @@ type chronology struct {
 	table []overview.Line // as it was last laid out
 	size  [2]int          // for which it was
 	back  int             // how many rows the table is scrolled back from its end
+	shown int             // how many it shows if it scrolls on its own, or else 0
 }
 
 func chronologyOf(run replay.View) chronology {
@@ -28,6 +29,9 @@ func chronologyOf(run replay.View) chronology {
 	}
 	return chronology{Page: overview.Load(attrs)}
 }
+
+// shownMin is the fewest rows in which the table scrolls. If the sentences leave fewer, the whole page does.
+const shownMin = 3
 
 // layOut returns the rows of the page. If the table does not fit, it shows its end, below its header.
 func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
@@ -54,11 +58,13 @@ func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
 	page = append(page, row{text: grid.Clean(o.table[0].Text)})
 
 	lines := o.table[1:]
-	if room := max(h-len(page), 2); len(lines) > room {
-		hidden := len(lines) - (room - 1)
+	o.shown = 0
+	if room := h - len(page); len(lines) > room && room > shownMin {
+		o.shown = room - 1
+		hidden := len(lines) - o.shown
 		o.back = max(0, min(o.back, hidden))
 		page = append(page, row{text: scrollHint(hidden-o.back, o.back), raw: true})
-		lines = lines[hidden-o.back:][:room-1]
+		lines = lines[hidden-o.back:][:o.shown]
 	}
 	for _, line := range lines {
 		page = append(page, row{text: grid.Clean(line.Text), bad: line.NoLeader})

@@ -48,8 +48,8 @@ func (f *findings) onChronology() bool { return f.list.At < f.first() }
 
 // scroll moves the page by some rows.
 func (f *findings) scroll(rows int) {
-	if f.onChronology() {
-		f.chronology.back -= max(-f.height/2, min(rows, f.height/2)) // its header and sentences stay
+	if shown := f.chronology.shown; f.onChronology() && shown > 0 {
+		f.chronology.back -= max(-shown, min(rows, shown)) // its header and sentences stay
 	} else {
 		f.top += rows
 	}
