@@ -81,7 +81,7 @@ func runJSON(t *testing.T, result any, arguments ...string) {
 	}
 }
 
-func compare(t *testing.T, s story, truth *truth, harmless bool) {
+func compare(t *testing.T, s story, truth *truth, p product, harmless bool) {
 	for _, f := range s.Findings {
 		if harmless && f.Severity == "problem" {
 			t.Errorf("nothing was wrong, but there is a problem (%s): %s", f.Topic, f.Headline)
@@ -92,6 +92,9 @@ func compare(t *testing.T, s story, truth *truth, harmless bool) {
 	}
 
 	for _, a := range truth.actions {
+		if a.verb == moved && p.hidesInfo { // only "initial configuration" shows where the others look for it
+			continue
+		}
 		checkAction(t, s.Chronology.Events, a)
 	}
 	for _, r := range s.Chronology.Rows {

@@ -32,7 +32,7 @@ func TestIncidents(t *testing.T) {
 				incident.cause(c)
 				c.collect()
 
-				compare(t, open(t, c.dir), &c.truth, incident.harmless)
+				compare(t, open(t, c.dir), &c.truth, p, incident.harmless)
 			})
 		}
 	}

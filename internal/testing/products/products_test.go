@@ -4,11 +4,12 @@ package products
 
 // A product says how to run the servers of one program.
 type product struct {
-	name    string
-	program string
-	port    int    // of the HTTP API
-	prefix  string // of its paths
-	raftDir string // where it reads a peers.json, in its data directory
+	name      string
+	program   string
+	port      int    // of the HTTP API
+	prefix    string // of its paths
+	raftDir   string // where it reads a peers.json, in its data directory
+	hidesInfo bool   // by default, its log lacks raft's INFO lines
 
 	configure func(s *server, peers []string) (arguments []string)
 	role      func(*server) (role, error)
@@ -51,7 +52,7 @@ var products = []product{
 		snapshot: snapshotConsul, snapshotFiles: "raft/snapshots/*/state.bin",
 	},
 	{
-		name: "rqlite", program: "rqlited", port: 4001, raftDir: "raft",
+		name: "rqlite", program: "rqlited", port: 4001, raftDir: "raft", hidesInfo: true,
 		configure: configureRqlite, role: rqliteRole, voters: rqliteVoters, write: writeToRqlite, keys: rqliteKeys,
 		snapshot: snapshotRqlite, snapshotFiles: "wsnapshots/*/data.db",
 	},
