@@ -221,6 +221,7 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 	m.pause = Gap{From: m.last.at, To: e.At}
 	if m.last.at.IsZero() {
 		m.listensSince = e.At
+		m.wokeAt = e.At
 		return
 	}
 
@@ -229,7 +230,8 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 		m.beforeQuiet = m.proof
 	}
 
-	mayHaveRestarted := !m.Shows.Info && !m.launches && quiet > c.detection && e.Kind != ElectionTimeout
+	mayBeAfterStart := !m.Shows.Info && e.Kind != ElectionTimeout || e.Kind == Restoring || e.Kind == Restored
+	mayHaveRestarted := mayBeAfterStart && !m.launches && quiet > c.detection
 	if mayHaveRestarted && m.life == lifeRunning {
 		c.fallSilent(m, c.detection, e.At)
 		c.changed = true

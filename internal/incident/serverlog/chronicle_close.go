@@ -141,6 +141,9 @@ func (c *chronicle) chronology() *Chronology {
 			ch.Events = append(ch.Events, changeAt(now))
 		}
 	}
+	ch.Events = slices.CompactFunc(ch.Events, func(a, b Change) bool {
+		return a.Line == b.Line && a.Kind == b.Kind && a.Server == b.Server && a.At.Equal(b.At)
+	})
 	return ch
 }
 

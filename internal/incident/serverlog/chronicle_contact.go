@@ -212,6 +212,15 @@ func (c *chronicle) rewriteFailure(moments []*moment, m *member) {
 	}
 }
 
+// expireCallsOf ends the failures of a server that has become a follower, and so sends no more requests.
+func (c *chronicle) expireCallsOf(caller *member, now time.Time) {
+	for _, m := range c.members {
+		if f := m.failure; f != nil && f.caller == caller && f.last.at.Before(now) {
+			c.expireFailure(m)
+		}
+	}
+}
+
 // expireFailure ends a failure at its last line. Raft would have tried again since.
 func (c *chronicle) expireFailure(m *member) {
 	f := m.failure
@@ -230,6 +239,9 @@ func (c *chronicle) expireFailure(m *member) {
 	m.lapsed = f.isError && !m.last.at.After(f.last.at)
 	if after := c.noteEarlier(ChangeReachable, m, f.last); after != nil {
 		after[0].variant = failuresEnd
+		if f.isError && m.wokeAt.After(f.last.at) { // it may have been down until its next line
+			rewrite(after[:max(len(after)-len(c.since(m.wokeAt)), 0)], m, StateUnreachable, StateSilent)
+		}
 		c.rewriteFailure(after, m)
 	}
 }

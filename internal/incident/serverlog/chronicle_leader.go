@@ -108,7 +108,7 @@ func (c *chronicle) lead(m *member, e *Event) {
 		return
 	}
 
-	until := c.steadyUntil(m, e)
+	until := c.ledUntil(m, e)
 	m.ledUntil = later(m.ledUntil, until)
 	isDeposed := !m.deposedAt.IsZero()
 	isDoubted := c.vacancy != nil && c.vacancy.doubted == m
@@ -125,6 +125,7 @@ func (c *chronicle) lead(m *member, e *Event) {
 	case isDoubted && m.Shows.Leading:
 		c.withdrawDoubt(citationOf(e))
 	case m.life.isLeaving(), !showsOffice(e):
+	case !isAtWork && !isDeposed && c.leader != nil && c.leader.Shows.Leading: // it may wake from a reign before the logs begin
 	case c.leader == nil && !isDeposed:
 		c.crown(m, e)
 	case mayNotKnow && m.Shows.Leading, isDeposed && !isAtWork:
@@ -148,7 +149,7 @@ func (c *chronicle) crown(m *member, e *Event) {
 	c.retract(m)
 	ended := c.endVacancy(e.At, e)
 
-	until := c.steadyUntil(m, e)
+	until := c.ledUntil(m, e)
 	m.leadership = leadership{leads: true, ledUntil: until, silence: m.silence, warnedAt: m.warnedAt}
 	m.vouch(until, e)
 	if e.is(winning) {
@@ -227,14 +228,19 @@ func (m *member) wakesWithoutQuorum(e *Event) bool {
 func (c *chronicle) mayHaveSlept(m *member, e *Event) bool {
 	from := m.beforeQuiet.at
 	isExplained := e.Kind == SteppedDown || m.life.isLeaving() || e.At.Sub(later(m.transfer, c.handover)) < maxError
-	if isExplained || !m.leads || e.At.Sub(m.wokeAt) > briefSilence || e.At.Sub(from) <= c.detection {
+	if isExplained || !m.leads || e.At.Sub(m.wokeAt) > briefSilence || e.At.Sub(from) <= briefSilence {
 		return false
 	}
 
-	return !slices.ContainsFunc(c.members, func(other *member) bool {
+	// A majority must time out to replace it.
+	unwatched := max(len(c.members), votersMin) - 1
+	for _, other := range c.members {
 		listens := (other.Shows.Warnings || other.Shows.Leading) && other.failure == nil && !other.removed
-		return other != m && listens && other.covers(from) && other.covers(e.At) && !other.listensSince.After(from)
-	})
+		if other != m && listens && other.covers(from) && other.covers(e.At) && !other.listensSince.After(from) {
+			unwatched--
+		}
+	}
+	return 2*unwatched > len(c.members)
 }
 
 // release ends a server's leadership. In a split cluster, another one can remain.
@@ -422,6 +428,7 @@ func (c *chronicle) follow(m *member, e *Event) {
 	default:
 		m.outUntil = time.Time{}
 		c.endVacancy(e.At, e)
+		c.expireCallsOf(m, e.At)
 	}
 }
 

@@ -21,21 +21,39 @@ func (m *member) wouldShowLeading(at time.Time) bool { return m.Shows.Leading &&
 // steadyUntil returns until when the repeats of a line follow each other too closely for an election between them.
 func (c *chronicle) steadyUntil(m *member, e *Event) time.Time {
 	lasts := e.Until.Sub(e.At)
-	if m.Shows.Leading || lasts <= c.detection {
+	if m.Shows.Leading || lasts == 0 {
 		return e.Until
 	}
 
-	backsOff := e.Reason == Append || e.Reason == Snapshot // for up to 10 s
+	backsOff := e.Reason == Append || e.Reason == Snapshot // for up to 10 s, and such retries can outlast a step-down
 	if backsOff || lasts > time.Duration(e.Count-1)*c.detection/2 {
 		return e.At
 	}
 	return e.Until
 }
 
-// showsOffice reports whether a line shows that its server leads, whatever came before it. The goroutines that replicate can each
-// fail once or twice after a step-down.
+// lingerMax is how long a former leader can go on sending heartbeats to a follower that fails. They only stop when the backoff
+// of its AppendEntries ends, which doubles up to 10.24 s (replication.go, replicate).
+const lingerMax = 11 * time.Second
+
+// beginsBackoff reports whether a failed request can be the first one in a row.
+func beginsBackoff(e *Event) bool {
+	_, backoff, isLogged := strings.Cut(e.Line.Text, "backoff time=")
+	return !isLogged || strings.HasPrefix(backoff, "10ms")
+}
+
+// showsOffice reports whether a line shows that its server leads, whatever came before it.
 func showsOffice(e *Event) bool {
-	return provesReign(e) || e.is(replicating) && e.Count > 2
+	return provesReign(e) || e.is(replicating) && e.Count > 2 && (e.Until.Sub(e.At) > lingerMax || beginsBackoff(e))
+}
+
+// ledUntil returns until when the repeats of a leader's line show that it leads.
+func (c *chronicle) ledUntil(m *member, e *Event) time.Time {
+	until := c.steadyUntil(m, e)
+	if m.Shows.Leading || provesReign(e) {
+		return until
+	}
+	return later(e.At, until.Add(-lingerMax))
 }
 
 // vouch records that a server has led up to a line.

@@ -69,7 +69,7 @@ func (c *scene) endsToTell() (told []*reign) {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	for _, r := range c.endsToTell() {
-		if r.end != nil && r.end.marks&endsStall != 0 && (r.overtaken() || r.how == endLease) {
+		if r.end != nil && r.end.marks&endsStall != 0 && (r.overtaken() || r.how == endLease && c.missed[r.leader].during(r.start().At, r.end.At) != nil) {
 			c.stalled(r)
 			continue
 		}

@@ -18,6 +18,11 @@ func (c *scene) failingReplication(v *Server) {
 	}
 
 	p := c.blockedIn(spell)
+	missesHeartbeats := slices.ContainsFunc(c.by[v.Name].during(spell[0].At, spell.end()), func(e *Event) bool { return e.Reason == Heartbeat && p.crosses(e) })
+	if missesHeartbeats && !v.Shows.Warnings && !v.Shows.Leading { // its log would not show that it has stepped down
+		return
+	}
+
 	failed := spell.where(func(e *Event) bool { return p.crosses(e) && failsToReplicate(e) })
 	next := c.by[v.Name].after(spell.last()).firstWhere(endsBlock)
 	if next != nil && next.Kind == Pipelining && p.crosses(next) {
@@ -49,7 +54,7 @@ func (c *scene) blockedSpell(v *Server) events {
 
 // endsBlock reports whether a line shows that replication works, or that the leadership is over.
 func endsBlock(e *Event) bool {
-	return e.Kind == Pipelining || e.Kind == SteppedDown || e.Kind == BecameFollower || e.Kind == Launched || e.is(winning|newRound)
+	return e.Kind == Pipelining || e.Kind == SteppedDown || e.Role == Follower && !e.is(replicating) || e.Kind == Launched || e.is(winning|newRound)
 }
 
 // failsToReplicate reports whether a leader's line says that a peer has not taken its entries.

@@ -28,6 +28,14 @@ func stuck(from, to int, err string) (lines string) {
 	return lines
 }
 
+// lingering is the failed heartbeats of a, one a second, to a follower that has been failing for long.
+func lingering(from, to int) (lines string) {
+	for at := from; at < to; at++ {
+		lines += fmt.Sprintf("; %d a ERROR failed to heartbeat to: peer=b:1 backoff time=500ms error=EOF", at)
+	}
+	return lines
+}
+
 func TestWhoLed(t *testing.T) {
 	const (
 		works  = "0 a follows; 0 b follows; 0 c follows; 1 a wins 2 2; 1 a leads; 1 a pipes b; 1 a pipes c"
@@ -45,6 +53,8 @@ func TestWhoLed(t *testing.T) {
 		"it runs until it steps down":    {"1 a leads; 5 a pipes b; 30 a waits b 0.5s; 30 a quits", "a"},
 		"a removed server campaigns":     {works + "; 5" + remove + "; 10 b misses a; 12 b retries; 12 a refuses b a", "? a"},
 		"and finds the leader dead":      {works + "; 5" + remove + stuck(12, 30, "connection refused"), "? a ? nobody"},
+		"heartbeats outlast a step-down": {"1 a waits b 1s; 2 a waits b 2s; 2 a quits" + lingering(3, 9), "a ?"},
+		"the logs begin in a pause":      {"1 b misses a; 1.1 b wins 3 2; 3 a DEBUG failed to contact: server-id=b time=9s; 3 a quits; 20 b pipes a", "b"},
 		"warnings far apart":             {"1 a waits b 1s; 2 a waits b 2s; 60 a waits b 1s; 61 a waits b 2s", "a ? a"},
 		"a first timeout without INFO":   {"1 a misses; 1 b misses; 60 b lacks", "?"},
 	} {

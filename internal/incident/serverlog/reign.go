@@ -76,10 +76,11 @@ func (r *reign) isWonAgain(e *Event) bool {
 // followReign marks the lines at which a server takes or leaves the role of leader. The chronicle gets those back in cite.
 func (c *chronicle) followReign(m *member, e *Event, isSameWin bool) {
 	r := m.reign
+	isBack := !m.Shows.Leading && !m.deposedAt.IsZero() && e.Role == Leader && provesReign(e) && e.At.Sub(m.deposedAt) > maxError
 	switch {
 	case isSameWin:
 		e.marks |= beginsReign
-	case r == nil && e.Kind == SteppedDown, r != nil && e.is(winning):
+	case r == nil && e.Kind == SteppedDown, r != nil && (e.is(winning) || isBack && r.start().At.Before(m.deposedAt)):
 		e.marks |= beginsReign | endsReign
 	case r == nil:
 		if e.is(winning) || e.Role == Leader && e.is(leading|replicating) {

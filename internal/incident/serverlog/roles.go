@@ -63,7 +63,7 @@ func (f *follower) follow(rec *record, general sense) {
 	f.followTerm(rec, leaves)
 	if leaves != "" {
 		f.role, f.won = leaves, rec.is(winning) && leaves == Candidate
-		if rec.Kind != ElectionTimeout {
+		if rec.Kind != ElectionTimeout || f.proven.IsZero() {
 			f.proven = rec.Until
 		}
 	} else if f.role == "" || f.role == Stopped && !rec.is(early) {
