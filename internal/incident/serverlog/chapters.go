@@ -130,7 +130,7 @@ func (t *teller) add(next *Event) bool {
 	if t.crowded {
 		*t.ballast = nil
 	}
-	if left > 4*t.crowd {
+	if left > 2*t.crowd {
 		t.garbage()
 	}
 	if left > 8*t.crowd { // what remains grows with the pairs of servers, times their errors

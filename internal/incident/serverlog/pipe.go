@@ -4,7 +4,7 @@ import "sync"
 
 // A pipe has pipeBatches of pipeBatchSize values. That is enough to even out the stages, and little next to the events.
 const (
-	pipeBatchSize = 512
+	pipeBatchSize = 256
 	pipeBatches   = 6
 )
 
@@ -36,7 +36,7 @@ func (p *pipe[T]) send() {
 		p.full = make(chan []T, pipeBatches)
 		p.empty = make(chan []T, pipeBatches)
 		for range pipeBatches - 1 {
-			p.empty <- nil
+			p.empty <- make([]T, 0, pipeBatchSize)
 		}
 		go p.work()
 	}

@@ -123,7 +123,7 @@ type reader struct {
 	sample  sample
 }
 
-const maxBallast = 24 << 20
+const maxBallast = 16 << 20
 
 func newReader() *reader {
 	r := &reader{words: messageCache{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}

@@ -3,6 +3,7 @@ package envelope
 import (
 	"bytes"
 	"encoding/binary"
+	"math/bits"
 	"slices"
 	"unicode/utf8"
 
@@ -30,15 +31,22 @@ func hasOddSpace(text []byte) bool {
 	if plaintext.IsASCII(text) {
 		return false
 	}
-	for i := 0; i < len(text); i++ {
-		for i+8 < len(text) && binary.LittleEndian.Uint64(text[i:])&0x8080808080808080 == 0 { // eight bytes of ASCII
-			i += 8
-		}
-		if c := text[i]; c >= utf8.RuneSelf && utf8.RuneStart(c) {
-			if r, _ := utf8.DecodeRune(text[i:]); plaintext.Plain(r) != r {
-				return true
+
+	for len(text) > 0 {
+		if len(text) >= 8 { // skip ASCII, eight bytes at a time
+			high := binary.LittleEndian.Uint64(text) & 0x8080808080808080
+			if high == 0 {
+				text = text[8:]
+				continue
 			}
+			text = text[bits.TrailingZeros64(high)/8:]
 		}
+
+		r, size := utf8.DecodeRune(text)
+		if size > 1 && plaintext.Plain(r) != r {
+			return true
+		}
+		text = text[size:]
 	}
 	return false
 }
