@@ -186,8 +186,9 @@ func (c *scene) reportPartition(side []isolation) {
 	answer := c.events.from(out[0].order).firstWhere(func(e *Event) bool {
 		return e.is(answered) && p.crosses(e) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
 	})
+	isRejected := slices.ContainsFunc(out, wasRefused)
 	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
-		return (lostInNetwork(e) || wasRefused(e) && wasRefused(out[0])) && p.crosses(e)
+		return (lostInNetwork(e) || isRejected && wasRefused(e)) && p.crosses(e)
 	})
 	p.end(out, answer)
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"raftscope/internal/incident/serverlog/overview"
@@ -126,6 +127,36 @@ func TestFirstLines(t *testing.T) {
 		"a snapshot on a full disk": {`; 9 b ERROR failed to take snapshot: error="write: no space left on device"`, "", "no space left"},
 	} {
 		t.Run(name, func(t *testing.T) { checkEpisode(t, sketch(t, formed+c.lines), c.topic, c.says) })
+	}
+}
+
+// The lines of these episodes are thinned out long before the logs end.
+func TestEpisodesInALongLog(t *testing.T) {
+	tier.Slow(t)
+	const timeout = `ERROR failed to appendEntries to: peer=%s error="i/o timeout"`
+	for topic, round := range map[Topic]func(w *writer){
+		TopicRestore: func(w *writer) { w.say(1, "INFO restored user snapshot: index=9") },
+		TopicReplication: func(w *writer) {
+			w.say(1, timeout, voter(2))
+			w.say(1, timeout, voter(3))
+		},
+		TopicPartition: func(w *writer) {
+			w.say(1, timeout, voter(3))
+			w.campaign(3)
+			w.term--
+			w.failVote(3, 1, "i/o timeout")
+			w.failVote(3, 2, "i/o timeout")
+		},
+	} {
+		w := newWriter(0)
+		w.routine("snapshots", 100)
+		for range 200 {
+			round(w)
+			w.wait(5 * time.Second)
+		}
+		w.say(1, "INFO pipelining replication: peer=%s", voter(3))
+		w.routine("snapshots", 100)
+		checkEpisode(t, checkThinned(t, layouts["one file"](w)...), topic, "")
 	}
 }
 
