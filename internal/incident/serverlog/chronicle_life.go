@@ -240,7 +240,9 @@ func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
 	}
 
 	var after []*moment
-	if m.worked.After(m.last.at) { // it has answered a leader since
+	wouldShowStart := m.Shows.Info || m.launches
+	if m.worked.After(m.last.at) && wouldShowStart { // it has answered a leader since
+		rewrite(c.since(m.last.at.Add(grace)), m, StateCutOff, StateUnreachable)
 		after = c.moments[max(len(c.moments)-len(c.since(m.worked.Add(1)))-1, 0):]
 	} else {
 		after = c.noteEarlier(ChangeSilence, m, m.last)
