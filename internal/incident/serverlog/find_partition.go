@@ -22,6 +22,17 @@ func (a isolation) overlaps(b isolation) bool {
 	return !a.first.At.After(b.out.end()) && !b.first.At.After(a.out.end())
 }
 
+// mirrors reports whether only servers that miss more peers fail to reach this one. Then they are cut off, and its other peers may be down.
+func (a isolation) mirrors(all []isolation) bool {
+	for _, caller := range a.in.names(writerOf) {
+		isWorse := func(b isolation) bool { return b.server == caller && len(b.peers) > len(a.peers) && b.overlaps(a) }
+		if !slices.ContainsFunc(all, isWorse) {
+			return false
+		}
+	}
+	return true
+}
+
 // partitions reports the servers that were cut off together, once for each side.
 func (c *scene) partitions() {
 	var all []isolation
@@ -33,7 +44,7 @@ func (c *scene) partitions() {
 
 	reported := map[string]bool{}
 	for _, one := range all {
-		if reported[one.server] || len(one.out.untold().names(peerOf)) < 2 {
+		if reported[one.server] || len(one.out.untold().names(peerOf)) < 2 || one.mirrors(all) {
 			continue
 		}
 
