@@ -370,7 +370,7 @@ func TestNoTemporaryFile(t *testing.T) {
 // TestSpillKeepsEntries: the spill and the sample make the same record of an entry.
 func TestSpillKeepsEntries(t *testing.T) {
 	random := newWriter(0).random
-	alarms := []*alarm{nil, nil, nil, {kind: AppError}, {Died, Fatal, "why", &Crash{"a", "b", "c", "d", true, false}}, {crash: &Crash{unnamed: true}}}
+	alarms := []*alarm{nil, nil, nil, {kind: AppError}, {Died, Fatal, "why", &Crash{"a", "b", "c", "d", true, false}, true}, {crash: &Crash{unnamed: true}}}
 	entries := []*entry{{}}
 	for i := range 3000 {
 		_, text, _ := strings.Cut(sevenServers(i), "raft: ")

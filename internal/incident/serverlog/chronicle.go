@@ -34,6 +34,8 @@ type chronicle struct {
 	contestedAt time.Time // of the last timeout or outage
 	knowsVoters bool
 
+	endsAbruptly bool // see mayBeUnloggedStop
+
 	directories
 
 	detection time.Duration // how long a follower can believe in a leader that is gone: three heartbeat timeouts
@@ -105,7 +107,7 @@ type standing struct {
 }
 
 // variant is what a change means beyond its line.
-type variant uint8
+type variant uint16
 
 const (
 	startsSealed      variant = 1 << iota
@@ -114,7 +116,9 @@ const (
 	proofEnds                 // that its subject leads
 	vacancyBegins             // as far as it is proven
 	vacancyEnds
+	logBegins
 	logEnds
+	startedEarlier // at an unknown time
 )
 
 // presumed is the state of a server that no line shows as running or failing. It is up while a leader calls it without complaint,
@@ -227,6 +231,7 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 
 	if quiet > briefSilence {
 		m.wokeAt = e.At
+		m.quietFrom = m.last.at
 		m.beforeQuiet = m.proof
 	}
 

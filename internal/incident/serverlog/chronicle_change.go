@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog/overview"
@@ -22,6 +21,10 @@ func changeAt(now *moment) Change {
 func textAt(now *moment, subject string) string {
 	e := &now.line
 	switch {
+	case now.variant&logBegins != 0:
+		return subject + " has been running since an unknown time"
+	case now.variant&startedEarlier != 0:
+		return subject + " has restarted by now"
 	case now.kind == ChangeStart:
 		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
 	case now.kind == ChangeSeal:
@@ -30,8 +33,9 @@ func textAt(now *moment, subject string) string {
 		return subject + " starts raft"
 	case now.kind == ChangeLeader && !e.is(winning):
 		return subject + " logs as the leader"
-	case now.kind == ChangeLeader && now.follows.length() >= time.Millisecond:
-		return subject + e.fill(" wins [term $term|an election]") + ", after " + human.Lasting(now.follows.Duration()) + " without a leader"
+	case now.kind == ChangeLeader && now.follows.isWorthTelling():
+		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier, "at least ") +
+			human.Lasting(now.follows.Duration()) + " without a leader"
 	case now.kind == ChangeLeader:
 		return subject + e.fill(" wins [term $term|an election]")
 	case now.kind == ChangeTimeout && e.Reason == Vote:
@@ -59,9 +63,9 @@ func textAt(now *moment, subject string) string {
 	case now.variant&vacancyBegins != 0:
 		return "a line of " + subject + " shows that nobody can lead"
 	case now.variant&vacancyEnds != 0:
-		return "the last line that shows the lack of a leader"
+		return "from here, a server may lead without a line"
 	case now.kind == ChangeSilence:
-		return subject + " falls silent"
+		return "from here, the state of " + subject + " is unknown"
 	case now.kind == ChangeRestore:
 		return subject + " restores a backup"
 	case now.kind == ChangeWipe:
@@ -88,7 +92,7 @@ const (
 func weightOf(now *moment) int {
 	inOutage := now.vacancy != nil && (now.vacancy.counts || !now.vacancy.planned)
 	switch {
-	case now.hidden:
+	case now.hidden, now.kind == ChangeOther && !now.beginsVacancy():
 		return weightRoutine
 	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeRestore, ChangeStall}, now.kind):
 		return weightFault
@@ -104,3 +108,5 @@ func weightOf(now *moment) int {
 	}
 	return weightLifecycle
 }
+
+func (now *moment) beginsVacancy() bool { return now.vacancy != nil && now.vacancy.first == now }

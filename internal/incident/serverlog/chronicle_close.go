@@ -52,6 +52,9 @@ func (c *chronicle) close() {
 			m.worked = later(m.worked, m.failure.last.at.Add(1))
 			c.eraseFailure(m)
 		}
+		if f := m.failure; f != nil && f.isOneDelay() && f.caller == c.leader {
+			c.eraseFailure(m)
+		}
 
 		runs := m.Shows.Leading && m.stillRuns(c.end.Add(-c.detection))
 		if !runs && c.end.Sub(m.ledUntil) > c.detection || c.overruled.doubtsEnd() {
@@ -111,6 +114,8 @@ func (c *chronicle) chronology() *Chronology {
 	for _, m := range shown {
 		ch.Servers = append(ch.Servers, m.Name)
 	}
+	ch.openLoss = c.tally.openLoss
+	ch.lastVacancy = c.tally.lastVacancy
 	ch.overruled = c.overruled
 	ch.storedVoters = c.stored.voters()
 	ch.withoutLogs = c.withoutLogs()
@@ -121,7 +126,7 @@ func (c *chronicle) chronology() *Chronology {
 		ch.Shutdown = c.firstStop()
 	}
 	if v := c.tally.worst; v != nil && v.first != nil {
-		ch.Worst = &Outage{From: v.From, To: v.To, Ongoing: v.Ongoing, cause: changeAt(v.first)}
+		ch.Worst = v.outage()
 	}
 
 	for i, now := range c.moments {

@@ -25,8 +25,13 @@ type failure struct {
 	isError bool
 	refused bool // a leader's last request failed at once, so the next one follows soon
 
+	hasFailed bool // a request has, so the caller has not only waited
 	campaigns bool // the server has done so meanwhile, and has not started again since
 	last      citation
+}
+
+func (f *failure) isOneDelay() bool {
+	return !f.isError && isDelay(&f.first.line) && f.last.at.Equal(f.first.at)
 }
 
 // briefFailure is the longest failure that a chronology leaves out. Each start and each stop has one.
@@ -64,6 +69,11 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		c.showOut(peer, c.steadyUntil(m, e))
 	}
 
+	if refused && c.isForming(m, peer, e) {
+		e.marks |= whileForming
+		return
+	}
+
 	// A server that is cut off fails to reach all others. So while there is a leader, only its failures count.
 	isDeposed := !m.deposedAt.IsZero()
 	if c.leader != nil && !m.leads || isDeposed || m.life.isLeaving() || peer.removed {
@@ -84,11 +94,44 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		f.first.hidden = c.stateOf(peer) != StateUnreachable && !f.campaigns // its own log has said why
 	}
 	f.caller = m
+	f.hasFailed = f.hasFailed || e.Kind == RequestFailed
 	f.refused = refused && m.leads
 	f.isError = f.isError || e.Kind == RequestFailed
 	peer.called = peer.called || m.leads
 	if !e.Until.Before(f.last.at) {
 		f.last = citation{e.Until, e.Server, e.Line}
+	}
+}
+
+// formingMax is how far apart the servers of a cluster can start without that being an event.
+const formingMax = 5 * time.Second
+
+// isForming reports whether requests only fail right after the start of m, to a peer that is starting too.
+func (c *chronicle) isForming(m, peer *member, e *Event) bool {
+	hasJustStarted := m.launches && m.life == lifeRunning && e.Until.Sub(m.since) <= formingMax
+	if !hasJustStarted || !peer.worked.IsZero() || peer.failure != nil || peer.leads || c.tally.outages > 0 {
+		return false
+	}
+	if !peer.HasLog() { // if it stays away, more failures follow
+		return m.covers(e.Until.Add(repeatWindow))
+	}
+	return peer.life <= lifeRunning && e.At.Add(peer.Clock.Offset).Sub(peer.begins).Abs() <= formingMax
+}
+
+// acquit takes back that followers were unreachable, if one of them wins soon after their leader has missed them. The fault can
+// just as well have been that leader's.
+func (c *chronicle) acquit(winner *member, e *Event) {
+	own := winner.failure
+	if own == nil || own.caller != c.lastLeader || own.hasFailed || own.first.at.Before(winner.since) || e.At.Sub(own.first.at) > c.detection {
+		return
+	}
+
+	for _, m := range c.members {
+		f := m.failure
+		if f != nil && f.caller == own.caller && !f.hasFailed && f.first.at.Sub(own.first.at).Abs() <= briefSilence {
+			rewrite(c.since(f.first.at), m, StateUnreachable, StateSilent)
+			rewrite(c.since(f.first.at), m, StateCutOff, StateUp)
+		}
 	}
 }
 
@@ -144,7 +187,7 @@ func (c *chronicle) join(m, leader *member, e *Event) {
 func (m *member) work(e *Event) {
 	m.worked = e.At
 	if isLeaderNews(e.Kind) {
-		m.worked = e.At.Add(briefSilence)
+		m.worked = e.At.Add(briefSilence + 1) // after the lines of the next second
 	}
 }
 

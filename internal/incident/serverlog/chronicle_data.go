@@ -19,6 +19,10 @@ func (c *chronicle) followData(m *member, e *Event) {
 		m.stored = max(m.stored, e.Index)
 	case BecameCandidate:
 		m.stored = max(m.stored, 1)
+	case Advertised:
+		if e.Reason == HasEntries {
+			m.stored = max(m.stored, 1)
+		}
 	case Truncated:
 		m.stored = min(m.stored, max(e.Index, 1)-1)
 	}
@@ -55,6 +59,19 @@ func (c *chronicle) followAddress(m *member, rec *record) {
 		rec.moves = &move{own: m.address, listed: m.listed}
 		c.note(ChangeMove, m, &rec.Event)
 	}
+}
+
+// followAnnouncement finds a server that starts at another address than before. Without INFO, its log has no configuration.
+func (c *chronicle) followAnnouncement(m *member, rec *record) {
+	own := rec.advertised.address
+	if own == "" {
+		return
+	}
+
+	if differ(own, m.announced) {
+		c.note(ChangeMove, m, &rec.Event).line.moves = &move{own: own, listed: m.announced}
+	}
+	m.announced = own
 }
 
 // move is the two addresses of a server.

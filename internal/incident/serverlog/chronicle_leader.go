@@ -23,6 +23,7 @@ type leadership struct {
 	warnedAt time.Time     // when such a line was last a warning
 
 	wokeAt      time.Time // of its first line after more than briefSilence
+	quietFrom   time.Time // of its line before that
 	beforeQuiet citation  // its proof at that time
 }
 
@@ -67,6 +68,7 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 }
 
 func (c *chronicle) win(m *member, e *Event) {
+	c.acquit(m, e)
 	m.work(e)
 	for _, other := range c.members {
 		isRival := other.leads && e.Term > 0 && other.term == e.Term // of another cluster, so no new term ends it
@@ -232,6 +234,10 @@ func (c *chronicle) mayHaveSlept(m *member, e *Event) bool {
 		return false
 	}
 
+	if c.entriesSpan(from, e.At) {
+		return false
+	}
+
 	// A majority must time out to replace it.
 	unwatched := max(len(c.members), votersMin) - 1
 	for _, other := range c.members {
@@ -275,7 +281,8 @@ func (m *member) hasStalled(stepDown *Event) bool {
 
 	mayBeTransfer := !m.timedOut && m.Shows.Warnings
 	lacksStepDown := stepDown.Role == Candidate
-	if mayBeTransfer || lacksStepDown || !m.Shows.Leading || !m.wasQuiet(stepDown) {
+	hasJustWoken := m.quietFrom.Before(m.deposedAt) && stepDown.At.Sub(m.wokeAt) <= briefSilence // it first answers what has queued up
+	if mayBeTransfer || lacksStepDown || !m.Shows.Leading || !m.wasQuiet(stepDown) && !hasJustWoken {
 		return false
 	}
 

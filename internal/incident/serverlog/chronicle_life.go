@@ -31,10 +31,11 @@ type lifetime struct {
 	unseal   *moment   // at which raft last started in a sealed server
 	diskAt   time.Time // of its last disk error
 
-	stored  uint64 // it is known to have had the entries up to here
-	address string // that it gives itself in this life
-	listed  string // its address in the configuration that it started with
-	moved   bool   // that these differ is noted
+	stored    uint64 // it is known to have had the entries up to here
+	address   string // that it gives itself in this life
+	listed    string // its address in the configuration that it started with
+	announced string // the last address that the application has given at a start
+	moved     bool   // that these differ is noted
 }
 
 // followProcess reads what a line says about the process that wrote it.
@@ -42,7 +43,7 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 	e := &rec.Event
 	switch e.Kind {
 	case Launched:
-		c.launch(m, e)
+		c.launch(m, rec)
 	case Started:
 		c.startRaft(m, e)
 	case ShuttingDown, ShutDown, Sealing, Sealed:
@@ -77,6 +78,9 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 	}
 	c.followData(m, e)
 	c.followAddress(m, rec)
+	if e.Kind == Advertised && !m.Shows.Info {
+		c.followAnnouncement(m, rec)
+	}
 }
 
 // showsRaftRunning reports whether a line contradicts that raft has stopped, or never ran. Its goroutines still log during a stop.
@@ -101,14 +105,27 @@ func (c *chronicle) setLife(m *member, now life, e *Event) {
 	c.changed = true
 }
 
-func (c *chronicle) launch(m *member, e *Event) {
+func (c *chronicle) launch(m *member, rec *record) {
+	e := &rec.Event
+
 	// Vault has several such lines. A collector's time for them can be later than that of raft's first line.
-	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(m.since) < maxError)
+	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(later(m.since, m.listensSince)) < maxError)
 	if isSameStart {
 		return
 	}
 
+	// Without INFO, the next line with a time can come days after a banner.
+	mayBeOlder := rec.undated && !m.Shows.Info
+	if mayBeOlder && m.last.at.IsZero() {
+		c.beginLog(m, e)
+		return
+	}
+
 	variant := c.endLife(m, e)
+	if mayBeOlder {
+		variant |= startedEarlier
+		m.outUntil = time.Time{}
+	}
 	m.launches = true
 	m.address = ""
 	c.setLife(m, lifeLaunched, e)
@@ -122,6 +139,15 @@ func (c *chronicle) launch(m *member, e *Event) {
 		variant |= startsSealed
 	}
 	c.note(ChangeStart, m, e).variant = variant
+}
+
+// beginLog reads a log's first banner, if that does not tell when the server started.
+func (c *chronicle) beginLog(m *member, e *Event) {
+	m.launches = true
+	m.life = lifeRunning
+	m.inBanner = e.Reason == AwaitsUnseal
+	m.lapsed = m.inBanner
+	c.note(ChangeOther, m, e).variant = logBegins
 }
 
 // endLife ends the process before a start.

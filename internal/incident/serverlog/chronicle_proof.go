@@ -67,7 +67,9 @@ func (m *member) vouch(at time.Time, e *Event) {
 func (c *chronicle) vouchForItself(m *member, e *Event) {
 	switch e.Kind {
 	case Launched, Advertised, Recovered, Restoring, Restored, Started, StartFailed:
-		return
+		if e.Reason != HasEntries {
+			return
+		}
 	}
 
 	lacksStepDown := e.Role == Candidate || e.Kind == CannotCampaign

@@ -65,6 +65,12 @@ func (c *chronicle) entriesShowLeader(now time.Time) bool {
 	})
 }
 
+// entriesSpan reports whether the newest term began before a time, and has entries until about its end. So nobody else has led in it.
+func (c *chronicle) entriesSpan(from, to time.Time) bool {
+	t := c.stored.newest()
+	return c.sameClock && t.Term == c.stored.Term && !t.Began.IsZero() && t.Began.Sub(from) <= maxDelay && to.Sub(t.Last) <= c.detection
+}
+
 // findLaterTerm looks for a term in the directories whose leader the logs do not name.
 func (c *chronicle) findLaterTerm() {
 	newest := c.stored.newest()

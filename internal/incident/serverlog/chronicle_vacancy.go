@@ -17,6 +17,7 @@ type vacancy struct {
 
 	last          *member // the leader before it, if a line tells
 	followsLeader bool    // that one is known to have led until it began
+	beganEarlier  bool    // than its first line: no leader is known before it, or only that one's next start shows it
 
 	doubted *member  // a leader that may still be one, because only a follower has timed out
 	namedBy *member  // that follower, if it names this leader
@@ -42,6 +43,16 @@ func (v *vacancy) length() time.Duration {
 	return v.Duration()
 }
 
+// isWorthTelling reports whether the length of a vacancy, which may be nil, says more than how long its last campaign took.
+func (v *vacancy) isWorthTelling() bool {
+	return v.length() >= time.Millisecond && (v.counts || !v.beganEarlier)
+}
+
+// outage needs the first moment.
+func (v *vacancy) outage() *Outage {
+	return &Outage{From: v.From, To: v.To, Ongoing: v.Ongoing, cause: changeAt(v.first)}
+}
+
 func (v *vacancy) stir(e *Event) {
 	if v.stirred.at.IsZero() {
 		v.stirred = citationOf(e)
@@ -53,6 +64,7 @@ func (c *chronicle) vacate(e *Event, planned bool) {
 	if c.vacancy == nil {
 		last := cmp.Or(c.byName[e.Leader], c.lastLeader)
 		c.vacancy = &vacancy{Outage: Outage{From: e.At, To: e.At}, planned: planned, last: last}
+		c.vacancy.beganEarlier = last == nil || !planned && (e.Kind == Launched || e.Kind == Started)
 		c.vacancy.followsLeader = e.Kind == HeartbeatTimeout && e.Leader != "" || last != nil && e.At.Sub(last.proof.at) <= c.detection
 	}
 
@@ -155,6 +167,7 @@ func (c *chronicle) endVacancy(now time.Time, by *Event) *vacancy {
 	}
 	if v.troubled && !v.planned { // it may have been an outage
 		c.tally.addTime(v.From, v.To)
+		c.tally.addUnproven(v)
 	}
 	c.keepProven(v)
 	return nil
@@ -178,7 +191,7 @@ func (c *chronicle) keepProven(v *vacancy) {
 			continue
 		}
 
-		part := &vacancy{Outage: Outage{From: v.From, To: proven.to.at}, first: v.first, planned: v.planned}
+		part := &vacancy{Outage: Outage{From: v.From, To: proven.to.at}, first: v.first, planned: v.planned, troubled: v.troubled}
 		if i > 0 || !c.beginsProven(v, proven) || v.first == nil {
 			part.From = proven.from.at
 			part.first = c.splitAt(proven.from, vacancyBegins)
@@ -218,6 +231,8 @@ func (c *chronicle) count(v *vacancy) {
 	switch {
 	case v.Ongoing && c.endsInShutdown() && !v.From.Before(c.firstStop()):
 		v.planned = true
+	case v.Ongoing && c.mayBeUnloggedStop(v):
+		c.endsAbruptly = true
 	case v.Ongoing:
 		v.counts = !v.planned || v.Duration() > c.detection
 	default:
@@ -230,6 +245,13 @@ func (c *chronicle) count(v *vacancy) {
 	c.tally.add(v)
 }
 
+// mayBeUnloggedStop reports whether all logs end just as the leader steps down without a complaint. Some programs log no stop.
+func (c *chronicle) mayBeUnloggedStop(v *vacancy) bool {
+	runsOn := func(m *member) bool { return m.stillRuns(v.From.Add(briefFailure)) }
+	isStepDown := v.first != nil && (v.first.line.Kind == BecameFollower || isLeaderNews(v.first.line.Kind))
+	return isStepDown && !v.troubled && v.Duration() < briefSilence && !slices.ContainsFunc(c.members, runsOn)
+}
+
 // outageTally sums up the vacancies.
 type outageTally struct {
 	outages  int
@@ -237,12 +259,24 @@ type outageTally struct {
 	election time.Duration // the longest vacancy that is no outage
 	times    []Outage      // of the outages, also unproven ones. In a long log, some are joined with the time between them
 	end      time.Time     // the latest of those
+
+	openLoss    *Outage // the longest time after a lost quorum in which the lines neither show a leader nor rule one out
+	lastVacancy *Outage // in which the logs end, if it is no outage
+}
+
+func (t *outageTally) addUnproven(v *vacancy) {
+	isLoss := v.first != nil && v.first.line.Reason == NoQuorum && v.Duration() > maxError
+	if isLoss && (t.openLoss == nil || v.Duration() > t.openLoss.Duration()) {
+		t.openLoss = v.outage()
+	}
 }
 
 func (t *outageTally) add(v *vacancy) {
 	if !v.counts {
 		if !v.Ongoing {
 			t.election = max(t.election, v.Duration())
+		} else if v.first != nil {
+			t.lastVacancy = v.outage()
 		}
 		return
 	}

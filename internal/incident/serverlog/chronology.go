@@ -28,6 +28,8 @@ type Chronology struct {
 	LastLeader      string        `json:"last_leader,omitempty"`
 	Shutdown        time.Time     `json:"shutdown,omitzero"` // when it begins, if the logs end with an orderly stop of all servers
 
+	openLoss, lastVacancy *Outage // see outageTally
+
 	overruled    overruled
 	withoutLogs  []string
 	storedVoters int // 0 without data directories
@@ -67,8 +69,16 @@ const (
 	StateUnreachable State = "unreachable" // the leader fails to reach it, or a candidate if there is none
 	StateCutOff      State = "cut off"     // the same, but it runs, and campaigns
 	StateRemoved     State = "removed"     // from the configuration, as far as a leader has proposed it
-	StateSilent      State = "silent"      // it logs nothing, and no other line tells
+	StateSilent      State = "silent"      // it logs nothing about raft, and no other line tells
 )
+
+// phrase follows "is". A silent server may well log about other things, or at a level that is off.
+func (s State) phrase() string {
+	if s == StateSilent || s == StateUnknown {
+		return "in an unknown state"
+	}
+	return string(s)
+}
 
 // works reports whether a server takes part in the cluster, as far as the lines tell.
 func (s State) works() bool { return s == StateLeads || s == StateUp }

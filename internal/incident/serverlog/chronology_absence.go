@@ -36,7 +36,7 @@ func (ch *Chronology) absencesOf(server string) (all []absence) {
 			open = absence{server: server, from: p.From, states: []string{string(state)}}
 		}
 		if p.Duration() >= rowMin {
-			open.states = addNew(open.states, string(state))
+			open.states = addNew(open.states, state.phrase())
 		}
 		open.length = p.To.Sub(open.from)
 	}

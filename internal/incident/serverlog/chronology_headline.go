@@ -65,7 +65,7 @@ func (s *Story) headline() headline {
 	switch {
 	case h.finding != nil:
 		h.kind = headEpisode
-	case ch.Worst != nil:
+	case ch.Worst != nil, ch.mainLoss() != nil:
 		h.kind = headOutage
 	case fault >= 0:
 		h.kind = headCause
@@ -87,6 +87,14 @@ func (s *Story) headline() headline {
 		h.absence = ch.longestAbsence()
 	}
 	return h
+}
+
+// mainLoss returns the lost quorum after which the leader is unknown, if no proven outage matters more, or else nil.
+func (ch *Chronology) mainLoss() *Outage {
+	if o := ch.Worst; o != nil && (o.Ongoing || o.Duration() > maxError) {
+		return nil
+	}
+	return ch.openLoss
 }
 
 // mainEpisode returns the finding whose episode explains the worst outage or matters more, or nil.
@@ -124,6 +132,7 @@ func (s *Story) missing() (m missing) {
 	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicLevels }); i >= 0 {
 		m.levels = s.Findings[i].Servers
 	}
-	m.leader = !s.Leadership.isComplete() || s.Chronology.overruled.term > 0
+	endsVacant := s.Chronology.lastVacancy != nil && s.Chronology.Shutdown.IsZero()
+	m.leader = !s.Leadership.isComplete() || endsVacant || s.Chronology.overruled.term > 0
 	return m
 }

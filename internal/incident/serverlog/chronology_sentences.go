@@ -51,6 +51,10 @@ func (m missing) sentence() string {
 
 func (s *Story) outageSentences() []string {
 	ch := s.Chronology
+	if o := ch.mainLoss(); o != nil {
+		return []string{s.causeSentence(o), "Then no line shows a leader for " + human.Lasting(o.Duration()) + ", but these logs cannot rule one out."}
+	}
+
 	o := ch.Worst
 	if o == nil {
 		return nil
@@ -69,11 +73,33 @@ func (s *Story) outageSentences() []string {
 		length = "until they end " + human.Lasting(o.Duration()) + " later"
 	}
 	return []string{
-		fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text),
+		s.causeSentence(o),
 		"Then the logs show no leader " + length + ".",
+		s.earlierSentence(o),
 		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
 		sayIf(o.Ongoing && ch.overruled.term == 0, quorumOf(ch.storedVoters)),
 	}
+}
+
+func (s *Story) causeSentence(o *Outage) string {
+	return fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text)
+}
+
+// earlierSentence says how much longer an outage can have been, if only the leader's next start shows it.
+func (s *Story) earlierSentence(o *Outage) string {
+	before := s.Leadership.During(o.From, o.From)
+	if o.cause.Kind != ChangeStart || len(before) == 0 || before[0].Led != LedByUnknown {
+		return ""
+	}
+	return "The outage can have begun up to " + human.Lasting(o.From.Sub(before[0].From)) + " earlier."
+}
+
+// lastVacancySentences describe a time without a leader in which the logs end too soon to call it an outage.
+func (s *Story) lastVacancySentences(o *Outage) string {
+	if o.Duration() < briefSilence {
+		return sentences(s.causeSentence(o), "The lines about raft end there.")
+	}
+	return sentences(s.causeSentence(o), "The logs end "+human.Lasting(o.Duration())+" later, without a leader.")
 }
 
 // quorumOf returns nothing for fewer than two voters.
@@ -129,6 +155,8 @@ func (s *Story) leaderSentence() string {
 		return ""
 	case ch.LastLeader == "":
 		return "Who leads at the end is unknown."
+	case last.NoLeader && ch.lastVacancy != nil && ch.Shutdown.IsZero():
+		return s.lastVacancySentences(ch.lastVacancy)
 	case last.Leader == "" && !last.NoLeader:
 		return "The last known leader is " + ch.LastLeader + ", but who leads at the end is unknown."
 	}
@@ -145,7 +173,7 @@ func (s *Story) endSentences() []string {
 	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting, StateUnreachable, StateCutOff, StateRemoved, StateSilent} {
 		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return ch.stateIn(&last, name) != state })
 		if len(names) > 0 {
-			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+string(state))
+			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+state.phrase())
 		}
 	}
 

@@ -44,7 +44,7 @@ func (s *Story) rowOf(p Period) overview.Row {
 	}
 
 	for _, state := range p.States {
-		row.States = append(row.States, sayIf(state != StateUnknown, string(state)))
+		row.States = append(row.States, sayIf(state != StateUnknown && state != StateSilent, string(state)))
 	}
 	return row
 }
@@ -52,7 +52,7 @@ func (s *Story) rowOf(p Period) overview.Row {
 // pluralAt returns what a change says of several servers, or nothing if it must stand alone.
 func pluralAt(now *moment) string {
 	switch {
-	case now.kind == ChangeStart && now.variant&startsUnannounced == 0:
+	case now.kind == ChangeStart && now.variant&(startsUnannounced|startedEarlier) == 0:
 		return "start" + sayIf(now.variant&startsSealed != 0, " sealed")
 	case now.kind == ChangeStop && now.line.Kind == ShuttingDown:
 		return "are asked to stop"

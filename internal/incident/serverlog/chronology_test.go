@@ -95,9 +95,9 @@ func TestIncidents(t *testing.T) {
 			`; 10 b stops; 12 b launches; 12 b starts; 12 b INFO entering follower state: follower="Node at b:2 [Follower]"` + refused("a", "b", 10, 30),
 			map[float64]string{20: "leads, unreachable, up"}, []Topic{TopicMoved, TopicUnreachable}, "b calls itself b:2, and its configuration has b:1."},
 		"all are killed": {"; 10 a snapshots; 900 a launches; 900 b launches; 901 b starts",
-			map[float64]string{5: "leads, up, up", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "a falls silent"},
+			map[float64]string{5: "leads, up, up", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "the state of a is unknown"},
 		"all are killed, and a follower returns": {"; 40 b launches; 40 b starts; 45 b misses; 45 b campaigns 3; 45 b asks a refused",
-			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "a falls silent"},
+			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "the state of a is unknown"},
 		"a snapshot arrives in the end": {
 			strings.Repeat(`; 10 a ERROR failed to send snapshot to: peer="{Voter b b:1}" error="dial tcp: connection refused"`, 3) +
 				"; 20 b INFO Installed remote snapshot; 21 a pipes b", nil, nil, "b has installed a snapshot|b installed one at 10:00:20.000"},

@@ -27,12 +27,14 @@ type alarm struct {
 	reason Reason
 	err    string
 	crash  *Crash
+
+	undated bool // as in a record
 }
 
 // fill completes the record of the entry's message, except for its file. That of an alarm is replaced.
 func (e *entry) fill(rec *record) {
 	if a := e.alarm; a != nil {
-		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}}
+		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}, undated: a.undated}
 		if a.kind == Advertised || a.kind == NowFollows || a.kind == NowLeads {
 			parseLifecycle(nil, rec)
 		}

@@ -111,7 +111,7 @@ const (
 // Lines in which the application tells of its own life. lifecycle.go has their wordings.
 const (
 	Launched     Kind = "launched"      // the process starts. Reason: AwaitsUnseal
-	Advertised   Kind = "advertised"    // it gives its address or its ID
+	Advertised   Kind = "advertised"    // it gives its address or its ID. Reason: HasEntries
 	ShuttingDown Kind = "shutting-down" // it was asked to stop, and raft still runs
 	ShutDown     Kind = "shut-down"     // raft stops in order
 	Sealing      Kind = "sealing"       // Vault begins to seal, also in a shutdown
@@ -207,4 +207,5 @@ const (
 	Exited      Reason = "exited" // a supervisor only says that it has ended
 
 	AwaitsUnseal Reason = "awaits-unseal" // raft only starts when the server is unsealed
+	HasEntries   Reason = "has-entries"   // it has applied an entry of its log
 )

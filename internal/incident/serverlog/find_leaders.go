@@ -69,7 +69,7 @@ func (c *scene) endsToTell() (told []*reign) {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	for _, r := range c.endsToTell() {
-		if r.end != nil && r.end.marks&endsStall != 0 && (r.overtaken() || r.how == endLease && c.missed[r.leader].during(r.start().At, r.end.At) != nil) {
+		if r.endsInStall() && (r.overtaken() || r.how == endLease && c.missed[r.leader].during(r.start().At, r.end.At) != nil) {
 			c.stalled(r)
 			continue
 		}
@@ -97,6 +97,11 @@ func (c *scene) lostLeaders() {
 		}
 	}
 	c.flapping()
+}
+
+// endsInStall also looks at the cause, because an answer with a newer term comes before the step-down.
+func (r *reign) endsInStall() bool {
+	return r.end != nil && (r.end.marks&endsStall != 0 || r.cause != nil && r.cause.marks&endsStall != 0)
 }
 
 // won returns the first line of a leadership, which may be nil.

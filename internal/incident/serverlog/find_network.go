@@ -137,8 +137,10 @@ func (c *scene) answerAt(e *Event) string {
 // unansweredBy is a step of the survey.
 func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
 	return c.spells(c.about[v.Name].with(c.own(v, Started)), spellRule{
-		takes: func(e *Event) bool { return e.is(answered|unanswered) || e.Kind == Started },
-		name:  "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
+		takes: func(e *Event) bool {
+			return e.is(answered|unanswered) && e.marks&whileForming == 0 || e.Kind == Started
+		},
+		name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
 		weight: func(spell events) int {
 			n := spell.lines()
 			if n < 3 || n < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {

@@ -60,7 +60,7 @@ func endsBlock(e *Event) bool {
 // failsToReplicate reports whether a leader's line says that a peer has not taken its entries.
 func failsToReplicate(e *Event) bool {
 	isFailure := e.Kind == AppendRejected || e.Reason == Append || e.Reason == Snapshot
-	return isFailure && e.Peer != "" && e.marks&whileLeaving == 0
+	return isFailure && e.Peer != "" && e.marks&(whileLeaving|whileForming) == 0
 }
 
 // blockedIn returns the time in which a leader's lines show failures for too many voters at once, or nil.
@@ -89,7 +89,9 @@ func (c *scene) blockedIn(spell events) *episode {
 	}
 	slices.SortFunc(failing, func(a, b events) int { return inOrder(a[0], b[0]) })
 	from := failing[spare][0].At
-	failing = slices.DeleteFunc(failing, func(own events) bool { return own.end().Before(from) })
+	failing = slices.DeleteFunc(failing, func(own events) bool {
+		return own.end().Before(from) || own.during(from.Add(-requestTimeout), to) == nil
+	})
 
 	// Without a majority's heartbeats, the leader steps down. That is an outage, even if the log lacks its level.
 	leader := spell[0].Server

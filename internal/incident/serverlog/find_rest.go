@@ -26,17 +26,27 @@ func (c *scene) allBack(failures events) (last *Event) {
 // reportContact adds a finding about peers that did not answer. It is only a problem if one of them is not seen again.
 func (c *scene) reportContact(failures events, headline, detail string) {
 	severity, back := Problem, c.allBack(failures)
-	if back != nil {
+	if back != nil || areDelays(failures) {
 		severity = Notice
 	}
 	c.report(severity, TopicRequests, headline, sentences(detail, c.answerAt(back)),
 		append(failures.firstOfEach(peerOf), failures.last(), back)...).cover(failures)
 }
 
+// areDelays reports whether a leader has only warned once of each peer. It warns again if a silence lasts for another lease.
+func areDelays(failures events) bool {
+	return !slices.ContainsFunc(failures.groups(peerOf), func(own events) bool { return len(own) > 1 || !isDelay(own[0]) })
+}
+
+// isDelay reports whether a line is a single warning of a short silence.
+func isDelay(e *Event) bool {
+	return e.Kind == NoContact && e.is(complaint) && e.Count == 1 && e.Silence < overlapMax/2
+}
+
 // failedRequests reports the failures that fit no pattern, as what they are.
 func (c *scene) failedRequests(v *Server) {
 	for _, same := range c.surveys[v].failures {
-		failed := same.untold()
+		failed := same.untold().where(func(e *Event) bool { return e.marks&whileForming == 0 })
 		if failed == nil || same.partlyTold() && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue
 		}

@@ -89,7 +89,7 @@ func (r *reader) add(s *stream, rec *record) {
 		count: 1, place: s.places.high, life: s.starts, weight: rec.weight() + recordExtra, paste: rec.paste, sameness: rec.sameness,
 	}
 	if isForeign(rec.Kind) {
-		kept.alarm = &alarm{rec.Kind, rec.Reason, rec.Err, rec.Crash}
+		kept.alarm = &alarm{rec.Kind, rec.Reason, rec.Err, rec.Crash, rec.undated}
 	}
 	s.unsaved = append(s.unsaved, kept)
 	r.sample.add(r.sample.classOf(s, rec), kept, r.budget)

@@ -62,6 +62,7 @@ var lifecycleWordings = []lifecycleWording{
 	// rqlite: cmd/rqlited/main.go and signals.go, and store/store.go. It cannot be sealed.
 	announces("rqlite", Launched, "", "rqlited starting, version", ``),
 	announces("rqlite", Advertised, "", "opening store with node ID ", `(?P<id>[^,\s]+)(?:, listening on (?P<address>\S+))?`),
+	announces("rqlite", Advertised, HasEntries, "first log applied since node ", `(?P<id>\S+) started`),
 	announces("rqlite", ShuttingDown, "", "received signal ", `\\?"(?:terminated|interrupt)`),
 	announces("rqlite", ShutDown, "", "rqlite server stopped", ``),
 
@@ -84,7 +85,7 @@ var lifecycleWordings = []lifecycleWording{
 // lifecycleWords make a line worth parsing. Each wording has one. The search goes by their ends, so those are rare in other lines.
 var lifecycleWords = []string{
 	"starting", "node id", "caught", "advertise addrs", "shutting", "configuration:", "started!", "proxy env", "cluster address: ",
-	"shutdown trigg", "sealed", "received signal", "server stopp",
+	"shutdown trigg", "sealed", "received signal", "server stopp", "first log appl",
 	"is now lead", "is now unk", "transferring to", "timeoutnowreq", "current: ", "seaweed master", "change event", "node loaded",
 }
 
@@ -184,6 +185,7 @@ func (r *reader) dateBanner(f *file, l *envelope.Line) {
 func (r *reader) admitBanner(f *file, at envelope.Stamp) {
 	for _, s := range f.banner {
 		s.line.Time = at
+		s.rec.undated = true
 		r.admit(f, &s.line, &s.rec)
 	}
 	f.banner = nil

@@ -24,6 +24,7 @@ type record struct {
 	life               int    // how many starts its stream has up to here
 	afterDrop          bool   // the sample lacks the lines before it
 	subject, sameness  uint64 // see fingerprint
+	undated            bool   // it is a banner, and has the time of another line
 	torn               bool   // a value is cut off or garbled
 }
 

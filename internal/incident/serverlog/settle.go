@@ -15,6 +15,9 @@ var lasting = []Topic{
 func (c *scene) settle() {
 	for i := range c.findings {
 		f := &c.findings[i]
+		if c.chronicle.mayBeOfUnloggedStop(f) {
+			f.Severity = Notice
+		}
 		if slices.Contains(lasting, f.Topic) || len(f.Events) == 0 || !c.chronicle.settles(f) {
 			continue
 		}
@@ -23,6 +26,12 @@ func (c *scene) settle() {
 		f.Severity = Notice
 		f.Settled = true
 	}
+}
+
+// mayBeOfUnloggedStop reports whether requests only fail in the last moment of logs that end abruptly.
+func (c *chronicle) mayBeOfUnloggedStop(f *Finding) bool {
+	isEarlier := func(e Event) bool { return c.end.Sub(e.At) > briefFailure }
+	return c.endsAbruptly && (f.Topic == TopicRequests || f.Topic == TopicUnreachable) && !slices.ContainsFunc(f.Events, isEarlier)
 }
 
 // settles reports whether the trouble in a finding's lines is over.
@@ -40,8 +49,8 @@ func (c *chronicle) settles(f *Finding) bool {
 		trouble = events{&f.Events[len(f.Events)-1]}
 	}
 
-	// Each orderly stop has errors, such as that the transport is closed.
-	trouble = trouble.where(func(e *Event) bool { return e.marks&whileLeaving == 0 })
+	// Each orderly stop has errors, such as that the transport is closed. So has the start of a cluster.
+	trouble = trouble.where(func(e *Event) bool { return e.marks&(whileLeaving|whileForming) == 0 })
 	if trouble == nil {
 		return true
 	}

@@ -118,7 +118,7 @@ func (e *entry) packedText() string {
 	if a == nil {
 		return e.text
 	}
-	parts := []string{"", e.text, string(a.kind), string(a.reason), a.err}
+	parts := []string{"", e.text, string(a.kind), string(a.reason), a.err, strconv.FormatBool(a.undated)}
 	if c := a.crash; c != nil {
 		parts = append(parts, c.Program, c.Function, c.Caller, c.host, strconv.FormatBool(c.untimed), strconv.FormatBool(c.unnamed))
 	}
@@ -128,8 +128,8 @@ func (e *entry) packedText() string {
 // unpackAlarm undoes packedText.
 func (e *entry) unpackAlarm(packed string) {
 	parts := strings.Split(packed, "\n")
-	e.text, e.alarm = parts[1], &alarm{kind: Kind(parts[2]), reason: Reason(parts[3]), err: parts[4]}
-	if c := parts[5:]; len(c) > 0 {
+	e.text, e.alarm = parts[1], &alarm{kind: Kind(parts[2]), reason: Reason(parts[3]), err: parts[4], undated: parts[5] == "true"}
+	if c := parts[6:]; len(c) > 0 {
 		e.alarm.crash = &Crash{c[0], c[1], c[2], c[3], c[4] == "true", c[5] == "true"}
 	}
 }

@@ -3,7 +3,9 @@ package overview
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
+	"unicode"
 )
 
 const (
@@ -90,6 +92,8 @@ func shortened(all []stretch, room int) (some []stretch) {
 		order[i] = i
 		all[i].shorten()
 	}
+	demoteRepeats(all)
+
 	isEnd := func(i int) bool { return all[i].row != nil && (i == len(all)-1 || all[i+1].row == nil) }
 	slices.SortFunc(order, func(a, b int) int {
 		switch {
@@ -118,6 +122,32 @@ func shortened(all []stretch, room int) (some []stretch) {
 		}
 	}
 	return some
+}
+
+// demoteRepeats makes the later rounds of a loop weigh least, so that they cannot hide how it began. A far longer round is news.
+func demoteRepeats(all []stretch) {
+	longest := map[string]time.Duration{}
+	for i, st := range all {
+		if st.row == nil {
+			continue
+		}
+
+		key := st.pattern()
+		if st.row.duration() < 3*longest[key] {
+			all[i].weight = Routine
+		}
+		longest[key] = max(longest[key], st.row.duration())
+	}
+}
+
+// pattern returns what the rounds of a loop have in common. Their terms, ports and times differ.
+func (st *stretch) pattern() string {
+	parts := append([]string{string(st.row.Leadership)}, st.row.States...)
+	for _, c := range st.changes {
+		parts = append(parts, c.Server)
+		parts = append(parts, strings.FieldsFunc(c.Text, unicode.IsDigit)...)
+	}
+	return strings.Join(parts, "\n")
 }
 
 // joined returns changes with those in one group that say the same of different servers.

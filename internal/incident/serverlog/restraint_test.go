@@ -1,0 +1,93 @@
+package serverlog
+
+import (
+	"strings"
+	"testing"
+)
+
+// TestRestraint has lines that suggest more than they prove, each followed by its control.
+func TestRestraint(t *testing.T) {
+	const (
+		banner = " a SAYS ==> Starting Consul agent..."
+		misses = formed + "; 10 a waits b 500ms; 10 a waits c 500ms; 10 a quits; 10 a follows"
+		bWins  = "; 12 b misses a; 12 b campaigns 3; 12.1 b wins 3 2; 12.1 b leads; 12.1 b adds a; 12.1 b adds c; 12.1 b pipes c"
+		weed   = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event"
+		rqlite = " a SAYS rqlited starting, version 10"
+		empty  = "; 60" + rqlite + `; 61 a WARN failed to get previous log: previous-index=9 last-index=0 error="log not found"`
+		opens  = " a SAYS opening store with node ID a, listening on "
+		ends   = formed + "; 30 a appends b EOF; 30.1 a follows"
+	)
+	var loop string
+	for _, at := range strings.Fields("20 24 28 32 36 40 44 48 52") {
+		loop += "; " + at + " a launches; " + at + ".1 a SAYS panic: bad page"
+	}
+
+	for name, c := range map[string]struct{ lines, says, never string }{
+		"a banner long before a warning": {"-" + banner + "; 50 a lacks; 60 a lacks", "since an unknown time", "a starts"},
+		"a second banner":                {"1 a lacks; -" + banner + "; 50 a lacks; 60 a lacks", "a has restarted by now", "a starts"},
+		"a banner with a time":           {"1" + banner + "; 50 a lacks", "10:00:01.000 ◆ a starts", ""},
+
+		"a lost quorum without INFO": {"10 a waits b 1s; 10 a waits c 1s; 10 a quits; 30 a refuses b a", "no line shows a leader for 20 s", ""},
+		"a lost quorum with INFO":    {misses + bWins, "the logs show no leader for 2.1 s", "cannot rule"},
+
+		"the missed follower wins": {misses + bWins, "up ? ? no leader", "unreachable"},
+		"it had refused requests":  {misses + "; 10 a appends b connection refused" + bWins, "up unreachable unreachable no leader", ""},
+
+		"all logs end at a step-down": {ends, "The lines about raft end there.", "! "},
+		"the program runs on":         {ends + "; 50 a SAYS [INFO]  core: usage is measured", "! a stepped down", ""},
+		"the leader removes itself": {formed + "; 30 a INFO removed ourself, transitioning to follower; 30 a follows; 32 b misses a",
+			"The logs end 2 s later, without a leader.", "The last leader"},
+
+		"a peer starts later": {weed + refused("a", "b", 1, 3) + refused("a", "c", 50, 55), "a fails to reach c", "to reach b|to b failed"},
+		"it never starts":     {weed + refused("a", "b", 1, 55), "b is unreachable", ""},
+		"peers fail in turn": {formed + refused("a", "b", 8, 10) + refused("a", "c", 35, 41) + "; 43 a appends b EOF",
+			"a fails to reach c", "to replicate"},
+
+		"one delay":        {formed + "; 10 a waits b 515ms", "no outage", "! |unreachable"},
+		"a longer silence": {formed + "; 10 a waits b 515ms; 10.5 a waits b 1s", "b is unreachable", ""},
+
+		"a leader wakes slowly":   {formed + bWins + "; 19 a refuses b a; 19.2 a outdated b; 19.4 a follows", "a may have stalled", ""},
+		"it has logged meanwhile": {formed + bWins + "; 15 a snapshots; 19 a refuses b a; 19.2 a outdated b", "b wins", "stalled"},
+
+		"rqlite is wiped": {"1" + rqlite + "; 2 a SAYS first log applied since node a started" + empty, "a is back without its data", ""},
+		"it had no data":  {"1" + rqlite + empty, "a starts", "its data"},
+
+		"rqlite moves": {"1" + rqlite + "; 1" + opens + "a:1" + empty + "; 61" + opens + "a:2", "a calls itself a:2, not a:1", ""},
+		"it stays":     {"1" + rqlite + "; 1" + opens + "a:1" + empty + "; 61" + opens + "a:1", "a starts", "calls itself"},
+		"its first write comes late": {"1" + rqlite + "; 2 a SAYS this node (ID=a) is now Leader; 9 a SAYS first log applied since node a started",
+			"The last leader is a.", ""},
+
+		"a crash loop":       {formed + bWins + loop, "◆ b hears nothing from a|◆ b wins term 3|10:00:20.100 ◆ a panics", ""},
+		"a quiet server":     {formed + "; 20 b snapshots", "a and c are in an unknown state", "silent"},
+		"the first election": {formed, "a wins term 2", "without a leader"},
+		"a power cut": {formed + "; 60 a launches; 60 a starts; 61 a misses; 61 a campaigns 3; 62 a wins 3 2",
+			"up to 58 s earlier|after at least 2 s", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := sketch(t, c.lines)
+			text := s.Overview(TextOptions{Width: 120}) + s.FindingsText(TextOptions{Width: 120})
+			words := strings.Join(strings.Fields(text), " ")
+
+			for part := range strings.SplitSeq(c.says, "|") {
+				if !strings.Contains(words, part) {
+					t.Errorf("expected %q in\n%s", part, text)
+				}
+			}
+			for part := range strings.SplitSeq(c.never, "|") {
+				if part != "" && strings.Contains(words, part) {
+					t.Errorf("expected no %q in\n%s", part, text)
+				}
+			}
+		})
+	}
+}
+
+// Only the entries show that a quiet leader has led until its step-down.
+func TestEntriesProveAQuietLeader(t *testing.T) {
+	const lines = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event; 50 a SAYS is leader false change event"
+	for last, want := range map[int]string{49: "leads", 10: "silent"} {
+		if got := statesAt(sketchWith(t, ledFor(2, 1, last), lines), 30); got != want {
+			t.Errorf("with entries until %d s, got %s, expected %s", last, got, want)
+		}
+	}
+}
