@@ -50,7 +50,7 @@ func (s *Story) causes(except *Finding) []cause {
 			effects = append(effects, c)
 		}
 	}
-	return append(warnings, varied(slices.Concat(faults, s.tellingErrors(), effects))...)
+	return append(warnings, varied(slices.Concat(faults, s.tellingErrors(), effects, s.leftOut()))...)
 }
 
 func (t Topic) precedes(other Topic) bool {
@@ -94,6 +94,29 @@ func (s *Story) tellingErrors() (all []cause) {
 		}
 	}
 	return all
+}
+
+// leftOut names a server that seems to work, but whose application misses a leader that has long been there.
+// At the level ERROR, a partition can leave no other trace.
+func (s *Story) leftOut() []cause {
+	ch := s.Chronology
+	for _, f := range s.Findings {
+		if f.Topic != TopicAppErrors || f.Severity != Problem {
+			continue
+		}
+
+		e := &f.Events[len(f.Events)-1]
+		i := slices.IndexFunc(ch.Rows, func(p Period) bool {
+			return p.Leader != "" && e.Until.Sub(p.From) > requestTimeout && !e.Until.After(p.To)
+		})
+		_, leaderless := meaningOfAppError(e)
+		seemsToWork := i >= 0 && slices.Contains(ch.Servers, e.Server) && ch.stateIn(&ch.Rows[i], e.Server) == StateUp
+		if seemsToWork && !s.Server(e.Server).Shows.Warnings && leaderless {
+			return []cause{{text: fmt.Sprintf("%s may have been cut off: at %s, it finds no leader, although %s leads.",
+				e.Server, s.timeText(e.Until), ch.Rows[i].Leader)}}
+		}
+	}
+	return nil
 }
 
 // mattered reports whether a finding with lines is a problem, or was one for longer than a start takes.

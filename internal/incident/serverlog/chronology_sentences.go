@@ -85,13 +85,15 @@ func (s *Story) causeSentence(o *Outage) string {
 	return fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text)
 }
 
-// earlierSentence says how much longer an outage can have been, if only the leader's next start shows it.
+// earlierSentence says how much longer an outage can have been, if the last leader was lost from sight before it.
 func (s *Story) earlierSentence(o *Outage) string {
 	before := s.Leadership.During(o.From, o.From)
-	if o.cause.Kind != ChangeStart || len(before) == 0 || before[0].Led != LedByUnknown {
+	if len(before) == 0 || before[0].Led != LedByUnknown || before[0].From.Equal(s.Leadership[0].From) {
 		return ""
 	}
-	return "The outage can have begun up to " + human.Lasting(o.From.Sub(before[0].From)) + " earlier."
+
+	unknown := o.From.Sub(before[0].From)
+	return sayIf(unknown > briefSilence, "For "+human.Lasting(unknown)+" before that, they cannot tell whether a server leads.")
 }
 
 // lastVacancySentences describe a time without a leader in which the logs end too soon to call it an outage.

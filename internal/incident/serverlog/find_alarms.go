@@ -193,7 +193,7 @@ func (c *scene) appErrors(v *Server) {
 // meaningOfAppError explains an error that raft has returned (api.go), and reports whether every election causes it.
 func meaningOfAppError(e *Event) (meaning string, leaderless bool) {
 	switch text := strings.ToLower(e.Line.Text); {
-	case hasAny(text, []string{"no cluster leader", "no leader", "no known leader", "leader not found"}):
+	case hasAny(text, []string{"no cluster leader", "no leader", "no known leader", "leader not found", "leader not selected"}):
 		return "It, or the server that it asked, knew no leader at that time.", true
 	case strings.Contains(text, "leadership lost while"):
 		return "A leader lost its leadership during a write. That write may still have been committed.", false

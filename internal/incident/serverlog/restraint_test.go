@@ -8,14 +8,17 @@ import (
 // TestRestraint has lines that suggest more than they prove, each followed by its control.
 func TestRestraint(t *testing.T) {
 	const (
-		banner = " a SAYS ==> Starting Consul agent..."
-		misses = formed + "; 10 a waits b 500ms; 10 a waits c 500ms; 10 a quits; 10 a follows"
-		bWins  = "; 12 b misses a; 12 b campaigns 3; 12.1 b wins 3 2; 12.1 b leads; 12.1 b adds a; 12.1 b adds c; 12.1 b pipes c"
-		weed   = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event"
-		rqlite = " a SAYS rqlited starting, version 10"
-		empty  = "; 60" + rqlite + `; 61 a WARN failed to get previous log: previous-index=9 last-index=0 error="log not found"`
-		opens  = " a SAYS opening store with node ID a, listening on "
-		ends   = formed + "; 30 a appends b EOF; 30.1 a follows"
+		banner   = " a SAYS ==> Starting Consul agent..."
+		misses   = formed + "; 10 a waits b 500ms; 10 a waits c 500ms; 10 a quits; 10 a follows"
+		bWins    = "; 12 b misses a; 12 b campaigns 3; 12.1 b wins 3 2; 12.1 b leads; 12.1 b adds a; 12.1 b adds c; 12.1 b pipes c"
+		weed     = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event"
+		rqlite   = " a SAYS rqlited starting, version 10"
+		empty    = "; 60" + rqlite + `; 61 a WARN failed to get previous log: previous-index=9 last-index=0 error="log not found"`
+		opens    = " a SAYS opening store with node ID a, listening on "
+		replaced = weed + "; 0 b SAYS Start Seaweed Master 4 at b:1; 20 a SAYS is leader false change event; " +
+			"21 b SAYS is leader true change event; 60 b SAYS volume 3 is created"
+		noLeader = " a SAYS [ERROR] topo leader: leader not selected yet"
+		ends     = formed + "; 30 a appends b EOF; 30.1 a follows"
 	)
 	var loop string
 	for _, at := range strings.Fields("20 24 28 32 36 40 44 48 52") {
@@ -57,11 +60,14 @@ func TestRestraint(t *testing.T) {
 		"its first write comes late": {"1" + rqlite + "; 2 a SAYS this node (ID=a) is now Leader; 9 a SAYS first log applied since node a started",
 			"The last leader is a.", ""},
 
+		"it still finds no leader": {replaced + "; 40" + noLeader, "a may have been cut off", ""},
+		"the leader is new":        {replaced + "; 22" + noLeader, "b wins", "cut off"},
+
 		"a crash loop":       {formed + bWins + loop, "◆ b hears nothing from a|◆ b wins term 3|10:00:20.100 ◆ a panics", ""},
 		"a quiet server":     {formed + "; 20 b snapshots", "a and c are in an unknown state", "silent"},
 		"the first election": {formed, "a wins term 2", "without a leader"},
 		"a power cut": {formed + "; 60 a launches; 60 a starts; 61 a misses; 61 a campaigns 3; 62 a wins 3 2",
-			"up to 58 s earlier|after at least 2 s", ""},
+			"For 58 s before that|after at least 2 s", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := sketch(t, c.lines)
