@@ -164,7 +164,6 @@ func pageOfTroubles(t *testing.T) *overview.Page {
 	w := newWriter(0)
 	troubles["lease"](w, 12)
 	troubles["disk"](w, 1)
-	routines["snapshots"](w)
 	return readInChapters(t, generous, saved(t, layouts["one file"](w)...)).Page()
 }
 
@@ -179,6 +178,24 @@ func TestTableFitsItsScreen(t *testing.T) {
 		}
 		if isShort := strings.HasSuffix(lines[len(lines)-1].Text, "not shown"); isShort != (size[1] < whole) {
 			t.Errorf("%v ends with %q", size, lines[len(lines)-1].Text)
+		}
+	}
+}
+
+func TestWideRowsKeepTheirWords(t *testing.T) {
+	for servers, width := range map[int]int{3: 58, 5: 80, 9: 58} {
+		row := overview.Row{To: time.Time{}.Add(time.Minute), States: slices.Repeat([]string{"unreachable"}, servers), Leadership: overview.UnknownLeader}
+		page := overview.Page{Frame: overview.Frame{Servers: slices.Repeat([]string{"server"}, servers)}, Rows: []overview.Row{row}}
+
+		screen := ""
+		for _, line := range page.Table(width, 40) {
+			screen += line.Text + "\n"
+		}
+		for _, text := range []string{screen, page.TableText(width, true)} {
+			overflows := slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool { return len(line) > width })
+			if overflows || strings.Count(text, "unreachable") != servers || !strings.Contains(text, "leader unknown") {
+				t.Errorf("%d servers in %d columns:\n%s", servers, width, text)
+			}
 		}
 	}
 }

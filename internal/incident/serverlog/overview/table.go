@@ -58,7 +58,7 @@ func (p *Page) Table(width, height int) []Line {
 type table struct {
 	*Page
 	width         int
-	mayDropMargin bool // if the rows are too wide. A screen would cut off their ends
+	mayDropMargin bool // if the rows are too wide
 }
 
 func (t table) layOut(stretches []stretch) []Line {
@@ -66,7 +66,7 @@ func (t table) layOut(stretches []stretch) []Line {
 	edge := t.rightEdge(stretches)
 	hidden := t.Omitted + len(t.Changes)
 
-	lines := []Line{{Text: header}}
+	lines := t.rowLines(header, false)
 	for i, st := range stretches {
 		if st.afterGap {
 			lines = append(lines, Line{Text: t.margin() + "  …"})
@@ -75,7 +75,7 @@ func (t table) layOut(stretches []stretch) []Line {
 			lines = append(lines, t.changeLines(group, edge)...)
 		}
 		if st.row != nil {
-			lines = append(lines, Line{Text: rows[i], NoLeader: st.row.Leadership == NoLeader})
+			lines = append(lines, t.rowLines(rows[i], st.row.Leadership == NoLeader)...)
 		}
 		hidden -= len(st.changes)
 	}
@@ -85,6 +85,24 @@ func (t table) layOut(stretches []stretch) []Line {
 		end += ". " + human.Count(hidden, "change") + human.Pick(hidden, " is", " are") + " not shown"
 	}
 	return append(lines, Line{Text: end})
+}
+
+// rowLines breaks a row between its cells if it is too wide. The rest goes below, to the right edge.
+func (t table) rowLines(row string, noLeader bool) (lines []Line) {
+	const gap = "  "
+	for rest := row; rest != ""; {
+		text := rest
+		for utf8.RuneCountInString(text) > t.width && strings.Contains(strings.TrimSpace(text), gap) {
+			text = strings.TrimRight(text[:strings.LastIndex(text, gap)], " ")
+		}
+
+		rest = strings.TrimSpace(rest[len(text):])
+		if lines != nil {
+			text = fmt.Sprintf("%*s", t.width, text)
+		}
+		lines = append(lines, Line{Text: text, NoLeader: noLeader})
+	}
+	return lines
 }
 
 // columns returns the header, and the row of each stretch.
