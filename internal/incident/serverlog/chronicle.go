@@ -16,6 +16,8 @@ type chronicle struct {
 	byName  map[string]*member
 	covered bool // each server has a log in which a win would show
 
+	releveled []*member // whose level changes
+
 	moments []*moment // by time
 	unused  []*moment // that were dropped, to save the garbage collector's work
 	omitted int
@@ -50,7 +52,8 @@ const columnsMax = 9
 // member is what a chronicle knows of a server.
 type member struct {
 	*server
-	column int // -1 if it has none
+	column int      // -1 if it has none
+	Shows  Coverage // at the current line, unlike that of its server
 
 	deaths deathWatch
 	lifetime
@@ -151,10 +154,13 @@ func newChronicle(all []*server, cluster int) *chronicle {
 	c := &chronicle{byName: map[string]*member{}, covered: true, detection: 3 * defaultTimeout}
 	for _, v := range all {
 		if v.Cluster == cluster {
-			m := &member{server: v, column: -1}
+			m := &member{server: v, column: -1, Shows: v.Shows}
+			if v.levels != nil {
+				c.releveled = append(c.releveled, m)
+			}
 			c.members = append(c.members, m)
 			c.byName[v.Name] = m
-			c.covered = c.covered && v.Shows.Leading && !v.untimed
+			c.covered = c.covered && v.Shows.Leading && v.levels == nil && !v.untimed
 			c.detection = max(c.detection, 3*v.product.timeout)
 			c.round = max(c.round, 2*v.product.election)
 		}
@@ -172,6 +178,7 @@ func newChronicle(all []*server, cluster int) *chronicle {
 // read takes the next line, which m wrote.
 func (c *chronicle) read(m *member, rec *record) {
 	e := &rec.Event
+	c.followLevels(e.At)
 	if !e.At.Before(c.nextExpiry) {
 		c.expire(e.At)
 	}
@@ -229,6 +236,11 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 		return
 	}
 
+	if m.Shows.Info && c.skipsRetries(m, e, quiet) {
+		term := m.term
+		c.crown(m, e)
+		m.term = term
+	}
 	if quiet > briefSilence {
 		m.wokeAt = e.At
 		m.quietFrom = m.last.at

@@ -56,6 +56,11 @@ func (c *chronicle) close() {
 			c.eraseFailure(m)
 		}
 
+		c.expireOverdue(m, c.end)
+		if m.failure == nil && !c.endsInShutdown() {
+			c.doubtStop(m, c.end)
+		}
+
 		runs := m.Shows.Leading && m.stillRuns(c.end.Add(-c.detection))
 		if !runs && c.end.Sub(m.ledUntil) > c.detection || c.overruled.doubtsEnd() {
 			m.suspend(c.end)
@@ -64,12 +69,34 @@ func (c *chronicle) close() {
 		if m.life == lifeRunning && !m.leads && !runs {
 			c.fallSilent(m, m.usualPause(), c.end)
 		}
+		if m.life == lifeLaunched && !runs && c.end.Sub(m.last.at) > c.detection { // its new level may hide that raft starts
+			rewrite(c.noteEarlier(ChangeSilence, m, m.last), m, StateStarting, StateSilent)
+		}
 	}
 
 	for _, m := range c.members {
 		c.forgetCalls(m)
 	}
 	c.addSpans(c.moments)
+}
+
+// doubtStop takes back that a server stays stopped after its log ends, unless requests to it still fail.
+func (c *chronicle) doubtStop(m *member, now time.Time) {
+	last := m.last
+	if m.lastFailed.at.After(last.at) {
+		last = m.lastFailed
+	}
+	if c.stateOf(m) != StateStopped || now.Sub(last.at) <= c.detection {
+		return
+	}
+
+	if after := c.noteEarlier(ChangeSilence, m, last); after != nil {
+		after[0].variant = failuresEnd
+		if last == m.last {
+			after[0].variant = logEnds
+		}
+		rewrite(after, m, StateStopped, StateSilent)
+	}
 }
 
 // forgetCalls takes back that followers are up because a leader does not complain, where others show it leading after its log ends.
@@ -173,11 +200,12 @@ func periodAt(now *moment, shown []*member) Period {
 		p.Leader = now.leader.Name
 	}
 
+	mayBeAdded := now.vacancy == nil && (now.leader == nil || !now.leader.ShowsAt(now.at).Leading) // by a leader that no log shows
 	for i := range shown {
 		state := now.states[i]
 		if state == presumed && p.Leader != "" && now.called[i] {
 			state = StateUp
-		} else if state == presumed {
+		} else if state == presumed || state == StateRemoved && mayBeAdded {
 			state = StateSilent
 		}
 		p.States = append(p.States, state)

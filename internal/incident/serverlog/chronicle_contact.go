@@ -1,6 +1,7 @@
 package serverlog
 
 import (
+	"cmp"
 	"strings"
 	"time"
 )
@@ -12,6 +13,9 @@ type contact struct {
 	failure      *failure  // nil unless requests to it fail
 	worked       time.Time // when a line last showed that it takes part in the cluster
 	removed      bool      // a leader has proposed to remove it from the configuration
+	calledAt     time.Time // when a leader began to; zero once it has answered
+	pipedAt      time.Time // when a pipeline to it began; zero once that has ended
+	lastFailed   citation  // of any request to it
 	acceptedFrom *member   // the current leader, once it has taken that one's entries
 }
 
@@ -25,9 +29,11 @@ type failure struct {
 	isError bool
 	refused bool // a leader's last request failed at once, so the next one follows soon
 
+	timesOut  bool // heartbeats do, at its pace
 	hasFailed bool // a request has, so the caller has not only waited
 	campaigns bool // the server has done so meanwhile, and has not started again since
 	last      citation
+	pace      time.Duration // between its last lines
 }
 
 func (f *failure) isOneDelay() bool {
@@ -45,7 +51,10 @@ func (c *chronicle) followContact(m, peer *member, e *Event) {
 		c.fail(m, peer, e)
 	case e.is(answered):
 		c.answer(m, peer, e)
+	case e.Kind == PipelineEnded && peer.acceptedFrom == m:
+		peer.pipedAt = time.Time{}
 	case e.Kind == AddedPeer && !peer.called:
+		peer.calledAt = e.At
 		peer.called = true
 		peer.removed = false
 		c.changed = true
@@ -64,6 +73,14 @@ func (c *chronicle) reconfigure(peer *member, e *Event) {
 }
 
 func (c *chronicle) fail(m, peer *member, e *Event) {
+	if e.Until.After(peer.lastFailed.at) {
+		peer.lastFailed = citation{e.Until, e.Server, e.Line}
+	}
+
+	if e.Reason != Heartbeat && e.Kind == RequestFailed && strings.Contains(e.Line.Text, "{") {
+		peer.hasNoVote = strings.Contains(e.Line.Text, "{Nonvoter ")
+	}
+
 	refused := isRefusal(e)
 	if refused && !peer.leads {
 		c.showOut(peer, c.steadyUntil(m, e))
@@ -80,11 +97,27 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		return
 	}
 
-	hasWoken := m.missed && e.Silence > c.detection // so the silence was its own
-	hasJoinedSince := peer.follows == m && e.Until.Before(peer.worked)
-	if hasWoken || hasJoinedSince {
+	if m.failsOnWaking(e) {
+		if f := peer.failure; f != nil && f.caller == m && !f.refused && e.At.Sub(f.first.at) <= maxDelay {
+			c.eraseFailure(peer)
+		}
 		return
 	}
+
+	// The end of a leadership or of a pause fails the requests in flight.
+	mayHaveEnded := !m.leads || !m.Shows.Warnings
+	isLeftOver := mayHaveEnded && e.is(replicating) && e.Count == 1 && !refused && peer.failure == nil
+	hasWoken := m.missed && e.Silence > c.detection // so the silence was its own
+	hasJoinedSince := peer.follows == m && e.Until.Before(peer.worked)
+	wasSentBeforeAnswer := e.Kind == RequestFailed && e.Count == 1 && lostInNetwork(e) && e.At.Sub(peer.pipedAt) <= requestTimeout && peer.acceptedFrom == m && m.leads
+	if hasWoken || isLeftOver || hasJoinedSince || wasSentBeforeAnswer {
+		return
+	}
+
+	if f := peer.failure; f != nil && (f.caller != m || !m.leads || !m.Shows.Leading || !f.isError && e.Kind == NoContact) {
+		c.expireOverdue(peer, e.At)
+	}
+	c.doubtCall(peer, e.At)
 
 	f := peer.failure
 	if f == nil {
@@ -98,8 +131,26 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	f.refused = refused && m.leads
 	f.isError = f.isError || e.Kind == RequestFailed
 	peer.called = peer.called || m.leads
-	if !e.Until.Before(f.last.at) {
-		f.last = citation{e.Until, e.Server, e.Line}
+	c.extendFailure(f, e)
+}
+
+// extendFailure makes a failure last until the repeats of a line end.
+func (c *chronicle) extendFailure(f *failure, e *Event) {
+	until := e.Until
+	switch pace := until.Sub(e.At) / time.Duration(max(e.Count-1, 1)); {
+	case (pace > c.detection || e.Reason == Append) && !f.caller.Shows.Warnings && !f.caller.Shows.Leading: // nothing shows whether they are one series
+		until = e.At
+	case e.Reason == Heartbeat && e.Count > 1:
+		f.pace = pace
+		f.timesOut = lostInNetwork(e)
+	case !f.caller.leads:
+		f.pace = 0
+	case e.Kind == RequestFailed && !f.last.at.IsZero():
+		f.pace = max(f.pace, e.At.Sub(f.last.at))
+	}
+
+	if !until.Before(f.last.at) {
+		f.last = citation{until, e.Server, e.Line}
 	}
 }
 
@@ -135,9 +186,51 @@ func (c *chronicle) acquit(winner *member, e *Event) {
 	}
 }
 
+// leaseSlack is how late a leader that runs can check its lease (raft.go, minCheckInterval).
+const leaseSlack = 20 * time.Millisecond
+
+// failsOnWaking reports whether a failure can be due to a pause of the leader that logs it. One that runs warns of a silence
+// after one lease, before it is missed, and before it logs that silence as DEBUG.
+func (m *member) failsOnWaking(e *Event) bool {
+	if e.Until.Sub(cmp.Or(m.wokeAt, m.pause.To)) > maxDelay || e.Reason == Vote || isRefusal(e) {
+		return false
+	}
+
+	isLate := e.Count == 1 && e.Silence > 2*defaultLease+leaseSlack && e.Silence <= 3*defaultLease
+	return m.missed || e.Kind == NoContact && (isLate || !e.is(complaint))
+}
+
+// doubtCall takes back that a server was up while a leader waited for its first answer.
+func (c *chronicle) doubtCall(m *member, now time.Time) {
+	if m.column >= 0 && now.Sub(m.calledAt) <= requestTimeout {
+		for _, then := range c.since(m.calledAt.Add(-maxDelay)) {
+			then.called[m.column] = false
+		}
+	}
+	m.calledAt = time.Time{}
+}
+
+// expireOverdue ends a server's failure at its last line, if the next one should have come by now.
+func (c *chronicle) expireOverdue(m *member, now time.Time) {
+	if m.failure != nil && c.isOverdue(m.failure, now) {
+		c.expireFailure(m)
+	}
+}
+
+func (c *chronicle) isOverdue(f *failure, now time.Time) bool {
+	patience := max(c.detection, 2*f.caller.product.election, 2*f.pace)
+	if !f.hasFailed && f.caller.leads && f.last.at.After(f.first.at) { // the warnings end long before its requests time out
+		patience = max(patience, requestTimeout)
+	}
+	return now.Sub(f.last.at) > patience
+}
+
 func (c *chronicle) answer(m, peer *member, e *Event) {
-	hasLeftItsLog := peer.life.isLeaving() && e.At.Sub(peer.last.at) > maxError && !peer.covers(e.At)
+	peer.calledAt = time.Time{}
+	wasGone := e.At.Sub(peer.last.at) > maxError || peer.lastFailed.at.After(peer.last.at)
+	hasLeftItsLog := peer.life.isLeaving() && wasGone && !peer.covers(e.At)
 	if hasLeftItsLog {
+		c.doubtStop(peer, e.At)
 		c.setLife(peer, lifeUnknown, e)
 	}
 
@@ -148,6 +241,7 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 		peer.worked = e.At
 		peer.stored = max(peer.stored, firstEntries)
 		peer.acceptedFrom = m
+		peer.pipedAt = e.At
 	case e.Kind == AppendRejected && peer.acceptedFrom == m && m.leads && e.Index > 0 && e.Index <= firstEntries && !peer.Shows.Info:
 		c.noteWipe(peer, e) // a follower never removes the entries of its current leader
 	}
@@ -161,6 +255,7 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 	}
 
 	c.forgive(peer, e.At)
+	c.expireOverdue(peer, e.At)
 	if peer.failure != nil || peer.lapsed || peer.missed && m.leads {
 		peer.failure = nil
 		peer.lapsed = false
@@ -220,9 +315,9 @@ func (m *member) hasRestartedSinceFailure() bool {
 	return m.failure != nil && m.life == lifeRunning && !m.failure.last.at.After(m.listening())
 }
 
-// listening returns by when a running server has opened its port. Without INFO, a log only shows when its process starts.
+// listening returns by when a running server can have answered. A process opens its port some time after its first line.
 func (m *member) listening() time.Time {
-	if m.launches && !m.Shows.Info {
+	if m.launches {
 		return m.since.Add(briefFailure)
 	}
 	return m.since
@@ -230,7 +325,8 @@ func (m *member) listening() time.Time {
 
 // eraseFailure rewrites the moments as if requests to a server had not failed since it last started.
 func (c *chronicle) eraseFailure(m *member) {
-	first := m.failure.first
+	first, last := m.failure.first, m.failure.last
+	endedEarlier := c.isOverdue(m.failure, m.since)
 	m.failure = nil
 
 	from := first.at
@@ -240,6 +336,12 @@ func (c *chronicle) eraseFailure(m *member) {
 		first.hidden = true
 	}
 	c.rewriteFailure(c.since(from), m)
+	if endedEarlier && !first.hidden {
+		if after := c.noteEarlier(ChangeReachable, m, last); after != nil {
+			after[0].variant = failuresEnd
+			rewrite(after, m, StateUnreachable, StateSilent)
+		}
+	}
 	c.changed = true
 }
 
@@ -282,8 +384,8 @@ func (c *chronicle) expireFailure(m *member) {
 	m.lapsed = f.isError && !m.last.at.After(f.last.at)
 	if after := c.noteEarlier(ChangeReachable, m, f.last); after != nil {
 		after[0].variant = failuresEnd
-		if f.isError && m.wokeAt.After(f.last.at) { // it may have been down until its next line
-			rewrite(after[:max(len(after)-len(c.since(m.wokeAt)), 0)], m, StateUnreachable, StateSilent)
+		if f.isError && m.pause.To.After(f.last.at) { // it may have been down until its next line
+			rewrite(after[:max(len(after)-len(c.since(m.pause.To)), 0)], m, StateUnreachable, StateSilent)
 		}
 		c.rewriteFailure(after, m)
 	}

@@ -115,6 +115,7 @@ func (c *chronicle) lead(m *member, e *Event) {
 	isDeposed := !m.deposedAt.IsZero()
 	isDoubted := c.vacancy != nil && c.vacancy.doubted == m
 	isAtWork := provesReign(e) && !e.is(unanswered|complaint) || until.Sub(m.wokeAt) > briefSilence
+	hasRival := c.leader != nil && (c.leader.Shows.Leading || m.failsOnWaking(e) || e.At.Sub(c.leader.proof.at) <= briefSilence)
 	mayNotKnow := isDeposed && (e.At.Sub(m.deposedAt) <= maxError || m.wasQuiet(e) && !isAtWork)
 
 	switch {
@@ -127,7 +128,7 @@ func (c *chronicle) lead(m *member, e *Event) {
 	case isDoubted && m.Shows.Leading:
 		c.withdrawDoubt(citationOf(e))
 	case m.life.isLeaving(), !showsOffice(e):
-	case !isAtWork && !isDeposed && c.leader != nil && c.leader.Shows.Leading: // it may wake from a reign before the logs begin
+	case !isAtWork && !isDeposed && hasRival: // it may wake from a reign before the logs begin
 	case c.leader == nil && !isDeposed:
 		c.crown(m, e)
 	case mayNotKnow && m.Shows.Leading, isDeposed && !isAtWork:
@@ -163,8 +164,9 @@ func (c *chronicle) crown(m *member, e *Event) {
 	c.lastLeader = m
 
 	for _, other := range c.members {
-		if f := other.failure; f != nil && !f.caller.Shows.Info && e.At.Sub(f.last.at) > max(c.detection, c.round) {
-			c.expireFailure(other)
+		c.expireOverdue(other, e.At)
+		if other != m && other.missed && other.deposedAt.IsZero() { // the lines lack this win
+			c.depose(other, e)
 		}
 
 		other.acceptedFrom = nil
@@ -363,6 +365,10 @@ func (c *chronicle) handOver(e *Event) {
 
 // failVote reads a failed request for a vote. Without warnings, a log has no other sign of a campaign.
 func (c *chronicle) failVote(m *member, e *Event) {
+	campaignsAgain := e.Until.Sub(m.proof.at) > c.detection && e.Count > 2 || isRefusal(e) && e.At.Sub(m.proof.at) > briefSilence
+	if m.leads && !m.Shows.Leading && campaignsAgain {
+		c.release(m, e)
+	}
 	if m.leads {
 		return
 	}
@@ -413,6 +419,11 @@ func (c *chronicle) doubt(m *member, e *Event) {
 
 // follow reads a line that only a server with a leader writes. Right after the leader has failed, it still believes in it.
 func (c *chronicle) follow(m *member, e *Event) {
+	if m.removed && e.Kind == LogMismatch && m.lastKind == CannotCampaign { // a leader has begun to replicate to it again
+		m.removed = false
+		c.changed = true
+	}
+
 	named := c.byName[e.Leader]
 	if e.Kind == NowFollows {
 		c.join(m, named, e)
@@ -428,7 +439,7 @@ func (c *chronicle) follow(m *member, e *Event) {
 	switch {
 	case named == nil && (c.wouldShowAnyLeader(e.At) || e.At.Sub(v.From) <= maxDelay):
 	case named != nil && named == v.last && isBelief && e.At.Sub(later(v.From, named.ledUntil)) <= c.detection:
-	case named != nil && named == v.doubted && named.Shows.Leading && e.Kind != HeartbeatTimeout:
+	case named != nil && named == v.doubted && named.Shows.Leading && e.Kind != HeartbeatTimeout && (!v.repeats || named.covers(e.At)):
 		v.stir(e)
 	case named != nil && named != v.doubted && named.wouldShowLeading(e.At): // its own log knows better
 	case named != nil && named == v.last && e.At.Sub(named.ledUntil) <= briefSilence: // a heartbeat was in flight

@@ -71,6 +71,7 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 	}
 
 	if m.life != lifeRunning && c.showsRaftRunning(m, e) {
+		c.doubtStop(m, e.At)
 		c.setLife(m, lifeRunning, e)
 	}
 	if m.life.isLeaving() && !m.inBanner {
@@ -89,7 +90,8 @@ func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
 		return !isForeign(e.Kind) || isLeaderNews(e.Kind) || e.Kind == AppError && e.Crash == nil
 	}
 	if m.life.isLeaving() && !m.inBanner {
-		return e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
+		hasRestarted := m.life == lifeStopped && !m.Shows.Info && !m.launches && !e.is(early) && e.At.Sub(m.since) > maxError
+		return hasRestarted || e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
 	}
 	return !e.is(early)
 }
@@ -266,7 +268,10 @@ func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
 	}
 
 	var after []*moment
-	wouldShowStart := m.Shows.Info || m.launches
+	// A log that has ended may just be quiet, if it is a follower's whom nobody has missed.
+	isQuiet := c.covered && m.lastRole == Follower && m.lastKind != CannotCampaign && !m.lastFailed.at.After(m.last.at)
+	isCovered := isQuiet && !c.losesTrack(m.last.at, m.worked) || m.covers(m.worked) || m.worked.Sub(m.last.at) <= c.detection
+	wouldShowStart := isCovered && (m.ShowsAt(m.worked).Info || m.launches)
 	if m.worked.After(m.last.at) && wouldShowStart { // it has answered a leader since
 		rewrite(c.since(m.last.at.Add(grace)), m, StateCutOff, StateUnreachable)
 		after = c.moments[max(len(c.moments)-len(c.since(m.worked.Add(1)))-1, 0):]

@@ -16,7 +16,7 @@ const (
 )
 
 // wouldShowLeading reports whether the server's log would have a line if it began or ceased to lead at a time.
-func (m *member) wouldShowLeading(at time.Time) bool { return m.Shows.Leading && m.covers(at) }
+func (m *member) wouldShowLeading(at time.Time) bool { return m.ShowsAt(at).Leading && m.covers(at) }
 
 // steadyUntil returns until when the repeats of a line follow each other too closely for an election between them.
 func (c *chronicle) steadyUntil(m *member, e *Event) time.Time {
@@ -86,7 +86,8 @@ func (c *chronicle) vouchForLeader(m *member, e *Event) {
 	}
 
 	hasListened := m.Shows.Warnings && m.listensSince.Sub(leader.proof.at) <= briefSilence && m.campaignedAt.Sub(leader.ledUntil) <= maxDelay
-	if hasListened {
+	mayHaveRestarted := !m.Shows.Info && !m.launches && m.lastFailed.at.After(leader.proof.at)
+	if hasListened && !mayHaveRestarted {
 		leader.vouch(e.At, e)
 	}
 }
@@ -120,6 +121,27 @@ func (c *chronicle) retract(m *member) {
 			then.leader = nil
 		}
 	}
+}
+
+// losesTrack reports whether it is unknown for a while between two times whether anybody leads.
+func (c *chronicle) losesTrack(from, to time.Time) bool {
+	moments := c.since(from)
+	for i := 1; i < len(moments) && moments[i-1].at.Before(to); i++ {
+		if then := moments[i-1]; then.leader == nil && then.vacancy == nil && moments[i].at.Sub(then.at) > c.detection {
+			return true
+		}
+	}
+	return false
+}
+
+// skipsRetries reports whether a leader has left out retries during its silence, so that it may not have run.
+func (c *chronicle) skipsRetries(m *member, e *Event, quiet time.Duration) bool {
+	if !m.leads || quiet <= c.detection || !lostInNetwork(e) || c.byName[e.Peer] == nil {
+		return false
+	}
+
+	f := c.byName[e.Peer].failure
+	return f != nil && f.caller == m && f.timesOut && f.pace > 0 && quiet > 3*f.pace
 }
 
 // isRefusal reports whether a request has failed because nothing listens at the address of its peer.
@@ -157,6 +179,7 @@ func (c *chronicle) nobodyLeads(now time.Time) bool {
 		case c.isOut(m, now):
 			out++
 		case m == c.vacancy.doubted && !m.Shows.Info: // it may have removed the follower that misses it
+		case m.lastRole == Leader && m.reign != nil && !m.reign.proven: // it may have won before its log begins
 		case m.wouldShowLeading(now) && (m.lastRole != "" || m.launches):
 			watched++
 		}
@@ -195,6 +218,7 @@ func (c *chronicle) provesVacancy(e *Event) bool {
 	winner := c.byName[e.Server]
 	last := c.lastLeader
 	isNextTerm := last != nil && last.term > 0 && e.Term == last.term+1 && v.followsLeader
-	hasListened := winner.Shows.Warnings && !winner.listensSince.After(v.From) && !winner.timedOutAt.Before(v.From)
+	mayBeTransfer := winner.timedOutAt.Before(winner.candidateSince)
+	hasListened := winner.ShowsAt(v.From).Warnings && !mayBeTransfer && !winner.listensSince.After(v.From) && !winner.timedOutAt.Before(v.From)
 	return isNextTerm || hasListened && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
 }

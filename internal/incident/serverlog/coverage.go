@@ -3,6 +3,7 @@ package serverlog
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -46,18 +47,11 @@ func (v *server) survey() {
 	}
 	v.product = products[app]
 
-	shows := Coverage{Warnings: v.product.warns}
-	hasRaft := v.product.ownLevel
-	for _, rec := range v.records {
-		level := v.raftLevelOf(&rec.Event)
-		shows.Info = shows.Info || level == "INFO" || level == "DEBUG"
-		shows.Warnings = shows.Warnings || shows.Info || level == "WARN"
-		shows.Leading = shows.Leading || shows.Info || isLeaderNews(rec.Kind) || rec.Kind == Launched && v.product.ownLevel
-		hasRaft = hasRaft || !isForeign(rec.Kind)
-	}
+	hasRaft := v.product.ownLevel || slices.ContainsFunc(v.records, func(rec *record) bool { return !isForeign(rec.Kind) })
+	v.Shows = v.coverageOf(v.records)
+	v.lacksInfo = hasRaft && !v.Shows.Info
+	v.surveyLevels()
 
-	v.Shows = shows
-	v.lacksInfo = hasRaft && !shows.Info
 	v.begins, v.ends = span(v.records)
 	for _, s := range v.streams {
 		if s.quietFor > 0 && !s.part {
@@ -65,6 +59,17 @@ func (v *server) survey() {
 		}
 	}
 	v.ends = later(v.ends, v.runsUntil)
+}
+
+func (v *server) coverageOf(records []*record) Coverage {
+	shows := Coverage{Warnings: v.product.warns}
+	for _, rec := range records {
+		level := v.raftLevelOf(&rec.Event)
+		shows.Info = shows.Info || isInfo(level)
+		shows.Warnings = shows.Warnings || shows.Info || level == "WARN"
+		shows.Leading = shows.Leading || shows.Info || isLeaderNews(rec.Kind) || rec.Kind == Launched && v.product.ownLevel
+	}
+	return shows
 }
 
 // extend notes for how long a server goes on logging about other things, if it has a file to itself.

@@ -91,7 +91,7 @@ func (c *scene) campaignsAlone(v *Server) {
 	from, to := rounds[0].At, rounds.end()
 	// At first, the others can still believe in a leader that is gone. So the signs must reach into the last third.
 	signs := c.events.where(func(e *Event) bool {
-		return showsLeader(e) && leaderIn(e) != v.Name && e.Kind != HeartbeatTimeout
+		return showsLeader(e) && leaderIn(e) != v.Name && e.Kind != HeartbeatTimeout && !c.mayLinger(e)
 	}).during(from, to)
 	if signs == nil || to.Sub(signs.end()) > to.Sub(from)/3 {
 		return
@@ -105,6 +105,11 @@ func (c *scene) campaignsAlone(v *Server) {
 	}
 	c.report(Problem, TopicCampaigns, c.campaigned(rounds)+", although "+although+".",
 		refused, rounds[0], rounds.last(), refusals.first(), sign).cover(rounds, refusals)
+}
+
+// mayLinger reports whether a line can be about a request of a former leader.
+func (c *scene) mayLinger(e *Event) bool {
+	return e.is(replicating) && !showsOffice(e) && (e.Role != Leader || !c.Server(e.Server).ShowsAt(e.At).Leading)
 }
 
 // campaignsAndSigns returns the lines of campaigns, and the signs of a leader that end them. It is a step of the survey.

@@ -237,7 +237,7 @@ func (c *scene) transferred(r *reign) bool {
 func (c *scene) vanished(r *reign) {
 	next, last := r.next.start(), r.lastProof()
 	timeout := c.missed[r.leader].during(r.start().At, next.At).last()
-	wouldShowEnd := c.Server(r.leader).Shows.Leading
+	wouldShowEnd := c.Server(r.leader).ShowsAt(next.At).Leading
 	switch {
 	case wouldShowEnd && last.At.Sub(next.At) > maxError:
 		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s logs as the leader both before and after %s does.", r.leader, r.next),
@@ -280,7 +280,8 @@ func (c *scene) flapping() {
 		}
 	}
 	spell := c.heaviest(c.events.where(func(e *Event) bool { return e.marks&endsByLoss != 0 }), spellRule{name: "losses", pause: flapPause})
-	if spell.lines() < 2 || c.followFromPartition(spell) {
+	losses := lossesIn(spell)
+	if losses < 2 || c.followFromPartition(spell) {
 		return
 	}
 	first := spell[0]
@@ -291,7 +292,7 @@ func (c *scene) flapping() {
 	}
 	oldest, newest := termsIn(c.turns.having(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
 	manyTerms := newest >= oldest+4
-	if spell.lines() < 3 && !manyTerms {
+	if losses < 3 && !manyTerms {
 		return
 	}
 	silent := c.among(c.events, NoContact).during(first.At, spell.end())
@@ -299,13 +300,25 @@ func (c *scene) flapping() {
 	leases := spell.because(NoQuorum).lines()
 	short := shortLease(silent)
 	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s%s.",
-		howOften(spell.lines(), c.lasted(events{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))
+		howOften(losses, c.lasted(events{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))
 	c.report(Problem, TopicFlapping, headline, sentences(
 		sayIf(wins > 1, "At least "+human.Count(wins, "election")+" were won in that time."),
 		sayIf(manyTerms, fmt.Sprintf("Campaigns go from term %d to term %d.", oldest, newest)),
 		short,
 		sayIf(leases > 0, "A leader's lease expired "+human.Times(leases)+". Slow disks, busy CPUs or the network may have delayed the answers."),
 	), spell[0], first, spell.last(), silent.first()).cover(spell.because(NoQuorum))
+}
+
+// lossesIn counts the ends of leaderships. The repeats of one line are one end.
+func lossesIn(ends events) (n int) {
+	for _, e := range ends {
+		if e.Thinned && !e.is(unanswered) {
+			n += e.Count
+		} else {
+			n++
+		}
+	}
+	return n
 }
 
 // leaders lists who led, and whose logs are missing.

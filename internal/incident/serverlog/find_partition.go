@@ -22,10 +22,16 @@ func (a isolation) overlaps(b isolation) bool {
 	return !a.first.At.After(b.out.end()) && !b.first.At.After(a.out.end())
 }
 
+// explains reports whether a server misses more peers than another one, or has missed one of the same peers for longer.
+func (a isolation) explains(b isolation) bool {
+	sharesPeer := slices.ContainsFunc(a.peers, func(peer string) bool { return slices.Contains(b.peers, peer) })
+	return len(a.peers) > len(b.peers) || len(a.peers) == len(b.peers) && sharesPeer && b.first.At.Sub(a.first.At) > maxError
+}
+
 // mirrors reports whether only servers that miss more peers fail to reach this one. Then they are cut off, and its other peers may be down.
 func (a isolation) mirrors(all []isolation) bool {
 	for _, caller := range a.in.names(writerOf) {
-		isWorse := func(b isolation) bool { return b.server == caller && len(b.peers) > len(a.peers) && b.overlaps(a) }
+		isWorse := func(b isolation) bool { return b.server == caller && b.explains(a) && b.overlaps(a) }
 		if !slices.ContainsFunc(all, isWorse) {
 			return false
 		}
@@ -84,7 +90,7 @@ func (c *scene) unreachedBy(v *Server) []events {
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
 func (c *scene) isolationsOf(v *Server) (all []isolation) {
 	for _, out := range c.surveys[v].unreached {
-		one := c.dropped(out.where(lostInNetwork))
+		one := c.dropped(c.withoutStalled(out.where(lostInNetwork)))
 		if one.in == nil {
 			one = c.rejected(out.where(wasRefused))
 		}
@@ -95,10 +101,27 @@ func (c *scene) isolationsOf(v *Server) (all []isolation) {
 	return all
 }
 
+// withoutStalled leaves out the failures to reach a leader that did not run at their time.
+func (c *scene) withoutStalled(out events) events {
+	for _, first := range out.firstOfEach(peerOf) {
+		next := c.by[first.Peer].from(first.order)
+		if len(next) == 0 {
+			continue
+		}
+
+		woke := next[0].At.Add(briefSilence)
+		stall := next.during(next[0].At, woke).firstWhere(func(e *Event) bool { return e.marks&endsStall != 0 })
+		if stall != nil {
+			out = out.where(func(e *Event) bool { return e.Peer != first.Peer || e.Until.After(woke) })
+		}
+	}
+	return out
+}
+
 // dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
 func (c *scene) dropped(out events) isolation {
 	peers := out.names(peerOf)
-	if len(peers) < 2 || !c.Server(out[0].Server).Shows.Info && !failTogether(out) {
+	if len(peers) < 2 || !c.Server(out[0].Server).ShowsAt(out.end()).Info && !failTogether(out) {
 		return isolation{}
 	}
 
@@ -108,7 +131,9 @@ func (c *scene) dropped(out events) isolation {
 			return (lostInNetwork(e) || e.Kind == NoContact) && slices.Contains(peers, e.Server)
 		})
 	}
-	one.in = missedIn(one.first.At, out.end().Add(maxError))
+	one.in = missedIn(one.first.At, out.end().Add(maxError)).where(func(e *Event) bool {
+		return e.Reason != Vote || one.first.Leader == "" || one.first.At.Sub(e.At) <= c.chronicle.detection // or else it still had a leader
+	})
 
 	// A leader that runs misses the others before they miss it.
 	ran := ranThrough(out) || missedIn(one.first.At.Add(-repeatWindow), one.first.At) == nil

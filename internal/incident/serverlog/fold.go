@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -75,6 +76,9 @@ func (r *reader) add(s *stream, rec *record) {
 		if s.fold(rec) {
 			return
 		}
+		if rec.Kind == NoContact { // a new silence, so a lone failure before it is of an older one
+			maps.DeleteFunc(s.open, func(_ uint64, e *entry) bool { return e.count == 1 && rec.At.Sub(e.at).Abs() > 2*defaultTimeout })
+		}
 		canRepeat = true
 	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched,
 		NowLeads, NowFollows, NoLongerLeads, KnowsNoLeader:
@@ -144,6 +148,9 @@ func (s *stream) fold(rec *record) bool {
 		return false
 	}
 	if rec.Reason == Heartbeat && first.changesPace(rec.At) {
+		return false
+	}
+	if rec.Reason == Vote && max(rec.At.Sub(first.until), first.at.Sub(rec.At)) > 3*defaultTimeout { // it can be of another election
 		return false
 	}
 	first.count++

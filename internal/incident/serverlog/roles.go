@@ -10,6 +10,7 @@ import (
 // follower follows the role of a server from line to line, and finds the gaps.
 type follower struct {
 	*server
+	shows    Coverage // at the current line
 	role     Role
 	campaign uint64    // the term of the current candidacy
 	asked    time.Time // when a line last showed that term; zero after a timeout
@@ -34,12 +35,13 @@ func (v *server) followRoles() {
 
 // follow sets the role and the traits in the next record.
 func (f *follower) follow(rec *record, general sense) {
+	f.shows = f.ShowsAt(rec.At)
 	s := f.senseHere(&rec.Event, general)
 	needs, leaves := s.needs, s.leaves
 	switch rec.traits = s.traits; {
 	case f.won && rec.Kind == BecameLeader:
 		needs = Leader
-	case f.Shows.Leading || leaves != "":
+	case f.shows.Leading || leaves != "":
 	case rec.is(following): // such a log lacks "entering follower state"
 		needs, leaves = Follower, Follower
 	case showsOffice(&rec.Event): // and "entering leader state"
@@ -50,7 +52,7 @@ func (f *follower) follow(rec *record, general sense) {
 		f.role, f.campaign = "", 0
 	}
 	switch {
-	case (rec.Kind == Started || rec.Kind == Launched && !f.Shows.Info) && !f.alive.IsZero():
+	case (rec.Kind == Started || rec.Kind == Launched && !f.shows.Info) && !f.alive.IsZero():
 		f.addGap(f.alive, rec.At, GapRestart)
 	case f.role != "" && needs != "" && needs != f.role,
 		rec.Kind == BecameCandidate && f.role == Leader,
@@ -74,7 +76,7 @@ func (f *follower) follow(rec *record, general sense) {
 			f.role = Follower
 		}
 	}
-	if rec.Kind == Launched && !f.Shows.Info { // raft starts without a line
+	if rec.Kind == Launched && !f.shows.Info { // raft starts without a line
 		f.role = ""
 	}
 	if rec.Role, f.previous = f.role, rec.At; f.won {
@@ -88,7 +90,7 @@ func (f *follower) follow(rec *record, general sense) {
 // senseHere returns what a line means in this log. The application hears late of a change, so raft's own lines count if they are on.
 func (f *follower) senseHere(e *Event, s sense) sense {
 	switch {
-	case f.Shows.Info && isLeaderNews(e.Kind):
+	case f.shows.Info && isLeaderNews(e.Kind):
 		return sense{traits: early | upkeep}
 	case e.Kind == KnowsNoLeader && f.role == Leader:
 		s.leaves = Follower

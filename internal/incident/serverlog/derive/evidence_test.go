@@ -98,8 +98,22 @@ func trialOf(t *testing.T, seed uint64) *trial {
 
 var levels = []string{"DEBUG", "INFO", "WARN", "ERROR", ""}
 
-// variants is how many excerpts a trial has. The first four are the whole logs at each level.
-const variants = 12
+// variants is how many excerpts a trial has. The first four are the whole logs at each level. In the last four, levels change.
+const variants = 16
+
+// restartOf returns when a server starts again, chosen at random, or a time after the run.
+func (tr *trial) restartOf(node string, rnd *rand.Rand) time.Duration {
+	var starts []time.Duration
+	for i, v := range tr.moments[1:] {
+		if before := tr.moments[i].Node(node).Life; before > 0 && v.Node(node).Life > before {
+			starts = append(starts, time.Duration(v.Now()).Truncate(time.Millisecond))
+		}
+	}
+	if starts == nil {
+		return time.Duration(tr.run.Now()) + 1
+	}
+	return starts[rnd.IntN(len(starts))]
+}
 
 // variant drops levels, servers, beginnings and ends: the same for all servers, or for each its own.
 func (tr *trial) variant(seed uint64, n int) (x *excerpt, description string) {
@@ -123,14 +137,27 @@ func (tr *trial) variant(seed uint64, n int) (x *excerpt, description string) {
 			from, to = cut(), length-cut()
 		}
 
+		restart, nextLevel := length+1, level
+		if n >= variants-4 {
+			restart = tr.restartOf(node, rnd)
+			nextLevel = (level + 1 + rnd.IntN(3)) % 4
+		}
+
 		lines := slices.DeleteFunc(slices.Clone(tr.logs[node]), func(l logLine) bool {
-			return l.at < from || l.at > to || slices.Index(levels, l.level) < level
+			lowest := level
+			if l.at >= restart {
+				lowest = nextLevel
+			}
+			return l.at < from || l.at > to || slices.Index(levels, l.level) < lowest
 		})
 		hasRaft := slices.ContainsFunc(lines, func(l logLine) bool { return l.level != "" })
 		if hasRaft && !(fewer && sometimes()) {
 			x.pasted[node] = lines
 			x.end = max(x.end, lines[len(lines)-1].at)
 			description += fmt.Sprintf(" %s %s %.0f-%.0f", node, levels[level], from.Seconds(), to.Seconds())
+			if restart <= length {
+				description += fmt.Sprintf(", %s from %.0f", levels[nextLevel], restart.Seconds())
+			}
 		}
 	}
 	return x, description
@@ -164,6 +191,28 @@ func nobodyServes(v replay.View) bool {
 	return !slices.ContainsFunc(v.Roster(), func(name string) bool { return serves(name)(v) })
 }
 
+func isStopped(name string) func(replay.View) bool {
+	return func(v replay.View) bool { return !v.Node(name).Up || v.Node(name).Stopping }
+}
+
+// isHardToReach tests whether a server does not run, or has a link that is cut. A row does not say who calls it.
+func isHardToReach(name string) func(replay.View) bool {
+	return func(v replay.View) bool {
+		isCut := func(peer string) bool { return v.IsCut(peer, name) || v.IsCut(name, peer) }
+		return isStopped(name)(v) || v.Node(name).Frozen || slices.ContainsFunc(v.Roster(), isCut)
+	}
+}
+
+// isLeftOut tests whether a server is missing from somebody's newest configuration. A row only says that this was proposed.
+func isLeftOut(name string) func(replay.View) bool {
+	return func(v replay.View) bool {
+		return slices.ContainsFunc(v.Roster(), func(node string) bool {
+			newest, _ := v.Members(node)
+			return newest != nil && newest.Of(name) == replay.Outside
+		})
+	}
+}
+
 // judgeChronology returns for how long the rows say who leads, or that nobody does.
 func (x *excerpt) judgeChronology(ch *serverlog.Chronology, verdict verdictFunc) (known time.Duration) {
 	for _, row := range ch.Rows {
@@ -179,11 +228,16 @@ func (x *excerpt) judgeChronology(ch *serverlog.Chronology, verdict verdictFunc)
 			for i, state := range row.States {
 				name := nodeName.FindString(ch.Servers[i])
 				test := map[serverlog.State]func(replay.View) bool{
-					serverlog.StateLeads:    serves(name),
-					serverlog.StateUp:       func(v replay.View) bool { return v.Node(name).Up },
-					serverlog.StateCutOff:   func(v replay.View) bool { return v.Node(name).Up },
-					serverlog.StateStarting: func(v replay.View) bool { return !v.Node(name).Up },
+					serverlog.StateLeads:       serves(name),
+					serverlog.StateUp:          func(v replay.View) bool { return v.Node(name).Up },
+					serverlog.StateCutOff:      func(v replay.View) bool { return v.Node(name).Up },
+					serverlog.StateStarting:    func(v replay.View) bool { return !v.Node(name).Up },
+					serverlog.StateUnreachable: isHardToReach(name),
+					serverlog.StateRemoved:     isLeftOut(name),
 				}[state]
+				if state == serverlog.StateStopped { // it begins with the signal, and a leader transfers first
+					verdict("row: stopped", x.ever(at-detection, at+twoLeases, isStopped(name)), fmt.Sprint(name, " at ", at))
+				}
 				if test != nil {
 					verdict("row: "+string(state), x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
 				}
@@ -241,7 +295,7 @@ func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (l
 				if lines := x.pasted[name]; at > lines[len(lines)-1].at { // a log that ends with a stop is taken at its word
 					continue
 				}
-				test = func(v replay.View) bool { return !v.Node(name).Up || v.Node(name).Stopping }
+				test = isStopped(name)
 			}
 			verdict("cockpit: "+role, x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
 		}
@@ -256,6 +310,24 @@ func judgeHealth(story *serverlog.Story, verdict verdictFunc) {
 	}
 }
 
+// hardSeeds have each given a false claim.
+var hardSeeds = []uint64{
+	1069, 2012, 2016, 2025, 2042, 2047, 2062, 2077, 2082, 2096,
+	3010, 3016, 3020, 3021, 3026, 3027, 3030, 3040, 3041, 3042, 3045,
+	4006, 4007, 4015, 4017, 4021, 4022, 4025, 4030, 5000, 5002, 5005, 5010, 5012, 5015, 5020, 5021, 5022,
+}
+
+// evidenceSeeds adds the hard seeds in the full tier, unless a flag asks for others.
+func evidenceSeeds() (seeds []uint64) {
+	for i := range uint64(tier.Size(*evidenceRuns)) {
+		seeds = append(seeds, *evidenceSeed+i)
+	}
+	if tier.Full() && *evidenceSeed == 1 {
+		seeds = append(seeds, hardSeeds...)
+	}
+	return seeds
+}
+
 // TestLessEvidenceGivesWeakerClaims takes levels, servers, beginnings and ends away from the logs of runs. A claim may become
 // unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must tell most of the time.
 func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
@@ -266,8 +338,8 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 
 	dir, judged, failed := t.TempDir(), map[string]int{}, map[uint64]bool{}
 	var whole, known, shown time.Duration
-	seeds := max(tier.Size(*evidenceRuns), 5)
-	for seed := *evidenceSeed; seed < *evidenceSeed+uint64(seeds); seed++ {
+	seeds := evidenceSeeds()
+	for _, seed := range seeds {
 		tr := trialOf(t, seed)
 		for n := range variants {
 			x, description := tr.variant(seed, n)
@@ -308,11 +380,11 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 	}
 
 	t.Logf("%d of %d seeds fail. Whole logs tell who leads for %d%% of the time, and the cockpit has a leader for %d%%. Claims: %v",
-		len(failed), seeds, 100*known/whole, 100*shown/whole, judged)
+		len(failed), len(seeds), 100*known/whole, 100*shown/whole, judged)
 	if known < whole*80/100 || shown < whole*40/100 {
 		t.Error("expected at least 80% and 40%")
 	}
-	for _, sort := range []string{"row: leads", "row: no leader", "row: up", "outage", "agreement", "cockpit: " + catalog.Leader, "healthy: findings"} {
+	for _, sort := range []string{"row: leads", "row: no leader", "row: up", "row: unreachable", "row: stopped", "outage", "agreement", "cockpit: " + catalog.Leader, "healthy: findings"} {
 		if judged[sort] == 0 {
 			t.Errorf("no claim is judged as %q", sort)
 		}

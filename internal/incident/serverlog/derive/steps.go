@@ -62,18 +62,22 @@ const roleLasts = 3 * time.Second
 
 // levelGaps returns the lines of a log without INFO after which no line confirms a follower or a candidate in time.
 func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
-	if s.Shows.Info || !s.HasLog() {
+	if !s.HasLog() {
 		return nil
 	}
 
 	next := &serverlog.Event{At: s.Last}
 	for _, e := range slices.Backward(lines) {
+		if e.Server == s.Name && s.ShowsAt(e.At).Info && !s.ShowsAt(e.At.Add(1)).Info {
+			gaps = append(gaps, serverlog.Gap{From: e.At, Why: levelLacks})
+		}
 		if e.Server != s.Name || !e.ProvesRole() {
 			continue
 		}
 
 		isConfirmed := e.Kind == serverlog.NowFollows || next.Kind == serverlog.ElectionTimeout || next.At.Sub(e.At) <= roleLasts
-		if !isConfirmed && e.Role != serverlog.Leader {
+		wouldShow := s.ShowsAt(e.At).Info && s.ShowsAt(next.At.Add(-1)).Info
+		if !isConfirmed && !wouldShow && e.Role != serverlog.Leader {
 			gaps = append(gaps, serverlog.Gap{From: e.At, Why: levelLacks})
 		}
 		next = e

@@ -1,0 +1,130 @@
+package serverlog
+
+import (
+	"slices"
+	"time"
+)
+
+// levelSpan is a time in which a log shows less than elsewhere, because its server has restarted with another level.
+// It excludes its two ends, which are times of the server's own clock. A zero one is open.
+type levelSpan struct {
+	from, to time.Time
+	shows    Coverage
+}
+
+// ShowsAt returns what the log can show at a time. Shows is the most that it ever does.
+func (s *Server) ShowsAt(at time.Time) Coverage {
+	for _, span := range s.levels {
+		if own := at.Add(s.Clock.Offset); own.After(span.from) && (span.to.IsZero() || own.Before(span.to)) {
+			return span.shows
+		}
+	}
+	return s.Shows
+}
+
+// followLevels gives each member the coverage of a time.
+func (c *chronicle) followLevels(now time.Time) {
+	for _, m := range c.releveled {
+		m.Shows = m.ShowsAt(now)
+	}
+}
+
+// surveyLevels looks at each series of records between two INFO lines.
+func (v *server) surveyLevels() {
+	v.levels = nil
+	if !v.Shows.Info {
+		return
+	}
+
+	first := 0
+	for i, rec := range v.records {
+		if isInfo(v.raftLevelOf(&rec.Event)) {
+			v.surveySeries(first, i)
+			first = i + 1
+		}
+	}
+	v.surveySeries(first, len(v.records))
+}
+
+func isInfo(level string) bool { return level == "INFO" || level == "DEBUG" }
+
+// surveySeries adds a span if some records without INFO can be of a process with a higher level.
+func (v *server) surveySeries(first, end int) {
+	before, series, after := v.records[:first], v.records[first:end], v.records[end:]
+	atWork := func(rec *record) bool { return senseOf(&rec.Event).traits&early == 0 }
+	isLaunch := func(rec *record) bool { return rec.Kind == Launched }
+	if len(series) == 0 || len(v.levels) == maxLogs {
+		return
+	}
+
+	var span levelSpan
+	if len(after) > 0 {
+		isSampled := first > 0 && slices.ContainsFunc(v.records[first:end+1], func(rec *record) bool { return rec.afterDrop })
+		next := slices.IndexFunc(after, atWork)
+		if isSampled || next < 0 || after[next].Kind != Started {
+			return
+		}
+
+		span.to = after[0].At
+		for i := len(series) - 1; i >= 0 && !atWork(series[i]); i-- {
+			if isLaunch(series[i]) {
+				span.to = series[i].At
+				series = series[:i]
+				break
+			}
+		}
+	}
+
+	switch launch := slices.IndexFunc(series, isLaunch); {
+	case len(series) == 0:
+		return
+	case first == 0:
+	case launch >= 0 && slices.ContainsFunc(series[launch:], atWork): // its start has no "initial configuration"
+		series = series[launch:]
+		span.from = series[0].At.Add(-1)
+	case !slices.ContainsFunc(before, isLaunch) && v.skipsInfo(before, series): // its restarts have no line of their own
+		span.from = before[first-1].At
+	default:
+		return
+	}
+
+	span.shows = v.coverageOf(series)
+	v.levels = append(v.levels, span)
+}
+
+// skipsInfo reports whether some records need a change of the role, which raft would have logged as INFO.
+func (v *server) skipsInfo(before, series []*record) bool {
+	var role Role
+	var ledAt time.Time
+	for _, rec := range before {
+		if role == Leader || rec.Kind == PipelineEnded {
+			ledAt = rec.At
+		}
+		if leaves := senseOf(&rec.Event).leaves; leaves != "" && !isLeaderNews(rec.Kind) {
+			role = leaves
+		}
+	}
+
+	series = slices.DeleteFunc(slices.Clone(series), func(rec *record) bool { return isForeign(rec.Kind) })
+	lastInfo := before[len(before)-1].At
+	return slices.ContainsFunc(series, func(rec *record) bool {
+		s := senseOf(&rec.Event)
+		switch quiet := rec.At.Sub(lastInfo); {
+		case quiet <= maxDelay:
+			return false
+		case role != "" && s.needs != "" && s.needs != role:
+			return true
+		case s.traits&newRound != 0 && quiet > 3*defaultTimeout, role == Stopped && quiet > maxError && s.traits&early == 0:
+			return true
+		case s.traits&newRound != 0, rec.Kind == SteppedDown: // its new state would be the next line
+			return series[len(series)-1].Until.Sub(rec.At) > maxDelay
+		case role == Candidate && s.traits&unanswered == 0 && quiet > max(3*defaultTimeout, 3*v.product.timeout, 2*v.product.election):
+			return true
+		case s.traits&following != 0:
+			return role == Leader || role == Candidate
+		case rec.Reason == Vote:
+			return rec.Until.Sub(lastInfo) > requestTimeout || quiet > briefSilence && isRefusal(&rec.Event)
+		}
+		return s.traits&replicating != 0 && role != Leader && role != "" && rec.Until.Sub(later(ledAt, before[0].At)) > lingerMax+requestTimeout
+	})
+}
