@@ -117,7 +117,7 @@ func addProblems(story *serverlog.Story, c *evidence.Cluster) {
 		isTold := slices.ContainsFunc(story.Findings, func(told serverlog.Finding) bool {
 			return told.Topic == sameInLogs[f.Topic] && told.Severity == serverlog.Problem
 		})
-		if f.Topic < evidence.Behind && !isTold {
+		if f.IsProblem() && !isTold {
 			isCause := f.Topic <= evidence.Wiped || f.Topic == evidence.Damaged || f.Topic == evidence.Addresses
 			story.StoreProblems = append(story.StoreProblems, serverlog.StoreProblem{Text: human.Clean(f.Text), IsCause: isCause})
 		}

@@ -111,7 +111,8 @@ func TestAllClearNeedsAllEvidence(t *testing.T) {
 		{"crash n2; advance 5s", false},
 		{"disk n2 full; write n1 set x 2; advance 1s", false},
 		{"snapshot n1; advance 1s; restore from=n1 wait; advance 1s", false},
-		{"drop append-rpc n1>n2; drop append-rpc n1>n3; write n1 set x 2; advance 50ms", false}, // only the directories show it
+		{"drop append-rpc n1>n2; drop append-rpc n1>n3; write n1 set x 2; advance 50ms", true},                                    // a write is in flight
+		{"drop append-rpc n1>n2; drop append-rpc n1>n3; write n1 set x 2; advance 1100ms; write n1 set x 3; advance 50ms", false}, // only the directories show it
 	} {
 		whole := filepath.Join(t.TempDir(), "all")
 		collect(t, whole, n1Leads+c.run)
@@ -128,11 +129,25 @@ func TestAllClearNeedsAllEvidence(t *testing.T) {
 			in := open(t, dir)
 			text := headlineOf(in)
 			isClear := strings.Contains(text, "no outage") || strings.Contains(text, "no other outage")
-			hasProblem := in.Cluster.Findings[0].Topic < evidence.Behind ||
+			hasProblem := slices.ContainsFunc(in.Cluster.Findings, evidence.Finding.IsProblem) ||
 				slices.ContainsFunc(in.Story.Findings, func(f serverlog.Finding) bool { return f.Severity == serverlog.Problem })
 			if isClear && hasProblem || isClear != (c.healthy && lost == 0) {
 				t.Errorf("%q, seed %d: got %s", c.run, seed, text)
 			}
+		}
+	}
+}
+
+func TestUnreadableFilesAreNotCalledAbsent(t *testing.T) {
+	tier.Slow(t)
+	t.Chdir(t.TempDir())
+	collect(t, "all", n1Leads)
+	write(t, "all/n2/raft.db", make([]byte, 1<<15))
+	write(t, "all/n3/raft.db", make([]byte, 1<<15))
+
+	for path, want := range map[string]string{"all": "n3 are unreadable or not here", "all/n1": "n3 are not here"} {
+		if got := open(t, path).Cluster.Report(t.Context(), 400); !strings.Contains(got, want) {
+			t.Errorf("expected %q in\n%s", want, got)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftscope/internal/base/human"
 )
@@ -19,7 +20,11 @@ type Finding struct {
 	Server *Server `json:"-"` // the server that it is about, or nil
 
 	ofSnapshot bool // it is about the snapshots of a server whose newest one fails
+	inFlight   bool // see Cluster.isInFlight
 }
+
+// IsProblem reports whether the files of a healthy cluster would not have this finding.
+func (f Finding) IsProblem() bool { return f.Topic < Behind && !f.inFlight }
 
 // Topic is what a finding is about. The most important one comes first.
 type Topic uint8
@@ -165,8 +170,13 @@ func (c *Cluster) findQuorum() {
 		if c.assumed() == nil {
 			others = list(c.Absent.where(func(s *Server) bool { return s.Voter }))
 		}
+
+		missing := "are not here"
+		if len(c.unreadable) > 0 {
+			missing = "are unreadable or not here"
+		}
 		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), human.Plural(config.Voters(), "voter")),
-			"The files of "+others+" are not here. If no other server comes back, the cluster needs a recovery.")
+			"The files of "+others+" "+missing+". If no other server comes back, the cluster needs a recovery.")
 	}
 }
 
@@ -265,7 +275,27 @@ func (c *Cluster) findTails() {
 			more += " If " + either(keepers) + " wins, it commits " + them(s.Range) + "."
 		}
 		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), more)
+		c.Findings[len(c.Findings)-1].inFlight = topic == Tail && c.isInFlight(s)
 	}
+}
+
+// isInFlight reports whether a tail is what any busy cluster has when it stops: the writes of the last moment, in a term that all
+// servers are in. Without times, only a single entry counts as that.
+func (c *Cluster) isInFlight(tail Stretch) bool {
+	if !tail.Counted || tail.Partial || len(tail.Servers) == 0 {
+		return false
+	}
+
+	entries := tail.Servers[0].Entries(tail.Range)
+	if len(entries) == 0 {
+		return false
+	}
+
+	first := entries[0]
+	last := entries[len(entries)-1]
+	isBrief := len(entries) == 1 || !first.Time().IsZero() && last.Time().Sub(first.Time()) < time.Second
+	isElsewhere := func(s *Server) bool { return s.Store.Term != first.Term || s.Last.Term != first.Term }
+	return isBrief && !slices.ContainsFunc(c.Servers, isElsewhere)
 }
 
 func (c *Cluster) findMembership() {

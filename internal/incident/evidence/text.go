@@ -54,7 +54,7 @@ func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption
 	p := &page{width: width}
 	for _, f := range c.Findings {
 		mark := "- "
-		if f.Topic < Behind {
+		if f.IsProblem() {
 			mark = "! "
 		}
 		p.say(mark, f.Text+" "+f.More)

@@ -122,6 +122,7 @@ const (
 	logBegins
 	logEnds
 	startedEarlier // at an unknown time
+	diesLater      // see lifetime.diesLater
 )
 
 // presumed is the state of a server that no line shows as running or failing. It is up while a leader calls it without complaint,
@@ -262,6 +263,8 @@ func (c *chronicle) stateOf(m *member) State {
 		return StateLeads
 	case m.removed && m.life != lifeDead:
 		return StateRemoved
+	case m.life == lifeDead && m.diesLater && m.failure == nil:
+		return StateSilent
 	case m.life == lifeDead:
 		return StateDown
 	case m.life == lifeStopping, m.life == lifeStopped:

@@ -14,7 +14,10 @@ func changeAt(now *moment) Change {
 	if now.subject != nil {
 		subject = now.subject.Name
 	}
-	return Change{At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line, weight: weightOf(now), plural: pluralAt(now)}
+	return Change{
+		At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line,
+		weight: weightOf(now), plural: pluralAt(now), variant: now.variant,
+	}
 }
 
 // textAt words a change. Most are what their line says.
@@ -25,6 +28,8 @@ func textAt(now *moment, subject string) string {
 		return subject + " has been running since an unknown time"
 	case now.variant&startedEarlier != 0:
 		return subject + " has restarted by now"
+	case now.variant&diesLater != 0:
+		return "now or later, " + subject + " " + human.Clip(e.Sentence(), maxGist)
 	case now.kind == ChangeStart:
 		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
 	case now.kind == ChangeSeal:
@@ -34,7 +39,7 @@ func textAt(now *moment, subject string) string {
 	case now.kind == ChangeLeader && !e.is(winning):
 		return subject + " logs as the leader"
 	case now.kind == ChangeLeader && now.follows.isWorthTelling():
-		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier, "at least ") +
+		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier || now.follows.noticedLate, "at least ") +
 			human.Lasting(now.follows.Duration()) + " without a leader"
 	case now.kind == ChangeLeader:
 		return subject + e.fill(" wins [term $term|an election]")
@@ -53,7 +58,7 @@ func textAt(now *moment, subject string) string {
 	case now.kind == ChangeUnreachable:
 		return fmt.Sprintf("%s gets no answer from %s", e.Server, subject)
 	case now.variant&failuresEnd != 0:
-		return fmt.Sprintf("%s fails to reach %s for the last time", e.Server, subject)
+		return fmt.Sprintf("%s stops logging failures to reach %s", e.Server, subject)
 	case now.kind == ChangeReachable:
 		return fmt.Sprintf("%s answers %s", subject, e.Server)
 	case now.variant&logEnds != 0:

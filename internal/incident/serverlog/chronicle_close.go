@@ -146,6 +146,10 @@ func (c *chronicle) chronology() *Chronology {
 	ch.overruled = c.overruled
 	ch.storedVoters = c.stored.voters()
 	ch.withoutLogs = c.withoutLogs()
+	ch.newIDs = c.withNewIDs()
+	if last := c.stored.newest().Last; c.sameClock && last.Sub(c.end) > maxError {
+		ch.laterEntry = last
+	}
 	if c.lastLeader != nil && !c.overruled.doubtsEnd() {
 		ch.LastLeader = c.lastLeader.Name
 	}

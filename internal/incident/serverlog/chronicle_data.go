@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"net"
+	"slices"
 	"strings"
 )
 
@@ -41,6 +42,16 @@ func (c *chronicle) noteWipe(m *member, e *Event) {
 	m.LostData = e.At
 	e.marks |= showsLostData
 	c.note(ChangeWipe, m, e)
+}
+
+// withNewIDs returns the servers that have had several IDs. Old versions of raft use the address as one, which does not count.
+func (c *chronicle) withNewIDs() (names []string) {
+	for _, m := range c.members {
+		if ids := slices.DeleteFunc(slices.Clone(m.ids), hasPort); len(ids) > 1 {
+			names = append(names, m.Name)
+		}
+	}
+	return names
 }
 
 // followAddress finds a server that calls itself by another address than its own configuration does.

@@ -31,6 +31,9 @@ type lifetime struct {
 	unseal   *moment   // at which raft last started in a sealed server
 	diskAt   time.Time // of its last disk error
 
+	// diesLater is set if its death has the time of the line before, in a log that can be quiet for days.
+	diesLater bool
+
 	stored    uint64 // it is known to have had the entries up to here
 	address   string // that it gives itself in this life
 	listed    string // its address in the configuration that it started with
@@ -157,6 +160,9 @@ func (c *chronicle) endLife(m *member, start *Event) (v variant) {
 	if m.life == lifeRunning {
 		m.leftAt = time.Time{}
 		c.fallSilent(m, time.Second, start.At)
+		if f := m.failure; f != nil && m.launches && f.first.at.Before(m.since) && !f.caller.Shows.Info { // it may have answered in this life
+			rewrite(c.since(m.since), m, StateUnreachable, StateSilent)
+		}
 		if m.launches && m.Shows.Leading {
 			v = startsUnannounced
 		}
@@ -258,7 +264,12 @@ func (c *chronicle) die(m *member, e *Event) {
 	m.leftAt = time.Time{}
 	c.endReign(m, e, false)
 	c.setLife(m, lifeDead, e)
-	c.note(ChangeDeath, m, e)
+	m.diesLater = e.Crash != nil && e.Crash.untimed && !m.Shows.Info && !m.Shows.Leading
+
+	death := c.note(ChangeDeath, m, e)
+	if m.diesLater {
+		death.variant = diesLater
+	}
 }
 
 // fallSilent takes back that a server ran after its last line, unless at most grace has passed since then.

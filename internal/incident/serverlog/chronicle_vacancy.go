@@ -18,6 +18,7 @@ type vacancy struct {
 	last          *member // the leader before it, if a line tells
 	followsLeader bool    // that one is known to have led until it began
 	beganEarlier  bool    // than its first line: no leader is known before it, or only that one's next start shows it
+	noticedLate   bool    // its first line is of a campaign, which comes a timeout after the leader is gone
 
 	doubted *member  // a leader that may still be one, because only a follower has timed out
 	namedBy *member  // that follower, if it names this leader
@@ -65,6 +66,7 @@ func (c *chronicle) vacate(e *Event, planned bool) {
 		last := cmp.Or(c.byName[e.Leader], c.lastLeader)
 		c.vacancy = &vacancy{Outage: Outage{From: e.At, To: e.At}, planned: planned, last: last}
 		c.vacancy.beganEarlier = last == nil || !planned && (e.Kind == Launched || e.Kind == Started)
+		c.vacancy.noticedLate = !planned && (e.is(newRound) || e.Kind == HeartbeatTimeout || e.Reason == Vote)
 		c.vacancy.followsLeader = e.Kind == HeartbeatTimeout && e.Leader != "" || last != nil && e.At.Sub(last.proof.at) <= c.detection
 	}
 

@@ -32,7 +32,9 @@ type Chronology struct {
 
 	overruled    overruled
 	withoutLogs  []string
-	storedVoters int // 0 without data directories
+	newIDs       []string  // the servers that have had several IDs
+	laterEntry   time.Time // the newest one in the data directories, if that is well after the last line
+	storedVoters int       // 0 without data directories
 }
 
 func (ch *Chronology) stateIn(p *Period, server string) State {
@@ -108,8 +110,9 @@ type Change struct {
 	Text   string     `json:"text"`
 	Line   Line       `json:"line"`
 
-	weight int    // see weightOf
-	plural string // see pluralAt
+	weight  int    // see weightOf
+	plural  string // see pluralAt
+	variant variant
 }
 
 // ChangeKind says what happens.

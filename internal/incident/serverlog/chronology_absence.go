@@ -58,6 +58,24 @@ func (ch *Chronology) longestAbsence() *absence {
 	return &longest
 }
 
+// restarts returns the server of each start that follows an orderly stop, and of each that follows no line about an end.
+func (ch *Chronology) restarts() (orderly, abrupt []string) {
+	stopped := map[string]bool{}
+	for _, c := range ch.Events {
+		switch {
+		case c.variant&startsUnannounced != 0:
+			abrupt = append(abrupt, c.Server)
+		case c.Kind == ChangeStart && stopped[c.Server]:
+			orderly = append(orderly, c.Server)
+		}
+
+		if c.Kind == ChangeStart || c.Kind == ChangeStop || c.Kind == ChangeDeath {
+			stopped[c.Server] = c.Kind == ChangeStop
+		}
+	}
+	return orderly, abrupt
+}
+
 // beforeShutdown returns the rows without those of a final shutdown, unless there are no others.
 func (ch *Chronology) beforeShutdown() []Period {
 	n := slices.IndexFunc(ch.Rows, func(p Period) bool { return !p.From.Before(ch.Shutdown) })

@@ -24,7 +24,7 @@ func (s *Story) sentencesOf(h headline) []string {
 		opening = []string{s.allClearSentence()}
 	}
 
-	all := slices.Concat(opening, []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences(),
+	all := slices.Concat(opening, s.Chronology.restartSentences(), []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences(),
 		s.Chronology.overruled.memberSentences())
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
@@ -85,10 +85,10 @@ func (s *Story) causeSentence(o *Outage) string {
 	return fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text)
 }
 
-// earlierSentence says how much longer an outage can have been, if the last leader was lost from sight before it.
+// earlierSentence says how much longer an outage can have been, if the leader before it is unknown.
 func (s *Story) earlierSentence(o *Outage) string {
 	before := s.Leadership.During(o.From, o.From)
-	if len(before) == 0 || before[0].Led != LedByUnknown || before[0].From.Equal(s.Leadership[0].From) {
+	if len(before) == 0 || before[0].Led != LedByUnknown {
 		return ""
 	}
 
@@ -137,6 +137,25 @@ func (s *Story) episodeEnd(p *episode) string {
 	return fmt.Sprintf("The last of these failures is %s later.", length)
 }
 
+// restartSentences sum up repeated restarts, and name the servers with a new ID.
+func (ch *Chronology) restartSentences() []string {
+	count := func(servers []string, what string) string {
+		if len(servers) < 2 {
+			return ""
+		}
+
+		names := slices.Compact(slices.Sorted(slices.Values(servers)))
+		return fmt.Sprintf("The logs show %s%d %s, of %s.", sayIf(ch.Omitted > 0, "at least "), len(servers), what, list(names))
+	}
+
+	orderly, abrupt := ch.restarts()
+	all := []string{count(orderly, "orderly restarts"), count(abrupt, "restarts without a logged stop")}
+	if ch.newIDs != nil {
+		all = append(all, list(ch.newIDs)+" may have been wiped or replaced: the ID changes.")
+	}
+	return all
+}
+
 // absenceSentence returns nothing for nil.
 func (s *Story) absenceSentence(a *absence) string {
 	if a == nil {
@@ -182,6 +201,9 @@ func (s *Story) endSentences() []string {
 	states := strings.Join(clauses, ", and ")
 	if len(rows) < len(ch.Rows) {
 		return []string{"The logs end with an orderly shutdown.", sayIf(states != "", "Before it, "+states+".")}
+	}
+	if states != "" && !ch.laterEntry.IsZero() {
+		return []string{"At the last line about raft, " + states + ".", "The data directories have later entries, until " + s.timeText(ch.laterEntry) + "."}
 	}
 	return []string{sayIf(states != "", "At the end, "+states+".")}
 }

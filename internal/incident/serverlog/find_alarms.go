@@ -152,7 +152,9 @@ func (c *scene) circumstances(d death) string {
 	if e.Crash.unnamed {
 		all = append(all, "The line names no server, so it may be another one's.")
 	}
-	if e.Crash.untimed && c.by[e.Server][0].order < d.lines[0].order {
+	if c.Server(e.Server).untimed {
+		all = append(all, "Its log has no times, so it does not tell when.")
+	} else if e.Crash.untimed && c.by[e.Server][0].order < d.lines[0].order {
 		all = append(all, "The line has no time of its own, so it has that of the line before it.")
 	}
 	return sentences(all...)

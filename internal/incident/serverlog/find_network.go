@@ -194,6 +194,9 @@ func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
 		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.when(e))
 	}
 	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.is(early) }); e != nil {
+		if c.own(v, Launched).during(from, e.At).first() != nil {
+			return e, fmt.Sprintf("%s has started by %s.", v.Name, c.when(e))
+		}
 		return e, fmt.Sprintf("%s still logs at %s.", v.Name, c.when(e))
 	}
 	return nil, ""

@@ -23,7 +23,7 @@ func (c *scene) failingReplication(v *Server) {
 		return
 	}
 
-	failed := spell.where(func(e *Event) bool { return p.crosses(e) && failsToReplicate(e) })
+	failed := withoutCatchUps(spell).where(func(e *Event) bool { return p.crosses(e) && failsToReplicate(e) })
 	next := c.by[v.Name].after(spell.last()).firstWhere(endsBlock)
 	if next != nil && next.Kind == Pipelining && p.crosses(next) {
 		p.end(failed, next)
@@ -69,7 +69,7 @@ func (c *scene) blockedIn(spell events) *episode {
 		return nil
 	}
 
-	failing := slices.DeleteFunc(spell.groups(peerOf), func(own events) bool { return !keepsFailing(own) })
+	failing := slices.DeleteFunc(withoutCatchUps(spell).groups(peerOf), func(own events) bool { return !keepsFailing(own) })
 	if len(failing) == 0 {
 		return nil
 	}
@@ -110,6 +110,24 @@ func (c *scene) blockedIn(spell events) *episode {
 		p.failure = nil
 	}
 	return p
+}
+
+// withoutCatchUps leaves out the brief rejections with which a peer's lines begin, if a pause follows. Raft retries at once, so
+// the peer has caught up, which only an INFO line would say.
+func withoutCatchUps(spell events) events {
+	caughtUp := map[string]*Event{}
+	for _, own := range spell.groups(peerOf) {
+		for i, e := range own[:len(own)-1] {
+			burst := e.Until.Sub(own[0].At)
+			if e.Kind != AppendRejected || burst > briefFailure {
+				break
+			}
+			if own[i+1].At.Sub(e.Until) > 2*burst+maxError { // each retry waits twice as long
+				caughtUp[e.Peer] = e
+			}
+		}
+	}
+	return spell.where(func(e *Event) bool { return caughtUp[e.Peer] == nil || e.order > caughtUp[e.Peer].order })
 }
 
 // keepsFailing reports whether the lines about a peer follow each other as closely as raft's retries do.

@@ -19,7 +19,19 @@ func TestRestraint(t *testing.T) {
 			"21 b SAYS is leader true change event; 60 b SAYS volume 3 is created"
 		noLeader = " a SAYS [ERROR] topo leader: leader not selected yet"
 		ends     = formed + "; 30 a appends b EOF; 30.1 a follows"
+		bStarts  = " b SAYS Start Seaweed Master 4 at b:1"
+		bCalls   = `; 0.5 b ERROR failed to make requestVote RPC: target="{Voter a a:1}" error=EOF`
+		timeouts = "; 20 a appends b i/o timeout; 20 a appends c i/o timeout; 30 a appends b i/o timeout; 30 a appends c i/o timeout"
 	)
+	rejects := func(peer string) string {
+		return ` a WARN appendEntries rejected, sending older logs: peer="{Voter ` + peer + " " + peer + `:1}" next=1`
+	}
+
+	var retries string
+	for _, at := range strings.Fields("1 2 3 6 11 21") {
+		retries += "; " + at + rejects("b") + at + "; " + at + rejects("c") + at
+	}
+
 	var loop string
 	for _, at := range strings.Fields("20 24 28 32 36 40 44 48 52") {
 		loop += "; " + at + " a launches; " + at + ".1 a SAYS panic: bad page"
@@ -63,6 +75,23 @@ func TestRestraint(t *testing.T) {
 		"it still finds no leader": {replaced + "; 40" + noLeader, "a may have been cut off", ""},
 		"the leader is new":        {replaced + "; 22" + noLeader, "b wins", "cut off"},
 
+		"rejections that go on":      {retries[2:], "From 10:00:01.000, the leader a fails", ""},
+		"a catch-up before failures": {"1" + rejects("b") + "; 1" + rejects("c") + timeouts, "From 10:00:20.000, the leader a fails", ""},
+
+		"a panic without a time": {"1 a lacks; - a SAYS panic: bad page; 50 b lacks", "now or later, a panics", "down"},
+		"a panic with a time":    {"1 a lacks; 2 a SAYS panic: bad page; 50 b lacks", "a is down", "or later"},
+
+		"a timeout shows the loss": {formed + bWins, "after at least 100 ms without", ""},
+		"a step-down shows it":     {misses + bWins, "after 2.1 s without", ""},
+
+		"it is killed again and again": {weed + "; 0" + bStarts + bCalls + refused("a", "b", 10, 30) + "; 15" + bStarts + "; 30" + bStarts,
+			"2 restarts without a logged stop, of b.|b is unreachable or in an unknown state", "orderly"},
+		"it is killed once": {weed + "; 0" + bStarts + bCalls + refused("a", "b", 10, 30) + "; 30" + bStarts, "b is unreachable for", "restarts"},
+
+		"a rolling restart": {formed + "; 10 b stops; 12 b launches; 20 c stops; 22 c launches", "2 orderly restarts, of b and c.", "logged stop"},
+		"a new ID":          {formed + `; 19 b SAYS opening store with node ID fresh, listening on b:1; 20 a INFO pipelining replication: peer="{Voter fresh b:1}"`, "b may have been wiped or replaced", ""},
+		"the same ID":       {formed + "; 20 a pipes b", "no outage", "wiped"},
+
 		"a crash loop":       {formed + bWins + loop, "◆ b hears nothing from a|◆ b wins term 3|10:00:20.100 ◆ a panics", ""},
 		"a quiet server":     {formed + "; 20 b snapshots", "a and c are in an unknown state", "silent"},
 		"the first election": {formed, "a wins term 2", "without a leader"},
@@ -94,6 +123,15 @@ func TestEntriesProveAQuietLeader(t *testing.T) {
 	for last, want := range map[int]string{49: "leads", 10: "silent"} {
 		if got := statesAt(sketchWith(t, ledFor(2, 1, last), lines), 30); got != want {
 			t.Errorf("with entries until %d s, got %s, expected %s", last, got, want)
+		}
+	}
+}
+
+func TestTheLastLineIsNotTheEndIfEntriesFollow(t *testing.T) {
+	lines := formed + refused("a", "b", 10, 20)
+	for last, want := range map[int]string{20: "At the end, b is unreachable", 50: "At the last line about raft, b is unreachable"} {
+		if got := sketchWith(t, ledFor(2, 1, last), lines).Overview(TextOptions{Width: 400}); !strings.Contains(got, want) {
+			t.Errorf("expected %q in\n%s", want, got)
 		}
 	}
 }
