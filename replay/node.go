@@ -256,7 +256,7 @@ type lifeView struct {
 // To add a fact about a node:
 //  1. Derive it from events, and add it to NodeState. If raft has it too, compare both: TestDerivedState in
 //     internal/scenario/derived_test.go.
-//  2. Add it to NodeJSON in replay/node_json.go, and to docs/reference/json.md.
+//  2. Add it to NodeJSON in replay/node_json.go, and to docs/formats/json.md.
 //  3. Show it in the inspector, in internal/explain/inspect/node.go.
 //
 // The Perfetto export derives role, term and commit index on its own. .ci/readback compares them with NodeState.

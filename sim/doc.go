@@ -13,5 +13,5 @@
 // Each cluster runs in a process of its own, which is your program, started again. So everything before
 // the call of Test or Use runs once more for each cluster. All nodes of a cluster share its global variables.
 //
-// docs/how-to/own-fsm.md is the guide, and docs/reference/invariants.md lists what is checked.
+// docs/your-system/fsm.md is the guide, and docs/reference/invariants.md lists what is checked.
 package sim

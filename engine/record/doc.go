@@ -20,7 +20,7 @@
 //
 //	raftscope replay n1*.rsc n2*.rsc n3*.rsc
 //
-// docs/how-to/servers.md is the guide to reading them.
+// docs/your-system/servers.md is the guide to reading them.
 //
 // # What is recorded
 //

@@ -47,7 +47,7 @@ func newExplore(s streams) *cobra.Command {
 			"virtual time or until you stop it. Each bug is named, counted, and written as a\n" +
 			"short scenario. If you stop the search, the same command continues it.\n\n" +
 			"The exit status is 1 if it finds something that no known bug explains.\n" +
-			"docs/how-to/explore.md says more. --faults takes any of these, joined by commas:\n" + familiesText(),
+			"docs/your-system/explore.md says more. --faults takes any of these, joined by commas:\n" + familiesText(),
 		Example: "  raftscope explore\n" +
 			"  raftscope explore 24h --seed 1\n" +
 			"  raftscope explore 6h --faults net,crash --nodes 5\n" +

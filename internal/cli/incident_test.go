@@ -14,17 +14,17 @@ import (
 	"raftscope/internal/testing/race"
 )
 
-// TestAfterAnIncident runs the commands of docs/how-to/incident.md, which quotes their output.
+// TestAfterAnIncident runs the commands of docs/your-system/incident.md, which quotes their output.
 func TestAfterAnIncident(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
 	}
-	commands := shellCommands(t, "../../docs/how-to/incident.md")
+	commands := shellCommands(t, "../../docs/your-system/incident.md")
 	kept, err := filepath.Abs("../../testdata/stores/outage.golden")
 	if err != nil {
 		t.Fatal(err)
 	}
-	doc, err := os.ReadFile("../../docs/reference/json.md")
+	doc, err := os.ReadFile("../../docs/formats/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,9 +20,9 @@ import (
 	"raftscope/replay/rules"
 )
 
-// TestJSONIsDocumented checks that docs/reference/json.md names every field.
+// TestJSONIsDocumented checks that docs/formats/json.md names every field.
 func TestJSONIsDocumented(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/reference/json.md")
+	doc, err := os.ReadFile("../../docs/formats/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func TestJSONIsDocumented(t *testing.T) {
 		for i := range typ.NumField() {
 			name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
 			if typ.Field(i).IsExported() && !typ.Field(i).Anonymous && name != "-" && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
-				t.Errorf("docs/reference/json.md does not name %s of %s", name, typ.Name())
+				t.Errorf("docs/formats/json.md does not name %s of %s", name, typ.Name())
 			}
 		}
 	}
@@ -55,7 +55,7 @@ func checkFields(t *testing.T, doc, out string) {
 	for _, line := range strings.Split(out, "\n") {
 		name, _, ok := strings.Cut(strings.TrimLeft(line, ` {"`), `":`)
 		if ok && !strings.ContainsAny(name, ` -"`) && !strings.Contains(doc, "`"+name+"`") && !isAttribute(name) {
-			t.Errorf("docs/reference/json.md does not name %q", name)
+			t.Errorf("docs/formats/json.md does not name %q", name)
 		}
 	}
 }

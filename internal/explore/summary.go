@@ -10,7 +10,7 @@ import (
 )
 
 // Summary is the result of a search. Once that is complete, it depends only on the options.
-// docs/reference/json.md describes the fields.
+// docs/formats/json.md describes the fields.
 type Summary struct {
 	Dir string `json:"folder"`
 	Spec

@@ -51,7 +51,7 @@
 // alone are enough to rebuild an index.
 //
 // A file that was closed ends with its index frames and one end frame. The last
-// bytes of the end frame are its length. docs/reference/format.md describes these frames,
+// bytes of the end frame are its length. docs/formats/recordings.md describes these frames,
 // and everything else that you need to write a reader in another language.
 //
 // # Payload of an events frame

@@ -14,7 +14,7 @@ import (
 
 func formatDoc(t *testing.T) string {
 	t.Helper()
-	b, err := os.ReadFile("../../../docs/reference/format.md")
+	b, err := os.ReadFile("../../../docs/formats/recordings.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestFormatDocNumbers(t *testing.T) {
 	want := func(format string, numbers ...any) {
 		t.Helper()
 		if text := fmt.Sprintf(format, numbers...); !strings.Contains(doc, text) {
-			t.Errorf("docs/reference/format.md lacks %q", text)
+			t.Errorf("docs/formats/recordings.md lacks %q", text)
 		}
 	}
 	want("version of the format: %d.", Version)
@@ -67,7 +67,7 @@ func TestFormatDocBits(t *testing.T) {
 		"| num | varint | mask `%02x`": maskNum, "| is text | nothing | mask `%02x`": maskIsText,
 	} {
 		if line := fmt.Sprintf(text, bit); !strings.Contains(doc, line) {
-			t.Errorf("docs/reference/format.md lacks %q", line)
+			t.Errorf("docs/formats/recordings.md lacks %q", line)
 		}
 	}
 }
@@ -106,6 +106,6 @@ func TestFormatDocExample(t *testing.T) {
 		digits = digits[n:]
 	}
 	if example := "```hex\n" + strings.Join(lines, "\n") + "\n```"; !strings.Contains(formatDoc(t), example) {
-		t.Errorf("the example of docs/reference/format.md should be\n%s", example)
+		t.Errorf("the example of docs/formats/recordings.md should be\n%s", example)
 	}
 }

@@ -32,5 +32,5 @@
 //   - For a column, add a field to [Counts] and to its method add, fill it in sheet.go, and word it in [Table.CellsOf] and [Table.Columns].
 //   - For an event, add a [Kind], find it in events.go, word it in words.go, and rank it in worstFirst.
 //
-// Every view then has it. Add it to json.go and docs/reference/json.md too.
+// Every view then has it. Add it to json.go and docs/formats/json.md too.
 package periods

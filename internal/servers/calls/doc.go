@@ -6,7 +6,7 @@
 //
 // A file is [Magic], followed by frames of package wire. Each frame holds one [Batch]. A batch needs no other one: it names its
 // server, and restates what the server knew. So a file can lose any of its frames, and files can be appended to each other.
-// docs/reference/format.md has the bytes.
+// docs/formats/recordings.md has the bytes.
 //
 // Decoding trusts no input. It does not check that calls make sense.
 package calls

@@ -15,15 +15,15 @@ import (
 	"raftscope/internal/testing/repo"
 )
 
-// TestFormatDoc compares the tags and the example in docs/reference/format.md with the code.
+// TestFormatDoc compares the tags and the example in docs/formats/recordings.md with the code.
 func TestFormatDoc(t *testing.T) {
-	doc, err := os.ReadFile(repo.Root + "/docs/reference/format.md")
+	doc, err := os.ReadFile(repo.Root + "/docs/formats/recordings.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := func(text string) {
 		if !strings.Contains(string(doc), text) {
-			t.Errorf("docs/reference/format.md lacks\n%s", text)
+			t.Errorf("docs/formats/recordings.md lacks\n%s", text)
 		}
 	}
 

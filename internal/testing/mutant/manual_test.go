@@ -16,7 +16,7 @@ import (
 
 const root = "../../.."
 
-var long = flag.Bool("long", false, "build raftscope as docs/how-to/explore.md says, and do the exercises of teaching.md")
+var long = flag.Bool("long", false, "build raftscope as docs/your-system/explore.md says, and do the exercises of teaching.md")
 
 var (
 	shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
@@ -34,11 +34,11 @@ func read(t *testing.T, path ...string) []byte {
 
 // manual returns the shell blocks of the section "Break raft", and the exercises that use it: function, position, search and invariant.
 func manual(t *testing.T) (blocks []string, exercises [][]string) {
-	_, page, _ := strings.Cut(string(read(t, root, "docs/how-to/explore.md")), "\n## Break raft\n")
+	_, page, _ := strings.Cut(string(read(t, root, "docs/your-system/explore.md")), "\n## Break raft\n")
 	for _, m := range shellBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, m[1])
 	}
-	for _, m := range exercise.FindAllStringSubmatch(string(read(t, root, "docs/how-to/teaching.md")), -1) {
+	for _, m := range exercise.FindAllStringSubmatch(string(read(t, root, "docs/teach/course.md")), -1) {
 		exercises = append(exercises, m[1:])
 	}
 	if len(blocks) != 4 || len(exercises) != 5 {

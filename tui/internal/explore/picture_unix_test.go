@@ -13,7 +13,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// TestPicture compares the picture in docs/how-to/explore.md with what the screen shows.
+// TestPicture compares the picture in docs/your-system/explore.md with what the screen shows.
 func TestPicture(t *testing.T) {
 	const w, h = 124, 34
 	for _, name := range []string{theme.Dark, theme.Light} {

@@ -10,7 +10,7 @@ import (
 // Attr is an attribute of the story in a derived run.
 type Attr struct{ Key, Text string }
 
-// The keys of a page. docs/reference/format.md describes them.
+// The keys of a page. docs/formats/recordings.md describes them.
 const (
 	keyHeadline = "headline"
 	keyCause    = "cause"
