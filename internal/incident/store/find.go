@@ -214,6 +214,8 @@ func (f *finder) list(file file) {
 	default:
 		other := Other{Path: file.path, What: file.what}
 		switch {
+		case file.kind == kindOther && slices.Contains(f.Stores, file.path): // Read says what is wrong with it
+			return
 		case file.kind == kindVault && isPart:
 			other.What += ", used as the snapshot"
 			other.Role = Part

@@ -73,6 +73,9 @@ func (s *survey) pairs(dir string) []layout {
 	if blank := s.filesOf(dir, kindBlank); len(logs) == 0 && len(stables) == 1 && len(blank) == 1 && len(rest) == 1 {
 		logs, rest = blank, nil // as after RecoverCluster
 	}
+	if len(logs)+len(rest) == 0 && len(stables) == 1 {
+		logs = s.damagedLogOf(stables[0])
+	}
 	var paired []string
 	for _, log := range logs {
 		l := layout{bolt: log}
@@ -87,6 +90,25 @@ func (s *survey) pairs(dir string) []layout {
 		}
 	}
 	return f.pairs
+}
+
+// damagedLogOf returns the unreadable file, if any, that can be the log of a lone stable store. Without it, the server would look empty.
+func (s *survey) damagedLogOf(stable string) []string {
+	dir := filepath.Dir(stable)
+	if filepath.Base(stable) == usualLog || slices.ContainsFunc(s.folder(dir).folders, s.isWAL) {
+		return nil
+	}
+
+	var alike []string
+	for _, path := range s.filesOf(dir, kindOther) {
+		if filepath.Ext(path) == filepath.Ext(stable) {
+			alike = append(alike, path)
+		}
+	}
+	if log := mostSimilar(stable, alike); log != "" {
+		return []string{log}
+	}
+	return nil
 }
 
 // mostSimilar returns the candidate that has the most in common with path at its beginning and end.

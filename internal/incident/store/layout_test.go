@@ -274,3 +274,26 @@ func TestManyFiles(t *testing.T) {
 		t.Errorf("%+v", f.Found)
 	}
 }
+
+// The stable store of a damaged log is no empty server.
+func TestDamagedLogKeepsItsStableStore(t *testing.T) {
+	for _, c := range []struct{ stable, damaged, want string }{
+		{"stable.dat", "logs.dat", "logs.dat"},
+		{"stable.dat", "core", "stable.dat"},
+		{"raft.db", "vault.db", "raft.db"},
+	} {
+		t.Chdir(t.TempDir())
+		writeBolt(t, c.stable, 4)
+		write(t, c.damaged, string(make([]byte, 10_000)))
+
+		found, err := Find(t.Context(), ".")
+		if err != nil || len(found.Stores) != 1 || found.Stores[0] != c.want {
+			t.Fatalf("%+v, %v, expected the store %s", found, err, c.want)
+		}
+
+		_, err = Read(t.Context(), c.want)
+		if isLog := c.want == c.damaged; (err != nil) != isLog || (found.Others == nil) != isLog {
+			t.Errorf("%+v: %v, with %+v", c, err, found.Others)
+		}
+	}
+}
