@@ -57,7 +57,8 @@ func (c *chronicle) close() {
 		}
 
 		c.expireOverdue(m, c.end)
-		if m.failure == nil && !c.endsInShutdown() {
+		staysAbsent := m.failure != nil && m.lastFailed.at.Sub(m.lastAbsent.at) <= c.detection
+		if !staysAbsent && !c.endsInShutdown() {
 			c.doubtStop(m, c.end)
 		}
 
@@ -80,20 +81,25 @@ func (c *chronicle) close() {
 	c.addSpans(c.moments)
 }
 
-// doubtStop takes back that a server stays stopped after its log ends, unless requests to it still fail.
+// doubtStop takes back that a server stays stopped after its log ends, unless requests to it still fail at once.
 func (c *chronicle) doubtStop(m *member, now time.Time) {
 	last := m.last
-	if m.lastFailed.at.After(last.at) {
-		last = m.lastFailed
+	if m.lastAbsent.at.After(last.at) {
+		last = m.lastAbsent
 	}
 	if c.stateOf(m) != StateStopped || now.Sub(last.at) <= c.detection {
 		return
 	}
 
 	if after := c.noteEarlier(ChangeSilence, m, last); after != nil {
-		after[0].variant = failuresEnd
-		if last == m.last {
+		switch last {
+		case m.last:
 			after[0].variant = logEnds
+		case m.lastFailed:
+			after[0].variant = failuresEnd
+		}
+		if f := m.failure; f != nil && !c.isOverdue(f, now) {
+			rewrite(c.since(later(f.first.at, last.at)), m, StateStopped, StateUnreachable)
 		}
 		rewrite(after, m, StateStopped, StateSilent)
 	}

@@ -16,7 +16,9 @@ type contact struct {
 	calledAt     time.Time // when a leader began to; zero once it has answered
 	pipedAt      time.Time // when a pipeline to it began; zero once that has ended
 	lastFailed   citation  // of any request to it
-	acceptedFrom *member   // the current leader, once it has taken that one's entries
+	lastAbsent   citation  // of one that has not just timed out, as it can for a server that runs
+	lastAnswer   citation
+	acceptedFrom *member // the current leader, once it has taken that one's entries
 }
 
 // failure is a time in which requests to a server fail.
@@ -31,6 +33,7 @@ type failure struct {
 
 	timesOut  bool // heartbeats do, at its pace
 	hasFailed bool // a request has, so the caller has not only waited
+	warned    bool // the caller has logged a silence, so it would log the next one too
 	campaigns bool // the server has done so meanwhile, and has not started again since
 	last      citation
 	pace      time.Duration // between its last lines
@@ -76,6 +79,9 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	if e.Until.After(peer.lastFailed.at) {
 		peer.lastFailed = citation{e.Until, e.Server, e.Line}
 	}
+	if e.Kind != NoContact && !lostInNetwork(e) && e.Until.After(peer.lastAbsent.at) {
+		peer.lastAbsent = citation{e.Until, e.Server, e.Line}
+	}
 
 	if e.Reason != Heartbeat && e.Kind == RequestFailed && strings.Contains(e.Line.Text, "{") {
 		peer.hasNoVote = strings.Contains(e.Line.Text, "{Nonvoter ")
@@ -109,8 +115,8 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	isLeftOver := mayHaveEnded && e.is(replicating) && e.Count == 1 && !refused && peer.failure == nil
 	hasWoken := m.missed && e.Silence > c.detection // so the silence was its own
 	hasJoinedSince := peer.follows == m && e.Until.Before(peer.worked)
-	wasSentBeforeAnswer := e.Kind == RequestFailed && e.Count == 1 && lostInNetwork(e) && e.At.Sub(peer.pipedAt) <= requestTimeout && peer.acceptedFrom == m && m.leads
-	if hasWoken || isLeftOver || hasJoinedSince || wasSentBeforeAnswer {
+	mayHavePaused := isLateWarning(e) && peer.failure == nil
+	if hasWoken || isLeftOver || hasJoinedSince || mayHavePaused || m.mayBeOutdated(peer, e) {
 		return
 	}
 
@@ -127,18 +133,35 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		f.first.hidden = c.stateOf(peer) != StateUnreachable && !f.campaigns // its own log has said why
 	}
 	f.caller = m
-	f.hasFailed = f.hasFailed || e.Kind == RequestFailed
+	f.hasFailed = f.hasFailed || e.Kind == RequestFailed || peer.lastAbsent.server == m.Name && !peer.lastAbsent.at.Before(e.At)
+	f.warned = f.warned || e.Kind == NoContact
 	f.refused = refused && m.leads
-	f.isError = f.isError || e.Kind == RequestFailed
+	f.isError = f.isError || f.hasFailed
 	peer.called = peer.called || m.leads
 	c.extendFailure(f, e)
+}
+
+// mayBeOutdated reports whether a leader can have sent a failed request before its win, or before the last answer of its peer.
+func (m *member) mayBeOutdated(peer *member, e *Event) bool {
+	switch {
+	case !m.leads || e.Kind != RequestFailed || isRefusal(e):
+		return false
+	case e.Reason == Vote:
+		return peer.failure == nil
+	}
+
+	hasPipeline := peer.acceptedFrom == m && e.At.Sub(peer.pipedAt) <= requestTimeout
+	hasAnswered := peer.lastAnswer.server == m.Name && e.At.Sub(peer.lastAnswer.at) <= requestTimeout
+	hidesPipeline := m.Shows.Warnings && !m.Shows.Info && peer.failure == nil // it would have warned of a new silence
+	return e.Count == 1 && lostInNetwork(e) && (hasPipeline || hasAnswered && hidesPipeline)
 }
 
 // extendFailure makes a failure last until the repeats of a line end.
 func (c *chronicle) extendFailure(f *failure, e *Event) {
 	until := e.Until
+	wouldWarn := f.caller.Shows.Warnings && (f.warned || e.Reason != Heartbeat)
 	switch pace := until.Sub(e.At) / time.Duration(max(e.Count-1, 1)); {
-	case (pace > c.detection || e.Reason == Append) && !f.caller.Shows.Warnings && !f.caller.Shows.Leading: // nothing shows whether they are one series
+	case (pace > c.detection || e.Reason == Append) && !wouldWarn && !f.caller.Shows.Leading: // nothing shows whether they are one series
 		until = e.At
 	case e.Reason == Heartbeat && e.Count > 1:
 		f.pace = pace
@@ -196,8 +219,12 @@ func (m *member) failsOnWaking(e *Event) bool {
 		return false
 	}
 
-	isLate := e.Count == 1 && e.Silence > 2*defaultLease+leaseSlack && e.Silence <= 3*defaultLease
-	return m.missed || e.Kind == NoContact && (isLate || !e.is(complaint))
+	return m.missed || isLateWarning(e) || e.Kind == NoContact && !e.is(complaint)
+}
+
+// isLateWarning reports whether a leader that runs would have warned of a silence before.
+func isLateWarning(e *Event) bool {
+	return e.Kind == NoContact && e.Count == 1 && e.Silence > 2*defaultLease+leaseSlack && e.Silence <= 3*defaultLease
 }
 
 // doubtCall takes back that a server was up while a leader waited for its first answer.
@@ -227,6 +254,7 @@ func (c *chronicle) isOverdue(f *failure, now time.Time) bool {
 
 func (c *chronicle) answer(m, peer *member, e *Event) {
 	peer.calledAt = time.Time{}
+	peer.lastAnswer = citationOf(e)
 	wasGone := e.At.Sub(peer.last.at) > maxError || peer.lastFailed.at.After(peer.last.at)
 	hasLeftItsLog := peer.life.isLeaving() && wasGone && !peer.covers(e.At)
 	if hasLeftItsLog {

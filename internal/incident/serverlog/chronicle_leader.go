@@ -216,6 +216,9 @@ func (c *chronicle) stepDown(m *member, e *Event) {
 		planned := m.life.isLeaving() || isTransfer || e.Reason == Removed || e.Reason == Shutdown
 		c.lastLeader = m
 		c.showOut(m, e.At)
+		if e.Kind == PeerNewerTerm || isTransfer { // it can follow the next leader without a line
+			m.outUntil = e.At.Add(briefSilence)
+		}
 		c.vacate(e, planned)
 		m.ledUntil = later(m.ledUntil, e.At)
 	}
@@ -441,7 +444,7 @@ func (c *chronicle) follow(m *member, e *Event) {
 	case named != nil && named == v.last && isBelief && e.At.Sub(later(v.From, named.ledUntil)) <= c.detection:
 	case named != nil && named == v.doubted && named.Shows.Leading && e.Kind != HeartbeatTimeout && (!v.repeats || named.covers(e.At)):
 		v.stir(e)
-	case named != nil && named != v.doubted && named.wouldShowLeading(e.At): // its own log knows better
+	case named != nil && named != v.doubted && named.wouldShowLeading(v.From) && named.wouldShowLeading(e.At): // its own log knows better
 	case named != nil && named == v.last && e.At.Sub(named.ledUntil) <= briefSilence: // a heartbeat was in flight
 	default:
 		m.outUntil = time.Time{}

@@ -189,7 +189,8 @@ func (c *chronicle) keepProven(v *vacancy) {
 	for i, proven := range v.proven {
 		lasts := v.isProven && i == len(v.proven)-1
 		isBrief := proven.to.at.Sub(proven.from.at) <= briefSilence
-		if isBrief && (!v.troubled || v.planned || !v.followsLeader || i > 0) && !lasts {
+		isInstant := proven.to.at.Equal(v.From)
+		if isBrief && (isInstant || !v.troubled || v.planned || !v.followsLeader || i > 0) && !lasts {
 			continue
 		}
 

@@ -107,11 +107,13 @@ func (s *Story) leftOut() []cause {
 
 		e := &f.Events[len(f.Events)-1]
 		i := slices.IndexFunc(ch.Rows, func(p Period) bool {
-			return p.Leader != "" && e.Until.Sub(p.From) > requestTimeout && !e.Until.After(p.To)
+			return p.Leader != "" && e.Until.After(p.From) && !e.Until.After(p.To)
 		})
 		_, leaderless := meaningOfAppError(e)
 		seemsToWork := i >= 0 && slices.Contains(ch.Servers, e.Server) && ch.stateIn(&ch.Rows[i], e.Server) == StateUp
-		if seemsToWork && !s.Server(e.Server).Shows.Warnings && leaderless {
+		led := s.Leadership.During(e.Until, e.Until)
+		hasLongLed := len(led) > 0 && e.Until.Sub(led[0].From) > requestTimeout
+		if seemsToWork && hasLongLed && !s.Server(e.Server).Shows.Warnings && leaderless {
 			return []cause{{text: fmt.Sprintf("%s may have been cut off: at %s, it finds no leader, although %s leads.",
 				e.Server, s.timeText(e.Until), ch.Rows[i].Leader)}}
 		}

@@ -48,6 +48,7 @@ func (p *episode) explains(at time.Time) bool {
 type missing struct {
 	logs   []string // servers without one
 	levels []string // servers whose logs lack raft's INFO lines
+	partly bool     // each of those logs has some
 	files  bool     // one was not read, or not all of it
 	leader bool     // it is unknown at some time after the first one, or always
 }
@@ -131,6 +132,7 @@ func (s *Story) missing() (m missing) {
 	m.files = slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicUnread })
 	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicLevels }); i >= 0 {
 		m.levels = s.Findings[i].Servers
+		m.partly = !slices.ContainsFunc(m.levels, func(name string) bool { return !s.Server(name).Shows.Info })
 	}
 	endsVacant := s.Chronology.lastVacancy != nil && s.Chronology.Shutdown.IsZero()
 	m.leader = !s.Leadership.isComplete() || endsVacant || s.Chronology.overruled.term > 0

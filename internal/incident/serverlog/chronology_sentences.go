@@ -41,6 +41,8 @@ func (m missing) sentence() string {
 	switch {
 	case m.files:
 		why = "a part of them was not read"
+	case m.partly:
+		why = "some of raft's levels may be missing"
 	case m.levels != nil:
 		why = "some of raft's levels are missing"
 	case m.logs != nil:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -110,12 +111,15 @@ func (v *server) covers(at time.Time) bool {
 	return !own.After(v.ends) && !own.Before(v.begins)
 }
 
-// missingLevels returns a finding if some logs lack raft's INFO lines.
+// missingLevels returns a finding if some logs lack raft's INFO lines, wholly or in part.
 func missingLevels(all []*server) []Finding {
-	var names []string
+	var names, partly []string
 	var setting string
 	warns, leading := false, true
 	for _, v := range all {
+		if slices.ContainsFunc(v.levels, func(s levelSpan) bool { return s.hasRaft }) {
+			partly = append(partly, v.Name)
+		}
 		if !v.lacksInfo {
 			continue
 		}
@@ -127,7 +131,7 @@ func missingLevels(all []*server) []Finding {
 			setting = v.product.setting
 		}
 	}
-	if names == nil {
+	if names == nil && partly == nil {
 		return nil
 	}
 
@@ -135,10 +139,13 @@ func missingLevels(all []*server) []Finding {
 	if leading {
 		hidden = "terms and members"
 	}
-	headline := fmt.Sprintf(human.Pick(len(names), "The log of %s has", "The logs of %s have")+" no INFO%s lines of raft, which show %s. To get them, %s.",
+	whole := fmt.Sprintf(human.Pick(len(names), "The log of %s has", "The logs of %s have")+" no INFO%s lines of raft, which show %s. To get them, %s.",
 		list(names), sayIf(!warns, " or WARN"), hidden, cmp.Or(setting, products[""].setting))
+	part := fmt.Sprintf(human.Pick(len(partly), "A part of the log of %s has", "Parts of the logs of %s have")+
+		" no INFO lines of raft. A restart may have changed the level.", list(partly))
+	headline := strings.TrimSpace(sayIf(names != nil, whole) + " " + sayIf(partly != nil, part))
 
 	f := newFinding(Notice, TopicLevels, headline, "", nil)
-	f.Servers = names
+	f.Servers = slices.Concat(names, partly)
 	return []Finding{f}
 }

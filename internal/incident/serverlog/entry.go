@@ -35,7 +35,7 @@ type alarm struct {
 func (e *entry) fill(rec *record) {
 	if a := e.alarm; a != nil {
 		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}, undated: a.undated}
-		if a.kind == Advertised || a.kind == NowFollows || a.kind == NowLeads {
+		if a.kind == Advertised || isLeaderNews(a.kind) {
 			parseLifecycle(nil, rec)
 		}
 	}

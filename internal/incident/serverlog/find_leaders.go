@@ -124,7 +124,7 @@ func (c *scene) successor(r *reign) string {
 	won := r.next.won()
 	if r.overtaken() {
 		earlier := c.lasted(events{won, r.end})
-		if earlier <= maxDelay { // a step-down is logged a little late
+		if earlier <= maxDelay || r.end.Kind == PeerNewerTerm { // a step-down is logged a little late, and an answer can come long after it
 			return fmt.Sprintf("The next leader in raft's lines is %s.", r.next)
 		}
 		return fmt.Sprintf("By their clocks, %s had won %s earlier.", r.next, human.Lasting(earlier))

@@ -10,6 +10,7 @@ import (
 type levelSpan struct {
 	from, to time.Time
 	shows    Coverage
+	hasRaft  bool // raft logs in it, unlike in the time between a banner and its start
 }
 
 // ShowsAt returns what the log can show at a time. Shows is the most that it ever does.
@@ -89,6 +90,7 @@ func (v *server) surveySeries(first, end int) {
 	}
 
 	span.shows = v.coverageOf(series)
+	span.hasRaft = slices.ContainsFunc(series, func(rec *record) bool { return atWork(rec) && !isForeign(rec.Kind) })
 	v.levels = append(v.levels, span)
 }
 

@@ -78,8 +78,8 @@ var lifecycleWordings = []lifecycleWording{
 	announces("weed", Advertised, "", "current: ", `(?P<id>\S+:\d+) peers:`),
 	announces("weed", Advertised, "", "Start Seaweed Master ", `.* grpc server at (?:0\.0\.0\.0:|(?P<address>\S+))`),
 	announces("weed", Launched, "", "Start Seaweed Master ", `.* at `),
-	announces("weed", NowLeads, "", "is leader true change event", ``),
-	announces("weed", NoLongerLeads, "", "is leader false change event", ``),
+	announces("weed", NowLeads, "", "is leader true change event", `(?:: .*=> (?P<id>\S+:\d+))?`),
+	announces("weed", NoLongerLeads, "", "is leader false change event", `(?:: (?P<id>\S+:\d+)\S* =>)?`),
 }
 
 // lifecycleWords make a line worth parsing. Each wording has one. The search goes by their ends, so those are rare in other lines.

@@ -13,6 +13,7 @@ func TestRestraint(t *testing.T) {
 		bWins    = "; 12 b misses a; 12 b campaigns 3; 12.1 b wins 3 2; 12.1 b leads; 12.1 b adds a; 12.1 b adds c; 12.1 b pipes c"
 		weed     = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event"
 		rqlite   = " a SAYS rqlited starting, version 10"
+		elected  = "1" + rqlite + "; 2 a SAYS this node (ID=a) is now Leader"
 		empty    = "; 60" + rqlite + `; 61 a WARN failed to get previous log: previous-index=9 last-index=0 error="log not found"`
 		opens    = " a SAYS opening store with node ID a, listening on "
 		replaced = weed + "; 0 b SAYS Start Seaweed Master 4 at b:1; 20 a SAYS is leader false change event; " +
@@ -73,6 +74,7 @@ func TestRestraint(t *testing.T) {
 			"The last leader is a.", ""},
 
 		"it still finds no leader": {replaced + "; 40" + noLeader, "a may have been cut off", ""},
+		"another row has begun":    {replaced + "; 35 c lacks; 40" + noLeader, "a may have been cut off", ""},
 		"the leader is new":        {replaced + "; 22" + noLeader, "b wins", "cut off"},
 
 		"rejections that go on":      {retries[2:], "From 10:00:01.000, the leader a fails", ""},
@@ -91,6 +93,18 @@ func TestRestraint(t *testing.T) {
 		"a rolling restart": {formed + "; 10 b stops; 12 b launches; 20 c stops; 22 c launches", "2 orderly restarts, of b and c.", "logged stop"},
 		"a new ID":          {formed + `; 19 b SAYS opening store with node ID fresh, listening on b:1; 20 a INFO pipelining replication: peer="{Voter fresh b:1}"`, "b may have been wiped or replaced", ""},
 		"the same ID":       {formed + "; 20 a pipes b", "no outage", "wiped"},
+
+		"a vote times out after the win": {elected + "; 4 a asks b i/o timeout; 6 a asks b i/o timeout", "leads", "unreachable"},
+		"a timeout after an answer":      {elected + "; 3" + rejects("b") + "; 6 a appends b i/o timeout", "leads", "unreachable"},
+		"a timeout without one":          {elected + "; 6 a appends b i/o timeout", "b is unreachable", ""},
+
+		"timeouts after a stop": {formed + "; 10 b stops" + strings.ReplaceAll(refused("a", "b", 11, 30), "connection refused", "i/o timeout"),
+			"b is asked to stop|At the end, b is unreachable", ""},
+		"refusals after a stop": {formed + "; 10 b stops" + refused("a", "b", 11, 30), "At the end, b is stopped", ""},
+
+		"a restart hides INFO": {formed + "; 20 b launches; 30 b lacks", "A part of the log of b has no INFO lines", "levels are missing"},
+		"a banner before INFO": {"0 a launches; 0 a SAYS Cluster Address: https://a:1; 0 a launches; " + formed, "no outage", "no INFO"},
+		"it keeps its level":   {formed + "; 20 b launches; 21 b starts; 30 b lacks", "b starts", "no INFO"},
 
 		"a crash loop":       {formed + bWins + loop, "◆ b hears nothing from a|◆ b wins term 3|10:00:20.100 ◆ a panics", ""},
 		"a quiet server":     {formed + "; 20 b snapshots", "a and c are in an unknown state", "silent"},
@@ -131,6 +145,21 @@ func TestTheLastLineIsNotTheEndIfEntriesFollow(t *testing.T) {
 	lines := formed + refused("a", "b", 10, 20)
 	for last, want := range map[int]string{20: "At the end, b is unreachable", 50: "At the last line about raft, b is unreachable"} {
 		if got := sketchWith(t, ledFor(2, 1, last), lines).Overview(TextOptions{Width: 400}); !strings.Contains(got, want) {
+			t.Errorf("expected %q in\n%s", want, got)
+		}
+	}
+}
+
+func TestAServerMayHaveAnAnonymousLog(t *testing.T) {
+	const calls = `; 9 a ERROR failed to make requestVote RPC: target="{Voter h:9333 h:19333}" error=EOF`
+	for lines, want := range map[string]string{
+		"1 a follows":            "h h:9333 h:19333 no log",
+		"1 a follows; 2 b lacks": "h h:9333 h:19333 no known log",
+		"2 b SAYS is leader false change event: h:9333.19333 =>":             "b h:9333 h:19333 10:00:02",
+		"2 b SAYS is leader true change event: g:9333.19333 => h:9333.19333": "b h:9333 h:19333 10:00:02",
+	} {
+		got := sketch(t, lines+calls).serversTable()
+		if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 			t.Errorf("expected %q in\n%s", want, got)
 		}
 	}

@@ -122,6 +122,7 @@ func (s *Story) SourcesText(opt TextOptions) string {
 
 func (s *Story) serversTable() string {
 	knowsClocks := slices.ContainsFunc(s.Servers, func(v Server) bool { return v.Clock != Clock{} })
+	hasAnonymous := slices.ContainsFunc(s.Servers, func(v Server) bool { return v.HasLog() && v.ID == "" && v.Address == "" })
 	table := human.Table{Sparse: true}
 	table.Add("server", "ID", "address", "lines of raft", "clock")
 	for _, v := range s.Servers {
@@ -129,7 +130,7 @@ func (s *Story) serversTable() string {
 		if uuid.MatchString(id) {
 			id = id[:8]
 		}
-		lines, clock := "no log", "-"
+		lines, clock := "no "+sayIf(hasAnonymous, "known ")+"log", "-"
 		if v.HasLog() {
 			lines, clock = s.timeText(v.First)+" to "+s.timeText(v.Last), v.clockText()
 		}
