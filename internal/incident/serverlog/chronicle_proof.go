@@ -220,5 +220,9 @@ func (c *chronicle) provesVacancy(e *Event) bool {
 	isNextTerm := last != nil && last.term > 0 && e.Term == last.term+1 && v.followsLeader
 	mayBeTransfer := winner.timedOutAt.Before(winner.candidateSince)
 	hasListened := winner.ShowsAt(v.From).Warnings && !mayBeTransfer && !winner.listensSince.After(v.From) && !winner.timedOutAt.Before(v.From)
-	return isNextTerm || hasListened && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
+
+	// A leader without new entries can have gone on while the winner was cut off from it.
+	old := v.last
+	mayHaveLedOn := old != nil && !old.HasLog() && old.lastFailed.at.After(v.From) && old.lastAbsent.at.Before(v.From)
+	return isNextTerm || hasListened && !mayHaveLedOn && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
 }
