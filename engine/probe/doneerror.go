@@ -55,7 +55,7 @@ func (p *Probe) onDisk(w *appending, err error) {
 
 // store records that an entry is on the disk. p.mu is held.
 func (p *Probe) store(e *entry) {
-	if old := p.entries[e.index]; old != nil {
+	if old := p.entries.get(e.index); old != nil {
 		old.machine.Move(catalog.EntryOverwritten)
 	}
 	p.keep(e)

@@ -85,7 +85,7 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	return e
 }
 
-// entryBlock allocates entries together. A busy log has half a million, and the garbage collector reaches them in the
+// entryBlock allocates entries together. A backlog can have half a million, and the garbage collector reaches them in the
 // random order of a map. One by one, each would be a cache miss.
 type entryBlock []entry
 
@@ -101,7 +101,7 @@ func (b *entryBlock) new(log *Log) *entry {
 
 // Files returns a probe for the files of a stopped node. Only LoadedUntracked and Loaded may be called.
 func Files(b *sm.Buffer, describe func([]byte) string, untracked *Untracked) *Probe {
-	return &Probe{opt: Options{Buffer: b, Describe: describe, Untracked: untracked}, mu: instantMutex{buffer: b}, entries: map[uint64]*entry{}}
+	return &Probe{opt: Options{Buffer: b, Describe: describe, Untracked: untracked}, mu: instantMutex{buffer: b}, entries: newEntryTable(b)}
 }
 
 // Loaded reports an entry that was on disk when the node started. Call it for each entry, in order,
@@ -127,7 +127,7 @@ func (p *Probe) load(log Log) {
 
 // keep adds e to the log. p.mu is held.
 func (p *Probe) keep(e *entry) {
-	p.entries[e.index] = e
+	p.entries.put(e)
 	p.last = max(p.last, e.index)
 	if p.first == 0 || e.index < p.first {
 		p.first = e.index
@@ -139,14 +139,14 @@ func (p *Probe) forget(first, last uint64, state sm.State) {
 	p.forgetUntracked(first, last)
 	p.between(first, last, func(e *entry) {
 		e.machine.Move(state)
-		delete(p.entries, e.index)
+		p.entries.remove(e.index)
 	})
 	switch {
-	case len(p.entries) == 0:
+	case p.entries.len() == 0:
 		p.first, p.last = 0, 0
 	case first <= p.first:
 		p.first = p.last
-		for i := range p.entries { // not last+1, because an installed snapshot can leave a gap
+		for i := range p.entries.indexes { // not last+1, because an installed snapshot can leave a gap
 			p.first = min(p.first, i)
 		}
 	default:

@@ -115,7 +115,7 @@ func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
 	p.lockAndObserve()
 	defer p.mu.Unlock()
 	p.commit(index) // raft can get here before Attach, when the probe cannot ask for the commit index yet
-	e := p.entries[index]
+	e := p.entries.get(index)
 	if e == nil {
 		return nil, !p.opt.Untracked.Has(index)
 	}
@@ -132,7 +132,7 @@ func (p *Probe) applied(log *raft.Log, hash string, annotator Annotator) {
 	}
 	p.lockAndObserve()
 	defer p.mu.Unlock()
-	e := p.entries[log.Index]
+	e := p.entries.get(log.Index)
 	if e == nil {
 		return
 	}
@@ -142,4 +142,5 @@ func (p *Probe) applied(log *raft.Log, hash string, annotator Annotator) {
 		e.machine.AttrText(catalog.AttrHash, hash)
 	}
 	e.machine.Move(catalog.EntryApplied)
+	p.entries.noteApplied(e)
 }

@@ -29,7 +29,7 @@ func (r *Request) reason(resp any) catalog.Rejection {
 
 func (r *Request) appendReason(c *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) catalog.Rejection {
 	p := r.probe
-	switch prev := p.entries[c.PrevLogEntry]; {
+	switch prev := p.entries.peek(c.PrevLogEntry); {
 	case resp.Term > c.Term:
 		return catalog.Rejection{Cause: catalog.RejectOlderTerm, Asked: c.Term, Term: resp.Term, Text: p.opt.Node}
 	case r.storeErr != nil:
@@ -63,5 +63,5 @@ func (r *Request) voteReason(asked, current uint64) catalog.Rejection {
 // isCompacted reports whether an entry is only in the node's snapshot. Raft looks for it in the log
 // (raft.go, appendEntries), so it refuses the request. p.mu is held.
 func (p *Probe) isCompacted(i uint64) bool {
-	return i > 0 && i <= p.covered.Index && p.entries[i] == nil && !p.opt.Untracked.Has(i)
+	return i > 0 && i <= p.covered.Index && p.entries.peek(i) == nil && !p.opt.Untracked.Has(i)
 }

@@ -101,14 +101,14 @@ func (r *Recorded) loadLog(past Past) {
 
 // Logged returns the term of the entry at an index, and the number of its write. Both are zero if the entry has no machine.
 func (r *Recorded) Logged(index uint64) (term uint64, exec int64) {
-	if e := r.entries[index]; e != nil {
+	if e := r.entries.peek(index); e != nil {
 		return e.term, e.exec
 	}
 	return 0, 0
 }
 
 // Tracked returns how many entries of the log have machines.
-func (r *Recorded) Tracked() int { return len(r.entries) }
+func (r *Recorded) Tracked() int { return r.entries.len() }
 
 // Scanned returns how many indexes the probe has looked at in ranges of the log, since the last call of Scanned.
 func (r *Recorded) Scanned() (n int) {
@@ -220,7 +220,7 @@ func (r *Recorded) Applies(indexes []uint64) (end func()) {
 	}
 	return func() {
 		for _, index := range indexes {
-			if e := r.entries[index]; e != nil && e.machine.State() == catalog.EntryApplying {
+			if e := r.entries.get(index); e != nil && e.machine.State() == catalog.EntryApplying {
 				r.applied(&raft.Log{Index: index}, "", nil)
 			}
 		}

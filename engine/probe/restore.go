@@ -192,7 +192,7 @@ func (p *Probe) ReplacedTo() uint64 {
 // deletes them. p.mu is held.
 func (p *Probe) replace(by, after *sm.Machine) {
 	// If the log does not have the snapshot's last entry, the snapshot comes from another log.
-	if e := p.entries[p.covered.Index]; e == nil && !p.opt.Untracked.Has(p.covered.Index) || e != nil && e.term != p.covered.Term {
+	if e := p.entries.peek(p.covered.Index); e == nil && !p.opt.Untracked.Has(p.covered.Index) || e != nil && e.term != p.covered.Term {
 		p.replacedTo = p.covered.Index
 	}
 	p.replacedTo = min(p.replacedTo, p.covered.Index) // it is less if the newest snapshot could not be read

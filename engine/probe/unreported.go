@@ -19,7 +19,7 @@ func (p *Probe) unreportedDelete(d *deleting) func() {
 	return func() {
 		p.lockAndObserve()
 		defer p.mu.Unlock()
-		last := p.entries[min(d.to, p.last)]
+		last := p.entries.get(min(d.to, p.last))
 		p.forgetDeleted(d)
 		if last != nil {
 			p.node.After(last.machine) // the crash comes last

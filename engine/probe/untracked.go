@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -69,18 +68,18 @@ func (p *Probe) bounds() catalog.Range {
 // gap, which an installed snapshot can leave. p.mu is held.
 func (p *Probe) between(first, last uint64, each func(*entry)) {
 	first, last = max(first, p.first, 1), min(last, p.last)
-	if first <= last && last-first > 2*uint64(len(p.entries))+1024 {
-		p.scanned += len(p.entries)
-		for _, i := range slices.Sorted(maps.Keys(p.entries)) {
+	if first <= last && last-first > 2*uint64(p.entries.len())+1024 {
+		p.scanned += p.entries.len()
+		for _, i := range slices.Sorted(p.entries.indexes) {
 			if first <= i && i <= last {
-				each(p.entries[i])
+				each(p.entries.get(i))
 			}
 		}
 		return
 	}
 	for i := first; i <= last && i != 0; i++ { // a recording can claim the largest index
 		p.scanned++
-		if e := p.entries[i]; e != nil {
+		if e := p.entries.get(i); e != nil {
 			each(e)
 		}
 	}
