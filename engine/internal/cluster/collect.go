@@ -2,7 +2,10 @@ package cluster
 
 import (
 	"runtime"
+	"runtime/debug"
 	"time"
+
+	"raftscope/engine/internal/runtimeseed"
 )
 
 // Garbage is collected after so much work, counted in instants. An instant leaves 3 to 7 KB. Collecting often keeps
@@ -10,7 +13,7 @@ import (
 // alone, so that each process collects at the same instants.
 const (
 	workMin = 1 << 10
-	// entriesPerWork lets the garbage grow about as large as what the probes keep of the logs.
+	// entriesPerWork makes collections rarer as the logs grow. They empty pools, so released runs depend on it: see jsonpool.go.
 	entriesPerWork = 16
 	// The newest events are in memory, too. A long run drops the others.
 	eventsPerWork, eventsKeptMax = 256, 1 << 20
@@ -19,16 +22,28 @@ const (
 	quietWork = 30 * time.Millisecond
 	// largeInstant is so many events that a collection follows at once. A compaction can leave hundreds of megabytes.
 	largeInstant = 1 << 14
+	// With long logs, hundreds of megabytes would pile up between two collections. So extra ones, which leave the pools
+	// alone, divide that work into at most partsMax parts.
+	partMin, partsMax = 1 << 14, 4
 )
 
 // collectIfDue counts an instant with so many events, and the virtual time that has passed before it.
 func (w *World) collectIfDue(passed time.Duration, events int) {
+	before := w.work
 	w.work++
 	if passed >= quietWork && w.anyUp() {
 		w.work += int(passed / quietWork)
 	}
-	if w.work >= workMin+w.slack || events >= largeInstant || w.garbage.Load() >= garbageMax {
+
+	due := workMin + w.slack
+	part := max(partMin, due/partsMax+1)
+	switch {
+	case events >= largeInstant:
+		w.collectWith(debug.FreeOSMemory)
+	case w.work >= due || w.garbage.Load() >= garbageMax:
 		w.collect()
+	case w.opt.GC && w.work/part > before/part:
+		w.runCollector(runtimeseed.CollectKeepingPools)
 	}
 }
 
@@ -40,14 +55,20 @@ func (w *World) anyUp() bool {
 }
 
 // collect collects garbage, unless Go does that by itself.
-func (w *World) collect() {
+func (w *World) collect() { w.collectWith(runtime.GC) }
+
+func (w *World) collectWith(collector func()) {
 	w.garbage.Store(0)
 	if !w.opt.GC {
 		return
 	}
 	w.work, w.slack = 0, w.entriesKept()/entriesPerWork+min(w.past.events, eventsKeptMax)/eventsPerWork
+	w.runCollector(collector)
+}
+
+func (w *World) runCollector(collector func()) {
 	w.alive()
-	runtime.GC()
+	collector()
 	for range 16 {
 		runtime.Gosched() // so that Go's cleanup does not run between raft's goroutines
 	}
