@@ -73,6 +73,8 @@ type Cluster struct {
 
 	cleanSnapshots map[string]bool // see Files
 
+	hasSetAside bool // the files of a server are in Unused
+
 	unreadable []Unused
 	badPeers   []Unused
 	histories  []Side // at least one, unless there are no servers

@@ -84,6 +84,7 @@ func addMembers(to, members []Member) []Member {
 
 func (c *Cluster) setAside(s *Server, what string) {
 	c.Servers = c.Servers.without(s)
+	c.hasSetAside = true
 	c.Unused = append(c.Unused, Unused{Path: s.Store.Path, What: what})
 }
 

@@ -41,7 +41,7 @@ func (r *Recovery) steps() (steps []Step) {
 		others = slices.Concat(others, c.Absent)
 	}
 	all := slices.Concat(r.Keep, others)
-	mayHaveOthers := len(others)+len(c.Absent) > 0 || len(c.Configuration.Members) == 0
+	mayHaveOthers := len(others)+len(c.Absent)+len(c.unreadable) > 0 || c.hasSetAside || len(c.Configuration.Members) == 0
 
 	add(CopyData, all, "", "Stop all servers, and copy their data directories. A recovery cannot be undone. "+
 		"If a server has run since you collected these files, run recover again on the copy.")
