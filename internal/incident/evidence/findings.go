@@ -335,6 +335,8 @@ func (c *Cluster) findBehind() {
 		more := "A leader can send them from its raft log."
 		if _, ok := newest.Entry(s.Last.Index); s.hasMoved() {
 			more = "A leader can only send them if it can reach it."
+		} else if s.isUnfit() {
+			more = "It can only catch up if it runs, but its files are damaged."
 		} else if !ok && newest.snapshot.Index > s.Last.Index {
 			more = newest.Name + "'s raft log no longer has them all, so it would send a snapshot."
 		}

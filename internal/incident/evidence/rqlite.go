@@ -23,3 +23,12 @@ func (r *Recovery) FirstStep() string {
 	}
 	return deleteCleanSnapshot(r.skipRestore)
 }
+
+// harmlessCleanSnapshots says after a space why no step deletes the CleanSnapshot of some kept servers. Operators expect that step.
+func (r *Recovery) harmlessCleanSnapshots() string {
+	harmless := r.Keep.where(r.cluster.hasCleanSnapshot).without(r.skipRestore...)
+	if len(harmless) == 0 {
+		return ""
+	}
+	return " The file " + CleanSnapshot + " can stay on " + list(harmless) + ", where no entry follows the last snapshot."
+}

@@ -42,6 +42,9 @@ func TestRecoveryDeletesCleanSnapshotFirst(t *testing.T) {
 				t.Errorf("keep %s: want the step for %q in %q", c.keep, c.on, text)
 			}
 		}
+		if steps := strings.Join(stepTexts(r), " "); strings.Contains(steps, "can stay on b,") != strings.Contains(c.keep, "b") {
+			t.Errorf("keep %s: only b can keep the file, but the steps are: %s", c.keep, steps)
+		}
 		if c.betterOn != "" && !strings.Contains(r.Better[0].Why, step+c.betterOn+".") {
 			t.Errorf("keep %s: the better choice lacks its step: %s", c.keep, r.Better[0].Why)
 		}

@@ -59,7 +59,8 @@ func (r *Recovery) steps() (steps []Step) {
 		put = "If you accept the risk, put"
 	}
 	add(WritePeers, r.Keep, "peers.json", put+" the peers.json on "+list(r.Keep)+". "+
-		"Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data directory. Other programs may read none.")
+		"Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data directory. Other programs may read none."+
+		r.harmlessCleanSnapshots())
 	add(StartKept, r.Keep, "", "Start "+list(r.Keep)+", and wait for a leader."+r.startHint())
 	if mayHaveOthers {
 		add(JoinEmpty, others, "", "Let the other servers join again empty, one at a time.")
