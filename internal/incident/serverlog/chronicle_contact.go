@@ -196,15 +196,19 @@ func (c *chronicle) isForming(m, peer *member, e *Event) bool {
 // just as well have been that leader's.
 func (c *chronicle) acquit(winner *member, e *Event) {
 	own := winner.failure
-	if own == nil || own.caller != c.lastLeader || own.hasFailed || own.first.at.Before(winner.since) || e.At.Sub(own.first.at) > c.detection {
+	if own == nil || own.caller != c.lastLeader || own.first.at.Before(winner.since) || e.At.Sub(own.first.at) > c.detection {
 		return
 	}
 
 	for _, m := range c.members {
 		f := m.failure
-		if f != nil && f.caller == own.caller && !f.hasFailed && f.first.at.Sub(own.first.at).Abs() <= briefSilence {
+		if f == nil || f.caller != own.caller || f.first.at.Sub(own.first.at).Abs() > briefSilence {
+			continue
+		}
+
+		rewrite(c.since(f.first.at), m, StateCutOff, StateUp)
+		if !own.hasFailed && !f.hasFailed { // a failed request remains a fact
 			rewrite(c.since(f.first.at), m, StateUnreachable, StateSilent)
-			rewrite(c.since(f.first.at), m, StateCutOff, StateUp)
 		}
 	}
 }
