@@ -47,7 +47,7 @@ func texts(t *testing.T) iter.Seq2[string, string] {
 }
 
 var (
-	ourPath   = regexp.MustCompile(`(?:^|[^\w./-])(?:\./|raftscope/)?((?:docs/(?:dev|how-to|reference)|engine|internal|recorder|replay|sim|sm|tui)/(?:[\w./*-]|\{[\w./,]+\})+)`)
+	ourPath   = regexp.MustCompile(`(?:^|[^\w./-])(?:\./|raftscope/)?((?:docs/(?:start|debug|keep|teach|your-system|reference|formats|dev)|engine|internal|recorder|replay|sim|sm|tui)/(?:[\w./*-]|\{[\w./,]+\})+)`)
 	braceList = regexp.MustCompile(`\{([^{}]*)\}`)
 	// foreignPath matches packages of Go and bbolt, and the placeholders of recipes.
 	foreignPath = regexp.MustCompile(`^internal/(chacha8rand|common|freelist|sync|syscall)\b|NAME`)
