@@ -13,7 +13,7 @@
 //
 // # Add a lesson
 //
-//  1. Write testdata/scenarios/lessons/NAME.txt. docs/teach/course.md explains the marks.
+//  1. Write testdata/scenarios/lessons/NAME.txt. docs/reference/lessons.md explains the marks.
 //  2. Add NAME to testdata/course.txt.
 //  3. Write its transcript, as for a scenario.
 //

@@ -24,7 +24,7 @@ func newLearn(s streams) *cobra.Command {
 			"what happens. Then you get a task.\n\n" +
 			"Without an argument, the command lists the lessons and your progress. LESSON is\n" +
 			"the name or number of a lesson, or a file. COURSE is a file with a name on each\n" +
-			"line. docs/teach/course.md explains how to write both.\n\n" +
+			"line. docs/reference/lessons.md explains how to write both.\n\n" +
 			"With --check, the exit status is 0 if each recording solves all tasks, and 1 if not.",
 		Example: "  raftscope learn\n" +
 			"  raftscope learn figure8\n" +

@@ -26,6 +26,6 @@
 //  1. Add a [Resource] and its words: resourceWords in cause.go.
 //  2. Use it where the tracer follows that wait, as node_disk.go does with [OnPersist].
 //  3. If its sentence needs new words, add a type: Blocker in blocker.go.
-//  4. Add a case to path_test.go, and a row to the table of causes in docs/debug/slow-writes.md.
+//  4. Add a case to path_test.go, and a row to the table of causes in docs/reference/causes.md.
 //  5. Let the experiments test it, as internal/explain/facts/doc.go describes.
 package latency

@@ -7,5 +7,5 @@
 //	{"event":0,"seq":1,"at":0,"type":"born","node":"n1","life":1,"machine":"job#1","kind":"job","to":"done"}
 //	{"type":"end","complete":true,"digest":"5c54d96ae8e97bfb"}
 //
-// An event is a replay.EventJSON, byte for byte, unless it has something that EventJSON cannot say. docs/keep/export.md lists the fields.
+// An event is a replay.EventJSON, byte for byte, unless it has something that EventJSON cannot say. docs/formats/exports.md lists the fields.
 package ndjson

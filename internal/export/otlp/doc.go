@@ -10,7 +10,7 @@
 //	commands, notes, violations spans in one more trace, whose root is called run
 //
 // A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with a
-// [Client]. docs/keep/export.md lists the attributes.
+// [Client]. docs/formats/exports.md lists the attributes.
 //
 // json.go and protobuf.go have the two encodings. collector_*.go have the client, which speaks OTLP/HTTP with protobuf and gzip.
 // It only connects to the address that it is given, follows no redirects, and uses no proxy.

@@ -1,6 +1,6 @@
 // Package table turns a run into tables, for people who query it with SQL.
 //
-// It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/keep/export.md describes the tables.
+// It defines the columns and computes the rows. An [Encoder] writes one table in one format. docs/formats/exports.md describes the tables.
 //
 // events.go, machines.go and runs.go have the columns, and csv.go has the encoder for CSV.
 //

@@ -129,7 +129,7 @@ func TestErrorsOfEncodersComeBack(t *testing.T) {
 }
 
 func TestDocsListTheColumns(t *testing.T) {
-	doc, err := os.ReadFile(repo.Root + "/docs/keep/export.md")
+	doc, err := os.ReadFile(repo.Root + "/docs/formats/exports.md")
 	if err != nil {
 		t.Fatal(err)
 	}

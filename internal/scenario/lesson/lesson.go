@@ -34,7 +34,7 @@ type Page struct {
 	Solves  *Task
 }
 
-// Of divides a scenario into pages. docs/teach/course.md has the rules.
+// Of divides a scenario into pages. docs/reference/lessons.md has the rules.
 func Of(f *grammar.File) *Lesson {
 	l := &Lesson{File: f, Name: strings.TrimSuffix(filepath.Base(f.Name), ".txt")}
 	l.divide(paragraphsOf(f.Lines))

@@ -17,7 +17,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// sqlDoc has the queries of examples/sql and of docs/keep/export.md, and what they are said to print.
+// sqlDoc has the queries of examples/sql and of docs/formats/exports.md, and what they are said to print.
 type sqlDoc struct {
 	scenario, views  string
 	queries, outputs []string
@@ -36,9 +36,9 @@ func readSQLDoc(t *testing.T) (d sqlDoc) {
 		query, output, _ := strings.Cut(read("examples/sql/"+name+".sql"), "\n-- For slow.txt, it prints:\n")
 		d.queries, d.outputs = append(d.queries, query), append(d.outputs, output)
 	}
-	shown := regexp.MustCompile("(?s)\n## SQL\n.*?```sql\n(.*?)```\n\n((?:\\|[^\n]*\n)+)").FindStringSubmatch(read("docs/keep/export.md"))
+	shown := regexp.MustCompile("(?s)\n## SQL\n.*?```sql\n(.*?)```\n\n((?:\\|[^\n]*\n)+)").FindStringSubmatch(read("docs/formats/exports.md"))
 	if shown == nil {
-		t.Fatal("the section SQL of docs/keep/export.md has no query with its output")
+		t.Fatal("the section SQL of docs/formats/exports.md has no query with its output")
 	}
 	d.queries, d.outputs = append(d.queries, shown[1]), append(d.outputs, shown[2])
 	return d
@@ -65,7 +65,7 @@ func TestQueriesPrintWhatTheDocsSay(t *testing.T) {
 	got := strings.Join(duckdb(t, exportParquet(t, recordScenario(t, d.scenario)), d.views+strings.Join(d.queries, ""), "-markdown", "-header"), "\n")
 	padding := regexp.MustCompile(`\s|--+:?`)
 	if padding.ReplaceAllString(got, "") != padding.ReplaceAllString(strings.Join(d.outputs, ""), "") {
-		t.Errorf("examples/sql and docs/keep/export.md must show:\n%s", got)
+		t.Errorf("examples/sql and docs/formats/exports.md must show:\n%s", got)
 	}
 }
 

@@ -52,7 +52,7 @@ func sameRows(t *testing.T, got, want []string) {
 
 func TestParquet(t *testing.T) { testTables(t, "parquet", "s") }
 
-// docs/keep/export.md tells readers to undo the apostrophes like this.
+// docs/formats/exports.md tells readers to undo the apostrophes like this.
 const csvOriginal = `regexp_replace(s, '(^|;)''', '\1', 'g')`
 
 func TestCSV(t *testing.T) { testTables(t, "csv", csvOriginal) }
