@@ -35,7 +35,7 @@ func newBug(s streams) *cobra.Command {
 			"log lines and issue numbers. Without a terminal, the command prints the text.\n\n" +
 			"--check is for a changed raft. It runs a bug's scenario with up to 100 seeds,\n" +
 			"until one shows the bug. The exit status is 1 if a bug is not seen, or if an\n" +
-			"invariant breaks that no known bug explains. docs/your-system/explore.md says how to\n" +
+			"invariant breaks that no known bug explains. docs/dev/patching-raft.md says how to\n" +
 			"change raft.",
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +

@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
-	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
@@ -145,11 +144,10 @@ func (sh exampleShell) prepare(t *testing.T, page string) {
 		sh.check(t, example{line: "raftscope run --record run-1.rsc first.txt"})
 	case "dqlite.md":
 		copyDir("../../testdata/traces", ".")
-	case "export.md":
+	case "exports.md":
 		copyDir("../../examples/sql", "examples/sql")
 	case "servers.md":
-		paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) { c.Write(2, 3) })
-		copyDir(filepath.Dir(paths[0]), "recordings")
+		copyDir("../../testdata/recordings/servers", "recordings")
 	}
 }
 

@@ -14,12 +14,14 @@ import (
 	"raftscope/internal/testing/race"
 )
 
-// TestAfterAnIncident runs the commands of docs/your-system/incident.md, which quotes their output.
+// TestAfterAnIncident runs the commands of docs/your-system/incident.md and recover.md, which quote their output.
 func TestAfterAnIncident(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
 	}
 	commands := shellCommands(t, "../../docs/your-system/incident.md")
+	recovery := shellCommands(t, "../../docs/your-system/recover.md")
+	commands = append(commands, recovery[1:]...) // both pages begin by making the same files
 	kept, err := filepath.Abs("../../testdata/stores/outage.golden")
 	if err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 
 const root = "../../.."
 
-var long = flag.Bool("long", false, "build raftscope as docs/your-system/explore.md says, and do the exercises of teaching.md")
+var long = flag.Bool("long", false, "build raftscope as docs/dev/patching-raft.md says, and do the exercises of docs/teach/course.md")
 
 var (
 	shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
@@ -34,7 +34,7 @@ func read(t *testing.T, path ...string) []byte {
 
 // manual returns the shell blocks of the section "Break raft", and the exercises that use it: function, position, search and invariant.
 func manual(t *testing.T) (blocks []string, exercises [][]string) {
-	_, page, _ := strings.Cut(string(read(t, root, "docs/your-system/explore.md")), "\n## Break raft\n")
+	_, page, _ := strings.Cut(string(read(t, root, "docs/dev/patching-raft.md")), "\n## Break raft\n")
 	for _, m := range shellBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, m[1])
 	}
