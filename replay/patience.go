@@ -43,7 +43,7 @@ func (v View) timing() timing {
 func (t timing) request() time.Duration { return 2*t.net + 6*t.disk }
 
 // Patience returns how long the cluster may take to elect a leader, to commit a write, or to bring a follower forward, once its
-// faults are healed. docs/reference/invariants.md derives it. It is zero if the liveness rules cannot be decided: the run is not simulated, events
+// faults are healed. docs/reference/invariants.md explains it. It is zero if the liveness rules cannot be decided: the run is not simulated, events
 // are lost, or raft cannot work with these options.
 func (v View) Patience() time.Duration {
 	patience := v.leastPatience()
