@@ -107,23 +107,30 @@ func (p picture) screenOf(c *cockpit) tuitest.Screen {
 	return terminal.Screen().Part(from+1, to)
 }
 
-// TestSteppingDocs compares the first picture of the README with the steps of the first write. Its poster has the majority.
+// TestSteppingDocs compares the first picture of the README with a write that is stepped and then lost.
+// Its poster shows the loss.
 func TestSteppingDocs(t *testing.T) {
 	tier.Slow(t)
-	p := picture{title: "raftscope steps a write through its tree of state machines", part: allRows}
+	p := picture{title: "raftscope steps a write, and then makes raft truncate its entry", part: allRows}
 	for _, name := range []string{theme.Dark, theme.Light} {
-		c := liveCockpit(t, "cluster seed=1", widthUsual, 30, "run until leader", "run until commit all >= 2", "run until idle")
+		c := liveCockpit(t, "cluster seed=1", widthUsual, 30, "run until leader", "advance 200ms") // as raftscope starts
 		c.command("theme " + name)
+		c.keys("w", "enter")
+
 		var frames []tuitest.Screen
-		poster := 0
-		for c.keys("w", "enter"); c.subject().Open(); {
-			if !strings.Contains(c.screen(), "◀ majority") {
-				poster = len(frames)
-			}
-			frames = append(frames, p.screenOf(c.keys("s")))
+		for _, key := range []string{"s", "s", "s", "s", "X", "enter"} {
+			frames = append(frames, p.screenOf(c.keys(key)))
+		}
+		for range 3 { // the plan cuts off the leader, waits for a new one, and heals
+			frames = append(frames, p.screenOf(c.page()))
 		}
 
-		svg, err := tuitest.Film(frames, poster, p.title, name == theme.Light)
+		// The loss stays for three frames, so that there is time to read it.
+		c.keys("f").shows("set x 1 is lost")
+		loss := p.screenOf(c)
+		frames = append(frames, loss, loss, loss)
+
+		svg, err := tuitest.Film(frames, len(frames)-1, p.title, name == theme.Light)
 		if err != nil {
 			t.Fatal(err)
 		}

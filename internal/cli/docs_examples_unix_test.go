@@ -140,8 +140,6 @@ func (sh exampleShell) prepare(t *testing.T, page string) {
 		}
 	}
 	switch filepath.Base(page) {
-	case "follow-a-write.md": // its reader saves this file in the cockpit
-		sh.check(t, example{line: "raftscope run --record run-1.rsc first.txt"})
 	case "dqlite.md":
 		copyDir("../../testdata/traces", ".")
 	case "exports.md":
