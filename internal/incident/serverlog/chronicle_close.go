@@ -166,8 +166,10 @@ func (c *chronicle) chronology() *Chronology {
 		ch.Worst = v.outage()
 	}
 
+	var mayBeBack [columnsMax]bool
 	for i, now := range c.moments {
 		p := periodAt(now, shown)
+		c.doubtRemovals(&p, now, &mayBeBack)
 		switch {
 		case !now.until.IsZero():
 			p.To = now.until
@@ -221,4 +223,20 @@ func periodAt(now *moment, shown []*member) Period {
 		p.States = append(p.States, state)
 	}
 	return p
+}
+
+// doubtRemovals keeps a removed server's state unknown once a leader without a usable log may have added it again.
+// mayBeBack carries that from one moment to the next.
+func (c *chronicle) doubtRemovals(p *Period, now *moment, mayBeBack *[columnsMax]bool) {
+	hidesLeading := func(m *member) bool { return !m.ShowsAt(now.at).Leading && !m.removed }
+	for i, state := range p.States {
+		switch {
+		case now.states[i] != StateRemoved:
+			mayBeBack[i] = false
+		case mayBeBack[i]:
+			p.States[i] = StateSilent
+		case state != StateRemoved: // periodAt has doubted it
+			mayBeBack[i] = slices.ContainsFunc(c.members, hidesLeading)
+		}
+	}
 }

@@ -164,3 +164,22 @@ func TestAServerMayHaveAnAnonymousLog(t *testing.T) {
 		}
 	}
 }
+
+// While n2 leads without a log, it can add n3 again.
+func TestRemovalEndsWithAnUnseenLeader(t *testing.T) {
+	const log = `2025-03-09T10:00:00.000Z [INFO]  raft: entering leader state: leader="Node at n1 [Leader]"
+2025-03-09T10:00:01.000Z [INFO]  raft: updating configuration: command=RemoveServer server-id=n3 server-addr= servers="[{Suffrage:Voter ID:n1 Address:n1} {Suffrage:Voter ID:n2 Address:n2}]"
+2025-03-09T10:00:05.000Z [INFO]  raft: entering follower state: follower="Node at n1 [Follower]" leader-address= leader-id=
+2025-03-09T10:01:00.000Z [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr=n2 last-leader-id=n2
+2025-03-09T10:01:00.000Z [INFO]  raft: entering candidate state: node="Node at n1 [Candidate]" term=4
+2025-03-09T10:01:00.010Z [ERROR] raft: failed to make requestVote RPC: target="{Voter n2 n2}" error="connection refused" term=4
+2025-03-09T10:01:02.000Z [WARN]  raft: Election timeout reached, restarting election
+2025-03-09T10:01:02.000Z [INFO]  raft: entering candidate state: node="Node at n1 [Candidate]" term=5
+2025-03-09T10:01:02.010Z [ERROR] raft: failed to make requestVote RPC: target="{Voter n2 n2}" error="connection refused" term=5
+`
+	s := storyIn(t, log)
+	last := &s.Chronology.Rows[len(s.Chronology.Rows)-1]
+	if !last.NoLeader || s.Chronology.stateIn(last, "n3") != StateSilent {
+		t.Errorf("expected no leader and an unknown n3 at the end, got\n%s", textOf(t, s))
+	}
+}
