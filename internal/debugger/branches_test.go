@@ -73,3 +73,18 @@ func TestBranchesUnsaved(t *testing.T) {
 		t.Error("what a scenario gives again needs saving")
 	}
 }
+
+// A large recording is still being read while the user quits. Its later events are in the file too.
+func TestRecordingGrowsAfterCheck(t *testing.T) {
+	events := recordertest.Workload(200)
+	d := New(Config{Timeline: timelinetest.Of(t, events[:100]), Saver: &Saver{}})
+	b := d.current
+
+	saved := d.CheckFiles().Run(t.Context())
+	if err := b.run.Append(events[100:]); err != nil {
+		t.Fatal(err)
+	}
+	if saved.LacksEvents(b) || saved.Events(b) != len(events) {
+		t.Errorf("only %d of %d events count as saved", saved.Events(b), len(events))
+	}
+}

@@ -34,6 +34,7 @@ type checked struct {
 // Saved is the result of a Check. Its methods are for the goroutine that owns the Debugger.
 type Saved struct {
 	events   map[*Branch]int
+	opened   map[*Branch]bool // it comes from an unchanged file, also the events that are read after the check
 	recorded map[*Branch]bool // its events and notes are going into an intact recording
 	unmarked map[*Branch]bool // a scenario with its marks is gone
 	notes    notes.List       // that are in a file, or need none
@@ -98,7 +99,7 @@ func (c Check) wanted() (all []save.Branch) {
 
 // Run reads the files. If ctx ends, what it has not found counts as unsaved.
 func (c Check) Run(ctx context.Context) Saved {
-	s := Saved{events: map[*Branch]int{}, recorded: map[*Branch]bool{}, unmarked: map[*Branch]bool{}, notes: c.given}
+	s := Saved{events: map[*Branch]int{}, opened: map[*Branch]bool{}, recorded: map[*Branch]bool{}, unmarked: map[*Branch]bool{}, notes: c.given}
 	if c.saver == nil {
 		s.notes = c.work.Notes()
 		for _, b := range c.branches {
@@ -114,9 +115,7 @@ func (c Check) Run(ctx context.Context) Saved {
 
 	for _, b := range c.branches {
 		last, isWanted := found.last[b.stored.Number]
-		if !isWanted {
-			last = b.stored.End.Seq
-		}
+		s.opened[b.branch] = !isWanted
 		events, hasMarks := b.inStories()
 		s.events[b.branch] = max(events, b.stored.Run.Timeline().AtSeq(last).Events())
 		s.unmarked[b.branch] = !hasMarks
@@ -222,6 +221,10 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 
 // Events returns how many of a branch's first events need no saving.
 func (s Saved) Events(b *Branch) int {
+	if s.opened[b] {
+		return b.run.Events()
+	}
+
 	own := max(b.given, s.events[b])
 	if b.parent == nil {
 		return own
@@ -234,7 +237,7 @@ func (s Saved) Recorded(b *Branch) bool { return s.recorded[b] }
 
 // LacksEvents reports whether a branch has events of its own that are in no file.
 func (s Saved) LacksEvents(b *Branch) bool {
-	return !s.recorded[b] && !b.empty() && b.run.Events() > s.Events(b)
+	return !s.recorded[b] && !s.opened[b] && !b.empty() && b.run.Events() > s.Events(b)
 }
 
 // LacksActions is LacksEvents, but letting time pass does not count.
