@@ -1,11 +1,14 @@
 package health_test
 
 import (
+	"context"
+	"errors"
 	"math"
 	"strings"
 	"testing"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -63,5 +66,24 @@ func TestHangingWritesLowerTheRate(t *testing.T) {
 func TestRunWithoutAnyLeader(t *testing.T) {
 	if r := of(t, "crash n1 ; crash n2 ; advance 5s"); r.Leaderless < 4e9 || r.Writes() != 0 {
 		t.Errorf("got %+v", r)
+	}
+}
+
+// The cockpit cancels a survey when the user leaves its view. Measuring the lag of a whole part would keep a core busy long after.
+func TestCanceledSurveyMeasuresNoLag(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster seed=1\nrun until leader; write leader set x 1 wait").View()
+	lagging := func(ctx context.Context) int {
+		var sheet periods.Sheet
+		sheet.ReadOthers(ctx, v, 0, new(periods.Log))
+		return len(sheet.Total().Behind)
+	}
+
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	if got, control := lagging(canceled), lagging(t.Context()); got > 0 || control == 0 {
+		t.Errorf("it measures %d followers if it is canceled, and %d if not", got, control)
+	}
+	if err := new(health.Survey).Add(canceled, window.Part{View: v}); !errors.Is(err, context.Canceled) {
+		t.Errorf("the incomplete survey returns %v", err)
 	}
 }

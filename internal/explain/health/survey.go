@@ -57,7 +57,11 @@ func (s Survey) Fork() Survey {
 func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
 	s.log.Read(p)
-	s.sheet.ReadOthers(p.View, p.From, &s.log)
+	s.sheet.ReadOthers(ctx, p.View, p.From, &s.log)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+
 	s.locateViolation(p.View)
 	if err := s.calls.Add(ctx, p); err != nil {
 		return err

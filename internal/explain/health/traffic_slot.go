@@ -1,6 +1,7 @@
 package health
 
 import (
+	"context"
 	"slices"
 	"sort"
 
@@ -74,7 +75,7 @@ func (s *slot) read(v replay.View, log *periods.Log) {
 		return
 	}
 	latency.ObserveEnded(v, s.next, s.sheet.Observer(log))
-	s.sheet.ReadOthers(v, s.next, log)
+	s.sheet.ReadOthers(context.Background(), v, s.next, log)
 	s.total = s.sheet.Total()
 	for e := range latency.Completions(v, s.next) {
 		s.list(e)

@@ -1,6 +1,8 @@
 package periods
 
 import (
+	"context"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -12,7 +14,7 @@ import (
 // It only reads the events of that period, and no critical paths.
 func BehindIn(v replay.View, span latency.Span) (most map[string]int, lags bool) {
 	var sheet Sheet
-	sheet.ReadOthers(facts.At(v, span.To), facts.At(v, span.From).Events(), new(Log))
+	sheet.ReadOthers(context.Background(), facts.At(v, span.To), facts.At(v, span.From).Events(), new(Log))
 
 	sum := Period{Span: span}
 	for _, s := range sheet.slices {

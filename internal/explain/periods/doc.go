@@ -21,7 +21,7 @@
 //	var sheet periods.Sheet // the sums, in short slices of time
 //	log.Read(part)
 //	err := writes.Add(ctx, part, sheet.Observer(&log)) // a latency.Survey
-//	sheet.ReadOthers(part.View, part.From, &log)
+//	sheet.ReadOthers(ctx, part.View, part.From, &log)
 //	table := sheet.Table(&log, span, now, rows)
 //
 // Both only keep values, and their memory is bounded. Sheets merge, so parts of a run can be summed apart.

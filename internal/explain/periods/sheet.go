@@ -1,6 +1,7 @@
 package periods
 
 import (
+	"context"
 	"slices"
 	"sort"
 	"unique"
@@ -238,9 +239,13 @@ func (p *pen) sliceOf(answer Sample, isOK bool) *slice {
 }
 
 // ReadOthers adds what is no write: the reads and the followers' lag, from a position to the end of a view.
-func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
+// If ctx ends, it stops early and leaves the sheet incomplete.
+func (s *Sheet) ReadOthers(ctx context.Context, v replay.View, from int, log *Log) {
 	p := &pen{sheet: s, log: log}
 	for event, m := range v.Finished(catalog.Read, from) {
+		if ctx.Err() != nil {
+			return
+		}
 		read := v.Of(m)
 		answer := Sample{ID: m.ID(), Position: event, At: read.Since(), Took: read.Since() - read.Born()}
 		switch facts.StatusOf(v, m) {
@@ -258,6 +263,9 @@ func (s *Sheet) ReadOthers(v replay.View, from int, log *Log) {
 	}
 	active, isInUse := s.active, s.isInUse
 	for event, disk := range v.Finished(catalog.Append, from) {
+		if ctx.Err() != nil {
+			return
+		}
 		if then := v.Timeline().At(event + 1); then.Node(disk.Node()).Role == catalog.Leader {
 			p.addLags(facts.AfterInstant(v, event), disk.Node())
 		}
