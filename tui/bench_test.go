@@ -49,7 +49,9 @@ func BenchmarkView200x60(b *testing.B) {
 			name   string
 			events int
 		}{{"end", end}, {"middle", middle}} {
-			c := benchCockpit(b, runSource(t))
+			src := runSource(t)
+			src.OpenAt = new(sm.Time(0)) // the recap would first add up the whole run
+			c := benchCockpit(b, src)
 			c.keys(fmt.Sprint(view)).command(fmt.Sprint("goto event ", at.events))
 			c.pick(c.at().LastExec().ID())
 			selected := c.scene().Selected
