@@ -85,7 +85,9 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.matches(`n3 +follower +term \d( +\d+){4} `)
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
-	c.keys("enter").shows("mostly because of the offline node n2 and n3's disk")
+	c.keys("enter").matches(`it spent [\d.]+ ms on n3's disk`)
+	c.keys("i").shows("more lines, press j")
+	c.keys("G").says("mostly because of the offline node n2 and n3's disk")
 }
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.

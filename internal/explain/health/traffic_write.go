@@ -19,6 +19,8 @@ type Write struct {
 
 	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is pending.
 	Brief, Full string
+	// Delayed names the main cause and the fault behind most of it, in fewer words than Full. It is empty without such a fault.
+	Delayed string
 }
 
 // ExplainWrite returns the write that an attempt belongs to, with its causes.
@@ -72,5 +74,11 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 	}
 	x.Brief = main.Name
 	x.Full = main.Sentence()
+
+	fault, isFault := main.Detail().Root().(latency.Fault)
+	faulted := main.Time(func(s latency.Stretch) bool { return s.Root() == fault })
+	if isFault && !fault.Held && faulted > main.Took/2 {
+		x.Delayed = main.Cause.Name() + ", delayed by " + fault.Noun()
+	}
 	return x
 }

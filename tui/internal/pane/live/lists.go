@@ -63,8 +63,11 @@ func (p *Pane) drawRows(c grid.Canvas, y int, rows []row, length sm.Time) {
 		c.Cut(labelAt+1, y, c.Right(figureEnd, y, theme.Ink, r.took)-labelAt-2, theme.Ink, r.label)
 		r.drawBar(c.Sub(grid.Rect{X: pictureAt, Y: y, W: l.barW + 1, H: 1}), length)
 		why, room, style := r.why, l.w-l.whyAt-1, theme.Ink
-		if r.sentence != "" && grid.Fits(r.sentence, room) {
+		switch {
+		case r.sentence != "" && grid.Fits(r.sentence, room):
 			why = r.sentence
+		case r.delayed != "" && grid.Fits(r.delayed, room):
+			why = r.delayed
 		}
 		if r.Status.IsPending() && !p.figures.IsSlow(r.Took) {
 			style = theme.Soft

@@ -42,6 +42,7 @@ type row struct {
 	label, took string
 	why         string // its cause or its error; empty if there is nothing to say
 	sentence    string // a longer why
+	delayed     string // replaces why if only the sentence is too long
 }
 
 // Follow lets the lists follow the run again.
@@ -128,6 +129,7 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 		r.why = shown(w.Reason())
 	case slowest || p.figures.IsSlow(w.Took):
 		r.why, r.sentence = shown(w.Brief), shown(w.Full)
+		r.delayed = shown(w.Delayed)
 	}
 	return r
 }
