@@ -50,6 +50,7 @@ type pace struct {
 	page      hurry
 	recaps    bool // it shows what the cluster has just run, so the breakpoints have had their hits
 	countdown countdown
+	lastKey   time.Time // zero until a key is pressed during the run
 
 	least int     // steps per second, until the user changes the pace
 	until sm.Time // when the run stops by itself; 0: never
@@ -349,13 +350,26 @@ func (m *Model) runSlice(next paceMsg) {
 	m.sendAfter(wait, next)
 }
 
-// drawnWithSlice reports whether a message is a tick that needs no frame, because the end of the next slice brings one.
-func (m *Model) drawnWithSlice(msg tea.Msg) bool {
+// runsInSlices reports whether the cluster runs one slice of time after the other, so that the end of one is always near.
+func (m *Model) runsInSlices() bool {
+	return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked()
+}
+
+// drawnWithSlice reports whether a message needs no frame, because the end of a later slice brings one.
+func (m *Model) drawnWithSlice(msg tea.Msg, endsSlice bool) bool {
+	if !m.runsInSlices() {
+		return false
+	}
+
+	// A key that is held down already shows the run as often as the slices would. More frames would only make it wait for the terminal.
+	followsKey := m.clock.Now().Sub(m.pace.lastKey) < sliceEvery
 	switch msg.(type) {
 	case paceMsg, frameMsg:
-		return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked()
+		return true
+	case resumeMsg:
+		return followsKey
 	}
-	return false
+	return endsSlice && followsKey
 }
 
 // onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.

@@ -202,3 +202,25 @@ func TestOneFrameForEachSlice(t *testing.T) {
 	}
 	c.keys("space")
 }
+
+// The frame of a key takes the place of the next slice's, and the screen catches up without another key.
+func TestKeyReplacesFrameOfSlice(t *testing.T) {
+	c := seven(t, 80, 24)
+	c.command("pace 1x")
+	afterSlice := func() string {
+		from := c.at().Now()
+		c.until(func() bool { return c.at().Now() > from && !c.busy() })
+		return c.screen()
+	}
+
+	c.press("space", "tab")
+	ofKey := c.screen()
+	if got := afterSlice(); got != ofKey {
+		t.Errorf("a second frame follows the key at once:\n%s", got)
+	}
+
+	c.clock.elapsed.Add(int64(sliceEvery))
+	if afterSlice() == ofKey {
+		t.Errorf("the screen stands still:\n%s", ofKey)
+	}
+}

@@ -31,6 +31,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	stale := m.display.frame.stale // an earlier change is not drawn yet
 	m.display.frame.stale = true
+	endsSlice := false
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		size := grid.Rect{W: msg.Width, H: msg.Height}
@@ -41,6 +42,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.display.size = size
 	case tea.KeyPressMsg:
 		m.stats.key()
+		m.pace.lastKey = m.clock.Now()
 		m.message.key()
 		if m.paging.stops(msg) {
 			m.giveUp()
@@ -67,6 +69,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case paceMsg:
 		m.onPace(msg)
 	case taskMsg:
+		endsSlice = m.queue.job.pace && m.pace.rate() == 0
 		m.onTask(msg)
 	case resumeMsg:
 		msg()
@@ -86,12 +89,11 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.readFiles()
 	m.resumeLive()
-	m.spawn(m.watch.takeFigures(&m.scene))
 	m.askSource()
 	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
 		m.spawn(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
-	m.scan()
+	m.readInBackground(endsSlice)
 	m.prepare()
 	m.keep()
 	m.reopenAtPresent()
@@ -99,7 +101,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.spawned = nil
 		return m, tea.Quit
 	}
-	if m.drawnWithSlice(msg) {
+	if m.drawnWithSlice(msg, endsSlice) {
 		m.display.frame.stale = stale
 	}
 	_, isFrame := msg.(frameMsg)
@@ -108,6 +110,19 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.frames()
 	}
 	return m, tea.Batch(m.takeSpawned(), m.retype())
+}
+
+// readInBackground starts the figures and the scan that are due. During a run they wait for the end of a slice, when the cluster
+// rests. Otherwise they would compete with both the cluster and the frame of a key.
+func (m *Model) readInBackground(endsSlice bool) {
+	mayStart := endsSlice || !m.runsInSlices()
+	m.scan(mayStart)
+	if mayStart {
+		m.spawn(m.watch.takeFigures(&m.scene))
+	}
+	if endsSlice && m.runsInSlices() && m.scans.of == nil {
+		m.spawn(m.watch.readAhead(&m.scene))
+	}
 }
 
 // frames requests ticks until nothing is running any more.

@@ -132,17 +132,38 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 	return offload(func() func() {
 		f := w.window.At(v)
 		return func() {
-			w.busy = false
-			if w.next != nil {
-				w.window.Move(w.next)
-				w.next = nil
-			}
+			w.release()
 			if s.Traffic == old { // else the user has moved on, or the view has gone
 				w.showFigures(s, f)
 				w.moved = w.moved || v.Timeline() != s.View.Timeline()
 			}
 		}
 	})
+}
+
+// readAhead reads the events of a slice while the cluster rests. If they piled up until the next figures, that work would overlap
+// with a slice, and leave no core for a key.
+func (w *watch) readAhead(s *pane.Scene) tea.Cmd {
+	if s.Traffic == nil || w.busy {
+		return nil
+	}
+
+	v := s.View
+	w.busy = true
+	return offload(func() func() {
+		w.window.ReadAhead(v)
+		v.LogViews() // the timeline remembers how far the logs agree, so view 2 only compares the rest
+		return w.release
+	})
+}
+
+// release takes the window back from a goroutine.
+func (w *watch) release() {
+	w.busy = false
+	if w.next != nil {
+		w.window.Move(w.next)
+		w.next = nil
+	}
 }
 
 // playsLoad reports whether a run would show the live view, now or later in a recording.

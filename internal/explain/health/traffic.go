@@ -56,6 +56,9 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.read(v)
+	w.known, w.stale = w.stale, w.known
+	clear(w.known)
+
 	table, parts, open := w.periods(v)
 	f := &Traffic{View: v, Table: table, Parts: parts, Usual: pointOf(w.recent()).P50}
 	f.Counted, f.Listed = w.covered(v.Now())

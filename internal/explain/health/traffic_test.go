@@ -174,6 +174,9 @@ func TestTrafficInAnyOrder(t *testing.T) {
 	var was string
 	for _, ms := range []sm.Time{4000, 4100, 4150, 4120, 9000, 42000, 41900, 6000, 36000, 36300, 0, 39000} {
 		v := run.AtTime(ms * 1e6)
+		if ms%200 == 0 {
+			moved.ReadAhead(run.AtTime((ms - 40) * 1e6))
+		}
 		f := moved.At(v)
 		if got, want := describe(f), describe(new(health.TrafficWindow).At(v)); got != want {
 			t.Errorf("at %d ms:\n got %s\nwant %s", ms, got, want)

@@ -135,12 +135,17 @@ func (w *TrafficWindow) IsQuick(v replay.View) bool {
 	return unread <= writesMax*eventsPerWrite
 }
 
+// ReadAhead traces the writes up to a view, so that the next call of At has less to do.
+func (w *TrafficWindow) ReadAhead(v replay.View) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.read(v)
+}
+
 // read moves the window to a view.
 func (w *TrafficWindow) read(v replay.View) {
 	t := v.Timeline()
 	w.move(t)
-	w.known, w.stale = w.stale, w.known
-	clear(w.known)
 	w.log.Read(window.OnlyPart(v))
 	w.logged.to = max(w.logged.to, v.Events())
 
