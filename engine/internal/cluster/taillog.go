@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app/nodedir"
 )
 
 const (
@@ -91,7 +90,6 @@ func (t *tailLog) StoreLogs(logs []*raft.Log) error {
 	if t.waiting() < tailBatch {
 		return nil
 	}
-	defer t.releasePages()
 	return t.write()
 }
 
@@ -132,17 +130,7 @@ func (t *tailLog) DeleteRange(from, to uint64) error {
 	if err := t.drop(); err != nil {
 		return err
 	}
-	if to-from >= tailBatch {
-		defer t.releasePages()
-	}
 	return t.nodeLog.DeleteRange(from, to)
-}
-
-// releasePages keeps a long log out of the resident memory.
-func (t *tailLog) releasePages() {
-	if file, ok := t.nodeLog.(boltLog); ok {
-		t.chance.Isolate(func() { nodedir.ReleasePages(file.BoltStore) })
-	}
 }
 
 // Close writes the waiting entries, and closes the file.
