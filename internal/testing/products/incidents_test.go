@@ -48,6 +48,7 @@ var incidents = []incident{
 		c.watch(aftermath)
 	}},
 	{name: "leader-killed", cause: func(c *cluster) {
+		c.watch(c.product.warmUp)
 		c.leader().kill()
 		c.leader()
 		c.watch(outage)

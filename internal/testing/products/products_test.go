@@ -2,6 +2,8 @@
 
 package products
 
+import "time"
+
 // A product says how to run the servers of one program.
 type product struct {
 	name      string
@@ -10,6 +12,9 @@ type product struct {
 	prefix    string // of its paths
 	raftDir   string // where it reads a peers.json, in its data directory
 	hidesInfo bool   // by default, its log lacks raft's INFO lines
+
+	// warmUp is how long a new follower can have longer timeouts. Vault triples them, for up to two such timeouts.
+	warmUp time.Duration
 
 	configure func(s *server, peers []string) (arguments []string)
 	role      func(*server) (role, error)
@@ -37,7 +42,7 @@ const (
 
 var products = []product{
 	{
-		name: "vault", program: "vault", port: 8200, prefix: "/v1", raftDir: "raft",
+		name: "vault", program: "vault", port: 8200, prefix: "/v1", raftDir: "raft", warmUp: 6 * heartbeatTimeout,
 		configure: configureVault, role: vaultRole, voters: vaultVoters, write: writeToVault, keys: vaultKeys,
 		initialize: initializeVault, unseal: unsealVault,
 	},
