@@ -89,7 +89,7 @@ func (c *Cluster) findDamage() {
 	for _, s := range c.Servers {
 		if s.Broken != "" {
 			text := s.Name + " cannot start from these files: " + s.Broken + "."
-			c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: text, Server: s, ofSnapshot: s.snapshot.Integrity() == Failed})
+			c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: text, Server: s, ofSnapshot: IntegrityOf(s.snapshot) == Failed})
 		}
 		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
 			c.addAbout(s, Damaged, 0, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
@@ -102,8 +102,8 @@ func (c *Cluster) findDamage() {
 			c.addAbout(s, Damaged, 0, s.Name+": "+cleanSentences(problem), "")
 		}
 		for i, snap := range s.Store.Snapshots {
-			mayBeTried := i == 0 || !s.Store.RqliteSnapshots
-			if mayBeTried && snap.Integrity() == Failed {
+			mayBeTried := i == 0 || !s.Store.snapshotStore.IsRqlite
+			if mayBeTried && IntegrityOf(snap) == Failed {
 				c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: s.cannotRestore(snap), Server: s, ofSnapshot: s.integrity() == Failed})
 			}
 		}

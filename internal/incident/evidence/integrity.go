@@ -7,7 +7,7 @@ type Integrity string
 const (
 	Verified   Integrity = "verified"   // all files that a restore reads match their checksums
 	Failed     Integrity = "failed"     // Snapshot.Problem says why
-	Unverified Integrity = "unverified" // Snapshot.Checksum says why
+	Unverified Integrity = "unverified" // Snapshot.checksum says why
 )
 
 // Checksum says how far a snapshot without a problem was compared with its checksums.
@@ -21,12 +21,26 @@ const (
 	ChecksumMatches
 )
 
-// Integrity returns the result of verifying the snapshot.
-func (s Snapshot) Integrity() Integrity {
+// SnapshotStore is what a server's directory of snapshots shows as a whole.
+type SnapshotStore struct {
+	Unreadable string // a snapshot that Store.Snapshots lacks, because its meta.json cannot be read; or empty
+	IsRqlite   bool   // rqlite's own store never falls back on an older snapshot
+}
+
+// The next three are functions, because package replay/evidence promises all fields and methods of Store and Snapshot.
+
+// SnapshotStoreOf returns the place for what a reader finds out about a store's snapshots.
+func SnapshotStoreOf(s *Store) *SnapshotStore { return &s.snapshotStore }
+
+// SetChecksum records how far a snapshot was verified.
+func SetChecksum(s *Snapshot, c Checksum) { s.checksum = c }
+
+// IntegrityOf returns the result of verifying a snapshot.
+func IntegrityOf(s Snapshot) Integrity {
 	switch {
 	case s.Problem != "":
 		return Failed
-	case s.Checksum == ChecksumMatches:
+	case s.checksum == ChecksumMatches:
 		return Verified
 	}
 	return Unverified
@@ -37,16 +51,16 @@ func (s *Server) newestSnapshot() (_ Snapshot, ok bool) {
 	if len(s.Store.Snapshots) > 0 {
 		return s.Store.Snapshots[0], true
 	}
-	if s.Store.UnreadableSnapshot != "" {
+	if s.Store.snapshotStore.Unreadable != "" {
 		return Snapshot{Problem: "its meta.json cannot be read"}, true
 	}
-	return Snapshot{Checksum: ChecksumPartial}, s.SnapshotMissing
+	return Snapshot{checksum: ChecksumPartial}, s.SnapshotMissing
 }
 
 // integrity returns that of the newest snapshot, or "" if the server needs none.
 func (s *Server) integrity() Integrity {
 	if newest, ok := s.newestSnapshot(); ok {
-		return newest.Integrity()
+		return IntegrityOf(newest)
 	}
 	return ""
 }
@@ -77,7 +91,7 @@ func (r *Recovery) warnOfUnverified() {
 	for checksum, reason := range reasons {
 		some := r.Keep.unverified().where(func(s *Server) bool {
 			newest, _ := s.newestSnapshot()
-			return newest.Checksum == Checksum(checksum)
+			return newest.checksum == Checksum(checksum)
 		})
 		if len(some) > 0 {
 			r.warnf("%s: %s.", couldNotVerify(some), reason)

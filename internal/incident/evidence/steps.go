@@ -73,7 +73,7 @@ func (r *Recovery) steps() (steps []Step) {
 // startHint says after a space what can keep a recovered server from running.
 func (r *Recovery) startHint() string {
 	switch {
-	case !r.Keep[0].Store.RqliteSnapshots:
+	case !r.Keep[0].Store.snapshotStore.IsRqlite:
 		return " If you run Vault, unseal it."
 	case len(r.Keep) == 1: // cmd/rqlited/main.go, createCluster
 		return " A single rqlite exits if it has -join without -bootstrap-expect."

@@ -22,10 +22,7 @@ type Store struct {
 	Configurations []Configuration // those in the log, by index
 	Snapshots      []Snapshot      // newest first, as raft sorts them
 
-	// UnreadableSnapshot names a snapshot that Snapshots lacks, because its meta.json cannot be read; or is empty.
-	UnreadableSnapshot string
-	// RqliteSnapshots says that the snapshots are in rqlite's own store, which never falls back on an older one.
-	RqliteSnapshots bool
+	snapshotStore SnapshotStore
 
 	// Skipped is the number of old entries that Entries leaves out, because the log has too many.
 	Skipped uint64
@@ -109,7 +106,7 @@ type Snapshot struct {
 	Configuration Configuration
 	Size          int64    // bytes
 	Problem       string   // why it cannot be restored, like "its state.bin is missing"; or empty
-	Checksum      Checksum // see Integrity
+	checksum      Checksum // see IntegrityOf
 
 	guessed bool // it is not here: it reaches at least Index, where the term is at most Term
 }

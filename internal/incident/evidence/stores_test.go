@@ -92,7 +92,8 @@ func vote(term uint64, address string) option {
 // snapshot adds a snapshot with the first configuration.
 func snapshot(index, term uint64) option {
 	return func(s *evidence.Store) {
-		s.Snapshots = append(s.Snapshots, evidence.Snapshot{Index: index, Term: term, Configuration: s.Configurations[0], Checksum: evidence.ChecksumMatches})
+		s.Snapshots = append(s.Snapshots, evidence.Snapshot{Index: index, Term: term, Configuration: s.Configurations[0]})
+		evidence.SetChecksum(&s.Snapshots[len(s.Snapshots)-1], evidence.ChecksumMatches)
 	}
 }
 

@@ -77,7 +77,7 @@ func (v *verifier) checkRqlite(folder string, snapshots []evidence.Snapshot, unr
 	}
 	if exists(filepath.Join(folder, reapPlanName)) {
 		for i := range snapshots {
-			snapshots[i].Checksum = evidence.ChecksumPartial
+			evidence.SetChecksum(&snapshots[i], evidence.ChecksumPartial)
 		}
 		return
 	}
@@ -99,7 +99,7 @@ func (v *verifier) checkRqlite(folder string, snapshots []evidence.Snapshot, unr
 			hasFull = true
 		}
 		base = checksum
-		s.Checksum = checksum
+		evidence.SetChecksum(s, checksum)
 
 		switch {
 		case own != "":

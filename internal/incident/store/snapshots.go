@@ -95,7 +95,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		switch meta, err := readMeta(dir); {
 		case err != nil:
 			c.problem("The snapshot %s is left out, because its %s cannot be read: %v.", name, metaName, err)
-			c.UnreadableSnapshot = name
+			evidence.SnapshotStoreOf(&c.Store).Unreadable = name
 		case meta.Version != 0 && meta.Version != 1:
 			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
 		default:
@@ -113,19 +113,22 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 	}
 
 	v := verifier{budget: checksumMax}
-	c.RqliteSnapshots = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
+	whole := evidence.SnapshotStoreOf(&c.Store)
+	whole.IsRqlite = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
 	for _, meta := range list {
 		s := evidence.Snapshot{Path: meta.dir, Index: meta.Index, Term: meta.Term, Size: meta.Size}
 		var err error
 		if s.Configuration, err = meta.configuration(); err != nil {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
-		} else if !c.RqliteSnapshots {
-			s.Checksum, s.Problem = v.checkState(meta)
+		} else if !whole.IsRqlite {
+			checksum, problem := v.checkState(meta)
+			evidence.SetChecksum(&s, checksum)
+			s.Problem = problem
 		}
 		c.Snapshots = append(c.Snapshots, s)
 	}
-	if c.RqliteSnapshots {
-		v.checkRqlite(folder.path, c.Snapshots, c.UnreadableSnapshot)
+	if whole.IsRqlite {
+		v.checkRqlite(folder.path, c.Snapshots, whole.Unreadable)
 	}
 	return ctx.Err()
 }
