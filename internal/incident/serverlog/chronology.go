@@ -24,7 +24,7 @@ type Chronology struct {
 	Worst   *Outage `json:"worst_outage,omitempty"` // the one that lasts until the end, or else the longest
 
 	// LongestElection is the longest time without a leader that is no outage.
-	LongestElection time.Duration `json:"longest_election_ns,omitempty"`
+	LongestElection time.Duration `json:"longest_election_ns"`
 	LastLeader      string        `json:"last_leader,omitempty"`
 	Shutdown        time.Time     `json:"shutdown,omitzero"` // when it begins, if the logs end with an orderly stop of all servers
 
