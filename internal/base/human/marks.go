@@ -1,7 +1,7 @@
 package human
 
 // Marks in the errors of the command parsers. Such an error is offered to other programs as text, so the prompt and the grammar
-// find its parts by these marks. Whoever writes such a part must use the constant.
+// find its parts by these marks. If you write such a part, use the constant.
 const (
 	OneOfMark = "one of "  // a list follows, up to a semicolon or the end
 	NodeMark  = "a node: " // the nodes that fit follow

@@ -43,7 +43,7 @@ func (t *teller) thin(classes []lineClass) {
 	}
 }
 
-// thinReigns drops the old reigns of which no line is kept, and keeps the lines that the others refer to.
+// thinReigns drops the old reigns that have no lines left, and keeps the lines that the others refer to.
 func (c *chronicle) thinReigns(settling int, clashes map[uint64]bool) {
 	n := sort.Search(len(c.reigns), func(i int) bool { return c.reigns[i].start().order >= settling })
 	var remain []*reign

@@ -33,7 +33,7 @@ func (m *snapshotMeta) isRqlite() bool {
 
 // rqliteFiles is the data of one snapshot.
 type rqliteFiles struct {
-	paths       []string // also those of which only the sidecar is left
+	paths       []string // including missing files that still have a sidecar
 	size        int64
 	incremental bool
 	hasSidecar  bool
