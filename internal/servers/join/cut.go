@@ -17,29 +17,59 @@ const (
 	surveyedMax = 4 << 20
 	// keptShare is which part of Options.WritesMax is kept of more writes, so that the run opens in seconds.
 	keptShare = 64
+	// entriesPerOperation is raft's default MaxAppendEntries.
+	entriesPerOperation = 64
 )
+
+// entries estimates how many entries the files have. The indexes alone would also count those that a server has skipped
+// with a snapshot, so the result is at most what the operations of one server can have stored.
+func (r *Run) entries() uint64 {
+	var indexes extent
+	var busiest uint64
+	operations := map[*server]uint64{}
+	for _, l := range r.lives {
+		var counts extent
+		for _, e := range l.found {
+			if !e.skimmed {
+				indexes.add(e.newest)
+				counts.add(e.before)
+			}
+		}
+		operations[l.server] += counts.length()
+		busiest = max(busiest, operations[l.server])
+	}
+	return min(indexes.length(), busiest*entriesPerOperation)
+}
+
+// extent is the range of some numbers.
+type extent struct {
+	low, high uint64
+	isSet     bool
+}
+
+func (x *extent) add(n uint64) {
+	if !x.isSet || n < x.low {
+		x.low = n
+	}
+	x.high = max(x.high, n)
+	x.isSet = true
+}
+
+func (x extent) length() uint64 { return x.high - x.low }
 
 // limitWrites chooses a cut if the files have more writes than Options.WritesMax.
 func (r *Run) limitWrites() {
-	oldest, newest := ^uint64(0), uint64(0)
-	for _, l := range r.lives {
-		for _, e := range l.found {
-			if !e.skimmed {
-				oldest, newest = min(oldest, e.newest), max(newest, e.newest)
-			}
-		}
-	}
-	most := r.options.WritesMax
-	if most == 0 || r.options.Cut != nil || newest < oldest || newest-oldest <= most {
+	entries, most := r.entries(), r.options.WritesMax
+	if most == 0 || r.options.Cut != nil || entries <= most {
 		return
 	}
 	if r.options.Shortens != nil {
 		r.options.Shortens()
 	}
 	r.options.Cut = func(first, last time.Time) (from, to time.Time, err error) {
-		kept := max(scale(last.Sub(first), float64(most)/keptShare/float64(newest-oldest)).Round(time.Second), time.Second)
-		r.shortened = fmt.Sprintf("Only the last %s of %s are open, because the files have %s. To choose another part, add --from and --to. They begin at %s UTC.",
-			human.Lasting(kept), human.Lasting(last.Sub(first)), human.Count(int(newest-oldest), "entry"), first.Format(time.DateTime))
+		kept := max(scale(last.Sub(first), float64(most)/keptShare/float64(entries)).Round(time.Second), time.Second)
+		r.shortened = fmt.Sprintf("Only the last %s of %s are open, because the files may have %s. To choose another part, add --from and --to. They begin at %s UTC.",
+			human.Lasting(kept), human.Lasting(last.Sub(first)), human.Count(int(entries), "entry"), first.Format(time.DateTime))
 		return last.Add(-kept), last, nil
 	}
 }

@@ -80,6 +80,34 @@ func TestOnlyThePartOfLongFilesIsRead(t *testing.T) {
 	}
 }
 
+func TestSkippedEntriesAreNoWrites(t *testing.T) {
+	w, n1, n2, n3 := three(t, 3*sec)
+	w.lead(n1, 2, 20*ms, 2*sec, 200*ms, n2, n3)
+
+	var paths []string
+	for _, p := range w.procs {
+		batches := w.batches(p)
+		for _, b := range batches[1:] { // it starts empty, and gets the snapshot of an old cluster
+			b.State.First = 700_000_000
+			b.State.End = 700_000_001
+		}
+		paths = append(paths, write(t, string(p.server.ID)+".rsc", encode(t, batches...)))
+	}
+
+	for most, want := range map[uint64]bool{1 << 20: false, 10: true} {
+		shortened := false
+		r, err := Open(t.Context(), paths, Options{WritesMax: most, Shortens: func() { shortened = true }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Close()
+
+		if shortened != want {
+			t.Errorf("with at most %d writes, shortened is %v, want %v", most, shortened, want)
+		}
+	}
+}
+
 func TestFollowForgetsOldBatches(t *testing.T) {
 	tier.FullOnly(t)
 	synctest.Test(t, func(t *testing.T) {
