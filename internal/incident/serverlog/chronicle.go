@@ -237,7 +237,7 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 		return
 	}
 
-	if m.Shows.Info && c.skipsRetries(m, e, quiet) {
+	if m.Shows.Info && (c.skipsPipelineEnd(m, e, quiet) || c.skipsRetries(m, e, quiet)) {
 		term := m.term
 		c.crown(m, e)
 		m.term = term
@@ -248,11 +248,16 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 		m.beforeQuiet = m.proof
 	}
 
-	mayBeAfterStart := !m.Shows.Info && e.Kind != ElectionTimeout || e.Kind == Restoring || e.Kind == Restored
+	mayBeAfterStart := !m.wouldShowStart(e.At) && e.Kind != ElectionTimeout || e.Kind == Restoring || e.Kind == Restored
 	mayHaveRestarted := mayBeAfterStart && !m.launches && quiet > c.detection
 	if mayHaveRestarted && m.life == lifeRunning {
 		c.fallSilent(m, c.detection, e.At)
 		c.changed = true
+	}
+
+	wasAbsent := mayHaveRestarted && m.lastAbsent.at.After(m.last.at)
+	if wasAbsent && c.vacancy != nil && c.vacancy.doubted == m { // if it leads now, it has won again
+		c.release(m, e)
 	}
 }
 
@@ -387,8 +392,12 @@ func rewrite(moments []*moment, m *member, old, now State) {
 func (c *chronicle) expire(now time.Time) {
 	c.nextExpiry = now.Add(time.Second)
 	for _, m := range c.members {
-		if m.failure != nil && now.After(m.failure.last.at.Add(c.patienceWith(m.failure))) {
+		switch f := m.failure; {
+		case f == nil:
+		case now.After(f.last.at.Add(c.patienceWith(f))):
 			c.expireFailure(m)
+		case !f.isWatched():
+			c.expireOverdue(m, now)
 		}
 	}
 }

@@ -43,6 +43,16 @@ func (f *failure) isOneDelay() bool {
 	return !f.isError && isDelay(&f.first.line) && f.last.at.Equal(f.first.at)
 }
 
+// wouldShowEnd reports whether m would have logged it if a failure had ended before its next line about that.
+func (f *failure) wouldShowEnd(m *member, next *Event) bool {
+	// Raft logs an answer to AppendEntries, but none to a heartbeat.
+	heartbeatsMayHavePassed := next.Kind == NoContact || f.timesOut && next.Reason == Heartbeat
+	return f.caller == m && f.isWatched() && !heartbeatsMayHavePassed
+}
+
+// isWatched reports whether the caller goes on calling, and its log would show if it ceased to.
+func (f *failure) isWatched() bool { return f.caller.leads && f.caller.Shows.Leading }
+
 // briefFailure is the longest failure that a chronology leaves out. Each start and each stop has one.
 const briefFailure = 2 * time.Second
 
@@ -103,26 +113,26 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 		return
 	}
 
-	if m.failsOnWaking(e) {
-		if f := peer.failure; f != nil && f.caller == m && !f.refused && e.At.Sub(f.first.at) <= maxDelay {
-			c.eraseFailure(peer)
-		}
+	mayHavePaused := isLateWarning(e) && peer.failure == nil
+	if mayHavePaused || m.failsOnWaking(e) {
+		c.eraseFailuresAt(m, e.At)
 		return
+	}
+
+	if f := peer.failure; f != nil && !f.wouldShowEnd(m, e) {
+		c.expireOverdue(peer, e.At)
 	}
 
 	// The end of a leadership or of a pause fails the requests in flight.
 	mayHaveEnded := !m.leads || !m.Shows.Warnings
-	isLeftOver := mayHaveEnded && e.is(replicating) && e.Count == 1 && !refused && peer.failure == nil
+	isLone := e.Count == 1 || e.Count == 2 && e.Until.Sub(e.At) > c.detection
+	isLeftOver := mayHaveEnded && e.is(replicating) && isLone && !refused && peer.failure == nil
 	hasWoken := m.missed && e.Silence > c.detection // so the silence was its own
 	hasJoinedSince := peer.follows == m && e.Until.Before(peer.worked)
-	mayHavePaused := isLateWarning(e) && peer.failure == nil
-	if hasWoken || isLeftOver || hasJoinedSince || mayHavePaused || m.mayBeOutdated(peer, e) {
+	if hasWoken || isLeftOver || hasJoinedSince || m.mayBeOutdated(peer, e) {
 		return
 	}
 
-	if f := peer.failure; f != nil && (f.caller != m || !m.leads || !m.Shows.Leading || !f.isError && e.Kind == NoContact) {
-		c.expireOverdue(peer, e.At)
-	}
 	c.doubtCall(peer, e.At)
 
 	f := peer.failure
@@ -159,9 +169,16 @@ func (m *member) mayBeOutdated(peer *member, e *Event) bool {
 // extendFailure makes a failure last until the repeats of a line end.
 func (c *chronicle) extendFailure(f *failure, e *Event) {
 	until := e.Until
-	wouldWarn := f.caller.Shows.Warnings && (f.warned || e.Reason != Heartbeat)
-	switch pace := until.Sub(e.At) / time.Duration(max(e.Count-1, 1)); {
-	case (pace > c.detection || e.Reason == Append) && !wouldWarn && !f.caller.Shows.Leading: // nothing shows whether they are one series
+	hasLongTimeout := f.warned && e.At.Sub(f.first.at) > c.detection // which explains slow heartbeats
+	wouldWarn := f.caller.Shows.Warnings && (hasLongTimeout || e.Reason != Heartbeat)
+	pace := until.Sub(e.At) / time.Duration(max(e.Count-1, 1))
+
+	// An answer or an election fits between slow repeats, and such a log would show neither.
+	isSlow := pace > c.detection || e.Reason == Append
+	mayBeSeveral := isSlow && !wouldWarn && !f.caller.Shows.Leading
+
+	switch {
+	case mayBeSeveral:
 		until = e.At
 	case e.Reason == Heartbeat && e.Count > 1:
 		f.pace = pace
@@ -226,6 +243,15 @@ func (m *member) failsOnWaking(e *Event) bool {
 	return m.missed || isLateWarning(e) || e.Kind == NoContact && !e.is(complaint)
 }
 
+// eraseFailuresAt takes back the failures that a leader has begun to log in the instant in which it wakes.
+func (c *chronicle) eraseFailuresAt(leader *member, woke time.Time) {
+	for _, m := range c.members {
+		if f := m.failure; f != nil && f.caller == leader && !f.refused && woke.Sub(f.first.at) <= maxDelay {
+			c.eraseFailure(m)
+		}
+	}
+}
+
 // isLateWarning reports whether a leader that runs would have warned of a silence before.
 func isLateWarning(e *Event) bool {
 	return e.Kind == NoContact && e.Count == 1 && e.Silence > 2*defaultLease+leaseSlack && e.Silence <= 3*defaultLease
@@ -261,7 +287,8 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 	peer.lastAnswer = citationOf(e)
 	wasGone := e.At.Sub(peer.last.at) > maxError || peer.lastFailed.at.After(peer.last.at)
 	hasLeftItsLog := peer.life.isLeaving() && wasGone && !peer.covers(e.At)
-	if hasLeftItsLog {
+	hasRestartedUnseen := peer.life == lifeStopped && !peer.wouldShowStart(e.At) && e.At.Sub(peer.since) > maxDelay
+	if hasLeftItsLog || hasRestartedUnseen {
 		c.doubtStop(peer, e.At)
 		c.setLife(peer, lifeUnknown, e)
 	}
@@ -359,6 +386,8 @@ func (m *member) listening() time.Time {
 func (c *chronicle) eraseFailure(m *member) {
 	first, last := m.failure.first, m.failure.last
 	endedEarlier := c.isOverdue(m.failure, m.since)
+	isKnownToRun := m.life == lifeRunning && m.wouldShowStart(first.at)
+	mayHaveBeenDown := m.failure.hasFailed && !isKnownToRun
 	m.failure = nil
 
 	from := first.at
@@ -366,6 +395,9 @@ func (c *chronicle) eraseFailure(m *member) {
 		from = m.since
 	} else {
 		first.hidden = true
+	}
+	if first.hidden && mayHaveBeenDown {
+		rewrite(c.since(from), m, StateUnreachable, StateSilent)
 	}
 	c.rewriteFailure(c.since(from), m)
 	if endedEarlier && !first.hidden {

@@ -52,6 +52,9 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 	if e.is(following) {
 		c.follow(m, e)
 	}
+	if e.is(replicating) && !m.Shows.Leading { // it may have won, so a later campaign is of another candidacy
+		m.candidateSince = e.At
+	}
 
 	switch {
 	case e.is(newRound):
@@ -68,6 +71,11 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 }
 
 func (c *chronicle) win(m *member, e *Event) {
+	mayBeTransfer := c.vacancy != nil && !c.vacancy.troubled && m.Shows.Info && m.campaignedAt.IsZero() // its log begins in the campaign
+	if mayBeTransfer {
+		c.handOver(e)
+	}
+
 	c.acquit(m, e)
 	m.work(e)
 	for _, other := range c.members {
@@ -158,6 +166,9 @@ func (c *chronicle) crown(m *member, e *Event) {
 	if e.is(winning) {
 		m.term = e.Term
 	}
+	if e.Kind == Transferring {
+		m.transfer = e.At
+	}
 	m.outUntil = time.Time{}
 	m.removed = false
 	c.leader = m
@@ -173,7 +184,8 @@ func (c *chronicle) crown(m *member, e *Event) {
 		other.called = other.follows == m && e.At.Sub(other.last.at) <= briefSilence
 		if f := other.failure; f != nil && (f.caller != m || other == m) {
 			other.failure = nil
-			other.lapsed = other != m && other.last.at.Before(f.first.at)
+			hasFallenSilent := other.last.at.Before(f.first.at) || f.last.at.Sub(other.last.at) > c.detection
+			other.lapsed = other != m && hasFallenSilent
 		}
 	}
 	c.note(ChangeLeader, m, e).follows = ended
@@ -182,6 +194,11 @@ func (c *chronicle) crown(m *member, e *Event) {
 func (c *chronicle) stepDown(m *member, e *Event) {
 	if e.Role == Stopped && e.Kind != SteppedDown { // followProcess has dealt with it
 		return
+	}
+
+	mayHaveWoken := e.Reason == NoQuorum && e.At.Sub(m.pause.To) <= maxDelay && m.warnedAt.Before(m.pause.To)
+	if mayHaveWoken {
+		c.eraseFailuresAt(m, e.At)
 	}
 
 	kind := ChangeStepDown
@@ -438,19 +455,37 @@ func (c *chronicle) follow(m *member, e *Event) {
 		return
 	}
 
-	isBelief := e.Kind == RefusedVote || e.Kind == HeartbeatTimeout
 	switch {
 	case named == nil && (c.wouldShowAnyLeader(e.At) || e.At.Sub(v.From) <= maxDelay):
-	case named != nil && named == v.last && isBelief && e.At.Sub(later(v.From, named.ledUntil)) <= c.detection:
-	case named != nil && named == v.doubted && named.Shows.Leading && e.Kind != HeartbeatTimeout && (!v.repeats || named.covers(e.At)):
+	case named != nil && c.stillBelievesIn(named, e):
+	case named != nil && v.mayStillLead(named, e):
 		v.stir(e)
-	case named != nil && named != v.doubted && named.wouldShowLeading(v.From) && named.wouldShowLeading(e.At): // its own log knows better
-	case named != nil && named == v.last && e.At.Sub(named.ledUntil) <= briefSilence: // a heartbeat was in flight
+	case named != nil && v.noLongerLeads(named, e):
 	default:
 		m.outUntil = time.Time{}
 		c.endVacancy(e.At, e)
 		c.expireCallsOf(m, e.At)
 	}
+}
+
+// stillBelievesIn reports whether a follower only names the last leader because it has not yet missed it.
+func (c *chronicle) stillBelievesIn(named *member, e *Event) bool {
+	isBelief := e.Kind == RefusedVote || e.Kind == HeartbeatTimeout
+	gone := later(c.vacancy.From, named.ledUntil)
+	return named == c.vacancy.last && isBelief && e.At.Sub(gone) <= c.detection
+}
+
+// mayStillLead reports whether a follower names the doubted leader, whose own log would have shown a step-down.
+func (v *vacancy) mayStillLead(named *member, e *Event) bool {
+	wouldShowEnd := named.Shows.Leading && (!v.repeats || named.covers(e.At))
+	return named == v.doubted && wouldShowEnd && e.Kind != HeartbeatTimeout
+}
+
+// noLongerLeads reports whether the lines of the server that a follower names show that it no longer leads.
+func (v *vacancy) noLongerLeads(named *member, e *Event) bool {
+	wouldShowWin := named != v.doubted && named.wouldShowLeading(v.From) && named.wouldShowLeading(e.At)
+	heartbeatWasInFlight := named == v.last && e.At.Sub(named.ledUntil) <= briefSilence
+	return wouldShowWin || heartbeatWasInFlight
 }
 
 func (c *chronicle) wouldShowAnyLeader(at time.Time) bool {

@@ -93,10 +93,16 @@ func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
 		return !isForeign(e.Kind) || isLeaderNews(e.Kind) || e.Kind == AppError && e.Crash == nil
 	}
 	if m.life.isLeaving() && !m.inBanner {
-		hasRestarted := m.life == lifeStopped && !m.Shows.Info && !m.launches && !e.is(early) && e.At.Sub(m.since) > maxError
+		isAtWork := !e.is(early) && e.At.Sub(m.since) > maxError || e.is(following) && e.At.Sub(m.since) > maxDelay
+		hasRestarted := m.life == lifeStopped && !m.wouldShowStart(e.At) && isAtWork
 		return hasRestarted || e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
 	}
 	return !e.is(early)
+}
+
+// wouldShowStart reports whether a server's log would have a line for a restart just before a time.
+func (m *member) wouldShowStart(at time.Time) bool {
+	return m.launches || m.ShowsAt(at).Info && !m.MayHideStart(at)
 }
 
 func (c *chronicle) setLife(m *member, now life, e *Event) {
@@ -282,7 +288,7 @@ func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
 	// A log that has ended may just be quiet, if it is a follower's whom nobody has missed.
 	isQuiet := c.covered && m.lastRole == Follower && m.lastKind != CannotCampaign && !m.lastFailed.at.After(m.last.at)
 	isCovered := isQuiet && !c.losesTrack(m.last.at, m.worked) || m.covers(m.worked) || m.worked.Sub(m.last.at) <= c.detection
-	wouldShowStart := isCovered && (m.ShowsAt(m.worked).Info || m.launches)
+	wouldShowStart := isCovered && m.wouldShowStart(m.worked)
 	if m.worked.After(m.last.at) && wouldShowStart { // it has answered a leader since
 		rewrite(c.since(m.last.at.Add(grace)), m, StateCutOff, StateUnreachable)
 		after = c.moments[max(len(c.moments)-len(c.since(m.worked.Add(1)))-1, 0):]

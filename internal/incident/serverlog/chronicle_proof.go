@@ -144,6 +144,18 @@ func (c *chronicle) skipsRetries(m *member, e *Event, quiet time.Duration) bool 
 	return f != nil && f.caller == m && f.timesOut && f.pace > 0 && quiet > 3*f.pace
 }
 
+// skipsPipelineEnd reports whether a leader fails to reach a peer after a silence, and never logs the end of their pipeline.
+// So it may have restarted without INFO, and won again.
+func (c *chronicle) skipsPipelineEnd(m *member, e *Event, quiet time.Duration) bool {
+	peer := c.byName[e.Peer]
+	if !m.leads || quiet <= c.detection || !e.is(unanswered) || peer == nil {
+		return false
+	}
+
+	hasPipeline := peer.acceptedFrom == m && !peer.pipedAt.IsZero()
+	return hasPipeline && e.Kind == RequestFailed && m.MayHideStart(e.At) && m.covers(e.At.Add(briefSilence))
+}
+
 // isRefusal reports whether a request has failed because nothing listens at the address of its peer.
 func isRefusal(e *Event) bool {
 	return e.Kind == RequestFailed && strings.Contains(gistOf(e), "refused")
@@ -188,7 +200,9 @@ func (c *chronicle) nobodyLeads(now time.Time) bool {
 	if !c.knowsVoters {
 		voters = max(voters, votersMin, c.stored.voters())
 	}
-	return out+watched == voters || 2*out >= voters
+
+	// Half of the voters are enough to block a quorum, but a server without a usable log may have changed the configuration.
+	return out+watched == voters || 2*out > voters || 2*out == voters && c.covered
 }
 
 // votersMin is the size of a cluster whose lines mention fewer servers, and have no configuration.
@@ -223,6 +237,7 @@ func (c *chronicle) provesVacancy(e *Event) bool {
 
 	// A leader without new entries can have gone on while the winner was cut off from it.
 	old := v.last
-	mayHaveLedOn := old != nil && !old.HasLog() && old.lastFailed.at.After(v.From) && old.lastAbsent.at.Before(v.From)
+	isUnwatched := old != nil && (old.last.at.IsZero() || old.begins.After(v.From.Add(old.Clock.Offset)))
+	mayHaveLedOn := isUnwatched && old.lastFailed.at.After(v.From) && (old.lastAbsent.at.Before(v.From) || old.last.at.After(v.From))
 	return isNextTerm || hasListened && !mayHaveLedOn && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
 }

@@ -92,7 +92,10 @@ func (c *scene) campaignsAlone(v *Server) {
 	// At first, the others can still believe in a leader that is gone. So the signs must reach into the last third.
 	signs := c.events.where(func(e *Event) bool {
 		return showsLeader(e) && leaderIn(e) != v.Name && e.Kind != HeartbeatTimeout && !c.mayLinger(e)
-	}).during(from, to)
+	}).during(from, to).where(func(e *Event) bool {
+		mayOutlastReign := e.is(replicating) && !c.Server(e.Server).ShowsAt(e.At).Leading
+		return !mayOutlastReign || later(e.At, e.Until.Add(-lingerMax)).After(from)
+	})
 	if signs == nil || to.Sub(signs.end()) > to.Sub(from)/3 {
 		return
 	}

@@ -122,7 +122,7 @@ func (r *reign) String() string {
 // successor says who led next.
 func (c *scene) successor(r *reign) string {
 	won := r.next.won()
-	if r.overtaken() {
+	if r.overtaken() && !c.mayHaveLedAgain(r) {
 		earlier := c.lasted(events{won, r.end})
 		if earlier <= maxDelay || r.end.Kind == PeerNewerTerm { // a step-down is logged a little late, and an answer can come long after it
 			return fmt.Sprintf("The next leader in raft's lines is %s.", r.next)
@@ -138,6 +138,12 @@ func (c *scene) successor(r *reign) string {
 	}
 	after := c.lasted(events{r.end, won})
 	return fmt.Sprintf("The next leader in raft's lines is %s%s.", r.next, sayIf(won.is(winning) && after > 0, ", "+human.Lasting(after)+" later"))
+}
+
+// mayHaveLedAgain reports whether the end of an overtaken reign can be that of a later one, whose win its log would not show.
+func (c *scene) mayHaveLedAgain(r *reign) bool {
+	nextIsOver := !r.next.open(r.end.order) || r.end.At.Sub(r.next.won().At) > lingerMax
+	return nextIsOver && !c.Server(r.leader).ShowsAt(r.end.At).Leading
 }
 
 func (c *scene) lostLease(r *reign) {

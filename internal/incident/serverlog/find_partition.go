@@ -90,7 +90,7 @@ func (c *scene) unreachedBy(v *Server) []events {
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
 func (c *scene) isolationsOf(v *Server) (all []isolation) {
 	for _, out := range c.surveys[v].unreached {
-		one := c.dropped(c.withoutStalled(out.where(lostInNetwork)))
+		one := c.dropped(c.withoutAbsent(c.withoutStalled(out.where(lostInNetwork))))
 		if one.in == nil {
 			one = c.rejected(out.where(wasRefused))
 		}
@@ -101,7 +101,7 @@ func (c *scene) isolationsOf(v *Server) (all []isolation) {
 	return all
 }
 
-// withoutStalled leaves out the failures to reach a leader that did not run at their time.
+// withoutStalled leaves out the failures to reach a leader that may not have run at their time.
 func (c *scene) withoutStalled(out events) events {
 	for _, first := range out.firstOfEach(peerOf) {
 		next := c.by[first.Peer].from(first.order)
@@ -111,8 +111,34 @@ func (c *scene) withoutStalled(out events) events {
 
 		woke := next[0].At.Add(briefSilence)
 		stall := next.during(next[0].At, woke).firstWhere(func(e *Event) bool { return e.marks&endsStall != 0 })
-		if stall != nil {
+
+		// A leader that runs and is cut off logs failures of its own before it steps down.
+		last := c.by[first.Peer].before(first.order).last()
+		stepsDownUnwarned := last != nil && last.Role == Leader && (next[0].Kind == BecameFollower || next[0].Kind == PeerNewerTerm)
+		if stall != nil || stepsDownUnwarned {
 			out = out.where(func(e *Event) bool { return e.Peer != first.Peer || e.Until.After(woke) })
+		}
+	}
+	return out
+}
+
+// withoutAbsent leaves out a server's failures to reach its last leader, if that logs nothing, and another of its peers misses it too.
+func (c *scene) withoutAbsent(out events) events {
+	if len(out) == 0 {
+		return out
+	}
+
+	from, to := out[0].At, out.end()
+	leader := c.firstMiss(out[0]).Leader
+	wouldNameLeader := c.Server(out[0].Server).ShowsAt(from).Warnings
+	peers := out.names(peerOf)
+	isOfPeer := func(e *Event) bool { return lostInNetwork(e) && slices.Contains(peers, e.Server) }
+
+	for _, peer := range peers {
+		mayHaveLed := peer == leader || !wouldNameLeader
+		isQuiet := len(c.by[peer].during(from, to)) == 0
+		if mayHaveLed && isQuiet && slices.ContainsFunc(c.about[peer].during(from, to.Add(maxError)), isOfPeer) {
+			out = out.where(func(e *Event) bool { return e.Peer != peer })
 		}
 	}
 	return out
@@ -163,6 +189,11 @@ func (c *scene) wasPaused(failure *Event) bool {
 // failTogether reports whether the requests to all peers fail at one time. Without INFO, a log lacks the answers between failures.
 func failTogether(out events) bool {
 	peers := out.groups(peerOf)
+	isInstant := func(sent events) bool { return !ranThrough(sent) }
+	if ranThrough(out) && slices.ContainsFunc(peers, isInstant) { // it may have woken from a pause in that instant
+		return false
+	}
+
 	last := peers[len(peers)-1][0].At
 	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
 }
@@ -198,7 +229,7 @@ func (c *scene) firstMiss(failure *Event) *Event {
 		if failure.At.Sub(e.At) > requestTimeout {
 			break
 		}
-		if e.Kind == HeartbeatTimeout || e.Reason == NoQuorum {
+		if e.Kind == HeartbeatTimeout && failure.Reason == Vote || e.Reason == NoQuorum {
 			first = e
 		}
 		if endsIsolation(e) {

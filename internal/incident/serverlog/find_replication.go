@@ -19,7 +19,9 @@ func (c *scene) failingReplication(v *Server) {
 
 	p := c.blockedIn(spell)
 	missesHeartbeats := slices.ContainsFunc(c.by[v.Name].during(spell[0].At, spell.end()), func(e *Event) bool { return e.Reason == Heartbeat && p.crosses(e) })
-	if missesHeartbeats && !v.Shows.Warnings && !v.Shows.Leading { // its log would not show that it has stepped down
+	shows := v.ShowsAt(spell.end())
+	wouldShowStepDown := shows.Warnings || shows.Leading
+	if missesHeartbeats && !wouldShowStepDown {
 		return
 	}
 
@@ -54,7 +56,9 @@ func (c *scene) blockedSpell(v *Server) events {
 
 // endsBlock reports whether a line shows that replication works, or that the leadership is over.
 func endsBlock(e *Event) bool {
-	return e.Kind == Pipelining || e.Kind == SteppedDown || e.Role == Follower && !e.is(replicating) || e.Kind == Launched || e.is(winning|newRound)
+	follows := e.Role == Follower && !e.is(replicating) // replication can still log after a step-down
+	reignIsOver := e.Kind == SteppedDown || follows || e.Kind == Launched || e.is(winning|newRound)
+	return e.Kind == Pipelining || reignIsOver
 }
 
 // failsToReplicate reports whether a leader's line says that a peer has not taken its entries.

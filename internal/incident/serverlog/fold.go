@@ -143,8 +143,7 @@ func (s *stream) fold(rec *record) bool {
 	if first == nil || first.level != rec.Line.Level || rec.At.Sub(first.until) >= repeatWindow || first.at.Sub(rec.At) >= repeatWindow {
 		return false
 	}
-	sameSilence := (rec.Silence > first.silence) == (s.forward >= s.back) // it grows with the time
-	if rec.Kind == NoContact && !sameSilence {
+	if rec.Kind == NoContact && !s.isSameSilence(first, rec) {
 		return false
 	}
 	if rec.Reason == Heartbeat && first.changesPace(rec.At) {
@@ -159,6 +158,13 @@ func (s *stream) fold(rec *record) bool {
 		first.at = rec.At
 	}
 	return true
+}
+
+// isSameSilence reports whether a leader's line is about the silence of some earlier ones. Then it has grown by the time between them.
+func (s *stream) isSameSilence(e *entry, rec *record) bool {
+	grows := (rec.Silence > e.silence) == (s.forward >= s.back)
+	beginsApart := rec.At.Add(-rec.Silence).Sub(e.until.Add(-e.silence)).Abs()
+	return grows && beginsApart <= maxError
 }
 
 // saveAll adds the new entries to the spill.

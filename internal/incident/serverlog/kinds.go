@@ -163,9 +163,6 @@ func (e *Event) ProvesRole() bool {
 	return s.leaves != "" || s.traits&following != 0
 }
 
-// IsRefusal reports whether the line says that its peer has refused a connection.
-func (e *Event) IsRefusal() bool { return isRefusal(e) }
-
 // IsAnswer reports whether the line says that its peer has answered.
 func (e *Event) IsAnswer() bool { return senseOf(e).traits&answered != 0 }
 

@@ -23,6 +23,12 @@ func (s *Server) ShowsAt(at time.Time) Coverage {
 	return s.Shows
 }
 
+// MayHideStart reports whether a log with INFO lines can lack a restart just before a time. That is so after the last of them, because
+// the new process may have a higher level, unless the application logs its starts at any level.
+func (s *Server) MayHideStart(at time.Time) bool {
+	return !s.lastInfo.IsZero() && at.Add(s.Clock.Offset).Sub(s.lastInfo) > maxDelay
+}
+
 // followLevels gives each member the coverage of a time.
 func (c *chronicle) followLevels(now time.Time) {
 	for _, m := range c.releveled {
@@ -33,6 +39,7 @@ func (c *chronicle) followLevels(now time.Time) {
 // surveyLevels looks at each series of records between two INFO lines.
 func (v *server) surveyLevels() {
 	v.levels = nil
+	v.lastInfo = time.Time{}
 	if !v.Shows.Info {
 		return
 	}
@@ -45,7 +52,14 @@ func (v *server) surveyLevels() {
 		}
 	}
 	v.surveySeries(first, len(v.records))
+
+	if first > 0 && !slices.ContainsFunc(v.records, isLaunch) {
+		last := v.records[first-1]
+		v.lastInfo = later(last.At, last.Until)
+	}
 }
+
+func isLaunch(rec *record) bool { return rec.Kind == Launched }
 
 func isInfo(level string) bool { return level == "INFO" || level == "DEBUG" }
 
@@ -53,7 +67,6 @@ func isInfo(level string) bool { return level == "INFO" || level == "DEBUG" }
 func (v *server) surveySeries(first, end int) {
 	before, series, after := v.records[:first], v.records[first:end], v.records[end:]
 	atWork := func(rec *record) bool { return senseOf(&rec.Event).traits&early == 0 }
-	isLaunch := func(rec *record) bool { return rec.Kind == Launched }
 	if len(series) == 0 || len(v.levels) == maxLogs {
 		return
 	}

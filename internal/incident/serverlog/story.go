@@ -63,8 +63,9 @@ type Server struct {
 	LostData   time.Time `json:"lost_data,omitzero"`    // when a line shows that it has come back empty
 	Death      *Death    `json:"-"`                     // nil if it has not died, or has been at work since
 
-	levels  []levelSpan // see ShowsAt
-	untimed bool        // its lines have no times, so theirs are made up
+	levels   []levelSpan // see ShowsAt
+	lastInfo time.Time   // see MayHideStart
+	untimed  bool        // its lines have no times, so theirs are made up
 }
 
 // HasLog reports whether the server wrote any of the lines.

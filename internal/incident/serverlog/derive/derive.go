@@ -89,7 +89,7 @@ var gapWords = map[serverlog.GapCause]string{
 	logEnds:              "has no more lines from raft, so its role is unknown",
 	leadEnds:             "is no longer known to lead, so its role is unknown",
 	levelLacks:           "logs no INFO lines of raft, so its role is unknown",
-	refuses:              "refuses connections, so its role is unknown",
+	infoEnds:             "logs no more INFO lines of raft, so its role is unknown",
 	serverlog.GapRestart: "stops at some time before its next start, so its role is unknown",
 	serverlog.GapThinned: "has too many lines to show them all, so its role is not shown",
 	serverlog.GapMissing: "has lines missing here, so its role is unknown",

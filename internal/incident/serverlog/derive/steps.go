@@ -19,10 +19,10 @@ type step struct {
 
 // The causes of the gaps that only a run has. They last until the next line that shows a role.
 const (
-	logEnds    serverlog.GapCause = "end"     // after a server's last line
-	leadEnds   serverlog.GapCause = "lead"    // the story's Leadership no longer names it
-	levelLacks serverlog.GapCause = "level"   // its log would not show the next change of its role
-	refuses    serverlog.GapCause = "refuses" // it may be down, and come back with a level that hides its start
+	logEnds    serverlog.GapCause = "end"   // after a server's last line
+	leadEnds   serverlog.GapCause = "lead"  // the story's Leadership no longer names it
+	levelLacks serverlog.GapCause = "level" // its log would not show the next change of its role
+	infoEnds   serverlog.GapCause = "info"  // it may have restarted with a level that hides its start
 )
 
 // stepsOf returns the lines and the gaps of a story, by time.
@@ -33,7 +33,7 @@ func stepsOf(story *serverlog.Story) []step {
 		if s.HasLog() {
 			gaps = append(gaps, serverlog.Gap{From: s.Last, Why: logEnds})
 		}
-		for _, g := range slices.Concat(gaps, leadGaps(&s), levelGaps(&s, story.Events), refusalGaps(&s, story.Events)) {
+		for _, g := range slices.Concat(gaps, leadGaps(&s), levelGaps(&s, story.Events), hiddenStartGaps(&s, story.Events)) {
 			steps = append(steps, step{Event: &serverlog.Event{At: g.From, Server: s.Name}, gap: &g})
 		}
 	}
@@ -86,22 +86,21 @@ func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.
 	return gaps
 }
 
-// refusalGaps returns the times after a server's last INFO line at which it refuses a connection, and stays quiet.
-func refusalGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
-	if !s.Shows.Info {
-		return nil
-	}
-
+// hiddenStartGaps returns the lines after which a server is quiet for long enough to restart, where its log need not show that.
+func hiddenStartGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
 	next := s.Last
 	for _, e := range slices.Backward(lines) {
-		switch {
-		case e.Server == s.Name && e.Line.Level == "INFO":
-			return gaps
-		case e.Server == s.Name:
-			next = e.At
-		case e.Peer == s.Name && next.Sub(e.At) > roleLasts && e.IsRefusal() && !s.Leadership.During(e.At, e.At).Has(s.Name):
-			gaps = append(gaps, serverlog.Gap{From: e.At, Why: refuses})
+		if !s.MayHideStart(next) {
+			break
 		}
+		if e.Server != s.Name {
+			continue
+		}
+
+		if next.Sub(e.Until) > roleLasts && e.Role != serverlog.Leader {
+			gaps = append(gaps, serverlog.Gap{From: e.Until, Why: infoEnds})
+		}
+		next = e.At
 	}
 	return gaps
 }
