@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 )
@@ -73,11 +74,35 @@ func causesIn(text string) (causes string) {
 }
 
 // waitsIn returns what the rows of a table of periods say that writes waited for, one row a line.
+// A cell that does not fit is below its row, after a label.
 func waitsIn(text string) (waits string) {
 	for _, cell := range waitsCell.FindAllStringSubmatch(text, -1) {
-		waits += cell[1] + "\n"
+		waits += strings.TrimPrefix(cell[1], periods.WaitedFor+" ") + "\n"
 	}
 	return waits
+}
+
+// givesMostTo reports whether a row of waits begins with a cause, and gives it at least half of the time.
+func givesMostTo(waits, cause string) bool {
+	return regexp.MustCompile(`(?m)^` + cause + ` ([5-9]\d|100) %`).MatchString(waits)
+}
+
+// The control of TestBlame: wherever the cell is, another cause or a small share does not pass.
+func TestBlameReadsBothLayouts(t *testing.T) {
+	const row = "2.406–4.907  87       0  744 ms"
+
+	for _, before := range []string{row + "  ", row + "\n             waited for "} {
+		for cell, want := range map[string]bool{
+			"n2's disk 67 %, n3's disk 19 %": true,
+			"n3's disk 67 %, n2's disk 19 %": false,
+			"n2's disk 49 %":                 false,
+			"n1's or n2's disk 90 %":         false,
+		} {
+			if got := givesMostTo(waitsIn(before+cell), "n2's disk"); got != want {
+				t.Errorf("gives most to n2's disk: %t, want %t:\n%s", got, want, before+cell)
+			}
+		}
+	}
 }
 
 // liveText returns what the live view knows at the end of a recording: what is wrong, and its table of periods.
@@ -126,7 +151,7 @@ func TestBlame(t *testing.T) {
 			}
 			for view, text := range viewsOf(t, scenario+"advance 2500ms\n") {
 				waits := waitsIn(text)
-				if !regexp.MustCompile(`(?m)^` + c.waited + ` ([5-9]\d|100) %`).MatchString(waits) {
+				if !givesMostTo(waits, c.waited) {
 					t.Errorf("%s does not give most of the time to %s:\n%s", view, c.waited, waits)
 				}
 				if causes := waits + causesIn(text); strings.Contains(waits, c.spare) || regexp.MustCompile(harmless.words).MatchString(causes) {
