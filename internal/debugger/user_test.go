@@ -121,7 +121,7 @@ type reading struct {
 }
 
 func read(ctx context.Context, path string) (r reading, err error) {
-	r.reader, err = window.Open(path, window.Options{})
+	r.reader, err = window.Open(path, window.Options{Kinds: engine.KindSpecs()}) // as the commands do
 	if err != nil {
 		return r, err
 	}
