@@ -88,6 +88,7 @@ func (p *Pool) Adopt(s *engine.Session) (Process, error) {
 			return nil, errors.Join(r.err, s.Close())
 		}
 		p.first = r.file
+		p.first.keepAll = true // the last Check may have found the user's work in an old file
 	}
 	return p.add(s, r)
 }

@@ -37,6 +37,7 @@ type File struct {
 	path    string // where it is
 	target  string // where it belongs
 	resumes string // see Target
+	keepAll bool   // see replace.Options
 	payload recorder.Payload
 	writer  *save.Writer
 	created os.FileInfo // tells it from a file that takes its name
@@ -74,7 +75,8 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 		return nil
 	}
 
-	aside, err := replace.With(context.Background(), r.path, r.target, replace.Options{Force: true, Reads: []string{r.resumes}})
+	opt := replace.Options{Force: true, Reads: []string{r.resumes}, KeepAll: r.keepAll}
+	aside, err := replace.With(context.Background(), r.path, r.target, opt)
 	if err != nil {
 		return fmt.Errorf("cannot replace %s: %w. The new recording is %s", target, err, draft)
 	}

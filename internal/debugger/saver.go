@@ -172,10 +172,7 @@ func (s *Saver) replace(ctx context.Context, path string, force bool, write func
 		return errors.New("this run is read from that file. Save a copy under another name")
 	}
 
-	opt := replace.Options{Force: force, Removed: s.work.removals()}
-	if s.Opened.File != nil {
-		opt.Reads = []string{s.Opened.File.Path}
-	}
+	opt := replace.Options{Force: force, Removed: s.work.removals(), KeepAll: true}
 	if !s.knows(path, func(f knownFile) bool { return f.only == 0 }) { // its branches may have other numbers
 		opt.Removed.Branches = nil
 	}

@@ -13,6 +13,7 @@ type Options struct {
 	Force   bool           // without it, File fails with fs.ErrExist if there is a file
 	Removed save.Inventory // what the user has removed on purpose, so that the old file need not stay for it
 	Reads   []string       // the inputs of the command, which stay even if they are named like an old file
+	KeepAll bool           // no plain run takes the place of an earlier one, which a person may have typed
 }
 
 // File makes a file that appears at path when it is complete. write creates it under another name. The file need not be a recording.
@@ -85,7 +86,7 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 		return Aside{}, err
 	}
 	aside := Aside{Path: name, Because: lost.because, HasValues: lost.values}
-	if lost.isPlain {
+	if lost.isPlain && !opt.KeepAll {
 		aside.supersede(path, opt.Reads)
 	}
 	return aside, nil
