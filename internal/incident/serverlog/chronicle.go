@@ -69,6 +69,8 @@ type member struct {
 	candidateSince time.Time
 	timedOutAt     time.Time
 	campaignedAt   time.Time
+	refusedAt      time.Time     // when it last refused a candidate because of its leader
+	leftOfficeAt   time.Time     // when its last reign ended
 	round          time.Duration // between its last two campaigns
 
 	lastKind Kind
@@ -253,6 +255,10 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 	if mayHaveRestarted && m.life == lifeRunning {
 		c.fallSilent(m, c.detection, e.At)
 		c.changed = true
+	}
+	if mayHaveRestarted && m.life == lifeStopped && !m.wouldShowStart(e.At) {
+		c.doubtStop(m, e.At)
+		c.setLife(m, lifeUnknown, e)
 	}
 
 	wasAbsent := mayHaveRestarted && m.lastAbsent.at.After(m.last.at)

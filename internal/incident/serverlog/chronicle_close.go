@@ -123,7 +123,7 @@ func (c *chronicle) forgetCalls(leader *member) {
 
 // closeVacancy ends the vacancy in which the logs end. The winner of a first campaign may have no line for that.
 func (c *chronicle) closeVacancy(v *vacancy) {
-	if v.doubted != nil && v.doubted.Shows.Leading && !v.stirred.at.IsZero() && !v.isProven {
+	if v.leaderStirs() && !v.isProven {
 		c.withdrawDoubt(v.stirred)
 		return
 	}

@@ -36,7 +36,10 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 	}
 
 	hasLed := m.leads || m.missed || !m.deposedAt.IsZero()
+	// Requests of an earlier reign can still be answered. If the current one ends, INFO will show that.
+	mayBeOfEarlierReign := m.leads && m.Shows.Info && e.At.Sub(m.leftOfficeAt) <= lingerMax+requestTimeout
 	switch {
+	case e.Kind == PeerNewerTerm && mayBeOfEarlierReign:
 	case isSameWin && (m.leads || e.Kind == BecameLeader):
 		m.work(e)
 	case e.is(winning):

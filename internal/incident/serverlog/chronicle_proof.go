@@ -87,8 +87,13 @@ func (c *chronicle) vouchForLeader(m *member, e *Event) {
 
 	hasListened := m.Shows.Warnings && m.listensSince.Sub(leader.proof.at) <= briefSilence && m.campaignedAt.Sub(leader.ledUntil) <= maxDelay
 	mayHaveRestarted := !m.Shows.Info && !m.launches && m.lastFailed.at.After(leader.proof.at)
-	if hasListened && !mayHaveRestarted {
+	rivalMayHaveWon := !leader.Shows.Leading && m.refusedAt.After(leader.ledUntil) && e.At.Sub(leader.proof.at) > c.detection
+	if hasListened && !mayHaveRestarted && !rivalMayHaveWon {
 		leader.vouch(e.At, e)
+	}
+
+	if e.Kind == RefusedVote {
+		m.refusedAt = e.At
 	}
 }
 

@@ -60,6 +60,11 @@ func (v *vacancy) stir(e *Event) {
 	}
 }
 
+// leaderStirs reports whether the doubted leader has shown that it runs, at a time when its log would have had a step-down.
+func (v *vacancy) leaderStirs() bool {
+	return v.doubted != nil && !v.stirred.at.IsZero() && v.doubted.Shows.Leading && v.doubted.ShowsAt(v.stirred.at).Leading
+}
+
 // vacate begins a vacancy, unless there is one.
 func (c *chronicle) vacate(e *Event, planned bool) {
 	if c.vacancy == nil {
@@ -79,7 +84,7 @@ func (c *chronicle) vacate(e *Event, planned bool) {
 // reviewVacancy draws the conclusions from the time that has passed before a line.
 func (c *chronicle) reviewVacancy(now time.Time) {
 	switch v := c.vacancy; {
-	case v.doubted != nil && v.doubted.Shows.Leading && !v.stirred.at.IsZero() && now.Sub(v.stirred.at) > briefSilence:
+	case v.leaderStirs() && now.Sub(v.stirred.at) > briefSilence:
 		c.withdrawDoubt(v.stirred)
 	case v.isProven && now.After(v.nextCheck):
 		v.isProven = c.nobodyLeads(now)

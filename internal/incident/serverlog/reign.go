@@ -134,6 +134,7 @@ func (c *chronicle) leave(m *member, e *Event) {
 	r.left = e
 	r.contested = r.contested || c.contestedAt.Sub(r.start().At) > maxDelay && e.At.Sub(c.contestedAt) <= maxSplitVote
 	m.reign = nil
+	m.leftOfficeAt = e.At
 }
 
 // contest records a timeout or the beginning of an outage. A transfer has neither.
