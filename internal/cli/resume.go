@@ -93,7 +93,6 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 	}
 	if err == nil {
 		run.record = f.record
-		run.record.Resumes = r.in.file
 		run.notice = sentences(run.notice, notice)
 		err = p.showLive(ctx, run)
 	}

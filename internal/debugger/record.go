@@ -27,8 +27,7 @@ import (
 type Target struct {
 	Path    string // empty: the run is not recorded
 	Payload recorder.Payload
-	Force   bool   // overwrite the file
-	Resumes string // the recording that the run continues, or empty
+	Force   bool // overwrite the file
 }
 
 // File is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
@@ -36,7 +35,6 @@ type File struct {
 	*recorder.File
 	path    string // where it is
 	target  string // where it belongs
-	resumes string // see Target
 	keepAll bool   // see replace.Options
 	payload recorder.Payload
 	writer  *save.Writer
@@ -75,7 +73,7 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 		return nil
 	}
 
-	opt := replace.Options{Force: true, Reads: []string{r.resumes}, KeepAll: r.keepAll}
+	opt := replace.Options{Force: true, KeepAll: r.keepAll}
 	aside, err := replace.With(context.Background(), r.path, r.target, opt)
 	if err != nil {
 		return fmt.Errorf("cannot replace %s: %w. The new recording is %s", target, err, draft)
@@ -89,7 +87,7 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 // Create starts a recording. If it stops early, failed is called once, and the run
 // continues.
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
-	rec = &File{path: t.Path, target: t.Path, resumes: t.Resumes, payload: t.Payload}
+	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
 	opt := recorder.FileOptions{Header: recorder.Header{Seed: seed, Versions: engine.Versions()}, Payload: t.Payload, Failed: failed}
 	if t.Force {
 		err = rec.createOver(t.Path, opt)
