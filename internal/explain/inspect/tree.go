@@ -77,6 +77,7 @@ func (t Tree) headline() string {
 	}
 	root := v.Machine(t.Root)
 	h, why := narrate.Describe(v, root.Machine, nil)
+	h = narrate.WithAftermath(v, t.View, h, root)
 	if running := t.During.Machine(t.Root); facts.UsesDisk(running) {
 		var disk latency.DiskOperation
 		disk.Read(t.During, running)

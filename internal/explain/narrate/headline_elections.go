@@ -14,17 +14,11 @@ import (
 // more than the details of this one.
 func electionFinding(v replay.View, m replay.MachineView) finding {
 	f := attemptFinding(v, m)
-	text := unelectable(v)
-	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
-		text = unelectableSince(v, m)
-	}
-	if text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+	if unelectableAfter(v, m) != "" {
 		f.Why = whoCounts(v)
-		if !m.Open() {
-			f.More = text
-		}
 	}
 	if !m.Open() {
+		f.More = cmp.Or(aftermath(v, m), f.More)
 		return f
 	}
 	if s, ok := facts.StalemateOf(v); ok {
@@ -33,22 +27,53 @@ func electionFinding(v replay.View, m replay.MachineView) finding {
 	return f
 }
 
+// unelectableAfter says why no node can be elected, if an election is the newest of its node.
+func unelectableAfter(v replay.View, election replay.MachineView) string {
+	switch {
+	case v.Newest(catalog.Election, election.Node()).Machine != election.Machine:
+		return ""
+	case v.Timeline().Joined(): // many recordings end with the shutdown of all servers
+		return unelectableSince(v, election)
+	}
+	return unelectable(v)
+}
+
+// aftermath returns the part of a finished election's headline that is about the present. It can be empty.
+func aftermath(v replay.View, election replay.MachineView) string {
+	if text := unelectableAfter(v, election); text != "" {
+		return text
+	}
+	if election.StateName() == catalog.Won && v.Node(election.Node()).Role != catalog.Leader {
+		return "It no longer leads."
+	}
+	return ""
+}
+
+// WithAftermath brings the headline of a finished election from the view then up to the view now. In a long run, only the first
+// has the details of the election, and only the second has the present. Other headlines stay as they are.
+func WithAftermath(then, now replay.View, h Headline, m replay.MachineView) Headline {
+	if !facts.Is(m, catalog.Election) || m.Open() {
+		return h
+	}
+
+	present := aftermath(now, now.Machine(m.ID()))
+	if _, isBroken := brokenBy(then, m); !isBroken && present != aftermath(then, m) {
+		h.More = human.Clean(cmp.Or(present, attemptFinding(then, m).More))
+	}
+	return h
+}
+
 func attemptFinding(v replay.View, m replay.MachineView) finding {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {
 		return found(wentDown(m) + " during its election of " + term)
 	}
-	n := v.Node(node)
 	b := facts.BallotOf(v, m)
 	v, m = b.At, b.Election
 	switch {
 	case m.StateName() == catalog.Won:
-		f := found(node+" won the election of "+term+" in "+timeOf(m)+", with "+voteShare(b)+" votes",
+		return found(node+" won the election of "+term+" in "+timeOf(m)+", with "+voteShare(b)+" votes",
 			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
-		if n.Role != catalog.Leader {
-			f.More = "It no longer leads."
-		}
-		return f
 	case m.StateName() == catalog.Lost && b.IsPreVote():
 		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
 	case m.StateName() == catalog.Lost:

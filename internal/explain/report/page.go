@@ -50,6 +50,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	writeOutcome(&b, &run.Outcome)
 
 	h, why := narrate.Describe(near, m, nil)
+	h = narrate.WithAftermath(near, v, h, near.Of(m))
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
