@@ -252,20 +252,43 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 	if l.life == nil {
 		return false
 	}
-	at := l.slot(index)
-	switch {
+
+	var inLog bool
+	switch at := l.slot(index); {
 	case at != nil && (MachineView{at, v.n}).role() != roleReplaced:
-		return at.same(entry)
+		inLog = at.same(entry)
 	case at == nil && index > l.covered():
-		return c != nil && !c.removed && c.newest.life != l.life && !l.hasRead() // it will find the entry on its disk
+		inLog = c != nil && !c.removed && c.newest.life != l.life && !l.hasRead() // it will find the entry on its disk
+	default:
+		return v.hasInSnapshot(n, entry, c, installs)
 	}
-	// The node has a snapshot in place of the entry. If it came from a leader after the
-	// node's own copies, it has the entry if the leader had it.
+
+	// A node that starts reads its log first, and only then the snapshot that has replaced a part of it.
+	if inLog && c.stayReplaced() && v.UndoneByBackup(entry) {
+		return v.hasInSnapshot(n, entry, c, installs)
+	}
+	return inLog
+}
+
+// stayReplaced reports whether a snapshot has replaced a copy, and the node has not committed the newest one since. A restart
+// reloads replaced entries, but that does not put them into the node's data.
+func (c *copies) stayReplaced() bool {
+	if c == nil || !c.replaced {
+		return false
+	}
+	newest := c.newest.history()
+	return newest.replaced || !newest.committed
+}
+
+// hasInSnapshot is has for a node with a snapshot in place of the entry. If that came from a leader after the node's own copies,
+// it has the entry if the leader had it.
+func (v View) hasInSnapshot(n *node, entry *Machine, c *copies, installs int) bool {
+	index := entry.key.Index
 	r := v.installed(n, index)
 	if undo := v.undoneOn(n, index, entry.born); undo != nil && (len(r) == 0 || r[0].born < undo.born) {
 		return false
 	}
-	if len(r) > 0 && (c == nil || r[0].born > c.newest.born) {
+	if len(r) > 0 && (c == nil || r[0].born > c.newest.born || c.stayReplaced()) {
 		from := v.t.node(catalog.ParseLabel(r[0].label).Text)
 		if from == nil || installs == 0 {
 			return false

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explore/random"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -145,6 +146,42 @@ func TestSlowInParts(t *testing.T) {
 			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
 		}
 	})
+}
+
+// The followers keep the undone entries in their logs, below the snapshot of the backup. A restart reloads them.
+func TestRestartBringsNoUndoneWriteBack(t *testing.T) {
+	tier.Slow(t)
+	run := scenariotest.Lines(t, `run until leader
+set x 1 wait
+snapshot leader wait
+set x 2 x8 wait
+advance 200ms
+restore from=leader wait
+advance 1s
+crash n1
+restart n1
+advance 1s
+crash n2
+restart n2
+advance 3s
+`)
+	write := run.View().ByKind(catalog.Exec)[1]
+	wasGone := false
+	for events := range run.Events() + 1 {
+		o := run.At(events).Outcome(write)
+		if wasGone && facts.IsCommitted(o.Fate) {
+			t.Fatalf("after %d events, the undone write is %s again", events, o.Fate)
+		}
+		wasGone = wasGone || o.IsGone()
+	}
+
+	path := windowtest.Save(t, run)
+	whole := succeeds(t, "slow", path)
+	if !strings.Contains(whole, "8 acknowledged writes were lost") {
+		t.Errorf("slow does not count 8 lost writes:\n%s", whole)
+	}
+	windowtest.Tiny(t, 200)
+	sameLines(t, "slow", whole, succeeds(t, "slow", path))
 }
 
 var causesInText = regexp.MustCompile(`Writes waited for .*`)
