@@ -104,10 +104,13 @@ func (c *Calls) finish(ctx context.Context, end replay.View) error {
 
 	if len(c.first) <= Handful {
 		inOrder := slices.SortedFunc(slices.Values(c.first), func(a, b cond.Ref) int { return cmp.Compare(a.ID, b.ID) })
+		var loadErr error
 		err := window.VisitMachines(ctx, end, inOrder, func(v replay.View, first *replay.Machine) {
-			c.few = append(c.few, writeOf(v, first))
+			w, err := writeOf(ctx, v, first)
+			c.few = append(c.few, w)
+			loadErr = cmp.Or(loadErr, err)
 		})
-		if err != nil {
+		if err := cmp.Or(err, loadErr); err != nil {
 			return err
 		}
 	}

@@ -2,12 +2,14 @@ package outcome
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -29,7 +31,7 @@ type Write struct {
 	Waits []latency.Wait // the longest first; nil after a retry
 }
 
-func writeOf(v replay.View, first *replay.Machine) Write {
+func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write, err error) {
 	const nameMax = 40
 	call := facts.CallOf(v, first)
 	last := call.Last()
@@ -52,10 +54,16 @@ func writeOf(v replay.View, first *replay.Machine) Write {
 		w.Fate = facts.FateOf(v, last.Machine)
 	}
 
-	if len(call.Attempts) == 1 {
-		w.Waits = latency.Waits(v, first)
+	if len(call.Attempts) > 1 {
+		return w, nil
 	}
-	return w
+
+	// In a long run, v only has the tree of an old write, and not what it waited for.
+	if w.Events-first.BornEvent() <= window.StoryMax {
+		v, err = window.LoadBetween(ctx, v, first.BornEvent(), w.Events)
+	}
+	w.Waits = latency.Waits(v, v.Machine(first.ID()).Machine)
+	return w, err
 }
 
 // mainCause returns what a write waited for during most of its time. ok is false if nothing took that long.
