@@ -196,8 +196,9 @@ func withoutLastCauses(t *testing.T, out string, since sm.Time) string {
 		t.Fatal(err)
 	}
 
-	for _, list := range []string{"periods", "phases", "incidents"} {
-		items, _ := all[list].([]any)
+	outcome, _ := all["outcome"].(object)
+	for _, list := range []any{all["periods"], all["phases"], all["incidents"], outcome["items"]} {
+		items, _ := list.([]any)
 		for _, item := range items {
 			period := item.(object)
 			if to, _ := period["to"].(float64); sm.Time(to) <= since {
@@ -205,6 +206,9 @@ func withoutLastCauses(t *testing.T, out string, since sm.Time) string {
 			}
 			if text, ok := period["text"].(string); ok {
 				period["text"] = causesInText.ReplaceAllString(text, "")
+				if outcome["text"] == text { // it repeats its first item
+					outcome["text"] = period["text"]
+				}
 			}
 
 			var sum float64
@@ -224,8 +228,13 @@ func withoutLastCauses(t *testing.T, out string, since sm.Time) string {
 }
 
 func TestOnlyTheLastCausesMayDiffer(t *testing.T) {
-	const whole = `{"periods": [{"to": 10, "waits": [{"node": "n1", "took": 4}]}, {"to": 20, "ok": 1, "waits": [{"node": "n2", "took": 7}]}]}`
-	for change, isAllowed := range map[[2]string]bool{{"n2", "n3"}: true, {"n1", "n3"}: false, {"7", "8"}: false, {`"ok": 1`, `"ok": 2`}: false} {
+	const whole = `{
+		"periods": [{"to": 10, "waits": [{"node": "n1", "took": 4}]}, {"to": 20, "ok": 1, "waits": [{"node": "n2", "took": 7}]}],
+		"outcome": {"items": [{"to": 10, "text": "Writes waited for n4."}, {"to": 20, "text": "Slow. Writes waited for n5."}]}}`
+	for change, isAllowed := range map[[2]string]bool{
+		{"n2", "n3"}: true, {"n1", "n3"}: false, {"7", "8"}: false, {`"ok": 1`, `"ok": 2`}: false,
+		{"n5", "n3"}: true, {"n4", "n3"}: false, {"Slow", "Lost"}: false,
+	} {
 		changed := strings.Replace(whole, change[0], change[1], 1)
 		if isSame := withoutLastCauses(t, changed, 15) == withoutLastCauses(t, whole, 15); isSame != isAllowed {
 			t.Errorf("%s in place of %s is allowed: %t", change[1], change[0], isSame)
