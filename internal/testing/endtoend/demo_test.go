@@ -4,6 +4,7 @@ package endtoend
 
 import (
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -121,7 +122,9 @@ func (d *demo) restart(t *testing.T, r run) *machine {
 }
 
 func (d *demo) testSlow(t *testing.T) {
+	type item struct{ Text string }
 	var slow struct {
+		Outcome struct{ Items []item }
 		Slowest []struct {
 			Waits []struct {
 				For, Node string
@@ -142,12 +145,20 @@ func (d *demo) testSlow(t *testing.T) {
 		t.Errorf("%d writes have waited %v for %s's disk, want about %d", delayed, diskDelay, d.slowed, delayedWrites)
 	}
 
-	// The headline names the biggest cause. On a very busy computer, that is rightly something else.
+	// The outcome and the table name the biggest cause. On a very busy computer, that is rightly something else.
 	took := slices.Sorted(slices.Values(d.took))
 	if took[len(took)/2] > diskDelay/2 || took[len(took)-delayedWrites-20] > diskDelay || took[len(took)-1] > 5*diskDelay {
-		t.Log("The headline is not checked, because the clients saw other delays too.")
-	} else if want := "Writes waited for " + d.slowed + "'s disk ("; !strings.Contains(strings.Join(strings.Fields(d.said), " "), want) {
-		t.Errorf("slow does not say %q", want)
+		t.Log("The cause is not checked, because the clients saw other delays too.")
+		return
+	}
+
+	// The outage after a kill is worse, so the first lines need not have this item.
+	want := "Writes waited for " + d.slowed + "'s disk ("
+	if !slices.ContainsFunc(slow.Outcome.Items, func(x item) bool { return strings.Contains(x.Text, want) }) {
+		t.Errorf("the outcome does not say %q: %v", want, slow.Outcome.Items)
+	}
+	if row := regexp.MustCompile(d.slowed + `'s disk ([5-9]\d|100) %`); !row.MatchString(d.said) {
+		t.Errorf("no row of the table matches %s", row)
 	}
 }
 
