@@ -46,6 +46,7 @@ func (p *player) resize(_ bool, args []word) error {
 // gestures are what mouse can do, as reports.
 var gestures = map[string][]Mouse{
 	"click":     {{Kind: MousePress}, {Kind: MouseRelease}},
+	"double":    {{Kind: MousePress}, {Kind: MouseRelease}, {Kind: MousePress}, {Kind: MouseRelease}},
 	"right":     {{Kind: MousePress, Button: 2}, {Kind: MouseRelease, Button: 2}},
 	"press":     {{Kind: MousePress}},
 	"release":   {{Kind: MouseRelease}},
@@ -57,24 +58,25 @@ var gestures = map[string][]Mouse{
 func (p *player) mouse(_ bool, args []word) error {
 	reports, ok := gestures[args[0].text]
 	if !ok {
-		return fmt.Errorf("got %q, expected one of click right press release drag wheelup wheeldown", args[0].text)
+		return fmt.Errorf("got %q, expected one of click double right press release drag wheelup wheeldown", args[0].text)
 	}
 	col, row, err := p.place(args[1:])
 	if err != nil {
 		return err
 	}
-	p.mark()
+
+	var placed []Mouse
 	for _, m := range reports {
 		m.Col, m.Row = col, row
-		heard, err := p.term.Mouse(m)
-		if err != nil {
-			return err
-		}
-		if !heard {
-			return errors.New("the program does not listen to that of the mouse")
-		}
+		placed = append(placed, m)
 	}
-	return nil
+
+	p.mark()
+	heard, err := p.term.Mouse(placed...)
+	if err == nil && !heard {
+		return errors.New("the program does not listen to that of the mouse")
+	}
+	return err
 }
 
 // place returns what two numbers say, or where a text begins, once it is there.

@@ -202,3 +202,15 @@ func (e *Emulator) Moused(m Mouse) string {
 	}
 	return m.bytes()
 }
+
+// gesture is Moused for several reports. It returns "" unless the program listens to all of them.
+func (e *Emulator) gesture(reports []Mouse) (data string) {
+	for _, m := range reports {
+		report := e.Moused(m)
+		if report == "" {
+			return ""
+		}
+		data += report
+	}
+	return data
+}

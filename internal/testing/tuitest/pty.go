@@ -188,8 +188,8 @@ func (p *Pty) Text(text string) error {
 func (p *Pty) Paste(text string) error { return p.send(p.emu.Pasted(text)) }
 
 // Mouse implements [Terminal].
-func (p *Pty) Mouse(m Mouse) (bool, error) {
-	data := p.emu.Moused(m)
+func (p *Pty) Mouse(reports ...Mouse) (bool, error) {
+	data := p.emu.gesture(reports)
 	return data != "", p.send(data)
 }
 

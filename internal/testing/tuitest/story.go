@@ -51,6 +51,7 @@ const (
 //	paste 'text'
 //	mouse click 10 5               column and row from 1; or where a text stands:
 //	mouse click 'text'             click, right, press, drag, release,
+//	mouse double 10 5              a double click
 //	mouse wheelup 10 5             wheelup, wheeldown
 //	resize 60x16
 //	await 'text' [row N] [style]   until it is seen; style is e.g. reverse fg=2

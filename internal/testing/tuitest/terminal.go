@@ -33,7 +33,8 @@ type Terminal interface {
 	Paste(string) error
 	// Mouse reports what the mouse did. It returns false if the program does
 	// not listen to that.
-	Mouse(Mouse) (bool, error)
+	// All reports go in one write, so that a busy machine cannot split a double click.
+	Mouse(...Mouse) (bool, error)
 	Resize(cols, rows int) error
 	// Hangup closes the terminal, as when its window is closed.
 	Hangup() error

@@ -238,9 +238,9 @@ func (t *Tmux) Paste(text string) error {
 }
 
 // Mouse implements [Terminal].
-func (t *Tmux) Mouse(m Mouse) (bool, error) {
+func (t *Tmux) Mouse(reports ...Mouse) (bool, error) {
 	t.follow()
-	data := t.shadow.Moused(m)
+	data := t.shadow.gesture(reports)
 	if data == "" {
 		return false, nil
 	}
