@@ -212,7 +212,8 @@ func usePageWithoutScript(t *testing.T, c *chromium) {
 	c.open(t, path, "")
 	c.call(t, "Emulation.setScriptExecutionDisabled", params{"value": false}, nil) // for the test; the page's script is past
 	visible := `document.getElementById("` + pageID(entry) + `").checkVisibility()`
-	c.expect(t, `document.body.innerText.includes("3 unacknowledged writes were lost") && !document.getElementById("query").checkVisibility() && !`+visible)
+	c.expect(t, `document.body.innerText.includes('set a 1, set b 2 and set c 3 failed with "leadership lost" and were lost')`)
+	c.expect(t, `!document.getElementById("query").checkVisibility() && !`+visible)
 	c.click(t, "#"+pageID(write)+" > summary")
 	c.expect(t, visible)
 	c.click(t, "#"+pageID(write)+" .fold > summary")
