@@ -30,6 +30,7 @@ func has(t *testing.T, path, story string) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer file.Close()
 
 	wanted := savetest.Investigation(t, 1, story).Branches
 	got, err := file.Has(t.Context(), wanted, "")
