@@ -6,7 +6,7 @@
 // The decision only depends on the two files, and not on what a caller remembers. So it also holds if somebody else has written
 // the old file, if that is damaged, or if the caller has a bug. An old file that is set aside gets a name like run.old.rsc, and
 // the caller must show that [Aside] to the user. A plain run, without notes, branches or damage, takes the place of the plain
-// run that was set aside before it, unless [Options.KeepAll] is set. All other old files stay.
+// run that was set aside before it, unless the [Options] have KeepAll. All other old files stay.
 //
 // A file that is read-only or being recorded is refused. After a failure or a kill, the old file is still there.
 //
