@@ -36,7 +36,8 @@ func TestEveryKindOfRun(t *testing.T) {
 					}
 
 					p := player{cockpit: c, chance: rand.New(rand.NewPCG(uint64(seed), uint64(i))), acts: kind.Simulated()}
-					p.play(":goto end") // a long recording of servers opens elsewhere, because its first write is far away
+					p.play(":goto end")                 // a long recording of servers opens elsewhere, because its first write is far away
+					c.m.placed = c.m.current().Moment() // or summaries would differ on a return to that moment
 					for range tier.Rounds(40) {
 						s.Sees(p.play(p.pick()))
 					}
@@ -58,6 +59,17 @@ func TestForkSwitchAndSaveOverALongRecording(t *testing.T) {
 	runtest.Compare(t, func(s *runtest.Session) {
 		p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Replayed, nil, 2), 140, 40)}
 		for _, input := range inputs {
+			s.Sees(p.play(input))
+		}
+		p.saveAndReplay()
+	})
+}
+
+func TestDropABranchThatWasSavedOverTheRecording(t *testing.T) {
+	tier.Slow(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Replayed, nil, 2), 140, 40)}
+		for _, input := range []string{":goto 3s", ":crash follower", ":branch 1", ":save run.rsc force", ":branch 2 drop"} {
 			s.Sees(p.play(input))
 		}
 		p.saveAndReplay()

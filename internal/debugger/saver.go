@@ -104,6 +104,10 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 		return fmt.Errorf("save %s: %w", path, err)
 	}
 
+	if !inPlace && s.Opened.File != nil && s.Opened.File.Is(path) { // the file has these branches now
+		s.annotated = withoutRuns(s.Allowed(work))
+	}
+
 	s.work.savedTo(path)
 	s.saved(human.Advice("Saved. "+howToOpen(work, s.Redacts())) + human.ShellWord(path))
 	return nil
