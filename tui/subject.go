@@ -28,6 +28,8 @@ type subjects struct {
 	awaited awaited
 	trail   []stop // the way back
 	opened  int    // number of events when the cockpit opened the cluster
+
+	unloaded sm.ID // the chosen one, if its load has been put off while the run grows; else 0
 }
 
 // wanted returns the machine whose tree the user wants to see, or 0.
@@ -212,9 +214,14 @@ func (u *subjects) openLists(s *pane.Scene, from view, w *watch) {
 // follow keeps the subject up to date.
 func (m *Model) follow() {
 	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
-		showSubject(&m.scene, m.subjects().chosen)
+		m.showUnloaded()
 		return
 	}
+	m.subjects().unloaded = 0
+	if id := m.subjects().wanted(); m.dbg.Window().Lacks(id) {
+		m.subjects().unloaded = id
+	}
+
 	if m.src.Follow && m.current().IsRecording() && m.current().Moment().End {
 		m.subjects().yieldToNewCall(&m.scene)
 	}
@@ -233,6 +240,19 @@ func (m *Model) follow() {
 		m.display.picked()
 	}
 	m.subjects().follow(&m.scene, m.display.logged.story)
+}
+
+// showUnloaded gives the scene the chosen subject while its tree is loading.
+func (m *Model) showUnloaded() {
+	s, u := &m.scene, m.subjects()
+	selection := s.Selection()
+
+	// The live view has stood in for the subject, but out of sight. So the selection is still the user's.
+	keepsSelection := u.unloaded == u.chosen && s.Subject == 0 && m.display.view != viewTree
+	showSubject(s, u.chosen)
+	if keepsSelection {
+		s.Choose(selection)
+	}
 }
 
 // pick makes a machine the subject, and moves the cursor to it.
