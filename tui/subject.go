@@ -213,6 +213,9 @@ func (u *subjects) openLists(s *pane.Scene, from view, w *watch) {
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
+	if m.dbg.Window().Lacks(m.neededSubject()) && !m.subjects().stall.shown {
+		m.followAwaited() // it replaces the subject, so it need not wait for that one's tree
+	}
 	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
 		m.showUnloaded()
 		return
@@ -236,10 +239,20 @@ func (m *Model) follow() {
 	if m.subjects().followStall(&m.scene, !page) {
 		return
 	}
-	if m.current().Moment().End && m.subjects().await(&m.scene) {
+	m.followAwaited()
+	m.subjects().follow(&m.scene, m.display.logged.story)
+}
+
+// followAwaited moves the cursor to what a command has caused, once that has begun.
+func (m *Model) followAwaited() {
+	if !m.current().Moment().End {
+		return
+	}
+
+	selected := m.subjects().await(&m.scene)
+	if selected {
 		m.display.picked()
 	}
-	m.subjects().follow(&m.scene, m.display.logged.story)
 }
 
 // showUnloaded gives the scene the chosen subject while its tree is loading.
