@@ -83,7 +83,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
 	source, briefSource := trees.Source(r)
 	switch {
-	case r.Parent < 0 && trees.IsPartial(&t.walk):
+	case r.Parent < 0 && trees.IsPartial(&t.walk) && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
@@ -98,6 +98,11 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 		c.remark = t.detailOf(s, r)
 	}
 	return c
+}
+
+// isNeverStored reports whether a machine is a write that has reached no log. Its error then says all that became of it.
+func isNeverStored(v replay.View, m replay.MachineView) bool {
+	return facts.Is(m, catalog.Exec) && v.Outcome(m.Machine).Fate == replay.FateNeverStored
 }
 
 // stateOf names a machine's state. An operation that a user holds makes no progress in it.
