@@ -240,9 +240,20 @@ func (c *chronicle) provesVacancy(e *Event) bool {
 	mayBeTransfer := winner.timedOutAt.Before(winner.candidateSince)
 	hasListened := winner.ShowsAt(v.From).Warnings && !mayBeTransfer && !winner.listensSince.After(v.From) && !winner.timedOutAt.Before(v.From)
 
-	// A leader without new entries can have gone on while the winner was cut off from it.
+	return isNextTerm || hasListened && !v.lastMayHaveLedOn() && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
+}
+
+// lastMayHaveLedOn reports whether the leader before a vacancy can have gone on, without new entries, while the others were cut off from it.
+func (v *vacancy) lastMayHaveLedOn() bool {
 	old := v.last
-	isUnwatched := old != nil && (old.last.at.IsZero() || old.begins.After(v.From.Add(old.Clock.Offset)))
-	mayHaveLedOn := isUnwatched && old.lastFailed.at.After(v.From) && (old.lastAbsent.at.Before(v.From) || old.last.at.After(v.From))
-	return isNextTerm || hasListened && !mayHaveLedOn && (v.followsLeader || c.covered) || e.At.Sub(v.From) <= c.detection
+	if old == nil {
+		return false
+	}
+
+	isUnwatched := old.last.at.IsZero() || old.begins.After(v.From.Add(old.Clock.Offset))
+	wasMissed := old.lastFailed.at.After(v.From)
+
+	// A request can time out although its peer runs, and a line of its own shows that it did.
+	mayHaveRun := old.lastAbsent.at.Before(v.From) || old.last.at.After(v.From)
+	return isUnwatched && wasMissed && mayHaveRun
 }
