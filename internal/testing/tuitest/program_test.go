@@ -3,6 +3,7 @@
 package tuitest
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"image/color"
@@ -72,6 +73,10 @@ func showKeys(args []string) int {
 		os.MkdirTemp(os.Getenv("RAFTSCOPE_DATA"), "raftscope-1-")
 	}
 	if _, err := program.Run(); err != nil {
+		if errors.Is(err, syscall.EIO) {
+			// Linux fails the reads of a closed terminal before it sends SIGHUP, which must end this program.
+			time.Sleep(time.Minute)
+		}
 		fmt.Println("ended:", err)
 		return 2
 	}
