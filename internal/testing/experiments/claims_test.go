@@ -58,7 +58,7 @@ func checkClaims(t *testing.T, end replay.View) {
 			checkIncidents(t, n, v.Nodes(), tracker.At(v))
 			checkStuck(t, n, health.StateAt(v).Stuck)
 		}
-		checkTotals(t, naiveAt(end), whole)
+		checkTotals(t, end, whole)
 	})
 	t.Run("periods", func(t *testing.T) { checkPeriods(t, end, whole) })
 	t.Run("health", func(t *testing.T) { checkHealth(t, end, whole) })

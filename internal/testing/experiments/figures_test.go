@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/latency"
 	runoutcome "raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -29,7 +30,18 @@ func within[T cmp.Ordered](t *testing.T, what string, got, low, high T) {
 	}
 }
 
-func checkTotals(t *testing.T, n *naive, r reading) {
+// lostWhilePending counts the lost writes whose clients still wait, as those of a frozen leader do. An outcome has them as pending.
+func lostWhilePending(end replay.View) (lost int) {
+	for write := range end.Recent(catalog.Exec, "", len(end.Machines())) {
+		if write.Open() && facts.FateOf(end, write.Machine) == facts.Lost {
+			lost++
+		}
+	}
+	return lost
+}
+
+func checkTotals(t *testing.T, end replay.View, r reading) {
+	n := naiveAt(end)
 	calls := n.calls()
 	longest := func(counts func(call) bool) (most sm.Time) {
 		for _, c := range calls {
@@ -42,7 +54,7 @@ func checkTotals(t *testing.T, n *naive, r reading) {
 	equal(t, "ok", r.figures.OK, count(calls, func(c call) bool { return c.ok }))
 	equal(t, "failed", r.figures.Failed, count(calls, func(c call) bool { return !c.ok && c.ended != never }))
 	acknowledged, _ := r.Outcome.Worst(runoutcome.Lost)
-	equal(t, "lost", acknowledged.Count+r.Outcome.Counts.Fates[facts.Lost], n.lost())
+	equal(t, "lost", acknowledged.Count+r.Outcome.Counts.Fates[facts.Lost]+lostWhilePending(end), n.lost())
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
 	equal(t, "slowest", r.Slowest[0].Took, longest(func(call) bool { return true }))
