@@ -200,6 +200,7 @@ func (c *chronicle) read(m *member, rec *record) {
 		c.resume(m, e, quiet)
 	}
 	if m.leads {
+		c.reviewSilence(m, e)
 		c.vouchForItself(m, e)
 	}
 	if len(e.Members) > 0 {
@@ -239,11 +240,6 @@ func (c *chronicle) resume(m *member, e *Event, quiet time.Duration) {
 		return
 	}
 
-	if m.Shows.Info && (c.skipsPipelineEnd(m, e, quiet) || c.skipsRetries(m, e, quiet)) {
-		term := m.term
-		c.crown(m, e)
-		m.term = term
-	}
 	if quiet > briefSilence {
 		m.wokeAt = e.At
 		m.quietFrom = m.last.at

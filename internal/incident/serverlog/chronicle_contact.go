@@ -86,10 +86,18 @@ func (c *chronicle) reconfigure(peer *member, e *Event) {
 }
 
 func (c *chronicle) fail(m, peer *member, e *Event) {
+	failsAtOnce := e.Kind != NoContact && !lostInNetwork(e)
+	wasFoundAbsent := peer.lastAbsent.server == m.Name && peer.lastAbsent.at.After(peer.last.at)
+	hadNewConnection := m.leads && wasFoundAbsent && failsAtOnce && !isRefusal(e)
+	if hadNewConnection && peer.life == lifeStopped && e.At.Sub(peer.lastAbsent.at) > c.detection { // so it has run again
+		c.doubtStop(peer, e.At)
+		c.setLife(peer, lifeUnknown, e)
+	}
+
 	if e.Until.After(peer.lastFailed.at) {
 		peer.lastFailed = citation{e.Until, e.Server, e.Line}
 	}
-	if e.Kind != NoContact && !lostInNetwork(e) && e.Until.After(peer.lastAbsent.at) {
+	if failsAtOnce && e.Until.After(peer.lastAbsent.at) {
 		peer.lastAbsent = citation{e.Until, e.Server, e.Line}
 	}
 
@@ -450,6 +458,9 @@ func (c *chronicle) expireFailure(m *member) {
 		after[0].variant = failuresEnd
 		if f.isError && m.pause.To.After(f.last.at) { // it may have been down until its next line
 			rewrite(after[:max(len(after)-len(c.since(m.pause.To)), 0)], m, StateUnreachable, StateSilent)
+		}
+		if m.lapsed && f.last.at.Sub(m.last.at) > m.round { // its campaigns have ended too
+			rewrite(after, m, StateCutOff, StateSilent)
 		}
 		c.rewriteFailure(after, m)
 	}

@@ -468,6 +468,18 @@ func (c *chronicle) follow(m *member, e *Event) {
 		m.outUntil = time.Time{}
 		c.endVacancy(e.At, e)
 		c.expireCallsOf(m, e.At)
+		if named != nil && named != v.last {
+			c.forgetCampaigns(e.At.Add(-defaultTimeout))
+		}
+	}
+}
+
+// forgetCampaigns takes back that servers are out, if they have logged nothing since a time. They may follow a new leader.
+func (c *chronicle) forgetCampaigns(since time.Time) {
+	for _, m := range c.members {
+		if m.last.at.Before(since) && m.lastAbsent.at.Before(since) {
+			m.outUntil = time.Time{}
+		}
 	}
 }
 

@@ -139,21 +139,44 @@ func (c *chronicle) losesTrack(from, to time.Time) bool {
 	return false
 }
 
+// reviewSilence takes back that a leader has led during its last silence, if one of the lines that end it speaks against that.
+func (c *chronicle) reviewSilence(m *member, e *Event) {
+	if !m.Shows.Info || m.wokeAt.IsZero() || e.At.Sub(m.wokeAt) > maxDelay {
+		return
+	}
+
+	quiet := m.wokeAt.Sub(m.quietFrom)
+	isReviewed := !m.beforeQuiet.at.Before(m.wokeAt)
+	if isReviewed || quiet <= c.detection || !c.skipsPipelineEnd(m, e) && !c.skipsRetries(m, e, quiet) {
+		return
+	}
+
+	before := m.leadership
+	m.proof = m.beforeQuiet
+	c.crown(m, e)
+
+	m.term = before.term
+	m.wokeAt = before.wokeAt
+	m.quietFrom = before.quietFrom
+	m.beforeQuiet = m.proof
+}
+
 // skipsRetries reports whether a leader has left out retries during its silence, so that it may not have run.
 func (c *chronicle) skipsRetries(m *member, e *Event, quiet time.Duration) bool {
-	if !m.leads || quiet <= c.detection || !lostInNetwork(e) || c.byName[e.Peer] == nil {
+	if !lostInNetwork(e) || c.byName[e.Peer] == nil {
 		return false
 	}
 
 	f := c.byName[e.Peer].failure
-	return f != nil && f.caller == m && f.timesOut && f.pace > 0 && quiet > 3*f.pace
+	wasRetrying := f != nil && f.caller == m && f.timesOut && f.last.at.Before(m.wokeAt)
+	return wasRetrying && f.pace > 0 && quiet > 3*f.pace
 }
 
 // skipsPipelineEnd reports whether a leader fails to reach a peer after a silence, and never logs the end of their pipeline.
 // So it may have restarted without INFO, and won again.
-func (c *chronicle) skipsPipelineEnd(m *member, e *Event, quiet time.Duration) bool {
+func (c *chronicle) skipsPipelineEnd(m *member, e *Event) bool {
 	peer := c.byName[e.Peer]
-	if !m.leads || quiet <= c.detection || !e.is(unanswered) || peer == nil {
+	if !e.is(unanswered) || peer == nil {
 		return false
 	}
 

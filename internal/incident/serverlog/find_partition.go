@@ -90,7 +90,8 @@ func (c *scene) unreachedBy(v *Server) []events {
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
 func (c *scene) isolationsOf(v *Server) (all []isolation) {
 	for _, out := range c.surveys[v].unreached {
-		one := c.dropped(c.withoutAbsent(c.withoutStalled(out.where(lostInNetwork))))
+		lost := out.where(func(e *Event) bool { return lostInNetwork(e) && !c.expiredInPause(e) })
+		one := c.dropped(c.withoutAbsent(c.withoutStalled(lost)))
 		if one.in == nil {
 			one = c.rejected(out.where(wasRefused))
 		}
@@ -184,6 +185,17 @@ func ranThrough(failed events) bool {
 func (c *scene) wasPaused(failure *Event) bool {
 	around := c.by[failure.Server].during(failure.At.Add(-time.Second), failure.At.Add(time.Second))
 	return around.of(SteppedDown, PeerNewerTerm, BecameFollower) != nil
+}
+
+// expiredInPause reports whether a leader's request may only have timed out because that leader did not run. One that runs would
+// have warned of the silence.
+func (c *scene) expiredInPause(failure *Event) bool {
+	if failure.Reason == Vote || failure.Count > 1 || !c.Server(failure.Server).ShowsAt(failure.At).Info {
+		return false
+	}
+
+	recent := c.by[failure.Server].during(failure.At.Add(-c.chronicle.detection), failure.At)
+	return c.wasPaused(failure) && recent.of(NoContact, BecameCandidate) == nil
 }
 
 // failTogether reports whether the requests to all peers fail at one time. Without INFO, a log lacks the answers between failures.
