@@ -18,8 +18,8 @@ var loads = []struct {
 }{{20, 900}, {200, 7_000}, {2_000, 37_000}}
 
 const (
-	// bytesPerEvent is how much of the disk an event takes.
-	bytesPerEvent = 6
+	// bytesPerEvent is how much of the disk an event takes. The cockpit and the cluster's process each keep a copy.
+	bytesPerEvent = 12
 	// writesPerRead is the mix of a load with reads.
 	writesPerRead = 4
 )

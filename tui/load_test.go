@@ -33,7 +33,7 @@ func TestStoryLoad(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "settings")
 	c := newCockpit(t, sevenSource(t), 80, 24, withSettings(file))
 	c.shows("L load")
-	c.keys("L").shows("20     1 MB a minute", "2,000  40 MB a minute", "2,000 and 500 reads", "client rate=200 set=1")
+	c.keys("L").shows("20     2 MB a minute", "2,000  80 MB a minute", "2,000 and 500 reads", "client rate=200 set=1")
 	c.keys("0").shows("There is no load.")
 	c.keys("2").runFor(100 * time.Millisecond)
 	c.shows("running 1x  load 200/s", "+ - pace")
