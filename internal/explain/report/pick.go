@@ -130,7 +130,7 @@ func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
 	case k.refused.id != 0:
 		return write(k.refused.id), "the newest write that failed"
 	case k.removal.ID != 0:
-		return k.removal, "the newest entries that a node removed"
+		return k.removal, "the newest truncation"
 	case k.slowest.id != 0:
 		return write(k.slowest.first), "the slowest write"
 	}
