@@ -126,13 +126,28 @@ func walk(t *testing.T, line string, tried map[string]bool) {
 				if r.From > at || r.To != at {
 					t.Fatalf("%q: %d..%d", string(runes[:at]), r.From, r.To)
 				}
-				if at == w.From && strings.HasPrefix(string(runes[at:]), "for=") {
-					continue // it is only offered after its first letter
+				if at == w.From && needsFirstLetter(span.Words[0].Text, w.Text) {
+					continue
 				}
 				if at < w.To && !r.Free && (at == w.From || !strings.ContainsRune("()<>=!|,", runes[at])) && !reaches(r, string(runes[r.From:w.To]), at-r.From) {
 					t.Errorf("%q: none of %v begins %q", string(runes[:at]), texts(r), string(runes[r.From:w.To]))
 				}
 			}
+		}
+	}
+}
+
+// needsFirstLetter reports whether a word is only offered once it is begun, because it would hide likelier ones.
+func needsFirstLetter(verb, word string) bool {
+	isOperation := strings.ContainsAny(word, "@#")
+	return strings.HasPrefix(word, "for=") || verb == "truncate" && isOperation
+}
+
+func TestTruncateOffersOperationsAfterOneLetter(t *testing.T) {
+	for typed, want := range map[string]string{"truncate ": "n1", "truncate e": "exec@last"} {
+		offered := texts(Complete(typed, len(typed), Scope{Parser: parser}))
+		if !slices.Contains(offered, want) {
+			t.Errorf("%q offers %v, without %s", typed, offered, want)
 		}
 	}
 }
