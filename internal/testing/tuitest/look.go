@@ -20,6 +20,8 @@ const (
 	unmoved = 300 * time.Millisecond
 	// updateQuiet is the same for a screen that becomes the golden one.
 	updateQuiet = 600 * time.Millisecond
+	// workMax is how long a story waits for the work that its input has caused. Some work never ends.
+	workMax = 5 * time.Second
 )
 
 // mark remembers that the program was given something to do.
@@ -36,7 +38,11 @@ func (p *player) settled(quiet, unmoved time.Duration) bool {
 	if _, ended := p.term.Ended(); ended {
 		return true
 	}
-	return since >= quiet && (written != p.typedAt || time.Since(p.typed) >= unmoved)
+
+	// Silence is not enough: on a busy machine, the program may be waiting for a processor.
+	waited := time.Since(p.typed)
+	silent := since >= quiet && (written != p.typedAt || waited >= unmoved)
+	return silent && (waited >= workMax || !working(p.term.Pid()))
 }
 
 // until looks at the screen until it is as wanted; only at settled ones, if so

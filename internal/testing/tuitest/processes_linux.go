@@ -2,8 +2,10 @@ package tuitest
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -42,4 +44,29 @@ func processes(session int) []process {
 		}
 	}
 	return out
+}
+
+// working reports whether a thread of the session is running, or waits for a processor or a disk.
+func working(session int) bool {
+	// Work moves between threads while they are read, so a single look can miss it.
+	const looks = 3
+
+	all := processes(session)
+	for range looks {
+		if slices.ContainsFunc(all, process.working) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p process) working() bool {
+	threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/status", p.pid))
+	for _, thread := range threads {
+		status, _ := os.ReadFile(thread) // empty if it has ended meanwhile
+		if bytes.Contains(status, []byte("\nState:\tR")) || bytes.Contains(status, []byte("\nState:\tD")) {
+			return true
+		}
+	}
+	return false
 }

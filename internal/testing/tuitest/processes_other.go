@@ -45,3 +45,6 @@ func sessionOf(pid int) (int, error) {
 	}
 	return int(sid), nil
 }
+
+// working needs Linux's /proc. On other systems, a story only waits for silence.
+func working(int) bool { return false }

@@ -40,6 +40,7 @@ type shown struct {
 	dark       string
 	log        []string
 	ticks      int
+	busy       bool // it is computing, and drops keys
 	misbehave  map[string]bool
 }
 
@@ -102,6 +103,16 @@ func (m *shown) tick() tea.Cmd {
 	return tea.Tick(20*time.Millisecond, func(time.Time) tea.Msg { return tickMsg{} })
 }
 
+// computedMsg says that compute has ended.
+type computedMsg struct{}
+
+// compute keeps a processor busy for longer than a story waits for silence.
+func compute() tea.Msg {
+	for began := time.Now(); time.Since(began) < 2*unmoved; {
+	}
+	return computedMsg{}
+}
+
 func (m *shown) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	say := func(format string, args ...any) { m.log = append(m.log, fmt.Sprintf(format, args...)) }
 	switch msg := msg.(type) {
@@ -114,7 +125,17 @@ func (m *shown) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, tea.Sequence(tea.Raw("\x1b[r"), tea.ClearScreen)
 	case tea.BackgroundColorMsg:
 		m.dark = map[bool]string{true: "background dark", false: "background light"}[msg.IsDark()]
+	case computedMsg:
+		m.busy = false
 	case tea.KeyPressMsg:
+		if m.busy {
+			return m, nil
+		}
+		if m.misbehave["slow"] && msg.String() == "enter" {
+			m.busy = true
+			say("computing")
+			return m, compute
+		}
 		switch msg.String() {
 		case "q":
 			return m, tea.Quit

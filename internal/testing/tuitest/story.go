@@ -56,7 +56,7 @@ const (
 //	resize 60x16
 //	await 'text' [row N] [style]   until it is seen; style is e.g. reverse fg=2
 //	await-not 'text' [row N]
-//	settle                         until the program writes no more
+//	settle                         until the program neither writes nor works
 //	expect 'text' [row N] [style]  like await, on a screen that has settled
 //	screen NAME                    the whole screen is as the file NAME says
 //	clipboard 'text'               what the program put there last

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -27,6 +28,25 @@ func play(t *testing.T, story string, tmux bool) error {
 		t.Fatal(err)
 	}
 	return Play(file, Options{Programs: programs(), Tmux: tmux})
+}
+
+// A key after settle must not reach a program that is still working silently.
+func TestSettleWaitsForWork(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("it needs /proc")
+	}
+	t.Parallel()
+	const story = `start keys slow
+await 'dark'
+keys enter
+await 'computing'
+settle
+keys q
+exit 0
+`
+	if err := play(t, story, false); err != nil {
+		t.Error(err)
+	}
 }
 
 // TestStoriesFail plays stories that must not pass.
