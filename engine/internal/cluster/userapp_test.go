@@ -370,6 +370,19 @@ func TestABadStoreIsBlamed(t *testing.T) {
 	}
 }
 
+func TestAStoreMayLoseATimeThatNobodyReads(t *testing.T) {
+	a := counting(noHook)
+	a.Store = planted.Named("store-time").Store
+	withApp(t, a, "", func(w *testWorld) {
+		w.do(someCommands, "snapshot n2 wait", someCommands)
+		w.raisesNoAlarm()
+
+		w.do("crash n2 ; restart n2 ; advance 1s", someCommands)
+		w.expect("count restore DONE >= 1", "count exec DONE = 36")
+		w.raisesNoAlarm()
+	})
+}
+
 func TestTheAppsConfigReachesRaft(t *testing.T) {
 	a := counting(noHook)
 	a.Config = func(c *raft.Config) { c.TrailingLogs, c.SnapshotInterval = 5, time.Hour }
