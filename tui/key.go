@@ -36,7 +36,7 @@ const (
 	usesCluster                    // server logs have none
 	acts                           // it offers commands, so the user must be able to act at this moment
 	onSelected                     // the selected machine must be loaded
-	onRequest                      // it waits for a running write or read, which is then selected
+	onRequest                      // it waits for a running or queued write or read, which is then selected
 
 	// Only commands have these.
 	inBackground // the user can move meanwhile, which cancels the rest of the line
@@ -92,6 +92,8 @@ func (m *Model) press(k *key) {
 		m.hits.seeking = false
 	}
 	switch s := &m.scene; {
+	case k.has(onRequest) && m.queue.delaysCall():
+		m.do(job{idle: func() { m.press(k) }})
 	case k.has(onRequest) && m.queue.busy && isCall(m.queue.job.Command):
 		m.queue.later = append(m.queue.later, k)
 	case m.bugView().seeking && !k.has(looks|ends):

@@ -77,6 +77,11 @@ func (q *queue) forking() bool { return q.busy && q.job.forks }
 // commanding reports whether a command is running, which will add events.
 func (q *queue) commanding() bool { return q.busy && q.job.task == nil }
 
+// delaysCall reports whether a write or a read is waiting for the running job.
+func (q *queue) delaysCall() bool {
+	return q.busy && slices.ContainsFunc(q.waiting, func(j job) bool { return isCall(j.Command) })
+}
+
 // slow reports whether a command is running that may take hours.
 func (q *queue) slow() bool {
 	return q.blocked() && q.commanding() && q.clock.Now().Sub(q.since) > waitMax

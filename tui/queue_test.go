@@ -93,6 +93,19 @@ func TestKeysWaitForTheirRequest(t *testing.T) {
 	c.resume(work).shows("set y 2 took")
 }
 
+// What is typed ahead ends like what is typed slowly: a key means the request before it, even if that is still waiting.
+func TestKeysWaitForAQueuedRequest(t *testing.T) {
+	t.Parallel()
+	for _, running := range []string{"advance 1ms", "write leader set x 1"} {
+		c := seven(t, 120, 36)
+		work := c.submitWithoutWork(running)
+		c.submit("write leader set y 2")
+		c.press("f")
+
+		c.resume(work).shows("set y 2 took")
+	}
+}
+
 func TestKeysWaitForANewBranch(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 120, 36).types("write leader set x 1 wait")
