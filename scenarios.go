@@ -20,6 +20,8 @@
 // Then read all its screens. The test fails if a page does not fit at 80x24:
 //
 //	go test ./tui -run TestEveryLesson/NAME -v
+//
+// An edit resets the learners' progress in a lesson. To keep it, see reworded in internal/scenario/lesson/progress.go.
 package raftscope
 
 import (

@@ -50,6 +50,8 @@ var Topics = []Topic{
 		"candidates",
 		"disruptive",
 		"disruptive-prevote",
+		"sticky-leader",
+		"late-timeout",
 	}},
 	{"Slow or broken networks", []string{
 		"message-faults",

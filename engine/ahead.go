@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/keyframe"
+	"raftscope/internal/base/progress"
 	"raftscope/replay"
 )
 
@@ -29,8 +29,8 @@ type Ahead struct {
 
 // attempt is a Resume in the background.
 type attempt struct {
-	at       replay.View              // zero once it is taken
-	progress atomic.Pointer[progress] // nil until it begins
+	at       replay.View             // zero once it is taken
+	progress atomic.Pointer[headway] // nil until it begins
 	cancel   context.CancelFunc
 	hurry    chan struct{} // closed when somebody waits for the session
 	done     chan resumed  // not buffered: if nobody takes the session, the attempt closes it
@@ -83,6 +83,7 @@ func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
 		return nil, context.Canceled // it is closed
 	}
 	defer t.cancel()
+	defer progress.Show(ctx, repeating, a.Progress)()
 	close(t.hurry)
 	select {
 	case r := <-t.done:
@@ -116,20 +117,37 @@ func (a *Ahead) Close() {
 	a.running.Wait()
 }
 
-func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
+// awaitStart waits until it is time to resume, or ctx ends. It reports whether somebody already waits for the session.
+func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trailer) (isWanted bool) {
 	var rested <-chan time.Time
-	if keyframe.First(at.Timeline()) == 0 {
+	if at.Timeline().FirstEvent() == 0 {
 		rested = time.After(restAfter)
 	}
-	select {
-	case <-ctx.Done():
-		return
-	case <-t.hurry:
-	case <-rested:
+
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-t.hurry:
+			return true
+		case <-rested:
+			if !trailer.serves(ctx, at) {
+				return false
+			}
+		}
 	}
+}
+
+func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
+	isWanted := t.awaitStart(ctx, at, opt.Trailer)
+	if ctx.Err() != nil {
+		return
+	}
+
 	var s *Session
 	j, err := journalAfter(ctx, nil, at)
 	if err == nil {
+		j.isGuess = !isWanted
 		t.progress.Store(j.progress)
 		s, err = Resume(ctx, j, opt)
 	}

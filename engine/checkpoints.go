@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"math"
+	"os"
 	"slices"
 	"sync"
 	"time"
@@ -28,6 +29,8 @@ type Checkpoints struct {
 	// Only change them before the first use.
 	Every, Patience time.Duration
 
+	room func() int64 // how many more bytes the program may take
+
 	mu       sync.Mutex
 	all      []*checkpoint
 	clock    int // counts how often a checkpoint was added or used
@@ -47,6 +50,8 @@ type checkpoint struct {
 	work   time.Duration
 	bytes  int64
 
+	beforeAction bool // see protocol.Copy
+
 	// Guarded by Checkpoints.mu.
 	before  *checkpoint // the one before it in its run, or nil
 	used    int         // Checkpoints.clock when it was added or last used
@@ -55,7 +60,8 @@ type checkpoint struct {
 
 // NewCheckpoints returns an empty set of checkpoints. The caller must close it.
 func NewCheckpoints() *Checkpoints {
-	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, off: !forkproc.Supported}
+	off := !forkproc.Supported || os.Getenv(protocol.CheckpointsEnv) == "off"
+	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, room: freeMemory, off: off}
 }
 
 // Close ends all checkpoints and removes their folders. Sessions continue, even those that began at a
@@ -95,17 +101,19 @@ func (cs *Checkpoints) list() []*checkpoint {
 func (cs *Checkpoints) add(c *checkpoint) bool {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if cs.off || c.bytes > protocol.CheckpointBytesMax {
+
+	budget := cs.budget(c.bytes)
+	if cs.off || c.bytes > budget {
 		return false
 	}
+
 	for _, old := range slices.Clone(cs.all) {
 		if old.copy.Gone() {
 			cs.drop(old, 0)
 		}
 	}
-	for len(cs.all) >= checkpointsMax || bytesOf(cs.all)+c.bytes > protocol.CheckpointBytesMax {
-		cs.drop(leastUseful(cs.all, cs.clock), cs.Patience)
-	}
+	cs.trim(checkpointsMax-1, budget-c.bytes)
+
 	cs.clock++
 	c.used = cs.clock
 	cs.all = append(cs.all, c)
@@ -117,7 +125,12 @@ func (cs *Checkpoints) add(c *checkpoint) bool {
 func (cs *Checkpoints) makeRoom() {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	for keep := len(cs.all) / 2; len(cs.all) > keep; {
+	cs.trim(len(cs.all)/2, math.MaxInt64)
+}
+
+// trim drops checkpoints until at most so many are left, with at most so many bytes.
+func (cs *Checkpoints) trim(count int, bytes int64) {
+	for len(cs.all) > count || bytesOf(cs.all) > bytes {
 		cs.drop(leastUseful(cs.all, cs.clock), cs.Patience)
 	}
 }
@@ -130,9 +143,19 @@ func bytesOf(all []*checkpoint) (sum int64) {
 }
 
 // leastUseful returns the checkpoint that saves the least work for its age. So the gaps grow with the
-// square root of the age: most steps back are short, but long ones stay fast too.
+// square root of the age: most steps back are short, but long ones stay fast too. The one for undoing the last action goes last.
 func leastUseful(all []*checkpoint, now int) *checkpoint {
+	var forUndo *checkpoint
+	for _, c := range all {
+		if c.beforeAction && (forUndo == nil || c.used > forUndo.used) {
+			forUndo = c
+		}
+	}
+
 	use := func(c *checkpoint) float64 {
+		if c == forUndo {
+			return math.Inf(1)
+		}
 		for c.before != nil && c.before.dropped {
 			c.before = c.before.before
 		}

@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/engine/internal/protocol"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
@@ -259,13 +258,65 @@ func TestCheckpointMemoryIsBounded(t *testing.T) {
 	opt := withCheckpoints(t)
 	s := onCopy(t, quietRun(t, opt), opt)
 	for _, c := range opt.Checkpoints.list() {
-		c.bytes = protocol.CheckpointBytesMax / 2
+		c.bytes = usualBudget / 2
 	}
 	for last := s.trail.last; s.trail.last == last; {
 		do(t, s, "advance 10s")
 	}
-	if got := bytesOf(opt.Checkpoints.list()); got > protocol.CheckpointBytesMax {
-		t.Errorf("the checkpoints have %d bytes, expected at most %d", got, protocol.CheckpointBytesMax)
+	if got := bytesOf(opt.Checkpoints.list()); got > usualBudget {
+		t.Errorf("the checkpoints have %d bytes, expected at most %d", got, usualBudget)
+	}
+}
+
+func TestCheckpointsResumeAfterAPeak(t *testing.T) {
+	opt := withCheckpoints(t)
+	var room int64
+	opt.Checkpoints.room = func() int64 { return room }
+	s := onCopy(t, quietRun(t, opt), opt)
+	leavesOne := func() bool {
+		last := s.trail.last
+		do(t, s, "advance 1m ; advance 1s")
+		return s.trail.last != last
+	}
+
+	s.copies = 2 * usualBudget
+	leavesOne() // an order was still open
+	if leavesOne() {
+		t.Error("a large cluster leaves a checkpoint without room for it")
+	}
+	room = 8 * usualBudget
+	if !leavesOne() {
+		t.Error("a large cluster leaves no checkpoint, although there is room again")
+	}
+}
+
+func TestUndoRepeatsNothing(t *testing.T) {
+	opt := withCheckpoints(t)
+	s := start(t, "cluster", opt)
+	do(t, s, "run until leader ; client rate=50 ; advance 2s")
+	before := presentOf(s)
+	do(t, s, "truncate wait=off ; advance 4s")
+
+	const eventsPerEvery = 125 // there is no checkpoint so soon after another one
+	if repeated := before.Events() - onCopy(t, before, opt).Skipped(); repeated > eventsPerEvery {
+		t.Errorf("the undo repeats %d events, want at most %d", repeated, eventsPerEvery)
+	}
+}
+
+// A copy has another session than the process that has borrowed its past.
+func TestCopyBorrowsThePast(t *testing.T) {
+	tier.Slow(t)
+	opt := withCheckpoints(t)
+	s := longRun(t, opt)
+	do(t, s, "advance 20s")
+
+	for _, line := range []string{"run until logs equal ; advance 1s", "finish exec@1"} {
+		s.Close()
+		s = onCopy(t, presentOf(s), opt)
+		do(t, s, line)
+		if built, all := s.Status().Built, s.Timeline().Events(); built > all/4 {
+			t.Errorf("after %s, the cluster has built %d of %d events", line, built, all)
+		}
 	}
 }
 
@@ -397,5 +448,26 @@ func TestCheckpointInTheMiddleOfASnapshot(t *testing.T) {
 	}
 	if s.Digest() != again.Digest() {
 		t.Errorf("the copy has the digest %s, want %s", again.Digest(), s.Digest())
+	}
+}
+
+// A copy has the changes of raft's memory that came before it, and not those that are undone.
+func TestCopyUndoesInterventions(t *testing.T) {
+	tier.Slow(t)
+	const cluster = "cluster leader=n1"
+	const before = "run until leader ; corrupt raft n1 matchIndex[n2]=900 ; client rate=100 ; timeout n2 ; advance 2s"
+	const after = "timeout n3 ; corrupt raft n2 commitIndex=0 ; advance 300ms"
+	opt := withCheckpoints(t)
+	plain := start(t, cluster, SessionOptions{})
+	first := start(t, cluster, opt)
+	do(t, plain, before)
+	do(t, first, before+" ; corrupt raft n3 currentTerm=9 ; advance 300ms")
+	first.Close()
+
+	s := onCopy(t, first.Timeline().At(plain.Timeline().Events()).Later(plain.Now()), opt)
+	do(t, plain, after)
+	do(t, s, after)
+	if s.Digest() != plain.Digest() {
+		t.Error("the copy has another future")
 	}
 }

@@ -29,3 +29,29 @@ func TestThinning(t *testing.T) {
 	}
 	t.Log(gaps)
 }
+
+func TestBudget(t *testing.T) {
+	const mib = 1 << 20
+	for name, c := range map[string]struct{ size, held, room, want int64 }{
+		"small":                    {20, 100, 8000, 384},
+		"small, without room":      {20, 100, 0, 384},
+		"large":                    {900, 0, 8000, 2700},
+		"large, with room for one": {900, 0, 2000, 1000},
+		"it replaces that one":     {900, 900, 1100, 1000},
+		"large, without room":      {900, 0, 500, 384},
+	} {
+		cs := &Checkpoints{room: func() int64 { return c.room * mib }, all: []*checkpoint{{bytes: c.held * mib}}}
+		if got := cs.budget(c.size*mib) / mib; got != c.want {
+			t.Errorf("%s: got %d MiB, want %d", name, got, c.want)
+		}
+	}
+}
+
+func TestCheckpointForUndoStays(t *testing.T) {
+	first := &checkpoint{work: 1000, used: 1, beforeAction: true}
+	action := &checkpoint{work: 1001, used: 2, before: first, beforeAction: true}
+	later := &checkpoint{work: 1100, used: 3, before: action}
+	if got := leastUseful([]*checkpoint{first, action, later}, 3); got != later {
+		t.Errorf("the checkpoint at %d goes first, want that at %d", got.work, later.work)
+	}
+}

@@ -18,7 +18,6 @@ import (
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -75,7 +74,7 @@ func (l *Looker) suggestNear(ctx context.Context, in replay.View, event int, err
 	run := in.Timeline()
 	for distance := 1; distance <= distanceMax; distance++ {
 		for _, near := range []int{event + distance, event - distance} {
-			if near < keyframe.First(run) || near >= in.Events() {
+			if near < run.FirstEvent() || near >= in.Events() {
 				continue
 			}
 			if stack, failed := l.Stack(ctx, in, near); failed == nil {

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/base/memory"
 )
 
 // fullError makes an error an ErrFull, and keeps its text.
@@ -22,6 +23,10 @@ func (s *Session) checkRoom() error {
 	if err == nil {
 		return nil
 	}
+	if errors.Is(err, memory.ErrFull) {
+		s.opt.Checkpoints.yield()
+	}
+
 	err = fullError{err}
 	if s.Timeline().WallClock() {
 		s.full = err

@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -30,27 +29,32 @@ type Journal struct {
 	past     replay.View // a shadow drops it, because it keeps a timeline in memory
 	end      cluster.Moment
 	course   *protocol.Course // nil unless a shadow runs the journal
-	progress *progress
+	progress *headway
+	isGuess  bool                 // the user may never act at its end, so it must not use up the trailer
+	passes   func(cluster.Moment) // is told how far a repetition is, and may delay it; may be nil
 }
 
-// progress is how far Resume has come, in virtual time. It repeats the commands, and copies the past at the same time.
-type progress struct {
+// headway is how far Resume has come, in virtual time. It repeats the commands, and copies the past at the same time.
+type headway struct {
 	end              sm.Time
 	repeated, copied atomic.Int64
 }
 
-func newProgress(end sm.Time) *progress {
-	p := &progress{end: end}
+func newHeadway(end sm.Time) *headway {
+	p := &headway{end: end}
 	p.copied.Store(int64(end)) // only Resume copies
 	return p
 }
 
-func (p *progress) share() float64 {
+func (p *headway) share() float64 {
 	if p == nil {
 		return 0
 	}
 	return min(1, float64(min(p.repeated.Load(), p.copied.Load()))/float64(max(1, p.end)))
 }
+
+// repeating names the stage in which a journal runs.
+const repeating = "repeating the run"
 
 // Line is a command of a journal.
 type Line struct {
@@ -77,16 +81,14 @@ func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, e
 	if len(lines) > 0 {
 		from = lines[len(lines)-1].Start.Events + 1
 	}
+	waits := map[string]grammar.Command{} // a running clock adds the same few, many times a second
 	for _, e := range window.Commands(v, from) {
 		if grammar.IsExpiry(e.Text) {
 			continue
 		}
-		c, err := CommandOf(ctx, v.Timeline(), e)
+		c, err := commandOnce(ctx, v.Timeline(), e, waits)
 		if err != nil {
 			return nil, err
-		}
-		if c == nil {
-			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Event+1, human.Clip(e.Text, 60))
 		}
 		start := cluster.Moment{At: e.At, Events: e.Event}
 		if n := len(lines); n > 0 {
@@ -99,7 +101,25 @@ func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, e
 	if !ok {
 		return nil, errors.New("the run does not begin with the command cluster")
 	}
-	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newProgress(v.Now())}, nil
+	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newHeadway(v.Now())}, nil
+}
+
+// commandOnce is CommandOf, but an unknown command is an error. It keeps the waits that it has parsed, by their texts.
+func commandOnce(ctx context.Context, t *replay.Timeline, e window.Command, waits map[string]grammar.Command) (grammar.Command, error) {
+	if c := waits[e.Text]; c != nil {
+		return c, nil
+	}
+
+	c, err := CommandOf(ctx, t, e)
+	switch {
+	case err != nil:
+		return nil, err
+	case c == nil:
+		return nil, fmt.Errorf("event %d is an unknown command, %q", e.Event+1, human.Clip(e.Text, 60))
+	case grammar.ClassOf(e.Text) == grammar.WaitClass:
+		waits[e.Text] = c
+	}
+	return c, nil
 }
 
 // momentOf returns the first moment from v on at which a command can take effect: the end of the
@@ -124,7 +144,7 @@ func momentOf(v replay.View) replay.View {
 // Resumable says why a run has no journal up to a moment, or returns nil. It is fast, because it does
 // not read the commands.
 func Resumable(v replay.View) error {
-	first := keyframe.First(v.Timeline())
+	first := v.Timeline().FirstEvent()
 	if v.Events() < first {
 		v = v.Timeline().At(first)
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 	"weak"
 
-	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -76,7 +75,7 @@ func TestLongRunHasOldStacks(t *testing.T) {
 	}
 	event := early.ByKind(catalog.Append)[5].BornEvent()
 	if stack, err := l.Stack(t.Context(), presentOf(s), event); err != nil || len(stack) == 0 {
-		t.Errorf("event %d, before %d: %v", event, keyframe.First(s.Timeline()), err)
+		t.Errorf("event %d, before %d: %v", event, s.Timeline().FirstEvent(), err)
 	}
 }
 
@@ -127,5 +126,31 @@ func TestFullDiskPauses(t *testing.T) {
 	do(t, s, "advance 8s")
 	if digest, err := window.Digest(t.Context(), s.Timeline().View()); err != nil || digest != s.Digest() || !s.Run().Long() {
 		t.Errorf("the events have digest %s and %v, expected %s from a long run", digest, err, s.Digest())
+	}
+}
+
+func TestBranchSharesThePastOfALiveRun(t *testing.T) {
+	tier.Slow(t)
+	s := longRun(t, SessionOptions{})
+	j, err := JournalOf(presentOf(s))
+	if err != nil {
+		t.Fatal(err)
+	}
+	branch, err := Resume(t.Context(), j, SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer branch.Close()
+
+	if &branch.Run().Windows()[0].Commands[0] != &s.Run().Windows()[0].Commands[0] {
+		t.Error("the branch has built its first window again")
+	}
+
+	noLoads, cancel := context.WithCancel(t.Context())
+	cancel()
+	for _, run := range []*replay.Timeline{s.Timeline(), branch.Timeline()} {
+		if _, err := CommandOf(noLoads, run, window.Commands(run.View(), 0)[0]); err != nil {
+			t.Errorf("the options of the cluster need old windows: %v", err)
+		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -153,7 +152,7 @@ func (l *Looker) goesBack(to cluster.Moment) bool {
 // stepsUpTo returns a moment, after those to which the next steps back from it lead.
 func stepsUpTo(at replay.View) []replay.View {
 	t, way := at.Timeline(), []replay.View{at}
-	for events, ok := at.Events(), true; ok && events >= keyframe.First(t) && len(way) <= peekedBefore; events, ok = t.NextVisible(events, -1) {
+	for events, ok := at.Events(), true; ok && events >= t.FirstEvent() && len(way) <= peekedBefore; events, ok = t.NextVisible(events, -1) {
 		if step := momentOf(t.At(events)); step.Now() < way[len(way)-1].Now() {
 			way = append(way, step)
 		}

@@ -20,6 +20,11 @@ func CommandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ gra
 		c.Abrupt, err = isAbrupt(ctx, t, e.Event)
 		return c, err
 	case grammar.Cluster:
+		if live := window.RunOf(t).Cluster(); live != nil { // the events could only tell after a load for each crash
+			c.Compat = live.Compat
+			c.SendReads = live.SendReads
+			return c, nil
+		}
 		if c.Compat, err = needsCompat(ctx, t.View(), c); err == nil && !c.Compat {
 			c.SendReads, err = rulesMeetReads(ctx, t.View(), c)
 		}

@@ -30,6 +30,7 @@ const parentEnv = "RAFTSCOPE_TEST_PARENT"
 const (
 	parentIdle    = "idle"    // the debuggee waits for a command
 	parentRunning = "running" // the debuggee runs a command
+	parentTrailed = "trailed" // the debuggee is a trailer, which pauses inside a command
 	parentJumping = "jumping" // it goes back and acts, again and again, with checkpoints
 )
 
@@ -46,6 +47,9 @@ func maybeParent() {
 		opt.Checkpoints.Every = time.Millisecond
 	}
 	s, err := Start(grammar.DefaultCluster(), opt)
+	if err == nil && does == parentTrailed {
+		s, err = trailerOf(s)
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -64,6 +68,14 @@ func maybeParent() {
 		os.Exit(1)
 	}
 	os.Exit(0)
+}
+
+// trailerOf runs a load in a session, closes it, and returns the session of its trailer.
+func trailerOf(s *Session) (*Session, error) {
+	err := errors.Join(s.doLine("run until leader ; client rate=20 set=1 ; advance 1s"), s.Close())
+	t := newTestTrailer(SessionOptions{})
+	t.Follow(presentOf(s), s.Timeline().At(0))
+	return settled(t).shadow.session, err
 }
 
 // jumpAround goes back and acts until standard input ends. Then it closes everything, and fails if the

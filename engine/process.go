@@ -15,20 +15,23 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/grammar"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.
 type setup struct {
 	base  string
 	pause time.Duration
+
+	compat, sendReads bool // the options that the event of the cluster leaves out
 }
 
-func (opt SessionOptions) setup() (setup, error) {
+func (opt SessionOptions) setup(c grammar.Cluster) (setup, error) {
 	base, err := filepath.Abs(opt.Base)
 	if err != nil {
 		return setup{}, fmt.Errorf("find the directory %s: %w", opt.Base, err)
 	}
-	return setup{base, opt.Pause}, nil
+	return setup{base, opt.Pause, c.Compat, c.SendReads}, nil
 }
 
 // bytesRead estimates the size of the files in Reads.

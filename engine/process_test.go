@@ -13,6 +13,7 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )
 
@@ -52,6 +53,15 @@ func TestParentEnds(t *testing.T) {
 			nothingLeft(t, p)
 		})
 	}
+	t.Run("killed with a trailer", func(t *testing.T) {
+		if race.Enabled {
+			t.Skip("a trailer needs equal runs")
+		}
+		p := startParent(t, parentTrailed)
+		p.cmd.Process.Kill()
+		p.cmd.Wait()
+		nothingLeft(t, p)
+	})
 	t.Run("in good order", func(t *testing.T) {
 		p := startParent(t, parentIdle)
 		p.in.Close()

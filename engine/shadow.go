@@ -13,11 +13,12 @@ import (
 	"raftscope/sm"
 )
 
-// shadow is a throwaway session that repeats a run, so that a Looker can look into it. It only moves forward.
+// shadow is a session that repeats a run piece by piece, for a Looker or a Trailer. It only moves forward.
 type shadow struct {
-	session *Session
-	journal *Journal // up to its moment
-	peeks   int
+	session   *Session
+	journal   *Journal // up to its moment
+	traceFrom int      // see protocol.Course
+	peeks     int
 }
 
 const (
@@ -35,13 +36,18 @@ func newShadow(ctx context.Context, at replay.View, traceFrom int, opt SessionOp
 	if err != nil {
 		return nil, err
 	}
+	return startShadow(ctx, j, traceFrom, opt)
+}
+
+// startShadow is newShadow for the end of a journal, which it takes over.
+func startShadow(ctx context.Context, j *Journal, traceFrom int, opt SessionOptions) (*shadow, error) {
 	j.course = &protocol.Course{Goal: j.end, TraceFrom: traceFrom}
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
 	j.past = replay.View{}
-	return &shadow{session: s, journal: j}, nil
+	return &shadow{session: s, journal: j, traceFrom: traceFrom}, nil
 }
 
 // near reports whether the shadow should advance to a moment.
@@ -51,21 +57,45 @@ func (sh *shadow) near(to cluster.Moment) bool {
 	return 0 <= events && events <= nearEvents && 0 <= passed && passed <= nearTime && sh.peeks < peeksMax
 }
 
+// lines returns the lines so far, for journalAfter. sh may be nil.
+func (sh *shadow) lines() []Line {
+	if sh == nil {
+		return nil
+	}
+	return append([]Line{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
+}
+
 // advance continues to a later moment of the same run. If it fails, the shadow is closed.
 func (sh *shadow) advance(ctx context.Context, to replay.View) error {
-	s, begun := sh.session, len(sh.journal.Lines)
-	known := append([]Line{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
-	j, err := journalAfter(ctx, known, to)
+	j, err := journalAfter(ctx, sh.lines(), to)
 	if err != nil {
-		return errors.Join(err, s.Close())
+		return errors.Join(err, sh.session.Close())
 	}
-	c := protocol.Course{Goal: j.end}
+	return sh.pauseAfter(ctx, j)
+}
+
+// pauseAfter is advance for the end of a journal, which it takes over.
+func (sh *shadow) pauseAfter(ctx context.Context, j *Journal) error {
+	_, err := sh.run(ctx, j, j.end)
+	j.past = replay.View{}
+	return err
+}
+
+// release is Journal.reach for a shadow on the journal's way that was never looked into. Its last command ends instead of pausing.
+func (sh *shadow) release(ctx context.Context, j *Journal) (*Session, error) {
+	return sh.run(ctx, j, cluster.Moment{})
+}
+
+// run runs the rest of a longer journal. goal is that of a protocol.Course.
+func (sh *shadow) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Session, error) {
+	s, begun := sh.session, len(sh.journal.Lines)
+	c := protocol.Course{Goal: goal, TraceFrom: sh.traceFrom}
 	if begun > 0 {
 		c.Limit = j.Lines[begun-1].End
 	}
 	rest := s.again.rest
 	sh.journal, s.again.journal, s.again.rest = j, j, nil
-	_, err = j.run(ctx, s, func() error {
+	return j.run(ctx, s, func() error {
 		if err := s.again.take(rest); err != nil {
 			return err
 		}
@@ -74,8 +104,6 @@ func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 		}
 		return runLines(s, j.Lines[begun:], nil)
 	})
-	j.past = replay.View{}
-	return err
 }
 
 // addSight keeps what a debuggee has reported. more may be nil.

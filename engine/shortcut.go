@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 	"sort"
+	"time"
 
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/window"
-	"raftscope/sm"
 )
 
 // shortcut is a checkpoint on the way of a journal.
@@ -19,9 +19,6 @@ type shortcut struct {
 // shortcuts returns the checkpoints on the journal's way, the newest first. all must be in the order of
 // their events.
 func (j *Journal) shortcuts(ctx context.Context, all []*checkpoint, with setup) (found []shortcut) {
-	var digest sm.Digest
-	events, past := 0, window.NewCursor(ctx, j.past.Timeline())
-	defer past.Close()
 	for _, c := range all {
 		line := sort.Search(len(j.Lines), func(i int) bool { return j.Lines[i].Start.Events >= c.at.Events }) - 1
 		if line < 0 || c.setup != with || j.course != nil && c.at.Events > j.course.TraceFrom {
@@ -32,11 +29,8 @@ func (j *Journal) shortcuts(ctx context.Context, all []*checkpoint, with setup) 
 		if c.at != end && (!c.inside || c.at.Events > end.Events || c.at.At > end.At) {
 			continue
 		}
-		for ; events < c.at.Events && past.Err() == nil; events++ {
-			e := past.Event(events)
-			digest.Add(&e)
-		}
-		if digest == c.digest {
+		digest, err := window.Digest(ctx, j.past.Timeline().At(c.at.Events))
+		if err == nil && digest == c.digest {
 			found = append(found, shortcut{c, line})
 		}
 	}
@@ -62,7 +56,7 @@ func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions
 	}
 	j.progress.repeated.Store(int64(from.at.At))
 	stuck := s.opt.stuck
-	s.opt.stuck = min(stuck, opt.Checkpoints.Patience+opt.Pause)
+	s.opt.stuck = min(stuck, opt.Checkpoints.Patience*time.Duration(1+from.bytes/usualBudget)+opt.Pause)
 	defer func() { s.opt.stuck = stuck }()
 	return j.run(ctx, s, func() error {
 		if err := unexpected(s.wait()); err != nil { // for the rest of the checkpoint's own line

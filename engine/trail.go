@@ -15,17 +15,20 @@ type trail struct {
 	link *forkproc.Link // nil if the session leaves no checkpoints
 	open *forkproc.Copy // may be nil
 	last *checkpoint    // the newest one of this run; may be nil
+
+	files int64 // bytes of the last copy, besides its memory
 }
 
-// extendTrail is called for each status. report may be nil.
-func (s *Session) extendTrail(report *protocol.Copy) {
+// extendTrail is called for each status. report may be nil. memory is that of the debuggee, in bytes.
+func (s *Session) extendTrail(report *protocol.Copy, memory int64) {
 	t, cs := &s.trail, s.opt.Checkpoints
 	if report != nil && t.open != nil {
 		c := &checkpoint{
 			copy: t.open, at: cluster.Moment{At: s.status.At, Events: report.Events}, digest: s.digest, inside: report.Inside,
-			setup: s.setup, work: report.Work, bytes: report.Bytes, before: t.last,
+			setup: s.setup, work: report.Work, bytes: report.Bytes, before: t.last, beforeAction: report.BeforeAction,
 		}
 		t.open = nil
+		t.files = max(0, report.Bytes-memory)
 		if _, err := c.copy.Process(context.Background()); err == nil && !report.Failed && cs.add(c) {
 			t.last = c
 		} else {
@@ -35,7 +38,9 @@ func (s *Session) extendTrail(report *protocol.Copy) {
 			cs.makeRoom()
 		}
 	}
-	if t.link != nil && t.open == nil && cs.wanted() {
+
+	// Without room, the debuggee gets no order until it has shrunk, or memory is free again.
+	if t.link != nil && t.open == nil && cs.wanted() && cs.admits(memory+max(t.files, s.copies)) {
 		t.open, _ = t.link.Order(datadir.NextTo(s.dir), "") // the next status tries again
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/cluster"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/save"
@@ -61,6 +62,7 @@ func (v *Variation) Progress() float64 {
 // Run returns a session at the end of the new run. It fails with ErrDiverged if the journal does not even give the old run, because
 // then more than the options would differ.
 func (v *Variation) Run(ctx context.Context, opt SessionOptions) (*Session, error) {
+	defer progress.Show(ctx, repeating, v.Progress)()
 	opt.Reads = v.journal.Files()
 	s, err := Start(v.cluster, opt)
 	if err != nil {

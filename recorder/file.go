@@ -53,10 +53,6 @@ type FileOptions struct {
 // sm.Sink that never disturbs the run: after the first error, Take still accepts
 // events but drops them. The part written before stays readable.
 type File struct {
-	//lint:ignore U1000 package wire calls its method
-	runEnd
-	//lint:ignore U1000 package wire calls its method
-	attached
 	opt FileOptions
 
 	mu      sync.Mutex
@@ -68,16 +64,11 @@ type File struct {
 	start   int64 // offset of the first frame
 	size    int64
 	sum     wire.Summary
-	written uint64 // events
+	written uint64     // events
+	chain   wire.Chain // of their frames
 	err     error
 	closed  bool
 }
-
-// runEnd lets a File embed the end of its run without an exported field.
-type runEnd = wire.RunEnd
-
-// attached does the same for the frames that are not part of the run.
-type attached = wire.Attachments
 
 // output is the part of os.File that File uses.
 type output interface {
@@ -149,7 +140,6 @@ func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}
 	f.enc = NewPackingEncoder(frameWriter{f})
 	f.enc.plain = opt.Plain
-	wire.OnAttach(f, f.attach)
 	h := opt.Header
 	if h.Start.IsZero() {
 		h.Start = time.Now().UTC()
@@ -195,6 +185,7 @@ func (w frameWriter) Write(b []byte) (int, error) {
 	}
 	if h.Kind == wire.FrameEvents {
 		w.f.written += uint64(h.Count)
+		w.f.chain.Add(b)
 	}
 	w.f.index = append(w.f.index, wire.EntryOf(h))
 	if len(w.f.index) >= wire.FramesMax {
@@ -262,6 +253,14 @@ func (f *File) SetPlain(plain bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.enc.plain = plain
+}
+
+// SetEnd says when the run ended. That can be long after its last event, because an operation that hangs makes none. Call it
+// before Close, which stores the time.
+func (f *File) SetEnd(at sm.Time) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.sum.End = at
 }
 
 // Size returns how many bytes are written, without the pending events.
@@ -360,7 +359,6 @@ func (f *File) finish() error {
 	if err := f.enc.Flush(); err != nil {
 		return err
 	}
-	f.sum.End = wire.EndOf(f)
 	tail, err := wire.Footer(f.start, f.index, f.sum)
 	if err != nil {
 		return err
@@ -382,7 +380,13 @@ func (f *File) sync() error {
 	return nil
 }
 
-// attach writes a frame that is not part of the run, after the events so far.
-func (f *File) attach(frame []byte) error {
+// Internal is for raftscope itself. What it returns can change in any release.
+func (f *File) Internal() wire.Writing { return writing{f} }
+
+type writing struct{ file *File }
+
+// Attach implements wire.Attacher.
+func (w writing) Attach(frame []byte) error {
+	f := w.file
 	return f.with(func() error { return cmp.Or(f.enc.Flush(), f.enc.writeFrame(frame, "notes")) })
 }

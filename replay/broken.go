@@ -31,7 +31,8 @@ func (t *Timeline) noteOverdue(v rules.Violation) {
 		return
 	}
 	next := uint32(t.rows.length)
-	t.found(findingOf(v, next))
+	kept := t.watcher.Violations() // the watcher may have added to the sentence
+	t.found(findingOf(kept[len(kept)-1], next))
 	t.overdue.Store(int64(v.At))
 }
 

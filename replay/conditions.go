@@ -12,7 +12,7 @@ import (
 
 // Holds reports whether c holds. If c is about an event, it means the newest one. Breakpoints ask
 // at every event of a run, so Holds allocates nothing, unless it searches for a text in a line
-// longer than 1 KB, or asks for a change or where the time of a write went.
+// longer than 1 KB, or asks for a change, who can win, what is safe, or where the time of a write went.
 func (v View) Holds(c cond.Cond) bool { return v.holds(c, MachineView{}) }
 
 // holds is Holds, but if of is known, conditions about an event ask about that machine instead.
@@ -40,6 +40,8 @@ func (v View) holds(c cond.Cond, of MachineView) bool {
 		return v.holdsIndex(c)
 	case cond.CommitTerm:
 		return cond.Compare(v.commitTerm(), c.Op, c.N)
+	case cond.CanWin:
+		return v.holdsCanWin(c)
 	case cond.LogsEqual:
 		_, equal := v.membersEqual(v.t.sameLog)
 		return equal
@@ -75,6 +77,8 @@ func (v View) holdsMachine(c cond.Cond) bool {
 	case cond.Fate:
 		m := v.Find(c.Machine)
 		return m.Known() && sameFate(v.outcome(m).Fate, c.Fate)
+	case cond.Safe:
+		return v.holdsSafe(c)
 	case cond.Spent:
 		return v.holdsSpent(c)
 	case cond.Order:
@@ -102,6 +106,8 @@ func (v View) Saw(c cond.Cond) string {
 		return v.sawIndex(c)
 	case cond.CommitTerm:
 		return v.sawCommitTerm()
+	case cond.CanWin:
+		return v.sawCanWin(c)
 	case cond.LogsEqual:
 		if equal, why := v.LogsEqual(); !equal {
 			return why
@@ -141,6 +147,8 @@ func (v View) sawMachine(c cond.Cond) string {
 			}
 			return m.Name() + " has no entry"
 		})
+	case cond.Safe:
+		return v.sawSafe(c)
 	case cond.Spent:
 		return v.saw(c.Machine, func(m MachineView) string { return v.sawSpent(m, c.Part) })
 	case cond.Order:
@@ -162,7 +170,7 @@ func (l lifeView) mark(what cond.Mark) uint64 {
 	case cond.Applied:
 		return l.applied()
 	case cond.Term:
-		return l.term()
+		return l.termOnDisk()
 	case cond.Last:
 		return l.end().Index
 	}

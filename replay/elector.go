@@ -6,8 +6,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/reasons"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm/catalog"
 )
 
@@ -16,12 +14,13 @@ type elector struct {
 	NodeState
 	v      View
 	life   lifeView         // zero if it has never started
-	entry  *Machine         // in question, or nil
+	first  *firstLog        // nil once it has read its log
+	entry  stake            // in question, or zero
 	stored catalog.Position // see endOnDisk
 }
 
-func (v View) elector(node string, entry *Machine) elector {
-	e := elector{NodeState: v.Node(node), v: v, life: v.life(node), entry: entry}
+func (v View) elector(node string, entry stake) elector {
+	e := elector{NodeState: v.Node(node), v: v, life: v.life(node), first: v.firstLog(node), entry: entry}
 	e.stored = e.endOnDisk()
 	return e
 }
@@ -31,6 +30,10 @@ func (e elector) node() election.Node {
 	logTo := func(end catalog.Position) election.Log {
 		has, _ := e.hasUpTo(end)
 		return election.Log{End: end, Config: newest.config(), Has: has}
+	}
+
+	if e.first != nil {
+		return election.AtRest(e.Name, logTo(e.stored))
 	}
 
 	n := election.Node{Name: e.Name, Fallback: fallback.config(), Leads: e.Up && e.Role == catalog.Leader}
@@ -68,8 +71,15 @@ func (e elector) node() election.Node {
 }
 
 // members returns the node's newest configuration, and the one before it if that can come back. A node that is starting has
-// those of the life that wrote its log. One that has never started is taken to have the cluster's.
+// those of the life that wrote its log. Both are nil for an empty disk.
 func (e elector) members() (newest, fallback *Members) {
+	switch isEmbedded := e.v.clusterLine() != nil; {
+	case e.first != nil && e.stored.Index > 0:
+		return &e.v.clusterLine().first, nil
+	case isEmbedded && !e.Up && e.Last == 0, e.first != nil:
+		return nil, nil
+	}
+
 	if e.life.life != nil {
 		disk := e.life.disk()
 		newest = disk.membersNow()
@@ -86,7 +96,7 @@ func (e elector) members() (newest, fallback *Members) {
 
 // lacksEntryOf reports whether a configuration is only in memory. A leader also uses one that it has failed to store.
 func (e elector) lacksEntryOf(m *Members) bool {
-	if e.life.life == nil || m.Index <= max(e.Snapshot, 1) {
+	if m == nil || e.life.life == nil || m.Index <= max(e.Snapshot, 1) {
 		return false
 	}
 	stored := e.life.slot(m.Index)
@@ -119,6 +129,8 @@ func (e elector) configBetween(after, last uint64, otherwise election.Config) el
 // endOnDisk returns the end of the log without the entries that are still being written.
 func (e elector) endOnDisk() catalog.Position {
 	switch span := e.v.LogSpan(e.Name); {
+	case e.first != nil && !e.first.unknown:
+		return e.first.end()
 	case e.Life == 0:
 		return e.v.lastEntry(e.Name)
 	case span.Stored >= span.Last:
@@ -152,7 +164,7 @@ func (e elector) endInMemory() catalog.Position {
 	term, index := then.RaftEnd(e.Name)
 	switch {
 	case index == 0: // a window can lack the entry
-		return then.elector(e.Name, nil).stored
+		return then.elector(e.Name, stake{}).stored
 	case index < e.Snapshot:
 		return e.life.snapshot()
 	}
@@ -161,18 +173,22 @@ func (e elector) endInMemory() catalog.Position {
 
 // hasUpTo reports whether the node's log has the entry if it ends at a position.
 func (e elector) hasUpTo(end catalog.Position) (has, known bool) {
-	if e.entry == nil || e.life.life == nil || e.Unseen {
+	switch at := e.entry.Position; {
+	case !e.entry.exists():
 		return false, true
-	}
-
-	switch at := e.entry.key.Position; {
+	case e.first != nil:
+		return e.first.termAt(at.Index) == at.Term, true
+	case e.life.life == nil, e.Unseen:
+		return false, true
 	case end.Index < at.Index || end.Term < at.Term:
 		return false, true
 	case end.Term == at.Term: // the same leader has made its last entry, so the logs match up to there
 		return true, true
-	case max(e.Snapshot, e.Commit) >= at.Index: // it has what was committed there
-		fate := e.v.Fate(e.entry)
-		return fate == FateCommitted || fate == FateApplied, true
+	case at.Index <= e.Snapshot && at.Term >= e.SnapTerm:
+		return at.Term == e.SnapTerm, true
+	case max(e.Snapshot, e.Commit) >= at.Index && e.termAt(at.Index) == 0: // it has what was committed there
+		isDecided := e.entry.machine != nil && e.v.Fate(e.entry.machine) != FateUndecided
+		return e.v.isCommitted(e.entry), isDecided
 	default:
 		term := e.termAt(at.Index)
 		return term == at.Term, term != 0
@@ -182,24 +198,17 @@ func (e elector) hasUpTo(end catalog.Position) (has, known bool) {
 // isOverwritten reports whether another entry is in the entry's place. The end of the log can hide that, if it is left over from
 // a failed write.
 func (e elector) isOverwritten() bool {
-	return e.entry != nil && e.life.life != nil && e.entry.key.Index > e.Snapshot && e.life.contradicts(e.entry)
+	return e.entry.machine != nil && e.life.life != nil && e.entry.Index > e.Snapshot && e.life.contradicts(e.entry.machine)
 }
 
 // isKnown reports whether the events say if the node has the entry.
 func (e elector) isKnown() bool {
-	if e.Unseen || e.Life == 0 && e.isForged() {
+	isUnread := e.v.t.Joined() && e.Up && e.Last == 0 && e.life.membersNow() == nil // a real server that is starting
+	if e.Unseen || isUnread || e.first != nil && e.first.unknown {
 		return false
 	}
 	_, known := e.hasUpTo(e.stored)
 	return known
-}
-
-// isForged reports whether a command has written the node's files. The events only show them once the node has started.
-func (e elector) isForged() bool {
-	return slices.ContainsFunc(e.v.Commands(), func(at uint32) bool {
-		forge, ok := recorded.At(e.v.t, int(at)).Typed.(grammar.Forge)
-		return ok && slices.Contains(forge.Nodes, e.Name)
-	})
 }
 
 // committed returns the newest entry that the node knows to be committed. Its term is 0 if the events do not say.
@@ -212,6 +221,13 @@ func (e elector) committed() catalog.Position {
 
 // termAt also knows the entries that a window has forgotten. It returns 0 if the events do not say.
 func (e elector) termAt(index uint64) uint64 {
+	switch {
+	case e.first != nil:
+		return e.first.termAt(index)
+	case e.life.life == nil:
+		return 0
+	}
+
 	if stored := e.life.slot(index); stored != nil {
 		return stored.key.Term
 	}

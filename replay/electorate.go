@@ -11,19 +11,19 @@ import (
 // This file and elector.go describe a moment to package election, which has the rules.
 
 func (t asWindow) Electorate(events int, entry sm.ID) *election.Cluster {
-	return t.At(events).electorate(t.Machine(entry))
+	return t.At(events).electorate(stakeOf(t.Machine(entry)))
 }
 
-// electorate returns all nodes as they bear on an entry, which may be nil.
-func (v View) electorate(entry *Machine) *election.Cluster {
+func (t asWindow) Terms(events int, node string) func(index uint64) uint64 {
+	return t.At(events).elector(node, stake{}).termAt
+}
+
+// electorate returns all nodes as they bear on an entry, which may be zero.
+func (v View) electorate(entry stake) *election.Cluster {
 	members := v.Configuration()
 	roster := v.Roster()
 	c := &election.Cluster{Nodes: make([]election.Node, 0, len(roster)), Incomplete: members.Newest == nil || v.Missing() > 0}
-	if entry != nil && entry.key != nil {
-		c.Entry = entry.key.Position
-	} else {
-		entry = nil
-	}
+	c.Entry = entry.Position
 
 	voters := members.Newest.config().Voters
 	if members.Pending() {
@@ -43,8 +43,10 @@ func (v View) electorate(entry *Machine) *election.Cluster {
 		newestTerm = max(newestTerm, e.Term)
 	}
 
+	v.allowForCorruptions(c)
+
 	// Only a later term can replace the entry, so an ordinary write needs no search.
-	if entry != nil && newestTerm > c.Entry.Term {
+	if entry.exists() && newestTerm > c.Entry.Term {
 		c.InFlight = append(v.rivalRequests(entry), v.rivalCampaigns(c, entry)...)
 	}
 	return c
@@ -52,11 +54,11 @@ func (v View) electorate(entry *Machine) *election.Cluster {
 
 // rivalRequests returns the logs of later leaders without an entry, as long as their requests or the truncations for them are in
 // flight. By now, the sender may have another log.
-func (v View) rivalRequests(entry *Machine) (logs []election.Log) {
+func (v View) rivalRequests(entry stake) (logs []election.Log) {
 	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.AppendFollower} {
 		for _, request := range v.Unfinished(kind) {
 			term := request.Number(catalog.AttrTerm)
-			if term <= entry.key.Term || request.Number(catalog.AttrEntries) == 0 {
+			if term <= entry.Term || request.Number(catalog.AttrEntries) == 0 {
 				continue
 			}
 
@@ -71,11 +73,11 @@ func (v View) rivalRequests(entry *Machine) (logs []election.Log) {
 
 // rivalCampaigns returns the logs that candidates without an entry get if they win. A voter that has the entry now may have
 // granted its vote earlier, and then got the entry in an even later term.
-func (v View) rivalCampaigns(c *election.Cluster, entry *Machine) (logs []election.Log) {
+func (v View) rivalCampaigns(c *election.Cluster, entry stake) (logs []election.Log) {
 	for _, campaign := range v.Unfinished(catalog.Election) {
 		log := c.Node(campaign.Node()).Written
 		term := v.Node(campaign.Node()).Term
-		if log.Has || term <= entry.key.Term || campaign.StateName() != catalog.Voting {
+		if log.Has || term <= entry.Term || campaign.StateName() != catalog.Voting {
 			continue
 		}
 
@@ -93,7 +95,7 @@ func (v View) rivalCampaigns(c *election.Cluster, entry *Machine) (logs []electi
 
 // isSafe reports whether an entry, which may be nil, can no longer be lost.
 func (v View) isSafe(entry *Machine) bool {
-	return entry != nil && v.electorate(entry).Safety().Risk == election.Safe
+	return entry != nil && v.electorate(stakeOf(entry)).Safety().Risk == election.Safe
 }
 
 // config returns the zero value for nil.

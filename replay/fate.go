@@ -89,9 +89,10 @@ func (v View) CommittedInstead(entry *Machine) *Machine {
 	return nil
 }
 
-// staysCommitted reports whether a committed entry is still in force. Only a simulation lets users take one back.
+// staysCommitted reports whether a committed entry is still in force. Only a simulation lets users take one back, or
+// make raft commit one too early.
 func (v View) staysCommitted(entry *Machine) bool {
-	return v.t.Joined() || v.settled(entry) != "" && !v.majorityLacks(entry)
+	return v.t.Joined() || v.settled(entry) != "" && !v.majorityLacks(entry) && !v.isCommittedTooEarly(entry)
 }
 
 // excludes reports whether no log can have both m and an entry at the same or a higher index. Terms

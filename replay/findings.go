@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -10,7 +9,7 @@ import (
 // The rules need every event from the start. So a window that is loaded from a keyframe gets their findings from the timeline that had them all.
 
 func findingOf(v rules.Violation, event uint32) keyframe.Finding {
-	return keyframe.Finding{Event: int(event), Violation: &v, Overridden: v.Overridden, App: v.App, Reason: reasons.Of(&v)}
+	return keyframe.Finding{Event: int(event), Violation: &v, Overridden: v.Overridden, App: v.App, Reason: *v.InternalReason()}
 }
 
 // found keeps a finding.
@@ -19,7 +18,7 @@ func (t *Timeline) found(f keyframe.Finding) {
 	if f.Violation != nil {
 		v := *f.Violation
 		v.Overridden, v.App = f.Overridden, f.App
-		reasons.Set(&v, f.Reason)
+		*v.InternalReason() = f.Reason
 		set(&t.broken, uint32(f.Event), v)
 		t.markNotable(uint32(f.Event))
 	}

@@ -2,8 +2,11 @@ package replay
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -52,11 +55,18 @@ const forgedLogsMax = 4096
 // forgedFirst keeps the log of a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7". There
 // are no events for the entries of a node that has never started.
 func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
-	node, _, ok := catalog.ParseForged(e.Text)
+	node, text, ok := catalog.ParseForged(e.Text)
 	if !ok || len(items(&t.forgedLogs)) == forgedLogsMax {
 		return
 	}
-	push(&t.forgedLogs, forgedLog{at, node, parseForged(e.Text)})
+
+	log := parseForged(e.Text)
+	if strings.HasPrefix(text, reasons.KeptLog) {
+		kept := t.forgedBefore(node, at)
+		kept.Term = log.Term
+		log = &kept
+	}
+	push(&t.forgedLogs, forgedLog{at, node, log})
 }
 
 func parseForged(note string) *ForgedLog { return (*ForgedLog)(reasons.ParseForgedLog(note)) }
@@ -77,4 +87,22 @@ func (t *Timeline) forgedBefore(node string, event uint32) ForgedLog {
 		}
 	}
 	return ForgedLog{}
+}
+
+func (t asWindow) Mismatch(events int) reasons.Mismatch { return t.At(events).forgedMismatch() }
+
+// forgedMismatch compares the newest logs that a user has invented for the nodes.
+func (v View) forgedMismatch() reasons.Mismatch {
+	logs := map[string]reasons.ForgedLog{}
+	for _, event := range v.Commands() {
+		c, _ := recorded.At(v.t, int(event)).Done().(grammar.Forge)
+		keepsLog := len(c.Terms) == 0 && !c.Empty && !c.NoLog && c.From == ""
+		if keepsLog {
+			continue
+		}
+		for _, node := range c.Nodes {
+			logs[node] = reasons.ForgedLog{First: 1, Terms: c.Terms}
+		}
+	}
+	return reasons.MismatchOf(logs)
 }

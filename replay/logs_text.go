@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -57,6 +58,13 @@ func (v *logView) choose(width int) {
 			}
 		}
 	}
+	for _, name := range v.names {
+		forged := v.ForgedLog(name)
+		for i := range forged.Terms {
+			v.indexes = append(v.indexes, forged.First+uint64(i))
+		}
+		term = max(term, forged.end().Term)
+	}
 	slices.Sort(v.indexes)
 	v.indexes = withGaps(slices.Compact(v.indexes))
 	digits := len(strconv.FormatUint(term, 10)) + 2 // with its marks
@@ -65,8 +73,8 @@ func (v *logView) choose(width int) {
 	}
 	v.cell = digits + 1
 	margin := 0
-	for _, l := range v.lives {
-		margin = max(margin, utf8.RuneCountInString(l.head(v.leader)))
+	for _, name := range v.names {
+		margin = max(margin, utf8.RuneCountInString(v.headOf(name)))
 	}
 	right := 18 // commit and applied
 	if v.snapshots {
@@ -90,6 +98,17 @@ func withGaps(indexes []uint64) (all []uint64) {
 	return all
 }
 
+// headOf is head, also for a node that has not started.
+func (v *logView) headOf(name string) string {
+	if l := v.life(name); slices.Contains(v.lives, l) {
+		return l.head(v.leader)
+	}
+	if forged := v.ForgedLog(name); forged.Last() > 0 {
+		return fmt.Sprintf("%s ✗ t%d", name, forged.Term)
+	}
+	return name
+}
+
 // head returns the beginning of a node's line: its name, a mark for its state, and its term.
 func (l lifeView) head(leader lifeView) string {
 	mark := " "
@@ -103,7 +122,7 @@ func (l lifeView) head(leader lifeView) string {
 	case l.role() == catalog.Leader: // of an older term; it does not know about the new leader yet
 		mark = "☆"
 	}
-	return fmt.Sprintf("%s %s t%d", l.node.name, mark, l.term())
+	return fmt.Sprintf("%s %s t%d", l.node.name, mark, l.termOnDisk())
 }
 
 func (v *logView) print() string {
@@ -127,7 +146,7 @@ func (v *logView) print() string {
 	for _, name := range v.names {
 		l := v.life(name)
 		if !slices.Contains(v.lives, l) {
-			add("-", name, v.roleText(&NodeState{Unseen: v.Unseen(name)}), "-", "-")
+			add("-", v.headOf(name), cmp.Or(v.forgedCells(name), v.roleText(&NodeState{Unseen: v.Unseen(name)})), "-", "-")
 			continue
 		}
 		add(entryOrDash(l.snapshot()), l.head(v.leader), v.cells(l), strconv.FormatUint(l.commit(), 10), strconv.FormatUint(l.applied(), 10))
@@ -143,10 +162,58 @@ func (v *logView) print() string {
 	return text + "\n"
 }
 
+// forgedCells prints the forged entries that a node has not read yet. It returns "" if there are none.
+func (v *logView) forgedCells(name string) string {
+	forged := v.ForgedLog(name)
+	switch {
+	case forged.Last() == 0:
+		return ""
+	case forged.Last() < v.indexes[0]:
+		return v.endsWith(forged.end())
+	}
+
+	var b strings.Builder
+	conflict := v.firstConflict(forged)
+	for _, index := range v.indexes {
+		cell := ""
+		switch {
+		case forged.At(index) > 0 && index >= conflict:
+			cell = TermText(forged.At(index)) + "!"
+		case forged.At(index) > 0:
+			cell = TermText(forged.At(index)) + " "
+		case forged.Untracked.Has(index):
+			cell = "? "
+		case index < forged.First:
+			cell = "-- "
+		}
+		fmt.Fprintf(&b, "%*s", v.cell, cell)
+	}
+	return b.String()
+}
+
+// firstConflict returns the first index at which the leader has another entry than a forged log, or else the highest index.
+func (v *logView) firstConflict(forged ForgedLog) uint64 {
+	leader := v.elector(v.leader.nodeName(), stake{})
+	for index := forged.First; index <= forged.Last(); index++ {
+		if term := leader.termAt(index); term != 0 && term != forged.At(index) {
+			return index
+		}
+	}
+	return math.MaxUint64
+}
+
+// endsWith stands for a log that has no entry in any column.
+func (v *logView) endsWith(last catalog.Position) string {
+	return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last))
+}
+
 // cells prints the entries of a node.
 func (v *logView) cells(l lifeView) string {
+	if forged := v.forgedCells(l.node.name); forged != "" {
+		return forged
+	}
 	if last := l.lastInLog(); last.Index > 0 && (l.last() == nil || last.Index < v.indexes[0]) {
-		return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last))
+		return v.endsWith(last)
 	}
 	conflict := uint64(math.MaxUint64)
 	if split, differ := v.Divergence(l.node.name, v.NewestLeader()); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {

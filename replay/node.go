@@ -40,6 +40,7 @@ type life struct {
 	freezes   list[step[freeze]]
 	pauses    list[step[bool]]
 	stops     list[step[bool]]
+	corrupted list[step[bool]]
 	applies   list[step[*Machine]] // the last entry that the FSM applied, or the snapshot that it restored after that
 	compacts  list[step[uint64]]   // highest compacted index
 	members   membership
@@ -56,6 +57,7 @@ type life struct {
 	foundHash    list[step[string]] // of the data that its FSM had on disk
 	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
 	foundTerm    uint64             // on its disk, as the life before left it
+	forgedTerm   uint64             // on its disk, as a user wrote it before the first start
 	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
 
 	unread list[step[*life]] // the life that wrote the log on its disk; nil once it has read that log
@@ -234,6 +236,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		set(&l.foundHash, event, e.Text)
 	case catalog.AttrRecovery:
 		t.recovered(m)
+	case catalog.AttrCorrupted:
+		t.noteCorruption(l, e, event)
 	case catalog.AttrFrozen:
 		set(&l.freezes, event, freeze{e.Num != 0, e.At})
 	case catalog.AttrStopping:
@@ -293,7 +297,7 @@ func (v View) Node(name string) NodeState {
 	if l.life == nil {
 		return NodeState{Name: name, Unseen: v.t.Partial()}
 	}
-	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen() || v.t.Traced() && l.role() == "", Role: l.role(), Leader: l.leader(), Term: l.term(),
+	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen() || v.t.Traced() && l.role() == "", Role: l.role(), Leader: l.leader(), Term: l.termOnDisk(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
 	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
 	s.Stopping = s.Up && stepAt(&l.stops, v.n)

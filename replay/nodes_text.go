@@ -37,7 +37,7 @@ func (v View) NodesText(w io.Writer) error {
 			row = append(row, cmp.Or(n.Hash, "-"))
 		}
 		if !all {
-			row = append(row, v.Suffrage(name), v.configurationText(name))
+			row = append(row, v.memberText(name), v.configurationText(name))
 		}
 		tab.Add(row...)
 	}
@@ -100,6 +100,18 @@ func (v View) diskNote(node string) (note string) {
 		note += ", cannot read " + human.Clip(unreadable, reasonMax)
 	}
 	return note
+}
+
+// memberText returns what a node is in the cluster. If its own leader disagrees with the newest one, it has both answers.
+func (v View) memberText(name string) string {
+	suffrage := v.Suffrage(name)
+	own := v.Node(v.Node(name).Leader)
+	members, _ := v.Members(own.Name)
+	leads := own.Up && own.Role == catalog.Leader
+	if !leads || members == nil || members.Of(name) == suffrage {
+		return suffrage
+	}
+	return fmt.Sprintf("%s for %s, %s for %s", members.Of(name), own.Name, suffrage, v.NewestLeader())
 }
 
 // configurationText returns the newest configuration that a node knows.

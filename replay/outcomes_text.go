@@ -18,7 +18,7 @@ const undecidedSafe = FateUndecided + " (safe)"
 // fateMeanings explains the fates, from the best to the worst.
 var fateMeanings = []struct{ fate, means string }{
 	{FateApplied, "committed, and in the data of at least one node"},
-	{FateCommitted, "safe on a majority, but no node has applied it yet"},
+	{FateCommitted, "raft has committed it, but no node has applied it yet"},
 	{undecidedSafe, election.Undecided(election.Safe)},
 	{FateUndecided, election.Undecided(election.AtRisk)},
 	{FateUnknown, "the recordings do not show what became of it"},

@@ -147,12 +147,15 @@ func (v View) Progress(leader, peer string) (p Progress) {
 	var since uint32 // nothing before this event counts
 	p.Next, since = v.firstNext(l, peer)
 	if to := l.sentTo(peer); to != nil {
-		v.progress(&p, to, l.term(), since)
+		v.progress(&p, to, l.termOfReplication(since), since)
 		if p.Match > 0 && l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
 			p.Match = 0 // raft starts each new voter there (commitment.go, setConfiguration)
 		}
 		if m := v.Of(stepAt(&to.recorded, v.n)); m.isOpen() && m.State() != catalog.ReplicationEnding {
-			p.Next, p.Match = m.Number(catalog.AttrIndex), m.Number(catalog.AttrLastIndex)
+			p.Match = m.Number(catalog.AttrLastIndex)
+			if !l.isCorrupted() || !v.pipelineDiffers(m, p) {
+				p.Next = m.Number(catalog.AttrIndex)
+			}
 		}
 	}
 	if v.t.Traced() { // dqlite has other rules for it

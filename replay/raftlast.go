@@ -12,7 +12,7 @@ func (v View) RaftEnd(node string) (term, index uint64) {
 	if !l.up() {
 		return 0, 0
 	}
-	if life := l.machine(); l.leads() { // its own write counts, whatever else its store holds
+	if life := l.machine(); l.leads() && !l.isCorrupted() { // its own write counts, whatever else its store holds
 		for write := range v.Recent(catalog.Append, node, 2) {
 			if _, last, _ := write.Range(); write.StateName() == catalog.Done && write.Born() >= life.Since() && last >= l.snapshot().Index {
 				return l.term(), last
@@ -65,6 +65,9 @@ func (l *life) noteStored(entry *Machine, event uint32) {
 // raftLast returns raft's own last entry if the store ends with another one. Otherwise it is zero.
 func (l lifeView) raftLast() catalog.Position {
 	reported, below := stepAt(&l.raftLasts, l.n), stepAt(&l.belowLeftovers, l.n)
+	if l.isCorrupted() {
+		return reported
+	}
 	if reported.Index == 0 && below.Index != 0 && below.Index >= l.snapshot().Index && below.Index < l.end().Index {
 		return below
 	}

@@ -45,6 +45,8 @@ func (v View) showsAtOnce(c grammar.Command) bool {
 	switch c := c.(type) {
 	case grammar.Write, grammar.Read, grammar.Start, grammar.Restart, grammar.Forge, grammar.Recover, grammar.Change, grammar.Transfer, grammar.Restore:
 		return true
+	case grammar.Timeout, grammar.CorruptRaft:
+		return true
 	case grammar.Fault:
 		return c.Machine.Form != 0
 	case grammar.Timeouts:

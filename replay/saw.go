@@ -102,7 +102,7 @@ func (v View) sawLeader(c cond.Leader) string {
 		name := l.node.name
 		s := v.sawRole(name)
 		if l.up() {
-			s += fmt.Sprintf(" in term %d", l.term())
+			s += fmt.Sprintf(" in term %d", l.termOnDisk())
 			if leader := l.leader(); leader != "" && leader != name {
 				s += " of " + leader
 			}

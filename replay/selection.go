@@ -348,6 +348,9 @@ func (s *selector) remembered() {
 	for _, m := range slices.Concat(items(&t.backups), items(&t.recoveries), s.ByKind(catalog.JoinedServer)) {
 		s.keep(m, 0)
 	}
+	for _, c := range recorded.Corruptions(t, s.Events()) {
+		s.event(uint32(c.Event))
+	}
 	s.keep(s.SlowestWrite().Machine, 0)
 	s.keep(s.LastExec().Machine, toEffects|toCopies)
 	for _, index := range items(&t.twins) {

@@ -40,6 +40,10 @@ type Tree struct {
 	words   func(*Machine) (what, detail string)
 }
 
+// SetWords makes Text describe each machine in your words: what it is, and a detail such as its entries. The machines' names
+// then get a column of their own. JSON does not change.
+func (tr *Tree) SetWords(words func(*Machine) (what, detail string)) { tr.words = words }
+
 // branch is a row with those below it. The past of an older machine counts as Omitted, so Outside only has entries of other writes.
 type branch struct {
 	TreeRow
@@ -61,11 +65,12 @@ func (v View) Tree(root *Machine, o Options) *Tree {
 }
 
 // UpTree returns the tree of root's causes, in order of the links. It continues across restarts.
-func (v View) UpTree(root *Machine, o Options) *Tree { return v.upTree(root, nil, o) }
+func (v View) UpTree(root *Machine, o Options) *Tree { return v.UpTreeToward(root, nil, o) }
 
-func (v View) upTree(root, toward *Machine, o Options) *Tree {
+// UpTreeToward is UpTree, but also follows an entry back through the snapshots that have delivered it: see [MachineView.AllCauses].
+func (v View) UpTreeToward(root, entry *Machine, o Options) *Tree {
 	o.Story = false
-	return v.tree(root, o, heading{up: true, toward: toward})
+	return v.tree(root, o, heading{up: true, toward: entry})
 }
 
 // heading says where the links of a tree lead.

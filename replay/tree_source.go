@@ -16,6 +16,10 @@ const (
 	sourceNotLoaded                // the events that may say it are in another part of a long run
 )
 
+// Source says where an entry or a snapshot comes from, if no recorded link does: "reloaded after a restart". brief has at most
+// three words. Both are empty for other rows.
+func (r *TreeRow) Source() (long, brief string) { return r.source.words() }
+
 // sourceOf returns the source of a row's machine.
 func (w *TreeWalk) sourceOf(m MachineView) source {
 	if !m.isRaftEntry() && m.model() != catalog.Restore && m.model() != catalog.InstallRPC {
@@ -55,7 +59,7 @@ func (s source) words() (long, brief string) {
 
 // LacksTree implements keyframe.Window.
 func (t asWindow) LacksTree(root sm.ID) bool {
-	if t.First() == 0 || t.hasTree(root) {
+	if t.FirstEvent() == 0 || t.hasTree(root) {
 		return false
 	}
 
@@ -65,7 +69,7 @@ func (t asWindow) LacksTree(root sm.ID) bool {
 		return t.isForgotten(root)
 	case m.model() == catalog.Node, m.model() == catalog.Replication: // their trees only have the newest effects
 		return false
-	case m.BornEvent() < t.First():
+	case m.BornEvent() < t.FirstEvent():
 		return true
 	case m.isRaftEntry():
 		return !t.hasOriginalOf(m)
@@ -80,7 +84,7 @@ func (t asWindow) hasOriginalOf(entry *Machine) bool {
 	for c := range t.View().eachCopy(entry) {
 		oldest = c
 	}
-	return oldest.Known() && oldest.BornEvent() >= t.First() && oldest.isOriginal()
+	return oldest.Known() && oldest.BornEvent() >= t.FirstEvent() && oldest.isOriginal()
 }
 
 // SetHasTree implements keyframe.Window.

@@ -243,8 +243,8 @@ func (b *branch) remark(blocker string) string {
 	if b.Outside > 0 {
 		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.Outside))
 	}
-	if b.reloaded > 0 {
-		parts = append(parts, fmt.Sprintf("(+%d reloaded)", b.reloaded))
+	if b.Reloaded > 0 {
+		parts = append(parts, fmt.Sprintf("(+%d reloaded)", b.Reloaded))
 	}
 	if b.Omitted > 0 {
 		parts = append(parts, fmt.Sprintf("(%d below)", b.Omitted))

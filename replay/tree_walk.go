@@ -27,7 +27,7 @@ type TreeWalk struct {
 
 	Rows []TreeRow // valid until the next walk, which reuses the memory
 
-	partial  bool // the run is long, and a part of the tree may not be loaded
+	partial  bool // see Partial
 	seen     map[*Machine]bool
 	removals map[*Machine]bool // those with a row below their entry
 	effects  []treeLink        // of all rows from the root to the current one
@@ -50,16 +50,16 @@ type TreeRow struct {
 	InferredLink bool // see Link.Inferred; about its link to the parent
 
 	// Its effects:
-	Shown   int // have a row
-	Omitted int // have no room
-	Outside int // are not part of the story
+	Shown    int // have a row
+	Omitted  int // have no room
+	Outside  int // are not part of the story
+	Reloaded int // are copies that a restart has only reloaded
 
-	reloaded int    // effects that a restart has only reloaded
-	role     string // of its link to the parent
-	above    bool   // it has a row further up
-	derived  bool   // no event states its link to the parent
-	carries  bool   // it is a step of a snapshot that takes Entry to a node
-	source   source
+	role    string // of its link to the parent
+	above   bool   // it has a row further up
+	derived bool   // no event states its link to the parent
+	carries bool   // it is a step of a snapshot that takes Entry to a node
+	source  source
 }
 
 // treeLink is a link that a tree may follow.
@@ -223,7 +223,7 @@ func (w *TreeWalk) take(at int, l treeLink, all bool) {
 	case !all && outside(r, l.Machine):
 		r.Outside++
 	case !all && w.isStory() && w.isOnlyReloaded(r.view(), l.Link):
-		r.reloaded++
+		r.Reloaded++
 	default:
 		w.effects = append(w.effects, l)
 	}
@@ -237,12 +237,12 @@ func isDelivery(role string) bool {
 // isOnlyReloaded reports whether an effect is a copy that a restart has found, and that its node has neither sent on nor truncated.
 func (w *TreeWalk) isOnlyReloaded(v View, l Link) bool {
 	m := v.Of(l.Machine)
-	return l.Role == linkReloaded && m.isRaftEntry() && !w.continues(m) && !m.RemovedBy().Known()
+	return l.Role == linkReloaded && m.isRaftEntry() && !w.HasEffects(m) && !m.RemovedBy().Known()
 }
 
-// effectsOf yields the recorded and the derived effects of a machine, except for copies that were only reloaded, and a removal that
-// already has a row. Place may call it.
-func (w *TreeWalk) effectsOf(m MachineView) iter.Seq[Link] {
+// Effects yields the recorded and the derived effects of a machine, except for copies that were only reloaded, and a removal that
+// already has a row. Place may call it. m must be from the same view as the root of the walk.
+func (w *TreeWalk) Effects(m MachineView) iter.Seq[Link] {
 	return func(yield func(Link) bool) {
 		for l := range m.EffectsBack {
 			if !yield(l) {
@@ -260,9 +260,9 @@ func (w *TreeWalk) effectsOf(m MachineView) iter.Seq[Link] {
 	}
 }
 
-// continues reports whether effectsOf yields anything.
-func (w *TreeWalk) continues(m MachineView) bool {
-	for range w.effectsOf(m) {
+// HasEffects reports whether Effects yields anything.
+func (w *TreeWalk) HasEffects(m MachineView) bool {
+	for range w.Effects(m) {
 		return true
 	}
 	return false
@@ -272,6 +272,9 @@ func (w *TreeWalk) continues(m MachineView) bool {
 func outsideStory(r *TreeRow, effect *Machine) bool {
 	return r.Older || r.Entry != nil && effect.ordinary() == catalog.Entry && !SameEntry(r.Entry, effect)
 }
+
+// Partial reports whether the last walk may lack rows, because only a part of a long run is in memory. See [Timeline.FirstEvent].
+func (w *TreeWalk) Partial() bool { return w.partial }
 
 // notLoaded is what a partial tree leaves out.
 const notLoaded = "steps in parts of this long run that are not loaded"
@@ -292,7 +295,7 @@ func (w *TreeWalk) outsidePhrases() (phrases []string) {
 	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.Outside > 0 && r.Older }) {
 		phrases = append(phrases, "the past of older entries")
 	}
-	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.reloaded > 0 }) {
+	if slices.ContainsFunc(w.Rows, func(r TreeRow) bool { return r.Reloaded > 0 }) {
 		phrases = append(phrases, "copies that a restart only reloaded")
 	}
 	return phrases

@@ -17,6 +17,14 @@ func (l lifeView) disk() lifeView {
 	return l
 }
 
+// termOnDisk is term, but also knows a forged term that raft has not read yet.
+func (l lifeView) termOnDisk() uint64 {
+	if l.node.onlyReadLogs.Load() {
+		return l.term()
+	}
+	return cmp.Or(l.term(), l.forgedTerm)
+}
+
 func (t asWindow) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
 
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
@@ -24,9 +32,12 @@ func (t *Timeline) leaveLog(l, old *life, event uint32) {
 	switch {
 	case t.Partial(): // anything can happen to the files of a real server
 	case old != nil && old.number > 0:
+		l.forgedTerm = old.forgedTerm
 		set(&l.unread, event, lifeView{old, event}.disk().life)
 	case l.number == 1:
-		if forged := t.forgedBefore(l.node.name, event); forged.Last() > 0 {
+		forged := t.forgedBefore(l.node.name, event)
+		l.forgedTerm = forged.Term
+		if forged.Last() > 0 {
 			forger := &life{node: l.node, forged: &forged}
 			set(&forger.untrackeds, event, catalog.Range{First: cmp.Or(forged.Untracked.First, forged.First), Last: forged.Last()})
 			set(&l.unread, event, forger)

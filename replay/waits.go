@@ -70,7 +70,7 @@ func (v View) Restoring(node string) MachineView {
 // waitNote returns a remark for a node whose leader sends it no entries, else "".
 func (v View) waitNote(node string) string {
 	w, ok := v.Waits(node)
-	if !ok {
+	if !ok || v.Node(node).Role == catalog.Leader { // a leader waits for nobody's entries
 		return ""
 	}
 	return ", no entries from " + w.Leader + " " + w.Short(v.Now())

@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -12,14 +11,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// windowBridge lets a Timeline embed the bridge without an exported field.
-type windowBridge = keyframe.Bridge
+// FirstEvent returns the position from which the timeline has every event, so begin each loop over events there. It is 0 unless
+// raftscope holds only a part of a long run in memory. Then most earlier events are blank, and have no type.
+func (t *Timeline) FirstEvent() int { return t.origin.Events }
+
+// Internal is for raftscope itself. What it returns can change in any release.
+func (t *Timeline) Internal() keyframe.Window { return asWindow{t} }
 
 // origin is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
 type origin struct {
 	keyframe.Point
 	unborn []keyframe.IDs // before it
-	owner  atomic.Value
+	place  atomic.Pointer[keyframe.Place]
 
 	treesMu sync.Mutex
 	trees   map[sm.ID]bool // see SetHasTree
@@ -32,11 +35,17 @@ const unbornMax = 1024
 // asWindow implements keyframe.Window.
 type asWindow struct{ *Timeline }
 
-func (t asWindow) First() int                   { return t.origin.Events }
 func (t asWindow) Findings() []keyframe.Finding { return items(&t.findings) }
-func (t asWindow) Owner() any                   { return t.origin.owner.Load() }
-func (t asWindow) SetOwner(owner any)           { t.origin.owner.Store(owner) }
 func (t asWindow) Watcher() *rules.Watcher      { return t.watcher }
+
+func (t asWindow) SetPlace(p keyframe.Place) { t.origin.place.Store(&p) }
+
+func (t asWindow) Place() keyframe.Place {
+	if p := t.origin.place.Load(); p != nil {
+		return *p
+	}
+	return keyframe.Place{}
+}
 
 func (t asWindow) Point(events int) keyframe.Point {
 	v := t.At(events)
@@ -70,8 +79,7 @@ func (t asWindow) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
 func (t asWindow) TakeOver(from keyframe.Window) {
 	old := from.(asWindow)
 	t.Know(old.Findings())
-	t.recall(math.MaxInt)
-	t.watcher, t.diverged, t.live, t.known = old.watcher, old.diverged, old.live, nil
+	t.continueChecks(old.checks)
 	old.watcher = nil
 }
 

@@ -44,6 +44,9 @@ travel() {
   measure ./engine '^BenchmarkStepBack$/./100000/repeat' -benchtime 11x -events 100000
   measure ./engine '^BenchmarkStepBack$/./100000/checkpoints' -benchtime 21x -events 100000
   measure ./engine '^BenchmarkLook$/./100000' -benchtime 21x -events 100000
+  for load in 200x120s 200x1200s 2000x380s 10x300s; do
+    measure ./internal/debugger "^BenchmarkTravel$/^$load" -benchtime 1x
+  done
 }
 
 files() {

@@ -15,7 +15,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/shrink"
 	"raftscope/internal/grammar"
@@ -209,6 +208,6 @@ func (f *failure) record(path string) error {
 	}
 	cluster := &events[v.Commands()[0]]
 	cluster.Text = f.portable(cluster.Text)
-	wire.SetEnd(rec, v.Now())
+	rec.SetEnd(v.Now())
 	return errors.Join(save.NewWriter(rec).Take(append(events, v.Ending()...)), rec.Close())
 }

@@ -56,6 +56,13 @@ func (b *branch) countWrites() pane.Step {
 	return b.allWrites.Toward(b.of.End())
 }
 
+// startAtParent lets a count of writes that has not begun skip the past that the parent has counted.
+func (all branches) startAtParent(b *debugger.Branch) {
+	if count := &all.of(b).allWrites; b.Parent() != nil && !count.HasBegun() {
+		*count = all.of(b.Parent()).allWrites.In(b.Whole())
+	}
+}
+
 // scanBranches returns the next step for the list of branches, if that is open. It shows what is counted so far.
 func (m *Model) scanBranches() (step pane.Step) {
 	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
@@ -66,6 +73,7 @@ func (m *Model) scanBranches() (step pane.Step) {
 	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return b.Whole().Long() }) {
 		list.SetWrites(b.Number(), m.branches.of(b).writesText())
 		if step.Of == nil {
+			m.branches.startAtParent(b)
 			step = m.branches.of(b).countWrites()
 		}
 	}

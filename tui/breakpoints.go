@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/dialog"
@@ -26,7 +25,7 @@ func (m *Model) showBreaks() {
 // showStop shows why time has stopped at the moment on the screen. For a watch, it also shows what caused the change.
 func (m *Model) showStop(stop debugger.Stop) {
 	t, d := m.dbg.Window().Part(), &m.display
-	switch loaded := keyframe.First(t) <= stop.Event && stop.Event < t.Events(); {
+	switch loaded := t.FirstEvent() <= stop.Event && stop.Event < t.Events(); {
 	case !loaded:
 	case !stop.Selects:
 		d.showNewTermAt(stop.Event + 1)

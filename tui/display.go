@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -79,6 +80,14 @@ type panes struct {
 	voters *election.Pane
 	recap  *recap.Pane
 	figure *figure.View
+}
+
+// forBranch returns new panes, which only keep the sums of the past that another branch has too.
+func (p *panes) forBranch(run *window.Run) panes {
+	next := newPanes()
+	next.times.Inherit(p.times, run)
+	next.tree.Inherit(p.tree, run)
+	return next
 }
 
 func newPanes() panes {

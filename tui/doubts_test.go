@@ -32,7 +32,7 @@ func TestTallDialogSaysWhichNodesItCovers(t *testing.T) {
 func TestFaultsMenuKeepsColumnsApart(t *testing.T) {
 	c := small(t)
 	c.command("cut n1 | n2 n3")
-	c.keys("x").shows("start an election    l", "hold next disk write")
+	c.keys("x").shows("expire its timer     l", "hold next disk write")
 }
 
 func TestHelpHasOneColumnOfKeys(t *testing.T) {

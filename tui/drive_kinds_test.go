@@ -57,7 +57,7 @@ func openedSource(t testing.TB, kind runtest.Kind, path string) Source {
 
 	src.Pool.Opened = debugger.Opened{File: file}
 	src.Saved.Continue(t.Context(), src.Pool)
-	src.Process, err = src.Pool.Adopt(session)
+	src.Process, err = src.Pool.Adopt(t.Context(), session)
 	must(t, err)
 	src.Timeline = session.Timeline()
 	src.Return = true

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/memory"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/scenario/lesson"
@@ -177,6 +178,11 @@ func (c *cockpit) running() bool { return c.m.pace.on }
 // busy reports whether a command or another job is in progress.
 func (c *cockpit) busy() bool { return c.m.queue.busy }
 
+// reachStage acts as if the running job were in a slow stage.
+func (c *cockpit) reachStage(doing string, share float64) (end func()) {
+	return progress.Show(progress.With(c.m.ctx, &c.m.queue.meter), doing, func() float64 { return share })
+}
+
 // branching reports whether that job starts a branch.
 func (c *cockpit) branching() bool { return c.m.queue.forking() }
 
@@ -237,4 +243,19 @@ func (c *cockpit) setDiff(diff *source.Diff)      { c.m.src.Diff = diff }
 func (c *cockpit) setMemory(limit memory.Limit) {
 	c.m.memory.limit = limit
 	c.refresh()
+}
+
+// undoWithoutResult does the work of an undo. The debugger only learns of it through finish.
+func (c *cockpit) undoWithoutResult() (finish func()) {
+	task, err := c.m.dbg.Undo(1)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+
+	commit := task(c.m.ctx)
+	return func() {
+		if _, err := commit(false); err != nil {
+			c.t.Error(err)
+		}
+	}
 }

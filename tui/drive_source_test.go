@@ -75,7 +75,7 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 	}
 	of := cmds[0].(grammar.Cluster)
 	src := withPool(t, debugger.Options{}, Source{Seed: of.Seed})
-	process, err := src.Pool.Adopt(s)
+	process, err := src.Pool.Adopt(t.Context(), s)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/logs"
 )
 
 // isTight reports whether a row that ends before column end must make up for the room that the steady keys take.
@@ -35,6 +36,10 @@ func (d *display) selectionKeys(st *status) (own []hint) {
 	hasCursor := d.focus == regionCluster || d.focus == regionSubject && showsMachines
 	if !hasCursor || isGuided || st.pace.on || d.onFiles() || d.derived() || d.page().has(timeless) {
 		return nil
+	}
+
+	if view, ok := d.focused().(*logs.View); ok && view.ListsWinners() && d.size.W >= widthUsual {
+		own = append(own, hint{"j k", "winners"})
 	}
 
 	s := d.scene

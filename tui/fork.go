@@ -126,7 +126,8 @@ func (m *Model) followBranch() {
 	}
 	m.hits, m.changed = &hits{}, lastChange{}
 	m.pace.on, m.opening, m.queue.later = false, false, nil
-	m.display.subjects, m.display.panes, m.display.looked = &to.subjects, newPanes(), looked{}
+	m.display.subjects, m.display.looked = &to.subjects, looked{}
+	m.display.panes = m.display.panes.forBranch(to.of.Whole())
 	m.paging.reset()
 	m.watch.pane.Follow()
 	m.watch.move(to.of.Run())
@@ -155,5 +156,6 @@ func (m *Model) prepare() {
 	}
 	if m.src.Pool != nil && !m.queue.forking() {
 		m.src.Pool.Prepare(at)
+		m.dbg.Trail()
 	}
 }

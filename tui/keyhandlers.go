@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/dialog"
@@ -53,6 +55,11 @@ func loadKey(m *Model) *dialog.Menu {
 func faultsKey(m *Model) *dialog.Menu {
 	m.display.selectCursor()
 	return dialog.FaultMenu(&m.scene, m.branch().activeRules(m.scene.View))
+}
+
+func variablesKey(m *Model) *dialog.Menu {
+	s := &m.scene
+	return dialog.VariableMenu(s, resolve.NodeOfVariables(s.View, cmp.Or(m.display.sourceNode(), s.Node)))
 }
 
 func stepKey(m *Model) {

@@ -142,6 +142,8 @@ func init() {
 			help: "in a scenario or a lesson: start the page again, as a new branch"},
 		{keys: "m", is: usesCluster | onSelected, notOnWall: errWallOnce, do: markKey,
 			help: "mark what you see as expected, for :save story.txt"},
+		{keys: "v", short: "set", is: acts, do: offers(variablesKey),
+			help: "set one of raft's variables, on the node that is selected or in view 6"},
 		{keys: "P", short: "heartbeats", is: looks, do: presentKey,
 			help: "present to a class: draw the logs of a scenario's pages side by side, or else show every timer. Or stop that"},
 		{keys: "K", is: looks, do: func(m *Model) { m.showNames(!m.scene.Names) },

@@ -55,7 +55,7 @@ func TestUndoAtAQuestion(t *testing.T) {
 	c.command("cut n3 | n1 n2")
 	c.played("u", "1").shows("Right: ok.", "A majority has it.")
 	c.command("branch 1")
-	c.played("2").shows("Right: an error.", "Press r")
+	c.played("2").shows("Not graded", "Press r")
 }
 
 // The page continues with the command that was running, however often the learner branches there.

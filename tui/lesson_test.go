@@ -61,6 +61,9 @@ var rightAnswers = map[string][]string{
 	"second-chance": {"2"},
 	"source":        {"2", "3"},
 	"no-return":     {"1", "3"},
+	"last-term":     {"2", "1", "2"},
+	"own-term":      {"2", "2", "2"},
+	"match-index":   {"1", "1", "2"},
 }
 
 // wrongAnswer returns the keys of another answer.
@@ -210,12 +213,12 @@ func TestLearnerCrashesEveryNode(t *testing.T) {
 	c.played("13", "enter").shows("Right: 13.")
 }
 
-// The run decides which answer is right. The author's explanation is then about another run.
+// The question and the author's explanation are about another run.
 func TestLearnerChangesTheAnswer(t *testing.T) {
 	t.Parallel()
 	c := smallCockpit(t, 1)
 	c.command("cut n3 | n1 n2")
-	c.played("2").shows("Right: an error.", "Press r")
+	c.played("2").shows("Not graded", "Press r")
 	c.hides("A majority has it.")
 }
 

@@ -21,7 +21,7 @@ func (m *Model) lineOrChoice(a pane.Command) {
 	all, _ := m.parser().Line(1, a.Line)
 	keyed := m.parser().Keyed(a.Line)
 	for i, c := range all {
-		other, ok := resolve.OtherMeaning(m.scene.View, c, keyed)
+		other, ok := resolve.OtherMeaning(m.scene.View, c, keyed, m.display.sourceNode())
 		if !ok || c.Position().Column <= a.Chosen {
 			continue
 		}

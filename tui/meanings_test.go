@@ -13,6 +13,8 @@ func TestThePromptOffersBothMeanings(t *testing.T) {
 		"get nodes":       {"print nodes", "read leader get nodes"},
 		"del 1":           {"delete 1", "write leader del 1"},
 		"recover n3":      {"recover n3", "restart n3"},
+
+		"set r.commitIndex = 1": {"write leader set r.commitIndex 1", "corrupt raft n1 commitIndex=1"},
 	} {
 		c.command(line)
 		c.shows("1  "+both[0], "2  "+both[1])

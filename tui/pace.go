@@ -356,7 +356,7 @@ func (m *Model) runSlice(next paceMsg) {
 
 // runsInSlices reports whether the cluster runs one slice of time after the other, so that the end of one is always near.
 func (m *Model) runsInSlices() bool {
-	return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked()
+	return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked() && !m.queue.hasStage()
 }
 
 // drawnWithSlice reports whether a message needs no frame, because the end of a later slice brings one.

@@ -122,3 +122,10 @@ func TestPresentLongLogs(t *testing.T) {
 	c.keys("P").page().page()
 	c.matches(`(?s)page 1 +page 2.* 122 +123 +124 *\n.n1 [^\n]*×123–124`)
 }
+
+func TestCaptionCountsTheRival(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := newCockpit(t, scenarioSource(t, "old-term"), 80, 24).keys("P").page().page().page()
+	c.shows("two of three nodes", "entry 2 (t3)", "on 1 of 3", "t2 on 2 of 3")
+}

@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 )
@@ -59,6 +60,7 @@ type queue struct {
 	result  debugger.Result // of its command
 	cancel  context.CancelFunc
 	since   time.Time
+	meter   progress.Meter
 	waiting []job
 	seeking bool   // the jobs run until something matters
 	later   []*key // keys that are about the request that the job starts
@@ -72,6 +74,12 @@ const waitMax = 2 * time.Second
 
 // blocked reports whether a job is running that is not a step of a run.
 func (q *queue) blocked() bool { return q.busy && !q.job.pace }
+
+// hasStage reports whether the job is in a stage that can take long. Even a step of a run may first have to start a cluster.
+func (q *queue) hasStage() bool {
+	_, ok := q.meter.Read()
+	return ok
+}
 
 // forking reports whether a branch is starting.
 func (q *queue) forking() bool { return q.busy && q.job.forks }
@@ -117,7 +125,7 @@ func (q *queue) next() (j job, ok bool) {
 
 // start runs the task of a job, whose result is a taskMsg.
 func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancel(progress.With(ctx, &q.meter))
 	q.busy, q.job, q.cancel, q.since = true, j, cancel, q.clock.Now()
 	return guarded(func() tea.Msg {
 		defer cancel()
@@ -145,13 +153,16 @@ func (q *queue) withDropped(err error) error {
 const busyShown = 300 * time.Millisecond
 
 // doing says what is running, for the header. It is empty as long as the job is quick.
-func (q *queue) doing(pool *debugger.Pool) string {
+func (q *queue) doing() string {
+	stage, hasStage := q.meter.Read()
 	switch took := q.clock.Now().Sub(q.since); {
 	case !q.busy || took <= busyShown:
 	case q.stopped:
 		return "stopping, waiting for the cluster"
 	case q.job.forks:
-		return fmt.Sprintf("%s: %.0f%%, esc stops", q.job.label, 100*pool.Progress())
+		return fmt.Sprintf("%s: %d%%, esc stops", q.job.label, stage.Percent)
+	case hasStage:
+		return fmt.Sprintf("%s: %d%%, esc stops", stage.Doing, stage.Percent)
 	case !q.job.pace:
 		return human.Clip(q.job.name(), commandMax) + runningFor(took) + ", esc stops"
 	}

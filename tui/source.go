@@ -130,5 +130,8 @@ func (d *display) withSourceKeys(all []hint, st *status) []hint {
 	if d.scene.Topic().Machine != 0 && !st.Part.Dated() && !st.Wall { // Delve repeats the run up to a move
 		own = slices.Insert(own, 2, hint{":debug", "locals"})
 	}
+	if st.canAct && !st.Wall {
+		own = slices.Insert(own, len(own)-1, hintFor("v"))
+	}
 	return slices.Insert(all, min(2, len(all)), own...)
 }

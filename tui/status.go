@@ -50,7 +50,7 @@ func (m *Model) status() *status {
 	st := &status{
 		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: b.Seed(m.src.Seed),
 		canAct: m.dbg.CanAct() == nil, last: b.Report(),
-		busy: m.queue.busy, doing: m.queue.doing(m.src.Pool),
+		busy: m.queue.busy, doing: m.queue.doing(),
 		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 		toLive: m.display.returnsToLive(), truncates: m.display.truncation.InProgress(), awaitsStop: m.dbg.AwaitsStop(), outdated: m.tail.outdated,

@@ -5,7 +5,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -49,7 +48,7 @@ func causes(cmd grammar.Command, v replay.View) *sm.Kind {
 		}
 	case grammar.Recover:
 		return catalog.Node
-	case grammar.Elect:
+	case grammar.Elect, grammar.Timeout:
 		return catalog.Election
 	case grammar.Change:
 		return catalog.ConfigChange
@@ -351,7 +350,7 @@ func isBelow(w replay.MachineView, subject sm.ID) bool {
 		if causes[i].ID() == subject {
 			return true
 		}
-		for _, l := range trees.Causes(causes[i].Now()) {
+		for _, l := range causes[i].Now().AllCauses(nil) {
 			if l.Machine != nil {
 				causes = append(causes, l.Machine)
 			}

@@ -2,12 +2,15 @@ package tui
 
 import (
 	"context"
+	"strings"
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
+	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
@@ -183,5 +186,25 @@ func (m *Model) showRemoval(request replay.MachineView) {
 	if request.Known() {
 		m.openSubject(request.ID())
 		m.display.pick(request.ID())
+	}
+}
+
+// showPlan shows the plan that a command has recorded from an event on. The narration leaves plans out.
+func (m *Model) showPlan(c grammar.Truncate, from int) {
+	for i, e := range window.LoadedBackward(m.scene.End) {
+		if i < from {
+			return
+		}
+		plan, ok := catalog.ParsePlan(e.Text)
+		if !ok || e.Type != sm.Note {
+			continue
+		}
+
+		text := strings.Join(plan.Lines, "\n")
+		if plan.Depends {
+			text += "\n\nThe rest is planned once these commands have run."
+		}
+		m.display.dialogs.showText(c.String(), text)
+		return
 	}
 }

@@ -22,7 +22,7 @@ func (m *Model) typeAhead(msg tea.Msg) bool {
 			m.stopCheck()
 			return true
 		}
-		offersStop := plans && m.queue.doing(m.src.Pool) != ""
+		offersStop := plans && m.queue.doing() != ""
 		if cancels := k == "esc" && (forks || offersStop || m.paging.stops(msg)); cancels || k == "ctrl+c" || k == "ctrl+z" {
 			return false
 		}

@@ -29,6 +29,11 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.typeAhead(msg) {
 		return m, nil
 	}
+	switch msg.(type) {
+	case tea.KeyPressMsg, tea.MouseMsg:
+		m.src.Pool.Yield()
+	}
+
 	stale := m.display.frame.stale // an earlier change is not drawn yet
 	m.display.frame.stale = true
 	endsSlice := false

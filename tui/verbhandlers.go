@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -65,7 +64,7 @@ func diffCommand(m *Model, number int, then sequel) {
 func onMachine(show func(*Model, sm.ID)) action {
 	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) {
 		w := m.scene.View.Find(which)
-		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < keyframe.First(m.dbg.Window().Part())
+		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < m.dbg.Window().Part().FirstEvent()
 		if m.current().Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
 			m.travel(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }), then)
 			return

@@ -60,7 +60,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"theme dark": prompt.Theme("dark"), "labels words": prompt.Names(false), "labels names": prompt.Names(true),
 		"pace max": prompt.Pace{}, "pace 4": prompt.Pace{PerSecond: 4}, "pace 1x": prompt.Pace{Factor: 1},
 		"pace 0.0001x": prompt.Pace{Factor: prompt.FactorMin}, "pace 2.5x": prompt.Pace{Factor: 2.5},
-		"help": "", "help KEYS": prompt.KeysTopic, "help keys": prompt.KeysTopic, "help write": "write", "help filter": "filter",
+		"help": "", "help KEYS": prompt.KeysTopic, "help keys": prompt.KeysTopic, "help paper": "paper", "help write": "write", "help filter": "filter",
 	} {
 		tried[firstWord(line)] = true
 		tried[strings.Split(line, " until ")[0]] = true // run back has two words

@@ -5,10 +5,13 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
+	"raftscope/internal/explain/winners"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/logs"
 	"raftscope/tui/internal/prompt"
 )
 
@@ -19,6 +22,8 @@ func whyCommand(m *Model, q prompt.Question) {
 	hasElections := facts.RecordsOf(v.Timeline()).Raft
 
 	switch {
+	case q.Topic == prompt.Winners:
+		m.explainWinners(node)
 	case m.display.derived():
 		m.back() // the findings are the explanation of server logs
 	case q.Topic == prompt.Slowness:
@@ -76,10 +81,32 @@ func (m *Model) explainElection(topic prompt.Topic, node string) {
 		m.openVoters(0)
 	case election.Known():
 		m.openVoters(election.ID())
+	case topic == prompt.LostElection && node != "" && facts.IsLeaderless(v): // as in "why can't n2 win"
+		m.explainWinners(node)
 	case v.Timeline().Joined() || m.current().Whole().Long():
 		m.message.say("the events up to here show no such election. E goes back to earlier ones, and e to later ones")
 	default:
 		m.message.say("there has been no such election so far")
+	}
+}
+
+// explainWinners shows who can win the next election. node is empty if the question names none.
+func (m *Model) explainWinners(node string) {
+	d := &m.display
+	view, hasLogs := d.panes.views[viewLogs].(*logs.View)
+	switch outlook := winners.At(m.scene.View); {
+	case d.files.view != nil: // the files have their own answer
+		m.show(viewLogs)
+	case !hasLogs || !outlook.IsKnown():
+		m.message.say(outlook.Headline().Text)
+	case d.presents && m.walk().HasFigure(): // that has the place of the logs
+		printCommand(m, grammar.Print{What: grammar.PrintWinners}, m.scene.View, nothing)
+	default:
+		m.show(viewLogs)
+		d.placeFigure(m.stage())
+		if a, ok := view.AskWhoCanWin(&m.scene, node).(pane.Select); ok {
+			m.scene.Choose(a)
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
@@ -111,6 +112,9 @@ func (m *Model) onDone(j job, r debugger.Result) {
 		}
 		m.sayUnhealed(j.Command)
 		m.message.say(whyNoSnapshot(m.scene.End, j.Command))
+		if !m.walk().IsLesson() { // a learner cannot change its logs
+			m.message.say(narrate.ForgedTermsWarning(m.current().Run(), r.From))
+		}
 		if c, ok := j.Command.(grammar.Reload); ok {
 			m.message.say(narrate.ShortenedLeases(m.scene.End, c))
 		}
@@ -187,8 +191,9 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 		return
 	}
 	if kind := causes(cmd, m.scene.End); kind != nil {
-		_, isAskedFor := cmd.(grammar.Elect)
-		isSideEffect := kind == catalog.Election && !isAskedFor
+		_, isTransfer := cmd.(grammar.Elect)
+		_, isTimeout := cmd.(grammar.Timeout)
+		isSideEffect := kind == catalog.Election && !isTransfer && !isTimeout
 		if isSideEffect && m.staysOnRequest() {
 			return
 		}
@@ -227,7 +232,7 @@ func (m *Model) clusterEnded() {
 	m.halt()
 	report := m.current().Report()
 	if d := report.Dead; d != nil {
-		m.message.fail(fmt.Errorf("the cluster's process died: %s", d.Reason))
+		m.message.fail(fmt.Errorf("the cluster's process died: %s%s", d.Reason, facts.TamperingAt(m.scene.End).Postscript()))
 		m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
 		return
 	}

@@ -21,7 +21,7 @@ type logReader interface {
 // entries. cause is what came before, or nil. p.mu is held.
 func (p *Probe) checkCachedLast(cause *sm.Machine) {
 	b, ok := p.raft.(logReader)
-	if !ok {
+	if !ok || p.isCorrupted() { // followCorruption also compares the terms
 		return
 	}
 	last := b.LastIndex()

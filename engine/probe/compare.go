@@ -42,6 +42,7 @@ func (p *Probe) compare() {
 	if p.inside == nil || p.stopped.Load() || !p.inside.AtRest() {
 		return
 	}
+	p.followCorruption()
 	p.compareCommit()
 	if p.inside.Members != nil {
 		p.confirmRollback()
@@ -54,8 +55,11 @@ func (p *Probe) compare() {
 	}
 }
 
-// report records a difference as a violation.
+// report records a difference as a violation. After a user has corrupted any node, a difference says nothing about raft.
 func (p *Probe) report(m *sm.Machine, rule, fact string, has, derived any) {
+	if p.inside.AnyCorrupted != nil && p.inside.AnyCorrupted() {
+		return
+	}
 	sentence := fmt.Sprintf("raft on %s has %s %v, where raftscope expects %v", p.opt.Node, fact, has, derived)
 	m.AttrText(catalog.AttrBroken, catalog.Broken{Rule: rule, Sentence: sentence}.String())
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/parked"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -25,10 +24,10 @@ type entryTable struct {
 type parkedEntry struct {
 	term, index uint64
 	exec        int64
-	machine     parked.Machine
+	machine     sm.Parked
 }
 
-func (e *parkedEntry) isVacant() bool { return e.machine.ID == 0 }
+func (e *parkedEntry) isVacant() bool { return e.machine == sm.Parked{} }
 
 func newEntryTable(b *sm.Buffer) entryTable {
 	return entryTable{buffer: b, live: map[uint64]*entry{}}
@@ -60,7 +59,7 @@ func (t *entryTable) peek(index uint64) *entry {
 	if e == nil {
 		return nil
 	}
-	m := parked.Unpark(e.machine, t.buffer, catalog.Entry).(*sm.Machine)
+	m := t.buffer.Unpark(e.machine, catalog.Entry)
 	return &entry{term: e.term, index: e.index, exec: e.exec, machine: m}
 }
 
@@ -92,7 +91,7 @@ func (t *entryTable) noteApplied(e *entry) {
 		if !t.mayPark(old) {
 			continue
 		}
-		m, ok := parked.Park(old.machine)
+		m, ok := old.machine.Park()
 		if !ok {
 			return // until after the next flush
 		}
@@ -130,7 +129,7 @@ func (t *entryTable) vacate(index uint64) {
 	if e == nil {
 		return
 	}
-	e.machine = parked.Machine{}
+	e.machine = sm.Parked{}
 	t.vacant++
 
 	for len(t.parked) > 0 && t.parked[0].isVacant() {

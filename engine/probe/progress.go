@@ -88,13 +88,14 @@ func (g *progress) answered(c *Call, resp any, refused bool) {
 func (p *Probe) compareProgress(r *replication) {
 	g := &r.progress
 	has, ok := p.inside.Progress(r.peer, r.term)
-	if !ok || g.twinned {
+	if !ok || g.twinned && !p.isCorrupted() {
 		return
 	}
 	if g.unsure {
 		g.Progress, g.unsure = has, false
 	}
 	switch {
+	case g.told == nil && p.isCorrupted():
 	case g.told == nil && has == g.Progress, g.told != nil && has == *g.told:
 		return
 	case g.told != nil:

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/loader"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
@@ -193,7 +192,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 		if got.Complete && got.Lost == 0 {
 			loader.SetEnd(t, ended)
 		}
-		c.end, w = t.View(), keyframe.Of(t).Watcher()
+		c.end, w = t.View(), t.Internal().Watcher()
 	} else if w.EndInstant(); c.end.Timeline() != nil {
 		overdue = slices.DeleteFunc(c.end.BrokenRules(), func(v rules.Violation) bool { return !rules.IsLiveness(v.Rule) || v.Seq+1 < c.first })
 	}

@@ -186,7 +186,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := all.Adopt(session)
+	l, err := all.Adopt(t.Context(), session)
 	if err != nil {
 		t.Fatal(err)
 	}

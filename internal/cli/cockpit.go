@@ -178,10 +178,13 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	if err != nil {
 		return err
 	}
-	done := sayIfSlow(p.s.err, "running the commands of the other branches again")
-	run.saved.Continue(ctx, all) // first, so that they do not end the session's process
+	shown, done := showStages(ctx, p.s.err, "running the commands of the other branches again")
+	run.saved.Continue(shown, all) // first, so that they do not end the session's process
 	done()
-	l, err := all.Adopt(session)
+
+	shown, done = showStages(ctx, p.s.err, "starting the recording")
+	l, err := all.Adopt(shown, session)
+	done()
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/paper"
 	"raftscope/tui"
 )
 
@@ -31,9 +32,10 @@ Examples:
 func newHelp(s streams) *cobra.Command {
 	var man bool
 	c := &cobra.Command{
-		Use:     "help [flags] [COMMAND | " + clusterTopic + " | " + keysTopic + "]",
-		Short:   "Explain a command, the cluster flags, or the keys of the cockpit",
-		Example: "  raftscope help run\n  raftscope help " + clusterTopic + "\n  raftscope help " + keysTopic + "\n  raftscope help --man | man -l -",
+		Use:   "help [flags] [COMMAND | " + clusterTopic + " | " + keysTopic + " | " + paper.Topic + "]",
+		Short: "Explain a command, the cluster flags, or the keys of the cockpit",
+		Example: "  raftscope help run\n  raftscope help " + clusterTopic + "\n  raftscope help " + keysTopic +
+			"\n  raftscope help " + paper.Topic + "    " + paper.Title + "\n  raftscope help --man | man -l -",
 		RunE: func(c *cobra.Command, args []string) error {
 			root := c.Root()
 			switch {
@@ -45,9 +47,11 @@ func newHelp(s streams) *cobra.Command {
 			case len(args) == 0:
 				return root.Help()
 			case len(args) > 1:
-				return &usageError{root.CommandPath(), fmt.Errorf("got %d arguments, expected one command, %s or %s", len(args), clusterTopic, keysTopic)}
+				return &usageError{root.CommandPath(), fmt.Errorf("got %d arguments, expected one command or topic", len(args))}
 			case args[0] == keysTopic || args[0] == "keys":
 				return tui.KeysText(s.out)
+			case args[0] == paper.Topic:
+				return emit(s.out, paperHelp(columns(s.out)))
 			case args[0] == clusterTopic:
 				var b strings.Builder
 				writeFlags(&b, root, clusterSection, columns(s.out))
@@ -70,7 +74,20 @@ func newHelp(s streams) *cobra.Command {
 }
 
 func helpTopics(root *cobra.Command) []string {
-	return append(commandNames(root), clusterTopic, keysTopic)
+	return append(commandNames(root), clusterTopic, keysTopic, paper.Topic)
+}
+
+// paperHelp lists the differences from the Raft paper, in lines of a width.
+func paperHelp(width int) string {
+	var b strings.Builder
+	b.WriteString("This is " + paper.Title + ".\n")
+	for _, d := range paper.Differences {
+		fmt.Fprintf(&b, "\n%s (%s:%d)\n", d.Subject, d.Source.File, d.Source.Line)
+		for _, note := range d.Notes() {
+			b.WriteString(human.Hang(fmt.Sprintf("  %-11s", note.Label), note.Text, width))
+		}
+	}
+	return b.String()
 }
 
 // shells lists the shells with a completion script.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/tui"
 )
@@ -121,6 +122,21 @@ func TestHelpNamesPagesThatExist(t *testing.T) {
 	for _, page := range pages {
 		if _, err := os.Stat("../../" + page); err != nil {
 			t.Error(err)
+		}
+	}
+}
+
+func TestHelpPaper(t *testing.T) {
+	status, out, errs := command(t, "help", "paper")
+	if status != statusOK {
+		t.Fatalf("status %d: %s", status, errs)
+	}
+	words := strings.Join(strings.Fields(out), " ")
+	for _, d := range paper.Differences {
+		for _, want := range []string{d.Paper, d.Raft, "raftscope open " + d.Scenario} {
+			if !strings.Contains(words, want) {
+				t.Errorf("the help lacks %q", want)
+			}
 		}
 	}
 }

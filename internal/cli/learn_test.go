@@ -185,6 +185,23 @@ func TestHomeworkFromThePast(t *testing.T) {
 	}
 }
 
+// A lesson that breaks a rule is solved by the same faults without that change.
+func TestHomeworkWithTheRuleIntact(t *testing.T) {
+	tier.FullOnly(t)
+	c := newClassroom(t, "homework-intact")
+	for _, h := range []struct{ lesson, right, nearly string }{
+		{"last-term", "advance 9s", "crash n2; advance 9s"},
+		{"own-term", "advance 1s; restart n3; crash n1; advance 20s", "crash n1; restart n3; advance 20s"},
+		{"match-index", "advance 5s; heal; advance 15s", "heal; advance 9s"},
+	} {
+		c.solve(h.lesson+"-right.rsc", h.lesson, "#?", h.right)
+		c.solve(h.lesson+"-nearly.rsc", h.lesson, "#?", h.nearly)
+		c.solve(h.lesson+"-broken.rsc", h.lesson, "#!", "advance 1s")
+		c.learn(statusOK, fmt.Sprintf("--check %s %[1]s-right.rsc", h.lesson))
+		c.learn(statusFailed, fmt.Sprintf("--check %s %[1]s-nearly.rsc %[1]s-broken.rsc", h.lesson))
+	}
+}
+
 func TestHandout(t *testing.T) {
 	tier.Slow(t)
 	c := newClassroom(t, "handout")
@@ -223,7 +240,7 @@ func TestCourses(t *testing.T) {
 	c.file("empty", "")
 	c.file("open.txt", "step\n#? Why?\nstep\n")
 	c.file("broken", "open.txt\n")
-	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "16", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
+	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "19", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
 		c.learn(statusInput, args)
 	}
 }

@@ -9,13 +9,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
-
-// logsWidth is the width of printed logs in columns.
-const logsWidth = 120
 
 func newLogs(s streams) *cobra.Command {
 	var views bool
@@ -25,10 +23,7 @@ func newLogs(s streams) *cobra.Command {
 			if views && v.Timeline().Traced() {
 				return fmt.Errorf("--views: %w. To see what it has, use tree, logs or events", errTraced)
 			}
-			if err := v.LogsText(w, logsWidth); err != nil || !views {
-				return err
-			}
-			return v.ViewsText(w)
+			return inspect.PrintLogs(w, v, views)
 		})
 	c.Flags().BoolVar(&views, "views", false, "also compare raft, its store, the FSM and the leader's view")
 	addServerLogs(c, s, &read)

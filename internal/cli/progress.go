@@ -11,6 +11,8 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/window"
 	"raftscope/replay/load"
 )
@@ -39,6 +41,26 @@ func showLine(w io.Writer, text func() string) (erase func()) {
 		cancel()
 		showing.Wait()
 	}
+}
+
+// showStages is sayIfSlow for work that reports its progress to the returned context. A terminal shows that.
+func showStages(ctx context.Context, w io.Writer, doing string) (_ context.Context, done func()) {
+	if !isTerminal(w) {
+		return ctx, sayIfSlow(w, doing)
+	}
+
+	var meter progress.Meter
+	width := 0
+	return progress.With(ctx, &meter), showLine(w, func() string {
+		text := human.Clip(human.Clean(doing), 50) // a line that wraps cannot be erased
+		if stage, ok := meter.Read(); ok {
+			text = fmt.Sprintf("%s: %d%%", stage.Doing, stage.Percent)
+		}
+
+		text += ". Ctrl-C stops"
+		width = max(width, len(text))
+		return fmt.Sprintf("%-*s", width, text)
+	})
 }
 
 // shownSource shows how far a join is: see showProgress.

@@ -189,7 +189,9 @@ func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Read
 		return saved, nil
 	}
 
-	defer sayIfSlow(p.s.err, "reading the branches")()
+	ctx, done := showStages(ctx, p.s.err, "reading the branches")
+	defer done()
+
 	if err := saved.Read(ctx, file); err != nil {
 		return saved, err
 	}

@@ -166,7 +166,9 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		}
 	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
-		defer sayIfSlow(warn, "running the commands of "+path+" again")()
+		ctx, done := showStages(ctx, warn, "running the commands of "+path+" again")
+		defer done()
+
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
 			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.Explain(err)})
 		}
@@ -192,7 +194,9 @@ func (r *recording) damageNotice(file *save.File) string {
 
 // readBranches reads the other branches of the run's file, and adds the files that they need to its reach.
 func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
-	defer sayIfSlow(warn, "reading the other branches")()
+	ctx, done := showStages(ctx, warn, "reading the other branches")
+	defer done()
+
 	if err := run.saved.Read(ctx, run.file); err != nil {
 		return err
 	}

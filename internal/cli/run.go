@@ -15,7 +15,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 )
@@ -213,7 +212,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	if verdict.Kept != nil {
 		rec.Index(verdict.Kept.View())
 	}
-	wire.SetEnd(rec, verdict.Status.At)
+	rec.SetEnd(verdict.Status.At)
 	broken := rec.Err()
 	err = cmp.Or(err, rec.Close())
 	if err == nil && broken != nil {

@@ -45,6 +45,8 @@ type Branch struct {
 	stories []story       // the scenarios that it was saved as
 	stored  save.Branch   // see storedAs
 	outline overview.Outline
+
+	lastAction lastAction
 }
 
 // newBranch returns a root that stands at the end of a run. The process of a recording is nil.

@@ -57,11 +57,11 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 	}
 	s := c.session.Load()
 	if grammar.Waits(cmd) {
-		c.record.start(s)
+		c.record.start(ctx, s)
 	}
 	err := s.DoContext(ctx, cmd)
 	if refused, ok := errors.AsType[*engine.CommandError](err); !ok || refused.TimedOut() { // else the branch may be taken back
-		c.record.start(s)
+		c.record.start(ctx, s)
 	}
 	return c.report(err)
 }

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -131,7 +130,7 @@ func (c Cursor) Hop(dir int) Trip {
 	to, ok := t.NextVisible(here, dir)
 	isPast := func(events int) bool { return (c.Live || !c.Cluster) && t.At(events).Now() < c.End.Now() }
 	timePassed := c.Present || c.Moment.Later > 0 || c.Moment.End && isPast(here)
-	switch first := keyframe.First(t); {
+	switch first := t.FirstEvent(); {
 	case dir > 0 && !ok && !c.hasEnd():
 		return c.beyond(1, nil, func(c Cursor) Trip { return c.Hop(1) })
 	case dir < 0 && first > 0 && (!ok || to <= first):
@@ -202,7 +201,7 @@ func (c Cursor) ToWrite(dir int) Trip {
 		}
 	}
 	w := t.NextWrite(from, dir)
-	switch isLoaded := w != nil && w.BornEvent() >= keyframe.First(t); {
+	switch isLoaded := w != nil && w.BornEvent() >= t.FirstEvent(); {
 	case !isLoaded && c.goesOn(c.border(dir, hasCalls), dir):
 		return c.beyond(dir, hasCalls, func(c Cursor) Trip {
 			c.Subject = 0

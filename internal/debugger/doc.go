@@ -22,7 +22,7 @@
 // switch to another branch, so a client asks [Debugger.Current] each time.
 //
 // Acting happens at the present, through [Debugger.Command]. To act in the past, [Debugger.Fork] first runs the commands up to the
-// moment in a new process, from a checkpoint if there is one. That is a new branch, and the old future stays as its parent.
+// moment in a new process, from a checkpoint or a trailer. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
 //
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
@@ -45,6 +45,8 @@
 //	task, err := d.Undo(1)     // fails at once if there is nothing to undo
 //	commit := task(ctx)        // on any goroutine
 //	said, err := commit(false) // on the owner's goroutine: d.Current() is the new branch
+//
+// A slow task reports how far it is through its context: see package progress.
 //
 // The [Pool] has the processes, and the [Saver] writes the files. Tasks use only these two.
 package debugger

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -72,7 +71,7 @@ func hasCalls(before, w *window.Summary) bool {
 func (c Cursor) border(dir int, want wanted) int {
 	at := c.Part.Events()
 	if dir < 0 {
-		at = keyframe.First(c.Part)
+		at = c.Part.FirstEvent()
 	}
 	if want == nil {
 		return at
@@ -142,7 +141,7 @@ func (c Cursor) WithSelected(subject sm.ID) Trip {
 // lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
 func lacks(t *replay.Timeline, id sm.ID) bool {
 	if !IsOlder(id, t) {
-		return keyframe.Of(t).LacksTree(id) // a new copy of an old entry
+		return t.Internal().LacksTree(id) // a new copy of an old entry
 	}
 	m := t.Machine(id)
 	return m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication
@@ -151,8 +150,8 @@ func lacks(t *replay.Timeline, id sm.ID) bool {
 // lastVisible returns the end of the last visible instant up to a number of events, if that is loaded.
 func lastVisible(t *replay.Timeline, events int) (end int, ok bool) {
 	before, _ := t.NextVisible(events, -1)
-	end, ok = t.NextVisible(max(before, keyframe.First(t)), 1)
-	return end, ok && events > keyframe.First(t) && end <= t.EndOfInstant(events-1)
+	end, ok = t.NextVisible(max(before, t.FirstEvent()), 1)
+	return end, ok && events > t.FirstEvent() && end <= t.EndOfInstant(events-1)
 }
 
 // hopFarBack goes to the last visible instant, or with skip to the one before it.
@@ -166,7 +165,7 @@ func (c Cursor) hopFarBack(skip bool) Trip {
 	switch {
 	case ok:
 		return c.Jump(to)
-	case keyframe.First(c.Part) == 0:
+	case c.Part.FirstEvent() == 0:
 		return c.Edge(false)
 	}
 	return c.beyond(-1, nil, func(c Cursor) Trip { return c.hopFarBack(skip) })

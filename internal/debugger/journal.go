@@ -11,6 +11,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -101,6 +102,11 @@ func (p *Pool) Restore(ctx context.Context, j *Journal, number int) (replay.View
 // run sends the commands. Some may be refused or interrupted, as they were before.
 func (j *Journal) run(ctx context.Context, s *engine.Session) error {
 	defer context.AfterFunc(ctx, s.Kill)()
+	if n := len(j.lines); n > 0 {
+		end := max(1, j.lines[n-1].End.At)
+		defer progress.Show(ctx, "repeating the run", func() float64 { return float64(s.Now()) / float64(end) })()
+	}
+
 	for _, line := range j.lines {
 		err := s.DoUntil(line.Command, line.End)
 		if err != nil && !errors.Is(err, engine.ErrInterrupted) && !errors.As(err, new(*engine.CommandError)) {

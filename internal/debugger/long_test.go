@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/tier"
@@ -33,7 +32,7 @@ func TestKeptLongRunHasAnIndex(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	if digest, _ := file.Digest(); digest != s.Digest() || len(wire.WindowFrames(file)) == 0 {
-		t.Errorf("it has digest %s and %d frames of an index, expected %s and some", digest, len(wire.WindowFrames(file)), s.Digest())
+	if digest, _ := file.Digest(); digest != s.Digest() || len(file.Internal().Windows) == 0 {
+		t.Errorf("it has digest %s and %d frames of an index, expected %s and some", digest, len(file.Internal().Windows), s.Digest())
 	}
 }

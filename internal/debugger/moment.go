@@ -3,7 +3,6 @@ package debugger
 import (
 	"sort"
 
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -72,5 +71,5 @@ func hasHad(t *replay.Timeline, id sm.ID) bool { return t.Machine(id) != nil || 
 
 // IsOlder reports whether a machine was born before the first event of a timeline.
 func IsOlder(id sm.ID, t *replay.Timeline) bool {
-	return id != 0 && id <= keyframe.Of(t).Point(keyframe.First(t)).Machine
+	return id != 0 && id <= t.Internal().Point(t.FirstEvent()).Machine
 }

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -40,7 +39,7 @@ func (c Cursor) ToNotable(dir int) Trip {
 
 // toNearer goes to the notable event at position i, or to a slow write if that comes first. i is -1 if the loaded events have none.
 func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
-	reached, found := i, i >= keyframe.First(c.Part)
+	reached, found := i, i >= c.Part.FirstEvent()
 	if !found {
 		reached = c.border(dir, hasNotable)
 	}

@@ -1,9 +1,6 @@
 package debugger
 
-import (
-	"raftscope/internal/keyframe"
-	"raftscope/sm/catalog"
-)
+import "raftscope/sm/catalog"
 
 // openingEvents is how many notable events opening checks.
 const openingEvents = 100
@@ -12,7 +9,7 @@ const openingEvents = 100
 // leads begins at its end. final is false if events that are not read yet may change that.
 func (c Cursor) Opening() (_ Trip, final bool) {
 	t := c.Part
-	if keyframe.First(t) > 0 {
+	if t.FirstEvent() > 0 {
 		return c.Jump(0), false
 	}
 	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents && !t.Traced(); i, n = t.NextNotable(i, 1), n+1 {

@@ -38,13 +38,13 @@ type Options struct {
 // Its life is [NewPool], [Pool.Adopt] unless the user opens a recording, [Pool.Close] and [Pool.Settle].
 type Pool struct {
 	Saver
-	opt    Options
-	ahead  engine.Ahead
-	looker *engine.Looker
-	first  *File // the recording of the cluster from Adopt, or nil
+	opt     Options
+	ahead   engine.Ahead
+	looker  *engine.Looker
+	trailer *engine.Trailer
+	first   *File // the recording of the cluster from Adopt, or nil
 
-	varying atomic.Pointer[engine.Variation] // while Repeat runs
-	warning atomic.Pointer[string]           // see TakeWarning
+	warning atomic.Pointer[string] // see TakeWarning
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -63,6 +63,8 @@ func NewPool(opt Options) *Pool {
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
 	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints()}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
+	p.trailer = engine.NewTrailer(p.ahead.Options)
+	p.ahead.Options.Trailer = p.trailer
 	p.looker = engine.NewLooker(p.ahead.Options)
 	return p
 }
@@ -81,11 +83,12 @@ func (p *Pool) TakeWarning() string {
 }
 
 // Adopt takes over the first session and starts its recording. If it fails, it closes the session.
-func (p *Pool) Adopt(s *engine.Session) (Process, error) {
+func (p *Pool) Adopt(ctx context.Context, s *engine.Session) (Process, error) {
 	r := p.recording(0)
 	if r != nil {
-		if r.start(s); r.file == nil {
-			return nil, errors.Join(r.err, s.Close())
+		r.start(ctx, s)
+		if r.file == nil {
+			return nil, errors.Join(r.err, ctx.Err(), s.Close())
 		}
 		p.first = r.file
 		p.first.keepAll = true // the last Check may have found the user's work in an old file
@@ -135,12 +138,11 @@ func (p *Pool) Check(at replay.View) error {
 // Prepare says that Branch may soon be called for a moment. The zero View takes that back.
 func (p *Pool) Prepare(at replay.View) { p.ahead.Prepare(at) }
 
-// Progress returns how far a new branch has come, from 0 to 1.
-func (p *Pool) Progress() float64 {
-	if v := p.varying.Load(); v != nil {
-		return v.Progress()
+// Yield says that the user is typing, so that work in the background leaves a processor to the screen. The pool may be nil.
+func (p *Pool) Yield() {
+	if p != nil {
+		p.trailer.Yield()
 	}
-	return p.ahead.Progress()
 }
 
 // Branch returns a cluster that stands at a moment, or at the end of its instant, and its run so far.
@@ -229,6 +231,7 @@ func (p *Pool) Close() error {
 	p.mu.Unlock()
 	p.ahead.Close()
 	p.looker.Close()
+	p.trailer.Close()
 	p.stopping.Wait()
 	p.ahead.Options.Checkpoints.Close()
 	p.mu.Lock()

@@ -13,7 +13,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/save/replace"
@@ -57,6 +56,14 @@ func (r *File) Take(events []sm.Event) error {
 		return err
 	}
 	return nil
+}
+
+// discard closes a recording that nobody needs, and removes it unless it is a device or a pipe.
+func (r *File) discard() {
+	r.Close()
+	if r.isInPlace() && r.created.Mode().IsRegular() {
+		os.Remove(r.path)
+	}
 }
 
 // Index is save.Index.
@@ -169,18 +176,29 @@ func unusedFile(first string, branch int) (path string) {
 }
 
 // start creates the file, and records everything that has happened in a session and will happen. Later calls do nothing.
-func (r *recording) start(s *engine.Session) {
+// If ctx ends while it writes the past, it leaves no file, and the next call starts again.
+func (r *recording) start(ctx context.Context, s *engine.Session) {
 	if r == nil || r.started {
 		return
 	}
-	if r.started = true; r.branch > 0 {
-		r.target.Path = unusedFile(r.target.Path, r.branch)
+	target := r.target
+	if r.branch > 0 {
+		target.Path = unusedFile(target.Path, r.branch)
 	}
+
 	options, _ := recorded.Cluster(s.Timeline())
-	file, err := r.target.Create(options.Seed, s.Timeline().WallClock(), r.fail)
+	file, err := target.Create(options.Seed, s.Timeline().WallClock(), r.fail)
 	if err == nil {
-		r.file, err = file, s.Record(context.Background(), file)
+		err = s.Record(ctx, file)
 	}
+	if errors.Is(err, context.Canceled) {
+		file.discard()
+		return
+	}
+
+	r.started = true
+	r.target = target
+	r.file = file
 	if err != nil {
 		r.fail(err)
 	}
@@ -240,7 +258,7 @@ func (r *recording) close(run replay.View, work save.Investigation) (err error) 
 	if r.file != nil {
 		r.file.Index(run)
 		r.file.Take(run.Ending()) // the file keeps its error
-		wire.SetEnd(r.file, run.Now())
+		r.file.SetEnd(run.Now())
 		if len(work.Branches) > 0 {
 			err = r.file.writer.Attach(context.Background(), work)
 		}

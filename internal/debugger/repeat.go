@@ -72,14 +72,12 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 		return nil, err
 	}
 	v := j.With(with, typed...)
-	p.varying.Store(v)
-	defer p.varying.Store(nil)
 	s, err := v.Run(ctx, p.SessionOptions())
 	if err != nil {
 		return nil, p.opt.Origin.Explain(err)
 	}
 	record := p.recording(number)
-	record.start(s)
+	record.start(ctx, s)
 	c, err := p.add(s, record)
 	if err != nil {
 		return nil, err
@@ -107,8 +105,6 @@ func (p *Pool) fairOptions(ctx context.Context, run replay.View, with grammar.Cl
 		return ""
 	}
 	v := j.With(fair, typed...)
-	p.varying.Store(v)
-	defer p.varying.Store(nil)
 	if !v.Fits(ctx, p.SessionOptions()) {
 		return ""
 	}

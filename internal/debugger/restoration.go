@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -60,7 +61,11 @@ func (r *Restoration) Read(ctx context.Context, file *save.File) error {
 func readOther(ctx context.Context, b save.Branch) *otherBranch {
 	other := &otherBranch{lost: b.End.Seq, why: ErrNotRun}
 	if b.HasEvents() {
-		events, err := engine.ReadStored(b.Kinds(), func(take func([]sm.Event) error) error { return b.Events(ctx, take) })
+		events, err := engine.ReadStored(b.Kinds(), func(take func([]sm.Event) error) error {
+			take, end := progress.Count(ctx, fmt.Sprint("reading branch ", b.Number), int(b.End.Seq), take)
+			defer end()
+			return b.Events(ctx, take)
+		})
 		switch {
 		case err != nil:
 			other.why = err

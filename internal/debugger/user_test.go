@@ -83,7 +83,7 @@ func (u *user) start(seed uint64, record Target) error {
 	s, err := engine.Start(options, pool.SessionOptions())
 	u.must(err)
 
-	p, err := pool.Adopt(s)
+	p, err := pool.Adopt(u.t.Context(), s)
 	if err != nil {
 		return errors.Join(err, pool.Close())
 	}
@@ -162,7 +162,7 @@ func (u *user) resume(path string) error {
 
 	pool.Opened.File = r.file
 	r.saved.Continue(ctx, pool)
-	p, err := pool.Adopt(s)
+	p, err := pool.Adopt(u.t.Context(), s)
 	u.must(err)
 	u.open(Config{Timeline: s.Timeline(), Process: p, Pool: pool, Saved: r.saved})
 	return nil
@@ -199,6 +199,7 @@ func (u *user) mayQuit() bool {
 // settle does what follows each change. The kept copy is written at once, and not on a timer.
 func (u *user) settle() {
 	u.look()
+	u.d.Trail()
 	u.d.Keep()
 	u.must(u.d.TakeAutosaveError())
 	work, _ := u.d.saver.work.newest()

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -100,7 +99,7 @@ func (s *steps) place(at int, m replay.MachineView, _ int) replay.Placement {
 
 // joins adds a machine to the row of one that is alike. It reports false if there is none.
 func (s *steps) joins(m replay.MachineView, parent int) bool {
-	if s.opt.Unfold || trees.Continues(&s.walk, m) {
+	if s.opt.Unfold || s.walk.HasEffects(m) {
 		return false
 	}
 	for i := len(s.walk.Rows) - 1; i > parent; i-- {
@@ -115,7 +114,7 @@ func (s *steps) joins(m replay.MachineView, parent int) bool {
 // alike reports whether two machines can share a row: the disk writes of one vote, entries next to each
 // other with the same fate, or attempts to send the same message that failed for the same reason.
 func (s *steps) alike(a, b replay.MachineView) bool {
-	if a.Kind() != b.Kind() || a.State() != b.State() || trees.Continues(&s.walk, a) {
+	if a.Kind() != b.Kind() || a.State() != b.State() || s.walk.HasEffects(a) {
 		return false
 	}
 	switch kind := a.Kind().Ordinary(); {

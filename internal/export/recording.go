@@ -3,7 +3,6 @@ package export
 import (
 	"cmp"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/sm"
@@ -48,7 +47,7 @@ func (w *RecordingWriter) End(e Ending) (err error) {
 	if w.Attach != nil {
 		err = w.Attach(w.out)
 	}
-	wire.SetEnd(w.file, e.At)
+	w.file.SetEnd(e.At)
 	return cmp.Or(err, w.file.CloseAs(recorder.Ending{Complete: e.Complete, Digest: e.Digest, Lost: e.LostAtEnd(w.events, w.last)}))
 }
 

@@ -15,7 +15,7 @@ import (
 )
 
 // partial are the packages of which the recorder only needs some files. Each test that records compiles those.
-var partial = []string{"engine/internal/tap", "internal/base/wire", "sm", "internal/base/parked"}
+var partial = []string{"engine/internal/tap", "internal/base/wire", "sm"}
 
 func TestRecorderIsComplete(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "./hook").Output()

@@ -42,7 +42,7 @@ func TestCompletionFitsTheStateMachine(t *testing.T) {
 		{"", "write n1 ", "set", "apply"},
 		{"shop", "write n1 ", "apply", "set"},
 		{"shop", "re", "restart", "read"},
-		{"shop", "c", "crash", "corrupt"},
+		{"shop", "corrupt ", "raft", "fsm"},
 		{"shop", "client ", "rate=", "get="},
 		{"shop", "fail ", "append", "fsm"},
 		{"shop", "forge n1 ", "empty", "terms="},

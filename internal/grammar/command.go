@@ -207,6 +207,7 @@ type What string
 const (
 	PrintTree     What = "tree"     // a machine and everything that it caused
 	PrintLogs     What = "logs"     // the logs of all nodes
+	PrintWinners  What = "winners"  // who can win the next election
 	PrintNodes    What = "nodes"    // role, term and indexes of all nodes
 	PrintSettings What = "settings" // the options of all nodes
 	PrintDigest   What = "digest"   // the digest of the events so far

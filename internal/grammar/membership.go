@@ -29,8 +29,8 @@ type Transfer struct {
 	Wait bool   // run until the leader has answered
 }
 
-// Elect makes a node start an election. It sends the node a TimeoutNow message, like a leader
-// that transfers its leadership. The clock only advances if Wait is set.
+// Elect forces a leadership transfer. It sends the node a TimeoutNow message, without waiting
+// for it to catch up. The clock only advances if Wait is set.
 type Elect struct {
 	Pos
 	Node string

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/errtext"
+	"raftscope/sm/catalog"
 )
 
 // Node is the state of a node that decides which commands are possible. The engine gets it from
@@ -16,6 +17,8 @@ type Node struct {
 	Queue    bool // raft is not running, but a disk-queue is open
 	Stopping bool // it is shutting down, or its queue is closing
 	Frozen   bool
+	Paused   bool   // it is frozen fully
+	Role     string // as the node itself sees it, like catalog.Follower; empty if that is not known
 	Held     string // a held disk operation, unless it is held by a freeze
 	Snapshot bool   // it is taking a snapshot for a command
 	Full     bool   // its disk is full
@@ -34,6 +37,9 @@ const VoterWord = "voter"
 
 // NodeOf returns the one node whose own state decides whether a command is possible, or "". See Node.Refuses.
 func NodeOf(c Command) string {
+	if c, ok := c.(CorruptRaft); ok { // the other form of its verb is a fault rule
+		return c.Node
+	}
 	if node := fieldOf(reflect.ValueOf(c), "Node"); node.IsValid() && VerbOf(c).onNode {
 		return node.String()
 	}
@@ -72,6 +78,13 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{down, stopping, {n.Snapshot, "NODE is already taking a snapshot", ""}}
 	case Elect:
 		all = []reason{down}
+	case Timeout:
+		all = []reason{down, stopping, {n.Paused, "NODE is paused, so it does not react to its timers", "To let it continue, type: thaw NODE"},
+			{n.Role == catalog.Leader, "NODE leads, and only a follower has a heartbeat timer", "To make it step down, type: cut NODE"},
+			{n.Role == catalog.Candidate, "NODE is already a candidate", "It tries again after its election timeout"}}
+	case CorruptRaft:
+		lacksIt := c.Variable.Spec().OfLeader && n.Role != "" && n.Role != catalog.Leader
+		all = []reason{down, stopping, {lacksIt, "NODE is a " + n.Role + ", and only a leader has " + c.Field().String(), ""}}
 	case Truncate:
 		all = []reason{down, {n.Frozen, "NODE is frozen", "Thaw it first"}}
 	case Disk:

@@ -132,6 +132,8 @@ func (m maker) cond(depth int) cond.Cond {
 		cond.Fate{Machine: r, Fate: pick(m, cond.Fates()...)},
 		cond.Spent{Machine: r, Part: pick(m, words.Texts(cond.SpentParts())...), Op: m.op(), Time: m.duration()},
 		cond.Violation{}, cond.Violation{Rule: pick(m, rules.Names()...)},
+		cond.CanWin{Node: m.node()},
+		cond.Safe{Machine: r},
 		cond.CommitTerm{Op: m.op(), N: m.Uint64()},
 		cond.Violations{Rule: pick(m, "", pick(m, rules.Names()...)), Op: m.op(), N: m.Uint64()},
 	)

@@ -24,6 +24,7 @@ func Prints() []PrintChoice {
 		{PrintNode, "NODE: its vote, timers, log and followers", nil},
 		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
+		{PrintWinners, "who can win the next election, and what each would remove", nil},
 		{PrintNodes, "role, term and indexes of every node", nil},
 		{PrintSettings, "the options of raft and of the simulation", nil},
 		{PrintDigest, "the digest of all events", nil},
@@ -57,7 +58,7 @@ func (r *Reader) print() Command {
 		c.What = PrintMachine
 	case isNode && (!isPrintWord(w.Text) || What(w.Text).AboutSource() && r.PeekSecond().Text == ""):
 		c.What = PrintNode
-	case w.Is(string(PrintSettings)) && slices.Contains(r.script.scope.Nodes, w.Text): // as in earlier releases
+	case (w.Is(string(PrintSettings)) || w.Is(string(PrintWinners))) && slices.Contains(r.script.scope.Nodes, w.Text): // as in earlier releases
 		c.What = PrintNode
 	default:
 		if w.Typed() == "" {

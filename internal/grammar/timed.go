@@ -56,7 +56,7 @@ func IsExpiry(text string) bool {
 // canEnd reports whether another command undoes a command of the verb.
 func (v Verb) canEnd(c Command) bool {
 	f, _ := c.(Fault)
-	hitsOnce := f.Machine.Form != 0
+	hitsOnce := f.Machine.Form != 0 || is[CorruptRaft](c)
 	return v.Lasts && !hitsOnce && !Undoes(c)
 }
 

@@ -11,6 +11,9 @@ var (
 	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
 	errWallPlan  = errors.New("truncate stops the clock between its commands, and the wall clock cannot stop. To only inject its faults, type: truncate wait=off")
 	errWallQueue = errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
+
+	errWallTimeout = errors.New("timeout must stop raft to change its timer, and the wall clock cannot stop. To let the timer expire, type: cut NODE")
+	errWallCorrupt = errors.New("corrupt raft must stop raft to set a variable, and the wall clock cannot stop")
 )
 
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
@@ -29,6 +32,8 @@ func NotOnWallClock(c Command) error {
 	switch c := Plain(c).(type) { // the other forms of these verbs work
 	case Run:
 		return errWallBreak
+	case CorruptRaft:
+		return errWallCorrupt
 	case Truncate:
 		if !c.NoWait {
 			return errWallPlan

@@ -1,6 +1,4 @@
 // Package keyframe has what a timeline needs to begin in the middle of a run. Package window explains how long runs use that.
-//
-// The functions that take a Timeline are no methods of replay.Timeline, because its names are promised to other programs.
 package keyframe
 
 import (

@@ -3,35 +3,31 @@ package keyframe
 import (
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/election"
+	"raftscope/internal/base/persist"
 	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-// Timeline is a *replay.Timeline.
-type Timeline interface{ bridge() *Bridge }
+// Run is the whole run of a window. It is a *window.Run, which this package cannot name because a run holds timelines.
+type Run interface {
+	// Last returns the moment after the newest event.
+	Last() Point
+}
 
-// Bridge is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
-type Bridge struct{ window Window }
-
-func (b *Bridge) bridge() *Bridge { return b }
-
-// Bind sets what Of returns. Only package replay calls it.
-func Bind(t Timeline, w Window) { t.bridge().window = w }
-
-// Of returns a timeline as a window of its run.
-func Of(t Timeline) Window { return t.bridge().window }
-
-// First returns the position from which a timeline has every event. It is 0 unless the run is long. Before it, the timeline
-// only has what its keyframe carries, and other events have no type. So begin each loop over events here.
-func First(t Timeline) int { return Of(t).First() }
+// Place says where a window belongs.
+type Place struct {
+	Run Run
+	Own int // the position from which the window has enough past to answer as the whole run does
+}
 
 // Window is a timeline that may lack the beginning of its run. Positions, counts and IDs are those of the whole run.
+// replay.Timeline.Internal returns it.
 type Window interface {
 	// Any goroutine may call these.
 
-	First() int
-	// Point returns the moment after a number of events, which is at least First.
+	// Point returns the moment after a number of events, which is at least the timeline's FirstEvent.
 	Point(events int) Point
 	// Forgotten returns the term of an entry that a node has applied and still stores, but that has no machine here. Otherwise it
 	// returns 0.
@@ -48,15 +44,23 @@ type Window interface {
 	Loss(events int, message sm.ID) reasons.Loss
 	// Electorate returns the logs of all nodes after a number of events, and which of them have an entry. That may be 0.
 	Electorate(events int, entry sm.ID) *election.Cluster
+	// Risk says whether an entry can still be lost after a number of events. The entry needs no machine.
+	Risk(events int, entry catalog.Position) election.Risk
+	// WinsByTornVote reports whether torn votes give a candidate the majority that its log does not, after a number of events.
+	WinsByTornVote(events int, c election.Candidate) bool
+	// Mismatch returns where the logs that a user has forged within a number of events break log matching.
+	Mismatch(events int) reasons.Mismatch
+	// Terms returns a node's log after a number of events, also before its first start. A term is 0 if the events do not say.
+	Terms(events int, node string) func(index uint64) (term uint64)
 	// Findings returns what the rules have found since the start of the run.
 	Findings() []Finding
 	// LacksTree reports whether the keyframe may have left out a part of a machine's tree.
 	LacksTree(root sm.ID) bool
 	// SetHasTree says that it has not.
 	SetHasTree(root sm.ID)
-	// Owner returns what SetOwner has set, or nil.
-	Owner() any
-	SetOwner(any)
+	// Place returns what SetPlace has set, or the zero value.
+	Place() Place
+	SetPlace(Place)
 	// OnlyReadLogs makes the log of a node that starts count as empty until the node has read it.
 	OnlyReadLogs(on bool)
 
@@ -71,6 +75,10 @@ type Window interface {
 	Know(found []Finding)
 	// TakeOver makes it check the rules in place of a timeline with the same last event. That one must get no more events.
 	TakeOver(from Window)
+	// SaveRules returns the state of the rules after the newest instant. It must be checking them.
+	SaveRules() persist.Image
+	// ResumeRules is TakeOver from a state that was saved after the same event. It must know the findings up to then, and no others.
+	ResumeRules(persist.Image) error
 	// Watcher returns what checks the safety rules, or nil.
 	Watcher() *rules.Watcher
 }

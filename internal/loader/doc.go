@@ -1,6 +1,5 @@
-// Package loader has the controls of a load.Loader that only raftscope uses. They are not in package load, because its names are
-// promised to other programs.
+// Package loader has the controls of a load.Loader that only raftscope uses.
 //
-//   - divert.go gives a loader's events to something other than one timeline, such as the windows of a long run.
+//   - controls.go gives a loader's events to something other than one timeline, such as the windows of a long run.
 //   - end.go tells a timeline when its run ended. What hangs makes no events, so that can be long after the last one.
 package loader

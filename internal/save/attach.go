@@ -1,12 +1,14 @@
 package save
 
 import (
-	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
+	"raftscope/internal/base/progress"
 	"raftscope/internal/base/wire"
+	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
@@ -33,13 +35,13 @@ func (w *Writer) Attach(ctx context.Context, v Investigation) error {
 	if err != nil {
 		return err
 	}
-	return wire.Attach(w.file, frame)
+	return w.file.Internal().Attach(frame)
 }
 
 func (w *Writer) attachJournal(b Branch) error {
 	for part := range slices.Chunk(b.Journal, wire.PayloadMax) {
 		frame, _ := wire.NewFrame(wire.FrameJournal, b.Number, part) // it fits
-		if err := wire.Attach(w.file, frame); err != nil {
+		if err := w.file.Internal().Attach(frame); err != nil {
 			return err
 		}
 	}
@@ -54,26 +56,23 @@ func (w *Writer) attachEvents(ctx context.Context, v Investigation, b Branch) er
 
 	out := &branchWriter{file: w.file, number: b.Number, fork: v.forkOf(b)}
 	to := branchFramer{recorder.NewEncoder(out)}
-	if kinds := b.Kinds(); !sameKinds(kinds, v.Main().Kinds()) { // a recording of another release, and a branch of it
+	if kinds := b.Kinds(); !window.SameKinds(kinds, v.Main().Kinds()) { // a recording of another release, and a branch of it
 		if err := to.WriteKinds(kinds); err != nil {
 			return err
 		}
 	}
 
-	err := b.events(ctx, span{out.fork.Shared, b.End.Seq}, func(events []sm.Event) error { return w.write(to, events) })
+	own := span{out.fork.Shared, b.End.Seq}
+	take, end := progress.Count(ctx, fmt.Sprint("saving branch ", b.Number), int(own.last-own.after), func(events []sm.Event) error { return w.write(to, events) })
+	defer end()
+
+	err := b.events(ctx, own, take)
 	if err := cmp.Or(err, to.Flush()); err != nil || out.frames > 0 {
 		return err
 	}
 
 	_, err = out.Write(nil) // a reader must still learn where its events are
 	return err
-}
-
-// sameKinds reports whether a file would store two lists of kinds alike.
-func sameKinds(a, b []sm.KindSpec) bool {
-	first, _ := wire.AppendKinds(nil, a) // a timeline only has kinds that fit
-	second, _ := wire.AppendKinds(nil, b)
-	return bytes.Equal(first, second)
 }
 
 // forkOf returns the branch that has the most events in common with b, among the recorded one and those with lower numbers. The
@@ -132,7 +131,7 @@ func (w *branchWriter) Write(inner []byte) (int, error) {
 	}
 
 	w.frames++
-	return len(inner), wire.Attach(w.file, frame)
+	return len(inner), w.file.Internal().Attach(frame)
 }
 
 // branchFramer is the framer of a branch.

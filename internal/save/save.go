@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -61,7 +61,10 @@ func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, erro
 // fill writes all events. If the recorder itself fails, only Close returns that error.
 func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investigation, payload recorder.Payload) error {
 	w := NewWriter(rec)
-	if err := window.Events(ctx, v, 0, w.Take); err != nil {
+	take, end := progress.Count(ctx, "saving", v.Events(), w.Take)
+	defer end()
+
+	if err := window.Events(ctx, v, 0, take); err != nil {
 		if rec.Err() != nil {
 			return nil
 		}
@@ -87,7 +90,8 @@ func Index(rec *recorder.File, v replay.View, payload recorder.Payload) {
 
 // End closes a recording from Begin that has all events up to a view.
 func End(rec *recorder.File, v replay.View, opt Options) error {
-	switch wire.SetEnd(rec, v.Now()); {
+	rec.SetEnd(v.Now())
+	switch {
 	case opt.Partial:
 		return rec.CloseAs(recorder.Ending{})
 	case opt.Original != nil:

@@ -107,7 +107,7 @@ func attachedFrames(t *testing.T, path string) []wire.Located {
 	}
 	defer rec.Close()
 
-	return wire.Attached(rec)
+	return rec.Internal().Investigation
 }
 
 // Damage in one frame of the investigation is reported, costs no event of another frame, and invents none.

@@ -1,8 +1,10 @@
 package save
 
 import (
+	"io"
 	"slices"
 
+	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -13,6 +15,7 @@ import (
 type Writer struct {
 	file *recorder.File
 	room frames.Room
+	own  frames.Room // without the events of attached branches
 }
 
 // pendingBytes is about the size of a plain frame that is not written yet.
@@ -22,7 +25,10 @@ const pendingBytes = 64 << 10
 func NewWriter(file *recorder.File) *Writer { return &Writer{file: file} }
 
 // Take implements sm.Sink. Unlike the file's, it fails when the recording has stopped.
-func (w *Writer) Take(events []sm.Event) error { return w.write(w.file, events) }
+func (w *Writer) Take(events []sm.Event) error {
+	w.own.Add(events)
+	return w.write(w.file, events)
+}
 
 // framer turns events into frames of the file.
 type framer interface {
@@ -47,3 +53,29 @@ func (w *Writer) write(to framer, events []sm.Event) error {
 
 // Memory returns how many bytes a reader needs to keep the events so far.
 func (w *Writer) Memory() int64 { return w.room.Used() }
+
+// Mark is a place up to which another file can copy the events of a Writer.
+type Mark struct {
+	wire.Mark
+	room frames.Room
+}
+
+// Mark is that of wire.Writing.
+func (w *Writer) Mark() (_ Mark, ok bool) {
+	m, ok := w.file.Internal().Mark()
+	return Mark{m, w.own}, ok
+}
+
+// CopyEvents is that of wire.Writing. It also fails if the file would be too small for them, without the other frames of the original.
+func (w *Writer) CopyEvents(recording io.Reader, upTo Mark) error {
+	if err := w.file.Internal().CopyEvents(recording, upTo.Mark); err != nil {
+		return err
+	}
+
+	w.room = upTo.room
+	w.own = upTo.room
+	if w.room.Tight(w.file.Size() + pendingBytes) {
+		return frames.ErrTooLarge
+	}
+	return nil
+}

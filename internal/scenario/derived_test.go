@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
@@ -357,9 +358,12 @@ func (c *comparison) replications() {
 		pipelines := slices.ContainsFunc(c.raft.Goroutines, func(g source.Goroutine) bool { // one may be left from an earlier term
 			return g.Peer == peer && isIn(g, "pipelineReplicate")
 		})
-		if !pipelines || len(p.Requests) == 0 {
+		switch {
+		case pipelines && c.hasCorruptedNext(peer):
+			c.compared["not compared: a pipeline ignores a corrupted nextIndex"]++
+		case !pipelines || len(p.Requests) == 0:
 			c.same("nextIndex", fmt.Sprint(peer, ":", p.Next), fmt.Sprint(peer, ":", next))
-		} else {
+		default:
 			c.same("nextIndex of a pipeline", p.Next, max(p.Next, next))
 		}
 		for _, match := range c.list("commitment.matchIndexes") { // only voters have one
@@ -369,6 +373,12 @@ func (c *comparison) replications() {
 		}
 		c.replicationState(peer, g)
 	}
+}
+
+func (c *comparison) hasCorruptedNext(peer string) bool {
+	return slices.ContainsFunc(recorded.Corruptions(c.v.Timeline(), c.v.Events()), func(change recorded.Corruption) bool {
+		return change.Node == c.ours.Name && change.Field.Peer == peer && change.Pipelined
+	})
 }
 
 // replicationState checks the state of a replication's machine against its goroutine.

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/loader"
 	"raftscope/internal/testing/golden"
@@ -40,7 +39,7 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 			t.Fatal(err)
 		}
 	}
-	wire.SetEnd(rec, v.Status.At)
+	rec.SetEnd(v.Status.At)
 	if err := rec.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +52,7 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 		t.Errorf("digest %s (%v), the run's is %s", d, ok, v.Digest)
 	}
 	read = readBack(t, file)
-	loader.SetEnd(read, wire.EndOf(file))
+	loader.SetEnd(read, file.End())
 	return v.Kept, read
 }
 

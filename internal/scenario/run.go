@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/window"
@@ -101,6 +102,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
 	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
 	if err == nil && opt.tally == nil {
+		r.w.summary(r.paper.Lines()...)
 		err = r.printOutcome(v.Status.At)
 	}
 	r.conclude(v)
@@ -133,6 +135,7 @@ type runner struct {
 	looker     *engine.Looker
 	file       *grammar.File
 	opt        Options
+	paper      paper.Seen // only with Options.Explain
 	w          *transcript
 	verdict    Verdict
 	repeats    repeats
@@ -184,7 +187,7 @@ func (r *runner) run() error {
 
 // otherMeaning names the line for what else a command may be meant to do.
 func (r *runner) otherMeaning(cmd grammar.Command, line grammar.Line) {
-	if other, ok := resolve.OtherMeaning(r.session.Timeline().View(), cmd, line.Keyed); ok {
+	if other, ok := resolve.OtherMeaning(r.session.Timeline().View(), cmd, line.Keyed, ""); ok {
 		r.w.say("to %s instead, type: %s", other.Purpose, other.Line)
 	}
 }
@@ -337,6 +340,7 @@ func (r *runner) collect(t *replay.Timeline) {
 func (r *runner) explain(t *replay.Timeline) {
 	for from := r.told; from < t.Events(); from = r.told {
 		_, r.told = narrate.Bounds(t, from)
+		r.paper.Add(t, from, r.told)
 		for part := range narrate.InstantParts(t, from, r.told) {
 			e := t.Event(part.From)
 			r.tellBroken(t.At(part.From).Later(e.At))

@@ -74,7 +74,7 @@ func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "l
 func overridesRaft(f *grammar.File) bool {
 	return slices.ContainsFunc(f.Commands(), func(cmd grammar.Command) bool {
 		switch cmd.(type) {
-		case grammar.Recover, grammar.Restore, grammar.Address:
+		case grammar.Recover, grammar.Restore, grammar.Address, grammar.CorruptRaft:
 			return true
 		}
 		return false

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -39,7 +41,10 @@ func runIn(t *testing.T, cluster, commands string) *replay.Timeline {
 			t.Fatal(err)
 		}
 	}
-	return s.Timeline()
+	s.Close()
+
+	// Like a recording, the copy does not know its cluster, so only the events say what the commands mean.
+	return windowtest.Roll(t, s.Timeline(), math.MaxInt, nil).Newest()
 }
 
 func lineOf(t *testing.T, v replay.View) (string, error) {

@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"raftscope/engine"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -76,6 +78,7 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	}
 	same := &sameEvents{past: past, events: window.NewCursor(ctx, past.Timeline())}
 	defer same.events.Close()
+	defer progress.Show(ctx, "testing the scenario", same.share)()
 	v, err := Run(ctx, file, io.Discard, Options{Pause: opt.Pause, Out: same})
 	if err != nil {
 		return v, err
@@ -87,11 +90,18 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 type sameEvents struct {
 	past   replay.View
 	events *window.Cursor
-	next   int // the position in past
+	next   int          // the position in past
+	shown  atomic.Int64 // next, for other goroutines
+}
+
+// share returns how much of the past is compared, from 0 to 1.
+func (s *sameEvents) share() float64 {
+	return float64(s.shown.Load()) / float64(max(1, s.past.Events()))
 }
 
 // Take implements sm.Sink.
 func (s *sameEvents) Take(events []sm.Event) error {
+	s.shown.Store(int64(s.next))
 	for _, e := range events {
 		if e.Type == sm.Command {
 			continue

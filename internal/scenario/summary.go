@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -98,7 +97,7 @@ type clientTally struct {
 
 // callOf returns a call so far. No event says when a caller gives up, so that follows from its client's command.
 func (t *clientTally) callOf(v replay.View, first *replay.Machine) calls.Call {
-	c := keyframe.Of(v.Timeline()).Call(v.Events(), first.ID())
+	c := v.Timeline().Internal().Call(v.Events(), first.ID())
 	if timeout := t.started.CallerTimeout(c.Client); timeout > 0 {
 		took, _ := facts.Waited(v, first, facts.LastAttempt(v, first))
 		c.TimedOut = took >= timeout || c.Status == calls.Never
@@ -114,7 +113,7 @@ func firstAttempts(p window.Part) []*replay.Machine {
 
 // review counts the calls of a long run again at its end, if settled ones may be lost by now. It fails like window.Scan.
 func (t *clientTally) review(ctx context.Context, end replay.View) error {
-	if keyframe.First(end.Timeline()) == 0 || !facts.MayUnsettle(end) {
+	if end.Timeline().FirstEvent() == 0 || !facts.MayUnsettle(end) {
 		return nil
 	}
 	t.Tally = calls.Tally{}

@@ -13,7 +13,7 @@ const notePrefix = "note "
 // plainVerbs are the commands that only have users' texts in conditions.
 var plainVerbs = clip.SetOf(`add address advance bandwidth break clear client cluster corrupt crash cut delay delete demote disable disk
 	disk-queue drop duplicate elect enable expect fail finish freeze heal hold print promote recover release reload remove reorder
-	restart restore run snapshot start step stop thaw timeouts transfer truncate watch`)
+	restart restore run snapshot start step stop thaw timeout timeouts transfer truncate watch`)
 
 // commands strips the commands of a run.
 type commands struct{ clip.Limit }

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -21,7 +20,7 @@ import (
 // planLoss plans for the write or the entry that a command names.
 func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
 	if c.OnlyReadLogs { // a node that is just starting has its entries, although it has not read them yet
-		logs := keyframe.Of(c.View.Timeline())
+		logs := c.View.Timeline().Internal()
 		logs.OnlyReadLogs(false)
 		defer logs.OnlyReadLogs(true)
 	}

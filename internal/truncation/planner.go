@@ -49,13 +49,15 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	if err := p.possible(node, from); err != nil {
 		return Plan{}, err
 	}
-	if leader := p.newerLeader(node); leader != "" {
+	if leader := p.newerLeader(node); leader != "" && p.mayConflict(node, leader) {
 		if split, differ := p.View.Divergence(node, leader); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {
 			return p.conflicting(node, leader, from, split)
 		}
 	}
-	if own := p.ownSuffix(node); own > 0 && p.isolated(node) {
-		return p.isolatedSuffix(node, from, own)
+	if p.isolated(node) {
+		if own := p.ownSuffix(node); own > 0 {
+			return p.isolatedSuffix(node, from, own)
+		}
 	}
 	if p.busy && from != 0 {
 		return Plan{}, errtext.Advise(fmt.Errorf("background clients decide what is at index %d", from),
@@ -130,6 +132,14 @@ func (p *planner) newerLeader(node string) (leader string) {
 		}
 	}
 	return leader
+}
+
+// mayConflict spares the menu a comparison of whole logs: raft truncates nothing if the leader has a node's last entry. Forged
+// logs can still differ before it, and the plans that wait must not change for those.
+func (p *planner) mayConflict(node, leader string) bool {
+	n := p.View.Node(node)
+	term, has := facts.TermAt(p.View, leader, n.Last)
+	return !p.injects || !has || term != n.LastTerm
 }
 
 // ownSuffix returns the first index of the node's log that no other running voter has, or

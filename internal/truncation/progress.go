@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -119,7 +118,7 @@ func (in Injection) fate(v replay.View) string {
 		return replay.FateTruncated
 	case slices.ContainsFunc(v.Roster(), canMakeIt):
 		return replay.FateUndecided
-	case in.Event >= keyframe.First(v.Timeline()):
+	case in.Event >= v.Timeline().FirstEvent():
 		return replay.FateNeverStored
 	}
 	return ""

@@ -11,7 +11,6 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/userfile"
-	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 )
@@ -33,7 +32,7 @@ func Cached(facts ...any) string {
 func cachedIndex(held *File, file *frames.File) string {
 	events, _ := held.Fingerprint(false)
 	digest, complete := file.Digest()
-	return Cached(headerText(file.Header()), events, digest, complete, wire.EndOf(file), file.Damaged())
+	return Cached(headerText(file.Header()), events, digest, complete, file.End(), file.Damaged())
 }
 
 // Cache makes a recording at a path from Cached. fill gets it with its header, and must not close it.

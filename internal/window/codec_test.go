@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/replay"
@@ -91,8 +90,8 @@ func FuzzKeyframe(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if tl.Events() != k.Events || keyframe.First(tl) != k.Events {
-			t.Fatalf("the timeline has %d events from %d on, want %d", tl.Events(), keyframe.First(tl), k.Events)
+		if tl.Events() != k.Events || tl.FirstEvent() != k.Events {
+			t.Fatalf("the timeline has %d events from %d on, want %d", tl.Events(), tl.FirstEvent(), k.Events)
 		}
 		var out strings.Builder
 		for _, v := range []replay.View{tl.View(), tl.At(k.Events / 2)} {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"iter"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -27,7 +26,7 @@ func NewCursor(ctx context.Context, t *replay.Timeline) *Cursor { return &Cursor
 
 // Event is Timeline.Event. After a failure, old events are zero: see Err.
 func (c *Cursor) Event(i int) sm.Event {
-	if i >= keyframe.First(c.t) {
+	if i >= c.t.FirstEvent() {
 		return c.t.Event(i)
 	}
 	if c.err == nil && (c.next == nil || i < c.from) {
@@ -50,7 +49,7 @@ func (c *Cursor) seek(i int) {
 	c.Close()
 	c.from = i
 	c.next, c.stop = iter.Pull(func(yield func([]sm.Event) bool) {
-		err := Events(c.ctx, c.t.At(keyframe.First(c.t)), i, func(events []sm.Event) error {
+		err := Events(c.ctx, c.t.At(c.t.FirstEvent()), i, func(events []sm.Event) error {
 			if !yield(events) {
 				return ErrEnough
 			}
@@ -71,15 +70,4 @@ func (c *Cursor) Close() {
 		c.stop()
 		c.batch, c.next, c.stop = nil, nil, nil
 	}
-}
-
-// Digest returns the digest of a run up to a view. It fails like Events.
-func Digest(ctx context.Context, v replay.View) (d sm.Digest, err error) {
-	err = Events(ctx, v, 0, func(events []sm.Event) error {
-		for i := range events {
-			d.Add(&events[i])
-		}
-		return nil
-	})
-	return d, err
 }

@@ -4,16 +4,24 @@
 // the events so far, see package keyframe. A timeline that begins at a keyframe is an ordinary replay.Timeline, and has the
 // positions, IDs and counts of the whole run:
 //
-//	0                      keyframe.First(t)    Own(t)                           t.Events()
+//	0                         t.FirstEvent()    Own(t)                           t.Events()
 //	| . . what the keyframe carries . . |-- run-up --|-- every answer is the whole run's --|
 //
-// So a position or an ID is valid in every timeline of a run, and a *replay.Machine or a replay.View in only one. Before First,
+// So a position or an ID is valid in every timeline of a run, and a *replay.Machine or a replay.View in only one. Before FirstEvent,
 // the timeline has what is still open, the newest machines of each kind, the commands with a lasting effect, and samples of
 // each node's state. Other events there have no type, and ByKind lacks their machines. Later events can be about forgotten
 // entries, so Timeline.Machine can be nil for any event.
 //
 // A [Roller] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
 // timeline to the next.
+//
+// A [Branch] shares the windows of its parent, which never change. It builds one timeline from a keyframe. At the last savepoint,
+// that takes over the saved state of the rules:
+//
+//	|-- shared windows --|-- run-up --|-- checked again --|-- its own events
+//	                  keyframe    savepoint              fork
+//
+// The cluster's process has a roller too, which is often far behind. With [Roller.Skip], it borrows the past from the main process.
 //
 // [Open] and [OpenSource] are the only ways in which raftscope opens a run. A recording is held open as a [File], so nothing that
 // happens to its name harms the run. The [Reader] feeds a roller, unless it finds an index: the summaries and keyframes in the

@@ -6,10 +6,10 @@ import (
 	"hash/fnv"
 	"io"
 	"io/fs"
+	"os"
 	"slices"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/openfile"
 	"raftscope/internal/base/wire"
 	"raftscope/replay/frames"
 )
@@ -17,7 +17,7 @@ import (
 // File is a recording that is held open. It stays readable if it is renamed, replaced or deleted, also on Windows. Any goroutine
 // may use it.
 type File struct {
-	handle openfile.Handle[*frames.File]
+	handle *os.File
 	header wire.Header
 }
 
@@ -31,28 +31,28 @@ func OpenFile(path string) (*File, error) {
 }
 
 func fileOf(first *frames.File) *File {
-	return &File{handle: openfile.Of(first), header: first.Header()}
+	return &File{handle: first.Internal().File, header: first.Header()}
 }
 
 // Close closes the file. A long run in it cannot load any more parts then.
-func (f *File) Close() error { return f.handle.File.Close() }
+func (f *File) Close() error { return f.handle.Close() }
 
 // Path returns the name under which the file was opened. That may lead to another file by now.
-func (f *File) Path() string { return f.handle.File.Name() }
+func (f *File) Path() string { return f.handle.Name() }
 
 // Header returns the header of the recording.
 func (f *File) Header() wire.Header { return f.header }
 
 // Stat returns the current state of the file.
-func (f *File) Stat() (fs.FileInfo, error) { return f.handle.File.Stat() }
+func (f *File) Stat() (fs.FileInfo, error) { return f.handle.Stat() }
 
 // ReadAt implements io.ReaderAt.
-func (f *File) ReadAt(b []byte, offset int64) (int, error) { return f.handle.File.ReadAt(b, offset) }
+func (f *File) ReadAt(b []byte, offset int64) (int, error) { return f.handle.ReadAt(b, offset) }
 
 // Frames returns a reader for one goroutine, which needs no closing. It fails with ErrStale if another program has written
 // something else into the file, as cp does.
 func (f *File) Frames() (*frames.File, error) {
-	r, err := f.handle.NewReader()
+	r, err := frames.NewFile(f.handle)
 	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem {
 		return nil, err
 	}

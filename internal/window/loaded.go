@@ -3,7 +3,6 @@ package window
 import (
 	"iter"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -13,7 +12,7 @@ import (
 func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {
 		t := v.Timeline()
-		for i := max(from, keyframe.First(t)); i < v.Events(); i++ {
+		for i := max(from, t.FirstEvent()); i < v.Events(); i++ {
 			if !yield(i, t.Event(i)) {
 				return
 			}
@@ -25,7 +24,7 @@ func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 func LoadedBackward(v replay.View) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {
 		t := v.Timeline()
-		first := keyframe.First(t)
+		first := t.FirstEvent()
 		for i := v.Events() - 1; i >= first; i-- {
 			if !yield(i, t.Event(i)) {
 				return

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -16,7 +15,7 @@ const someWrites = "run until leader; client rate=5 set=1; advance 8s"
 func TestLoadedYieldsOnlyRealEvents(t *testing.T) {
 	whole := scenariotest.Lines(t, someWrites)
 	end := windowtest.Roll(t, whole, 500, nil).Newest().View()
-	first := keyframe.First(end.Timeline())
+	first := end.Timeline().FirstEvent()
 	if first == 0 {
 		t.Fatal("the run is not long")
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"math"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -12,7 +11,7 @@ import (
 
 // WithLogs is With for all entries in the logs. Its memory grows with them.
 func WithLogs(ctx context.Context, v replay.View) (replay.View, error) {
-	if keyframe.First(v.Timeline()) == 0 {
+	if v.Timeline().FirstEvent() == 0 {
 		return v, nil
 	}
 	p := newPins(ctx, v)
@@ -27,7 +26,7 @@ func WithLogs(ctx context.Context, v replay.View) (replay.View, error) {
 func EachEntry(ctx context.Context, v replay.View, node string, do func(replay.MachineView) error) error {
 	for from, more := uint64(0), true; more; {
 		with, piece := v, catalog.Range{First: from, Last: math.MaxUint64}
-		if more = keyframe.First(v.Timeline()) > 0; more {
+		if more = v.Timeline().FirstEvent() > 0; more {
 			p, start := newPins(ctx, v), max(from, v.LogSpan(node).First)
 			next, err := p.addEntries([]string{node}, catalog.Range{First: start, Last: start + uint64(p.run.slack()/2)})
 			if err == nil {

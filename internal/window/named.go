@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -16,7 +15,7 @@ import (
 func ForCondition(ctx context.Context, v replay.View, named ...cond.Ref) (replay.View, error) {
 	v, _, err := With(ctx, v, slices.DeleteFunc(slices.Clone(named), func(ref cond.Ref) bool {
 		m := v.Find(ref)
-		isOldCall := m.Known() && catalog.IsCall(m.Kind().Model()) && m.BornEvent() < keyframe.First(v.Timeline())
+		isOldCall := m.Known() && catalog.IsCall(m.Kind().Model()) && m.BornEvent() < v.Timeline().FirstEvent()
 		return ref.Form == cond.Newest || ref.Form == cond.NewestOn || m.Known() && !isOldCall
 	})...)
 	return v, err
@@ -67,6 +66,8 @@ func NamedIn(c cond.Cond) (all []cond.Ref) {
 	case cond.Told:
 		return []cond.Ref{c.Machine}
 	case cond.Fate:
+		return []cond.Ref{c.Machine}
+	case cond.Safe:
 		return []cond.Ref{c.Machine}
 	case cond.Spent:
 		return []cond.Ref{c.Machine}

@@ -3,7 +3,6 @@ package window
 import (
 	"errors"
 
-	"raftscope/internal/loader"
 	"raftscope/replay/load"
 )
 
@@ -15,7 +14,7 @@ func Open(path string, opt Options) (*Reader, error) {
 	}
 
 	r := &Reader{Loader: l}
-	if first := loader.FileOf(l); first != nil { // else it is a trace
+	if first := l.Internal().File; first != nil { // else it is a trace
 		r.file = fileOf(first)
 		r.useIndex(opt)
 	}
@@ -67,7 +66,7 @@ func (r *Reader) roll(opt Options) {
 		r.roller.recorded = true
 		r.run.events = &recording{File: r.file, damage: anyDamage}
 	}
-	loader.Divert(r.Loader, storing{r.roller})
+	r.Loader.Internal().Target = storing{r.roller}
 }
 
 // useIndex sets r.run if the recording or the cache has a usable index.
@@ -102,7 +101,7 @@ func (r *Reader) useIndex(opt Options) {
 		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true,
 		state: state{kinds: kinds, windows: windows, events: events, index: index},
 	}
-	loader.Skip(r.Loader)
+	r.Loader.Internal().SkipEvents = true
 }
 
 // findIndex returns an intact index of the events up to a number, or nil. It holds one in the cache open, because any other

@@ -3,14 +3,13 @@ package window
 import (
 	"context"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
 
 // OnlyPart returns all that a view has as the only part. That is the whole run, unless the run is long.
 func OnlyPart(v replay.View) Part {
-	return Part{View: v, From: min(keyframe.First(v.Timeline()), v.Events()), Last: true}
+	return Part{View: v, From: min(v.Timeline().FirstEvent(), v.Events()), Last: true}
 }
 
 // SameRun reports whether two timelines are of one run.

@@ -31,7 +31,7 @@ func WithWaits(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.V
 }
 
 func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
-	first := keyframe.First(v.Timeline())
+	first := v.Timeline().FirstEvent()
 	mayLack := func(ref cond.Ref) bool { // all that a call causes is younger
 		m := v.Find(ref)
 		return !m.Known() || m.BornEvent() < first || !isCall(m.Kind().Name())
@@ -171,7 +171,7 @@ func (p *pins) find(ref cond.Ref) (id sm.ID, err error) {
 	switch {
 	case ref.Form == cond.ByID:
 		return sm.ID(ref.ID), nil
-	case known.Known() && (ref.Form != cond.EntryAt || known.BornEvent() >= keyframe.First(p.view.Timeline())):
+	case known.Known() && (ref.Form != cond.EntryAt || known.BornEvent() >= p.view.Timeline().FirstEvent()):
 		return known.ID(), nil
 	case ref.Form == cond.EntryAt:
 		ref.Kind = catalog.Entry.Name()
@@ -234,7 +234,7 @@ func (p *pins) addRoot(id sm.ID) {
 func (p *pins) setHasTrees(v replay.View) {
 	for _, id := range p.roots {
 		if v.Machine(id).Known() {
-			keyframe.Of(v.Timeline()).SetHasTree(id)
+			v.Timeline().Internal().SetHasTree(id)
 		}
 	}
 }
@@ -376,9 +376,13 @@ func (p *pins) addLinked(g *graph) {
 // load returns the view in a timeline whose keyframe also carries the pins.
 func (p *pins) load() (replay.View, error) {
 	v, t := p.view, p.view.Timeline()
+	if len(p.order) == 0 || slices.Min(p.order) > t.Internal().Point(t.Events()).Machine { // none is born yet
+		return v, nil
+	}
+
 	k, own, err := p.run.keyframeFor(max(Own(t), v.Events()-p.run.slack()))
-	newest := max(k.Machine, keyframe.Of(t).Point(keyframe.First(t)).Machine)
-	if err != nil || len(p.order) == 0 || slices.Min(p.order) > newest {
+	newest := max(k.Machine, t.Internal().Point(t.FirstEvent()).Machine)
+	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}
 	if err := p.addTo(&k); err != nil {

@@ -3,7 +3,6 @@ package window
 import (
 	"context"
 
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -28,7 +27,7 @@ func FindDelivery(ctx context.Context, v replay.View, entry cond.Ref) (Delivery,
 	var d Delivery
 	found := withCopies.Find(anyCopy)
 	refs := []cond.Ref{anyCopy}
-	for _, install := range trees.Installs(found) {
+	for _, install := range withCopies.InstallsOf(found.Machine) {
 		refs = append(refs, install.Ref()) // the sender may have got it in a snapshot too
 		if install.Node() == entry.Node {
 			d = Delivery{Entry: found.ID(), Install: install.ID()}

@@ -117,7 +117,7 @@ func indexFrames(t *testing.T, path string) []wire.Located {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	return wire.WindowFrames(file)
+	return file.Internal().Windows
 }
 
 func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {

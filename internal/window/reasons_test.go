@@ -4,6 +4,7 @@ package window
 
 import (
 	"path/filepath"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -47,9 +48,10 @@ func TestReasonsSurviveTheIndex(t *testing.T) {
 	openTwice(t, "testdata/released/b9ca0549/recordings/wrong-commit.rsc", 200, func(end replay.View) {
 		var got []reasons.Violation
 		for _, broken := range end.BrokenRules() {
-			got = append(got, reasons.Of(&broken))
+			got = append(got, *broken.InternalReason())
 		}
-		if !slices.Contains(got, want) || got[0].Entry.Index == 0 {
+		isWanted := func(r reasons.Violation) bool { return reflect.DeepEqual(r, want) }
+		if !slices.ContainsFunc(got, isWanted) || got[0].Entry.Index == 0 {
 			t.Errorf("got %+v, want an entry first, and later %+v", got, want)
 		}
 	})

@@ -32,6 +32,10 @@ type RollerOptions struct {
 	Forget  bool             // keep nothing on disk. Then only the newest timeline can be asked
 	Retired func(Part) error // gets each timeline but the last, when it is replaced; may be nil
 	Garbage func()           // is told each time that a large timeline becomes garbage, so that the program can collect it; may be nil
+
+	// Branches makes Branch and Digest quick at any moment. It hashes each event, and saves the rules on disk once per window.
+	// It does not work with Forget.
+	Branches bool
 }
 
 // Roller appends the events of a run to a timeline that it replaces from time to time. It moves older events to a temporary
@@ -53,6 +57,8 @@ type Roller struct {
 	scratch  *scratch
 	recorded bool // the events are in a file already
 	err      error
+
+	bequest bequest
 }
 
 type closedWindow struct {
@@ -65,11 +71,13 @@ func NewRoller(opt RollerOptions) *Roller {
 	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage, forgets: opt.Forget}}
 	r.due = int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
+	r.bequest.rules.file = new(Spool)
+	r.planSavepoint()
 	return r
 }
 
 func (r *Roller) show(t *replay.Timeline, own int) {
-	keyframe.Of(t).SetOwner(place{r.run, own})
+	t.Internal().SetPlace(keyframe.Place{Run: r.run, Own: own})
 	r.now = t
 	r.run.change(func(s *state) { s.newest = t })
 }
@@ -96,7 +104,7 @@ func (r *Roller) AddKinds(kinds []sm.KindSpec) error {
 func (r *Roller) EndInstant() {
 	r.now.EndInstant()
 	if r.next != nil {
-		keyframe.Of(r.next).Know(keyframe.Of(r.now).Findings())
+		r.next.Internal().Know(r.now.Internal().Findings())
 		r.next.EndInstant()
 	}
 }
@@ -109,8 +117,11 @@ func (r *Roller) AppendPart(events []sm.Event) error {
 			return err
 		}
 		if r.next != nil {
-			keyframe.Of(r.next).Know(keyframe.Of(r.now).Findings())
+			r.next.Internal().Know(r.now.Internal().Findings())
 			r.next.AppendPart(events[:n]) // it has room if the other one has
+		}
+		if r.bequeaths() {
+			r.bequest.hashed.add(r.run, events[:n])
 		}
 		if events = events[n:]; len(events) > 0 {
 			if err := r.turn(); err != nil {
@@ -126,7 +137,7 @@ func (r *Roller) AppendPart(events []sm.Event) error {
 func (r *Roller) beforeTurn(events []sm.Event) int {
 	for i := range events {
 		if at := events[i].At; at > r.at {
-			if r.taken >= r.due || r.next != nil && r.nextIsReady() {
+			if r.taken >= min(r.due, r.bequest.due) || r.next != nil && r.nextIsReady() {
 				return i
 			}
 			r.at = at
@@ -140,14 +151,18 @@ func (r *Roller) nextIsReady() bool {
 	return r.run.size.hasRunUp(r.began, r.taken, r.at)
 }
 
-// turn replaces the timeline or ends a window, whichever is due.
+// turn replaces the timeline, saves the rules or ends a window, whichever is due. Foresee follows the same rules.
 func (r *Roller) turn() error {
+	defer r.publish()
 	r.EndInstant()
 	if r.next != nil && r.nextIsReady() {
 		if err := r.retire(); err != nil {
 			return err
 		}
 		r.run.noteGarbage()
+	}
+	if r.taken >= r.bequest.due {
+		r.addSavepoint()
 	}
 	if r.taken < r.due {
 		return nil
@@ -156,7 +171,7 @@ func (r *Roller) turn() error {
 		r.due = r.taken + int(r.run.size)
 		return nil
 	}
-	k, ok := keyframe.Of(r.now).Keyframe()
+	k, ok := r.now.Internal().Keyframe()
 	if !ok || k.Events == r.closed.Events {
 		return nil
 	}
@@ -164,7 +179,8 @@ func (r *Roller) turn() error {
 		r.waiting = append(r.waiting, closedWindow{summarize(r.closed, r.now.At(k.Events), false), k})
 	}
 	r.closed, r.due = k.Point, r.taken+r.run.size.after(k)
-	full := k.Events-keyframe.First(r.now) >= windowsInMemory*int(r.run.size)
+	r.noteClosing()
+	full := k.Events-r.now.FirstEvent() >= windowsInMemory*int(r.run.size)
 	if !full && r.scratch == nil {
 		return nil
 	}
@@ -173,13 +189,13 @@ func (r *Roller) turn() error {
 	}
 	r.began = keyframe.Point{Events: r.taken, At: k.At}
 	// If this keyframe is unusable, the timeline stays until the next one.
-	r.next, _ = begin(r.run.now().kinds, k, keyframe.Of(r.now).Findings())
+	r.next, _ = begin(r.run.now().kinds, k, r.now.Internal().Findings())
 	return nil
 }
 
 func (r *Roller) retire() error {
 	old, next := r.now, r.next
-	keyframe.Of(next).TakeOver(keyframe.Of(old))
+	next.Internal().TakeOver(old.Internal())
 	r.next = nil
 	r.show(next, next.Events())
 	if r.opt.Retired == nil {
@@ -212,7 +228,9 @@ func (r *Roller) store() error {
 			return err
 		}
 		r.run.change(func(s *state) {
-			s.windows, s.index, s.events = append(s.windows, w.summary), r.scratch, cmp.Or[eventFile](s.events, r.scratch)
+			s.windows = append(s.windows, w.summary)
+			s.index = cmp.Or[indexFile](s.index, r.scratch)
+			s.events = cmp.Or[eventFile](s.events, r.scratch)
 		})
 		r.waiting = slices.Delete(r.waiting, 0, 1)
 	}
@@ -222,7 +240,7 @@ func (r *Roller) store() error {
 // begin returns a timeline that continues from a keyframe, and checks no rules.
 func begin(kinds []sm.KindSpec, k keyframe.Keyframe, found []keyframe.Finding) (*replay.Timeline, error) {
 	t := replay.NewTimeline()
-	if err := cmp.Or(t.AddKinds(kinds), keyframe.Of(t).Begin(k, found)); err != nil {
+	if err := cmp.Or(t.AddKinds(kinds), t.Internal().Begin(k, found)); err != nil {
 		return nil, err
 	}
 	return t, nil

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/grammar"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -35,6 +36,10 @@ type state struct {
 	newest  *replay.Timeline // has all later events; nil if there are none
 	events  eventFile
 	index   indexFile
+
+	digests  []sm.Digest // after each digestEvery events, as far as they are known
+	heritage *heritage   // may be nil
+	cluster  *grammar.Cluster
 }
 
 // eventFile has the events of the windows on disk.
@@ -49,27 +54,18 @@ type indexFile interface {
 	payload(kind wire.FrameKind, window int) ([]byte, error)
 }
 
-// place is the owner of a timeline.
-type place struct {
-	run *Run
-	own int
-}
-
 // RunOf returns the run of a timeline. If the timeline is not from this package, it is all of that run.
 func RunOf(t *replay.Timeline) *Run {
-	if p, ok := keyframe.Of(t).Owner().(place); ok {
-		return p.run
+	if r := t.Internal().Place().Run; r != nil {
+		return r.(*Run)
 	}
 	r := &Run{size: usualSize, state: state{newest: t}}
-	keyframe.Of(t).SetOwner(place{run: r})
+	t.Internal().SetPlace(keyframe.Place{Run: r})
 	return r
 }
 
 // Own returns the position from which a timeline has enough past to answer as the whole run does.
-func Own(t *replay.Timeline) int {
-	p, _ := keyframe.Of(t).Owner().(place)
-	return p.own
-}
+func Own(t *replay.Timeline) int { return t.Internal().Place().Own }
 
 func (r *Run) now() state {
 	r.mu.Lock()
@@ -86,10 +82,17 @@ func (r *Run) change(do func(*state)) {
 // Newest returns the timeline that a Roller appends to, or has appended to last. It is nil for a run that is opened by its index.
 func (r *Run) Newest() *replay.Timeline { return r.now().newest }
 
+// Cluster returns the options of the cluster that adds to the run, or nil for a recording. Unlike those of its first command,
+// they are complete: see grammar.EventText.
+func (r *Run) Cluster() *grammar.Cluster { return r.now().cluster }
+
+// SetCluster sets what Cluster returns.
+func (r *Run) SetCluster(c grammar.Cluster) { r.change(func(s *state) { s.cluster = &c }) }
+
 // Long reports whether no timeline has the whole run.
 func (r *Run) Long() bool { return r.now().long() }
 
-func (s state) long() bool { return s.newest == nil || keyframe.First(s.newest) > 0 }
+func (s state) long() bool { return s.newest == nil || s.newest.FirstEvent() > 0 }
 
 // Windows returns the summaries of the windows on disk. Newest has the events after them, and some before. The caller must not
 // change the slice.
@@ -113,14 +116,14 @@ func (s state) last() keyframe.Point {
 		return p
 	}
 	v := s.newest.View()
-	p := keyframe.Of(s.newest).Point(v.Events())
+	p := s.newest.Internal().Point(v.Events())
 	p.At = v.Now()
 	return p
 }
 
 func (s state) findings() (all []keyframe.Finding) {
 	if s.newest != nil {
-		return keyframe.Of(s.newest).Findings()
+		return s.newest.Internal().Findings()
 	}
 	for i := range s.windows {
 		all = append(all, s.windows[i].Findings...)
@@ -182,12 +185,10 @@ var errStored = errors.New("the windows on disk end here")
 // a timeline that may lack the beginning of its run. It fails with do's or ctx's error, or if the disk does.
 func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) error) error {
 	t := v.Timeline()
-	if first := min(keyframe.First(t), v.Events()); skip < first {
+	if first := min(t.FirstEvent(), v.Events()); skip < first {
 		r, last := RunOf(t), t.At(first).Seq()
-		windows := r.Windows()
-		from := windows[sort.Search(len(windows), func(i int) bool { return windows[i].To.Events > skip })].From
-		left := skip - from.Events
-		err := r.each(ctx, from.Seq, func(events []sm.Event) error {
+		after, left := r.now().locate(skip)
+		err := r.each(ctx, after, func(events []sm.Event) error {
 			n := sort.Search(len(events), func(i int) bool { return events[i].Seq > last })
 			skipped := min(left, n)
 			if left -= skipped; skipped < n {
@@ -215,10 +216,21 @@ func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) er
 	return nil
 }
 
+// locate says how to read from a position on disk: begin after a number, and skip some events.
+func (s state) locate(position int) (after uint64, skip int) {
+	w := &s.windows[s.windowAt(position)]
+	skip = position - w.From.Events
+	hasGaps := w.To.Seq-w.From.Seq != uint64(w.To.Events-w.From.Events)
+	if hasGaps {
+		return w.From.Seq, skip
+	}
+	return w.From.Seq + uint64(skip), 0
+}
+
 // Commands returns the commands of a run from a position up to a view. View.Commands of a window lacks old ones that only let
 // time pass, write or read.
 func Commands(v replay.View, from int) (all []Command) {
-	first := keyframe.First(v.Timeline())
+	first := v.Timeline().FirstEvent()
 	for _, s := range RunOf(v.Timeline()).Windows() {
 		if s.To.Events > from && s.From.Events < first {
 			all = append(all, s.Commands...)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"sort"
 	"sync"
 
@@ -19,14 +20,12 @@ import (
 
 // scratch has the windows of a growing run in a Spool. One goroutine adds while others read.
 type scratch struct {
-	file interface {
-		io.ReaderAt
-		io.WriterAt
-	}
+	file   *Spool
 	packer wire.Packer
 
 	mu        sync.Mutex
 	size      int64
+	ends      []int64 // of each window
 	keyframes []wire.Located
 	events    []wire.Located
 }
@@ -55,6 +54,7 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.size = w.end
+	s.ends = append(s.ends, w.end)
 	for _, frame := range w.written {
 		if frame.Kind == wire.FrameEvents {
 			s.events = append(s.events, frame)
@@ -63,6 +63,18 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 		}
 	}
 	return nil
+}
+
+// prefix returns a scratch that shares the first n windows, and continues in a file of its own.
+func (s *scratch) prefix(n int) *scratch {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	size := s.ends[n-1]
+	shared := func(all []wire.Located) []wire.Located {
+		return slices.Clip(all[:sort.Search(len(all), func(i int) bool { return all[i].Offset >= size })])
+	}
+	return &scratch{file: s.file.prefix(size), size: size, ends: s.ends[:n:n], keyframes: shared(s.keyframes), events: shared(s.events)}
 }
 
 // scratchWriter compresses frames, and writes them after the end of the file.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sort"
 	"sync"
 
@@ -31,6 +32,15 @@ type Spool struct {
 type spoolPiece struct {
 	file *os.File
 	from int64 // its offset in the spool
+}
+
+// prefix returns a spool that shares the first bytes, and continues in a file of its own. A file stays until no spool has it.
+func (s *Spool) prefix(size int64) *Spool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	n := sort.Search(len(s.pieces), func(i int) bool { return s.pieces[i].from >= size })
+	return &Spool{pieces: slices.Clone(s.pieces[:n])}
 }
 
 // WriteAt implements io.WriterAt. It fails with ErrDisk. The offset must be the end, or that of a write that is repeated.

@@ -40,7 +40,7 @@ type Command struct {
 // summarize returns the summary of the events from a keyframe up to a view.
 func summarize(from keyframe.Point, v replay.View, final bool) Summary {
 	t := v.Timeline()
-	w := keyframe.Of(t)
+	w := t.Internal()
 	s := Summary{Version: version(), From: from, To: w.Point(v.Events()), Final: final, Born: map[string]map[string]int{}, Calls: v.Calls()}
 	if final {
 		s.Ended = v.Now()

@@ -67,6 +67,8 @@ func TestParse(t *testing.T) {
 		{text: "told exec#1 nothing", want: cond.Told{Machine: exec1, What: cond.ToldNothing}},
 		{text: "spent exec#1 leader-disk>=1s", want: cond.Spent{Machine: exec1, Part: cond.LeaderDisk, Op: cond.GreaterEqual, Time: time.Second}, print: "spent exec#1 leader-disk >= 1s"},
 		{text: "spent exec#1 quorum < 1.5us", want: cond.Spent{Machine: exec1, Part: cond.Quorum, Op: cond.Less, Time: 1500}},
+		{text: "can-win n1", want: cond.CanWin{Node: "n1"}},
+		{text: "safe exec#1", want: cond.Safe{Machine: exec1}},
 		{text: "fate exec#1 never-stored", want: cond.Fate{Machine: exec1, Fate: "never-stored"}},
 		{text: "answered", want: cond.Answered{}},
 		{text: "idle", want: cond.Idle{}},

@@ -38,7 +38,7 @@ func (f *File) lastEnd() int64 {
 
 // add adds a frame to the list. It ignores frames of unknown kinds.
 func (f *File) add(info frameInfo) {
-	wire.List(f, info)
+	f.attached.Add(info)
 	if info.Kind == wire.FrameKinds {
 		f.kinds = append(f.kinds, info)
 	}

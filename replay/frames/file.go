@@ -3,8 +3,8 @@ package frames
 import (
 	"fmt"
 	"io"
+	"os"
 
-	"raftscope/internal/base/openfile"
 	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
@@ -12,16 +12,13 @@ import (
 // File reads a recording, even while another process writes it. It keeps a list of all frames in
 // memory, but the content of only one. It is not safe for concurrent use.
 type File struct {
-	//lint:ignore U1000 package wire calls its method
-	runEnd
-	//lint:ignore U1000 package openfile calls its method
-	onDisk
-
 	src       source
-	size      int64 // of src, when it was last checked
+	file      *os.File // behind src
+	size      int64    // of src, when it was last checked
 	header    wire.Header
-	headerSum uint32 // tells another recording in the same file from this one
-	start     int64  // offset of the first frame
+	headerSum uint32  // tells another recording in the same file from this one
+	start     int64   // offset of the first frame
+	runEnd    sm.Time // see End
 
 	contents
 	hints []int64          // offsets of frames in a wrong index, in order
@@ -33,8 +30,7 @@ type File struct {
 
 // contents is what a File knows about its frames.
 type contents struct {
-	//lint:ignore U1000 package wire calls its method
-	attached
+	attached wire.Attachments
 	kinds    []frameInfo
 	events   []frameInfo  // by sequence number, without overlaps
 	walked   bool         // the list comes from the frames themselves, not from the index
@@ -97,14 +93,11 @@ func (f *File) Complete() bool { return f.complete }
 // events before the recorder removed any payload.
 func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete }
 
-// runEnd lets a File embed the end of its run without an exported field. Read it with wire.EndOf.
-type runEnd = wire.RunEnd
+// End returns when the run ended, which can be long after its last event. It is 0 if the recording does not say.
+func (f *File) End() sm.Time { return f.runEnd }
 
-// attached does the same for the frames that are not part of the run.
-type attached = wire.Attachments
-
-// onDisk does the same for the open file.
-type onDisk = openfile.Holder[*File]
+// Internal is for raftscope itself. What it returns can change in any release.
+func (f *File) Internal() wire.Opened { return wire.Opened{File: f.file, Attachments: f.attached} }
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

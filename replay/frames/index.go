@@ -16,7 +16,7 @@ func (f *File) openIndex() error {
 	}
 	if found, ok := f.readIndex(s, at); ok {
 		f.contents = contents{complete: true, summary: s, end: f.size}
-		wire.SetEnd(f, s.End)
+		f.runEnd = s.End
 		if f.arrange(found); f.Damaged() == 0 {
 			return nil
 		}

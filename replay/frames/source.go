@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/openfile"
 )
 
 // source is where a File reads from. It can change at any time.
@@ -56,24 +55,35 @@ func openFile(path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	disk := &diskFile{file, full}
-	f, err := open(disk)
+	f, err := open(&diskFile{file, full})
 	if err != nil {
 		return nil, errors.Join(err, file.Close())
 	}
 
-	openfile.Bind(f, openfile.Handle[*File]{File: file, NewReader: func() (*File, error) { return open(borrowed{disk}) }})
+	f.file = file
 	return f, nil
 }
 
-// borrowed is a source that another File closes.
+// NewFile reads the recording in a file that is already open, even if that was renamed or deleted since. Several goroutines can
+// share the file, each with its own File. The caller closes the file: [File.Close] does not. NewFile fails like [OpenFile].
+func NewFile(file *os.File) (*File, error) {
+	f, err := open(borrowed{&diskFile{file, file.Name()}})
+	if err != nil {
+		return nil, err
+	}
+
+	f.file = file
+	return f, nil
+}
+
+// borrowed is a source that its owner closes.
 type borrowed struct{ source }
 
 func (borrowed) Close() error { return nil }
 
 type diskFile struct {
 	*os.File
-	path string // absolute
+	path string // where moved looks for it
 }
 
 func (d *diskFile) length() (int64, error) {

@@ -104,7 +104,7 @@ func (f *File) finish(at int64, h wire.FrameHeader) error {
 			return damage(err, at+wire.FrameHeaderLen)
 		}
 		f.complete, f.summary = true, s
-		wire.SetEnd(f, s.End)
+		f.runEnd = s.End
 	}
 	return nil
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/loader"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -41,7 +40,7 @@ func From(src Source) *Loader {
 func newLoader(opt Options) *Loader {
 	l := &Loader{opt: opt, next: 1, progress: Progress{grew: time.Now()},
 		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
-	loader.Divert(l, whole{replay.NewTimeline()})
+	l.controls.Target = whole{replay.NewTimeline()}
 	return l
 }
 
@@ -49,7 +48,7 @@ func newLoader(opt Options) *Loader {
 func (l *Loader) readSource(ctx context.Context) error {
 	err := l.source.Read(ctx, filler{ctx, l})
 	if err == nil || ctx.Err() == nil { // else Run may continue in the middle of an instant
-		loader.TargetOf(l).EndInstant()
+		l.controls.Target.EndInstant()
 	}
 	p := &l.progress
 	p.Following, p.Awaited = false, ""
@@ -66,7 +65,7 @@ type filler struct {
 }
 
 // AddKinds implements Sink.
-func (f filler) AddKinds(kinds []sm.KindSpec) error { return loader.TargetOf(f).AddKinds(kinds) }
+func (f filler) AddKinds(kinds []sm.KindSpec) error { return f.controls.Target.AddKinds(kinds) }
 
 // Take implements Sink.
 func (f filler) Take(events []sm.Event) error {
@@ -98,7 +97,7 @@ func (f filler) Reached(done, total int64) {
 
 // Waits implements Sink.
 func (f filler) Waits(awaited string) {
-	loader.TargetOf(f).EndInstant()
+	f.controls.Target.EndInstant()
 	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()
 }

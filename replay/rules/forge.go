@@ -1,8 +1,10 @@
 package rules
 
 import (
+	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -19,6 +21,7 @@ type forgeCommand struct {
 	given            bool
 	log, empty, vote bool // which files it writes
 	snapshot         bool
+	lastTerm         uint64 // of an invented log
 }
 
 // command handles a command that is about to run. It may still be refused.
@@ -30,12 +33,15 @@ func (w *Watcher) command(line string) {
 	}
 	f := forgeCommand{given: true}
 	for word := range strings.FieldsSeq(rest) {
-		option, _, _ := strings.Cut(word, "=")
+		option, value, _ := strings.Cut(word, "=")
 		switch {
 		case word == "empty":
 			f.log, f.empty = true, true
 		case option == word: // a node
-		case option == "terms", option == "log", option == "snapshots":
+		case option == "terms":
+			f.log = true
+			f.lastTerm = lastOfTerms(value)
+		case option == "log", option == "snapshots":
 			f.log = true
 		case option == "from":
 			f.log, f.snapshot = true, true // the copied files may include a snapshot
@@ -48,6 +54,13 @@ func (w *Watcher) command(line string) {
 	w.forgeCommand = f
 }
 
+// lastOfTerms returns the last of some terms like "1,1,2x9", or 0 if they are damaged.
+func lastOfTerms(terms string) uint64 {
+	last, _, _ := strings.Cut(terms[strings.LastIndex(terms, ",")+1:], "x")
+	term, _ := strconv.ParseUint(last, 10, 64)
+	return term
+}
+
 // note handles a note. After a forge command, a note names each forged node.
 func (w *Watcher) note(text string) {
 	name, _, ok := catalog.ParseForged(text)
@@ -56,6 +69,7 @@ func (w *Watcher) note(text string) {
 	}
 	if n := w.nodeOf(name); !n.up {
 		n.forged(w, w.forgeCommand)
+		n.checkForgedLog(w, text)
 	}
 }
 
@@ -69,6 +83,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	}
 	w.drop(n)
 	n.forget()
+	n.forgedTerm = f.lastTerm
 	n.edited, n.allForged, n.maxIndex, n.snapshotIndex = userEdit{seq: w.seq}, true, 0, 0
 	if f.empty {
 		n.known, n.complete = true, true // the log is empty
@@ -84,6 +99,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	}
 	// All nodes have forged files, so this is a new cluster.
 	clear(w.leaders)
+	w.tampering.Election = reasons.StaleElection{}
 	w.newestConfig = configuration{}
 	w.committedConfig = configuration{}
 	w.places, w.forgottenTerm = places{}, 0

@@ -22,6 +22,7 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		w.cannotDecide(ElectionSafety, "the term of a leader is not known")
 		return
 	}
+	n.checkForgedTerms(w)
 	l := &leadership{n: n, term: n.term, seq: seq, machine: machine}
 	n.leads = l
 	if other := w.leaders[n.term]; other == nil {

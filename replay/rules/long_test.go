@@ -13,7 +13,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/persist"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -60,6 +62,33 @@ func TestPackingChangesNoResult(t *testing.T) {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// The watcher is saved and loaded at random events, while most of its pages are packed.
+func TestSavingChangesNoState(t *testing.T) {
+	rules.PackEarly(t)
+	for seed := range uint64(tier.Size(4)) {
+		r := rand.New(rand.NewPCG(seed, 1))
+		events := chaos(t, r)
+		w := watched(specs(), nil)
+		for i := range events {
+			w.Take(&events[i])
+			if r.IntN(20) > 0 {
+				continue
+			}
+
+			saved := persist.Save(w.Internal())
+			w = rules.NewWatcher()
+			if err := persist.Load(saved, w.Internal()); err != nil {
+				t.Fatal(err)
+			}
+		}
+
+		w.EndInstant()
+		if !reflect.DeepEqual(w, watched(specs(), events)) {
+			t.Errorf("seed %d: the watcher ends in another state", seed)
+		}
 	}
 }
 

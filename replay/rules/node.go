@@ -52,9 +52,13 @@ type node struct {
 	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
 	foundData  uint64      // the last entry in the data that it found on its disk
 
+	invented reasons.ForgedLog // the log that forge has made from terms
+
 	edited    userEdit // a user's changes to its log
 	allForged bool     // the whole log is forged, and the node has not started since
 	untried   bool     // the log is forged, and raft has not used it yet
+
+	forgedTerm uint64 // of the last entry that a user invented for it, or 0
 
 	recovering bool // RecoverCluster runs in this life
 	baked      log  // the entries that recoveries have moved into its snapshot
@@ -202,6 +206,8 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 		n.skips(w, e.Seq)
 	case catalog.AttrRecovery:
 		n.recovers(w, e.Seq)
+	case catalog.AttrCorrupted:
+		n.corrupted(w, e.Text)
 	case catalog.AttrReason:
 		n.crashed(w, e)
 	case catalog.AttrConfig:
@@ -228,6 +234,6 @@ func (n *node) crashed(w *Watcher, e *sm.Event) {
 	if crash.Index == 0 || !crash.LacksEntry() || crash.Index > n.maxIndex || !n.complete {
 		return
 	}
-	w.found(DurableLog, "%s needs entry %d, which it had stored, and its log no longer has it", n.name, crash.Index).
+	w.found(DurableLog, "%s needs entry %d, which is missing from its log", n.name, crash.Index).
 		because(reasons.LogHasGap).event(e.Seq, n).machine(e.Machine).report()
 }

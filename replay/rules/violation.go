@@ -31,11 +31,11 @@ type Violation struct {
 	// App means that your own state machine or log store shows it. A run reports only its first such bug.
 	App bool `json:"-"`
 
-	reasonBridge `json:"-"` //lint:ignore U1000 package reasons reaches it through an interface
+	reason reasons.Violation
 }
 
-// reasonBridge lets a Violation embed the bridge without an exported field.
-type reasonBridge = reasons.Bridge
+// InternalReason is for raftscope itself. What it returns can change in any release.
+func (v *Violation) InternalReason() *reasons.Violation { return &v.reason }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
 func (v Violation) String() string {
@@ -155,7 +155,7 @@ func (f *finding) keep() {
 	if f.reason.SpelledOut == f.v.Sentence {
 		f.reason.SpelledOut = ""
 	}
-	reasons.Set(&f.v, f.reason)
+	f.v.reason = f.reason
 
 	f.v.At, f.v.Seq = f.w.at, f.w.seq
 	f.w.Report(f.v)
@@ -165,7 +165,7 @@ func (f *finding) keep() {
 func (w *Watcher) Report(v Violation) (kept bool) {
 	w.count++
 	if kept = len(w.kept) < KeptMax; kept {
-		w.kept = append(w.kept, v)
+		w.kept = append(w.kept, w.withTampering(v))
 	}
 	return kept
 }

@@ -3,6 +3,7 @@ package rules
 import (
 	"slices"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -33,6 +34,7 @@ type Watcher struct {
 	acked         frontier
 	forgeCommand  forgeCommand
 	overrides     [causes]override
+	tampering     reasons.Tampering
 	joined        bool // the run is joined from the recordings of real servers
 	damaged       bool // a safety rule is broken
 	gaps          bool // events were lost

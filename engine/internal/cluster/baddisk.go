@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/tap"
 	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -113,7 +113,17 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 	if err != nil && err != raft.ErrLogNotFound {
 		time.Sleep(readErrorTime)
 	}
+	if err == raft.ErrLogNotFound && s.mayLackSnapshot() {
+		s.life.sleep(readErrorTime)
+		s.life.seed()
+	}
 	return err
+}
+
+// mayLackSnapshot reports whether the caller is a replication that may have no snapshot to send in place of a missing entry.
+// After "corrupt raft", it can look for an entry that never existed.
+func (s badLog) mayLackSnapshot() bool {
+	return s.life.world.corrupted.Load() && tap.CalledBy(tap.SetupAppendEntries) != ""
 }
 
 // LastIndex implements raft.LogStore. Raft calls it first when it checks whether a snapshot is due.
@@ -124,6 +134,6 @@ func (s badLog) LastIndex() (uint64, error) {
 
 // hasEntry reports whether a node stores an entry, with or without a machine.
 func hasEntry(v replay.View, node string, index uint64) bool {
-	isForgotten := keyframe.Of(v.Timeline()).Forgotten(v.Events(), node, index) != 0
+	isForgotten := v.Timeline().Internal().Forgotten(v.Events(), node, index) != 0
 	return len(v.LogBetween(node, index, index)) > 0 || v.LogSpan(node).Untracked.Has(index) || isForgotten
 }

@@ -25,3 +25,9 @@ func (w *World) passOn(events []sm.Event) (err error) {
 	w.chance.Isolate(func() { err = w.opt.Out.Take(events) })
 	return err
 }
+
+// ask calls Options.Lender, which must not be nil.
+func (w *World) ask(request []byte) (answer []byte, err error) {
+	w.chance.Isolate(func() { answer, err = w.opt.Lender(request) })
+	return answer, err
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -32,6 +33,15 @@ func (w *World) reserved() bool { return w.cfg.Leader != "" && w.ledLast.Load() 
 
 // reservedAgainst reports whether a node must not campaign yet.
 func (w *World) reservedAgainst(n *node) bool { return w.reserved() && n.name != w.cfg.Leader }
+
+// checkReservation refuses to start an election on such a node.
+func (w *World) checkReservation(n *node) error {
+	if w.reservedAgainst(n) {
+		return errtext.Advise(refuse("with leader=%s, the first election is for %[1]s", w.cfg.Leader),
+			"To wait for it, type: run until leader")
+	}
+	return nil
+}
 
 // yield stands in for the node's first heartbeat timer, as if that had started when the election was won. It cannot
 // reload the timeouts sooner: raft then checks its last contact at once (raft.go, followerNotifyCh), and would campaign

@@ -17,6 +17,7 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
+	"raftscope/engine/internal/tap"
 	"raftscope/engine/probe"
 	"raftscope/internal/app"
 	"raftscope/internal/app/nodedir"
@@ -53,6 +54,7 @@ type node struct {
 	scale      float64     // the factor of its timeouts; zero means 1
 	standalone *standalone // its standalone disk; nil if it was never used
 	quiet      uint64      // heartbeats in earlier lives
+	unapplied  uint64      // entries, see noteBacklog
 
 	outside bool // not a member at first, so it starts without a configuration
 
@@ -100,6 +102,7 @@ type life struct {
 	machine  stateMachine
 	store    *kv.Store // the data of the built-in application, for its clients
 	raft     *raft.Raft
+	inside   *tap.Inside
 	server   *server
 	clients  clients
 	applying applying
@@ -111,6 +114,7 @@ type life struct {
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
 
 	covered      atomic.Uint64 // the last entry in raft's newest snapshot
+	reached      atomic.Uint64 // the last entry that the state machine has got
 	snapshotting atomic.Bool   // a user's snapshot is in progress
 	restoring    atomic.Bool   // a user's restore is in progress
 	lease        time.Duration // LeaderLeaseTimeout, which raft only reads when it starts
@@ -246,7 +250,9 @@ func (l *life) start() error {
 	}
 	l.raft = r
 	if l.probe != nil {
-		l.probe.Attach(peek.Inside(r, l.world.atRest))
+		l.inside = peek.Inside(r, l.world.atRest)
+		l.inside.AnyCorrupted = l.world.corrupted.Load
+		l.probe.Attach(l.inside)
 		r.RegisterObserver(l.probe.Observer())
 	}
 	r.RegisterObserver(l.shutdownObserver())

@@ -9,7 +9,6 @@ import (
 
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/probe"
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -228,9 +227,8 @@ func (w *World) elect(cmd grammar.Elect) error {
 	if err != nil {
 		return err
 	}
-	if w.reservedAgainst(n) {
-		return errtext.Advise(refuse("with leader=%s, the first election is for %[1]s", w.cfg.Leader),
-			"To wait for it, type: run until leader")
+	if err := w.checkReservation(n); err != nil {
+		return err
 	}
 	from := w.nodes[w.leader()]
 	for l := range w.running {

@@ -6,8 +6,8 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -26,6 +26,11 @@ type past struct {
 	events  int
 	alive   func() // see Options.Alive
 	collect func() // collects garbage
+
+	lender   window.Lender // may be nil
+	border   window.Border // after the newest event
+	position int           // of the roller
+	built    int           // how many of the events before it were not skipped
 
 	named   []cond.Ref       // the machines that the command and the breakpoints ask about
 	checked *replay.Timeline // the roller's timeline, if it is known whether that has them
@@ -55,7 +60,16 @@ func (p *past) name(named []cond.Ref) {
 
 // take adds the events of an instant. It does not keep the slice.
 func (p *past) take(events []sm.Event) error {
+	if len(events) == 0 {
+		return nil
+	}
+
+	// A command that seems to be refused allows no keyframe.
+	before := p.border
+	last := &events[len(events)-1]
 	p.events += len(events)
+	p.border = window.Border{Events: p.events, At: last.At, Unsure: last.Type == sm.Command && !grammar.ClassOf(last.Text).Passive()}
+
 	if p.inUse {
 		defer p.endInstant()
 		return p.appendPart(events)
@@ -63,11 +77,17 @@ func (p *past) take(events []sm.Event) error {
 	if p.waiting == nil {
 		p.waiting = newWaiting()
 	}
+	if p.lender != nil && last.At > before.At {
+		p.waiting.outline.add(before)
+	}
 	return p.waiting.add(events)
 }
 
 // appendPart ignores a full disk: the main process pauses the run then, and the timeline grows until it does.
 func (p *past) appendPart(events []sm.Event) error {
+	p.position += len(events)
+	p.built += len(events)
+
 	err := p.roller.AppendPart(events)
 	if p.checked != p.roller.Timeline() {
 		p.checked, p.pinned = nil, nil
@@ -97,7 +117,7 @@ func (p *past) reach(now sm.Time) bool {
 }
 
 // shareFindings is needed because only the roller's timeline checks the rules.
-func (p *past) shareFindings() { keyframe.Of(p.pinned).Know(keyframe.Of(p.checked).Findings()) }
+func (p *past) shareFindings() { p.pinned.Internal().Know(p.checked.Internal().Findings()) }
 
 // read returns a timeline with the newest events and the named machines. It may collect garbage, so nothing else must be able to run.
 func (p *past) read() (*replay.Timeline, error) {
@@ -109,27 +129,8 @@ func (p *past) read() (*replay.Timeline, error) {
 		err = p.pin()
 	}
 	t = cmp.Or(p.pinned, t)
-	keyframe.Of(t).OnlyReadLogs(true) // a wait for a node's log also waits for its start. Recorded runs depend on that
+	t.Internal().OnlyReadLogs(true) // a wait for a node's log also waits for its start. Recorded runs depend on that
 	return t, err
-}
-
-func (p *past) catchUp() error {
-	waiting := p.waiting
-	if waiting == nil {
-		return nil
-	}
-	p.waiting = nil
-	defer p.endInstant()
-	first := keyframe.First(p.roller.Timeline())
-	return waiting.each(func(events []sm.Event) error {
-		p.alive()
-		err := p.appendPart(events)
-		if now := keyframe.First(p.roller.Timeline()); now != first { // the timeline before is garbage
-			first = now
-			p.collect()
-		}
-		return err
-	})
 }
 
 func (p *past) pin() error {

@@ -41,6 +41,8 @@ func (w *World) request(n *node, cmd grammar.Command, retry bool) *request {
 // send makes the next call, to n.
 func (r *request) send(n *node) {
 	r.attempt++
+	r.world.unfinished.Add(1)
+
 	switch cmd := r.cmd.(type) {
 	case grammar.Write:
 		r.world.write(n, r, cmd)
@@ -52,7 +54,13 @@ func (r *request) send(n *node) {
 // finish ends the request: the client will not retry.
 func (r *request) finish(err error) {
 	r.tell(err)
+	r.end()
+}
+
+// end marks the request as finished, after its last response.
+func (r *request) end() {
 	r.over.Store(true)
+	r.world.unfinished.Add(int64(-r.attempt))
 }
 
 // tell gives the client the last response.

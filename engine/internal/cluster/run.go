@@ -71,20 +71,27 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 				return err
 			}
 		}
-		to := end
-		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
-			left := time.Duration(w.limit.At - w.Now())
-			if left <= 0 {
-				if err := w.atLimit(); err != nil {
-					return err
-				}
-				continue
-			}
-			to = time.Now().Add(min(left, time.Until(end)))
+		to, err := w.withinLimit(end)
+		if err != nil {
+			return err
 		}
 		w.next(w.nextExpiry(to))
 		w.expire()
 	}
+}
+
+// withinLimit returns how far the clock may advance toward end. At the limit, the command ends, or pauses until that has moved.
+// Its caller must not notice such a pause: a step would count it as an instant.
+func (w *World) withinLimit(end time.Time) (time.Time, error) {
+	for w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
+		if left := time.Duration(w.limit.At - w.Now()); left > 0 {
+			return time.Now().Add(min(left, time.Until(end))), nil
+		}
+		if err := w.atLimit(); err != nil {
+			return end, err
+		}
+	}
+	return end, nil
 }
 
 func (w *World) timedOut(after time.Duration) error {

@@ -77,7 +77,7 @@ func (c *call) serve(request []byte) {
 	// The check takes nanoseconds, unless the handler sleeps. Clients go on meanwhile, but `wait` waits for it.
 	c.request.tell(nil)
 	s.show(check(), r.verified)
-	c.request.over.Store(true)
+	c.request.end()
 }
 
 func (s *served) show(v oneserver.Verdict, verified *verification) {

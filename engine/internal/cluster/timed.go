@@ -90,6 +90,7 @@ func (s *timedFSM) ApplyBatch(logs []*raft.Log) []any {
 	if outcome == fault.Ended {
 		return make([]any, len(logs))
 	}
+	s.life.reached.Store(logs[len(logs)-1].Index)
 	return s.life.machine.apply(logs, outcome, err)
 }
 

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/truncation"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -26,6 +25,24 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 		return refuse("the cluster cannot run %q", cmd) // its session sends the plan instead
 	}
 
+	// A plain truncate first waits for equal logs, and the digests of scenarios depend on that. A heavy load rarely allows them,
+	// but only the wait can tell. With entries=, a plan does without.
+	err := w.runStages(cmd)
+	isPlain := cmd.Entries == 0 && cmd.From == 0 && cmd.Machine.Form == 0
+	if errors.As(err, new(unprepared)) && isPlain && w.Timeline().View().RunningClients() > 0 {
+		cmd.Entries = 1
+		return w.runStages(cmd)
+	}
+	return err
+}
+
+// unprepared is the timeout of a truncation that has not come to a complete plan.
+type unprepared struct{ error }
+
+func (u unprepared) Unwrap() error { return u.error }
+
+// runStages runs plans until one is complete.
+func (w *World) runStages(cmd grammar.Truncate) error {
 	done := w.Timeline().View().Count(catalog.Truncate, catalog.Done)
 	if m := w.Timeline().View().Find(cmd.Machine); m.Known() {
 		cmd.Machine = m.Ref() // under load, exec@last is another write in the next stage
@@ -40,6 +57,9 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 		}
 
 		stopped, err := w.runPlan(p)
+		if errors.Is(err, ErrTimeout) && p.Incomplete {
+			err = unprepared{err}
+		}
 		if errors.Is(err, ErrTimeout) {
 			return w.salvage(p, err)
 		}
@@ -50,7 +70,7 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 	if w.Timeline().View().Count(catalog.Truncate, catalog.Done) > done {
 		return nil
 	}
-	return fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)
+	return unprepared{fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)}
 }
 
 // runPlan runs the commands of a plan. stopped means that a breakpoint has left some of them.
@@ -129,13 +149,17 @@ func (w *World) nameOf(op *fault.Op) string {
 }
 
 func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
-	v, err := window.WithLogs(w.past.context(), w.Timeline().View())
-	if err != nil {
-		return truncation.Plan{}, err
-	}
+	inTheWay := w.clear()
+	t := w.Timeline()
+
+	// In a long run, a plan sees the log of a node that is still starting. Digests depend on that.
+	isShort := t.FirstEvent() == 0
+	t.Internal().OnlyReadLogs(isShort)
+	defer t.Internal().OnlyReadLogs(true)
+
 	p, err := truncation.PlanFor(truncation.Cluster{
-		View: v, Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
-		InTheWay: w.clear(), OnlyReadLogs: true,
+		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
+		InTheWay: inTheWay, OnlyReadLogs: isShort,
 		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))

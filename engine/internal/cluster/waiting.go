@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sort"
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/window"
@@ -27,6 +28,15 @@ type waiting struct {
 	packer wire.Packer
 	disk   window.Spool
 	stored int64
+	starts []frameStart // of those on disk
+
+	outline outline
+}
+
+// frameStart is where a frame begins, in the run and on the disk.
+type frameStart struct {
+	events int
+	offset int64
 }
 
 func newWaiting() *waiting {
@@ -57,6 +67,7 @@ func (w *waiting) Write(frame []byte) (int, error) {
 func (w *waiting) store() {
 	done := 0
 	for _, frame := range w.frames {
+		header, _ := wire.ParseFrameHeader(frame) // the encoder has just made it
 		packed, err := w.packer.Pack(frame)
 		if err == nil {
 			_, err = w.disk.WriteAt(packed, w.stored)
@@ -64,23 +75,31 @@ func (w *waiting) store() {
 		if err != nil {
 			break
 		}
+		w.starts = append(w.starts, frameStart{int(header.First) - 1, w.stored})
 		done, w.stored = done+1, w.stored+int64(len(packed))
 	}
 	w.frames, w.bytes = slices.Delete(w.frames, 0, done), 0
 }
 
-// each calls do with all events, until it fails.
-func (w *waiting) each(do func([]sm.Event) error) error {
+// each calls do with the events from a position on, frame by frame, until it fails.
+func (w *waiting) each(from int, do func([]sm.Event) error) error {
+	var offset int64
+	if next := sort.Search(len(w.starts), func(i int) bool { return w.starts[i].events > from }); next > 0 {
+		offset = w.starts[next-1].offset
+	}
+
 	header, err := wire.AppendHeader(nil, wire.Header{})
 	err = errors.Join(err, w.enc.Flush())
-	all := []io.Reader{bytes.NewReader(header), io.NewSectionReader(&w.disk, 0, w.stored)}
+	all := []io.Reader{bytes.NewReader(header), io.NewSectionReader(&w.disk, offset, w.stored-offset)}
 	for _, frame := range w.frames {
 		all = append(all, bytes.NewReader(frame))
 	}
 	for r := frames.NewReader(io.MultiReader(all...)); err == nil; {
 		var f frames.Frame
-		if f, err = r.Next(); err == nil {
-			err = do(f.Events)
+		f, err = r.Next()
+		first := sort.Search(len(f.Events), func(i int) bool { return f.Events[i].Seq > uint64(from) })
+		if err == nil && first < len(f.Events) {
+			err = do(f.Events[first:])
 		}
 	}
 	if errors.Is(err, io.EOF) {

@@ -24,7 +24,7 @@ func TestEventsWaitOnDisk(t *testing.T) {
 		t.Fatalf("%d bytes are on disk and %d frames in memory, expected some of both", w.stored, len(w.frames))
 	}
 	n := 0
-	err := w.each(func(all []sm.Event) error {
+	err := w.each(0, func(all []sm.Event) error {
 		for _, e := range all {
 			if e.Text != strconv.Itoa(n) {
 				t.Fatalf("event %d says %q", n, e.Text)

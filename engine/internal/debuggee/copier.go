@@ -7,6 +7,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/grammar"
 )
 
 // Work is an estimate of how long it takes to repeat a run. Unlike real time, it is the same in every
@@ -24,6 +25,7 @@ type copier struct {
 	pause  time.Duration // the work from the last checkpoint to the next, if the debuggee is never idle
 	last   time.Duration // the work up to the last checkpoint
 	idle   time.Duration // the real time since then in which it waited for commands
+	owed   time.Duration // how much too early the last checkpoint came
 	isCopy bool
 }
 
@@ -34,28 +36,61 @@ func newCopier() *copier {
 	return c
 }
 
+// occasion is a kind of moment at which a checkpoint can be left.
+type occasion uint8
+
+const (
+	inCommand occasion = iota
+	beforeCommand
+	beforeAction // a command that the user may well undo
+)
+
+// occasionOf returns the occasion before a line.
+func occasionOf(line string) occasion {
+	// An injected truncation begins with a note. The lines of a repetition have no class.
+	class := grammar.ClassOf(line)
+	if class == grammar.NoteClass || class != grammar.UnknownClass && !class.Passive() {
+		return beforeAction
+	}
+	return beforeCommand
+}
+
+// pausePerCopy is about how many times longer a pause is than making a copy.
+const pausePerCopy = 16
+
 // due reports whether it is time for a checkpoint. Each one costs 10 to 30 ms, because the original
 // then copies every page that it writes. Only a busy cluster notices that, so idle time counts too.
-func (c *copier) due(work time.Duration) bool {
+//
+// An action gets the next checkpoint early, so that undoing it repeats nothing. The one after that keeps its time.
+func (c *copier) due(work time.Duration, at occasion) bool {
 	since := work - c.last
-	return c.every > 0 && since >= c.every && since+c.idle >= c.pause
+	switch {
+	case c.every == 0 || since < c.every:
+		return false
+	case at == beforeAction && since >= c.pause/pausePerCopy:
+		return since+c.idle >= c.owed
+	}
+	return since+c.idle >= c.owed+c.pause
+}
+
+// begin notes that a checkpoint is being made.
+func (c *copier) begin(work time.Duration) {
+	c.owed = max(0, c.owed+c.pause-(work-c.last)-c.idle)
+	c.last = work
+	c.idle = 0
 }
 
 // plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
-// It is longer if the process is large, or could not be copied. A process that has outgrown
-// protocol.CheckpointBytesMax leaves no more, because its heap and its files hardly ever shrink.
+// It is longer if the process is large, or could not be copied.
 func (c *copier) plan(size forkproc.Size, failed error) {
-	const shortest, longest = 2, 8 // times every
+	const shortest, longest, afterFailures = 2, 8, 1024 // times every
 	const large = 64 << 20
 	const folderWeight = 8 // files are copied in full, but of memory only the pages that change
-	c.idle = 0
 	if failed != nil {
-		c.pause *= 2
+		c.pause = min(2*c.pause, afterFailures*c.every)
 		return
 	}
-	if size.Memory+size.Folder > protocol.CheckpointBytesMax {
-		c.every = 0
-	}
+
 	pause := min(max(c.last, shortest*c.every), longest*c.every)
 	c.pause = time.Duration(float64(pause) * max(1, float64(size.Memory+folderWeight*size.Folder)/large))
 }
@@ -67,16 +102,16 @@ func (s *server) work() time.Duration {
 
 // checkpoint leaves a checkpoint if one is due. It must be called between two instants. It returns
 // once in this process, and with resumed in each copy that a later session makes of the checkpoint.
-func (s *server) checkpoint(inside bool) (resumed bool, err error) {
+func (s *server) checkpoint(at occasion) (resumed bool, err error) {
 	c := s.copier
-	if !c.due(s.work()) {
+	if !c.due(s.work(), at) {
 		return false, nil
 	}
 	order, err := c.orders.Next(false)
 	if err != nil {
-		return false, nil // the session is behind, or wants no more
+		return false, nil // the session is behind, or has no room
 	}
-	c.last = s.work()
+	c.begin(s.work())
 	if err := s.write(); err != nil {
 		return false, err
 	}
@@ -86,7 +121,10 @@ func (s *server) checkpoint(inside bool) (resumed bool, err error) {
 		return true, s.park()
 	}
 	st := s.status(protocol.Running, nil)
-	st.Copy = &protocol.Copy{Failed: err != nil, Events: s.taken, Work: c.last, Inside: inside, Bytes: size.Memory + size.Folder}
+	st.Copy = &protocol.Copy{
+		Failed: err != nil, Events: s.taken, Work: c.last, Inside: at == inCommand, BeforeAction: at == beforeAction,
+		Bytes: size.Memory + size.Folder,
+	}
 	return false, s.send(st)
 }
 

@@ -26,7 +26,7 @@ func (s *server) report(phase string, failed error) error {
 
 func (s *server) status(phase string, failed error) protocol.Report {
 	w := s.world
-	st := protocol.Status{Phase: phase, Dir: s.dir, At: w.Now(), Digest: w.Digest().String(), Draws: w.Draws()}
+	st := protocol.Status{Phase: phase, Dir: s.dir, At: w.Now(), Digest: w.Digest().String(), Draws: w.Draws(), Built: w.Built()}
 	if phase != protocol.Running {
 		st.Stats, st.Rules = s.stats(), w.Rules()
 		st.Stop, st.Breaks = w.Stop(), w.Breaks()

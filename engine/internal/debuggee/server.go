@@ -93,6 +93,7 @@ func (s *server) serve() error {
 	s.trap = protocol.ParseTrap(os.Getenv(protocol.TrapEnv))
 	s.world = cluster.New(c, cluster.Options{
 		Base: os.Getenv(protocol.BaseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall, WriteThrough: s.trap != nil,
+		Lender: s.lender(),
 	})
 	s.world.SetRefills(refills)
 	s.armTrap()
@@ -113,7 +114,7 @@ func (s *server) serve() error {
 		}
 		s.copier.idle += time.Duration(rawio.Now() - idleSince)
 		// A checkpoint just before a command is the best one for undoing it.
-		resumed, err := s.checkpoint(false)
+		resumed, err := s.checkpoint(occasionOf(line))
 		if err == nil && !resumed { // the line is not for a copy
 			err = s.command(line)
 		}
@@ -224,7 +225,7 @@ const listenEvery = int64(time.Millisecond)
 func (s *server) poll() error {
 	maybePause(s.pause)
 	if s.taken >= s.copyFrom {
-		if _, err := s.checkpoint(true); err != nil {
+		if _, err := s.checkpoint(inCommand); err != nil {
 			return err
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 )
@@ -165,7 +166,7 @@ func keepLog(f *Files, n Node, cmd grammar.Forge) error {
 		return err
 	}
 	defer db.Close()
-	f.Text, f.SameLog = "the log it had", true
+	f.Text, f.SameLog = reasons.KeptLog, true
 	return f.writeTerm(db, cmd, false)
 }
 
@@ -193,7 +194,7 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 		return err
 	}
 	defer db.Close()
-	log, snapshots := "the log it had", "no snapshots"
+	log, snapshots := reasons.KeptLog, "no snapshots"
 	if f.OwnEntries = !cmd.NoLog; cmd.NoLog {
 		log = "no raft.db"
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // folderMax is the largest folder that is copied, in bytes. The original waits meanwhile.
-const folderMax = 256 << 20
+const folderMax = 1 << 30
 
 // copyFolder copies a process's folder to a new one, and returns the bytes that it takes. It fails
 // unless they fit room times into the free space.

@@ -12,12 +12,14 @@ import (
 
 // layout has the offsets of the variables that every run reads. Reflection is too slow for that, and can draw random numbers.
 type layout struct {
-	hasMembers, hasProgress bool
+	hasMembers, hasProgress, hasMemory bool
 
 	latest, latestIndex, committed, committedIndex uintptr // in a Raft
 	replState, commitment                          uintptr // in a Raft
 	currentTerm, nextIndex                         uintptr // in a followerReplication
 	matchIndexes                                   uintptr // in a commitment
+
+	term, logIndex, logTerm, snapshotIndex, snapshotTerm uintptr // in a Raft
 }
 
 var raftLayout = layoutOf(reflect.TypeFor[raft.Raft]())
@@ -36,6 +38,12 @@ func layoutOf(r reflect.Type) (l layout) {
 		locate(&l.nextIndex, follower, "nextIndex") == number &&
 		locate(&l.matchIndexes, commitment, "matchIndexes") == reflect.TypeFor[map[raft.ServerID]uint64]() &&
 		peers.Key() == reflect.TypeFor[raft.ServerID]()
+
+	l.hasMemory = locate(&l.term, r, "raftState.currentTerm") == number &&
+		locate(&l.logIndex, r, "raftState.lastLogIndex") == number &&
+		locate(&l.logTerm, r, "raftState.lastLogTerm") == number &&
+		locate(&l.snapshotIndex, r, "raftState.lastSnapshotIndex") == number &&
+		locate(&l.snapshotTerm, r, "raftState.lastSnapshotTerm") == number
 	return l
 }
 
@@ -73,6 +81,7 @@ func Inside(r *raft.Raft, atRest func() bool) *tap.Inside {
 	in.Progress = func(peer string, term uint64) (tap.Progress, bool) {
 		return raftLayout.progress(base, raft.ServerID(peer), term)
 	}
+	in.Memory = func() (tap.Memory, bool) { return raftLayout.memory(base) }
 	if raftLayout.hasMembers {
 		in.Members = func() (latest, committed tap.Members) { return raftLayout.members(base) }
 	}
@@ -83,6 +92,18 @@ func (l *layout) members(r unsafe.Pointer) (latest, committed tap.Members) {
 	latest = tap.Members{Configuration: load[raft.Configuration](r, l.latest), Index: load[uint64](r, l.latestIndex)}
 	committed = tap.Members{Configuration: load[raft.Configuration](r, l.committed), Index: load[uint64](r, l.committedIndex)}
 	return latest, committed
+}
+
+func (l *layout) memory(r unsafe.Pointer) (m tap.Memory, ok bool) {
+	if !l.hasMemory {
+		return m, false
+	}
+	m = tap.Memory{Term: load[uint64](r, l.term), LastIndex: load[uint64](r, l.logIndex), LastTerm: load[uint64](r, l.logTerm)}
+	if covered := load[uint64](r, l.snapshotIndex); covered > m.LastIndex { // state.go, getLastEntry
+		m.LastIndex = covered
+		m.LastTerm = load[uint64](r, l.snapshotTerm)
+	}
+	return m, true
 }
 
 func (l *layout) progress(r unsafe.Pointer, peer raft.ServerID, term uint64) (p tap.Progress, ok bool) {

@@ -4,8 +4,8 @@
 //  1. The session starts the debuggee with the environment variables below.
 //  2. It writes lines to the debuggee's standard input. The first is the command cluster. Each later one is a command of the
 //     scenario language, or one of the lines below.
-//  3. The debuggee writes a recording to rawio.Output. Its status frames hold a [Report], [Pulse] or [Trapped].
-//  4. A report with the phase [Done] answers each line, except for [Interrupt].
+//  3. The debuggee writes a recording to rawio.Output. Its status frames hold a [Report], [Pulse], [Trapped] or a [Question].
+//  4. A report with the phase [Done] answers each line, except for [Interrupt] and the answer to a question.
 //  5. The debuggee exits when its input ends.
 //
 // Orders for checkpoints use a socket of their own: see package forkproc. The note of an order is a [Course], or the result
@@ -43,6 +43,7 @@ const (
 	// real time has no effect on a run.
 	PauseEnv = "RAFTSCOPE_PAUSE"
 	// CheckpointsEnv is the least work between two checkpoints, as a duration. With zero, it has no link and leaves none.
+	// A user can set it to "off" for the main process.
 	CheckpointsEnv = "RAFTSCOPE_CHECKPOINTS"
 	// TrapEnv is where it waits for Delve, or empty. See FormatTrap.
 	TrapEnv = "RAFTSCOPE_TRAP"
@@ -50,14 +51,8 @@ const (
 	RefillsEnv = "RAFTSCOPE_REFILLS"
 )
 
-// Limits on which both sides rely.
-const (
-	// StuckAfter is how long a running debuggee may be silent, in real time. It normally reports every half second.
-	StuckAfter = 20 * time.Second
-	// CheckpointBytesMax bounds the memory and the directories of all checkpoints. It has room for all of them in a run of
-	// 100,000 events. Pages that they share count once for each, but a busy cluster soon writes to most of its pages.
-	CheckpointBytesMax = 384 << 20
-)
+// StuckAfter is how long a running debuggee may be silent, in real time. It normally reports every half second.
+const StuckAfter = 20 * time.Second
 
 // The lines that are not plain commands.
 const (
@@ -71,6 +66,8 @@ const (
 	CourseMark = ">"
 	// DrawMark begins a request for Report.Drawn. See DrawLine.
 	DrawMark = "%"
+	// Unanswered begins the reason why a Question has no answer.
+	Unanswered = "!"
 )
 
 // Limited returns the line that runs a command up to a moment: "@ns,events command".
@@ -89,7 +86,7 @@ func ParseLimit(text string) (limit cluster.Moment, err error) {
 	return limit, nil
 }
 
-// Course tells the debuggee of a Looker how far to go.
+// Course tells the debuggee of a Looker or a Trailer how far to go.
 type Course struct {
 	Limit     cluster.Moment // of the command that is running, if any
 	Goal      cluster.Moment // a command with this limit pauses there, instead of ending
@@ -155,6 +152,9 @@ const (
 	Pulse = "alive"
 	// Trapped says that it waits for Delve.
 	Trapped = "trapped"
+	// Question begins a request for window.Lend. The debuggee then waits for a line with a number, and for so many bytes.
+	// A line that begins with Unanswered has the text of an error instead.
+	Question = "question "
 )
 
 // Report is what a debuggee sends when the cluster is ready, regularly while a command runs, and after each command.
@@ -176,6 +176,7 @@ type Status struct {
 	At     sm.Time
 	Digest string
 	Draws  uint64 // see cluster.World.Draws
+	Built  int    // see cluster.World.Built
 	Stats  Stats
 
 	Reason   string // Error without its advice
@@ -220,6 +221,8 @@ type Copy struct {
 	Work   time.Duration
 	Inside bool // the copy is in the middle of a command
 	Bytes  int64
+
+	BeforeAction bool // the next command is one that the user may well undo
 }
 
 // Sight is what a debuggee has seen of itself since its last report.

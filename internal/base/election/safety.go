@@ -47,6 +47,10 @@ func (c *Cluster) Safety() Safety {
 		return Safety{Risk: AtRisk, Rivals: rivals}
 	}
 
+	if c.Unsound {
+		return Safety{}
+	}
+
 	// All other voters count for a threat: a truncation can shorten their logs, and roll back their configurations.
 	threats := c.threats()
 	blockers := c.blockers(threats)

@@ -8,12 +8,17 @@ import (
 )
 
 // JoinAnd joins names: "n1", "n1 and n2", "n1, n2 and n3".
-func JoinAnd(names []string) string {
+func JoinAnd(names []string) string { return joinWith(" and ", names) }
+
+// JoinOr joins alternatives: "a, b or c".
+func JoinOr(names []string) string { return joinWith(" or ", names) }
+
+func joinWith(conjunction string, names []string) string {
 	last := len(names) - 1
 	if last < 1 {
 		return strings.Join(names, "")
 	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
+	return strings.Join(names[:last], ", ") + conjunction + names[last]
 }
 
 // JoinNumbers joins numbers: "1, 2, 3".

@@ -86,6 +86,9 @@ type ForgedLog struct {
 	Untracked catalog.Range
 }
 
+// KeptLog begins the description of forged files that still have the node's log. It is part of a run's digest.
+const KeptLog = "the log it had"
+
 // forgedMax limits the entries of a forged log, as in package grammar.
 const forgedMax = 10_000
 

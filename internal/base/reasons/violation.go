@@ -11,6 +11,8 @@ type Violation struct {
 	// SpelledOut is the sentence for readers who do not know that 3/5 is a term and an index. It is empty if that is the same.
 	// That of a ForbiddenMove has no subject, so that a view can name the machine.
 	SpelledOut string `json:"spelled_out,omitempty"`
+
+	Tampering Tampering `json:"tampering,omitzero"` // its Postscript ends both sentences
 }
 
 // Cause tells the ways to break one invariant apart. It is empty if the invariant says it all.
@@ -42,17 +44,3 @@ type Move struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
-
-// Bridge is what a rules.Violation embeds for this package. It has no exported names, so the violation gains none.
-type Bridge struct{ reason Violation }
-
-func (b *Bridge) bridge() *Bridge { return b }
-
-// Broken is a *rules.Violation.
-type Broken interface{ bridge() *Bridge }
-
-// Of returns the reason of a violation.
-func Of(b Broken) Violation { return b.bridge().reason }
-
-// Set sets what Of returns.
-func Set(b Broken, reason Violation) { b.bridge().reason = reason }

@@ -2,26 +2,26 @@ package wire
 
 import (
 	"fmt"
+	"os"
 )
 
-// Attachments gives the packages save and window access to the frames of a recording that are not part of its run. recorder.File and
-// frames.File embed it, like RunEnd.
-type Attachments struct {
-	write         func(frame []byte) error
-	investigation []Located
-	windows       []Located
+// Attacher adds frames to a recording that are not part of its run.
+type Attacher interface {
+	// Attach writes a frame from NewFrame after the events so far. It only fails if the recording is closed.
+	Attach(frame []byte) error
 }
 
-// Attacher is a *recorder.File or a *frames.File.
-type Attacher interface{ attachments() *Attachments }
+// Opened is a recording that is open for reading. frames.File.Internal returns one.
+type Opened struct {
+	File *os.File
+	Attachments
+}
 
-func (a *Attachments) attachments() *Attachments { return a }
-
-// OnAttach sets how Attach writes a frame.
-func OnAttach(w Attacher, write func(frame []byte) error) { w.attachments().write = write }
-
-// Attach appends a frame from NewFrame to a *recorder.File.
-func Attach(w Attacher, frame []byte) error { return w.attachments().write(frame) }
+// Attachments lists the frames of a recording that are not part of its run, in order.
+type Attachments struct {
+	Investigation []Located // investigation frames, journal frames and branch frames
+	Windows       []Located // summary frames and keyframes
+}
 
 // Located is a frame of a recording.
 type Located struct {
@@ -29,21 +29,15 @@ type Located struct {
 	IndexEntry
 }
 
-// List tells the functions below of the next frame of a *frames.File.
-func List(r Attacher, frame Located) {
-	switch a := r.attachments(); frame.Kind {
+// Add lists the next frame of a recording, if it is an attachment.
+func (a *Attachments) Add(frame Located) {
+	switch frame.Kind {
 	case FrameInvestigation, FrameJournal, FrameBranch:
-		a.investigation = append(a.investigation, frame)
+		a.Investigation = append(a.Investigation, frame)
 	case FrameSummary, FrameKeyframe:
-		a.windows = append(a.windows, frame)
+		a.Windows = append(a.Windows, frame)
 	}
 }
-
-// WindowFrames returns the summary frames and the keyframes of a *frames.File, in order.
-func WindowFrames(r Attacher) []Located { return r.attachments().windows }
-
-// Attached returns the investigation frames, journal frames and branch frames of a *frames.File, in order.
-func Attached(r Attacher) []Located { return r.attachments().investigation }
 
 // NewFrame returns an uncompressed frame without events. It fails with ErrTooLarge.
 func NewFrame(kind FrameKind, count int, payload []byte) ([]byte, error) {

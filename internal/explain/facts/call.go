@@ -2,7 +2,6 @@ package facts
 
 import (
 	"raftscope/internal/base/calls"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,7 +32,7 @@ func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
 
 // StatusOf classifies an attempt, which must exist in the view.
 func StatusOf(v replay.View, attempt *replay.Machine) calls.Status {
-	return keyframe.Of(v.Timeline()).Status(v.Events(), attempt.ID())
+	return v.Timeline().Internal().Status(v.Events(), attempt.ID())
 }
 
 // Waited returns the Took and the Pending of a call.

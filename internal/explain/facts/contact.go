@@ -104,3 +104,25 @@ func getsHeartbeats(v replay.View, leader, node string) bool {
 	_, lost := v.Lost(m.Machine)
 	return !lost && !m.IsHeld()
 }
+
+// RefusesAfterSilence reports whether a follower refused a candidate of a later term for the sake of its leader, although that
+// leader had surely been silent for a whole HeartbeatTimeout. vote is the handler of the request.
+func RefusesAfterSilence(t *replay.Timeline, vote replay.MachineView) bool {
+	if !Is(vote, catalog.Vote) || !IsIn(vote, catalog.Rejected) || RejectionOf(vote).Cause != catalog.RejectHasLeader {
+		return false
+	}
+
+	v := t.At(LastMove(vote) + 1)
+	n := v.Node(vote.Node())
+	showsContacts := RecordsOf(t).Repeatable && !MayLackAnswers(v)
+	if !showsContacts || n.Role != catalog.Follower || n.Leader == "" || vote.Number(catalog.AttrTerm) <= n.Term {
+		return false
+	}
+
+	heard := lastContact(v, n).Hi
+	if request := v.Newest(catalog.AppendFollower, n.Name); request.Known() { // it may be rejected or unfinished
+		heard = max(heard, request.Since())
+	}
+	timeout := TimeoutsOf(v, n.Name).Heartbeat
+	return timeout > 0 && v.Now()-heard > timeout
+}

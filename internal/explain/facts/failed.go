@@ -7,7 +7,6 @@ import (
 	"sort"
 
 	"raftscope/internal/base/calls"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -127,7 +126,7 @@ type proposal struct {
 // Since returns the writes that failed from an event on, with their fates in a view. In a long run, it only has those that
 // failed in the view's timeline.
 func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
-	event = min(max(event, keyframe.First(v.Timeline())), max(event, v.Events()))
+	event = min(max(event, v.Timeline().FirstEvent()), max(event, v.Events()))
 	if k.t != v.Timeline() || event < k.from || event > k.to {
 		*k = FailureTracker{t: v.Timeline(), from: event, to: event}
 	}
@@ -241,6 +240,6 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 	}
 
 	other, _ := TermAt(end, leader.Name, index)
-	other = cmp.Or(other, keyframe.Of(end.Timeline()).Forgotten(end.Events(), leader.Name, index))
+	other = cmp.Or(other, end.Timeline().Internal().Forgotten(end.Events(), leader.Name, index))
 	return other != 0 && other != term || index > max(leader.Last, leader.Snapshot)
 }

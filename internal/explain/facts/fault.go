@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/reasons"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -85,5 +84,5 @@ func FaultBehind(v replay.View, op replay.MachineView) Fault {
 
 // LossOf returns why a message in flight, or its answer, will not arrive. It is the typed form of replay.View.Lost.
 func LossOf(v replay.View, message replay.MachineView) reasons.Loss {
-	return keyframe.Of(v.Timeline()).Loss(v.Events(), message.ID())
+	return v.Timeline().Internal().Loss(v.Events(), message.ID())
 }

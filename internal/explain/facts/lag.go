@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -73,9 +72,9 @@ func BehindSince(v replay.View, leader, follower string) replay.View {
 // ExactlyBehindSince is BehindSince, but loads earlier parts of a long run. If it cannot, the time stays too late.
 func ExactlyBehindSince(ctx context.Context, v replay.View, leader, follower string) sm.Time {
 	began := BehindSince(v, leader, follower)
-	for began.Events() <= keyframe.First(began.Timeline()) {
+	for began.Events() <= began.Timeline().FirstEvent() {
 		around, err := window.RunOf(v.Timeline()).At(ctx, began.Events())
-		if err != nil || keyframe.First(around.Timeline()) >= keyframe.First(began.Timeline()) {
+		if err != nil || around.Timeline().FirstEvent() >= began.Timeline().FirstEvent() {
 			break
 		}
 		began = First(around, 0, couldSend(v, leader, follower))

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/trees"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -191,7 +190,7 @@ func checkInstalls(t *testing.T, v replay.View, write *replay.Machine) {
 			continue
 		}
 
-		up := textOf(t, trees.UpToward(v, install, v.Outcome(write).Entry, replay.Options{}))
+		up := textOf(t, v.UpTreeToward(install, v.Outcome(write).Entry, replay.Options{}))
 		if !strings.Contains(up, write.Name()+" ") || !strings.Contains(up, "snapshot#") {
 			t.Fatalf("%s does not lead back to %s:\n%s", install.Name(), write.Name(), up)
 		}
@@ -203,7 +202,7 @@ func checkInstalls(t *testing.T, v replay.View, write *replay.Machine) {
 
 // checkDelivery compares the way up from an entry's newest install with that in the whole run.
 func checkDelivery(t *testing.T, whole, end replay.View, entry *replay.Machine) {
-	installs := trees.Installs(whole.Of(entry))
+	installs := whole.InstallsOf(entry)
 	if len(installs) == 0 {
 		return
 	}
@@ -216,8 +215,8 @@ func checkDelivery(t *testing.T, whole, end replay.View, entry *replay.Machine) 
 		t.Fatalf("%s came by install#%d, want %s: %v", ref, d.Install, install.Name(), err)
 	}
 
-	got := textOf(t, trees.UpToward(d.View, d.View.Machine(d.Install).Machine, d.View.Machine(d.Entry).Machine, replay.Options{}))
-	if want := textOf(t, trees.UpToward(whole, install, entry, replay.Options{})); got != want {
+	got := textOf(t, d.View.UpTreeToward(d.View.Machine(d.Install).Machine, d.View.Machine(d.Entry).Machine, replay.Options{}))
+	if want := textOf(t, whole.UpTreeToward(install, entry, replay.Options{})); got != want {
 		t.Fatalf("in windows:\n%s\nwhole:\n%s", got, want)
 	}
 }

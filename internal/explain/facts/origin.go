@@ -3,7 +3,6 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,7 +60,7 @@ func mainCause(v replay.View, m replay.MachineView, about catalog.Range, preferr
 	}
 
 	bestRank := unrelatedCause
-	for _, link := range trees.CausesToward(m, entry) {
+	for _, link := range m.AllCauses(entry) {
 		if rank := rankCause(v, link, about, preferred); rank > bestRank {
 			best = v.Of(link.Machine)
 			bestRank = rank

@@ -30,7 +30,7 @@ type Progress struct {
 	Applied   Milestone // by the leader. If that has gone down or dropped its entry, by any node
 	Ended     Milestone // the client has its answer
 
-	Risk    Risk            // now. A committed entry is safe
+	Risk    Risk            // now. For a committed entry, see RiskAfterCommit
 	Alone   bool            // the leader needs no other node, so Sent is no step on the way
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
@@ -86,7 +86,9 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
 		return
 	}
-	p.Majority.Reached = true // even if an unrecorded node or a change of members made it
+	if RiskAfterCommit(v, entry.Machine) == Safe {
+		p.Majority.Reached = true // even if an unrecorded node or a change of members made it
+	}
 	p.Committed.Reached = true
 	if event, ok := v.Decided(p.Outcome); ok {
 		p.Committed.At = v.Timeline().At(event + 1).Now()

@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
@@ -160,7 +159,7 @@ func doubtAbout(v replay.View, entry *replay.Machine) string {
 	texts := []string{fmt.Sprint(narrate.Describe(v, entry, nil))}
 	call := v.Writer(entry)
 	if call.Known() {
-		row := keyframe.Of(v.Timeline()).OutcomeRow(v.Events(), call.ID())
+		row := v.Timeline().Internal().OutcomeRow(v.Events(), call.ID())
 		texts = append(texts, row.Legend, fmt.Sprint(narrate.Describe(v, call.Machine, nil)))
 	}
 	if i := slices.IndexFunc(texts, doubt.MatchString); i >= 0 {

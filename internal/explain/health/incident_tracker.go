@@ -3,7 +3,6 @@ package health
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -48,7 +47,7 @@ func (k *Tracker) begin(t *replay.Timeline, from int) {
 func (k *Tracker) read(v replay.View) {
 	t := v.Timeline()
 	if k.t != t {
-		k.begin(t, keyframe.First(t))
+		k.begin(t, t.FirstEvent())
 	}
 	for i := t.NextNotable(k.noted-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
 		k.leaders.Note(t, i)

@@ -2,6 +2,7 @@ package health
 
 import (
 	"raftscope/internal/base/errtext"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -23,7 +24,7 @@ func down(v replay.View, x Incident) Text {
 		t.Line += ", and " + back
 	}
 	if catalog.ParseCrash(d.Reason).IsPanic() {
-		t.More = "The reason: “" + errtext.Clip(d.Reason, reasonMax) + "”."
+		t.More = "The reason: “" + errtext.Clip(d.Reason, reasonMax) + "”" + facts.TamperingAt(facts.At(v, d.From)).Postscript() + "."
 	}
 	return t
 }

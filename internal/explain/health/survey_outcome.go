@@ -74,9 +74,14 @@ func worstOf(all []rules.Violation) rules.Violation {
 	return firstOf(all)
 }
 
-// firstOf returns the first violation. A stall that the user holds sounds harmless, so it must not stand for others.
+// firstOf returns the first violation. A stall that the user holds sounds harmless, and so does a last entry that the user has set. So
+// they must not stand for others.
 func firstOf(all []rules.Violation) rules.Violation {
-	return all[max(0, slices.IndexFunc(all, func(b rules.Violation) bool { return !facts.IsHeldStall(b) }))]
+	isNews := func(b rules.Violation) bool {
+		isSet := b.Rule == rules.CachedLastEntry && b.Overridden
+		return !isSet && !facts.IsHeldStall(b)
+	}
+	return all[max(0, slices.IndexFunc(all, isNews))]
 }
 
 // violation returns the item for the worst violation.

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -83,7 +82,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	}
 	f.Newest = w.newest(v, open)
 	if f.Failed+f.Never > 0 {
-		f.ByFate = w.failures.Since(v, min(max(keyframe.First(w.t), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
+		f.ByFate = w.failures.Since(v, min(max(w.t.FirstEvent(), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 	}
 	f.Wrong = StateAt(v).Wrong(v)
 	f.Shipments = narrate.Shipments(v, "")

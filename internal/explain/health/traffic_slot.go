@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -50,7 +49,7 @@ func (s *slot) reset(start sm.Time, event int) {
 // move keeps the figures, and those writes that another timeline of the run has.
 func (s *slot) move(to *replay.Timeline) {
 	same := func(m *replay.Machine) *replay.Machine {
-		if m == nil || m.BornEvent() < keyframe.First(to) {
+		if m == nil || m.BornEvent() < to.FirstEvent() {
 			return nil
 		}
 		return to.Machine(m.ID())

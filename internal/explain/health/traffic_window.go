@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -65,7 +64,7 @@ type slotWindow struct {
 	known, stale map[*replay.Machine]Write
 }
 
-// Move lets go of the last timeline. If the next one is of the same run, the charts keep the time before its first event.
+// Move lets go of the last timeline. If the next one has the same past, the charts keep the time before its first event.
 func (w *TrafficWindow) Move(to *replay.Timeline) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -78,14 +77,14 @@ func (w *TrafficWindow) move(to *replay.Timeline) {
 	}
 	next := slotWindow{t: to, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
 	for i, s := range w.ring {
-		if s.done && s.start <= unloaded(to) && window.SameRun(w.t, to) {
+		if s.done && s.start <= unloaded(to) && s.next <= window.Common(window.RunOf(w.t), window.RunOf(to)) {
 			s.move(to)
 			next.ring[i] = s
 		}
 	}
 
 	// A new log would not know the time before the timeline, so the waits of that time would be cut off.
-	first := keyframe.First(to)
+	first := to.FirstEvent()
 	logReachesIt := w.t != nil && window.SameRun(w.t, to) && w.logged.from <= first && first <= w.logged.to
 	if logReachesIt && w.log.Unlisted == 0 {
 		next.log = w.log
@@ -98,7 +97,7 @@ func (w *TrafficWindow) move(to *replay.Timeline) {
 
 // unloaded returns the time up to which a timeline may lack events, or -1.
 func unloaded(t *replay.Timeline) sm.Time {
-	if first := keyframe.First(t); first > 0 {
+	if first := t.FirstEvent(); first > 0 {
 		return t.At(first).Now()
 	}
 	return -1
@@ -124,7 +123,7 @@ func (w *TrafficWindow) IsQuick(v replay.View) bool {
 	unread := len(v.Unfinished(catalog.Exec)) * eventsPerWrite
 	oldest, newest := slotsAt(v)
 	for n := oldest; n <= newest; n++ {
-		from := max(eventsBefore(v, n), keyframe.First(v.Timeline()))
+		from := max(eventsBefore(v, n), v.Timeline().FirstEvent())
 		to := eventsBefore(v, n+1)
 		s := &w.ring[n%len(w.ring)]
 		if continues := w.t == v.Timeline() && s.start == sm.Time(n)*slotTime && s.next <= to; continues {
@@ -160,7 +159,7 @@ func (w *TrafficWindow) read(v replay.View) {
 				s.unknown = true
 			}
 		case s.start != start || s.next > to || s.next < from:
-			s.reset(start, max(from, keyframe.First(t)))
+			s.reset(start, max(from, t.FirstEvent()))
 			fallthrough
 		default:
 			s.read(t.At(to), &w.log)

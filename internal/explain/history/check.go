@@ -68,6 +68,7 @@ func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
 	} else if k.Result == NotLinearizable {
 		k.Reason += h.lostInRecovery(calls)
 		h.blameDivergence(k, calls)
+		k.Reason += h.tamperingBefore(k.Offending).Postscript()
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
 )
 
 // namedMax is how many calls a sentence names.
@@ -126,6 +128,17 @@ func (h *setting) lostInRecovery(calls []*Call) string {
 		}
 	}
 	return ""
+}
+
+// tamperingBefore returns what a user had broken when a call got its answer. For nil, it covers the whole history.
+func (h *setting) tamperingBefore(c *Call) reasons.Tampering {
+	switch {
+	case h.view.Timeline() == nil:
+		return reasons.Tampering{}
+	case c == nil:
+		return facts.TamperingAt(h.view)
+	}
+	return facts.TamperingAt(h.view.Timeline().At(c.to))
 }
 
 // blameDivergence names the first diverged state machine that gave an answer up to the offending one.

@@ -15,7 +15,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,7 +60,7 @@ type scaling struct {
 // follow reads a run up to a moment.
 func (t *Tracker) follow(v replay.View) {
 	if run := v.Timeline(); run != t.run {
-		*t = Tracker{run: run, events: keyframe.First(run)}
+		*t = Tracker{run: run, events: run.FirstEvent()}
 	}
 	for all := v.Commands(); t.commands < len(all); t.commands++ {
 		t.read(int(all[t.commands]))

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/statehash"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/strip"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -243,7 +242,7 @@ func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ repla
 			return then, then.Newest(catalog.Node, m.Node()), index
 		}
 	}
-	if first := keyframe.First(v.Timeline()); h.past != nil && first > 0 && h.unknown == "" { // a window only has the newest snapshots
+	if first := v.Timeline().FirstEvent(); h.past != nil && first > 0 && h.unknown == "" { // a window only has the newest snapshots
 		return h.snapshotOf(h.at(v.Timeline(), first), restore)
 	}
 	h.unknown = "not known: it comes from a snapshot whose contents these events do not show, such as a forged one"

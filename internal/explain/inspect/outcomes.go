@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
@@ -41,7 +40,7 @@ func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) err
 			return all
 		}
 		return facts.EachFinal(ctx, end, 0, inOrder, func(v replay.View, m *replay.Machine) {
-			add(keyframe.Of(v.Timeline()).OutcomeRow(v.Events(), m.ID()))
+			add(v.Timeline().Internal().OutcomeRow(v.Events(), m.ID()))
 		})
 	})
 	if text := answers.String(); err == nil && text != "" {

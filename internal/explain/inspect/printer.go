@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/winners"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/source"
@@ -87,10 +88,9 @@ func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error 
 	case grammar.PrintData:
 		return PrintData(ctx, w, v, c.Node)
 	case grammar.PrintLogs:
-		if err := v.LogsText(w, logsWidth); err != nil || !c.Options.Views {
-			return err
-		}
-		return v.ViewsText(w)
+		return PrintLogs(w, v, c.Options.Views)
+	case grammar.PrintWinners:
+		return winners.At(v).Print(w)
 	case grammar.PrintSettings:
 		return printSettings(w, v)
 	case grammar.PrintNodes:
@@ -111,6 +111,22 @@ func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error 
 		p.breaks(w)
 	default:
 		return fmt.Errorf("cannot print %q", c.What)
+	}
+	return nil
+}
+
+// PrintLogs writes the logs, and who can win if that decides what becomes of them. views adds replay.View.ViewsText.
+func PrintLogs(w io.Writer, v replay.View, views bool) error {
+	err := v.LogsText(w, logsWidth)
+	if err == nil && views {
+		err = v.ViewsText(w)
+	}
+	if err != nil {
+		return err
+	}
+
+	if outlook := winners.At(v); outlook.IsOpen() {
+		return outlook.Print(w)
 	}
 	return nil
 }

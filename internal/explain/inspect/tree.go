@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,7 +32,7 @@ func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
 		Story: !opt.JSON, // programs rely on the rows of JSON
 		Waits: latency.TreeWaits(t.During, running.Machine),
 	})
-	trees.SetWords(tree, t.words)
+	tree.SetWords(t.words)
 	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
 	if opt.JSON {
 		return tree.JSON(w, style)
@@ -48,7 +47,7 @@ func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
 func (t Tree) grow(opt replay.Options) *replay.Tree {
 	root := t.View.Machine(t.Root).Machine
 	if t.Up {
-		return trees.UpToward(t.View, root, t.View.Machine(t.Entry).Machine, opt)
+		return t.View.UpTreeToward(root, t.View.Machine(t.Entry).Machine, opt)
 	}
 	return t.View.Tree(root, opt)
 }

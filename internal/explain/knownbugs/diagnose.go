@@ -76,7 +76,7 @@ func (r *run) causeOf(s *scene) cause {
 	if s.Violation.App {
 		return r.causeInApp(s)
 	}
-	if s.isDifference() {
+	if s.isDifference() && !s.Overridden {
 		r.changed = true
 		return cause{}
 	}

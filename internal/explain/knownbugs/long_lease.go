@@ -31,7 +31,7 @@ func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
 				answered, counted := hasLease(then, node, lease)
 				return node != election.Node() && !answered && counted && !ignoresLease(v, then, node, lease)
 			}
-			if slices.ContainsFunc(then.Nodes(), outlives) {
+			if slices.ContainsFunc(then.Nodes(), outlives) && facts.TamperingAt(then).IsZero() {
 				return longLease, true
 			}
 		}

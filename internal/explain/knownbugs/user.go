@@ -3,6 +3,7 @@ package knownbugs
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -11,7 +12,7 @@ import (
 // byUser reports whether a user has taken away what raft relies on. Then the violation is real, but
 // it is no bug in raft.
 func (s *scene) byUser() bool {
-	return s.Overridden || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
+	return s.Overridden || !facts.TamperingAt(s.View).IsZero() || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
 }
 
 // filesChanged reports whether a user has changed the files of a node that had run before. Raft

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -49,7 +48,7 @@ func (d *DiskOperation) Read(v replay.View, op replay.MachineView) {
 
 	*d = DiskOperation{op: op.Machine, v: v, earlier: d.earlier, isSettled: !op.Open()}
 	d.Entries, d.EntryCount = facts.DiskEntries(v, op, tracedMax)
-	d.Unloaded = op.BornEvent() < keyframe.First(v.Timeline())
+	d.Unloaded = op.BornEvent() < v.Timeline().FirstEvent()
 	if !facts.RecordsOf(v.Timeline()).Raft { // a trace does not say what blocks anything
 		return
 	}

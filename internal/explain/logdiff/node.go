@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -106,7 +105,7 @@ func (n *Node) TermAt(index uint64) (term uint64) {
 
 // Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.
 func (n *Node) Forgotten(index uint64) (term uint64) {
-	return keyframe.Of(n.view.Timeline()).Forgotten(n.view.Events(), n.Name, index)
+	return n.view.Timeline().Internal().Forgotten(n.view.Events(), n.Name, index)
 }
 
 // forge shows the log of a node that has never started.

@@ -193,6 +193,7 @@ var timeouts = []instant{
 // A missing pre-vote does not matter once there is a majority.
 func TestLatePreVote(t *testing.T) {
 	checkInstants(t, []instant{{"", "n2 gets no answer from n3 to its pre-vote request: n3 is down and refuses the connection; it has a majority of pre-votes already", func(s *script) {
+		s.move(3, "CRASHED")
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "prevote", "term 3", "")
 		id := s.born("n2", "prevote-rpc", "sent", "n2>n3", "term 3")

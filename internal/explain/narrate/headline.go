@@ -25,7 +25,8 @@ func Violation(b rules.Violation) string {
 		return HeldStall(stall) + "."
 	}
 
-	text := human.Clean(human.Clip(b.Sentence, sentenceMax))
+	sentence, postscript := splitViolation(b)
+	text := human.Clean(human.Clip(sentence, sentenceMax) + postscript)
 	if b.App {
 		return strings.TrimSuffix(text, ".") + " (" + human.Clean(clipLabel(b.Rule)) + ")."
 	}

@@ -133,7 +133,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		}
 		return found(what+" was applied"+but, cause, whyApplied(v, o))
 	case replay.FateCommitted:
-		return found(what+" is committed"+but, cause, "A majority has "+index+", so it cannot be lost.")
+		return found(what+" is committed"+but, cause, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost."))
 	case replay.FateTruncated:
 		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
 			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))

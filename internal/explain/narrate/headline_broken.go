@@ -24,11 +24,12 @@ func violationSeenFrom(v replay.View, b rules.Violation) (text, more string) {
 		return Violation(b), ""
 	}
 	node := b.Nodes[0]
+	end := b.InternalReason().Tampering.Postscript() + "."
 	switch isOver := !v.Node(node).Up || v.Node(node).Commit != then.Node(node).Commit; {
 	case b.Rule == rules.WriteCommits && (isOver || v.NewestLeader() != node):
-		return past + node + " led, but committed no write.", ""
+		return past + node + " led, but committed no write" + end, ""
 	case isOver:
-		return past + node + " did not catch up with its leader.", ""
+		return past + node + " did not catch up with its leader" + end, ""
 	}
 	return Violation(b), ""
 }

@@ -104,7 +104,11 @@ func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
 	case b.IsPreVote():
 		f.Text = node + " is asking whether the others would vote for it."
 		f.More = voteShare(b) + " said yes, and " + votesNeeded(b) + " are needed."
-		f.Why = cmp.Or(f.Why, "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of "+term+".")
+		began := "It has heard from no leader for its HeartbeatTimeout."
+		if facts.IsForcedTimeout(v, m) {
+			began = "You made its heartbeat timer expire."
+		}
+		f.Why = cmp.Or(f.Why, began+" If a majority would vote for it, it starts a real election, of "+term+".")
 		return f
 	case !slices.ContainsFunc(b.Votes, func(x facts.Vote) bool { return x.Request.Known() }):
 		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
@@ -135,7 +139,7 @@ func whyNoVote(v replay.View, vote replay.MachineView) string {
 	if facts.RejectionOf(vote).Cause == catalog.RejectNotMember {
 		return Sentence(v, "it did not know "+from+" as a member")
 	}
-	return Sentence(v, denialOf(v, vote, byPronoun, inPast))
+	return Sentence(v, denialOf(v, vote, byPronoun, inPast)+unlikePaper(v, vote))
 }
 
 // whyGivenUp says what a candidate learned when it gave up.

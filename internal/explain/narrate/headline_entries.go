@@ -10,7 +10,8 @@ import (
 
 // committedFinding describes a request whose entry waits for the state machine.
 func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
-	node, safe := entry.Node(), "A majority has entry "+indexOf(entry)+", so it cannot be lost. "
+	node := entry.Node()
+	safe := commitMeans(v, entry.Machine, "A majority has entry "+indexOf(entry)+", so it cannot be lost.") + " "
 	if facts.Capturing(v, node).Known() {
 		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
 	}
@@ -47,7 +48,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Stored:
 		return uncommittedFinding(v, m, human.Capital(entry))
 	case catalog.Committed:
-		return found(human.Capital(entry)+" is committed", "It can no longer be lost.")
+		return found(human.Capital(entry)+" is committed", commitMeans(v, m.Machine, "It can no longer be lost."))
 	case catalog.Applying:
 		return found(node + " is applying " + entry)
 	case catalog.Applied:

@@ -23,7 +23,7 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 		}
 		return JoinSentences(node+" stepped down before it answered"+becauseOf(e.StepDown)+".", leaderNow(v, m))
 	case facts.NodeDown:
-		return JoinSentences(wasDown(e.By, m), leaderNow(v, m))
+		return JoinSentences(wasDown(v, e.By, m), leaderNow(v, m))
 	case facts.Transferring:
 		return JoinSentences(node+" takes no requests while it hands over its leadership.", transferResult(v, e.By, m))
 	case facts.QueueTimeout:
@@ -68,7 +68,7 @@ func leaderNow(v replay.View, m replay.MachineView) string {
 }
 
 // wasDown says how the life of a node ended, before or during a call.
-func wasDown(life, call replay.MachineView) string {
+func wasDown(v replay.View, life, call replay.MachineView) string {
 	switch {
 	case !life.Known():
 		return call.Node() + " had not started."
@@ -84,7 +84,7 @@ func wasDown(life, call replay.MachineView) string {
 	} else if facts.LastMove(life) < call.BornEvent() {
 		when = "just before the request"
 	}
-	return human.Sentence(call.Node() + how + when + colonReason(life.Text(catalog.AttrReason)))
+	return human.Sentence(call.Node() + how + when + Colon(whyEnded(v, life)))
 }
 
 func itsTimeout(write replay.MachineView) string {

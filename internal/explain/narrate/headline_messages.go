@@ -77,7 +77,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := found(from+" got no answer from "+to, "The message or its answer was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
-	if why := brokenConnection(from, to, reason, inPast); why != "" {
+	if why := brokenConnection(v, m, reason, inPast); why != "" {
 		f.Why = Sentence(v, why)
 	} else if reason != "" && v.Timeline().Joined() {
 		f.Why = "Its transport says: " + human.Sentence(clipReason(reason))

@@ -21,10 +21,10 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		return found(unseenWords(m), "It was "+roleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {
-			return found(node+" cannot start: "+cause, rule)
+			return found(node+" cannot start: "+cause+facts.TamperingBeforePanic(v, m).Postscript(), rule)
 		}
-		if why := m.Text(catalog.AttrReason); why != "" {
-			return found(node+" crashed", human.Sentence(human.Capital(clipReason(why))))
+		if why := whyEnded(v, m); why != "" {
+			return found(node+" crashed", human.Sentence(human.Capital(why)))
 		}
 		return found(node+" crashed", "What is on its disk survives. Everything in its memory is gone.")
 	case state == catalog.Stopped, m.Abandoned():

@@ -89,6 +89,7 @@ func tellInstant(t *replay.Timeline, from, to int, spellOut bool) string {
 
 // passes run in order of importance. Each one skips the changes that earlier ones described.
 var passes = [...]func(*scene){
+	(*scene).describeCorruptions,
 	(*scene).describeBrokenRules,
 	(*scene).describeRunEvents,
 	(*scene).describeRecoveries,

@@ -16,6 +16,7 @@ import (
 // catalog have events of their own, see describeRunEvents.
 func (s *scene) describeBrokenRules() {
 	more, first := 0, ""
+	var postscript string
 	for i := s.from; i < s.to; i++ {
 		for _, v := range s.brokenAt(i) {
 			switch stall, isStall := facts.HeldStallOf(v); {
@@ -25,7 +26,9 @@ func (s *scene) describeBrokenRules() {
 			case first == "" && v.App:
 				first = strings.TrimSuffix(Violation(v), ".")
 			case first == "":
-				first = "the invariant " + v.Rule + " is broken: " + clipReason(v.Sentence)
+				var sentence string
+				sentence, postscript = splitViolation(v)
+				first = "the invariant " + v.Rule + " is broken: " + clipReason(sentence)
 			default:
 				more++
 			}
@@ -35,7 +38,7 @@ func (s *scene) describeBrokenRules() {
 		first += " (and " + strconv.Itoa(more) + " more)"
 	}
 	if first != "" {
-		s.say(rankViolation, first)
+		s.say(rankViolation, first, postscript)
 	}
 }
 
@@ -48,9 +51,9 @@ func (s *scene) describeRunEvents() {
 			if move, objection, ok := reasons.ParseMove(e.Text); ok && s.spellsOut {
 				e = &sm.Event{Machine: e.Machine, Text: "it went from " + move.From + " to " + move.To + objection}
 			}
-			s.say(rankViolation, violationOf(s.after.Machine(e.Machine), e))
+			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
-			s.say(rankViolation, deathWords(e))
+			s.say(rankViolation, deathWords(s.after, e))
 		case e.Type == sm.Attributed && e.Key == reasons.AttrPanic, e.Type == sm.Note && e.Key == reasons.NoteApplyError:
 			s.say(rankViolation, "on ", e.Node, ", ", clipReason(e.Text))
 		case e.Type == sm.Attributed && e.Key == reasons.AttrTestEnded:

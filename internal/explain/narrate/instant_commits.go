@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -35,7 +34,7 @@ func (s *scene) describeCommits() {
 // withForgottenCommits adds the entries that a window of a long run has no machines for. They are older, and commits leave no gaps.
 func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
 	count, last := len(known), slices.Max(known)
-	for i := s.from; i < s.to && keyframe.First(s.t) > 0; i++ {
+	for i := s.from; i < s.to && s.t.FirstEvent() > 0; i++ {
 		if e := s.t.Event(i); e.Type == sm.Moved && e.Node == node && e.State == catalog.EntryCommitted && !s.after.Machine(e.Machine).Known() {
 			count++
 		}
@@ -103,7 +102,10 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	earlier := confirmed(s.before, node, last)
 	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
 	own := s.first(catalog.Append, node, catalog.Done)
-	switch {
+	switch although := brokenCommit(s.after, node, last); {
+	case although != "":
+		s.important = true
+		s.say(rankCommit, node, " commits ", what, andApplies, ", although ", although, facts.TamperingAt(s.after).Postscript())
 	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {

@@ -30,7 +30,9 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 	text := becomesCandidate(s.after, c.node)
 	// A leadership transfer skips the pre-vote, so only the timer leads to one.
 	timedOut := s.logged(c.node, "heartbeat timeout reached") || s.first(catalog.Election, c.node, catalog.PreVoting) != nil
-	if timedOut && old.Leader != "" {
+	if c.got(catalog.AttrTimedOut) {
+		text += ", since you made its heartbeat timer expire"
+	} else if timedOut && old.Leader != "" {
 		text += ", since it has heard nothing from its leader " + old.Leader + " for its HeartbeatTimeout"
 	} else if timedOut {
 		text += ", since it has heard from no leader for its HeartbeatTimeout"
@@ -38,7 +40,7 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 	text += s.asked(c.node)
 	if e := s.first(catalog.Election, c.node, ""); e != nil && e.born {
 		e.described = true
-		text += ". " + firstStep(e, old.Term)
+		text += ". " + firstStep(e, s.after.Node(c.node).Term)
 		if e.entered(catalog.Voting) {
 			text += s.markTermWrite(c.node)
 		}
@@ -134,6 +136,10 @@ func (s *scene) describeNewLeaders() {
 		c.described = true
 		switch e.Text {
 		case "":
+			if c.got(catalog.AttrTimedOut) {
+				s.say(rankRole, timerExpires(c.node), ". It is not a voter, so it starts no election")
+				return
+			}
 			if !s.after.Quorum(c.node).HasVote() && !s.writesMeta(c.node) { // there is no newer term, so it was raft's timer
 				s.say(rankRole, c.node, " has heard nothing from its leader ", s.before.Node(c.node).Leader, " for its HeartbeatTimeout. It is not a voter, so it starts no election, and knows no leader until one reaches it")
 				return

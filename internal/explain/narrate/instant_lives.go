@@ -68,7 +68,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	if cause, rule := whyNoStart(s.after, c.m); cause != "" {
 		s.mark(catalog.Restore, c.node, catalog.Failed)
 		s.mark(catalog.Meta, c.node, catalog.Done)
-		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."))
+		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."), facts.TamperingBeforePanic(s.after, c.m).Postscript())
 		return
 	}
 	role := s.before.Node(c.node).Role
@@ -133,7 +133,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if len(lost) > 0 && s.failed(catalog.Meta, c.node) == nil {
 		text += ", and " + List(lost) + " ends with it"
 	}
-	s.say(rankLife, text, s.holdsEnd(c.node))
+	s.say(rankLife, text, facts.TamperingBeforePanic(s.after, c.m).Postscript(), s.holdsEnd(c.node))
 }
 
 // holdsEnd says what becomes of the held messages of a life that has ended.

@@ -92,10 +92,20 @@ func (s *scene) describeConfirmed(c *change) {
 		if have < majority.Of(n) {
 			text += ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
-			text += Around("; "+from+" will commit when its main goroutine is no longer ", busyWith(s.after, from), "")
+			text += whyNoCommit(s.after, from, last)
 		}
 	}
 	s.say(rankArrived, text)
+}
+
+// whyNoCommit continues a sentence about an entry that a majority has, but that the leader has not committed.
+func whyNoCommit(v replay.View, leader string, index uint64) string {
+	busy := busyWith(v, leader)
+	mayBreakRule := busy != "" && !facts.TrustsCommits(v)
+	if term, _ := facts.TermAt(v, leader, index); term > 0 && term < v.Node(leader).Term && !mayBreakRule {
+		return ". That does not commit entry " + itoa(index) + ", because it is of the older term " + itoa(term)
+	}
+	return Around("; "+leader+" will commit when its main goroutine is no longer ", busy, "")
 }
 
 func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
@@ -151,7 +161,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	if m := s.before.Of(c.m.Machine); m.Known() {
 		was = m.StateName()
 	}
-	if why := brokenConnection(from, to, reason, inPresent); why != "" {
+	if why := brokenConnection(s.after, c.m, reason, inPresent); why != "" {
 		return text + ": " + why
 	}
 	text += Around(" (", reason, ")")

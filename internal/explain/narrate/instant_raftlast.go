@@ -10,7 +10,7 @@ import (
 func (s *scene) describeRaftLast() {
 	for _, c := range s.changes {
 		e, ok := c.attr(catalog.AttrRaftLastIndex)
-		if c.kind != catalog.Node || !ok || e.IsText || c.ends() != "" {
+		if c.kind != catalog.Node || !ok || e.IsText || c.ends() != "" || c.got(catalog.AttrCorrupted) {
 			continue
 		}
 		if n := s.after.Node(c.node); n.RaftLast != 0 {

@@ -24,7 +24,8 @@ func (s *scene) describeVotes() {
 			s.say(rankVote, s.whyGranted(c), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
 			s.mark(catalog.Meta, to, catalog.Done)
-			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", denialOf(s.after, c.m, byName(to), inPresent), s.answerLost(c, call))
+			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", denialOf(s.after, c.m, byName(to), inPresent),
+				unlikePaper(s.after, c.m), s.answerLost(c, call))
 		case c.failed:
 			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
 		case c.entered(catalog.Processing):

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -46,7 +45,7 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 // RowLabel is LabelOf for a row of a tree. Its detail also says where a copy comes from, if the rows above it do not.
 func RowLabel(v replay.View, r *replay.TreeRow) Label {
 	l := LabelOf(v, r.Machine)
-	if _, source := trees.Source(r); source != "" {
+	if _, source := r.Source(); source != "" {
 		l.Detail = strings.TrimPrefix(l.Detail+", "+source, ", ")
 	}
 	return l

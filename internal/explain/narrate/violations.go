@@ -26,7 +26,7 @@ func SentenceAbout(v replay.View, from, to int, clause string) string {
 
 // SpelledOut returns a violation with a sentence for readers who do not know that 3/5 is a term and an index.
 func SpelledOut(b rules.Violation) rules.Violation {
-	reason := reasons.Of(&b)
+	reason := *b.InternalReason()
 	b.Sentence = cmp.Or(reason.SpelledOut, b.Sentence)
 	if reason.Cause == reasons.ForbiddenMove {
 		b.Sentence = "it " + b.Sentence

@@ -10,21 +10,21 @@ import (
 )
 
 // violationOf describes a state change that package catalog does not allow.
-func violationOf(m replay.MachineView, e *sm.Event) string {
+func violationOf(v replay.View, m replay.MachineView, e *sm.Event) string {
 	name := "the run"
 	if m.Known() {
 		name = m.Name()
 	}
-	return "an invariant is broken by " + name + ": " + clipReason(e.Text)
+	return "an invariant is broken by " + name + ": " + clipReason(e.Text) + facts.TamperingAt(v).Postscript()
 }
 
 // deathWords describes a panic of raft. It ends the whole process of the cluster.
-func deathWords(e *sm.Event) string {
+func deathWords(v replay.View, e *sm.Event) string {
 	what := "raft dies on " + e.Node
 	if e.Node == "" { // killed from outside, or not the fault of one node
 		what = "the cluster's process dies"
 	}
-	return what + ": " + clipReason(e.Text)
+	return what + ": " + clipReason(e.Text) + facts.TamperingAt(v).Postscript()
 }
 
 // parseFault parses the fault attribute of an operation. It returns false for lost messages too:

@@ -44,11 +44,17 @@ func followsUnanswered(v replay.View, m replay.MachineView) bool {
 }
 
 // brokenConnection explains why a request failed, or returns "" if it merely timed out.
-func brokenConnection(from, to, reason string, tense tense) string {
+func brokenConnection(v replay.View, request replay.MachineView, reason string, tense tense) string {
+	from, to := endsOf(request)
 	switch d := catalog.ParseDisconnect(reason); d.Cause {
 	case catalog.PeerUnknown:
 		return replay.Detour{From: from, To: to, Address: d.Peer}.String()
 	case catalog.PeerDown:
+		// A node only listens once it has opened its files. A real server may have other reasons to refuse.
+		peer := v.Timeline().At(facts.LastMove(request)).Node(to)
+		if d.Peer == to && peer.Up && !peer.Stopping && facts.Simulated(v) {
+			return to + " had not finished starting, and refused the connection"
+		}
 		return to + tense(" is down and refuses", " was down and refused") + " the connection"
 	case catalog.PeerRestarted:
 		return to + " has restarted, which ended the connection"

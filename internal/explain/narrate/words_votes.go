@@ -116,7 +116,7 @@ func refusalWords(v replay.View, handler replay.MachineView) string {
 		case handler.Node():
 			return "it was the leader itself"
 		default:
-			return "it still followed " + clipLabel(leader)
+			return "it still followed " + clipLabel(leader) + unlikePaper(v, handler)
 		}
 	case catalog.RejectLastTerm:
 		return "its log ended with a newer term than " + candidate + "'s"
@@ -132,6 +132,14 @@ func refusalWords(v replay.View, handler replay.MachineView) string {
 		return candidate + " had no vote in its configuration"
 	}
 	return clipReason(handler.Text(catalog.AttrReason))
+}
+
+// unlikePaper continues "it still followed n1" if the paper's voter would not. The paper has no pre-votes.
+func unlikePaper(v replay.View, vote replay.MachineView) string {
+	if facts.IsPreVote(vote) || !facts.RefusesAfterSilence(v.Timeline(), vote) {
+		return ""
+	}
+	return " after a HeartbeatTimeout of silence, unlike in the Raft paper"
 }
 
 func downWords(r facts.VoteReason) string {

@@ -14,6 +14,9 @@ import (
 func Text(o *facts.Obstacle, index uint64) string {
 	switch o.Kind {
 	case facts.EntryCommitted:
+		if o.Safety.Risk == facts.AtRisk {
+			return fmt.Sprintf("entry %d is committed, so there is no plan to lose it. But %s can win without it", index, o.Safety.Rivals[0].Name)
+		}
 		return fmt.Sprintf("entry %d is committed, and raft never truncates committed entries%s", index, blockers(o.Safety))
 	case facts.EntrySafe:
 		return fmt.Sprintf("entry %d can no longer be lost%s", index, blockers(o.Safety))

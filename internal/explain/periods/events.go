@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -60,10 +59,11 @@ type Event struct {
 	Writes      int            // that were acknowledged, and are undone
 	AtLeast     bool           // a long run may have had more of them
 
-	isStep    bool // of a recovery, which starts and stops a node at once
-	isRoutine bool // it is a part of the cluster's first start
-	command   grammar.Command
-	rule      int // the number of the fault rule that it sets
+	isStep     bool   // of a recovery, which starts and stops a node at once
+	postscript string // to the Text of a panic: see reasons.Tampering
+	isRoutine  bool   // it is a part of the cluster's first start
+	command    grammar.Command
+	rule       int // the number of the fault rule that it sets
 
 	stall facts.HeldStall // zero unless a Violation is one
 }
@@ -283,6 +283,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		e.Lasts = true
 		if reason := then.Of(life.Machine).Text(catalog.AttrReason); catalog.ParseCrash(reason).IsPanic() {
 			e.Text = reason
+			e.postscript = facts.TamperingBeforePanic(then, then.Of(life.Machine)).Postscript()
 		}
 	case state == catalog.Stopped:
 		e.Kind = Stop
@@ -301,7 +302,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 // entry that it keeps.
 func undone(v replay.View, backup uint64, began sm.Time) (writes int, atLeast bool) {
 	before := facts.At(v, began-1)
-	loaded := v.Timeline().At(keyframe.First(v.Timeline()))
+	loaded := v.Timeline().At(v.Timeline().FirstEvent())
 	for _, exec := range v.ByKind(catalog.Exec) {
 		o := v.Outcome(exec)
 		if o.Told == catalog.ToldOK && v.UndoneByBackup(o.Entry) && !before.UndoneByBackup(o.Entry) {

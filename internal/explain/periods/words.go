@@ -255,7 +255,7 @@ func (e Event) Detail() string {
 	if e.Kind == StepDown {
 		return narrate.WhySteppedDown(e.Why)
 	}
-	return human.Clip(e.Text, textMax)
+	return human.Clip(e.Text, textMax) + e.postscript
 }
 
 // Request names what has failed in a Failure.

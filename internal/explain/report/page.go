@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -54,7 +53,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
-	if _, first, _ := subjects(near, m); first < keyframe.First(near.Timeline()) {
+	if _, first, _ := subjects(near, m); first < near.Timeline().FirstEvent() {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
 	brokenRules(&b, run, src.Versions[source.RaftModule])

@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -67,7 +66,7 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	t, clock := v.Timeline(), clockOf(v, m)
 	about, first, last := subjects(v, m)
-	if last-first > eventsMax || first < keyframe.First(t) {
+	if last-first > eventsMax || first < t.FirstEvent() {
 		return s
 	}
 	for i := first; i < last; i++ {
@@ -120,7 +119,7 @@ func WithTree(ctx context.Context, v, near replay.View, m *replay.Machine) (repl
 		first = min(first, row.BornEvent())
 		last = max(last, row.BornEvent()+1)
 	}
-	if first >= keyframe.First(near.Timeline()) && last <= near.Events() {
+	if first >= near.Timeline().FirstEvent() && last <= near.Events() {
 		return near, nil
 	}
 	return loadStory(ctx, v, first, last)

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -70,7 +69,7 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 		}
 	}
 	for s, r := range d.runs {
-		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), keyframe.First(r.View.Timeline()) > 0)
+		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), r.View.Timeline().FirstEvent() > 0)
 		tally := &health.Survey{WantsBugs: true}
 		add := func(p window.Part) error {
 			d.items[s].add(p)

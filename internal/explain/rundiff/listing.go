@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -71,7 +70,7 @@ func (l *listing) put(slot int, it Item) {
 // listedSince returns the time from which the items of a run can differ if it parts at a view. It is 0 unless the run is long.
 func listedSince(v replay.View) sm.Time {
 	const back = 1 << 20 // events
-	first := keyframe.First(v.Timeline())
+	first := v.Timeline().FirstEvent()
 	if first == 0 {
 		return 0
 	}

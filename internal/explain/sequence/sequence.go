@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -79,7 +78,7 @@ func Abbreviated(v replay.View, from, to int) *Sequence { return build(v, from, 
 func build(v replay.View, from, to int, length length) *Sequence {
 	t := v.Timeline()
 	to = max(0, min(to, v.Events()))
-	from = min(max(keyframe.First(t), from), to)
+	from = min(max(t.FirstEvent(), from), to)
 	start, end := t.At(from), t.At(to)
 	const usual = 64 // notes and so on of a screen
 	b := &builder{Sequence: &Sequence{

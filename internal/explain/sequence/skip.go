@@ -2,7 +2,6 @@ package sequence
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -21,7 +20,7 @@ func Skip(t *replay.Timeline, event, n int) int {
 	}
 	for range most {
 		switch {
-		case n < 0 && event > keyframe.First(t):
+		case n < 0 && event > t.FirstEvent():
 			event--
 			if matters(t, event) {
 				n++

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -54,7 +53,7 @@ func TestEnd(v replay.View) (end replay.View, ok bool) {
 		if !life.Known() {
 			continue
 		}
-		if event := facts.SetAt(life, reasons.AttrTestEnded); keyframe.First(v.Timeline()) < event && event < end.Events() {
+		if event := facts.SetAt(life, reasons.AttrTestEnded); v.Timeline().FirstEvent() < event && event < end.Events() {
 			end = v.Timeline().At(event + 1)
 			ok = true
 		}

@@ -1,6 +1,7 @@
 package stuck
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -172,7 +173,8 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		if len(open) > 0 {
 			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
-		return m.leader + " has no request to it in flight, and the cause is unknown", Cause{}
+		cause := cmp.Or(facts.TamperingAt(m.View).Postscript(), ", and the cause is unknown")
+		return m.leader + " has no request to it in flight" + cause, Cause{}
 	}
 	why := m.leader + "'s last request failed with " + m.why(failed.last)
 	if failed.last.StateName() == catalog.Rejected {

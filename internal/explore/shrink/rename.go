@@ -52,7 +52,7 @@ func rename(v reflect.Value, names map[string]string) (ok bool) {
 
 func holdsNodes(of reflect.Type, field string) bool {
 	switch field {
-	case "Node", "Nodes", "Left", "Right", "Peers", "Vote":
+	case "Node", "Nodes", "Left", "Right", "Peer", "Peers", "Vote":
 		return true
 	case "From", "To": // elsewhere, these are paths, indexes and states
 		return of == reflect.TypeFor[grammar.Ops]() || of == reflect.TypeFor[grammar.Restore]()

@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
@@ -49,7 +48,7 @@ func explanation(class knownbugs.Class) (title string, why []string) {
 func story(o *outcome) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, reasons.Of(&v).Entry))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, v.InternalReason().Entry))), " ")
 }
 
 // broken says how a rule is broken, and explains the position of an entry, unless that is zero.

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -58,7 +57,7 @@ type move struct {
 
 func (b *builder) row(m replay.MachineView, depth int) *row {
 	l := narrate.LabelOf(b.v, m.Machine)
-	moves, attrs, causes := m.Moves(), m.Attrs(), trees.Causes(m)
+	moves, attrs, causes := m.Moves(), m.Attrs(), m.AllCauses(nil)
 	b.read += len(moves) + len(attrs) + len(causes)
 	r := &row{
 		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),

@@ -87,7 +87,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		} else if r.App {
 			clause = "the application broke the invariant " + short(r.Rule)
 		}
-		text, reason := narrate.SpelledOut(r.Violation).Sentence, reasons.Of(&r.Violation)
+		text, reason := narrate.SpelledOut(r.Violation).Sentence, *r.Violation.InternalReason()
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"io"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/sm"
@@ -27,6 +26,6 @@ func Save(path string, r *Reader) error {
 	if err == io.EOF {
 		err = nil
 	}
-	wire.SetEnd(file, r.end)
+	file.SetEnd(r.end)
 	return cmp.Or(err, file.CloseAs(r.ending))
 }

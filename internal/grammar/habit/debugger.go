@@ -74,6 +74,14 @@ func compare(s sentence) Reading {
 	return Reading{Advice: "a comparison needs a second run. " + hint}
 }
 
+var winnersFillers = setOf("the a an next election leader now")
+
+// winners reads the rest of a question like "who can win". The answer is about all nodes.
+func winners(s sentence) Reading {
+	namesNode := func(word string) bool { return nodeWord(word, s) != "" }
+	return means("print winners", join(slices.DeleteFunc(without(s.typed, winnersFillers, s), namesNode)...))
+}
+
 func help(s sentence) Reading { return means(s.verb, cmp.Or(Verb(join(s.typed...)), join(s.typed...))) }
 
 var (
@@ -125,6 +133,8 @@ func (s sentence) condition(typed []string) string {
 			out, i = append(out, "state", node, states[fold(next)]), i+1
 		case begins && node != "" && (next == "state" || next == "role") && i+3 < len(all) && strings.Trim(all[i+2], "=") == "":
 			out, i = append(out, "state", node, cmp.Or(states[fold(all[i+3])], all[i+3])), i+3
+		case begins && s.IsNode(node) && next == "can" && at(all, i+2) == "win":
+			out, i = append(out, "can-win", node), i+2
 		case begins && w == Leader && (next == "=" || next == "==") && i+2 < len(all):
 			out, i = append(out, w), i+1
 		case begins && fields[fold(w)] != "" && comparison.MatchString(next) && i+2 < len(all):

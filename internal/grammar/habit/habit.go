@@ -16,6 +16,7 @@
 package habit
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -115,7 +116,7 @@ func read(typed []string, c Cluster) Reading {
 		return means(meaning, join(rest...))
 	}
 	r := rule.read(s)
-	r.Example = rule.example
+	r.Example = cmp.Or(r.Example, rule.example)
 	return r
 }
 
@@ -167,6 +168,7 @@ var rules = map[string]struct {
 	"start":    {eachNode, "start all"},
 	"wipe":     {eachNode, "wipe follower"},
 	"snapshot": {eachNode, "snapshot leader"},
+	"timeout":  {eachNode, "timeout follower"},
 	"timeouts": {eachNode, "timeouts follower x2"},
 	"add":      {eachNode, "add voter n4"},
 	"remove":   {eachNode, "remove follower"},
@@ -187,7 +189,7 @@ var rules = map[string]struct {
 	"reorder":   {faultRule, "reorder message leader>all"},
 	"hold":      {faultRule, "hold disk leader"},
 	"fail":      {faultRule, "fail disk leader count=1"},
-	"corrupt":   {faultRule, "corrupt fsm follower"},
+	"corrupt":   {corruption, "corrupt fsm follower"},
 
 	"run":     {passTime, "run until leader"},
 	"step":    {passTime, "step 10"},
@@ -203,5 +205,6 @@ var rules = map[string]struct {
 	"print":   {inspection, "print data leader"},
 	"help":    {help, "help cut"},
 
+	"electable":        {winners, "print winners"},
 	"reverse-continue": {reverse, "run back until leader"},
 }

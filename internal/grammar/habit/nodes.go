@@ -190,6 +190,16 @@ func faultRule(s sentence) (r Reading) {
 	return r
 }
 
+// corruption reads a fault for applies, or the change of a variable. A node can be called raft too.
+func corruption(s sentence) Reading {
+	if fold(at(s.typed, 0)) != "raft" || nodeWord(s.typed[0], s) != "" {
+		return faultRule(s)
+	}
+	r := means(s.verb, "raft", join(s.typed[1:]...))
+	r.Example = "corrupt raft leader commitIndex=1"
+	return r
+}
+
 var countsOne = setOf("a an one")
 
 // messageRules returns a rule for each direction. A node without a link means all that it sends and receives.

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -31,7 +30,7 @@ func MomentOf(v replay.View) Moment { return Moment{v.Seq(), v.Now()} }
 func (m Moment) In(end replay.View) replay.View {
 	t, limit := end.Timeline(), end.Now()
 	v := t.AtSeq(min(m.Seq, end.Seq()))
-	if v.Events() < end.Events() && v.Events() >= keyframe.First(t) { // else the time of the next event is not known
+	if v.Events() < end.Events() && v.Events() >= t.FirstEvent() { // else the time of the next event is not known
 		limit = t.At(v.Events() + 1).Now()
 	}
 	return v.Later(min(m.At, limit))

@@ -12,20 +12,16 @@ import (
 // Timeline is a *replay.Timeline.
 type Timeline interface {
 	Event(i int) sm.Event
-	storeHolder
+	InternalCommands() *Store
 }
 
-type storeHolder interface{ store() *Store }
-
-// Store is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
+// Store is what a timeline keeps for this package. The zero value is ready for use.
 type Store struct {
 	// state holds a *state. If the field named that type, every importer of package replay would
 	// compile the generic methods inside sync.Map again.
 	state atomic.Value
 	end   atomic.Int64
 }
-
-func (s *Store) store() *Store { return s }
 
 // state is what a Store knows about the commands of its run.
 type state struct {
@@ -35,11 +31,13 @@ type state struct {
 	parsed  sync.Map     // Command by text
 	bytes   atomic.Int64 // of the texts in parsed
 	refused sync.Map     // the keys are positions of events
+
+	corruptions atomic.Pointer[[]Corruption]
 }
 
 // stateOf returns the state of a timeline's store. The first call creates it.
 func stateOf(t Timeline) *state {
-	held := &t.store().state
+	held := &t.InternalCommands().state
 	if s, ok := held.Load().(*state); ok {
 		return s
 	}
@@ -136,7 +134,7 @@ func SetRefused(t Timeline, event int, refused bool) {
 }
 
 // End returns when a run ended. It is 0 while the run continues, and if that is not known. The timeline's newest view has this time.
-func End(t Timeline) sm.Time { return sm.Time(t.store().end.Load()) }
+func End(t Timeline) sm.Time { return sm.Time(t.InternalCommands().end.Load()) }
 
 // SetEnd sets what End returns. The timeline must have all events up to that time.
-func SetEnd(t Timeline, at sm.Time) { t.store().end.Store(int64(at)) }
+func SetEnd(t Timeline, at sm.Time) { t.InternalCommands().end.Store(int64(at)) }

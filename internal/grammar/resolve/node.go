@@ -15,7 +15,7 @@ func Node(v replay.View, name string) grammar.Node {
 	full, unreadable := v.BadDisk(name)
 	n := grammar.Node{
 		Name: name, Up: IsUp(v, name), Queue: v.Node(name).Up && !IsUp(v, name), Frozen: v.Node(name).Frozen,
-		Held: heldOnDisk(v, name), Snapshot: isAskedForSnapshot(v, name),
+		Held: heldOnDisk(v, name), Snapshot: isAskedForSnapshot(v, name), Paused: v.Node(name).Paused, Role: v.Node(name).Role,
 		Stopping: v.Node(name).Stopping || IsUp(v, name) && (isToldToStop(v, name) || isLeaving(v, name)), Full: full, Lost: unreadable != "",
 	}
 	leader, members := Leader(v)

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 )
 
 // Election says how a server would do in the next election, if all servers started as they are.
@@ -44,70 +43,94 @@ func (s *Server) votingLog() election.Log {
 	return log
 }
 
-// election asks package election for each vote. It adds what only files show: servers that are broken, absent or have moved.
+// candidate asks package election how a server would do. A voter without usable files counts as one with an empty log.
+func (c *Cluster) candidate(s *Server) election.Candidate {
+	all := election.Cluster{Nodes: []election.Node{election.AtRest(s.ID, s.votingLog())}}
+	for _, other := range c.Servers.without(s).where(canStart) {
+		all.Nodes = append(all.Nodes, election.AtRest(other.ID, other.votingLog()))
+	}
+	return all.Candidate(s.ID)
+}
+
+func canStart(s *Server) bool { return s.Broken == "" }
+
+func (g Group) hasID(id string) bool {
+	return slices.ContainsFunc(g, func(s *Server) bool { return s.ID == id })
+}
+
+// election words the answer of package election. It adds what only files show: servers that are broken, absent or have moved.
 func (c *Cluster) election(s *Server) Election {
 	config := s.Latest()
 	switch _, member := config.member(s.ID); {
-	case s.Broken != "":
+	case !canStart(s):
 		return Election{Text: "no, it cannot start"}
 	case len(config.Members) == 0 && s.SnapshotMissing:
 		return c.electionAmongAll(s)
 	case len(config.Members) == 0:
-		return Election{Text: "no, it has no configuration"}
+		return Election{Text: "no, " + election.NoConfig.String()}
 	case !member:
 		return Election{Text: "no, it is not a member"}
 	case !config.isVoter(s.ID):
 		return Election{Text: "no, it is a non-voter"}
 	}
-	e, older := Election{}, false
-	var moved Group // they would vote for it, but are not where it looks for them
-	for _, voter := range c.Servers {
-		if voter == s || !config.isVoter(voter.ID) || voter.Broken != "" {
-			continue
-		}
+
+	candidate := c.candidate(s)
+	willing := c.Servers.without(s).where(func(voter *Server) bool { return canStart(voter) && slices.Contains(candidate.Voters, voter.ID) })
+	moved := willing.where(func(voter *Server) bool {
 		m, _ := config.member(voter.ID)
-		switch answer := voter.votingLog().Vote(s.ID, s.Last); {
-		case answer == election.LogTooOld:
-			older = true
-		case answer == election.NotAVoter:
-		case voter.isAt(m.Address):
-			e.Voters = append(e.Voters, voter)
-		default:
-			moved = append(moved, voter)
-		}
-	}
-	needed := s.votingLog().Config.Needs() - 1
+		return !voter.isAt(m.Address)
+	})
+	e := Election{Voters: willing.without(moved...)}
+
+	isHere := func(id string) bool { return id == s.ID || e.Voters.hasID(id) }
+	mayComeBack := func(id string) bool { return isHere(id) || !c.Servers.hasID(id) }
+	mayBeFound := func(id string) bool { return mayComeBack(id) || moved.hasID(id) }
 	switch {
-	case needed == 0:
-		e.Chance, e.Text = CanWin, "yes, alone"
-	case len(e.Voters) == needed:
-		e.Chance, e.Text = CanWin, "yes, with "+list(e.Voters)
-	case len(e.Voters) == config.Voters()-1:
-		e.Chance, e.Text = CanWin, "yes, with any majority"
-	case len(e.Voters) > needed:
-		e.Chance, e.Text = CanWin, "yes, with some of "+strings.Join(names(e.Voters), ", ")
-	case len(e.Voters)+c.absentVoters(config) >= needed:
+	case candidate.CanWinAmong(isHere):
+		e.Chance, e.Text = CanWin, "yes, "+withWhom(e.Voters, candidate.Log.Config)
+	case candidate.CanWinAmong(mayComeBack):
 		e.Chance, e.Text = MayWin, "only if others come back"
-	case len(e.Voters)+c.absentVoters(config)+len(moved) >= needed:
+	case candidate.CanWinAmong(mayBeFound):
 		e.Chance, e.Text = MayWin, "only if it can reach "+either(moved)
 	case c.isRemoved(s):
 		e.Text = "no, it was removed"
-	case older:
-		e.Text = "no, its log is too old"
+	case len(candidate.Newer) > 0:
+		e.Text = "no, " + election.OldLog.String()
 	default:
 		e.Text = "no, it gets too few votes"
 	}
 	return e
 }
 
+// withWhom says which of its other voters a winner needs.
+func withWhom(others Group, config election.Config) string {
+	switch votes := len(others) + 1; {
+	case config.Needs() == 1:
+		return "alone"
+	case votes == config.Needs():
+		return "with " + list(others)
+	case votes == len(config.Voters):
+		return "with any majority"
+	}
+	return "with some of " + strings.Join(names(others), ", ")
+}
+
 // electionAmongAll is election if the members are unknown. It takes the servers that are here for all the voters.
 func (c *Cluster) electionAmongAll(s *Server) Election {
-	voters := c.Servers.where(func(v *Server) bool { return v != s && election.UpToDate(s.Last, v.Last) })
-	switch {
-	case len(c.Servers) == 1:
+	if len(c.Servers) == 1 {
 		return Election{Chance: MayWin, Text: "unknown"}
-	case len(voters)+1 < majority.Of(len(c.Servers)):
-		return Election{Voters: voters, Text: "no, its log is too old"}
+	}
+
+	var all election.Cluster
+	config := election.Config{Voters: names(c.Servers)}
+	for _, server := range c.Servers {
+		all.Nodes = append(all.Nodes, election.AtRest(server.Name, election.Log{End: server.Last, Config: config}))
+	}
+
+	candidate := all.Candidate(s.Name)
+	voters := c.Servers.without(s).where(func(voter *Server) bool { return slices.Contains(candidate.Voters, voter.Name) })
+	if !candidate.CanWin() {
+		return Election{Voters: voters, Text: "no, " + candidate.Obstacle.String()}
 	}
 	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here"}
 }

@@ -23,13 +23,7 @@ func names(servers Group) []string {
 func list(servers Group) string { return human.JoinAnd(names(servers)) }
 
 // either returns "n1, n2 or n3".
-func either(servers Group) string {
-	last := len(servers) - 1
-	if last < 1 {
-		return list(servers)
-	}
-	return strings.Join(names(servers[:last]), ", ") + " or " + servers[last].Name
-}
+func either(servers Group) string { return human.JoinOr(names(servers)) }
 
 func verb(subject Group, one, several string) string {
 	return human.Pick(len(subject), one, several)

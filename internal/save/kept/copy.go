@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/recorder"
@@ -36,6 +36,7 @@ type Copy struct {
 	frame  []byte             // the newest investigation frame in it
 	stale  int64              // bytes of the earlier ones, uncompressed
 	events int
+	marks  []mark // ascending
 	file   *recorder.File
 	to     *save.Writer
 }
@@ -56,7 +57,7 @@ func (c *Copy) Update(ctx context.Context, work save.Investigation) error {
 		return err
 	}
 	c.frame, c.stale = frame, c.stale+int64(len(frame))
-	return cmp.Or(wire.Attach(c.file, frame), c.file.Err())
+	return cmp.Or(c.file.Internal().Attach(frame), c.file.Err())
 }
 
 // Skip is for an Update that is left out. It lets go of the timelines that a long run has replaced since the last one.
@@ -80,19 +81,18 @@ const previous = ".old"
 // replace starts the file again. The old copy moves aside and the new one never moves, because Windows cannot rename a file
 // that is being written.
 func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
-	c.Close()
+	c.end()
+	c.marks = c.marksIn(ctx, work.Main().Run)
 	opt := c.From.Options(work)
 	fsutil.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
-	file, err := save.Begin(c.Path, work.Main().Run.Timeline(), opt)
-	if err == nil {
-		c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
-		err = c.fill(ctx, work, opt.Investigation)
+
+	err := c.start(ctx, work, opt)
+	if errors.Is(err, errNotReused) {
+		c.marks = nil
+		err = c.start(ctx, work, opt)
 	}
 	if err != nil {
-		c.Close()
-		if file != nil { // a part of the events, without the notes, would only take the room of other runs
-			fsutil.Remove(c.Path)
-		}
+		c.marks = nil
 		RestoreBackup(c.Path)
 		return err
 	}
@@ -100,8 +100,28 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	return nil
 }
 
+// start writes a new file. If it fails, it leaves none: a part of the events, without the notes, would only take the room of other runs.
+func (c *Copy) start(ctx context.Context, work save.Investigation, opt save.Options) error {
+	file, err := save.Begin(c.Path, work.Main().Run.Timeline(), opt)
+	if err != nil {
+		return err
+	}
+
+	c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
+	err = c.fill(ctx, work, opt.Investigation)
+	if err != nil {
+		c.end()
+		fsutil.Remove(c.Path)
+	}
+	return err
+}
+
 // fill writes the events of the recorded branch into a new file, and then what is stored of the investigation.
 func (c *Copy) fill(ctx context.Context, work, stored save.Investigation) error {
+	c.has = work
+	if err := c.reuse(); err != nil {
+		return err
+	}
 	if err := c.catchUp(ctx, work); err != nil {
 		return err
 	}
@@ -123,12 +143,18 @@ func RestoreBackup(path string) { fsutil.Rename(path+previous, path) }
 
 // Close closes the file. A later Update starts it again.
 func (c *Copy) Close() {
+	if main := c.has.Main(); c.file != nil && main.Run.Events() == c.events {
+		save.Index(c.file, main.Run, c.From.Origin(main).Payload)
+	}
+	c.end()
+}
+
+// end is Close for a file that is about to be replaced, and so needs no index.
+func (c *Copy) end() {
 	switch main := c.has.Main(); {
 	case c.file == nil:
 	case main.Run.Events() == c.events:
-		opt := c.From.Origin(main)
-		save.Index(c.file, main.Run, opt.Payload)
-		save.End(c.file, main.Run, opt)
+		save.End(c.file, main.Run, c.From.Origin(main))
 	default:
 		c.file.CloseAs(recorder.Ending{}) // it must not look complete
 	}
@@ -145,6 +171,7 @@ func (c *Copy) catchUp(ctx context.Context, work save.Investigation) error {
 			return err
 		}
 		c.events += len(events)
+		c.addMark()
 		return nil
 	})
 	if err != nil {

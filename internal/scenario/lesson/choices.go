@@ -88,10 +88,11 @@ func subject(c cond.Cond) cond.Cond {
 	return c
 }
 
-// lost holds if a write can never be committed.
-func lost(write cond.Ref) cond.Cond {
-	return fates(write, replay.FateLost, replay.FateTruncated, replay.FateOverwritten, replay.FateReplaced)
-}
+// lostFates are the fates of a write that can never be committed.
+var lostFates = []string{replay.FateLost, replay.FateTruncated, replay.FateOverwritten, replay.FateReplaced}
+
+// lost holds if a write has one of them.
+func lost(write cond.Ref) cond.Cond { return fates(write, lostFates...) }
 
 func fates(write cond.Ref, names ...string) cond.Cond {
 	var all []cond.Cond

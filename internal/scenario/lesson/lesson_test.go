@@ -180,6 +180,52 @@ func TestProgress(t *testing.T) {
 	}
 }
 
+// The keys are those under which release 0.7.0 stores its results.
+func TestReleasedProgressCounts(t *testing.T) {
+	for _, key := range []string{
+		"one-write 443a4110", "election a775182e", "majority e3fe7991", "three-crashes c7b435ef", "two-facts d61de06a",
+		"figure7 0d02c303", "figure8 ff69921d", "pre-vote 6f9595bc", "reads 9ae8369c", "restart ce8b8abc",
+		"members e9caa440", "torn-vote 6856566d", "second-chance 3b413dba", "source 3b28390d", "no-return ce0757f3",
+	} {
+		name, _, _ := strings.Cut(key, " ")
+		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := parse(t, string(text))
+		l.Name = name
+
+		p := lesson.Progress{key: {Pages: 2}}
+		found := p.Of(l)
+		p.Keep(l, lesson.Result{Pages: 3})
+		if found.Pages != 2 || len(p) != 1 {
+			t.Errorf("an edit has reset the progress in %s. Its keys belong into reworded: %q", name, p.Lines())
+		}
+	}
+}
+
+func TestWhatIsMissingToLoseAWrite(t *testing.T) {
+	const start = "cluster leader=n1\nrun until commit all = 2\nwrite n1 set x 1\n"
+	task := parse(t, start+"#! Lose it.\nexpect fate exec@last truncated").Tasks[0]
+	for _, c := range []struct {
+		before, during, want string
+		another              bool
+	}{
+		{"", "step", "set x 1 has no answer", false},
+		{"", "run until entry n2:2/3 stored or entry n3:2/3 stored", "set x 1 is safe, so it can no longer be lost", true},
+		{"", "run until idle", "set x 1 is committed, so it can no longer be lost", true},
+		{"cut n1 | n2 n3\n", "run until fate exec@1 lost", "set x 1 is lost, but not truncated yet", false},
+		{"run until idle\n", "advance 1s", "there is no new write", true},
+	} {
+		v := scenariotest.Lines(t, start+c.before+c.during).View()
+		commands := v.Commands()
+		got := task.Missing(v, int(commands[len(commands)-1]))
+		if another := task.NeedsAnotherWrite(v); got != c.want || another != c.another {
+			t.Errorf("after %s: %q, needs another write: %v", c.during, got, another)
+		}
+	}
+}
+
 // FuzzFiles reads a text as a lesson, as a course and as progress.
 func FuzzFiles(f *testing.F) {
 	for _, text := range []string{example, "#! a\n#!\n#! b\nexpect idle\nstep", "#? a\ncluster\nexpect leader n1", "# Title\n\"a b\" c\n\"", "a 0123abcd pages=1 question1=right task2=0"} {

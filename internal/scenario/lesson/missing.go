@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -17,17 +18,45 @@ import (
 // Missing says what is true instead of the goal: "the client of set x 1 was told ok". It is about the first part of the
 // goal that does not hold, and empty if there are no plain words for that. The task began after from events.
 func (task *Task) Missing(v replay.View, from int) string {
+	began := v.Timeline().At(from)
 	for _, c := range parts(task.Goal) {
 		ref := machineOf(c)
 		m := v.Find(ref)
-		if request := requests[ref.Kind]; request != "" && ref.Form == cond.Newest && (!m.Known() || m.BornEvent() < from) {
+		if request := requests[ref.Kind]; request != "" && ref.Form == cond.Newest && !belongsToTask(began, m) {
 			return "there is no new " + request
 		}
 		if !v.Holds(c) {
-			return cmp.Or(notYet(v.Timeline().At(from), v, c), instead(v, c, m))
+			return cmp.Or(notYet(began, v, c), instead(v, c, m))
 		}
 	}
 	return ""
+}
+
+// belongsToTask reports whether a request was in flight when a task began, or started later.
+func belongsToTask(began replay.View, request replay.MachineView) bool {
+	return request.Known() && (request.BornEvent() >= began.Events() || began.Of(request.Machine).Open())
+}
+
+// NeedsAnotherWrite reports whether the goal is to lose the newest write, but that write is safe.
+func (task *Task) NeedsAnotherWrite(v replay.View) bool {
+	return slices.ContainsFunc(parts(task.Goal), func(c cond.Cond) bool {
+		_, late := tooLateToLose(v, c)
+		return late && machineOf(c).Form == cond.Newest
+	})
+}
+
+// tooLateToLose reports whether a condition asks for the loss of a write that has passed its point of no return.
+func tooLateToLose(v replay.View, c cond.Cond) (write facts.Stake, late bool) {
+	fate, ok := c.(cond.Fate)
+	if !ok || !slices.Contains(lostFates, fate.Fate) {
+		return write, false
+	}
+	m := v.Find(fate.Machine)
+	if !m.Known() {
+		return write, false
+	}
+	write, ok = facts.StakeOf(v, m)
+	return write, ok && write.IsSafe(v)
 }
 
 // Hopeless reports whether the goal needs a certain write to be committed, but that write is lost.
@@ -57,6 +86,7 @@ var achievements = []struct {
 }{
 	{catalog.Election, catalog.Won, "won an election"},
 	{catalog.Vote, catalog.Rejected, "refused a vote"},
+	{catalog.AppendRPC, catalog.Done, "had entries confirmed"},
 	{catalog.Entry, catalog.Truncated, "removed an entry"},
 	{catalog.Truncate, catalog.Done, "removed an entry"},
 	{catalog.Snapshot, catalog.Done, "taken a snapshot"},
@@ -103,6 +133,8 @@ func machineOf(c cond.Cond) cond.Ref {
 		return c.Machine
 	case cond.Fate:
 		return c.Machine
+	case cond.Safe:
+		return c.Machine
 	case cond.Spent:
 		return c.Machine
 	case cond.Attr:
@@ -131,7 +163,12 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 			steps = append(steps, texts[s])
 		}
 		return "the order must be that " + strings.Join(steps, ", then ")
-	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual:
+	case cond.Violation:
+		if v.Holds(c) {
+			return "this run has broken " + cmp.Or(c.Rule, "an invariant")
+		}
+		return v.Saw(c)
+	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual, cond.CanWin, cond.Safe:
 		return v.Saw(c)
 	}
 	if !m.Known() {
@@ -142,7 +179,16 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		return fmt.Sprintf("the newest %s is %s", requests[m.Kind().Name()], name)
 	}
 	if fate, ok := c.(cond.Fate); ok && v.Holds(lost(fate.Machine)) {
+		if fate.Fate == replay.FateTruncated && v.Holds(fates(fate.Machine, replay.FateLost)) {
+			return name + " is lost, but not truncated yet"
+		}
 		return name + " is lost"
+	}
+	switch write, late := tooLateToLose(v, c); {
+	case late && facts.IsCommitted(write.Fate):
+		return name + " is committed, so it can no longer be lost"
+	case late:
+		return name + " is safe, so it can no longer be lost"
 	}
 	if requests[m.Kind().Name()] == "" {
 		name += " on " + m.Node()

@@ -155,4 +155,13 @@ func (p Progress) Keep(l *Lesson, r Result) {
 	p[progressKey(l)] = kept
 }
 
-func progressKey(l *Lesson) string { return url.PathEscape(cmp.Or(l.Name, "-")) + " " + l.edition() }
+// reworded maps the key of a shipped lesson to the key that it had in a release, if only its wording has changed since.
+// Its results stay under the old key, where that release finds them too.
+var reworded = map[string]string{
+	"election c8065457": "election a775182e",
+}
+
+func progressKey(l *Lesson) string {
+	key := url.PathEscape(cmp.Or(l.Name, "-")) + " " + l.edition()
+	return cmp.Or(reworded[key], key)
+}

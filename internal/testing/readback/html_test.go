@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/trees"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -316,7 +315,7 @@ func openTamperedPage(t *testing.T, c *chromium) {
 
 // mayBeBelow reports whether a machine has a cause, has removed an entry, or is a message whose snapshot covers what its sender has.
 func mayBeBelow(m, parent replay.MachineView) bool {
-	if slices.ContainsFunc(trees.Causes(m), func(l replay.Link) bool { return l.Machine == parent.Machine }) {
+	if slices.ContainsFunc(m.AllCauses(nil), func(l replay.Link) bool { return l.Machine == parent.Machine }) {
 		return true
 	}
 	removes := func(l replay.Link) bool { return l.Role == catalog.Removes && l.Machine == m.Machine }

@@ -96,7 +96,8 @@ func (b *builder) largestGroup(nodes []string) (best []string) {
 	return best
 }
 
-// elect offers an election. It begins with a message from another node: the leader, or else the
+// elect offers a leadership transfer that does not wait for the node to catch up.
+// It begins with a message from another node: the leader, or else the
 // first that is running.
 func (b *builder) elect(name string, is grammar.Node) Item {
 	c, n := grammar.Elect{Node: name}, b.name(name)
@@ -114,9 +115,9 @@ func (b *builder) elect(name string, is grammar.Node) Item {
 	case is.Leads:
 		effect = n + " stops leading, and asks the others for their votes. " + b.outcome(name)
 	default:
-		effect = n + " asks the others for their votes. " + b.outcome(name)
+		effect = "A leadership transfer: " + n + " asks for votes, and even a healthy leader steps down. " + b.outcome(name)
 	}
-	it := able(item("e", "start an election", c, effect), is)
+	it := able(item("e", "force a transfer", c, effect), is)
 	return refuse(it, len(senders) == 0, "No other node is running that could tell "+n+" to do it.")
 }
 

@@ -67,6 +67,7 @@ func (b *builder) more(name string) Page {
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is),
 		able(editItem("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is),
 		b.recover(name),
+		{Key: "v", Label: "set a variable of raft…", Effect: "Break one of raft's rules on " + n + ", and see what it is for.", Menu: NewMenu(b.variables(name))},
 	}
 	if others := b.others(name); len(others) > 0 {
 		thin := grammar.Bandwidth{Left: []string{name}, Right: others, Rate: 1e6}

@@ -70,11 +70,12 @@ func (b *builder) nodeItems(name string) []Item {
 		restart,
 		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
+		b.timeout(name, is),
 		b.elect(name, is),
 		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its FSM to disk."),
 		{Key: "m", Label: "membership…", Effect: "Add or remove " + n + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))},
 		b.truncate(name),
-		{Key: "M", Label: "more…", Effect: "Timeouts, the FSM, the files of " + n + ", and faults on all nodes.", Menu: NewMenu(b.more(name))},
+		{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + n + ", and faults on all nodes.", Menu: NewMenu(b.more(name))},
 	}
 }
 

@@ -72,7 +72,7 @@ func everything(v replay.View, rules []grammar.RuleState) (all []Item) {
 		if log := v.Log(n); len(log) > 0 {
 			_, entry, _ = log[len(log)/2].Position()
 		}
-		add(b.node(n, entry), b.members(n), b.more(n))
+		add(b.node(n, entry), b.members(n), b.more(n), b.variables(n))
 	}
 	return slices.DeleteFunc(all, func(it Item) bool {
 		isPlan := strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey || it.Key == addBySnapshotKey
@@ -106,6 +106,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 			offered := slices.DeleteFunc(items, func(it Item) bool { return it.Refused != "" })
 			it := slices.MinFunc(offered, func(a, b Item) int { return done[sortOf(a)] - done[sortOf(b)] })
 			done[sortOf(it)]++
+			began := s.Now()
 			var err error
 			for _, c := range parsed(t, it.Command) {
 				err = errors.Join(err, s.Do(c))
@@ -113,7 +114,9 @@ func TestMenusTellTheTruth(t *testing.T) {
 			if race.Enabled && errors.As(err, new(*engine.CommandError)) {
 				continue // the race detector makes each run different, so a request may already have arrived
 			}
-			if err != nil && !isStopping(err) {
+			_, isTimeout := it.does.(grammar.Timeout)
+			isOvertaken := isTimeout && s.Now() > began && errors.As(err, new(*engine.CommandError)) // a fault hit while it waited for raft
+			if err != nil && !isStopping(err) && !isOvertaken {
 				t.Fatalf("seed %d, at %s, after %d: %q: %v", seed+1, human.Seconds(v.Now()), i, it.Command, err)
 			}
 			err = s.Do(parsed(t, "step")[0])

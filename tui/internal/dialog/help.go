@@ -50,7 +50,7 @@ var helpKeys = keyMap("help", scrollKeys,
 	bind("close", "close", "esc", "q", "?", "f1", "ctrl+c"),
 )
 
-// NewHelp returns the help, open at a page: prompt.KeysTopic, CommandsPage or the name of
+// NewHelp returns the help, open at a page: prompt.KeysTopic, paper.Topic, CommandsPage or the name of
 // a command. If about is empty, it opens the first page. verbs are the cockpit's commands, and maps its keys.
 // If there are first maps, they get a short page before all keys.
 func NewHelp(about string, verbs []grammar.Verb, maps []keys.Map, first ...keys.Map) *Help {

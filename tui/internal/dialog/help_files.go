@@ -1,6 +1,9 @@
 package dialog
 
 import (
+	"slices"
+
+	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/prompt"
@@ -16,7 +19,8 @@ func NewFilesHelp(about string, maps []keys.Map, verbs []grammar.Verb) *Help {
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: CommandsPage, narrow: true, blocks: []helpBlock{verbBlock("", "", verbs)}},
 	}}
-	if about != "" && about != WordsPage && about != prompt.KeysTopic {
+	d.pages = withPaper(about, d.pages)
+	if !slices.Contains([]string{"", WordsPage, prompt.KeysTopic, paper.Topic}, about) {
 		about = CommandsPage
 	}
 	d.page = d.find(about)

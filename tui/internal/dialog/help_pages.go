@@ -47,7 +47,7 @@ func helpPages(about string, verbs []grammar.Verb, maps, first []keys.Map) []hel
 	if len(forms) > 0 { // it is about a command
 		pages = slices.Insert(pages, 0, helpPage{name: about, narrow: true, blocks: []helpBlock{verbBlock("", "", forms), placeholders}})
 	}
-	return pages
+	return withPaper(about, pages)
 }
 
 func keyBlocks(maps []keys.Map) (all []helpBlock) {

@@ -75,9 +75,10 @@ var lastingFaults = []struct{ line, words, end string }{
 const ledByN1 = "cluster nodes=5 seed=3\nrun until leader\nrun until idle\ntransfer n1 wait\nrun until commit all >= 3\nrun until idle\n"
 
 // A new fault needs a row in lastingFaults. A node that is down shows that as its role, and truncate runs other faults.
+// A timeout lasts only an instant, and leaves a candidate.
 func TestEveryFaultVerbIsTried(t *testing.T) {
 	for _, v := range grammar.Verbs() {
-		tried := v.Name == "stop" || v.Name == "truncate"
+		tried := v.Name == "stop" || v.Name == "truncate" || v.Name == "timeout"
 		for _, f := range lastingFaults {
 			tried = tried || strings.HasPrefix(f.line, v.Name+" ")
 		}

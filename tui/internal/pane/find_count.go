@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
@@ -43,7 +42,7 @@ type Hit struct {
 // HitAt returns the match at position i.
 func HitAt(t *replay.Timeline, f replay.Filter, i int) Hit {
 	h := Hit{piece: i / pieceEvents}
-	if first := h.piece * pieceEvents; first >= keyframe.First(t) {
+	if first := h.piece * pieceEvents; first >= t.FirstEvent() {
 		for ; i >= first; i-- {
 			if matches(t, f, i) {
 				h.nth++

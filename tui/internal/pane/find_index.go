@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 )
 
@@ -32,7 +31,7 @@ const pieceEvents = 1024
 
 // NewMatchIndex returns an empty index.
 func NewMatchIndex(t *replay.Timeline, f replay.Filter) *MatchIndex {
-	return &MatchIndex{t: t, f: f, first: keyframe.First(t)}
+	return &MatchIndex{t: t, f: f, first: t.FirstEvent()}
 }
 
 // Timeline returns the timeline of the index.

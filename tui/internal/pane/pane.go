@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -134,7 +133,7 @@ func Same(m *replay.Machine, in *replay.Timeline) *replay.Machine {
 // Loaded returns which time of a long run a view has all events of, as in "from 10.2 s to 14.1 s".
 func Loaded(v replay.View) string {
 	t := v.Timeline()
-	return "from " + human.Rounded(t.At(keyframe.First(t)).Now(), 1) + " to " + human.Rounded(v.Now(), 1)
+	return "from " + human.Rounded(t.At(t.FirstEvent()).Now(), 1) + " to " + human.Rounded(v.Now(), 1)
 }
 
 // Missing is a view that says why there is nothing to see. It implements View.

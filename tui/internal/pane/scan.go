@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -62,7 +61,7 @@ func (s *Scan[T]) Result() *T {
 // Near reports whether the result is about a moment that the timeline of a view has. It may then stand in until the next one is ready.
 func (s *Scan[T]) Near(v replay.View) bool {
 	t := v.Timeline()
-	return s.result != nil && s.run == window.RunOf(t) && keyframe.First(t) <= s.result.events && s.result.events <= t.Events()
+	return s.result != nil && s.run == window.RunOf(t) && t.FirstEvent() <= s.result.events && s.result.events <= t.Events()
 }
 
 // Progress returns how much of the run up to a view is added up, and its sum.
@@ -70,6 +69,9 @@ func (s *Scan[T]) Progress(v replay.View) (percent int, soFar T) {
 	from := s.before(v)
 	return min(99, int(100*int64(from.events)/int64(max(1, v.Events())))), from.sum
 }
+
+// HasBegun reports whether the scan has any sum, or has failed.
+func (s *Scan[T]) HasBegun() bool { return len(s.marks) > 0 || s.result != nil || s.err != nil }
 
 // Err returns why the scan has stopped for this run, or nil.
 func (s *Scan[T]) Err() error { return s.err }
@@ -92,11 +94,23 @@ func (s *Scan[T]) before(v replay.View) mark[T] {
 	return mark[T]{sum: s.Empty}
 }
 
+// In returns a scan of another branch, with the sums of their common past.
+func (s *Scan[T]) In(run *window.Run) Scan[T] {
+	next := Scan[T]{Empty: s.Empty, run: run}
+	if s.run == nil {
+		return next
+	}
+
+	common := window.Common(s.run, run) - run.Margin() // some answers about a moment use what follows
+	next.marks = slices.DeleteFunc(slices.Clone(s.marks), func(m mark[T]) bool { return m.events > common })
+	return next
+}
+
 // Toward returns the next step to the sum up to a view.
 func (s *Scan[T]) Toward(v replay.View) Step {
 	run := window.RunOf(v.Timeline())
 	if s.run != run {
-		*s = Scan[T]{Empty: s.Empty, run: run}
+		*s = s.In(run)
 	}
 	if r := s.result; s.err != nil || r != nil && r.events == v.Events() && r.now == v.Now() {
 		return Step{}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -77,7 +76,7 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 
 // column returns the column of a view, whose timeline may lack the events around it.
 func (p *Timeline) column(v replay.View) int {
-	if p.long != nil && v.Events() < keyframe.First(v.Timeline()) {
+	if p.long != nil && v.Events() < v.Timeline().FirstEvent() {
 		return p.long.Column(p.scale, v.Now())
 	}
 	return p.scale.Column(v)

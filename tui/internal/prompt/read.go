@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -119,7 +120,7 @@ func LacksArgument(r *grammar.Reader) bool { return r.Done() && !r.Completes(r.P
 // KeysTopic is the topic of the help that explains the keys.
 const KeysTopic = "KEYS"
 
-// ReadTopic reads KeysTopic, a verb of the language, one of more, or nothing.
+// ReadTopic reads KeysTopic, paper.Topic, a verb of the language, one of more, or nothing.
 func ReadTopic(r *grammar.Reader, more []grammar.Verb) string {
 	if r.Done() {
 		return ""
@@ -129,7 +130,10 @@ func ReadTopic(r *grammar.Reader, more []grammar.Verb) string {
 		return KeysTopic
 	}
 	r.Word(KeysTopic, "what the keys do")
-	var names []string
+	if r.Word(paper.Topic, paper.Title) {
+		return paper.Topic
+	}
+	names := []string{paper.Topic}
 	for _, v := range append(grammar.Verbs(), more...) {
 		if v.Name == grammar.RunBackVerb { // the page of run has it
 			continue
@@ -142,6 +146,6 @@ func ReadTopic(r *grammar.Reader, more []grammar.Verb) string {
 		}
 		names = append(names, v.Name)
 	}
-	r.Err = r.Unknown(r.Peek(), KeysTopic+" or a command", names)
+	r.Err = r.Unknown(r.Peek(), KeysTopic+", "+paper.Topic+" or a command", names)
 	return ""
 }

@@ -20,6 +20,7 @@ const (
 	LostElection
 	WonElection
 	Elections // the one that runs, or else the last one
+	Winners   // of the next election
 )
 
 // Question is what follows why.
@@ -36,11 +37,13 @@ var topicWords = [...]string{
 	LostElection: "", // it takes two words, see ReadQuestion
 	WonElection:  "win wins won winner elected become became",
 	Elections:    "election elections elect vote votes voted voters candidate campaign quorum leaderless",
+	Winners:      "winners electable safe unsafe",
 }
 
 var questions = []words.Choice{
 	{Text: "slow", Doc: "where the time of the writes went"},
 	{Text: "leader", Doc: "who won the election, or why nobody does"},
+	{Text: "winners", Doc: "who can win the next election, and what is safe"},
 	{Text: "failed", Doc: "the last call that failed"},
 }
 
@@ -58,7 +61,10 @@ func ReadQuestion(r *grammar.Reader) (q Question) {
 	}
 
 	isNegated := q.has("no", "not", "nobody", "didn't", "can't", "cannot", "doesn't", "isn't")
+	isAboutFuture := q.has("can", "could", "will", "would", "may", "might") && q.has("win", "lead", "leader", "elected")
 	switch isElection := q.Topic >= WonElection || q.Topic == Leadership; {
+	case q.Topic == Winners, isAboutFuture && !isNegated:
+		q.Topic = Winners
 	case q.has("lose") && q.Topic == Failure && !q.has("write", "entry", "data"), isElection && q.has("lose", "lost", "fail", "failed"):
 		q.Topic = LostElection
 	case q.Topic == WonElection && isNegated:

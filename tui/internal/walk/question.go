@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftscope/internal/scenario/lesson"
-	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
@@ -111,11 +110,16 @@ func (w *Walk) Answered(a Answer) []Action {
 	return []Action{Say(""), ToEnd{}, Next{}}
 }
 
-// judge compares the learner's answer with the run.
-func (w *Walk) judge(p *page, last replay.View) {
+// judge compares the learner's answer with the run, once a page has checked all its expectations. If the page does not
+// fit, the run has answered another question than the text asks.
+func (w *Walk) judge(number int) {
+	p := &w.pages[number]
 	q := p.Answers
-	right := q.Right(last, p.said)
+	right := p.right
 	switch {
+	case !w.fits(number):
+		p.verdict = verdict{text: "Not graded: the question no longer fits the cluster. Press `r` to try it again."}
+		return
 	case right == nil:
 		p.verdict = verdict{text: "In this run, no answer fits."}
 		return

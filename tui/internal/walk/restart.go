@@ -98,6 +98,9 @@ func (p *page) cut(events int) (done int) {
 	for done < len(p.ends) && p.ends[done] <= events {
 		done++
 	}
-	p.ends, p.end, p.goal, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, 0, nil, false
+	p.ends, p.end, p.goal, p.printed = slices.Clone(p.ends[:done]), 0, 0, nil
+	if p.misfit > done {
+		p.misfit = 0
+	}
 	return done
 }

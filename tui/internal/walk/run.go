@@ -141,7 +141,7 @@ func (w *Walk) Ran(r Run) []Action {
 
 func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 	if p.Answers != nil && p.Answers.Expect == c.Position() {
-		w.judge(p, last)
+		p.right = p.Answers.Right(last, p.said)
 	}
 	if p.solved || p.Unsolved() {
 		return nil // it is about the author's solution, which has not run
@@ -150,7 +150,9 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 	if holds || err != nil {
 		return err
 	}
-	p.unfit = w.changed
+	if w.hasLearnersCommands() && p.misfit == 0 {
+		p.misfit = w.done + 1
+	}
 	return w.Explain(fmt.Errorf("%s: no, %s", c, saw))
 }
 
@@ -167,7 +169,7 @@ func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 		}
 		p.show = Show{Source: pane.Topic{Node: node}}
 		return p.show
-	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintSettings || c.What == grammar.PrintMachine || c.Node != "":
+	case slices.Contains(printedOnPage, c.What) || c.Node != "":
 		w.print = &c
 	case c.What == grammar.PrintTree && at.Known():
 		p.show = Show{}
@@ -178,6 +180,9 @@ func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	}
 	return nil
 }
+
+// printedOnPage are the subjects of print whose output a page shows as text.
+var printedOnPage = []grammar.What{grammar.PrintOutcomes, grammar.PrintHistory, grammar.PrintSettings, grammar.PrintMachine, grammar.PrintWinners}
 
 // Explain returns what to say if a command or an expectation of a page has failed.
 func (w *Walk) Explain(err error) error {
@@ -196,6 +201,9 @@ func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
 	p := &w.pages[w.at]
 	p.end, p.clock, p.subject = last.Timeline().Events(), last.Now(), subject
 	p.ran(len(p.Commands), p.end)
+	if p.Answers != nil {
+		w.judge(w.at)
+	}
 	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
 	if p.Task != nil { // the old subject says nothing about what the learner causes
 		all = append(all, Await{p.end})

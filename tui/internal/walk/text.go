@@ -55,7 +55,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	t.verdict(p)
 	text := p.Text
 	switch {
-	case p.unfit && p.Explains():
+	case p.Explains() && !w.fits(number):
 		text = []string{"Without your changes, the run would have been different."}
 	case w.hasCover() && number == 0:
 		text = text[w.introduction():]
@@ -106,6 +106,8 @@ func (s Stage) layTask(t *pageText, p *page) {
 		text = "Not solved yet: " + missing + "."
 		if !p.Task.GoesBack && p.Task.Hopeless(s.Last) {
 			text = "Not solved: " + missing + ". This attempt has failed. Press `r` to start over."
+		} else if p.Task.NeedsAnotherWrite(s.Last) {
+			text += " Press `w` for another write, or `r` to start over."
 		}
 	}
 	if why := s.Walk.spoiled; why != "" {

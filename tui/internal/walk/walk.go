@@ -87,10 +87,20 @@ type page struct {
 	elsewhere bool // it ran in another branch, before a task that goes back
 
 	said    lesson.Answer // to the question that it answers, or nil
+	right   lesson.Answer // what the run answered, or nil
 	solved  bool          // the learner has solved its task
-	unfit   bool          // an expectation has failed, so its explanation is about another run
+	misfit  int           // its first expectation that failed after the learner's commands, as a command's number from 1; 0: none
 	verdict verdict
 }
+
+// fits reports whether the text of a page is about this run. An answer also needs the scene in which its question was asked.
+func (w *Walk) fits(number int) bool {
+	p := &w.pages[number]
+	return p.misfit == 0 && (p.Answers == nil || w.fits(number-1))
+}
+
+// hasLearnersCommands reports whether the run is not only the author's.
+func (w *Walk) hasLearnersCommands() bool { return w.changed || w.solved() > 0 }
 
 // moment returns the number of events at the moment that the page's text is about.
 func (p *page) moment() int { return cmp.Or(p.goal, p.end) }

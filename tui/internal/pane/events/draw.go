@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -72,7 +71,7 @@ func columnsOf(s *pane.Scene) columns {
 	for _, name := range s.Last.Roster() {
 		node = max(node, min(nodeMax, grid.Width(s.NodeName(name, nodeMax))))
 	}
-	machines := len(strconv.Itoa(int(keyframe.Of(s.End.Timeline()).Point(s.End.Events()).Machine)))
+	machines := len(strconv.Itoa(int(s.End.Timeline().Internal().Point(s.End.Events()).Machine)))
 	for _, k := range s.Last.Timeline().Kinds() {
 		if k.Machines() > 0 {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)
@@ -101,7 +100,7 @@ func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
 	t, kind := s.Last.Timeline(), catalog.Entry.Name() // only entries still have events after a long run has forgotten them
 	if m := t.Machine(e.Machine); m != nil {
 		kind = m.Kind().Name()
-	} else if e.Machine == 0 || keyframe.First(t) == 0 {
+	} else if e.Machine == 0 || t.FirstEvent() == 0 {
 		return
 	}
 	x := c.Cut(cols.machine, 0, kindMax, theme.Ink, grid.CleanFor(kind, kindMax))

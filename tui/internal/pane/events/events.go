@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -56,7 +55,7 @@ func (p *Events) Move(to *replay.Timeline) {
 	if l.t, l.rows, p.seeks = to, l.rows[:0], ""; l.index != nil {
 		l.index = pane.NewMatchIndex(to, l.index.Filter())
 	}
-	if at := max(keyframe.First(to), min(l.at, to.Events()-1)); at != l.at {
+	if at := max(to.FirstEvent(), min(l.at, to.Events()-1)); at != l.at {
 		l.at, l.unsure, p.moment = at, true, math.MaxInt
 	}
 	p.Touch()
@@ -184,7 +183,7 @@ func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until pane.Deadline
 	default:
 		return nil
 	}
-	if goesOn := dir < 0 && keyframe.First(l.t) > 0 || dir > 0 && s.Last.Events() < s.End.Events(); !goesOn {
+	if goesOn := dir < 0 && l.t.FirstEvent() > 0 || dir > 0 && s.Last.Events() < s.End.Events(); !goesOn {
 		return nil
 	}
 	if v == pane.Top || v == pane.Bottom {

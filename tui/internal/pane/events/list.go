@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 )
@@ -39,14 +38,14 @@ func (l *list) filter(f replay.Filter) (changed bool) {
 		l.index = pane.NewMatchIndex(l.t, f)
 	}
 	l.unsure = true
-	l.at = max(keyframe.First(l.t), l.at)
+	l.at = max(l.t.FirstEvent(), l.at)
 	return true
 }
 
 // goTo moves the cursor to an event, or to the nearest one that matches. The window only scrolls
 // if the event is outside of it.
 func (l *list) goTo(i int) {
-	i = max(keyframe.First(l.t), min(i, l.t.Events()-1))
+	i = max(l.t.FirstEvent(), min(i, l.t.Events()-1))
 	if k, ok := slices.BinarySearch(l.rows, i); ok {
 		l.row = k
 	} else if i > l.at {
@@ -62,7 +61,7 @@ func (l *list) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
-	for i += dir; i >= keyframe.First(l.t) && i < l.t.Events(); i += dir {
+	for i += dir; i >= l.t.FirstEvent() && i < l.t.Events(); i += dir {
 		if !l.repeats(i) {
 			return i, pane.SearchFound
 		}
@@ -87,7 +86,7 @@ func (l *list) settle(until pane.Deadline) {
 		return
 	}
 	for _, dir := range []int{-1, 1} {
-		switch i, state := l.next(max(keyframe.First(l.t), l.at)-dir, dir, until); state {
+		switch i, state := l.next(max(l.t.FirstEvent(), l.at)-dir, dir, until); state {
 		case pane.SearchMore:
 			return
 		case pane.SearchFound:

@@ -12,7 +12,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -102,7 +101,7 @@ func (p *View) readEarlier(s *pane.Scene, pages []Page) {
 	}
 	for _, page := range pages[len(p.read):] {
 		p.read = append(p.read, page)
-		if page.End < keyframe.First(run) || page.End > run.Events() {
+		if page.End < run.FirstEvent() || page.End > run.Events() {
 			continue
 		}
 		last := newest(p.earlier)

@@ -2,6 +2,8 @@ package figure
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -13,6 +15,8 @@ type followed struct {
 	copies, nodes int    // that have stored it, and that could
 	fate          string // see replay.View.Fate; empty if no node that has started has had it
 	onLeader      bool   // a leader has it, and so decides whether it is committed
+
+	rivals map[uint64]int // copies of the other entries at its index, by term
 }
 
 // follow returns the entry that the column before follows, until that is committed or gone. Then it picks the entry of the
@@ -40,7 +44,7 @@ func (f followed) isCommitted() bool {
 
 // count returns how an entry stands. It follows none that a snapshot hides, because that does not show what it has.
 func (c *column) count(entry catalog.Position) followed {
-	f, v := followed{Position: entry}, c.logs.View
+	f, v := followed{Position: entry, rivals: map[uint64]int{}}, c.logs.View
 	for i := range c.logs.Nodes {
 		n := &c.logs.Nodes[i]
 		term := n.TermAt(entry.Index)
@@ -53,7 +57,11 @@ func (c *column) count(entry catalog.Position) followed {
 			f.copies++
 			f.onLeader = f.onLeader || n.Name == c.logs.Leader
 		}
-		if has || n.Member != replay.Outside {
+		hasRival := term != 0 && term != entry.Term && entry.Index <= n.Span.Stored
+		if hasRival {
+			f.rivals[term]++
+		}
+		if has || hasRival || n.Member != replay.Outside {
 			f.nodes++
 		}
 		if e := v.Entry(n.Name, entry.Term, entry.Index); e.Known() && f.fate == "" {
@@ -63,23 +71,27 @@ func (c *column) count(entry catalog.Position) followed {
 	return f
 }
 
-// summaryRows is the number of lines.
+// summaryRows is the least number of rows for the lines.
 const summaryRows = 3
 
-// lines returns what stands below the column: "entry 2 (t2)", "on 3 of 5", "not committed".
-func (f followed) lines() (all [summaryRows]string) {
+// lines returns what stands below the column: "entry 2 (t2)", "on 3 of 5", "not committed", and "t3 on 1 of 5" for each rival.
+func (f followed) lines() []string {
 	if f.Index == 0 {
-		return all
+		return nil
 	}
-	all[0] = fmt.Sprintf("entry %d (t%d)", f.Index, f.Term)
-	all[1] = fmt.Sprintf("on %d of %d", f.copies, f.nodes)
+
+	all := []string{fmt.Sprintf("entry %d (t%d)", f.Index, f.Term), fmt.Sprintf("on %d of %d", f.copies, f.nodes)}
 	switch {
 	case f.isCommitted():
-		all[2] = "committed"
+		all = append(all, "committed")
 	case f.fate == replay.FateUndecided && f.onLeader: // without one, a forged log does not say
-		all[2] = "not committed"
-	case f.fate != replay.FateUndecided && f.fate != replay.FateUnknown:
-		all[2] = f.fate
+		all = append(all, "not committed")
+	case f.fate != "" && f.fate != replay.FateUndecided && f.fate != replay.FateUnknown:
+		all = append(all, f.fate)
+	}
+
+	for _, term := range slices.Sorted(maps.Keys(f.rivals)) {
+		all = append(all, fmt.Sprintf("t%d on %d of %d", term, f.rivals[term], f.nodes))
 	}
 	return all
 }

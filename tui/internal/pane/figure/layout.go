@@ -126,11 +126,15 @@ func (lay *layout) arrangeRows(present *column, h, pad int, cursor string) {
 		spare -= rows
 		return rows
 	}
-	follows := slices.ContainsFunc(lay.columns, func(c placed) bool { return c.followed.Index > 0 })
+	lines := 0
+	for _, c := range lay.columns {
+		lines = max(lines, len(c.followed.lines()))
+	}
 	indexes := take(1, true)
 	labels := take(1, true)
 	captions := take(1, true)
-	summary := take(summaryRows, follows)
+	summary := take(summaryRows, lines > 0)
+	summary += take(min(lines-summaryRows, spare), summary > 0 && lines > summaryRows) // if some do not fit, they are below the canvas
 	legend := take(1, true)
 	aboveSummary := take(1, summary > 0)
 	aboveLegend := take(1, legend > 0)

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
@@ -45,18 +46,27 @@ func (p *View) at(s *pane.Scene) cursor {
 
 // Enter implements pane.Pane. It scrolls to what is selected.
 func (p *View) Enter(s *pane.Scene) pane.Action {
-	p.logs.Read(s)
+	p.read(s)
+	if p.ballot.picked != "" && p.ballot.picked == s.Node {
+		return p.pickRow(s, p.ballot.row())
+	}
+
+	p.ballot.asked = false
 	_, p.moved = p.chosen(s)
 	return p.pick(p.at(s))
 }
 
 // Do implements pane.Pane.
 func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
-	p.logs.Read(s)
+	p.read(s)
 	at := p.cursor
 	if p.logs.Find(at.node) == nil {
 		at = p.at(s)
 	}
+	if a, ok := p.doInBallot(v, s, at); ok {
+		return a
+	}
+
 	switch v {
 	case pane.Up, pane.Down, pane.PageUp, pane.PageDown:
 		at = p.entry(at, pane.Distance(v, p.lay.rows-2))
@@ -100,6 +110,7 @@ func (p *View) pick(at cursor) pane.Action {
 		return nil
 	}
 	p.cursor = at
+	p.ballot.picked = ""
 	p.Touch()
 	return p.logs.Select(at.node, at.index)
 }
@@ -107,7 +118,11 @@ func (p *View) pick(at cursor) pane.Action {
 // Click implements pane.Pane.
 func (p *View) Click(x, y int, s *pane.Scene) pane.Action {
 	lay := &p.lay
-	p.logs.Read(s)
+	p.read(s)
+	if row := y - lay.ballot.top - 1; p.ballot.isShown() && 0 <= row && row < lay.ballot.rows {
+		return p.pickRow(s, lay.ballot.first+row)
+	}
+
 	at := p.at(s)
 	if i := lay.first + (x-lay.cells)/max(1, lay.cellW); x >= lay.cells && i < min(lay.more, len(p.logs.Nodes)) {
 		at.node = p.logs.Nodes[i].Name
@@ -123,13 +138,16 @@ func (p *View) Click(x, y int, s *pane.Scene) pane.Action {
 
 // Wheel implements pane.Pane. The cursor moves too, so that it stays on the screen.
 func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
-	p.logs.Read(s)
+	p.read(s)
 	p.moved = true
 	return p.pick(p.entry(p.at(s), lines))
 }
 
-// Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored".
+// Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored", or the explanation of a candidate.
 func (p *View) Copy(s *pane.Scene) string {
+	if row := p.ballot.row(); row >= 0 {
+		return grid.Clean(p.ballot.outlook.Explain(p.ballot.rows[row]))
+	}
 	if e := s.View.Machine(p.logs.Select(p.Cell(s)).Machine); e.Known() {
 		return pane.EntryText(e)
 	}
@@ -138,7 +156,10 @@ func (p *View) Copy(s *pane.Scene) string {
 
 // Cell implements pane.Cells.
 func (p *View) Cell(s *pane.Scene) (node string, index uint64) {
-	p.logs.Read(s)
+	p.read(s)
+	if p.ballot.picked != "" {
+		return p.ballot.picked, 0
+	}
 	at := p.at(s)
 	return at.node, at.index
 }

@@ -58,6 +58,7 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 	}
 	var signs pane.EntrySigns
 	anyTold := false
+	showsKeepers := p.showsKeepers(s)
 	for index := lay.from; index <= lay.to; index++ {
 		y, style := lay.y(index), theme.Soft
 		if focused && index == at.index {
@@ -68,8 +69,18 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 		for i := lay.first; i < lay.more; i++ {
 			n := &p.logs.Nodes[i]
 			p.logs.Draw(c, lay.x(i), y, lay.cellW, n, index, focused && index == at.index && n.Name == at.node, &signs)
+			if p.ballot.removes(n.Name, index) {
+				c.Rune(lay.x(i), y, theme.Bad, theme.Conflict)
+			}
 		}
-		anyTold = p.drawTold(c, s, y, index) || anyTold
+		if showsKeepers {
+			p.drawKeepers(c, y, index)
+		} else {
+			anyTold = p.drawTold(c, s, y, index) || anyTold
+		}
+	}
+	if showsKeepers {
+		p.explain(c, 0, "kept by")
 	}
 	if anyTold {
 		p.explain(c, 0, "clients were told")

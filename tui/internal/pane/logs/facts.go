@@ -105,10 +105,10 @@ func (p *View) addFaults(lay *layout) {
 	}
 }
 
-// drawFacts draws the rows below the entries, as many as fit.
-func (p *View) drawFacts(c grid.Canvas) {
+// drawFacts draws the rows below the entries, as many as fit. It returns the row after them.
+func (p *View) drawFacts(c grid.Canvas) (end int) {
 	lay, y := &p.lay, p.lay.facts
-	w, _ := c.Size()
+	w, h := c.Size()
 	for _, f := range p.facts {
 		if f.label == "" {
 			y = c.Lines(1, y, theme.Ink, grid.Wrap(grid.Clean(f.text), min(w-2, pane.ProseWidth), 0))
@@ -125,6 +125,7 @@ func (p *View) drawFacts(c grid.Canvas) {
 		}
 		y++
 	}
+	return min(y, h)
 }
 
 // drawWords draws a word below each node. If the columns are too narrow, it draws them next to each

@@ -19,6 +19,8 @@ type layout struct {
 	earlier  bool   // the first row is for all entries before from
 	line     uint64 // the line of committed entries is after this one; 0: it is not on the screen
 	facts    int    // row of the first fact
+
+	ballot ballotLayout
 }
 
 // Sizes of the columns.
@@ -33,7 +35,12 @@ const (
 
 // arrange computes the layout and loads the entries on the screen.
 func (p *View) arrange(w, h int, at *cursor) {
-	lay := layout{cells: max(labelW, grid.Digits(p.logs.Last)+5)}
+	lay := layout{cells: max(labelW, grid.Digits(p.logs.Last)+5), ballot: p.arrangeBallot(h)}
+	for _, candidate := range p.ballot.rows {
+		lay.cells = max(lay.cells, grid.Width(p.short(candidate.Name))+len(winsLabel)+2)
+	}
+	h -= lay.ballot.height()
+
 	p.arrangeNodes(&lay, w, h, at.node)
 	p.addFaults(&lay)
 	p.arrangeRows(&lay, h, at)
@@ -65,7 +72,9 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	}
 	contents = p.logs.ContentsW(last, uint64(h), contents, contentsLong)
 	lay.cellW = min(max(p.logs.CellW(contents), least), (room-wordsMin)/len(nodes))
-	if lay.cellW < max(p.logs.CellW(pane.ContentsMin), least) {
+	if p.ballot.isShown() { // its cells can use any width
+		lay.cellW = max(lay.cellW, least)
+	} else if lay.cellW < max(p.logs.CellW(pane.ContentsMin), least) {
 		lay.cellW = max(least, min((room-toldMax)/len(nodes), len("crashed")+1)) // the contents are in the text
 	}
 	shown := max(1, min(len(nodes), room/lay.cellW))
@@ -82,7 +91,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
 	l := &p.logs
 	facts := len(p.facts)
-	if h < 10 {
+	if h+lay.ballot.height() < 10 {
 		facts = 0
 	}
 	lay.rows = h - 1 // the header

@@ -15,6 +15,7 @@ type View struct {
 	cursor cursor
 	moved  bool   // the user has chosen an entry, so it stays on the screen
 	top    uint64 // the first entry on the screen; 0: the newest ones are
+	ballot ballot
 
 	unreadable bool // reading old entries has failed
 
@@ -32,6 +33,23 @@ func New() *View { return &View{logs: pane.Logs{Recalls: true}} }
 // Move implements pane.Mover.
 func (p *View) Move(*replay.Timeline) {
 	p.logs, p.facts, p.peers = pane.Logs{Recalls: true, Old: p.logs.Old}, nil, nil
+	p.ballot = ballot{asked: p.ballot.asked, picked: p.ballot.picked}
+}
+
+func (p *View) read(s *pane.Scene) {
+	p.logs.Read(s)
+	p.ballot.read(s)
+}
+
+// FullWidth implements pane.Sized. The logs make room for an explanation.
+func (*View) FullWidth(*pane.Scene, int) int { return 0 }
+
+// GoodHeight implements pane.Sized. Who can win only matters more than the narration while the user looks at it.
+func (p *View) GoodHeight(*pane.Scene) int {
+	if p.ballot.picked == "" {
+		return 0
+	}
+	return p.logRows() + ballotLayout{rows: len(p.ballot.rows), prose: proseRows}.height()
 }
 
 // Draw implements pane.Pane.
@@ -41,29 +59,36 @@ func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		return
 	}
 	p.focused = focused
-	p.logs.Read(s)
+	p.read(s)
 	p.readFacts(s)
 	at := p.at(s)
 	p.arrange(w, h, &at)
 	p.cursor = at
-	p.drawHeader(c, at, focused)
-	p.drawEntries(c, s, at, focused)
-	p.drawFacts(c)
+
+	above := c.Rows(0, h-p.lay.ballot.height())
+	inLogs := focused && p.ballot.picked == ""
+	p.drawHeader(above, at, inLogs)
+	p.drawEntries(above, s, at, inLogs)
+	p.lay.ballot.top = p.drawFacts(above) + p.lay.ballot.gap
+	p.drawBallot(c, focused)
 }
 
-// Headline implements pane.View. It says how the logs differ.
+// Headline implements pane.View. It says who can win, or else how the logs differ.
 func (p *View) Headline(s *pane.Scene) narrate.Headline {
-	p.logs.Read(s)
+	p.read(s)
+	if p.ballot.isShown() {
+		return p.ballot.outlook.Headline()
+	}
 	return p.logs.Headline()
 }
 
 // Busy implements pane.Worker. Until the user moves, the view shows the newest entries. What is selected
 // may have no row anymore, but keys must act on what the cursor is on.
 func (p *View) Busy(s *pane.Scene) bool {
-	if !p.focused || p.moved || p.lay.to == 0 {
+	if !p.focused || p.moved || p.lay.to == 0 || p.ballot.picked != "" {
 		return false
 	}
-	p.logs.Read(s)
+	p.read(s)
 	return p.at(s).index+p.lay.to-p.lay.from < p.logs.Last
 }
 

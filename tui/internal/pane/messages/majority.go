@@ -2,7 +2,6 @@ package messages
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -26,7 +25,7 @@ func newestMajority(v replay.View, leader string) map[string]part {
 	if facts.IsIn(election, catalog.Won) && commit.Event < facts.LastMove(election) {
 		return electors(facts.BallotOf(v, election))
 	}
-	if !hasCommit || commit.From < keyframe.First(v.Timeline()) {
+	if !hasCommit || commit.From < v.Timeline().FirstEvent() {
 		return nil
 	}
 	return confirmers(v.Timeline().At(commit.From), facts.AfterInstant(v, commit.Event), leader)

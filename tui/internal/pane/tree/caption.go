@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -81,9 +80,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
-	source, briefSource := trees.Source(r)
+	source, briefSource := r.Source()
 	switch {
-	case r.Parent < 0 && r.Machine == t.rows[0].Machine && trees.IsPartial(&t.walk) && !isNeverStored(t.v, r.MachineView):
+	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}

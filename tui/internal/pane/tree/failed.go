@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -34,6 +35,11 @@ func (t *Tree) Scan(s *pane.Scene) pane.Step {
 		return t.roots.failed.scan.Toward(v)
 	}
 	return pane.Step{}
+}
+
+// Inherit takes what the tree of another branch has added up of a run.
+func (t *Tree) Inherit(from *Tree, run *window.Run) {
+	t.roots.failed.scan = from.roots.failed.scan.In(run)
 }
 
 func (l *failedList) headline() (h narrate.Headline) {

@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -132,7 +131,7 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if r.diskOf != "" {
 		h.Text = "The disk operations of " + r.diskOf + ", newest first."
 	}
-	if keyframe.First(s.View.Timeline()) > 0 {
+	if s.View.Timeline().FirstEvent() > 0 {
 		h.More = "The list is complete " + pane.Loaded(s.View) + "."
 	}
 	if !s.Filter.Empty() {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/trees"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,7 +25,7 @@ const (
 type row = replay.TreeRow
 
 // hidden returns how many effects of a row are folded away.
-func hidden(r *row) int { return r.Omitted + r.Outside + trees.Reloaded(r) }
+func hidden(r *row) int { return r.Omitted + r.Outside + r.Reloaded }
 
 // detail says how much of a tree has rows, unless the user decides.
 type detail uint8
@@ -228,7 +227,7 @@ func (g *grower) needsCopy(r *row, m replay.MachineView) bool {
 	if r.Entry == nil {
 		return false
 	}
-	return facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) || r.Machine == r.Entry || trees.Continues(&g.walk, m)
+	return facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) || r.Machine == r.Entry || g.walk.HasEffects(m)
 }
 
 // limit returns how many effects of a row are shown unless the user decides.
@@ -269,7 +268,7 @@ func (g *grower) wanted(m *replay.Machine, depth int) bool {
 	w := g.v.Of(m)
 	g.checked[m] = false // ends circles
 	yes := g.filter.Machine(w)
-	for l := range trees.Effects(&g.walk, w) {
+	for l := range g.walk.Effects(w) {
 		if yes {
 			break
 		}
@@ -298,7 +297,7 @@ func (g *grower) reveal(m *replay.Machine) bool {
 		if !w.Known() {
 			continue
 		}
-		for _, l := range trees.Causes(w) {
+		for _, l := range w.AllCauses(nil) {
 			if l.Machine != nil {
 				steps = append(steps, step{l.Machine, i})
 			}

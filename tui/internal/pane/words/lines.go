@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -40,7 +39,7 @@ const (
 // lines from there.
 func past(s *pane.Scene, n int, old []line) (lines []line) {
 	v, t := s.View, s.View.Timeline()
-	for to, tries := wholeInstant(v), 0; to > keyframe.First(t) && tries < instantsBack && len(lines) < n; tries++ {
+	for to, tries := wholeInstant(v), 0; to > t.FirstEvent() && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
 		told := false // a command needs no line if its effects have one
 		for _, part := range slices.Backward(slices.Collect(narrate.InstantParts(t, max(from, to-eventsBack), to))) {

@@ -1,0 +1,110 @@
+package narrate
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/resolve"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// ForgedTermsWarning returns a warning if the command at a position starts a cluster from impossible terms, or else "". A mismatch
+// of the logs comes first, because no current term fixes that.
+func ForgedTermsWarning(t *replay.Timeline, event int) string {
+	if m, found := facts.ImpossibleLogsAt(t, event); found {
+		return fmt.Sprintf("warning: no real cluster has these logs. %s and %s both have entry %d of term %d, but differ at entry %d. "+
+			"That breaks log matching, which raft relies on", m.Node, m.Other, m.Index, m.Term, m.Index-1)
+	}
+
+	x, found := facts.ImpossibleTermsAt(t, event)
+	if !found {
+		return ""
+	}
+	return fmt.Sprintf("warning: no real cluster has these terms. %s has an entry of term %d, but no majority has voted in that term, "+
+		"so it may get a second leader. Before the start, add: %s", x.Holder, x.Term, resolve.Line(x.Repair()))
+}
+
+// describeCorruptions describes the variables that a user sets. They come before the violations that they cause at once.
+func (s *scene) describeCorruptions() {
+	for _, c := range s.changes {
+		if e, ok := c.attr(catalog.AttrCorrupted); ok {
+			s.say(rankViolation, corrupts(c.node, e.Text))
+		}
+	}
+}
+
+// corrupts describes the value of catalog.AttrCorrupted.
+func corrupts(node, value string) string {
+	c, ok := raftvar.ParseChange(value)
+	if !ok { // a later release may know more variables
+		return "you set " + node + "'s " + clipReason(value)
+	}
+
+	text := fmt.Sprintf("you set %s's %s from %d to %d", node, clipLabel(c.Field.String()), c.Old, c.New)
+	if c.Pipelined {
+		return text + ", but the running pipeline ignores it. For a cluster without pipelines, use inflight=1"
+	}
+	return text + ". " + GuardedRule(c.Field.Variable)
+}
+
+// GuardedRule says what raft needs a variable for, without the last period.
+func GuardedRule(v raftvar.Variable) string { return "It guards this rule: " + v.Spec().Rule }
+
+// timerExpires describes catalog.AttrTimedOut.
+func timerExpires(node string) string {
+	return "you make " + node + "'s heartbeat timer expire, as if it had heard from no leader"
+}
+
+// splitViolation separates what a user has broken before a violation, so that clipping the sentence does not lose it.
+func splitViolation(b rules.Violation) (sentence, postscript string) {
+	postscript = b.InternalReason().Tampering.Postscript()
+	return strings.TrimSuffix(b.Sentence, postscript), postscript
+}
+
+// whyEnded returns the reason for the end of a node's life, or "".
+func whyEnded(v replay.View, life replay.MachineView) string {
+	return clipReason(life.Text(catalog.AttrReason)) + facts.TamperingBeforePanic(v, life).Postscript()
+}
+
+// commitMeans says in a sentence whether a committed entry can be lost. usual is that sentence while raft's rules hold.
+func commitMeans(v replay.View, entry *replay.Machine, usual string) string {
+	if facts.TrustsCommits(v) {
+		return usual
+	}
+
+	name := "entry " + itoa(facts.IndexOf(entry))
+	switch facts.RiskAfterCommit(v, entry) {
+	case facts.Safe:
+		return "No node can win an election without " + name + "."
+	case facts.AtRisk:
+		return "But " + name + " can still be lost" + facts.TamperingAt(v).Postscript() + "."
+	}
+	return "That does not prove that " + name + " stays" + facts.TamperingAt(v).Postscript() + "."
+}
+
+// brokenCommit says which rule a leader breaks by committing up to an index, or returns "".
+func brokenCommit(v replay.View, leader string, index uint64) string {
+	if facts.TrustsCommits(v) {
+		return ""
+	}
+	term, _ := facts.TermAt(v, leader, index)
+	entry := v.Entry(leader, term, index)
+	if !entry.Known() {
+		return ""
+	}
+
+	s := facts.SafetyOf(v, entry.Machine)
+	switch copies := len(s.Holders); {
+	case s.Voters > 0 && copies < majority.Of(s.Voters):
+		return "only " + outOf(copies, s.Voters) + " voters" + human.Pick(copies, " has", " have") + " entry " + itoa(index)
+	case term < v.Node(leader).Term:
+		return "entry " + itoa(index) + " is of the older term " + itoa(term)
+	}
+	return ""
+}

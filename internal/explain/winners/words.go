@@ -1,0 +1,196 @@
+package winners
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/election"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/narrate"
+	"raftscope/sm/catalog"
+)
+
+// Headline names the possible winners, and the entries that are safe.
+func (o *Outlook) Headline() narrate.Headline {
+	var names []string
+	anyReady := false
+	for _, c := range o.Winners() {
+		names = append(names, c.Name)
+		anyReady = anyReady || c.Ready
+	}
+
+	h := narrate.Headline{Text: human.JoinOr(names) + " can win the next election.", More: o.safeText()}
+	switch leader := o.View.NewestLeader(); {
+	case !o.IsKnown():
+		return narrate.Headline{Text: "It is not known who can win: the run does not show every voter's log at this moment."}
+	case len(names) == 0:
+		return narrate.Headline{Text: "Nobody can win an election with these logs and configurations."}
+	case leader != "":
+		h.Text = leader + " leads. " + h.Text
+	case !anyReady && o.hasBegun():
+		h.Text = human.JoinOr(names) + " can win once enough voters are reachable."
+	}
+	return h
+}
+
+// hasBegun reports whether any node has started. Before that, it goes without saying that they must.
+func (o *Outlook) hasBegun() bool { return len(o.View.Nodes()) > 0 }
+
+func (o *Outlook) safeText() string {
+	if names := o.winnersByBug(); len(names) > 0 {
+		return "A torn vote can also elect " + human.JoinOr(names) + "."
+	}
+	if o.mismatch.Exists() {
+		return "No entry is known to be safe: " + o.mismatch.String() + "."
+	}
+	if o.Safe == 0 {
+		return ""
+	}
+	text := catalog.Range{First: 1, Last: o.Safe}.Entries() + human.Pick(int(min(o.Safe, 2)), " is safe.", " are safe.")
+
+	// If all winners have the next entry, it may be safe without a proof.
+	next := o.KeptAt(o.Safe + 1)
+	isHidden := slices.ContainsFunc(next, func(v Version) bool { return v.Term == 0 })
+	if len(next) > 0 && !isHidden && len(next[0].Keepers) < len(o.Winners()) {
+		return "Only " + text
+	}
+	return human.Capital(text)
+}
+
+// Explain says in sentences why a node can or cannot win, and what follows from that.
+func (o *Outlook) Explain(c Candidate) string {
+	if c.ByBug {
+		return c.Name + "'s log is too old. But a half-written vote names it, and raft repeats that vote without comparing the logs."
+	}
+
+	switch c.Obstacle {
+	case election.NoObstacle:
+		return narrate.JoinSentences(o.whyWins(c), o.lossText(c), o.hindrance(c))
+	case election.OldLog:
+		return fmt.Sprintf("%s's log ends with %s. %s %s.", c.Name, entryText(c.Log.End), human.JoinAnd(c.Newer),
+			human.Pick(len(c.Newer), "has a newer log, and refuses its vote", "have newer logs, and refuse their votes"))
+	case election.Excluded:
+		return c.Name + "'s log is new enough. But a node refuses a candidate that is not a voter in the node's own configuration."
+	}
+	return c.Name + " starts no election, because " + c.Obstacle.String() + "."
+}
+
+func entryText(p catalog.Position) string { return fmt.Sprintf("entry %d of term %d", p.Index, p.Term) }
+
+func (o *Outlook) whyWins(c Candidate) string {
+	var others, longer []string
+	for _, l := range o.logs {
+		if l.node == c.Name || !slices.Contains(c.Voters, l.node) {
+			continue
+		}
+		others = append(others, l.node)
+		if l.end.Index > c.Log.End.Index && l.end.Term < c.Log.End.Term {
+			longer = append(longer, l.node)
+		}
+	}
+
+	switch {
+	case len(others) == 0:
+		return c.Name + " is the only voter in its configuration."
+	case len(longer) > 0:
+		return fmt.Sprintf("%s's last term beats the longer %s of %s.", c.Name, human.Pick(len(longer), "log", "logs"), human.JoinAnd(longer))
+	}
+	return fmt.Sprintf("%s campaigns with %s. That is new enough for %s.", c.Name, entryText(c.Log.End), human.JoinAnd(others))
+}
+
+func (o *Outlook) lossText(c Candidate) string {
+	if o.mismatch.Exists() {
+		return "Even if it wins and replicates, the logs may still differ."
+	}
+
+	const given = "If it wins and replicates, "
+	if lost := o.widestLoss(c); lost.copies >= majority.Of(len(o.logs)) {
+		n := int(lost.Last - lost.First + 1)
+		return fmt.Sprintf(given+"%s of term %d %s lost, although %d of %d nodes have %s.",
+			lost.Entries(), lost.term, human.Pick(n, "is", "are"), lost.copies, len(o.logs), human.Pick(n, "it", "them"))
+	}
+	return given + "it removes " + o.removalsText(c) + "."
+}
+
+// hindrance says what keeps a winner from winning now, or returns "".
+func (o *Outlook) hindrance(c Candidate) string {
+	switch {
+	case c.Ready || !o.hasBegun():
+		return ""
+	case !o.View.Node(c.Name).Up:
+		return "It must start first."
+	}
+	return "It reaches too few of its voters now."
+}
+
+// removalsText returns "entries 2–5 on n1; entry 2 on n2 and n3", or "nothing".
+func (o *Outlook) removalsText(c Candidate) string {
+	var order []Removal
+	nodes := map[Removal][]string{}
+	for _, l := range o.logs {
+		r := c.Removals[l.node]
+		if r != (Removal{}) && nodes[r] == nil {
+			order = append(order, r)
+		}
+		nodes[r] = append(nodes[r], l.node)
+	}
+	if len(order) == 0 {
+		return "nothing"
+	}
+
+	var parts []string
+	for _, r := range order {
+		parts = append(parts, r.text()+" on "+human.JoinAnd(nodes[r]))
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (r Removal) text() string {
+	switch {
+	case r.First == 0:
+		return "perhaps some entries"
+	case r.MayBeMore:
+		return "at least " + r.Entries()
+	}
+	return r.Entries()
+}
+
+// WhyNot returns what follows the name of a candidate that cannot win by the rules.
+func (c Candidate) WhyNot() string {
+	if c.ByBug {
+		return "can only win by the bug torn-vote"
+	}
+	return "cannot win: " + c.Obstacle.String()
+}
+
+// Print writes the headline, and a row for each node. It returns w's error.
+func (o *Outlook) Print(w io.Writer) error {
+	var t human.Table
+	h := o.Headline()
+	t.AddLine(h.Text)
+	if h.More != "" {
+		t.AddLine(h.More)
+	}
+	if o.IsKnown() {
+		t.Add("node", "votes", "needs", "outcome")
+	}
+
+	for _, c := range o.Candidates {
+		votes, needs := "-", "-"
+		if len(c.Voters) > 0 {
+			votes = strings.Join(c.Voters, " ")
+			needs = fmt.Sprint(c.Log.Config.Needs())
+		}
+		outcome := c.WhyNot()
+		if c.CanWin() && o.mismatch.Exists() {
+			outcome = "can win"
+		} else if c.CanWin() {
+			outcome = "can win, and removes " + o.removalsText(c)
+		}
+		t.Add(c.Name, votes, needs, outcome)
+	}
+	return t.Print(w)
+}

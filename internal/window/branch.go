@@ -1,0 +1,164 @@
+package window
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// BranchOptions are the options of Branch.
+type BranchOptions struct {
+	RollerOptions // it only shares with Branches, and without Retired, which must get every part
+
+	Kinds   []sm.KindSpec       // those of the new run
+	Reached func(sm.Time) error // is told of the progress, and can end it with an error; may be nil
+}
+
+// Branch returns the roller of a new run that has the events up to a view. It shares the windows before the last savepoint, so it
+// reads about one window. A short run stays whole, so it reads all of that. The parent may grow meanwhile, and neither run
+// needs the other afterward.
+//
+// A recording has no savepoints, and another program can overwrite it. So its first branch reads all events, and later ones
+// share the past of that branch.
+//
+// Branch fails like Events, with ErrDisk, or with the error of an option.
+func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Roller, error) {
+	b := &brancher{Roller: NewRoller(opt.RollerOptions), fork: v, reached: opt.Reached}
+	if err := b.AddKinds(opt.Kinds); err != nil {
+		return nil, err
+	}
+
+	parent := RunOf(v.Timeline())
+	if opt.Branches && opt.Retired == nil {
+		if err := b.inherit(ctx, parent.now()); err != nil {
+			return nil, err
+		}
+	}
+
+	err := b.read(ctx, b.taken, v.Events(), func(events []sm.Event) error { return cmp.Or(b.AppendPart(events), b.Store()) })
+	if err != nil {
+		return nil, err
+	}
+	b.EndInstant()
+	b.publish()
+	parent.learnFrom(b.run)
+	return b.Roller, nil
+}
+
+// brancher brings a new roller to a moment of another run.
+type brancher struct {
+	*Roller
+	fork    replay.View
+	reached func(sm.Time) error
+}
+
+// read calls do with the parent's events between two positions.
+func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) error) error {
+	return Events(ctx, b.fork.Timeline().At(to), from, func(events []sm.Event) error {
+		if err := do(events); err != nil || b.reached == nil {
+			return err
+		}
+		return b.reached(events[len(events)-1].At)
+	})
+}
+
+// inherit brings the roller to the last savepoint before the fork, if there is one.
+func (b *brancher) inherit(ctx context.Context, parent state) error {
+	// One at the fork itself will not do. The branch may add to its instant, and its rules may have seen time pass after it.
+	h := parent.heritage
+	all := h.savepointsFor(b.run.size, b.run.now().kinds)
+	n := sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork.Events() })
+	if n == 0 {
+		return nil
+	}
+
+	from := all[n-1]
+	b.taken = from.events
+	b.at = from.at
+	b.bequest = bequest{hashed: from.hashed, savepoints: all[:n:n], due: never}
+	b.run.change(func(s *state) { s.digests = parent.digestsUpTo(from.events) })
+
+	windows := from.closes
+	if windows < len(h.closes) && h.closes[windows].Events < b.fork.Events() { // the savepoint's own one
+		windows++
+	}
+	b.shareWindows(h, windows)
+	if windows > from.closes {
+		b.planSavepoint()
+	}
+	return b.resumeTimeline(ctx, h, from)
+}
+
+// shareWindows takes the first n windows of a heritage.
+func (b *brancher) shareWindows(h *heritage, n int) {
+	if n == 0 {
+		return
+	}
+
+	stored := min(n, len(h.stored))
+	b.waiting = slices.Clone(h.waiting[:n-stored])
+	b.bequest.closes = h.closes[:n:n]
+	b.closed = h.closes[n-1].Point
+	b.due = h.closes[n-1].due
+	if stored == 0 {
+		return
+	}
+
+	b.scratch = h.scratch.prefix(stored)
+	b.run.change(func(s *state) {
+		s.windows = h.stored[:stored:stored]
+		s.events = b.scratch
+		s.index = b.scratch
+	})
+}
+
+// resumeTimeline builds the timeline up to a savepoint without checking it, and then gives it the saved rules.
+func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoint) error {
+	s := b.run.now()
+	n := len(s.windows)
+	for n > 0 && !h.size.hasRunUp(s.windows[n-1].To, from.events, from.at) {
+		n--
+	}
+	k, err := s.keyframeBefore(n)
+	if err != nil {
+		return err
+	}
+
+	t, err := begin(s.kinds, k, h.findings[:from.findings])
+	if err != nil {
+		return err
+	}
+	if err := b.read(ctx, t.Events(), from.events, t.AppendPart); err != nil {
+		return err
+	}
+	t.EndInstant()
+
+	rules, err := b.bequest.rules.resume(h.rules, from.rules)
+	if err != nil {
+		return err
+	}
+	own := 0
+	if n > 0 {
+		own = from.events
+	}
+	b.show(t, own)
+	return t.Internal().ResumeRules(rules)
+}
+
+// learnFrom takes what a branch knows of their common past, and r does not. The branch must have no events of its own yet.
+func (r *Run) learnFrom(branch *Run) {
+	known := branch.now()
+	h := known.heritage
+	r.change(func(s *state) {
+		if len(known.digests) > len(s.digests) {
+			s.digests = slices.Clip(known.digests)
+		}
+		if h != nil && len(h.savepoints) > len(s.heritage.savepointsFor(h.size, h.kinds)) {
+			s.heritage = h
+		}
+	})
+}

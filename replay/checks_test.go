@@ -1,0 +1,18 @@
+package replay
+
+import (
+	"testing"
+
+	"raftscope/internal/base/persist"
+	"raftscope/internal/testing/persisttest"
+	"raftscope/replay/rules"
+)
+
+func TestEveryFieldOfTheChecksPersists(t *testing.T) {
+	watcher := rules.NewWatcher() // its package has the same test
+	fields := func(s *checks, c *persist.Codec) {
+		s.watcher = watcher
+		s.persist(c)
+	}
+	persisttest.Complete(t, fields, persisttest.Options{Constants: []any{watcher}})
+}

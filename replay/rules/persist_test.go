@@ -1,0 +1,43 @@
+package rules
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/persisttest"
+	"raftscope/sm/catalog"
+)
+
+var subjects = []any{(*entry)(nil), (*exec)(nil), (*apply)(nil), (*diskOp)(nil), (*nodeLife)(nil), (*voteRequest)(nil), (*voteWrite)(nil)}
+
+func TestEveryFieldPersists(t *testing.T) {
+	persisttest.Complete(t, (*Watcher).persist, persisttest.Options{
+		Constants: []any{catalog.Append},
+		Holds: map[reflect.Type][]any{
+			reflect.TypeFor[subject](): subjects,
+			reflect.TypeFor[any]():     {(*node)(nil), (*wrongApply)(nil)},
+		},
+	})
+}
+
+// Reflection cannot list the types that implement an interface.
+func TestEverySubjectIsListed(t *testing.T) {
+	files, _ := filepath.Glob("*.go")
+	declared := 0
+	for _, name := range files {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.HasSuffix(name, "_test.go") {
+			declared += strings.Count(string(text), ") machineKind() ")
+		}
+	}
+
+	if declared != len(subjects) {
+		t.Errorf("there are %d subjects. Add the new one to this file and to persistSubject", declared)
+	}
+}

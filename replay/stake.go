@@ -1,0 +1,76 @@
+package replay
+
+import (
+	"sort"
+
+	"raftscope/internal/base/election"
+	"raftscope/sm/catalog"
+)
+
+// stake is an entry whose safety is in question. The zero value is none.
+type stake struct {
+	catalog.Position
+	machine *Machine // any node's copy; nil if it is forged and not read yet, or if a window has forgotten it
+}
+
+// stakeOf returns the zero value for nil.
+func stakeOf(entry *Machine) stake {
+	if entry == nil || entry.key == nil {
+		return stake{}
+	}
+	return stake{entry.key.Position, entry}
+}
+
+func (v View) stakeAt(at catalog.Position) stake {
+	return stake{at, v.Entry("", at.Term, at.Index).Machine}
+}
+
+func (s stake) exists() bool { return s.Index > 0 }
+
+func (t asWindow) Risk(events int, entry catalog.Position) election.Risk {
+	v := t.At(events)
+	return v.safety(v.stakeAt(entry)).Risk
+}
+
+// safety returns the risk of an entry of any age. If package election finds neither a rival nor a proof, the entry is still safe
+// if it is committed, or precedes a safe one.
+func (v View) safety(entry stake) election.Safety {
+	all := v.electorate(entry)
+	safety := all.Safety()
+	if safety.Risk == election.UnknownRisk && (v.isCommitted(entry) && !v.hasCorruptions() || v.precedesSafe(entry, all)) {
+		safety.Risk = election.Safe
+	}
+	return safety
+}
+
+func (v View) isCommitted(entry stake) bool {
+	fate := v.Fate(entry.machine)
+	return fate == FateCommitted || fate == FateApplied
+}
+
+// precedesSafe reports whether a log has a safe entry after this one. Of each term, the first entry is the safest.
+func (v View) precedesSafe(entry stake, all *election.Cluster) bool {
+	for _, n := range all.Nodes {
+		if all.Incomplete || !n.Disk.Has {
+			continue
+		}
+		holder := v.elector(n.Name, stake{})
+		for at := holder.nextTerm(entry.Position); at.Term > 0; at = holder.nextTerm(at) {
+			if v.electorate(v.stakeAt(at)).Safety().Risk == election.Safe {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// nextTerm returns the first stored entry with a later term than one of the node's entries, or zero.
+func (e elector) nextTerm(after catalog.Position) catalog.Position {
+	left := int(e.stored.Index - after.Index)
+	skipped := sort.Search(left, func(i int) bool { return e.termAt(after.Index+1+uint64(i)) > after.Term })
+	if skipped >= left {
+		return catalog.Position{}
+	}
+	index := after.Index + 1 + uint64(skipped)
+	return catalog.Position{Term: e.termAt(index), Index: index}
+}

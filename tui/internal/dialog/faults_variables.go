@@ -1,0 +1,92 @@
+package dialog
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// VariableMenu returns the menu that sets one of raft's variables on a node.
+func VariableMenu(s *pane.Scene, node string) *Menu {
+	b := &builder{View: s.View, alias: s.Alias}
+	return NewMenu(b.variables(node))
+}
+
+// variables has a choice for each variable. It opens the prompt, where the user can change the value and the peer.
+func (b *builder) variables(name string) Page {
+	peers := slices.DeleteFunc(slices.Clone(b.Voters(name)), func(voter string) bool { return voter == name })
+
+	var all []Item
+	for i, v := range raftvar.All() {
+		c := grammar.CorruptRaft{Node: name, Variable: v}
+		c.Value = min(max(wrongValue(v, b.Node(name)), v.Spec().Min), raftvar.Max)
+		if v.PerPeer() {
+			if len(peers) == 0 {
+				continue
+			}
+			c.Peer = peers[0]
+		}
+
+		it := editItem(strconv.Itoa(i+1), grid.Clean(c.Field().String()), c, narrate.GuardedRule(v)+".")
+		all = append(all, b.ableToSet(it, b.state(name)))
+	}
+	return Page{Title: "set a variable of raft on " + b.name(name), About: b.about(name), Columns: []Column{{Items: all}}}
+}
+
+// wrongValue proposes a value that puts a variable's rule to the test.
+func wrongValue(v raftvar.Variable, n replay.NodeState) uint64 {
+	switch v {
+	case raftvar.MatchIndex, raftvar.LastLogIndex:
+		return n.Last + 1
+	case raftvar.NextIndex, raftvar.CommitIndex:
+		return n.Last
+	case raftvar.LastLogTerm:
+		return n.LastTerm + 1
+	case raftvar.CurrentTerm:
+		return max(n.Term, 1) - 1
+	}
+	return 0
+}
+
+// timeout offers to make a follower's timer expire.
+func (b *builder) timeout(name string, is grammar.Node) Item {
+	n := b.name(name)
+	effect := n + " starts an election, as if it had heard from no leader. Voters that still have a leader refuse."
+	if !b.Quorum(name).HasVote() {
+		effect = n + " forgets its leader. It has no vote, so it starts no election."
+	}
+	it := b.ableToSet(item("t", "expire its timer", grammar.Timeout{Node: name}, effect), is)
+
+	staysBusy := hasStalledDisk(is) && facts.BlockerOf(b.View, name).Main.Known()
+	return refuse(it, staysBusy, n+" is waiting for a disk that is held or frozen, so it does not check its timer.")
+}
+
+// ableToSet is able for an item that writes to raft's memory.
+func (b *builder) ableToSet(it Item, is grammar.Node) Item {
+	it = refuse(able(it, is), b.Timeline().WallClock(), "On the wall clock, raft never pauses, so its variables cannot be set.")
+	return refuse(it, hasStalledDisk(is) && b.isStarting(is.Name), b.name(is.Name)+" cannot finish its start while its disk is held or frozen.")
+}
+
+// isStarting reports whether a node is still in NewRaft, which first writes the term again, and then restores a snapshot.
+func (b *builder) isStarting(name string) bool {
+	if restore := b.Restoring(name); restore.Known() && restore.Text(catalog.AttrWhy) == catalog.WhyStart {
+		return true
+	}
+	for write := range b.Recent(catalog.Meta, name, math.MaxInt32) {
+		if !write.Open() {
+			return write.Life() != b.Node(name).Life
+		}
+	}
+	return true
+}
+
+func hasStalledDisk(n grammar.Node) bool { return n.Frozen || n.Held != "" }
