@@ -364,9 +364,13 @@ func (r *record) set(key, value string) {
 	}
 }
 
-// setPeer reads {Voter ID ADDRESS}, or one of the two.
+// setPeer reads {Voter ID ADDRESS}, or one of the two. log/slog adds the names of the fields, as in a configuration.
 func (r *record) setPeer(value string) {
-	if server, ok := strings.CutPrefix(value, "{"); ok {
+	if strings.HasPrefix(value, "{Suffrage:") {
+		for _, m := range parseMembers("[" + value + "]") {
+			r.peer = ref{m.ID, m.Address}
+		}
+	} else if server, ok := strings.CutPrefix(value, "{"); ok {
 		_, server, _ = strings.Cut(strings.TrimSuffix(server, "}"), " ")
 		if space := strings.LastIndexByte(server, ' '); space >= 0 {
 			r.peer = ref{server[:space], server[space+1:]}

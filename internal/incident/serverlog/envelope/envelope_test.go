@@ -173,6 +173,7 @@ func FuzzOpen(f *testing.F) {
 		f.Add([]byte(w.line))
 	}
 	f.Add([]byte("__CURSOR=1\nMESSAGE=raft: x\n\nts=1764800430 msg=\"stepping down\"\nDec 3, 2025 @ 22:20:30\tINFO\traft\tx\t{\"a\":[1]}"))
+	f.Add([]byte(`level=INFO+2 msg="election won" "a b"="\x01" raft.term=2`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		check := func(number int, _ []byte) {
 			if number < 1 || number > bytes.Count(text, []byte("\n"))+1 {

@@ -99,7 +99,7 @@ func (l *Line) describe(f field, near bool) {
 		l.describeLabels(value)
 		return
 	case levelRole:
-		if level := levelOf(value); level != "" && (l.Level == "" || near && !strings.EqualFold(f.key, "status")) {
+		if level := levelOf(withoutOffset(value)); level != "" && (l.Level == "" || near && !strings.EqualFold(f.key, "status")) {
 			l.Level = level
 		}
 		return

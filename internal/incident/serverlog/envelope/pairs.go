@@ -2,25 +2,33 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/go-logfmt/logfmt"
 )
 
-// openLogfmt opens the rest of a line as logfmt. It reports whether it has reported a line.
+// openLogfmt opens the rest of a line as logfmt, or as the text of log/slog. It reports whether it has reported a line.
 func (s *Scanner) openLogfmt(l Line, text []byte) bool {
 	text = withoutRemark(text)
-	d := logfmt.NewDecoderSize(bytes.NewReader(text), len(text)+1)
-	var fields []field
-	hasMessage := false
-	for d.ScanRecord(); d.ScanKeyval(); {
-		f := newField("", string(d.Key()), d.Value())
-		hasMessage = hasMessage || f.role() == messageRole
-		fields = s.appendField(fields, f)
+	fields, intact := slogFields(string(text))
+	if !intact {
+		fields, intact = s.logfmtFields(text)
 	}
-	l.Torn = l.Torn || d.Err() != nil
+
+	hasMessage := slices.ContainsFunc(fields, func(f field) bool { return f.role() == messageRole })
+	l.Torn = l.Torn || !intact
 	return hasMessage && s.openRecord(l, fields, 0)
+}
+
+// logfmtFields returns the fields up to the first error.
+func (s *Scanner) logfmtFields(text []byte) (fields []field, intact bool) {
+	d := logfmt.NewDecoderSize(bytes.NewReader(text), len(text)+1)
+	for d.ScanRecord(); d.ScanKeyval(); {
+		fields = s.appendField(fields, newField("", string(d.Key()), d.Value()))
+	}
+	return fields, d.Err() == nil
 }
 
 // startsEntry reports whether a line has the cursor that begins an entry of journalctl -o export or -o verbose.

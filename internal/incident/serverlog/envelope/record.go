@@ -65,7 +65,7 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 }
 
 // valueParents are where loggers and collectors put the values of a message.
-var valueParents = []string{"fields", "Fields", "attributes", "context", "data", "extra"}
+var valueParents = []string{"fields", "Fields", "attributes", "context", "data", "extra", "raft"}
 
 // messageIn returns the index of the field that most likely has a message of raft's, or -1.
 func (s *Scanner) messageIn(fields []field) int {
