@@ -38,9 +38,8 @@ func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
 	case isAlarm:
 		r.admitBanner(f, l.Time)
 		r.admit(f, l, &rec)
-	case l.Level == "ERROR" && f.firstError == nil:
-		line := rec.Line
-		f.firstError = &line
+	case l.Level == "ERROR":
+		r.keepStray(f, l, &rec)
 	case l.Level == "" || l.Level == "INFO":
 		if parseLifecycle(l.Logger, &rec) {
 			r.readLifecycle(f, l, &rec)

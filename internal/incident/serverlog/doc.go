@@ -5,7 +5,7 @@
 //  1. It finds raft's lines, whatever wraps them (package envelope), and gives each a Kind (wording.go).
 //     One table says what each Kind means (kinds.go).
 //     Of the other lines, it keeps deaths, failed starts and errors about raft (alarm.go, blame.go), and those in
-//     which the application starts, stops or gives its address (lifecycle.go).
+//     which the application starts, stops or gives its address (lifecycle.go). Its other errors are only quoted (strays.go).
 //  2. It folds repeats (fold.go), and saves the records (spill.go). A sample stays in memory (sample.go).
 //  3. From the sample, it decides which server wrote a line, and which server a line mentions (hosts.go, group.go, who.go).
 //  4. From the sample, it aligns the clocks where the lines allow it (clock.go).

@@ -42,6 +42,8 @@ type file struct {
 	trace  trace
 	banner []*sampled // see readLifecycle
 
+	raftsLast int // the number of raft's latest line
+
 	cut     int  // of RaftLines, those longer than maxMessage
 	guessed bool // a date does not tell the month from the day
 }
@@ -133,6 +135,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		r.readOther(f, l)
 		return
 	}
+	f.raftsLast = l.Number
 	r.dateBanner(f, l)
 	parsed := r.words.recordOf(l.Message[:min(len(l.Message), maxMessage)])
 	if isNew := parsed.subject == 0; isNew && human.Clean(parsed.Line.Text) != parsed.Line.Text {

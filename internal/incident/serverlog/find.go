@@ -27,6 +27,7 @@ const (
 	TopicUnfinished    Topic = "unfinished"
 	TopicAppErrors     Topic = "application-errors"
 	TopicNeighbors     Topic = "other-programs"
+	TopicMeanwhile     Topic = "errors-meanwhile"
 	TopicLeftovers     Topic = "other-warnings"
 	TopicUndecided     Topic = "undecided"
 	TopicDisk          Topic = "disk-error"
@@ -68,7 +69,7 @@ var importance = []Topic{
 	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicMoved, TopicSealed,
 	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
 	TopicLostLeader, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
-	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicNeighbors,
+	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicMeanwhile, TopicNeighbors,
 	TopicRecovery, TopicHealthy, TopicUndecided, TopicDirectories, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers, TopicLevels,
 }
 

@@ -157,6 +157,12 @@ func BenchmarkRead(b *testing.B) {
 	for name, line := range map[string]func(int) string{
 		"only-raft":     endlessElections,
 		"seven-servers": sevenServers,
+		"other-errors": func(i int) string {
+			if i%100 == 0 {
+				return endlessElections(i / 100)
+			}
+			return "[ERROR] agent.http: Request denied: method=GET url=/v1/kv/app/config from=10.1.0.9:39940"
+		},
 		"one-percent": func(i int) string {
 			if i%100 == 0 {
 				return endlessElections(i / 100)

@@ -104,6 +104,7 @@ type reader struct {
 	vocabulary *envelope.Vocabulary
 	files      []*file
 	streams    []*stream
+	strays     []*stray
 	notes      []string
 	stored     Stored
 
@@ -168,6 +169,7 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.quoteStrays(r.strayEvents(logs))
 	r.notes = r.notes[:beforeClocks]
 	r.noteTold(t, d)
 	r.notes = append(r.notes, clocks...)

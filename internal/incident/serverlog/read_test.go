@@ -221,6 +221,7 @@ func FuzzRead(f *testing.F) {
 	for _, form := range forms(f) {
 		f.Add(form.write(f, incident([3]string{"a", "b", "c"})[9:13]), "", false)
 	}
+	f.Add(slogText(f, withFailedHeartbeat("ERROR", "EOF")[9:], ""), overLimit+lostQuorum, false)
 	f.Fuzz(func(t *testing.T, a, b string, small bool) {
 		r := newReader()
 		defer r.spill.close()

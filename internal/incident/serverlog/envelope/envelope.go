@@ -81,7 +81,7 @@ type Scanner struct {
 	Found func(Line)
 	// Missed gets text that looks like raft's, but has no message that can be read.
 	Missed func(number int, text []byte)
-	// Other gets the remaining lines with a word from the vocabulary, and the first error. They can be prose.
+	// Other gets the remaining lines with a word from the vocabulary, and errors, or a sample of very many. They can be prose.
 	// If it returns true, it also gets the next line that is not raft's. It can be nil.
 	Other func(Line) (next bool)
 
@@ -92,7 +92,7 @@ type Scanner struct {
 	reported  int  // calls of Found, Missed and Other
 	others    int  // calls of Other
 	following bool // Other has asked for the next line
-	sawError  bool // Other has got an error
+	errors    int  // see wantsErrors
 	names     [maxNames]Name
 }
 

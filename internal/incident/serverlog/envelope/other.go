@@ -19,10 +19,23 @@ func (s *Scanner) wants(text []byte) bool {
 		text = plaintext.Tidy(text)
 	}
 	words := s.Vocabulary.words
-	if s.Other != nil && !s.sawError {
+	if s.wantsErrors() {
 		words = s.Vocabulary.wordsAndErrors
 	}
 	return s.following || hasRaft(text) || words.In(text) || s.Vocabulary.find(text) != nil
+}
+
+// To parse a line takes much longer than to skip it, so a flood of errors is only sampled.
+const (
+	freeErrors    = 2000 // in each file
+	linesPerError = 1000 // that allow one more
+)
+
+// wantsErrors reports whether the level ERROR alone makes the next line worth parsing. Each of raft's first lines allows another error,
+// so the sample is dense when a quiet raft begins to complain.
+func (s *Scanner) wantsErrors() bool {
+	rafts := s.reported - s.others
+	return s.Other != nil && s.errors < freeErrors+min(rafts, freeErrors)+s.in.Lines/linesPerError
 }
 
 // hasOddSpace reports whether a text has a space or an invisible character that would hide words, as in a paste from a web page.
@@ -53,8 +66,8 @@ func hasOddSpace(text []byte) bool {
 
 // wantsLevel reports whether a value is a level that makes its record worth parsing.
 func (s *Scanner) wantsLevel(value []byte) bool {
-	level := levelOf(value)
-	return s.Other != nil && (level == fatal || level == "ERROR" && !s.sawError)
+	level := levelOf(withoutOffset(value))
+	return s.Other != nil && (level == fatal || level == "ERROR" && s.wantsErrors())
 }
 
 // passOn reports a text in which openText has found nothing.
@@ -80,7 +93,9 @@ func (s *Scanner) passOn(l Line, text []byte) {
 	if len(p.Message) > 0 {
 		s.reported, s.others = s.reported+1, s.others+1
 		p.settleLevel()
-		s.sawError = s.sawError || p.Level == "ERROR"
+		if p.Level == "ERROR" && s.wantsErrors() {
+			s.errors++
+		}
 		s.following = s.Other(p.Line)
 	}
 }
