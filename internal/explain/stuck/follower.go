@@ -24,7 +24,7 @@ func (m moment) follows(v replay.View, node string) bool {
 
 // follower reports a member that lacks entries which its leader has had for long, and stores none. For one that is only slow, see WithLags.
 func (m moment) follower(node string) []Item {
-	if !m.follows(m.View, node) || !m.follows(m.then, node) {
+	if !m.follows(m.View, node) || !m.follows(m.then, node) || m.isChangingLog(node) {
 		return nil
 	}
 	has, moving := m.lag(m.View, node).Has, m.movesBytes(node)
@@ -46,6 +46,21 @@ func (m moment) follower(node string) []Item {
 	why, cause := m.whyStalled(node)
 	line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
 	return []Item{{Kind: Follower, Node: node, Count: count, Since: began.Now(), Line: line, Cause: cause}}
+}
+
+// isChangingLog reports whether a node is truncating or writing, or is between the two. An operation that hangs or will fail is no progress.
+func (m moment) isChangingLog(node string) bool {
+	op := m.Newest(catalog.Append, node)
+	if removal := m.Newest(catalog.Truncate, node); removal.Known() && (!op.Known() || removal.ID() > op.ID()) {
+		op = removal
+	}
+	if !op.Known() || op.Born() <= m.due || op.Failed() {
+		return false
+	}
+
+	fault := facts.FaultOn(cmp.Or(m.blocker(node), op))
+	canFinish := fault.Verb == "" || fault.Verb == catalog.FaultDelayed
+	return canFinish && (op.Open() || facts.Is(op, catalog.Truncate))
 }
 
 // stalledSince returns when a follower last stored an entry, or else first lacked one. That can be before its leader's election.

@@ -55,6 +55,17 @@ func end(t testing.TB, text string) replay.View {
 	return stuck.End(scenariotest.Lines(t, text).View())
 }
 
+func TestNodeThatReplacesEntriesIsNotStuck(t *testing.T) {
+	run := scenariotest.Lines(t, n2Leads+"cut n2; write n2 set x 1; advance 5s; heal; run until logs equal and idle")
+	began := run.View().Newest(catalog.Truncate, "n2").BornEvent()
+	if len(stuck.At(run.At(began))) != 1 {
+		t.Fatal("want n2 stuck before its truncation")
+	}
+	for n := began; n < run.Events(); n = run.EndOfInstant(n) {
+		expect(t, stuck.At(run.At(run.EndOfInstant(n))), "")
+	}
+}
+
 func TestAt(t *testing.T) {
 	const stalled = "follower: n1 is 5 entries behind, and has made no progress for 3 s: "
 	for i, c := range []struct{ name, text, want string }{
