@@ -41,11 +41,14 @@ func (r *runner) printOutcome(end sm.Time) error {
 	}
 
 	const pastMax = 3 // items, besides all that is wrong at the end
-	o := &r.totals.run.Outcome
+	o := r.totals.run.Outcome
 	if o.Counts.All()+len(o.Items) == 0 {
 		return nil
 	}
-	lines := o.Lines(len(r.totals.run.Findings) + pastMax)
+
+	shown := len(r.totals.run.Findings) + pastMax
+	o.Items = withStuckAmong(o.Items, shown)
+	lines := o.Lines(shown)
 	for i, line := range lines[:len(lines)-1] {
 		if o.Items[i].Kind == outcome.Stuck {
 			lines[i] = "stuck: " + line
@@ -53,6 +56,30 @@ func (r *runner) printOutcome(end sm.Time) error {
 	}
 	r.w.summary(lines...)
 	return nil
+}
+
+// withStuckAmong moves up what is stuck as far as it takes to be among the first items.
+func withStuckAmong(items []outcome.Item, first int) []outcome.Item {
+	var shown, rest []outcome.Item
+	room := first
+	for _, x := range items {
+		if x.Kind == outcome.Stuck {
+			room--
+		}
+	}
+
+	for _, x := range items {
+		switch {
+		case x.Kind == outcome.Stuck:
+			shown = append(shown, x)
+		case room > 0:
+			shown = append(shown, x)
+			room--
+		default:
+			rest = append(rest, x)
+		}
+	}
+	return append(shown, rest...)
 }
 
 // summarize prints each client's tally and the table of periods, after printOutcome. It fails like window.Scan.

@@ -63,7 +63,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 	}
 
 	s.locateViolation(p.View)
-	if err := s.calls.Add(ctx, p); err != nil {
+	if err := s.calls.Add(ctx, p, s.log.Events); err != nil {
 		return err
 	}
 

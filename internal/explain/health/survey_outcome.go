@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -57,13 +58,39 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 		x.From = f.Stuck.Since
 		x.Count = f.Stuck.Count
 		x.Operation = refOf(operationOf(end, f.Stuck))
+		x.SparesClients = f.Stuck.Kind.SparesClients()
+		x.Causes = causesOf(end, f.Stuck)
+		for _, other := range s.Stuck {
+			if f.Stuck.IsLike(other) {
+				x.Causes = blame.Join(x.Causes, causesOf(end, other))
+			}
+		}
 	case Overdue:
 		if oldest := oldestWrite(end); oldest != nil {
 			x.From = oldest.Born()
 			x.Operation = oldest.Ref()
+			x.Causes = blame.Write(end, facts.LastAttempt(end, oldest))
 		}
 	}
 	return x
+}
+
+// causesOf returns the faults behind something that is stuck.
+func causesOf(v replay.View, x stuck.Item) blame.Causes {
+	own := blame.Operation(v, v.Of(x.Cause.Operation))
+	switch x.Kind {
+	case stuck.Writes:
+		for _, write := range v.Unfinished(catalog.Exec) {
+			if write.Node() == x.Node && write.Born() == x.Since {
+				return blame.Write(v, write)
+			}
+		}
+	case stuck.Elections, stuck.Requests:
+		return blame.Join(own, blame.Uncommitted(v))
+	case stuck.Follower, stuck.Install, stuck.Lag:
+		return blame.Join(own, blame.Follower(v, x.Node))
+	}
+	return own
 }
 
 // worstOf returns the violation that stands for all. Later ones mostly follow from the first, but two leaders in one term say more.

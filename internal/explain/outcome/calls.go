@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/calls"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
@@ -23,16 +24,18 @@ const Handful = periods.Handful
 // Calls reads what sums cannot say about a run: its few writes, those that were lost after their answer, and stale reads.
 // The zero value is ready. A copy continues on its own.
 type Calls struct {
-	isBegun bool
-	from    int
-	first   []cond.Ref // of the first writes, up to one more than a handful
-	stale   tally
-	program program
+	isBegun  bool
+	from     int
+	first    []cond.Ref // of the first writes, up to one more than a handful
+	stale    tally
+	program  program
+	examples examples
 
 	// These are complete after the last part.
 	few       []Write
 	lost      tally
-	oldest    cond.Ref // of the writes that still wait
+	lostBy    blame.Causes // of the first handful
+	oldest    cond.Ref     // of the writes that still wait
 	end       sm.Time
 	events    int
 	isPartial bool
@@ -54,8 +57,8 @@ func (t *tally) add(call replay.MachineView) {
 	t.count++
 }
 
-// Add adds the next part. It fails like window.Scan.
-func (c *Calls) Add(ctx context.Context, p window.Part) error {
+// Add adds the next part. events are those of the table up to its end. It fails like window.Scan.
+func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event) error {
 	if !c.isBegun {
 		c.isBegun = true
 		c.from = p.From
@@ -74,6 +77,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part) error {
 		}
 	}
 	c.program.read(p)
+	c.examples.read(p, events)
 
 	if !p.Last {
 		return nil
@@ -119,9 +123,13 @@ func (c *Calls) finish(ctx context.Context, end replay.View) error {
 		return nil
 	}
 	return facts.EachFinal(ctx, end, c.from, acknowledged, func(v replay.View, write *replay.Machine) {
-		if facts.IsTakenBack(v, end, write) {
-			c.lost.add(v.Of(write))
+		if !facts.IsTakenBack(v, end, write) {
+			return
 		}
+		if c.lost.count < Handful {
+			c.lostBy = blame.Join(c.lostBy, blame.Loss(v, v.Of(write)))
+		}
+		c.lost.add(v.Of(write))
 	})
 }
 

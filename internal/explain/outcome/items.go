@@ -28,14 +28,13 @@ func (r *Run) summed() (all []Item) {
 	for _, p := range r.Episodes.Failures {
 		x := Item{Kind: Failed, Span: p.Span, Count: p.Failed, Period: p, weight: float64(p.Failed)}
 		x.Place = r.placeOf(catalog.Exec, p.FirstFailed)
-		x.onset = p.From - p.FirstFailed.Took
 		all = append(all, x)
 	}
 
 	isSlow := func(p *periods.Period) bool { return p.Slow && !r.restates(p, stalls) }
 	haveOneCause := func(a, b *periods.Period) bool { return a.Waits[0].Resource == b.Waits[0].Resource }
 	for _, p := range r.Table.Streaks(isSlow, haveOneCause) {
-		x := Item{Kind: Slow, Span: p.Span, Open: p.To == r.Calls.end, Count: p.OK, Period: p, onset: p.From, weight: r.Table.Harm(&p)}
+		x := Item{Kind: Slow, Span: p.Span, Open: p.To == r.Calls.end, Count: p.OK, Period: p, weight: r.Table.Harm(&p)}
 		slowest := r.slowestOf(&p)
 		x.Place = r.placeOf(catalog.Exec, slowest)
 		x.longest = slowest.Took
@@ -68,7 +67,7 @@ func joinStalls(stalls []periods.Period) (all []periods.Period) {
 }
 
 func (r *Run) stall(p periods.Period) Item {
-	x := Item{Kind: Stall, Span: p.Span, Count: p.OK, Period: p, onset: p.From, weight: float64(p.Took())}
+	x := Item{Kind: Stall, Span: p.Span, Count: p.OK, Period: p}
 	x.Open = p.To == r.Calls.end && !p.FirstOK.Exists()
 	x.isPartial = r.Calls.isPartial
 
@@ -143,7 +142,7 @@ func (r *Run) lost() []Item {
 		at = r.Table.Events[i].At
 	}
 
-	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, onset: lost.last.At}
+	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, Causes: r.Calls.lostBy}
 	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.first).Operation}
 	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
 	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })
@@ -155,7 +154,7 @@ func (r *Run) oddities() (all []Item) {
 	add := func(kind Kind, count int, of *sm.Kind, first periods.Sample) {
 		if count > 0 {
 			span := latency.Span{From: first.At, To: first.At}
-			all = append(all, Item{Kind: kind, Span: span, Count: count, Place: r.placeOf(of, first), onset: first.At - first.Took})
+			all = append(all, Item{Kind: kind, Span: span, Count: count, Place: r.placeOf(of, first)})
 		}
 	}
 
@@ -179,7 +178,7 @@ func (r *Run) lags(worse []Item) (all []Item) {
 		if p.Took() < periods.LagMin || slices.ContainsFunc(worse, overlaps) {
 			continue
 		}
-		x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, onset: p.From, weight: float64(p.Behind[0].Entries)}
+		x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, weight: float64(p.Behind[0].Entries)}
 		x.Place = r.placeOf(catalog.Exec, p.LastOK)
 		all = append(all, x)
 	}

@@ -1,9 +1,9 @@
 package outcome
 
 import (
-	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay/cond"
@@ -37,6 +37,7 @@ const (
 	Other       Kind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
+// worstFirst orders the kinds where the size of their items does not: see rank.go.
 var worstFirst = []Kind{
 	Lost, Violation, WrongData, Panic, Stuck, Unjoined, Undecided, ApplyError, StoreError,
 	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
@@ -65,8 +66,12 @@ type Item struct {
 	Count int
 	Place
 
+	// The events link these to the harm.
 	After  []periods.Event // came before it
 	During []periods.Event
+
+	Causes        blame.Causes // that its maker knows; examples add the others
+	SparesClients bool         // Stuck: no client waits for it
 
 	Period  periods.Period // of the kinds that come from sums
 	Writes  []Write        // if the run has only a handful
@@ -75,8 +80,8 @@ type Item struct {
 	Subject Subject        // only on real servers
 	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
 
-	onset     sm.Time // when the first write that it harmed began
-	weight    float64 // orders the items of a kind
+	suffering float64 // see Run.suffering
+	weight    float64 // orders the items of a kind with equal suffering
 	longest   sm.Time // Slow, without Writes: the time of the slowest one
 	isTail    bool    // Slow: most writes were quick
 	isPartial bool    // Stall: there can be writes that are not recorded
@@ -124,10 +129,7 @@ func Of(r Run) Outcome {
 		o.busiest = r.Table.Sentence(p)
 	}
 
-	for _, x := range r.Wrong {
-		x.onset = x.From
-		o.Items = append(o.Items, x)
-	}
+	o.Items = slices.Clone(r.Wrong)
 	if len(o.Writes) > 0 {
 		o.Items = append(o.Items, r.named()...)
 	} else {
@@ -141,13 +143,13 @@ func Of(r Run) Outcome {
 	o.Items = append(o.Items, r.lags(o.Items)...)
 
 	for i := range o.Items {
-		o.Items[i].quote(&r.Table)
+		r.quote(&o.Items[i])
 	}
-	o.Items = append(o.Items, unquoted(o.Events, o.Items)...)
+	o.Items = append(o.Items, r.unquoted(o.Items)...)
 	if o.Test != nil {
 		o.Items = o.Test.withoutCleanup(o.Items)
 	}
-	slices.SortStableFunc(o.Items, func(a, b Item) int { return cmp.Or(a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight)) })
+	r.rank(o.Items)
 	return o
 }
 

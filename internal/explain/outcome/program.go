@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
@@ -147,8 +148,9 @@ func faultAt(kind Kind, v replay.View, s Subject) Item {
 	}
 	s.Node = strings.Clone(s.Node)
 
-	x := Item{Kind: kind, Span: latency.Span{From: v.Now(), To: v.Now()}, Count: 1, Subject: s, onset: v.Now(), weight: float64(v.Now())}
+	x := Item{Kind: kind, Span: latency.Span{From: v.Now(), To: v.Now()}, Count: 1, Subject: s, weight: float64(v.Now())}
 	x.Events = v.Events()
+	x.Causes = blame.Restart(v, s.Node)
 	if shows.Known() {
 		x.Operation = shows.Ref()
 	}

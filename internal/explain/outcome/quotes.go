@@ -1,131 +1,139 @@
 package outcome
 
 import (
-	"math"
 	"slices"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
-	"raftscope/sm"
 )
 
-// This file chooses the events that an item quotes. A bad choice makes an item less useful, but never false.
+// quote sets After and During to the events that are linked to an item.
+func (r *Run) quote(x *Item) {
+	known := &r.Calls.examples
+	found := []blame.Causes{x.Causes}
+	for _, e := range known.all {
+		if r.isExampleOf(x, e) {
+			found = append(found, e.causes)
+		}
+	}
+	for _, e := range r.Table.Events {
+		if x.includes(e) {
+			found = append(found, blame.Causes{e.Position})
+		}
+	}
 
-// recent is how long an event that is over at once stays worth quoting. It covers an election.
-const recent sm.Time = 2500e6
+	linked := r.eventsOf(blame.Join(found...))
+	for _, e := range r.Table.Events {
+		isItsRequest := func(request periods.Event) bool {
+			return request.Effect == periods.Asks && known.events[e.Position].Has(request.Position)
+		}
+		if e.Kind == periods.Failure && slices.ContainsFunc(linked, isItsRequest) {
+			found = append(found, blame.Causes{e.Position})
+		}
+	}
+	x.divide(r.eventsOf(blame.Join(found...)))
+}
 
-// quote sets After and During.
-func (x *Item) quote(t *periods.Table) {
+// eventsOf returns the events of the table for some causes and their roots.
+func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
+	causes = r.Calls.examples.withRoots(causes)
+	for _, e := range r.Table.Events {
+		if causes.Has(e.Position) && (e.Disturbs() || e.Effect == periods.Loads) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// isExampleOf reports whether an example has suffered the harm of an item.
+func (r *Run) isExampleOf(x *Item, e example) bool {
+	took := e.To - e.From
+	isSlow := e.kind == Slow && r.Table.IsSlow(took)
+	if len(x.Writes) > 0 && (x.Kind == Failed || x.Kind == Slow) {
+		return (isSlow || e.kind == Failed) && slices.ContainsFunc(x.Writes, func(w Write) bool { return w.first == e.call })
+	}
+
+	endsIn := x.From <= e.To && e.To <= x.To
+	waitsIn := x.Overlap(e.Span) > min(took, x.To-x.From)/2
+	switch x.Kind {
+	case Stall:
+		if e.kind == Failed {
+			return endsIn || waitsIn
+		}
+		return isSlow && waitsIn && took >= periods.StallMin/2
+	case Slow:
+		if e.kind == Failed {
+			return e.isRetried && endsIn && e.To < x.To
+		}
+		return isSlow && waitsIn
+	case Failed:
+		return e.kind == Failed && !e.isRetried && endsIn
+	case Lag:
+		return e.kind == Lag && e.node == x.Period.Behind[0].Node && endsIn
+	}
+	return e.kind == x.Kind
+}
+
+// includes reports whether an event is a part of an item's harm.
+func (x *Item) includes(e periods.Event) bool {
+	switch x.Kind {
+	case Lost, Violation: // later violations mostly follow from earlier ones
+		return e.Kind == periods.Violation && e.At <= x.From
+	case Stall:
+		endsLeadership := e.Led && e.Kind != periods.Unrecorded
+		return endsLeadership && x.From <= e.At && e.At <= x.To
+	}
+	return false
+}
+
+// divide sorts the linked events into those before the moment that an item's words name, and the others.
+func (x *Item) divide(linked []periods.Event) {
 	shown := x.From
-	if len(x.Writes) > 0 && (x.Kind == Failed || x.Kind == Slow) { // the words are about their answers
-		shown = x.Writes[0].To
-	}
-	lacksEvents := t.Unlisted > 0 && (len(t.Events) == 0 || t.Events[len(t.Events)-1].At < shown)
-	hasNoStart := x.Kind == Undecided || x.Kind == Unjoined || x.Kind == WrongData // the words of wrong data have its cause
-	if hasNoStart || lacksEvents {
-		return
-	}
-
-	var before []periods.Event
-	for _, e := range t.Events {
-		if e.At < shown || e.At == shown && e.Position < x.answered() {
-			before = append(before, e)
-		} else if e.Disturbs() && x.lastsUntil(e) {
-			x.During = append(x.During, e)
-		}
-	}
-
-	for _, isRelevant := range [...]func(periods.Event) bool{x.isUnder, x.followsSoon} {
-		x.After = where(before, isRelevant)
-		if len(x.After) > 0 {
-			break
-		}
-	}
-
-	// Something can be stuck for most of a run. What happens meanwhile belongs to the other items.
-	if len(x.After) > 0 && (x.Kind == Stuck || x.Kind == Lag) {
-		x.During = nil
-	}
-}
-
-// lastsUntil reports whether an event belongs to the time of an item. A step-down or a failed request often ends it.
-func (x *Item) lastsUntil(e periods.Event) bool {
-	switch e.Kind {
-	case periods.StepDown:
-		return e.At <= x.To
-	case periods.Failure:
-		return e.At < x.To+periods.StallMin
-	}
-	return e.At < x.To
-}
-
-// answered returns the position from which the events of an item's first instant come after it. A command can follow an answer at once.
-func (x *Item) answered() int {
 	switch {
-	case len(x.Writes) > 0 && x.Kind != Lost:
-		return x.Writes[0].Events
-	case x.Kind == Failed:
-		return x.Period.FirstFailed.Position
+	case x.Kind == Stuck, len(x.Writes) > 0: // the words are about the end
+		shown = x.To
+	case len(linked) > 0 && linked[0].At < x.From+(x.To-x.From)/5: // the start of a period is an estimate
+		shown = max(shown, linked[0].At)
 	}
-	return math.MaxInt
-}
 
-// isUnder reports whether an earlier event still had its effect when an item began.
-func (x *Item) isUnder(e periods.Event) bool {
-	isAboutData := x.Kind == Lost || x.Kind == Violation || x.Kind == WrongData
-	switch {
-	case !e.Disturbs():
-		return false
-	case isAboutData && (e.Effect == periods.Edits || e.Lasts && e.Until >= x.onset):
-		return true
-	case e.Lasts && !isRestart(e):
-		return e.Until > max(x.onset, e.At)
-	case e.Effect == periods.Asks && !isAboutData: // most of these are done within a round trip
-		return e.At >= x.onset-periods.StallMin
-	}
-	return e.At >= x.onset-recent
-}
-
-// followsSoon reports whether an item began soon after a fault had ended, or after more load had come.
-func (x *Item) followsSoon(e periods.Event) bool {
-	if e.Effect == periods.Loads {
-		return e.At >= x.onset-periods.StallMin && slices.Contains([]Kind{Stuck, Stall, Failed, Slow}, x.Kind)
-	}
-	return e.Disturbs() && e.Until >= x.onset-recent
+	x.After = where(linked, func(e periods.Event) bool { return e.At <= shown })
+	x.During = linked[len(x.After):]
 }
 
 // unquoted returns items for the crashes, step-downs and errors that no item quotes.
-func unquoted(events []periods.Event, items []Item) (all []Item) {
+func (r *Run) unquoted(items []Item) (all []Item) {
+	events := r.Table.Events
 	var quoted told
 	for i := range items {
 		quoted.add(items[i].After...)
 		quoted.add(items[i].During...)
 	}
 	rest := slices.DeleteFunc(quoted.without(events), func(e periods.Event) bool {
-		followsPanic := e.Kind == periods.Crash && slices.ContainsFunc(items, func(x Item) bool { return x.panickedBefore(e) })
+		followsPanic := e.Kind == periods.Crash && slices.ContainsFunc(items, func(x Item) bool { return x.panickedBefore(e, events) })
 		return followsPanic || !e.Disturbs() || e.Kind == periods.Command || e.Kind == periods.Stop
 	})
 
 	for _, alike := range grouped(rest) {
 		first := alike[0]
-		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike, onset: first.At}
+		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike}
 		x.Span = latency.Span{From: first.At, To: alike[len(alike)-1].At}
 		if !isPlain(first) {
 			x.weight = 1
-			x.After = where(events, func(e periods.Event) bool { return e.Position < first.Position && isPlain(e) && x.isUnder(e) })
 		}
+		x.After = where(r.eventsOf(r.Calls.examples.events[first.Position]), isPlain)
 		all = append(all, x)
 	}
 	return all
 }
 
-// isRestart reports whether a node went down, and started again at once.
-func isRestart(e periods.Event) bool { return e.Kind != periods.Command && e.Lasts && e.Until == e.At }
-
-// panickedBefore reports whether an item is a panic on the node of an event, just before it.
-func (x *Item) panickedBefore(e periods.Event) bool {
-	isOnNode := x.Subject.Node == e.Node || slices.Contains(x.Fault.Others, e.Node)
-	return x.Kind == Panic && isOnNode && x.From <= e.At && e.At <= x.To+recent
+// panickedBefore reports whether an item is a panic in the life that a crash ends.
+func (x *Item) panickedBefore(crash periods.Event, events []periods.Event) bool {
+	isOnNode := x.Subject.Node == crash.Node || slices.Contains(x.Fault.Others, crash.Node)
+	isRestart := func(e periods.Event) bool {
+		return e.Kind == periods.Start && e.Node == crash.Node && e.At > x.To && e.Position < crash.Position
+	}
+	return x.Kind == Panic && isOnNode && x.From <= crash.At && !slices.ContainsFunc(events, isRestart)
 }
 
 // isPlain reports whether an event has no reason that a text should give.
@@ -138,6 +146,9 @@ func grouped(events []periods.Event) (all [][]periods.Event) {
 	for _, e := range events {
 		i := slices.IndexFunc(all, func(group []periods.Event) bool {
 			other := group[0]
+			if e.IsPlanned || other.IsPlanned {
+				return e.IsPlanned == other.IsPlanned
+			}
 			return e.Kind == other.Kind && e.Text == other.Text && e.Why.Cause == other.Why.Cause && e.Operation.Kind == other.Operation.Kind
 		})
 		if i < 0 {

@@ -119,7 +119,6 @@ func hungCalls(v replay.View, node string) (all []Item) {
 		}
 		x := faultAt(Stuck, v, s)
 		x.From = m.Since()
-		x.onset = x.From
 		x.weight = float64(x.To - x.From)
 		x.Open = true
 		x.Operation = m.Ref()

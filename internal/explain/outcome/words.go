@@ -115,15 +115,19 @@ var topics = map[Kind]string{
 func (o *Outcome) leftOut(shown int) string {
 	var nouns []string
 	for _, x := range o.Items[shown:] {
-		switch {
-		case shown > 0 && x.Kind == o.Items[shown-1].Kind:
-			nouns = append(nouns, "more "+x.Kind.Topic())
-		case x.Kind != Failed && x.Kind != Lag && x.Kind != Other: // the totals and the table have these
-			nouns = append(nouns, x.Kind.Topic())
+		noun := x.Kind.Topic()
+		isMore := slices.ContainsFunc(o.Items[:shown], func(other Item) bool { return other.Kind == x.Kind })
+		if isMore {
+			noun = "more " + noun
+		}
+
+		isElsewhere := x.Kind == Failed || x.Kind == Lag || x.Kind == Other // the totals and the table have these
+		if (isMore || !isElsewhere) && !slices.Contains(nouns, noun) {
+			nouns = append(nouns, noun)
 		}
 	}
 	if len(nouns) == 0 {
 		return ""
 	}
-	return "Not shown: " + human.JoinAnd(slices.Compact(nouns)) + "."
+	return "Not shown: " + human.JoinAnd(nouns) + "."
 }

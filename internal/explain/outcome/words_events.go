@@ -30,6 +30,10 @@ func nounsOf(events []periods.Event) string {
 }
 
 func nounOf(alike []periods.Event) string {
+	if alike[0].IsPlanned {
+		return "an injected truncation"
+	}
+
 	const commandMax = 60
 	switch e := alike[0]; e.Kind {
 	case periods.Crash:
@@ -78,6 +82,10 @@ func sentencesOf(events []periods.Event, earlier *told) (all []string) {
 // sentenceOf words the first of some events that are alike, and counts the others.
 func sentenceOf(alike []periods.Event) string {
 	e := alike[0]
+	if e.IsPlanned {
+		return "At " + moment(e.At) + ", a truncation was injected."
+	}
+
 	first := alike[:1]
 	if isPlain(e) {
 		first = slices.DeleteFunc(slices.Clone(alike), func(other periods.Event) bool { return other.At != e.At })

@@ -68,9 +68,7 @@ func (x Item) cameAfter(nouns string) string {
 func (x Item) rest(earlier *told) string {
 	var events []string
 	if x.Kind != Other {
-		// Later commands only matter if nothing came before.
-		during := where(x.During, func(e periods.Event) bool { return e.Kind != periods.Command || len(x.After) == 0 })
-		events = sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
+		events = sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)
 	}
 	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
 }

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -30,6 +31,8 @@ type Write struct {
 	ApplyError string // see facts.ApplyError
 
 	Waits []latency.Wait // the longest first; nil after a retry
+
+	first sm.ID // of its attempts
 }
 
 func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write, err error) {
@@ -42,6 +45,7 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 		Place:   Place{Events: v.Events(), Operation: last.Ref()},
 		OK:      call.Told == catalog.ToldOK,
 		IsTwice: len(call.Applied) > 1,
+		first:   first.ID(),
 	}
 	if !call.Pending {
 		w.Events = facts.AtEnd(v, last).Events()
@@ -89,7 +93,7 @@ func (w Write) faredLike(earlier Write) bool {
 // named returns the failed and the slow ones of a handful of writes.
 func (r *Run) named() (all []Item) {
 	for _, w := range r.Calls.few {
-		x := Item{Span: w.Span, Place: w.Place, onset: w.From}
+		x := Item{Span: w.Span, Place: w.Place}
 		switch took := w.To - w.From; {
 		case w.Error != "":
 			x.Kind = Failed
@@ -97,7 +101,6 @@ func (r *Run) named() (all []Item) {
 			x.Events = r.Calls.events // its fate is often decided long after its answer
 		case w.OK && r.Table.IsSlow(took):
 			x.Kind = Slow
-			x.weight = float64(took)
 		default:
 			continue
 		}

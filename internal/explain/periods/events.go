@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 	"strings"
-	"sync"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -47,8 +46,8 @@ type Event struct {
 
 	Position  int      // in the run
 	Operation cond.Ref // zero if it has no machine
-	Lasts     bool     // it is a crash, a shutdown or a fault that stays until something ends it
-	Until     sm.Time  // when that happened, at least in part. It is At for other events
+	Until     sm.Time  // of a shutdown: the next start. Of the command stop: the shutdown. It is At for other events
+	IsPlanned bool     // it is a command or a crash of an injected truncation
 
 	Effect      Effect
 	Text        string
@@ -63,7 +62,6 @@ type Event struct {
 	postscript string // to the Text of a panic: see reasons.Tampering
 	isRoutine  bool   // it is a part of the cluster's first start
 	command    grammar.Command
-	rule       int // the number of the fault rule that it sets
 
 	stall facts.HeldStall // zero unless a Violation is one
 }
@@ -90,6 +88,7 @@ type Log struct {
 	leader   Event          // the newest
 	firstLed sm.Time
 	members  string
+	plan     []string // the commands of a truncation that are still to come
 }
 
 // Fork returns a copy that continues on its own.
@@ -109,18 +108,18 @@ func (l *Log) Read(p window.Part) {
 	l.next = max(l.next, p.Events())
 
 	var found []Event
-	rules := sync.OnceValue(func() []uint32 { return facts.Rules(p.View) })
 	commands := p.Commands()
 	first, _ := slices.BinarySearch(commands, uint32(from))
 	for _, i := range commands[first:] {
 		if isListed(recorded.At(t, int(i))) {
-			found = append(found, commandEvent(t, i, rules()))
+			found = append(found, commandEvent(t, i))
 		}
 	}
 	for i := t.NextNotable(from-1, 1); i >= 0 && i < p.Events(); i = t.NextNotable(i, 1) {
 		found = l.appendNotable(found, t, i)
 	}
 	found = appendFailures(found, p.View, from)
+	l.markPlanned(t, commands[first:], found)
 
 	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position)) })
 	for _, e := range found {
@@ -157,10 +156,10 @@ func (l *Log) add(e Event) {
 
 	e.detach()
 	e.Until = e.At
-	if e.Lasts {
+	if e.Kind == Stop || is[grammar.Stop](e.command) {
 		e.Until = facts.Forever
 	}
-	l.endFaults(e)
+	l.endShutdowns(e)
 	l.Events = append(l.Events, e)
 }
 
@@ -280,7 +279,6 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	case isBirth:
 	case state == catalog.Crashed:
 		e.Kind = Crash
-		e.Lasts = true
 		if reason := then.Of(life.Machine).Text(catalog.AttrReason); catalog.ParseCrash(reason).IsPanic() {
 			e.Text = reason
 			e.postscript = facts.TamperingBeforePanic(then, then.Of(life.Machine)).Postscript()
@@ -288,7 +286,6 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	case state == catalog.Stopped:
 		e.Kind = Stop
 		e.isStep = life.Born() == e.At
-		e.Lasts = true
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded
 	case e.Led && state != catalog.Leader:

@@ -32,25 +32,17 @@ func (e Event) Disturbs() bool {
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }
 
-// commandEvent returns the event for the command at a position. rules has the positions of all fault rules.
-func commandEvent(t *replay.Timeline, position uint32, rules []uint32) Event {
+// commandEvent returns the event for the command at a position.
+func commandEvent(t *replay.Timeline, position uint32) Event {
 	raw := t.Event(int(position))
 	c := recorded.At(t, int(position))
 	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(detached(raw.Text))}
-	if i, isRule := slices.BinarySearch(rules, position); isRule {
-		e.rule = i + 1
-	}
-
 	if timed, ok := e.command.(grammar.Timed); ok {
 		e.command = timed.Command
 	}
 	if grammar.IsExpiry(raw.Text) {
 		e.Effect = Undoes
 	}
-
-	fault, _ := e.command.(grammar.Fault)
-	hitsOnce := (fault.Machine.Form != 0 || fault.Count == 1) && fault.Verb != grammar.Hold
-	e.Lasts = e.Effect == Injects && !hitsOnce && !is[grammar.Truncate](e.command)
 	return e
 }
 
@@ -74,41 +66,19 @@ func isLargeWrite(c grammar.Command) bool {
 	return write.Size >= large
 }
 
-// endFaults sets the Until of the events that a new one ends.
-func (l *Log) endFaults(by Event) {
-	if by.Kind != Start && by.Kind != Stop && by.Effect != Undoes {
+// endShutdowns sets the Until of the events that a new one ends.
+func (l *Log) endShutdowns(by Event) {
+	if by.Kind != Start && by.Kind != Stop {
 		return
 	}
 	for i := range l.Events {
-		if e := &l.Events[i]; e.Until == facts.Forever && by.ends(e) {
+		e := &l.Events[i]
+		isDone := by.Kind == Stop && e.Kind == Command
+		isUndone := by.Kind == Start && e.Node == by.Node
+		if e.Until == facts.Forever && (isDone || isUndone) {
 			e.Until = by.At
 		}
 	}
-}
-
-// ends reports whether an event ends a fault, or a part of it.
-func (e Event) ends(fault *Event) bool {
-	switch c := e.command.(type) {
-	case nil:
-		if e.Kind == Stop { // it takes the place of its command
-			return is[grammar.Stop](fault.command)
-		}
-		return fault.Kind != Command && fault.Node == e.Node
-	case grammar.Bandwidth:
-		return is[grammar.Bandwidth](fault.command)
-	case grammar.Clear:
-		return fault.rule > 0 && (c.All || c.Rule == fault.rule)
-	case grammar.Release:
-		held, isFault := fault.command.(grammar.Fault)
-		return isFault && (fault.rule == 0 || held.Count > 0)
-	case grammar.Heal:
-		return is[grammar.Cut](fault.command)
-	case grammar.Thaw:
-		return is[grammar.Freeze](fault.command)
-	case grammar.Disk:
-		return is[grammar.Disk](fault.command)
-	}
-	return false
 }
 
 func is[C grammar.Command](c grammar.Command) bool {

@@ -14,7 +14,7 @@ import (
 func Joined(all []Item) (joined []Item) {
 	others := map[int][]string{}
 	for _, x := range all {
-		if first := slices.IndexFunc(joined, x.isLike); first >= 0 {
+		if first := slices.IndexFunc(joined, x.IsLike); first >= 0 {
 			others[first] = append(others[first], human.Clean(x.Node))
 		} else {
 			joined = append(joined, x)
@@ -30,8 +30,8 @@ func Joined(all []Item) (joined []Item) {
 	return joined
 }
 
-// isLike reports whether a reader would learn nothing from the line of another node, except for slightly different figures.
-func (x Item) isLike(y Item) bool {
+// IsLike reports whether a reader would learn nothing from the line of another node, except for slightly different figures.
+func (x Item) IsLike(y Item) bool {
 	ofNodes := x.Node != y.Node && x.Kind != Writes && x.Kind != Requests
 	asFar := !grows(uint64(min(x.Count, y.Count)), uint64(max(x.Count, y.Count)))
 	return ofNodes && asFar && x.Kind == y.Kind && x.like == y.like

@@ -38,6 +38,11 @@ const (
 // worstFirst puts what stops all clients before what only weakens the cluster. A shutdown can be the root of all the others.
 var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Lag, Snapshot}
 
+// SparesClients reports whether a kind only weakens the cluster. If clients do wait for it, their writes or requests are stuck too.
+func (k Kind) SparesClients() bool {
+	return slices.Index(worstFirst, k) > slices.Index(worstFirst, Requests)
+}
+
 // Item is one thing that is stuck.
 type Item struct {
 	Kind  Kind    `json:"kind"`

@@ -1,0 +1,52 @@
+// Package blame follows the events of a run from a harm back to the faults behind it.
+//
+// A fault only counts if something links it to the harm: it has hit an operation on a write's critical path, it has kept a voter
+// from a majority, or it has ended a leadership. Being active or recent is no link. So a result can lack a cause, most often
+// that of a violation, whose history can be arbitrarily long.
+//
+// A result stops at a step-down or a crash, because many writes share these, and a long run forgets what led to them.
+// Ask [StepDown] and [Crash] while their events are loaded.
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+)
+
+// Causes are the positions of commands, and of the events at which nodes stepped down, crashed or shut down. They are in order.
+type Causes []int
+
+// Join returns each of some causes once.
+func Join(all ...Causes) Causes {
+	joined := slices.Concat(all...)
+	slices.Sort(joined)
+	return slices.Compact(joined)
+}
+
+// Has reports whether the event at a position is a cause.
+func (c Causes) Has(position int) bool {
+	_, found := slices.BinarySearch(c, position)
+	return found
+}
+
+// minorPart says what is too small to matter: less than one such part of a time. Every fault on a critical path costs something.
+const minorPart = 5
+
+// commandAt returns the command at a position, if it has a type and the cluster has run it.
+func commandAt[C grammar.Command](v replay.View, position int) (c C, ok bool) {
+	c, ok = recorded.At(v.Timeline(), position).Done().(C)
+	return c, ok
+}
+
+// newest returns the last command of a type that passes a test, if there is one. A nil test accepts all.
+func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
+	for _, position := range slices.Backward(v.Commands()) {
+		if c, ok := commandAt[C](v, int(position)); ok && (test == nil || test(c)) {
+			return Causes{int(position)}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,134 @@
+package blame
+
+import (
+	"cmp"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Write returns why an attempt has taken its time, and why it has failed if it has.
+func Write(v replay.View, attempt replay.MachineView) Causes {
+	if attempt.Failed() {
+		// A delay that is large for a refusal is still far too small to make a write fail.
+		patience := cmp.Or(sm.Time(attempt.Number(catalog.AttrTimeout)), facts.TimeoutsOf(facts.Before(v, attempt), attempt.Node()).Lease, v.Overdue())
+		return Join(waits(v, attempt, patience), Error(v, attempt))
+	}
+	if found := waits(v, attempt, 0); len(found) > 0 {
+		return found
+	}
+	return requestOf(v, attempt) // it may be large, or one of many
+}
+
+// waits returns the faults that explain more than a minor part of a write's critical path, and of some other time.
+func waits(v replay.View, write replay.MachineView, atLeast sm.Time) (all Causes) {
+	var total, sent, replicating sm.Time
+	costs := map[int]sm.Time{}
+	for _, s := range latency.Path(v, write.Machine) {
+		if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // those writes were slow for the same reason
+			continue
+		}
+
+		total += s.Took
+		if s.Stage > latency.LeaderDisk && s.Stage < latency.ToCommit {
+			sent = cmp.Or(sent, s.From)
+			replicating += s.Took
+		}
+		for _, h := range hitsIn(v, write.Node(), s) {
+			for _, position := range h.by {
+				costs[position] += h.cost
+			}
+		}
+	}
+
+	waited := max(total, atLeast)
+	for position, cost := range costs {
+		if cost > waited/minorPart {
+			all = append(all, position)
+		}
+	}
+
+	// A path follows one voter, but each of the others would have done as well.
+	if entry := v.Outcome(write.Machine).Entry; entry != nil && replicating > total/minorPart {
+		halfway := sent + replicating/2
+		return Join(all, uncommitted(facts.At(v, halfway).Later(halfway), entry, sent, waited))
+	}
+	return Join(all)
+}
+
+// hitsIn returns the faults at the root of a stretch, each with the time of the stretch that it explains.
+func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
+	then := facts.At(v, s.From)
+	switch s.Cause.Resource {
+	case latency.OnFreeze:
+		return []hit{{freeze(then, s.Cause.Node), s.Took}}
+	case latency.OnBandwidth:
+		all = append(all, hit{bandwidth(then, leader, s.Cause.Node), s.Took})
+	}
+
+	op := v.Of(s.Operation())
+	if s.Own && s.Stage == latency.FollowerDisk {
+		op = cmp.Or(facts.EffectAs(v, op, catalog.StoresBy), op)
+	}
+	count := 1
+	for _, b := range s.Chain {
+		if several, ok := b.(latency.Operation); ok {
+			count = several.Count
+		}
+	}
+
+	for _, h := range hitsOn(v, op) {
+		all = append(all, hit{h.by, min(s.Took, min(s.Took, h.cost)*sm.Time(count))})
+	}
+	if origin := facts.Origin(v, op, 0); len(origin) > 0 && !s.Faulted() {
+		isUsualWrite := facts.Is(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
+		if !isUsualWrite {
+			all = append(all, hit{requestOf(v, v.Of(origin[0])), s.Took})
+		}
+	}
+	return all
+}
+
+// Error returns why an attempt of a write, a read or an administrator's request has failed.
+func Error(v replay.View, call replay.MachineView) Causes {
+	then := facts.AtEnd(v, call)
+	switch e := facts.ErrorOf(v, call); e.Cause {
+	case facts.NotLeader:
+		if e.StepDown.Led {
+			return Join(Causes{e.StepDown.Event}, Leaderless(then))
+		}
+		return Leaderless(then)
+	case facts.LostLeadership:
+		return Causes{e.StepDown.Event}
+	case facts.NodeDown:
+		return Join(endOf(v, v.Of(e.By.Machine)), Leaderless(then))
+	case facts.Transferring:
+		return requestOf(v, e.By)
+	case facts.TransferFailed:
+		x := facts.TransferOf(then, call)
+		w := wait{View: then, node: call.Node(), since: call.Born(), took: call.Since() - call.Born(), messages: entries}
+		return Join(faultsOf(then, x.Slowest, w.took), w.obstacles(x.Target))
+	}
+
+	if restore := then.Newest(catalog.UserRestore, call.Node()); facts.IsOpen(restore) { // it aborts the writes in flight
+		return requestOf(v, restore)
+	}
+	return nil
+}
+
+// Request returns the command of an administrator's request that has failed, and why it has.
+func Request(v replay.View, request replay.MachineView) Causes {
+	if !request.Known() {
+		return nil
+	}
+	return Join(requestOf(v, request), Error(v, request))
+}
+
+// StaleRead returns why the node of a read had old data.
+func StaleRead(v replay.View, read replay.MachineView) Causes {
+	then := facts.AtEnd(v, read)
+	return Join(Follower(then, read.Node()), Operation(then, facts.Applying(then, read.Node())))
+}

@@ -1,0 +1,174 @@
+package blame
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// StepDown returns why a leader has stepped down at a position.
+func StepDown(v replay.View, node string, position int) Causes {
+	s, _ := facts.StepDownAfter(v, node, position)
+	then := v.Timeline().At(position).Later(s.At)
+	switch s.Cause {
+	case facts.LeaseExpired:
+		return expiredLease(then, s)
+	case facts.StoreError:
+		return failureOf(v, s.By)
+	case facts.HandedOver:
+		return handover(then)
+	case facts.NewerAnswer, facts.NewerCandidate, facts.OtherLeader:
+		return newerTerm(then, s)
+	case facts.OwnRequest:
+		return address(then, s.Detour.To)
+	case facts.RemovedItself:
+		return newest(then, func(c grammar.Change) bool { return c.Node == node })
+	}
+	return nil
+}
+
+func expiredLease(v replay.View, s facts.StepDown) Causes {
+	w := wait{View: v, node: s.Node, messages: contact, since: s.At - s.Lease, took: s.Lease}
+	for _, silent := range s.Silent {
+		w.since = min(w.since, s.At-sm.Time(silent.For))
+	}
+	return w.noMajority(func(string) bool { return true })
+}
+
+// handover returns the last command that has told a node to take over.
+func handover(v replay.View) Causes {
+	both := Join(newest[grammar.Transfer](v, nil), newest[grammar.Elect](v, nil))
+	return both[max(0, len(both)-1):]
+}
+
+// newerTerm returns where the term comes from that has deposed a leader. Its peer may only have passed that on.
+func newerTerm(v replay.View, s facts.StepDown) Causes {
+	for election := range v.Recent(catalog.Election, "", requestsBack) {
+		if catalog.ParseLabel(election.Subject()).Term == s.PeerTerm && facts.RoundOf(election) == catalog.VoteRPC {
+			return campaign(v, election, s.Node)
+		}
+	}
+	return edits(v, 0, s.Peer)
+}
+
+// campaign returns why the node of an election has stopped following a leader. That can be many elections ago.
+func campaign(v replay.View, election replay.MachineView, leader string) Causes {
+	node := election.Node()
+	during := facts.AfterInstant(v, election.BornEvent())
+	switch {
+	case election.Number(catalog.AttrTimeoutNow) != 0:
+		return handover(during)
+	case facts.IsForcedTimeout(v, election):
+		return newest(during, func(c grammar.Timeout) bool { return c.Node == node })
+	}
+
+	life := during.Newest(catalog.Node, node)
+	if !life.Known() {
+		return nil
+	}
+	event, at, _ := life.Entered(catalog.NodeCandidate)
+	then := v.Timeline().At(event).Later(at)
+	timeout := facts.TimeoutsOf(then, node).Heartbeat
+	w := wait{View: then, node: leader, messages: contact, since: at - timeout, took: timeout}
+	if found := w.obstacles(node); len(found) > 0 {
+		return found
+	}
+
+	if timeout < facts.TimeoutsOf(then, leader).Heartbeat { // the leader's own timeout sets the pace of its heartbeats
+		return newest(then, func(c grammar.Timeouts) bool { return c.Node == node || c.Node == leader || c.Node == cond.AllNodes })
+	}
+	return nil
+}
+
+// Leaderless returns the end of the last leadership, and the faults that keep every node from winning. It is nil if a node leads.
+func Leaderless(v replay.View) Causes {
+	if !facts.IsLeaderless(v) {
+		return nil
+	}
+
+	if s, ok := lastStepDown(v); ok {
+		return Join(Causes{s.Event}, unelectable(v))
+	}
+	return unelectable(v)
+}
+
+// unelectable returns the faults that keep each voter from winning. It is nil if one of them can.
+func unelectable(v replay.View) Causes {
+	var down, denied Causes
+	isTried := false // a fault that ends before the first timer fires has cost nothing
+	for _, node := range v.Nodes() {
+		n := v.Node(node)
+		if !v.Quorum(node).HasVote() {
+			continue
+		}
+		if !n.Up {
+			down = Join(down, endOf(v, v.Newest(catalog.Node, node)))
+			continue
+		}
+
+		w := wait{View: v, node: node, messages: votes, since: v.Now(), took: facts.TimeoutsOf(v, node).Election}
+		if election := v.Newest(catalog.Election, node); election.Known() && n.Role == catalog.Candidate {
+			w.since = election.Born()
+			isTried = true
+		}
+
+		found := Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.BlockerOf(v, node).Root, w.took))
+		if len(found) == 0 {
+			return nil
+		}
+		denied = Join(denied, found)
+	}
+
+	switch {
+	case len(denied) == 0: // no voter runs
+		return down
+	case isTried:
+		return denied
+	}
+	return nil
+}
+
+// lastStepDown returns the end of the newest leadership, also if its node has restarted since.
+func lastStepDown(v replay.View) (_ facts.StepDown, ok bool) {
+	node := ""
+	last := -1
+	for _, life := range v.ByKind(catalog.Node) {
+		if won, _, led := v.Of(life).Entered(catalog.NodeLeader); led && won > last {
+			node = life.Node()
+			last = won
+		}
+	}
+	return facts.StepDownAfter(v, node, last+1)
+}
+
+// Crash returns why a node has crashed at a position, unless a user has simply asked for that.
+func Crash(v replay.View, node string, position int) (all Causes) {
+	then := facts.AfterInstant(v, position)
+	life := then.Of(v.Timeline().At(position+1).Newest(catalog.Node, node).Machine)
+	if !life.Known() {
+		return nil
+	}
+
+	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
+	isByRaft := crash.IsPanic() || crash.Cause == catalog.CrashNoStart
+	for _, kind := range catalog.DiskKinds() {
+		op := then.Newest(kind, node)
+		if !op.Known() || op.Life() != life.Life() {
+			continue
+		}
+		if isLastWork := isByRaft && facts.EndOf(then, op.Machine) == life.Since(); isLastWork || op.CrashedAt() {
+			all = Join(all, failureOf(then, op))
+		}
+	}
+	if len(all) > 0 || !isByRaft {
+		return all
+	}
+
+	if _, unreadable := v.Timeline().At(position).BadDisk(node); unreadable != "" {
+		return badDisk(then, node, grammar.DiskUnreadable)
+	}
+	return edits(v.Timeline().At(position), 0, node)
+}

@@ -1,0 +1,100 @@
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// uncommitted returns why a leader has no majority for an entry, which it could send since some time.
+func uncommitted(v replay.View, entry *replay.Machine, since, took sm.Time) Causes {
+	w := wait{View: v, node: entry.Node(), messages: entries, since: since, took: took}
+	if v.Node(w.node).Role != catalog.Leader {
+		return nil
+	}
+	return w.noMajority(func(peer string) bool { return v.Progress(w.node, peer).Match < facts.IndexOf(entry) })
+}
+
+// Uncommitted returns why the leader does not commit its next entry, or why there is no leader.
+func Uncommitted(v replay.View) Causes {
+	leader := v.Node(v.NewestLeader())
+	if next := v.LogBetween(leader.Name, leader.Commit+1, leader.Commit+1); len(next) > 0 {
+		return uncommitted(v, next[0], v.Now(), v.Overdue())
+	}
+	return Leaderless(v)
+}
+
+// noMajority returns the faults that leave a node without a majority. Raft tolerates those of a minority, so it returns none then.
+func (w wait) noMajority(isLate func(peer string) bool) (all Causes) {
+	voters := w.Voters(w.node)
+	blocked := map[string]Causes{}
+	for _, peer := range voters {
+		if peer == w.node || !isLate(peer) {
+			continue
+		}
+		if found := w.obstacles(peer); len(found) > 0 || w.isMissing(peer) {
+			blocked[peer] = found
+			all = Join(all, found)
+		}
+	}
+
+	isBlocked := func(peer string) bool {
+		_, ok := blocked[peer]
+		return ok
+	}
+	if !denies(voters, isBlocked) {
+		return nil
+	}
+
+	// If the leader is cut off, it makes no difference that a follower is also down.
+	sufficient := slices.DeleteFunc(slices.Clone(all), func(fault int) bool {
+		return !w.hitsAll(fault) && !denies(voters, func(peer string) bool { return blocked[peer].Has(fault) })
+	})
+	if len(sufficient) > 0 {
+		all = sufficient
+	}
+	return Join(all, w.costlyChange(isBlocked))
+}
+
+// isMissing reports whether a peer cannot help even without a fault: it has never started, or it is just becoming a voter.
+func (w wait) isMissing(peer string) bool {
+	_, committed := w.Members(w.node)
+	isNew := committed != nil && committed.Of(peer) != replay.Voter
+	return isNew || w.Node(peer).Life == 0 && !w.Unseen(peer)
+}
+
+// denies reports whether the voters that are not blocked are too few.
+func denies(voters []string, isBlocked func(string) bool) bool {
+	return len(slices.DeleteFunc(slices.Clone(voters), isBlocked)) < majority.Of(len(voters))
+}
+
+// hitsAll reports whether a fault is a rule that would also hit the peers that are absent.
+func (w wait) hitsAll(fault int) bool {
+	rule, _ := commandAt[grammar.Fault](w.View, fault)
+	isFromNode := rule.Ops.From == w.node || rule.Ops.From == cond.AllNodes
+	isToAll := isFromNode && rule.Ops.To == cond.AllNodes
+	return rule.Count == 0 && (isToAll || rule.Ops.Node == cond.AllNodes)
+}
+
+// costlyChange returns the last change of the members, if the voters before it would still have a majority.
+func (w wait) costlyChange(isBlocked func(string) bool) Causes {
+	change := newest(w.View, func(c grammar.Change) bool { return c.Verb != grammar.AddNonvoter })
+	if len(change) == 0 {
+		return nil
+	}
+
+	before := w.Timeline().At(change[0]).Voters(w.node)
+	wouldBeBlocked := func(peer string) bool {
+		return isBlocked(peer) || peer != w.node && len(absence(w.View, w.node, peer)) > 0
+	}
+	if denies(before, wouldBeBlocked) {
+		return nil
+	}
+	return change
+}

@@ -1,0 +1,141 @@
+package blame
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// hit is what one fault has done to an operation.
+type hit struct {
+	by   Causes
+	cost sm.Time // of a delay or a hold. For a failure, it is facts.Forever
+}
+
+// hitsOn returns all faults of an operation, which may be the zero view. Its attributes only have the last, which can be the smallest.
+func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
+	if !op.Known() || len(v.Faults()) == 0 {
+		return nil
+	}
+
+	for _, position := range op.Events() {
+		e := v.Timeline().Event(int(position))
+		if e.Type != sm.Attributed {
+			continue
+		}
+
+		then := v.Timeline().At(int(position))
+		switch e.Key {
+		case catalog.AttrHeldBy:
+			for _, hold := range catalog.ParseHolds(e.Text) {
+				all = append(all, hit{commandOf(then, hold), heldFrom(v, op, e.At)})
+			}
+		case catalog.AttrFault:
+			f, _ := catalog.ParseFault(e.Text)
+			all = append(all, hitOf(then, op, f))
+		}
+	}
+	return all
+}
+
+// hitOf returns the hit of a fault that is about to be recorded. It is zero if that costs the operation no time by itself.
+func hitOf(v replay.View, op replay.MachineView, f catalog.Fault) hit {
+	switch f.Verb {
+	case catalog.FaultLost:
+		from, to, _ := op.Ends()
+		return hit{cuts(v, from, to), facts.Forever}
+	case catalog.FaultDelayed:
+		delay, _ := time.ParseDuration(f.How)
+		return hit{commandOf(v, facts.FaultOf(f).By), sm.Time(delay)}
+	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed, catalog.FaultDropped:
+		if f.How == catalog.SinceFull {
+			return hit{badDisk(v, op.Node(), grammar.DiskFull), facts.Forever}
+		}
+		return hit{commandOf(v, facts.FaultOf(f).By), facts.Forever}
+	}
+	return hit{}
+}
+
+// heldFrom returns for how long an operation stayed held after a time.
+func heldFrom(v replay.View, op replay.MachineView, at sm.Time) sm.Time {
+	for _, hold := range op.Holds() {
+		if hold.From <= at && at < hold.To {
+			return min(hold.To, facts.EndOf(v, op.Machine), v.Now()) - at
+		}
+	}
+	return 0
+}
+
+// commandOf returns the command behind a fault that is about to be recorded.
+func commandOf(v replay.View, by catalog.Hold) Causes {
+	if by.Cause == catalog.HoldFreeze {
+		return freeze(v, by.Node)
+	}
+	if by.Rule <= 0 {
+		return newest(v, func(c grammar.Fault) bool { return c.Machine.Form != 0 })
+	}
+	if rules := facts.Rules(v); by.Rule <= len(rules) {
+		return Causes{int(rules[by.Rule-1])}
+	}
+	return nil
+}
+
+// faultsOf returns the faults that have failed an operation, or that explain more than a minor part of a wait for it.
+func faultsOf(v replay.View, op replay.MachineView, waited sm.Time) (all Causes) {
+	for _, h := range hitsOn(v, op) {
+		if h.cost >= waited/minorPart {
+			all = Join(all, h.by)
+		}
+	}
+	return all
+}
+
+// failureOf returns the faults that have failed an operation.
+func failureOf(v replay.View, op replay.MachineView) Causes { return faultsOf(v, op, facts.Forever) }
+
+// Operation returns why an operation hangs, is slow, or has failed. It may be the zero view.
+func Operation(v replay.View, op replay.MachineView) Causes {
+	if !op.Known() {
+		return nil
+	}
+
+	began := op.Born()
+	ends := max(min(facts.EndOf(v, op.Machine), v.Now()), op.Due())
+	if facts.Is(op, catalog.Entry) { // it is much older than its apply
+		began = min(facts.Entered(v, op.Machine, catalog.Applying), op.Since())
+		ends = max(op.Since(), op.Due())
+	}
+	return faultsOf(v, op, max(ends-began, noticeable))
+}
+
+// noticeable is the shortest time for which an operation counts as slow. A usual apply is so short that any delay doubles it.
+const noticeable = sm.Time(10 * time.Millisecond)
+
+// requestOf returns the command that has asked for an operation. Raft and the clients also begin some by themselves.
+func requestOf(v replay.View, op replay.MachineView) Causes {
+	if !op.Known() {
+		return nil
+	}
+
+	var asked Causes
+	switch before := facts.Before(v, op); op.Kind().Model() {
+	case catalog.Transfer:
+		return handover(before)
+	case catalog.ConfigChange:
+		return newest[grammar.Change](before, nil)
+	case catalog.UserRestore:
+		return newest[grammar.Restore](before, nil)
+	case catalog.Exec:
+		if v.Client(op.Machine) == 0 {
+			asked = newest[grammar.Write](before, nil)
+		}
+	case catalog.Snapshot:
+		asked = newest(before, func(c grammar.Snapshot) bool { return c.Node == op.Node() })
+	}
+	return slices.DeleteFunc(asked, func(position int) bool { return v.Timeline().Event(position).At != op.Born() })
+}

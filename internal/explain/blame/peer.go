@@ -1,0 +1,155 @@
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// wait is a time in which a node has needed answers from its peers. It ends with the view.
+type wait struct {
+	replay.View
+	node     string
+	messages purpose
+	since    sm.Time
+	took     sm.Time // the harm that a delay is measured against
+}
+
+// purpose says what a node needs its peers for.
+type purpose uint8
+
+const (
+	entries purpose = iota
+	contact         // any answer will do, even a rejection
+	votes
+)
+
+var kindsFor = [...][]*sm.Kind{
+	contact: {catalog.Heartbeat, catalog.AppendRPC},
+	votes:   {catalog.PreVoteRPC, catalog.VoteRPC},
+}
+
+// requestsBack limits the search among a node's newest requests.
+const requestsBack = 64
+
+// Follower returns why a node lacks entries of its leader, or the news that they are committed.
+func Follower(v replay.View, node string) Causes {
+	leader := v.NewestLeader()
+	if leader == "" || leader == node {
+		return nil
+	}
+	return wait{View: v, node: leader, messages: entries, since: v.Now(), took: followerPatience}.obstacles(node)
+}
+
+// followerPatience is about what a delay must cost a request to let a follower fall behind. Larger batches make up for less.
+const followerPatience = 10 * noticeable
+
+// obstacles returns what has kept a peer from answering. While no message passes, nothing else about the peer matters.
+func (w wait) obstacles(peer string) (all Causes) {
+	if all = absence(w.View, w.node, peer); len(all) > 0 {
+		return all
+	}
+
+	for _, request := range w.unanswered(peer) {
+		all = Join(all, w.setbacks(request, peer))
+	}
+	if busy := facts.BlockerOf(w.View, peer).Root; w.messages != contact || facts.Is(busy, catalog.Meta) { // heartbeats bypass the log
+		all = Join(all, faultsOf(w.View, busy, w.took), faultsOf(w.View, facts.BlockingApply(w.View, peer), w.took))
+	}
+
+	switch {
+	case w.messages == entries:
+		all = Join(all, w.unsent(peer))
+		if len(all) == 0 {
+			return w.backlog(peer)
+		}
+	case len(all) == 0: // most runs have no events for heartbeats
+		return w.pastAbsences(peer)
+	}
+	return all
+}
+
+// unanswered returns the newest requests to a peer that were in flight during the wait. Raft backs off after a failed request
+// with entries, so those count until one succeeds.
+func (w wait) unanswered(peer string) (all []replay.MachineView) {
+	wasInFlight := func(m replay.MachineView) bool { return m.Open() || m.Since() > w.since }
+	for _, kind := range kindsFor[w.messages] {
+		for m := range w.Recent(kind, w.node, requestsBack) {
+			if _, to, _ := m.Ends(); to == peer && wasInFlight(m) {
+				all = append(all, m)
+			}
+		}
+	}
+	if w.messages != entries {
+		return all
+	}
+
+	const enough = 8 // a whole pipeline fails with its first request
+	for _, request := range slices.Backward(w.Requests(w.node, peer)) {
+		m := w.Of(request)
+		isOldSuccess := m.StateName() == catalog.Done && !wasInFlight(m)
+		if isOldSuccess || len(all) == enough {
+			break
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// setbacks returns what has delayed a request, or made it fail.
+func (w wait) setbacks(request replay.MachineView, peer string) Causes {
+	all := faultsOf(w.View, request, w.took)
+	if request.StateName() != catalog.Done {
+		all = Join(all, absence(facts.Before(w.View, request), w.node, peer))
+	}
+
+	if handler := facts.EffectAs(w.View, request, catalog.ArrivesAs); handler.Known() && w.messages != contact {
+		for link := range handler.EffectsBack {
+			if op := w.Of(link.Machine); facts.IsDisk(op) {
+				all = Join(all, faultsOf(w.View, op, w.took))
+			}
+		}
+	}
+	return all
+}
+
+// unsent returns what keeps a leader from sending entries to a peer.
+func (w wait) unsent(peer string) Causes {
+	if _, ok := latency.UnreadableFor(w.View, w.node, peer); ok {
+		return badDisk(w.View, w.node, grammar.DiskUnreadable)
+	}
+
+	all := faultsOf(w.View, facts.StoppedAtRead(w.View, w.node, peer), w.took)
+	if s := latency.PendingPeer(w.View, w.node, peer); s.Cause.Resource == latency.OnBandwidth {
+		return Join(all, bandwidth(w.View, w.node, peer))
+	}
+	return all
+}
+
+// backlog returns why a peer did not get the oldest entry that it lacks, when that was new.
+func (w wait) backlog(peer string) Causes {
+	lag := facts.LagOf(w.View, w.node, peer)
+	if lag.Entries() == 0 {
+		return nil
+	}
+	then := facts.First(w.View, 0, func(v replay.View) bool { return facts.Stored(v, w.node) > lag.Has })
+	return absence(then, w.node, peer)
+}
+
+// pastAbsences returns the faults that have kept a peer away during the wait, and have ended.
+func (w wait) pastAbsences(peer string) Causes {
+	began := facts.At(w.View, w.since)
+	all := absence(began, w.node, peer)
+	for _, position := range slices.Backward(w.Commands()) {
+		if int(position) < began.Events() {
+			break
+		}
+		all = Join(all, absence(w.Timeline().At(int(position)), w.node, peer))
+	}
+	return all
+}

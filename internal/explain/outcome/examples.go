@@ -1,0 +1,192 @@
+package outcome
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/calls"
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// example is a harm to one attempt or one follower, with its causes.
+type example struct {
+	kind Kind // Slow for any write without an error, or else Failed, Twice, FailedReads, StaleReads or Lag
+	latency.Span
+	call      sm.ID // the first attempt
+	isRetried bool
+	node      string // that lags
+	causes    blame.Causes
+}
+
+// examples explains some calls of a run, and its events. The items are only known at the end, when a long run has forgotten
+// their time. So it picks the examples on its way, and an item takes those that are among its own calls.
+// The zero value is ready. A copy continues on its own.
+type examples struct {
+	all    []example
+	events map[int]blame.Causes // by position
+	picked map[class]pick
+	firsts []sm.ID // of the first calls, up to a handful
+}
+
+// class is what the calls share that one example stands for.
+type class struct {
+	kind      Kind
+	node      string
+	failure   catalog.Failure
+	isRetried bool
+}
+
+// pick is the newest example of a class.
+type pick struct{ at, took sm.Time }
+
+// examplesMax bounds the memory. It is enough for hours of harm.
+const examplesMax = 1 << 16
+
+// read reads the next part of a run. events are those of its table so far.
+func (all *examples) read(p window.Part, events []periods.Event) {
+	if !facts.RecordsOf(p.Timeline()).Raft {
+		return
+	}
+	all.all = slices.Clip(all.all)
+	all.events = maps.Collect(maps.All(all.events))
+	all.picked = maps.Collect(maps.All(all.picked))
+
+	for _, e := range events {
+		if e.Position >= p.From && e.Position < p.Events() {
+			all.events[e.Position] = blame.Join(all.events[e.Position], causesOf(p.View, e))
+		}
+	}
+	for e := range latency.Completions(p.View, p.From) {
+		all.addWrite(p.View, e)
+		all.addLags(p.View, e)
+	}
+	for _, read := range p.Finished(catalog.Read, p.From) {
+		all.addRead(p.View, p.Of(read))
+	}
+
+	if p.Last {
+		if open := p.Unfinished(catalog.Exec); len(open) > 0 {
+			span := latency.Span{From: open[0].Born(), To: p.Now()}
+			all.add(example{kind: Slow, Span: span, causes: blame.Write(p.View, open[0])})
+		}
+	}
+}
+
+// causesOf returns the direct causes of an event of the table.
+func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
+	then := v.Timeline().At(e.Position + 1)
+	switch e.Kind {
+	case periods.StepDown, periods.Stop:
+		return blame.StepDown(v, e.Node, e.Position)
+	case periods.Crash:
+		return blame.Crash(v, e.Node, e.Position)
+	case periods.Failure:
+		return blame.Request(v, v.Find(e.Operation))
+	case periods.Deadlock:
+		return blame.Follower(then, e.Text)
+	case periods.Violation:
+		for _, broken := range v.Timeline().BrokenAt(e.Position) {
+			all = blame.Join(all, blame.Violation(then.Later(broken.At), broken))
+		}
+	}
+	return all
+}
+
+func (all *examples) addWrite(v replay.View, e latency.Completion) {
+	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), isRetried: e.Status == calls.Retried}
+	c := class{kind: Slow}
+	if e.Error != "" {
+		x.kind = Failed
+		c = class{Failed, e.Attempt.Node(), catalog.ParseFailure(e.Error), x.isRetried}
+	}
+
+	if len(all.firsts) < Handful && !slices.Contains(all.firsts, x.call) {
+		all.firsts = append(slices.Clip(all.firsts), x.call)
+	}
+	if slices.Contains(all.firsts, x.call) || all.wants(c, x.Span) {
+		x.causes = blame.Write(v, e.Attempt)
+		all.pick(c, x)
+	}
+
+	if endsRetries := e.First != e.Attempt.Machine && !x.isRetried; endsRetries {
+		applied := facts.CallOf(facts.AtEnd(v, e.Attempt), e.First).Applied
+		if c := (class{kind: Twice}); len(applied) > 1 && all.wants(c, x.Span) {
+			all.pick(c, example{kind: Twice, Span: x.Span, causes: blame.Error(v, applied[0])})
+		}
+	}
+}
+
+// addLags looks at the followers when a write ends.
+func (all *examples) addLags(v replay.View, e latency.Completion) {
+	at := e.Attempt.Since()
+	x := example{kind: Lag, Span: latency.Span{From: at, To: at}}
+	if !all.wants(class{kind: Lag}, x.Span) {
+		return
+	}
+
+	then := v.Timeline().At(e.Event + 1)
+	for _, node := range then.Nodes() {
+		x.node = strings.Clone(node)
+		x.causes = blame.Follower(then, node)
+		all.pick(class{kind: Lag}, x)
+	}
+}
+
+func (all *examples) addRead(v replay.View, read replay.MachineView) {
+	span := spanOf(read)
+	failed := class{kind: FailedReads, node: read.Node()}
+	stale := class{kind: StaleReads, node: read.Node()}
+	switch {
+	case facts.StatusOf(v, read.Machine) == calls.Failed && all.wants(failed, span):
+		all.pick(failed, example{kind: FailedReads, Span: span, causes: blame.Error(v, read)})
+	case all.wants(stale, span) && facts.IsStale(v, read):
+		all.pick(stale, example{kind: StaleReads, Span: span, causes: blame.StaleRead(v, read)})
+	}
+}
+
+func spanOf(call replay.MachineView) latency.Span {
+	return latency.Span{From: call.Born(), To: call.Since()}
+}
+
+// wants reports whether a call may say more than the last example of its class: it ends much later, or it is much slower.
+func (all *examples) wants(c class, call latency.Span) bool {
+	last, ok := all.picked[c]
+	return !ok || call.To-last.at >= periods.StallMin || call.To-call.From > last.took*3/2
+}
+
+// pick makes an example the newest of its class.
+func (all *examples) pick(c class, x example) {
+	c.node = strings.Clone(c.node)
+	all.picked[c] = pick{x.To, x.To - x.From}
+	all.add(x)
+}
+
+func (all *examples) add(x example) {
+	if len(x.causes) > 0 && len(all.all) < examplesMax {
+		all.all = append(all.all, x)
+	}
+}
+
+// withRoots adds the causes of some causes, and so on.
+func (all *examples) withRoots(causes blame.Causes) blame.Causes {
+	for {
+		more := []blame.Causes{causes}
+		for _, position := range causes {
+			more = append(more, all.events[position])
+		}
+
+		joined := blame.Join(more...)
+		if len(joined) == len(causes) {
+			return causes
+		}
+		causes = joined
+	}
+}

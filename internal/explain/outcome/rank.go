@@ -1,0 +1,102 @@
+package outcome
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+)
+
+// tier orders items before their size does.
+type tier uint8
+
+const (
+	broken    tier = iota // data, a promise or a server, or clients still wait and no end is in sight
+	suffered              // by clients
+	unnoticed             // by them
+)
+
+func (x *Item) tier() tier {
+	switch {
+	case x.SparesClients, x.Kind == Other, x.Kind == Lag:
+		return unnoticed
+	case x.Kind.rank() >= Stall.rank():
+		return suffered
+	}
+	return broken
+}
+
+// rank sorts items, the worst first.
+func (r *Run) rank(items []Item) {
+	for i := range items {
+		items[i].suffering = r.suffering(&items[i])
+	}
+	slices.SortStableFunc(items, func(a, b Item) int {
+		bySuffering := cmp.Or(cmp.Compare(a.tier(), b.tier()), cmp.Compare(b.suffering, a.suffering))
+		return cmp.Or(bySuffering, a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight))
+	})
+}
+
+// shortStall is the suffering of the shortest stall.
+const shortStall = float64(periods.StallMin)
+
+// suffering estimates the length of a stall that would be as bad for clients as an item. It is zero for the kinds without a size.
+func (r *Run) suffering(x *Item) float64 {
+	length := float64(x.To - x.From)
+	if len(x.Writes) > 0 {
+		return x.sufferingOfFew()
+	}
+
+	switch x.Kind {
+	case Stall:
+		return length
+	case Slow: // a write that is late by a short stall is as bad as none
+		return min(length, r.Table.Harm(&x.Period)/shortStall)
+	case Failed:
+		return r.timeOfFailures(x)
+	case Twice:
+		return shortStall
+	case FailedReads:
+		whole := periods.Join(r.Table.Periods...)
+		failing := float64(r.Table.Loaded()) * float64(x.Count) / float64(whole.Reads+whole.FailedReads+whole.OK+whole.Failed)
+		return max(0, failing-r.stalledIn(whole.Span))
+	}
+	return 0
+}
+
+// sufferingOfFew is suffering for an item that names its writes. A client can wait, or retry after a refusal. It is worse off if
+// it cannot tell what its write has done.
+func (x *Item) sufferingOfFew() float64 {
+	w := x.Writes[0]
+	switch {
+	case x.Kind == Lost:
+		return 0
+	case x.Kind == Slow:
+		return float64(x.To - x.From)
+	case x.Kind == Failed && w.Fate == facts.NeverStored:
+		return shortStall + float64(x.To-x.From)
+	}
+	return math.Inf(1)
+}
+
+// timeOfFailures returns the share of the failed writes in their time. What a stall covers counts for that stall.
+func (r *Run) timeOfFailures(x *Item) float64 {
+	share := float64(x.Count) / float64(x.Count+x.Period.OK)
+	length := float64(x.To - x.From)
+	if stalled := r.stalledIn(x.Span); stalled > 0 {
+		return share * (length - stalled)
+	}
+
+	betweenWrites := float64(r.Table.Loaded()) / float64(max(1, r.Summary.Finished())) // even one failure takes its turn
+	return share*length + min(betweenWrites, shortStall)
+}
+
+func (r *Run) stalledIn(span latency.Span) (sum float64) {
+	for i := range r.Episodes.Stalls {
+		sum += float64(max(0, r.Episodes.Stalls[i].Overlap(span)))
+	}
+	return sum
+}
