@@ -43,8 +43,6 @@ func (s *Story) causes(except *Finding) []cause {
 			warnings = append(warnings, c)
 		case f.Topic == TopicRecovery: // it is no problem, but can lose writes
 			effects = append(effects, c)
-		case f.Topic == TopicMeanwhile: // no other line may name the cause
-			effects = append(effects, c)
 		case f == except, f.Severity != Problem, f.Topic == TopicSealed: // the headline names the sealed servers
 		case f.Topic.precedes(TopicStall):
 			faults = append(faults, c)

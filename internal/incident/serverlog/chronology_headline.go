@@ -83,6 +83,8 @@ func (s *Story) headline() headline {
 		h.kind = headAllClear
 	}
 
+	h.causes = s.withStrays(h.causes)
+
 	isBrief := ch.Worst == nil || !ch.Worst.Ongoing && ch.Outages == 1
 	if isBrief && h.kind != headEpisode {
 		h.absence = ch.longestAbsence()

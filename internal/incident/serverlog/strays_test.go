@@ -15,8 +15,6 @@ const (
 	overLimit  = "2025-03-09T10:00:01.000Z [ERROR] rpc: over the limit\n"
 )
 
-func isMeanwhile(f Finding) bool { return f.Topic == TopicMeanwhile }
-
 // meanwhile returns the text of the finding that quotes other errors, or nothing.
 func meanwhile(s *Story) string {
 	if i := slices.IndexFunc(s.Findings, isMeanwhile); i >= 0 {
@@ -53,6 +51,18 @@ func TestStraysAreQuoted(t *testing.T) {
 		if got := meanwhile(s); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: got %q, expected %q", c.name, got, c.want)
 		}
+	}
+}
+
+func TestStraysNeverBecomeTheHeadline(t *testing.T) {
+	failures := strings.Repeat("2025-03-09T10:00:02.000Z [ERROR] raft: failed to heartbeat to: peer=10.1.0.2:7 error=EOF\n", 9)
+	overview := func(log string) string {
+		return readWithin(t, 1<<20, strings.NewReader(log)).Overview(TextOptions{Width: 1000})
+	}
+
+	headline, _, _ := strings.Cut(overview(failures), "\n")
+	if got := overview(overLimit + failures); !strings.HasPrefix(got, headline+"\n") || !strings.Contains(got, "over the limit") {
+		t.Errorf("expected the error after %q, got\n%s", headline, got)
 	}
 }
 
