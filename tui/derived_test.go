@@ -85,7 +85,7 @@ func TestChronologyUsesTheScreen(t *testing.T) {
 		c.shows("not shown", "pgup")
 
 		c.tell(tea.WindowSizeMsg{Width: 200, Height: 70})
-		c.shows("alpha, beta and gamma start", "gamma fails to reach beta: connection refused: beta is down")
+		c.shows("alpha, beta and gamma start", "requests from gamma to beta fail")
 		c.hides("not shown")
 		c.hides("pgup")
 	}

@@ -4,20 +4,95 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog/overview"
 )
 
-func changeAt(now *moment) Change {
-	subject := now.line.Server
-	if now.subject != nil {
-		subject = now.subject.Name
-	}
-	return Change{
-		At: now.at, Server: subject, Kind: now.kind, Text: textAt(now, subject), Line: now.line.Line,
+func (s *Story) changeAt(now *moment) Change {
+	c := Change{
+		At: now.at, Server: now.subject.Name, Kind: now.kind, Line: now.line.Line,
 		weight: weightOf(now), plural: pluralAt(now), variant: now.variant,
 	}
+
+	switch {
+	case now.kind == ChangeUnreachable:
+		c.Until = now.run.last
+		c.Failures = now.run.failures()
+		c.Text = s.failuresText(&c)
+	case now.death != nil:
+		c.Until = now.death.by
+		c.Undated = true
+		c.Text = s.intervalText(&c) + ", " + textAt(now, c.Server)
+	default:
+		c.Text = textAt(now, c.Server)
+	}
+	return c
+}
+
+func (s *Story) intervalText(c *Change) string {
+	if c.Until.IsZero() {
+		return "now or later"
+	}
+	return "between now and " + s.timeText(c.Until)
+}
+
+func (s *Story) failuresText(c *Change) string {
+	f := c.Failures
+	until := sayIf(c.Until.After(c.At), "until "+s.timeText(c.Until)+", ")
+	campaigns := sayIf(f.Campaigns > 0, fmt.Sprintf(". %s campaigns %s meanwhile", c.Server, human.Times(f.Campaigns)))
+	if f.Requests == 0 { // raft logs no answer after a mere delay
+		length := sayIf(f.silence > 0, " for "+human.Lasting(f.silence))
+		return list(f.Callers) + human.Pick(len(f.Callers), " has", " have") + " no answer from " + c.Server + length + campaigns
+	}
+
+	requests := fmt.Sprintf("%s from %s to %s %s", human.Count(f.Requests, "request"), list(f.Callers), c.Server, human.Pick(f.Requests, "fails", "fail"))
+	return until + requests + f.errorText() + campaigns + sayIf(f.open, ". No answer is logged")
+}
+
+func (f *Failures) errorText() string {
+	return sayIf(f.Error != "", sayIf(f.differ, ", most often")+": "+f.Error)
+}
+
+// lapseAt returns the change at which the lines cease to confirm a part of the row before a piece.
+func (ch *Chronology) lapseAt(before *Period, p piece) Change {
+	c := Change{At: p.From, Server: p.moment.subject.Name, Kind: ChangeSilence, Line: p.line, Text: "from here, the leader is unknown"}
+	for i, was := range before.States {
+		if was == p.States[i] {
+			continue
+		}
+
+		c.Server = ch.Servers[i]
+		c.Text = c.Server + " is no longer known to be " + string(was)
+		if was == StateLeads {
+			c.Text = c.Server + " is no longer known to lead"
+			break
+		}
+	}
+	return c
+}
+
+func (a absentees) text() string {
+	var clauses []string
+	add := func(names []string, one, several string) {
+		if names != nil {
+			clauses = append(clauses, list(names)+" "+human.Pick(len(names), one, several))
+		}
+	}
+
+	add(a.campaigning, "campaigns", "campaign")
+	add(a.refusing, "refuses connections", "refuse connections")
+	add(a.idle, "does not run raft", "do not run raft")
+	return sayIf(a.missed != "", "the leader "+a.missed+" is missed: ") + strings.Join(clauses, ", and ")
+}
+
+// isWorthTelling reports whether the length of a vacancy, which may be nil, says more than how long its last campaign took.
+func (v *vacancy) isWorthTelling() bool {
+	if v.length() < time.Millisecond || !v.certain {
+		return false
+	}
+	return v.counts || !v.beganEarlier
 }
 
 // textAt words a change. Most are what their line says.
@@ -26,10 +101,16 @@ func textAt(now *moment, subject string) string {
 	switch {
 	case now.variant&logBegins != 0:
 		return subject + " has been running since an unknown time"
-	case now.variant&startedEarlier != 0:
+	case now.variant&lacksTime != 0 && now.kind == ChangeStart:
 		return subject + " has restarted by now"
-	case now.variant&diesLater != 0:
-		return "now or later, " + subject + " " + human.Clip(e.Sentence(), maxGist)
+	case now.variant&lacksTime != 0:
+		return "at an unknown time, " + subject + " " + e.Sentence()
+	case now.variant&showsDeath != 0:
+		return subject + " is down by now"
+	case now.variant&showsMajority != 0:
+		return now.vacancy.majority.text()
+	case now.variant&followsWin != 0:
+		return subject + " steps down only now"
 	case now.kind == ChangeStart:
 		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
 	case now.kind == ChangeSeal:
@@ -39,38 +120,20 @@ func textAt(now *moment, subject string) string {
 	case now.kind == ChangeLeader && !e.is(winning):
 		return subject + " logs as the leader"
 	case now.kind == ChangeLeader && now.follows.isWorthTelling():
-		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier || now.follows.noticedLate, "at least ") +
-			human.Lasting(now.follows.Duration()) + " without a leader"
+		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier, "at least ") +
+			human.Lasting(now.follows.length()) + " without a leader"
 	case now.kind == ChangeLeader:
 		return subject + e.fill(" wins [term $term|an election]")
-	case now.kind == ChangeTimeout && e.Reason == Vote:
-		return subject + e.fill(" campaigns, and fails to reach $peer")
 	case e.Kind == HeartbeatTimeout && now.kind != ChangeStepDown:
 		return subject + e.fill(" hears [nothing from $leader|from no leader], and campaigns")
 	case now.kind == ChangeStepDown && e.Reason == NoQuorum:
 		return subject + " loses its quorum, and steps down"
-	case now.kind == ChangeStall:
-		return subject + " steps down only now, so it may have stalled"
 	case now.kind == ChangeStepDown && e.Kind != SteppedDown && e.Kind != PeerNewerTerm:
 		return subject + " no longer leads"
-	case now.kind == ChangeUnreachable && e.Err != "":
-		return fmt.Sprintf("%s fails to reach %s: %s", e.Server, subject, gistOf(e))
-	case now.kind == ChangeUnreachable:
-		return fmt.Sprintf("%s gets no answer from %s", e.Server, subject)
-	case now.variant&failuresEnd != 0:
-		return fmt.Sprintf("%s stops logging failures to reach %s", e.Server, subject)
+	case e.IsFailure() && now.kind == ChangeOther:
+		return fmt.Sprintf("%s fails to reach %s", e.Server, e.Peer)
 	case now.kind == ChangeReachable:
 		return fmt.Sprintf("%s answers %s", subject, e.Server)
-	case now.variant&logEnds != 0:
-		return "the last line of " + subject + " about raft"
-	case now.variant&proofEnds != 0:
-		return "the last line that shows " + subject + " as the leader"
-	case now.variant&vacancyBegins != 0:
-		return "a line of " + subject + " shows that nobody can lead"
-	case now.variant&vacancyEnds != 0:
-		return "from here, a server may lead without a line"
-	case now.kind == ChangeSilence:
-		return "from here, the state of " + subject + " is unknown"
 	case now.kind == ChangeRestore:
 		return subject + " restores a backup"
 	case now.kind == ChangeWipe:
@@ -97,21 +160,26 @@ const (
 func weightOf(now *moment) int {
 	inOutage := now.vacancy != nil && (now.vacancy.counts || !now.vacancy.planned)
 	switch {
-	case now.hidden, now.kind == ChangeOther && !now.beginsVacancy():
+	case !now.isNews():
 		return weightRoutine
-	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeRestore, ChangeStall}, now.kind):
+	case slices.Contains([]ChangeKind{ChangeDeath, ChangeWipe, ChangeMove, ChangeDisk, ChangeRecovery, ChangeRestore}, now.kind):
 		return weightFault
-	case now.kind == ChangeTimeout && now.vacancy != nil && now.vacancy.first != now:
+	case now.run != nil && now.run.planned:
+		return weightRoutine
+	case now.kind == ChangeUnreachable && now.run.matters(), now.variant&followsWin != 0:
+		return weightOutage
+	case now.kind == ChangeTimeout && !now.beginsVacancy():
 		return weightLifecycle
+	case now.run != nil && !now.run.matters() && !inOutage:
+		return weightLifecycle
+	case now.run != nil:
+		return weightTrouble
 	case inOutage, now.follows != nil && now.follows.counts:
 		return weightOutage
-	case now.kind == ChangeUnreachable, now.kind == ChangeReachable, now.kind == ChangeSnapshot,
-		now.line.Reason == Removed, now.variant&startsUnannounced != 0:
+	case now.kind == ChangeSnapshot, now.line.Reason == Removed, now.variant&startsUnannounced != 0:
 		return weightTrouble
 	case now.kind == ChangeMember, now.kind == ChangeOther:
 		return weightRoutine
 	}
 	return weightLifecycle
 }
-
-func (now *moment) beginsVacancy() bool { return now.vacancy != nil && now.vacancy.first == now }

@@ -1,6 +1,7 @@
 package serverlog
 
 import (
+	"slices"
 	"time"
 )
 
@@ -21,9 +22,29 @@ const (
 // isLeaving reports whether somebody has asked the server to stop or to seal.
 func (l life) isLeaving() bool { return l >= lifeStopping && l <= lifeSealed }
 
+// lacksRaft reports whether raft has ended, or not started yet.
+func (l life) lacksRaft() bool {
+	return l == lifeLaunched || l == lifeStopped || l == lifeSealed || l == lifeDead
+}
+
+func (l life) state() State {
+	switch l {
+	case lifeLaunched:
+		return StateStarting
+	case lifeStopping, lifeStopped:
+		return StateStopped
+	case lifeSealing, lifeSealed:
+		return StateSealed
+	case lifeDead:
+		return StateDown
+	}
+	return StateSilent
+}
+
 // lifetime is what a server's own lines have shown so far.
 type lifetime struct {
 	life     life
+	idle     *claim    // that it is in this stage; nil while it runs
 	since    time.Time // when raft started, or the server was asked to stop
 	leftAt   time.Time // when it was last asked to stop or to seal; zero if it has failed since
 	launches bool      // its log shows when the process starts, so "initial configuration" alone is no restart
@@ -31,8 +52,9 @@ type lifetime struct {
 	unseal   *moment   // at which raft last started in a sealed server
 	diskAt   time.Time // of its last disk error
 
-	// diesLater is set if its death has the time of the line before, in a log that can be quiet for days.
-	diesLater bool
+	launchedAt    time.Time
+	failedToStart bool          // it has said so itself, as the reason of its last death
+	dying         *undatedDeath // nil once a line shows that it has happened
 
 	stored    uint64 // it is known to have had the entries up to here
 	address   string // that it gives itself in this life
@@ -44,13 +66,20 @@ type lifetime struct {
 // followProcess reads what a line says about the process that wrote it.
 func (c *chronicle) followProcess(m *member, rec *record) {
 	e := &rec.Event
+	if m.dying != nil && !e.IsUndated() {
+		c.boundDeath(m, e)
+	}
+	if m.idle != nil && m.staysIdleUntil(rec) {
+		m.idle.confirm(e.At, e.Line)
+	}
+
 	switch e.Kind {
 	case Launched:
 		c.launch(m, rec)
 	case Started:
 		c.startRaft(m, e)
 	case ShuttingDown, ShutDown, Sealing, Sealed:
-		c.stop(m, e)
+		c.stop(m, rec)
 	case Unsealed:
 		c.unseal(m, e)
 	case Panicked, Died, StartFailed:
@@ -74,11 +103,13 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 	}
 
 	if m.life != lifeRunning && c.showsRaftRunning(m, e) {
-		c.doubtStop(m, e.At)
 		c.setLife(m, lifeRunning, e)
 	}
 	if m.life.isLeaving() && !m.inBanner {
 		e.marks |= whileLeaving
+	}
+	if m.run != nil {
+		m.reviewRun()
 	}
 	c.followData(m, e)
 	c.followAddress(m, rec)
@@ -100,6 +131,34 @@ func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
 	return !e.is(early)
 }
 
+// isSameProcess reports whether a line is of the process that wrote the one before it, and shows that it has run until then.
+func (m *member) isSameProcess(e *Event) bool {
+	switch e.Kind {
+	case Launched, Recovered, Restoring, Restored, Started, StartFailed:
+		return false
+	case Advertised:
+		return e.Reason == HasEntries
+	case Panicked, Died: // a supervisor can report a death much later
+		return e.Reason != Exited
+	case AppError, Other, DiskFailed, SnapshotFailed: // a new process can log these before raft starts
+		return m.launches && e.Crash == nil
+	}
+	return true
+}
+
+// staysIdleUntil reports whether a server's own line shows that its stage has lasted until then.
+func (m *member) staysIdleUntil(rec *record) bool {
+	if m.lacksTime(rec) || !m.wouldShowStart(rec.At) {
+		return false
+	}
+
+	mayHaveBeenKilled := m.life == lifeSealed || m.life == lifeLaunched
+	return rec.Kind != Launched || !mayHaveBeenKilled
+}
+
+// lacksTime reports whether a line is a banner in a log without INFO. The next line with a time can then come days later.
+func (m *member) lacksTime(rec *record) bool { return rec.undated && !m.Shows.Info }
+
 // wouldShowStart reports whether a server's log would have a line for a restart just before a time.
 func (m *member) wouldShowStart(at time.Time) bool {
 	return m.launches || m.ShowsAt(at).Info && !m.MayHideStart(at)
@@ -108,25 +167,39 @@ func (m *member) wouldShowStart(at time.Time) bool {
 func (c *chronicle) setLife(m *member, now life, e *Event) {
 	if now.isLeaving() && !m.life.isLeaving() {
 		m.leftAt = e.At
+		if m.removed { // a leave begins with that
+			m.leftAt = m.removedAt
+		}
 	}
 
 	m.life = now
 	m.since = e.At
 	m.inBanner = m.inBanner && now == lifeRunning
+
+	m.idle = nil
 	c.changed = true
+	if now != lifeRunning && now != lifeUnknown {
+		c.begin(&m.idle, e)
+	}
 }
 
 func (c *chronicle) launch(m *member, rec *record) {
 	e := &rec.Event
 
 	// Vault has several such lines. A collector's time for them can be later than that of raft's first line.
-	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(later(m.since, m.listensSince)) < maxError)
+	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(later(m.since, m.launchedAt)) < maxError)
 	if isSameStart {
 		return
 	}
 
-	// Without INFO, the next line with a time can come days after a banner.
-	mayBeOlder := rec.undated && !m.Shows.Info
+	// A program that buffers its log while it starts prints those lines after its fatal error.
+	w, _ := lifecycleWordingOf(e.Line.Text)
+	if m.life == lifeDead && m.failedToStart && w.isBuffered {
+		return
+	}
+
+	m.launchedAt = e.At
+	mayBeOlder := m.lacksTime(rec)
 	if mayBeOlder && m.last.at.IsZero() {
 		c.beginLog(m, e)
 		return
@@ -134,8 +207,7 @@ func (c *chronicle) launch(m *member, rec *record) {
 
 	variant := c.endLife(m, e)
 	if mayBeOlder {
-		variant |= startedEarlier
-		m.outUntil = time.Time{}
+		variant |= lacksTime
 	}
 	m.launches = true
 	m.address = ""
@@ -144,7 +216,7 @@ func (c *chronicle) launch(m *member, rec *record) {
 	switch {
 	case !m.Shows.Info: // its log would show neither an unseal nor that raft starts
 		m.life = lifeRunning
-		m.lapsed = e.Reason == AwaitsUnseal
+		m.idle = nil
 	case e.Reason == AwaitsUnseal:
 		m.life = lifeSealed
 		variant |= startsSealed
@@ -157,7 +229,6 @@ func (c *chronicle) beginLog(m *member, e *Event) {
 	m.launches = true
 	m.life = lifeRunning
 	m.inBanner = e.Reason == AwaitsUnseal
-	m.lapsed = m.inBanner
 	c.note(ChangeOther, m, e).variant = logBegins
 }
 
@@ -165,23 +236,41 @@ func (c *chronicle) beginLog(m *member, e *Event) {
 func (c *chronicle) endLife(m *member, start *Event) (v variant) {
 	if m.life == lifeRunning {
 		m.leftAt = time.Time{}
-		c.fallSilent(m, time.Second, start.At)
-		if f := m.failure; f != nil && m.launches && f.first.at.Before(m.since) && !f.caller.Shows.Info { // it may have answered in this life
-			rewrite(c.since(m.since), m, StateUnreachable, StateSilent)
+		if m.lastRole != "" || m.launches { // or else its lines so far can be of this start
+			v = startsAgain
 		}
 		if m.launches && m.Shows.Leading {
 			v = startsUnannounced
 		}
 	}
 
-	c.endReign(m, start, false)
-	m.missed = false
-	m.listensSince = start.At
-	m.follows = nil
-	c.showOut(m, start.At)
-	if m.failure != nil {
-		m.failure.campaigns = false
+	if m.run != nil {
+		m.run.restarts = true
 	}
+	c.forgetFailures(m)
+	if vacancy := c.endRaft(m, start, false); vacancy != nil {
+		vacancy.beganEarlier = true
+	}
+	return v
+}
+
+// endRaft ends the role of a server whose raft has stopped. It returns the vacancy that this begins, or nil.
+func (c *chronicle) endRaft(m *member, e *Event, planned bool) *vacancy {
+	c.endCandidacy(m)
+	for _, peer := range c.members {
+		if peer.run != nil && slices.Contains(peer.run.waiting, m) { // it no longer watches that peer
+			c.forgetFailures(peer)
+		}
+	}
+
+	wasLast := c.release(m)
+	if !wasLast || !m.Shows.Leading {
+		return nil
+	}
+
+	v := c.vacate(m, e)
+	v.planned = planned || m.life.isLeaving()
+	v.troubled = !v.planned
 	return v
 }
 
@@ -198,11 +287,10 @@ func (c *chronicle) startRaft(m *member, e *Event) {
 		c.setLife(m, lifeRunning, e)
 		if e.At.Sub(launched) < rowMin {
 			m.since = launched
-			rewrite(c.since(launched), m, StateStarting, c.stateOf(m))
 		}
 	case was == lifeRunning && m.launches && m.app() == "vault": // when it is initialized, Vault restarts raft
-		m.vouch(e.At, e)
-		c.endReign(m, e, true)
+		m.leads.confirm(e.At, e.Line)
+		c.endRaft(m, e, true)
 	default:
 		variant := c.endLife(m, e)
 		m.address = ""
@@ -224,7 +312,8 @@ func (c *chronicle) unseal(m *member, e *Event) {
 	m.unseal = nil
 }
 
-func (c *chronicle) stop(m *member, e *Event) {
+func (c *chronicle) stop(m *member, rec *record) {
+	e := &rec.Event
 	if e.Kind == ShutDown && (m.life == lifeLaunched || m.life == lifeDead) { // it cleans up after a failed start
 		return
 	}
@@ -233,7 +322,10 @@ func (c *chronicle) stop(m *member, e *Event) {
 	raftEnds := e.Kind == ShutDown || e.Kind == Sealed
 	wasStopping := m.life == lifeStopping || m.life == lifeStopped
 
-	c.forgive(m, e.At)
+	if r := m.run; r != nil && e.At.Sub(r.first) <= resolution { // the lines of two servers can change places
+		r.planned = true
+	}
+
 	kind := ChangeKind("")
 	switch {
 	case isShutdown && !wasStopping:
@@ -245,13 +337,19 @@ func (c *chronicle) stop(m *member, e *Event) {
 	}
 
 	if raftEnds {
-		c.endReign(m, e, true)
+		c.endRaft(m, e, true)
+		c.changed = true
 		m.life = lifeSealed
 		if isShutdown || wasStopping {
 			m.life = lifeStopped
 		}
 	}
-	if kind != "" {
+	switch {
+	case kind == "":
+	case m.lacksTime(rec):
+		m.idle = nil
+		c.note(kind, m, e).variant = lacksTime
+	default:
 		c.note(kind, m, e)
 	}
 }
@@ -263,38 +361,45 @@ func (c *chronicle) die(m *member, e *Event) {
 		return
 	}
 
-	wasDead := m.life == lifeDead && (e.Reason == Exited || e.At.Sub(m.since) < deathWindow)
-	if wasDead {
+	isSameDeath := e.Reason == Exited || e.At.Sub(m.since) < deathWindow
+	if m.life == lifeDead && isSameDeath {
+		m.failedToStart = m.failedToStart || saysStartFailed(e)
 		return
 	}
-	m.leftAt = time.Time{}
-	c.endReign(m, e, false)
-	c.setLife(m, lifeDead, e)
-	m.diesLater = e.Crash != nil && e.Crash.untimed && !m.Shows.Info && !m.Shows.Leading
 
-	death := c.note(ChangeDeath, m, e)
-	if m.diesLater {
-		death.variant = diesLater
+	if e.IsUndated() {
+		listened := m.life == lifeRunning && e.Kind != StartFailed && m.refuses == nil
+		m.dying = &undatedDeath{listened: listened}
+		c.drop(&m.leads)
+	} else {
+		c.endRaft(m, e, false)
 	}
+
+	m.leftAt = time.Time{}
+	m.failedToStart = saysStartFailed(e)
+	c.setLife(m, lifeDead, e)
+	if m.dying != nil {
+		m.idle = nil
+	}
+	c.note(ChangeDeath, m, e).death = m.dying
 }
 
-// fallSilent takes back that a server ran after its last line, unless at most grace has passed since then.
-func (c *chronicle) fallSilent(m *member, grace time.Duration, now time.Time) {
-	if now.Sub(m.last.at) <= grace {
-		return
-	}
+func saysStartFailed(e *Event) bool { return e.Kind == StartFailed && e.Reason != Exited }
 
-	var after []*moment
-	// A log that has ended may just be quiet, if it is a follower's whom nobody has missed.
-	isQuiet := c.covered && m.lastRole == Follower && m.lastKind != CannotCampaign && !m.lastFailed.at.After(m.last.at)
-	isCovered := isQuiet && !c.losesTrack(m.last.at, m.worked) || m.covers(m.worked) || m.worked.Sub(m.last.at) <= c.detection
-	wouldShowStart := isCovered && m.wouldShowStart(m.worked)
-	if m.worked.After(m.last.at) && wouldShowStart { // it has answered a leader since
-		rewrite(c.since(m.last.at.Add(grace)), m, StateCutOff, StateUnreachable)
-		after = c.moments[max(len(c.moments)-len(c.since(m.worked.Add(1)))-1, 0):]
-	} else {
-		after = c.noteEarlier(ChangeSilence, m, m.last)
+// undatedDeath is a death whose line has no time, like a panic. It can come days after the line before it.
+type undatedDeath struct {
+	listened bool      // until then, so a refused connection shows that it has happened
+	by       time.Time // zero if no line shows that
+}
+
+// boundDeath reads the first line that must have been written after an undated death.
+func (c *chronicle) boundDeath(m *member, e *Event) {
+	m.dying.by = e.At
+	m.dying = nil
+
+	if v := c.endRaft(m, e, false); v != nil {
+		v.beganEarlier = true
 	}
-	rewrite(after, m, StateUp, presumed)
-	rewrite(after, m, StateCutOff, StateUnreachable)
+	c.setLife(m, lifeDead, e)
+	c.note(ChangeOther, m, e).variant = showsDeath
 }

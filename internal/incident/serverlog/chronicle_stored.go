@@ -57,18 +57,11 @@ func (c *chronicle) followTerms(e *Event) {
 	c.sameClock = c.sameClock || slices.ContainsFunc(c.stored.Led, func(t LedTerm) bool { return t.Began.Sub(e.At).Abs() <= maxError })
 }
 
-// entriesShowLeader reports whether a server has won in the current vacancy, and has led since the vacancy's last line.
-func (c *chronicle) entriesShowLeader(now time.Time) bool {
-	v := c.vacancy
+// entriesShowLeader reports whether a server has won in the middle of a vacancy.
+func (c *chronicle) entriesShowLeader(v *vacancy) bool {
 	return c.sameClock && slices.ContainsFunc(c.stored.Led, func(t LedTerm) bool {
-		return t.Term > c.wonTerm && t.Began.After(v.From) && now.Sub(t.Began) > maxError && v.To.Sub(t.Last) <= c.detection
+		return t.Term > v.lastTerm && t.Began.After(v.From) && v.To.Sub(t.Began) > maxError
 	})
-}
-
-// entriesSpan reports whether the newest term began before a time, and has entries until about its end. So nobody else has led in it.
-func (c *chronicle) entriesSpan(from, to time.Time) bool {
-	t := c.stored.newest()
-	return c.sameClock && t.Term == c.stored.Term && !t.Began.IsZero() && t.Began.Sub(from) <= maxDelay && to.Sub(t.Last) <= c.detection
 }
 
 // findLaterTerm looks for a term in the directories whose leader the logs do not name.
@@ -105,7 +98,7 @@ func (c *chronicle) followsLastLeader(t LedTerm) bool {
 	case last != nil && last.term > 0:
 		return true
 	case last != nil:
-		return hasTime && t.Began.Sub(last.ledUntil) > briefSilence
+		return hasTime && t.Began.Sub(c.ledAt) > resolution
 	case c.vacancy == nil:
 		return false
 	case hasTime:
@@ -130,20 +123,12 @@ func (c *chronicle) checkMembers() {
 
 // doubtRemoval takes back a removal, if the directories are newer than its line. That line only proposes it.
 func (c *chronicle) doubtRemoval(m *member) {
-	for i, then := range slices.Backward(c.moments) {
-		if then.kind != ChangeMember || then.subject != m {
-			continue
-		}
-
-		newest := c.stored.newest()
-		proposer := c.byName[then.line.Server]
-		isNewer := proposer.term > 0 && newest.Term > proposer.term || c.sameClock && newest.Last.Sub(then.at) > maxError
-		if isNewer {
-			m.removed = false
-			rewrite(c.moments[i:], m, StateRemoved, StateUnknown)
-			c.overruled.stillMembers = append(c.overruled.stillMembers, m.Name)
-		}
-		return
+	newest := c.stored.newest()
+	hasLaterTerm := m.removedTerm > 0 && newest.Term > m.removedTerm
+	hasLaterEntry := c.sameClock && newest.Last.Sub(m.removedAt) > maxError
+	if hasLaterTerm || hasLaterEntry {
+		m.removed = false
+		c.overruled.stillMembers = append(c.overruled.stillMembers, m.Name)
 	}
 }
 

@@ -1,17 +1,16 @@
 package serverlog
 
 import (
-	"slices"
 	"time"
 )
 
-// Chronology says who was up, who led, and when nobody did. It has the form of the table of periods:
+// Chronology says what the lines show of each server, and who led. It has the form of the table of periods:
 //
 //	when (UTC)       for  s1     s2           s3
-//	13:57:23.441  ◆ s1 becomes the leader in term 2               s1.log:28
-//	              15.6 s  leads  up           up
-//	13:57:39.018  ◆ s1 fails to reach s2: connection refused      s1.log:38
-//	               2.5 s  leads  unreachable  up
+//	13:57:23.441  ◆ s1 wins term 2                                              s1.log:28
+//	              15.6 s  leads  ?            ?
+//	13:57:39.018  ◆ until 13:57:41.520, 9 requests from s1 to s2 fail: EOF      s1.log:38
+//	               2.5 s  leads  unreachable  ?
 //
 // Each row begins at an event, and each event is a line. A failure can begin a timeout before its first line.
 type Chronology struct {
@@ -28,17 +27,15 @@ type Chronology struct {
 	LastLeader      string        `json:"last_leader,omitempty"`
 	Shutdown        time.Time     `json:"shutdown,omitzero"` // when it begins, if the logs end with an orderly stop of all servers
 
-	openLoss, lastVacancy *Outage // see outageTally
+	lastVacancy *Outage            // in which the logs end, if it is no outage
+	lastStates  map[State][]string // the servers, by what their own last lines say
+	removed     []string
 
 	overruled    overruled
 	withoutLogs  []string
 	newIDs       []string  // the servers that have had several IDs
 	laterEntry   time.Time // the newest one in the data directories, if that is well after the last line
 	storedVoters int       // 0 without data directories
-}
-
-func (ch *Chronology) stateIn(p *Period, server string) State {
-	return p.States[slices.Index(ch.Servers, server)]
 }
 
 // Period is a time in which no server changes its state.
@@ -56,47 +53,36 @@ type Period struct {
 // Duration returns the length of the period.
 func (p *Period) Duration() time.Duration { return p.To.Sub(p.From) }
 
-// State is what the lines show of a server.
+// State is what the lines show of a server. It ends at the last line that confirms it.
 type State string
 
 // The states.
 const (
-	StateUnknown     State = "unknown"     // no line has mentioned it yet
-	StateLeads       State = "leads"       // lines before and after show it
-	StateUp          State = "up"          // it logs before and after, or the leader logs no failure to reach it
+	StateUnknown     State = "unknown"     // it has no log, and no other line tells
+	StateLeads       State = "leads"       // it has that role, by its own lines before and after
+	StateUp          State = "up"          // it campaigns
 	StateStarting    State = "starting"    // its process runs, and raft does not yet
 	StateStopped     State = "stopped"     // in order
 	StateSealed      State = "sealed"      // its process runs without raft
 	StateDown        State = "down"        // a line says that it died, or failed to start
 	StateUnreachable State = "unreachable" // the leader fails to reach it, or a candidate if there is none
-	StateCutOff      State = "cut off"     // the same, but it runs, and campaigns
+	StateCutOff      State = "cut off"     // the leader fails to reach it, and it campaigns
 	StateRemoved     State = "removed"     // from the configuration, as far as a leader has proposed it
 	StateSilent      State = "silent"      // it logs nothing about raft, and no other line tells
 )
 
-// phrase follows "is". A silent server may well log about other things, or at a level that is off.
-func (s State) phrase() string {
-	if s == StateSilent || s == StateUnknown {
-		return "in an unknown state"
-	}
-	return string(s)
-}
-
-// works reports whether a server takes part in the cluster, as far as the lines tell.
-func (s State) works() bool { return s == StateLeads || s == StateUp }
-
-// isAway reports whether a line shows that a server does not.
-func (s State) isAway() bool {
-	return s == StateStopped || s == StateSealed || s == StateDown || s == StateUnreachable || s == StateCutOff
-}
-
-// Outage is a time in which the lines show no leader. A short election after a start, a transfer or an orderly stop is none.
+// Outage is a time in which no line shows a leader. A short election after a start, a transfer or an orderly stop is none.
 type Outage struct {
 	From    time.Time `json:"from"`
 	To      time.Time `json:"to"`
 	Ongoing bool      `json:"ongoing,omitempty"` // the lines end in it
 
 	cause Change // at which it begins
+
+	// If a log or a level is missing, To is where the lines cease to rule out a leader, and these say what follows.
+	unshown       time.Duration // from its beginning to the next line that shows a leader
+	endsLogs      bool          // there is no such line
+	mayHideLeader bool
 }
 
 // Duration returns how long the lines show no leader.
@@ -110,9 +96,28 @@ type Change struct {
 	Text   string     `json:"text"`
 	Line   Line       `json:"line"`
 
+	// Until is the time of the last of the Failures. An Undated death lies between At and Until, or after At if Until is zero.
+	Until    time.Time `json:"until,omitzero"`
+	Undated  bool      `json:"undated,omitempty"`
+	Failures *Failures `json:"failures,omitempty"`
+
 	weight  int    // see weightOf
 	plural  string // see pluralAt
 	variant variant
+}
+
+// Failures is a run of failed requests to a server, with no logged answer between them.
+type Failures struct {
+	Callers   []string `json:"callers"`
+	Requests  int      `json:"requests"`        // 0 if a leader has only warned of a silence
+	Error     string   `json:"error,omitempty"` // the most frequent one
+	Campaigns int      `json:"campaigns"`       // of the server, between the first failure and the last one
+	Answered  bool     `json:"answered"`        // a logged answer ends it
+
+	silence time.Duration // see failureRun
+	differ  bool          // there are other errors too
+	open    bool          // no later line shows contact
+	matters bool          // it is neither brief nor part of an orderly restart
 }
 
 // ChangeKind says what happens.
@@ -128,10 +133,9 @@ const (
 	ChangeLeader      ChangeKind = "leader"
 	ChangeStepDown    ChangeKind = "stepdown"
 	ChangeTimeout     ChangeKind = "timeout"
-	ChangeStall       ChangeKind = "stalled"
-	ChangeUnreachable ChangeKind = "unreachable"
-	ChangeReachable   ChangeKind = "reachable" // it answers, or the failures end
-	ChangeSilence     ChangeKind = "silent"
+	ChangeUnreachable ChangeKind = "unreachable" // a run of Failures begins
+	ChangeReachable   ChangeKind = "reachable"   // it answers
+	ChangeSilence     ChangeKind = "silent"      // no later line confirms a state
 	ChangeWipe        ChangeKind = "wiped"
 	ChangeMove        ChangeKind = "moved"
 	ChangeDisk        ChangeKind = "disk"

@@ -44,13 +44,13 @@ func (s *Story) causes(except *Finding) []cause {
 		case f.Topic == TopicRecovery: // it is no problem, but can lose writes
 			effects = append(effects, c)
 		case f == except, f.Severity != Problem, f.Topic == TopicSealed: // the headline names the sealed servers
-		case f.Topic.precedes(TopicStall):
+		case f.Topic.precedes(TopicReplication):
 			faults = append(faults, c)
 		case f.Topic.precedes(TopicLostLeader):
 			effects = append(effects, c)
 		}
 	}
-	return append(warnings, varied(slices.Concat(faults, s.tellingErrors(), effects, s.leftOut()))...)
+	return append(warnings, varied(slices.Concat(faults, s.tellingErrors(), effects))...)
 }
 
 func (t Topic) precedes(other Topic) bool {
@@ -87,38 +87,13 @@ func (s *Story) tellingErrors() (all []cause) {
 				continue
 			}
 
-			if !f.Topic.precedes(TopicStall) {
+			if !f.Topic.precedes(TopicReplication) {
 				all = append(all, cause{text: s.errorText(&f.Events[i]), sort: words[0]})
 			}
 			break
 		}
 	}
 	return all
-}
-
-// leftOut names a server that seems to work, but whose application misses a leader that has long been there.
-// At the level ERROR, a partition can leave no other trace.
-func (s *Story) leftOut() []cause {
-	ch := s.Chronology
-	for _, f := range s.Findings {
-		if f.Topic != TopicAppErrors || f.Severity != Problem {
-			continue
-		}
-
-		e := &f.Events[len(f.Events)-1]
-		i := slices.IndexFunc(ch.Rows, func(p Period) bool {
-			return p.Leader != "" && e.Until.After(p.From) && !e.Until.After(p.To)
-		})
-		_, leaderless := meaningOfAppError(e)
-		seemsToWork := i >= 0 && slices.Contains(ch.Servers, e.Server) && ch.stateIn(&ch.Rows[i], e.Server) == StateUp
-		led := s.Leadership.During(e.Until, e.Until)
-		hasLongLed := len(led) > 0 && e.Until.Sub(led[0].From) > requestTimeout
-		if seemsToWork && hasLongLed && !s.Server(e.Server).Shows.Warnings && leaderless {
-			return []cause{{text: fmt.Sprintf("%s may have been cut off: at %s, it finds no leader, although %s leads.",
-				e.Server, s.timeText(e.Until), ch.Rows[i].Leader)}}
-		}
-	}
-	return nil
 }
 
 // mattered reports whether a finding with lines is a problem, or was one for longer than a start takes.

@@ -12,8 +12,8 @@ type headline struct {
 	cause   cause    // of headCause
 	missing missing
 
-	absence *absence // nil unless it adds something
-	causes  []cause  // that follow the sentences
+	runs   []runGroup // of failures, unless an episode describes them
+	causes []cause    // that follow the sentences
 }
 
 // headlineKind says what the first sentence is about.
@@ -23,7 +23,8 @@ const (
 	headEpisode   headlineKind = iota // a partition, failing replication, or a restored backup
 	headOutage                        // the worst time without a leader
 	headCause                         // a problem that has led to no known outage
-	headState                         // who was away, and how the logs end: only the directories have a problem, and it is no cause
+	headFailures                      // runs of failed requests, if no other problem explains them
+	headState                         // which requests failed, and how the logs end: only the directories have a problem, and it is no cause
 	headUndecided                     // there is no problem, but evidence is missing
 	headAllClear
 )
@@ -60,18 +61,24 @@ func (s *Story) headline() headline {
 	ch := s.Chronology
 	h := headline{finding: s.mainEpisode(), missing: s.missing()}
 	h.causes = s.causes(h.finding)
+	if h.finding == nil {
+		h.runs = ch.mainRuns()
+	}
+
 	fault := slices.IndexFunc(h.causes, func(c cause) bool { return !c.isCaveat })
 	problem := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Severity == Problem && !slices.Contains(caveats, f.Topic) })
 
 	switch {
 	case h.finding != nil:
 		h.kind = headEpisode
-	case ch.Worst != nil, ch.mainLoss() != nil:
+	case ch.Worst != nil:
 		h.kind = headOutage
 	case fault >= 0:
 		h.kind = headCause
 		h.cause = h.causes[fault]
 		h.causes = slices.Delete(h.causes, fault, fault+1)
+	case problem >= 0 && h.runs != nil && followsFromFailures(s.Findings[problem].Topic):
+		h.kind = headFailures
 	case problem >= 0:
 		h.kind = headCause
 		h.cause = cause{text: s.Findings[problem].Headline}
@@ -84,20 +91,12 @@ func (s *Story) headline() headline {
 	}
 
 	h.causes = s.withStrays(h.causes)
-
-	isBrief := ch.Worst == nil || !ch.Worst.Ongoing && ch.Outages == 1
-	if isBrief && h.kind != headEpisode {
-		h.absence = ch.longestAbsence()
-	}
 	return h
 }
 
-// mainLoss returns the lost quorum after which the leader is unknown, if no proven outage matters more, or else nil.
-func (ch *Chronology) mainLoss() *Outage {
-	if o := ch.Worst; o != nil && (o.Ongoing || o.Duration() > maxError) {
-		return nil
-	}
-	return ch.openLoss
+// followsFromFailures reports whether the problems of a topic say less than a run of failed requests does.
+func followsFromFailures(t Topic) bool {
+	return t == TopicCampaigns || t == TopicUnreachable || !t.precedes(TopicRequests)
 }
 
 // mainEpisode returns the finding whose episode explains the worst outage or matters more, or nil.

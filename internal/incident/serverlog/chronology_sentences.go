@@ -3,7 +3,6 @@ package serverlog
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -24,8 +23,13 @@ func (s *Story) sentencesOf(h headline) []string {
 		opening = []string{s.allClearSentence()}
 	}
 
-	all := slices.Concat(opening, s.Chronology.restartSentences(), []string{s.absenceSentence(h.absence), sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}, s.endSentences(),
-		s.Chronology.overruled.memberSentences())
+	details := slices.Concat(s.runSentences(h.runs), s.Chronology.restartSentences())
+	if h.kind == headAllClear || h.kind == headUndecided { // the restarts can explain the failures
+		details = slices.Concat(s.Chronology.restartSentences(), s.runSentences(h.runs))
+	}
+
+	leader := []string{sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}
+	all := slices.Concat(opening, details, leader, s.endSentences(h), s.Chronology.overruled.memberSentences())
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
@@ -53,30 +57,14 @@ func (m missing) sentence() string {
 
 func (s *Story) outageSentences() []string {
 	ch := s.Chronology
-	if o := ch.mainLoss(); o != nil {
-		return []string{s.causeSentence(o), "Then no line shows a leader for " + human.Lasting(o.Duration()) + ", but these logs cannot rule one out."}
-	}
-
 	o := ch.Worst
 	if o == nil {
 		return nil
 	}
 
-	next := s.Leadership.During(o.To, o.To)
-	endsUnseen := len(next) > 0 && next[len(next)-1].Led == LedByUnknown
-
-	length := "for " + sayIf(endsUnseen, "at least ") + human.Lasting(o.Duration())
-	switch {
-	case o.Ongoing && o.Duration() < time.Second:
-		length = "until they end"
-	case o.Duration() < time.Millisecond:
-		length = "for " + sayIf(endsUnseen, "at least ") + "a moment"
-	case o.Ongoing:
-		length = "until they end " + human.Lasting(o.Duration()) + " later"
-	}
 	return []string{
 		s.causeSentence(o),
-		"Then the logs show no leader " + length + ".",
+		o.lengthSentence(),
 		s.earlierSentence(o),
 		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
 		sayIf(o.Ongoing && ch.overruled.term == 0, quorumOf(ch.storedVoters)),
@@ -89,21 +77,26 @@ func (s *Story) causeSentence(o *Outage) string {
 
 // earlierSentence says how much longer an outage can have been, if the leader before it is unknown.
 func (s *Story) earlierSentence(o *Outage) string {
-	before := s.Leadership.During(o.From, o.From)
+	before := s.Leadership.During(o.From.Add(-1), o.From.Add(-1))
 	if len(before) == 0 || before[0].Led != LedByUnknown {
 		return ""
 	}
 
 	unknown := o.From.Sub(before[0].From)
-	return sayIf(unknown > briefSilence, "For "+human.Lasting(unknown)+" before that, they cannot tell whether a server leads.")
+	return sayIf(unknown > resolution, "For "+human.Lasting(unknown)+" before that, the leader is unknown.")
 }
 
-// lastVacancySentences describe a time without a leader in which the logs end too soon to call it an outage.
-func (s *Story) lastVacancySentences(o *Outage) string {
-	if o.Duration() < briefSilence {
-		return sentences(s.causeSentence(o), "The lines about raft end there.")
+func (o *Outage) lengthSentence() string {
+	length := "for " + human.Lasting(o.unshown)
+	switch {
+	case o.endsLogs && o.unshown < resolution:
+		length = "until the logs end"
+	case o.endsLogs:
+		length = "until the logs end " + human.Lasting(o.unshown) + " later"
+	case o.unshown < time.Millisecond:
+		length = "for a moment"
 	}
-	return sentences(s.causeSentence(o), "The logs end "+human.Lasting(o.Duration())+" later, without a leader.")
+	return "Then no line shows a leader " + length + sayIf(o.mayHideLeader, ", but these logs cannot rule one out") + "."
 }
 
 // quorumOf returns nothing for fewer than two voters.
@@ -150,62 +143,77 @@ func (ch *Chronology) restartSentences() []string {
 		return fmt.Sprintf("The logs show %s%d %s, of %s.", sayIf(ch.Omitted > 0, "at least "), len(servers), what, list(names))
 	}
 
-	orderly, abrupt := ch.restarts()
-	all := []string{count(orderly, "orderly restarts"), count(abrupt, "restarts without a logged stop")}
+	r := ch.restarts()
+	all := []string{count(r.orderly, "orderly restarts"), count(r.abrupt, "restarts without a logged stop"), count(r.others, "restarts")}
 	if ch.newIDs != nil {
 		all = append(all, list(ch.newIDs)+" may have been wiped or replaced: the ID changes.")
 	}
 	return all
 }
 
-// absenceSentence returns nothing for nil.
-func (s *Story) absenceSentence(a *absence) string {
-	if a == nil {
-		return ""
+func (s *Story) runSentences(groups []runGroup) (all []string) {
+	for _, g := range groups {
+		longest := *g[0].Failures
+		var servers, campaigning []string
+		for _, c := range g {
+			servers = append(servers, c.Server)
+			longest.differ = longest.differ || c.Failures.differ
+			if c.Failures.Campaigns > 1 { // one that was paused campaigns once when it wakes
+				campaigning = append(campaigning, c.Server)
+			}
+		}
+		slices.Sort(servers)
+		slices.Sort(campaigning)
+
+		verb := "fail"
+		if longest.Requests == 0 {
+			verb = "get no answer"
+		}
+		all = append(all,
+			fmt.Sprintf("From %s to %s, requests from %s to %s %s%s.",
+				s.timeText(g[0].At), s.timeText(g[0].Until), list(longest.Callers), list(servers), verb, longest.errorText()),
+			sayIf(campaigning != nil, list(campaigning)+human.Pick(len(campaigning), " runs and campaigns", " run and campaign")+" meanwhile."))
 	}
-	return fmt.Sprintf("From %s, %s is %s for %s%s.", s.timeText(a.from), a.server, strings.Join(a.states, " or "),
-		human.Lasting(a.length), sayIf(a.times > 1, fmt.Sprintf(", which is one of %d such times", a.times)))
+	return all
 }
 
 // leaderSentence says who leads in the last row, unless the sentences about an outage do.
 func (s *Story) leaderSentence() string {
 	ch := s.Chronology
-	rows := ch.beforeShutdown()
-	switch last := rows[len(rows)-1]; {
+	switch last := ch.lastRow(); {
 	case ch.overruled.term > 0:
 		return s.laterTermSentence(&ch.overruled)
-	case last.Outage && ch.Worst != nil:
+	case ch.Worst != nil && ch.Worst.endsLogs:
 		return ""
 	case ch.LastLeader == "":
 		return "Who leads at the end is unknown."
-	case last.NoLeader && ch.lastVacancy != nil && ch.Shutdown.IsZero():
-		return s.lastVacancySentences(ch.lastVacancy)
-	case last.Leader == "" && !last.NoLeader:
+	case ch.lastVacancy != nil && ch.Shutdown.IsZero():
+		return sentences(s.causeSentence(ch.lastVacancy), ch.lastVacancy.lengthSentence())
+	case !last.NoLeader && !s.Leadership.During(last.To.Add(-resolution), last.To).Has(ch.LastLeader):
 		return "The last known leader is " + ch.LastLeader + ", but who leads at the end is unknown."
 	}
 	return "The last leader is " + ch.LastLeader + "."
 }
 
-// endSentences name the servers that do not work in the last row.
-func (s *Story) endSentences() []string {
+// endSentences name the servers whose own last lines say that they do not work.
+func (s *Story) endSentences(h headline) (all []string) {
 	ch := s.Chronology
-	rows := ch.beforeShutdown()
-	last := rows[len(rows)-1]
+	if ch.removed != nil {
+		all = append(all, "A leader has proposed to remove "+list(ch.removed)+".")
+	}
+	if !ch.Shutdown.IsZero() {
+		return append(all, "The logs end with an orderly shutdown.")
+	}
 
-	var clauses []string
-	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting, StateUnreachable, StateCutOff, StateRemoved, StateSilent} {
-		names := slices.DeleteFunc(slices.Clone(ch.Servers), func(name string) bool { return ch.stateIn(&last, name) != state })
-		if len(names) > 0 {
-			clauses = append(clauses, list(names)+human.Pick(len(names), " is ", " are ")+state.phrase())
+	for _, state := range []State{StateDown, StateStopped, StateSealed, StateStarting} {
+		if names := ch.lastStates[state]; names != nil {
+			all = append(all, fmt.Sprintf(human.Pick(len(names), "When its log ends, %s is %s.", "When their logs end, %s are %s."), list(names), state))
 		}
 	}
 
-	states := strings.Join(clauses, ", and ")
-	if len(rows) < len(ch.Rows) {
-		return []string{"The logs end with an orderly shutdown.", sayIf(states != "", "Before it, "+states+".")}
+	showsTrouble := all != nil || h.runs != nil
+	if showsTrouble && !ch.laterEntry.IsZero() {
+		all = append(all, "The data directories have later entries, until "+s.timeText(ch.laterEntry)+".")
 	}
-	if states != "" && !ch.laterEntry.IsZero() {
-		return []string{"At the last line about raft, " + states + ".", "The data directories have later entries, until " + s.timeText(ch.laterEntry) + "."}
-	}
-	return []string{sayIf(states != "", "At the end, "+states+".")}
+	return all
 }

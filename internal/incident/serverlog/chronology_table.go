@@ -52,7 +52,9 @@ func (s *Story) rowOf(p Period) overview.Row {
 // pluralAt returns what a change says of several servers, or nothing if it must stand alone.
 func pluralAt(now *moment) string {
 	switch {
-	case now.kind == ChangeStart && now.variant&(startsUnannounced|startedEarlier) == 0:
+	case now.variant&(startsUnannounced|lacksTime) != 0:
+		return ""
+	case now.kind == ChangeStart:
 		return "start" + sayIf(now.variant&startsSealed != 0, " sealed")
 	case now.kind == ChangeStop && now.line.Kind == ShuttingDown:
 		return "are asked to stop"

@@ -59,49 +59,52 @@ func TestIncidents(t *testing.T) {
 		problems []Topic
 		says     string // on the first screen
 	}{
-		"the leader's log ends early": {"; 20 b snapshots", map[float64]string{10: "silent, up, silent"}, nil, "who leads at the end is unknown"},
-		"healthy":                     {"; 20 b snapshots; 21 a SAYS [INFO]  core: usage is measured", map[float64]string{10: "leads, up, up"}, nil, "The logs show no outage. The last leader is a."},
+		"the leader's log ends early": {"; 20 b snapshots", map[float64]string{10: "silent, silent, silent"}, nil, "who leads at the end is unknown"},
+		"healthy":                     {"; 20 b snapshots; 21 a SAYS [INFO]  core: usage is measured", map[float64]string{10: "leads, silent, silent"}, nil, "The logs show no outage. The last leader is a."},
 		"joins that fail at first": {
 			`; 0.5 b SAYS [ERROR] core: failed to retry join raft cluster: err="waiting for unseal keys"; 5 a pipes b`, nil, nil, "no outage"},
 		"a rolling restart": {
 			restart("b", 10) + refused("a", "b", 10, 14) + "; 15 a pipes b" + restart("a", 20) + bWins + refused("b", "a", 22, 24) + "; 24 b pipes a",
-			map[float64]string{11: "leads, stopped, up", 13.2: "leads, sealed, up", 17: "leads, up, up", 21.5: "stopped, up, up"},
+			map[float64]string{11: "leads, stopped, silent", 13.2: "leads, sealed, silent", 17: "leads, silent, silent", 21.5: "stopped, up, silent"},
 			nil, "no leader for up to 1.8 s after a start or an orderly stop, and no other outage."},
 		"a follower is killed, and returns": {
 			refused("a", "b", 10, 20) + "; 20 b launches; 20.5 b starts; 20.5 b unseals; 24 a pipes b",
-			map[float64]string{5: "leads, up, up", 15: "leads, unreachable, up", 22: "leads, up, up"}, nil, "b starts sealed, and had logged no stop"},
-		"a follower is killed": {refused("a", "b", 10, 20), map[float64]string{15: "leads, unreachable, up"},
-			[]Topic{TopicUnreachable}, "At the end, b is unreachable."},
-		"a follower is stopped": {"; 10 b stops; 10 b seals" + refused("a", "b", 10, 20), map[float64]string{15: "leads, stopped, up"},
-			[]Topic{TopicStopped}, "At the end, b is stopped."},
+			map[float64]string{5: "leads, silent, silent", 15: "leads, unreachable, silent", 22: "leads, silent, silent"}, nil, "b starts sealed, and had logged no stop"},
+		"a follower is killed": {refused("a", "b", 10, 20), map[float64]string{15: "leads, unreachable, silent"},
+			[]Topic{TopicUnreachable}, "10 requests from a to b fail: connection refused. No answer is logged"},
+		"a follower is stopped": {"; 10 b stops; 10 b seals" + refused("a", "b", 10, 20), map[float64]string{15: "leads, stopped, silent"},
+			[]Topic{TopicStopped}, "When its log ends, b is stopped."},
 		"all are stopped": {"; 10 b stops; 11 c stops" + refused("a", "c", 11, 13) + "; 12 a waits c 1s; 12 a quits; 13 a stops", nil,
 			nil, "The logs end with an orderly shutdown."},
-		"the leader is killed": {bWins + refused("b", "a", 22, 30),
-			map[float64]string{10: "leads, up, up", 21.5: "silent, up, up: outage", 25: "unreachable, leads, up"},
-			[]Topic{TopicLostLeader, TopicUnreachable}, "Then the logs show no leader for 1 s."},
+		"the leader is killed": {"; 21 c misses a; 21 c campaigns 3; 22 c follows b" + bWins + refused("b", "a", 22, 30),
+			map[float64]string{10: "silent, silent, silent", 21.5: "silent, up, up: outage", 25: "unreachable, leads, silent"},
+			[]Topic{TopicLostLeader, TopicUnreachable}, "Then no line shows a leader for 1 s."},
 		"the leader is paused": {bWins + "; 23 b waits a 1s; 30 a quits; 30 a follows; 30.1 b pipes a",
-			map[float64]string{25: "unreachable, leads, up"}, []Topic{TopicStall}, "a may have stalled"},
+			map[float64]string{25: "silent, leads, silent"}, []Topic{TopicLostLeader}, "a only stepped down after b (term 3) had won"},
 		"two are left sealed": {
-			"; 10 b stops; 11 b launches" + refused("a", "b", 10, 20) + "; 20 c stops; 20.5 c launches; 21 a waits c 1s; 21 a quits; 25 a misses; 25 a campaigns 3",
-			map[float64]string{23: "up, sealed, sealed: outage"}, []Topic{TopicSealed, TopicLostLeader, TopicUnreachable}, "b and c had not answered|At the end, b and c are sealed."},
+			"; 10 b stops; 11 b launches" + refused("a", "b", 10, 20) + "; 20 c stops; 20.5 c launches; 21 a waits c 1s; 21 a quits; 25 a misses; 25 a campaigns 3; " +
+				"25 a asks b tls: internal error; 25 a asks c tls: internal error",
+			map[float64]string{15: "leads, sealed, silent", 23: "silent, sealed, sealed"},
+			[]Topic{TopicSealed, TopicLostLeader, TopicUnreachable, TopicRequests},
+			"b and c had not answered|no line shows a leader until the logs end 4 s later.|When their logs end, b and c are sealed."},
 		"a follower is cut off": {"; 10 a waits b 1s; 11 b misses a; 11 b campaigns 3; 12 b retries; 12 b campaigns 3; 12 b asks a timeout; 13 a appends b timeout; 14 a pipes b",
-			map[float64]string{12: "leads, cut off, up"}, nil, "The logs show no outage."},
-		"one follower times out": {"; 11 b misses a; 11 b campaigns 3; 15 a pipes b", map[float64]string{12: "leads, up, up"}, nil, "The logs show no outage."},
+			map[float64]string{11.5: "leads, cut off, silent"}, nil, "The logs show no outage."},
+		"one follower times out": {"; 11 b misses a; 11 b campaigns 3; 15 a pipes b", map[float64]string{12: "leads, silent, silent"}, nil, "The logs show no outage."},
 		"a follower is wiped": {
 			restart("b", 10) + `; 14 b WARN failed to get previous log: previous-index=9 last-index=1 error="log not found"; 15 a pipes b`, nil,
 			[]Topic{TopicLostData}, "b has lost its data: its raft log ends at entry 1"},
 		"a follower only lags": {restart("b", 10) + "; 14 b lacks; 15 a pipes b", nil, nil, "no outage"},
 		"a follower moves": {
 			`; 10 b stops; 12 b launches; 12 b starts; 12 b INFO entering follower state: follower="Node at b:2 [Follower]"` + refused("a", "b", 10, 30),
-			map[float64]string{20: "leads, unreachable, up"}, []Topic{TopicMoved, TopicUnreachable}, "b calls itself b:2, and its configuration has b:1."},
+			map[float64]string{20: "leads, silent, silent"}, []Topic{TopicMoved, TopicUnreachable}, "b calls itself b:2, and its configuration has b:1.|to 10:00:29.100, requests from a to b fail"},
 		"all are killed": {"; 10 a snapshots; 900 a launches; 900 b launches; 901 b starts",
-			map[float64]string{5: "leads, up, up", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "the state of a is unknown"},
+			map[float64]string{5: "leads, silent, silent", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "a is no longer known to lead"},
 		"all are killed, and a follower returns": {"; 40 b launches; 40 b starts; 45 b misses; 45 b campaigns 3; 45 b asks a refused",
-			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "the state of a is unknown"},
+			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "For 43 s before that, the leader is unknown."},
 		"a snapshot arrives in the end": {
 			strings.Repeat(`; 10 a ERROR failed to send snapshot to: peer="{Voter b b:1}" error="dial tcp: connection refused"`, 3) +
 				"; 20 b INFO Installed remote snapshot; 21 a pipes b", nil, nil, "b has installed a snapshot|b installed one at 10:00:20.000"},
-		"an entry is compacted": {`; 10 b WARN failed to get log entry: index=7 error="log not found"`, nil, nil, "no outage|as after a compaction"},
+		"an entry is compacted": {`; 10 b WARN failed to get log entry: index=7 error="log not found"; 10 a snapshots`, nil, nil, "no outage|as after a compaction"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := sketch(t, formed+c.lines)

@@ -132,7 +132,7 @@ func TestClaims(t *testing.T) {
 		"no INFO":                {"0 a waits b 1s; 9 a lacks", "has only warnings and errors", ""},
 		"a transfer":             {works + "; 5 b campaigns 3; 5 a follows; 5.1 b leads", "may have transferred", ""},
 		"no warnings":            {works + "; 5 a follows; 7 b campaigns 3; 7 b leads", "do not say why", "transferred"},
-		"a pause":                {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a follows b", "may have stalled while it led: it logged nothing, and only stepped down 25 s after b", "lost its quorum"},
+		"a pause":                {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a follows b", "had won 25 s earlier", "lost its quorum"},
 		"a short overlap":        {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 6 a follows b", "had won 1 s earlier.", "stalled"},
 		"a clock that is ahead":  {works + "; 5 b misses a; 5 b campaigns 3; 5 b leads; 30 a waits b 500ms; 30 a quits", "lost its quorum", "stalled"},
 		"a failed check":         {works + "; 5 a WARN new leader elected, stepping down", "a check of its leadership", ""},

@@ -20,21 +20,19 @@ type Coverage struct {
 
 // product is an application whose defaults are known.
 type product struct {
-	setting  string        // that turns raft's INFO lines on
-	ownLevel bool          // raft has a level of its own, and the application says at any level who leads
-	warns    bool          // raft's warnings are on by default, although it has its own level
-	timeout  time.Duration // its HeartbeatTimeout, if that is longer than raft's
-	election time.Duration // the same for its ElectionTimeout
+	setting  string // that turns raft's INFO lines on
+	ownLevel bool   // raft has a level of its own, and the application says at any level who leads
+	warns    bool   // raft's warnings are on by default, although it has its own level
 }
 
 // products are named as in appOf and lifecycleWordings.
 var products = map[string]product{
 	"":       {setting: `set raft's Config.LogLevel, or the level of its Logger, to INFO`},
-	"consul": {setting: "start Consul with -log-level=info", timeout: 5 * time.Second},
+	"consul": {setting: "start Consul with -log-level=info"},
 	"nomad":  {setting: "start Nomad with -log-level=INFO"},
-	"vault":  {setting: "start Vault with -log-level=info", timeout: 5 * time.Second},
+	"vault":  {setting: "start Vault with -log-level=info"},
 	"rqlite": {setting: "start rqlited with -raft-log-level=INFO", ownLevel: true, warns: true},
-	"weed":   {setting: "start SeaweedFS as weed -v=2", ownLevel: true, election: 10 * time.Second},
+	"weed":   {setting: "start SeaweedFS as weed -v=2", ownLevel: true},
 }
 
 // survey finds out what a log can show. The sample has the first and the last line of each kind, which is enough.

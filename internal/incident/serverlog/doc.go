@@ -11,7 +11,7 @@
 //  4. From the sample, it aligns the clocks where the lines allow it (clock.go).
 //  5. It merges all records by time (merge.go), follows each server's role, and marks the gaps (roles.go).
 //  6. It follows the state of each server through all lines, and decides who led (chronicle.go, leadership.go).
-//     A missing line only counts where a log can show it (coverage.go, chronicle_proof.go).
+//     A state ends at the last line that confirms it (chronicle_claim.go). A missing line only counts where a log can show it (coverage.go).
 //  7. It looks for findings (find.go), a chapter at a time (chapters.go), and decides which of them are over (settle.go).
 //
 // In a long log, steps 1 and 5 run ahead on a second core (pipe.go), and step 7 uses both (survey.go, thin.go).

@@ -55,7 +55,6 @@ const (
 	TopicMembership    Topic = "membership"
 	TopicLeaders       Topic = "leaders"
 	TopicMoved         Topic = "moved-address"
-	TopicStall         Topic = "stalled-leader"
 	TopicStopped       Topic = "stopped"
 	TopicSealed        Topic = "sealed"
 	TopicDirectories   Topic = "beyond-the-logs"
@@ -67,7 +66,7 @@ const (
 var importance = []Topic{
 	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress, TopicSameID,
 	TopicPanic, TopicDeath, TopicFailedStart, TopicDisk, TopicLostData, TopicMoved, TopicSealed,
-	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicStall, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
+	TopicRestore, TopicLoneVoter, TopicTwoLeaders, TopicReplication, TopicFlapping, TopicNotMember, TopicPartition,
 	TopicLostLeader, TopicNoLeader, TopicStopped, TopicCampaigns, TopicSnapshotError, TopicUnreachable, TopicSnapshotLoop,
 	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicUnfinished, TopicErrors, TopicAppErrors, TopicMeanwhile, TopicNeighbors,
 	TopicRecovery, TopicHealthy, TopicUndecided, TopicDirectories, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers, TopicLevels,

@@ -155,7 +155,7 @@ func (c *scene) circumstances(d death) string {
 	if c.Server(e.Server).untimed {
 		all = append(all, "Its log has no times, so it does not tell when.")
 	} else if e.Crash.untimed && c.by[e.Server][0].order < d.lines[0].order {
-		all = append(all, "The line has no time of its own, so it has that of the line before it.")
+		all = append(all, "The line has no time of its own, so it can be much later than the line before it, whose time it gets.")
 	}
 	return sentences(all...)
 }

@@ -69,11 +69,6 @@ func (c *scene) endsToTell() (told []*reign) {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	for _, r := range c.endsToTell() {
-		if r.endsInStall() && (r.overtaken() || r.how == endLease && c.missed[r.leader].during(r.start().At, r.end.At) != nil) {
-			c.stalled(r)
-			continue
-		}
-
 		switch r.how {
 		case endLease:
 			c.lostLease(r)
@@ -97,11 +92,6 @@ func (c *scene) lostLeaders() {
 		}
 	}
 	c.flapping()
-}
-
-// endsInStall also looks at the cause, because an answer with a newer term comes before the step-down.
-func (r *reign) endsInStall() bool {
-	return r.end != nil && (r.end.marks&endsStall != 0 || r.cause != nil && r.cause.marks&endsStall != 0)
 }
 
 // won returns the first line of a leadership, which may be nil.
@@ -148,6 +138,12 @@ func (c *scene) mayHaveLedAgain(r *reign) bool {
 
 func (c *scene) lostLease(r *reign) {
 	silent := r.silent()
+	if r.overtaken() && silent.having(complaint) == nil { // no line blames its followers
+		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s only stepped down after %s had won.", r.leader, r.next),
+			c.successor(r), r.end, r.next.won()).cover(silent)
+		return
+	}
+
 	earlier := r.longSilent(silent)
 	why := "too few servers answered it"
 	if silent != nil && shortest(silent) > 0 {
@@ -158,27 +154,6 @@ func (c *scene) lostLease(r *reign) {
 	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
 		sentences(c.successor(r), shortLease(silent)), slices.Concat(events{r.end, r.next.won()}, silent, earlier)...).cover(silent)
-}
-
-// stalled reports a leader that was missed or replaced while it did not run.
-func (c *scene) stalled(r *reign) {
-	var won *Event
-	if r.overtaken() {
-		won = r.next.start()
-	}
-	timeout := c.missed[r.leader].during(r.start().At, cmp.Or(won, r.end).At).last()
-
-	when := "after a follower had missed it"
-	if won != nil {
-		when = "after " + r.next.String() + " had won"
-	}
-	if late := c.lasted(events{cmp.Or(won, timeout, r.end), r.end}); late > 0 {
-		when = human.Lasting(late) + " " + when
-	}
-
-	c.report(Problem, TopicStall, fmt.Sprintf("%s may have stalled while it led: it logged nothing, and only stepped down %s.", r.leader, when),
-		"A leader that runs steps down within its lease. Its process or its host may have been paused, or its disk may have hung.",
-		r.end, timeout, won).cover(r.silent())
 }
 
 func shortest(silent events) time.Duration {

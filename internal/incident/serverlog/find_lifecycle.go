@@ -74,10 +74,12 @@ func (c *scene) stoppedAtTheEnd() {
 			sealed...)
 	}
 	if stopped != nil {
-		severity := Problem
-		if c.chronicle.endsInShutdown() {
-			severity = Notice
+		// An orderly stop is no problem by itself, only if the others keep calling the server.
+		isMissed := func(e *Event) bool {
+			r := c.chronicle.byName[e.Server].run
+			return r != nil && r.length() >= briefFailure
 		}
+		severity := problemIf(!c.chronicle.endsInShutdown() && slices.ContainsFunc(stopped, isMissed))
 		c.report(severity, TopicStopped, writersIn(stopped)+" began to shut down, and no later line shows a start.", "", stopped...)
 	}
 }

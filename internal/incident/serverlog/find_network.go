@@ -215,3 +215,8 @@ func longestSilence(lines events) (d time.Duration) {
 	}
 	return d
 }
+
+// isRefusal reports whether a request has failed because nothing listens at the address of its peer.
+func isRefusal(e *Event) bool {
+	return e.Kind == RequestFailed && strings.Contains(gistOf(e), "refused")
+}

@@ -73,7 +73,7 @@ func endsIsolation(e *Event) bool {
 // unreachedBy is a step of the survey.
 func (c *scene) unreachedBy(v *Server) []events {
 	takes := func(e *Event) bool {
-		return endsIsolation(e) || e.marks&whileLeaving == 0 && (lostInNetwork(e) || e.Reason == Vote && wasRefused(e))
+		return endsIsolation(e) || e.marks&whileLeaving == 0 && lostInNetwork(e)
 	}
 	spells, _ := c.spells(c.by[v.Name], spellRule{
 		name: "requests of " + v.Name, takes: takes, pause: 2 * repeatWindow, ends: endsIsolation, spare: 3,
@@ -89,12 +89,13 @@ func (c *scene) unreachedBy(v *Server) []events {
 
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
 func (c *scene) isolationsOf(v *Server) (all []isolation) {
+	if c.chronicle.byName[v.Name].moved { // its own lines say why nobody reaches it
+		return nil
+	}
+
 	for _, out := range c.surveys[v].unreached {
 		lost := out.where(func(e *Event) bool { return lostInNetwork(e) && !c.expiredInPause(e) })
 		one := c.dropped(c.withoutAbsent(c.withoutStalled(lost)))
-		if one.in == nil {
-			one = c.rejected(out.where(wasRefused))
-		}
 		if one.in != nil {
 			all = append(all, one)
 		}
@@ -110,8 +111,8 @@ func (c *scene) withoutStalled(out events) events {
 			continue
 		}
 
-		woke := next[0].At.Add(briefSilence)
-		stall := next.during(next[0].At, woke).firstWhere(func(e *Event) bool { return e.marks&endsStall != 0 })
+		woke := next[0].At.Add(resolution)
+		stall := next.during(next[0].At, woke).firstWhere(func(e *Event) bool { return e.marks&endsLate != 0 })
 
 		// A leader that runs and is cut off logs failures of its own before it steps down.
 		last := c.by[first.Peer].before(first.order).last()
@@ -159,7 +160,7 @@ func (c *scene) dropped(out events) isolation {
 		})
 	}
 	one.in = missedIn(one.first.At, out.end().Add(maxError)).where(func(e *Event) bool {
-		return e.Reason != Vote || one.first.Leader == "" || one.first.At.Sub(e.At) <= c.chronicle.detection // or else it still had a leader
+		return e.Reason != Vote || one.first.Leader == "" || one.first.At.Sub(e.At) <= maxError // or else it still had a leader
 	})
 
 	// A leader that runs misses the others before they miss it.
@@ -194,7 +195,7 @@ func (c *scene) expiredInPause(failure *Event) bool {
 		return false
 	}
 
-	recent := c.by[failure.Server].during(failure.At.Add(-c.chronicle.detection), failure.At)
+	recent := c.by[failure.Server].during(failure.At.Add(-maxError), failure.At)
 	return c.wasPaused(failure) && recent.of(NoContact, BecameCandidate) == nil
 }
 
@@ -208,30 +209,6 @@ func failTogether(out events) bool {
 
 	last := peers[len(peers)-1][0].At
 	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
-}
-
-// rejected is dropped for a firewall that refuses connections. So does a server that is down, so the two directions must fail together.
-func (c *scene) rejected(out events) isolation {
-	peers := out.names(peerOf)
-	if len(peers) < 2 {
-		return isolation{}
-	}
-
-	one := isolation{server: out[0].Server, peers: peers, first: c.firstMiss(out[0]), out: out}
-	for _, sent := range out.groups(peerOf) {
-		in := c.about[one.server].during(sent[0].At, sent.end()).where(func(e *Event) bool { return e.Server == sent[0].Peer && wasRefused(e) })
-		if in != nil && sent.during(in[0].At, in.end()).lines() >= minRounds && overlap(sent, in) > maxError {
-			one.in = append(one.in, in...)
-		}
-	}
-	slices.SortFunc(one.in, inOrder)
-	return one
-}
-
-// overlap returns how long the times of two series of lines have in common.
-func overlap(a, b events) time.Duration {
-	from := later(a[0].At, b[0].At)
-	return min(a.end().Sub(from), b.end().Sub(from))
 }
 
 // firstMiss returns the line at which a server began to miss the others. Its first request only fails a timeout later.
@@ -265,9 +242,8 @@ func (c *scene) reportPartition(side []isolation) {
 	answer := c.events.from(out[0].order).firstWhere(func(e *Event) bool {
 		return e.is(answered) && p.crosses(e) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
 	})
-	isRejected := slices.ContainsFunc(out, wasRefused)
 	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
-		return (lostInNetwork(e) || isRejected && wasRefused(e)) && p.crosses(e)
+		return lostInNetwork(e) && p.crosses(e)
 	})
 	p.end(out, answer)
 

@@ -38,9 +38,9 @@ func areDelays(failures events) bool {
 	return !slices.ContainsFunc(failures.groups(peerOf), func(own events) bool { return len(own) > 1 || !isDelay(own[0]) })
 }
 
-// isDelay reports whether a line is a single warning of a short silence.
+// isDelay reports whether a line is a single warning of a silence.
 func isDelay(e *Event) bool {
-	return e.Kind == NoContact && e.is(complaint) && e.Count == 1 && e.Silence < overlapMax/2
+	return e.Kind == NoContact && e.is(complaint) && e.Count == 1
 }
 
 // failedRequests reports the failures that fit no pattern, as what they are.

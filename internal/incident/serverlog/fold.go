@@ -62,6 +62,12 @@ func (e *Event) absorb(other *Event) {
 // (replication.go: failureWait, maxFailureScale), and a transport usually gives up after 10 s.
 const repeatWindow = 30 * time.Second
 
+// A pause of these lengths can end a series of repeats. That only decides which lines share an event.
+const (
+	foldPause = 2 * time.Second
+	votePause = 3 * time.Second
+)
+
 // maxOpen is how many different lines of a stream can wait for a repeat.
 const maxOpen = 256
 
@@ -77,7 +83,7 @@ func (r *reader) add(s *stream, rec *record) {
 			return
 		}
 		if rec.Kind == NoContact { // a new silence, so a lone failure before it is of an older one
-			maps.DeleteFunc(s.open, func(_ uint64, e *entry) bool { return e.count == 1 && rec.At.Sub(e.at).Abs() > 2*defaultTimeout })
+			maps.DeleteFunc(s.open, func(_ uint64, e *entry) bool { return e.count == 1 && rec.At.Sub(e.at).Abs() > foldPause })
 		}
 		canRepeat = true
 	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched,
@@ -112,7 +118,7 @@ func (r *reader) add(s *stream, rec *record) {
 func (s *stream) closeAfterSilence(now time.Time) {
 	silence := now.Sub(s.addedAt).Abs()
 	s.addedAt = now
-	if silence <= 2*defaultTimeout {
+	if silence <= foldPause {
 		return
 	}
 
@@ -131,7 +137,7 @@ func (e *entry) changesPace(at time.Time) bool {
 
 	pause := max(at.Sub(e.until), e.at.Sub(at))
 	longer := max(pause, e.pace())
-	return longer > 2*defaultTimeout && longer > 3*min(pause, e.pace())
+	return longer > foldPause && longer > 3*min(pause, e.pace())
 }
 
 // pace returns the mean time between at least two lines.
@@ -149,7 +155,7 @@ func (s *stream) fold(rec *record) bool {
 	if rec.Reason == Heartbeat && first.changesPace(rec.At) {
 		return false
 	}
-	if rec.Reason == Vote && max(rec.At.Sub(first.until), first.at.Sub(rec.At)) > 3*defaultTimeout { // it can be of another election
+	if rec.Reason == Vote && max(rec.At.Sub(first.until), first.at.Sub(rec.At)) > votePause { // it can be of another election
 		return false
 	}
 	first.count++

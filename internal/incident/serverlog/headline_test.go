@@ -118,7 +118,7 @@ func TestFirstLines(t *testing.T) {
 		says  string
 	}{
 		"a firewall rejects": {"; 10 c misses a" + repeated(10, 20, "c asks a connection refused", "c asks b connection refused", "a appends c connection refused"),
-			TopicPartition, "separate c from a and b"},
+			"", "requests from a to c fail: connection refused|requests from c to a and b fail"},
 		"a certificate":         {repeated(10, 20, "a appends b x509: certificate has expired"), "", "A request from a to b failed (a.log:13): x509"},
 		"a renewed certificate": {repeated(10, 30, "a appends b x509: certificate has expired") + "; 30 a pipes b", "", "A request from a to b failed"},
 		"a name at the start":   {repeated(3, 6, "a appends b no such host") + "; 6 a pipes b", "", "The logs show no outage."},

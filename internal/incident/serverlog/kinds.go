@@ -169,6 +169,9 @@ func (e *Event) IsAnswer() bool { return senseOf(e).traits&answered != 0 }
 // IsFailure reports whether the line names a peer that was not reached.
 func (e *Event) IsFailure() bool { return e.Peer != "" && senseOf(e).traits&unanswered != 0 }
 
+// IsUndated reports whether the line tells of a death, and only has the time of the line before it.
+func (e *Event) IsUndated() bool { return e.Crash != nil && e.Crash.untimed && endsProcess(e.Kind) }
+
 // leaderIn returns the server that a line shows as the leader, or nothing.
 func leaderIn(e *Event) string {
 	steppedDown := e.Role != Leader && e.Role != ""

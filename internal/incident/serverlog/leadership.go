@@ -40,62 +40,49 @@ func (all Leadership) Has(server string) bool {
 	return slices.ContainsFunc(all, func(s Span) bool { return slices.Contains(s.Leaders, server) })
 }
 
-// isComplete reports whether somebody leads, and no answer is missing from then on, except for as long as an election takes.
+// isComplete reports whether somebody leads, and no answer is missing from then on, except for as long as the clocks can differ.
 func (all Leadership) isComplete() bool {
 	first := slices.IndexFunc(all, func(s Span) bool { return s.Led == LedByServer })
 	return first >= 0 && !slices.ContainsFunc(all[first:], func(s Span) bool { return s.Led == LedByUnknown && s.To.Sub(s.From) > maxError })
 }
 
-// spansMax limits the memory for a long log.
-const spansMax = 4096
-
-// addSpans continues the spans with moments that no later line can change.
-func (c *chronicle) addSpans(moments []*moment) {
-	var leaders []string
-	for _, now := range moments {
-		n := len(c.spans)
-		if now.spanned || n > 0 && now.at.Before(c.spans[n-1].From) {
+// leadership returns the spans since the last moment that was dropped.
+func (c *chronicle) leadership() (all Leadership) {
+	for p := range c.pieces() {
+		next := c.spanOf(p)
+		n := len(all)
+		if n == 0 || !all[n-1].To.Equal(p.From) {
+			all = append(all[:0], next)
 			continue
 		}
-		now.spanned = true
 
-		leaders = c.appendLeaders(leaders[:0], now)
-		next := Span{From: now.at, To: c.end, Begin: now.line.Line}
-		if len(leaders) > 0 {
-			next.Led = LedByServer
-		} else if now.vacancy != nil {
-			next.Led = LedByNobody
-			next.Outage = now.vacancy.counts
+		last := &all[n-1]
+		if last.Led == next.Led && last.Outage == next.Outage && slices.Equal(last.Leaders, next.Leaders) {
+			last.To = next.To
+			continue
 		}
-
-		if n > 0 {
-			last := &c.spans[n-1]
-			if last.Led == next.Led && last.Outage == next.Outage && slices.Equal(last.Leaders, leaders) {
-				last.To = c.end
-				continue
-			}
-			last.To = next.From
-			last.End = next.Begin
-		}
-
-		if n == spansMax {
-			c.spans = slices.Delete(c.spans, 0, spansMax/4)
-		}
-		next.Leaders = append(next.Leaders, leaders...)
-		c.spans = append(c.spans, next)
+		last.End = next.Begin
+		all = append(all, next)
 	}
+	return all
 }
 
-func (c *chronicle) appendLeaders(names []string, now *moment) []string {
-	if now.leader != nil && now.leader.column < 0 {
-		names = append(names, now.leader.Name)
-	}
-	for i, state := range now.states {
+func (c *chronicle) spanOf(p piece) Span {
+	s := Span{From: p.From, To: p.To, Outage: p.Outage, Begin: p.line}
+	for i, state := range p.States {
 		if state == StateLeads {
-			names = append(names, c.members[i].Name)
+			s.Leaders = append(s.Leaders, c.members[i].Name)
 		}
 	}
-	return names
+
+	switch {
+	case p.Leader != "":
+		s.Led = LedByServer
+		s.Leaders = addNew(s.Leaders, p.Leader)
+	case p.NoLeader:
+		s.Led = LedByNobody
+	}
+	return s
 }
 
 // ledDuring returns a server that leads between the first and the last of some lines, or nothing.

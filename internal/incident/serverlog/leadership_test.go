@@ -38,20 +38,20 @@ func lingering(from, to int) (lines string) {
 
 func TestWhoLed(t *testing.T) {
 	const (
-		works  = "0 a follows; 0 b follows; 0 c follows; 1 a wins 2 2; 1 a leads; 1 a pipes b; 1 a pipes c"
+		works  = "0 a follows; 0 b follows; 0 c follows; 1 a wins 2 2; 1 a leads; 1 a pipes b; 2 a pipes c"
 		missed = works + "; 10 b misses a; 10 b campaigns 3"
 		remove = ` a INFO updating configuration: command=RemoveServer server-id=b servers="[{Suffrage:Voter ID:a Address:a:1}]"`
 	)
 	for name, c := range map[string]struct{ lines, want string }{
-		"the others refuse connections":     {missed + stuck(12, 30, "connection refused"), "? a nobody"},
+		"the others refuse connections":     {missed + stuck(12, 30, "connection refused"), "? a ? nobody"},
 		"the others may lead on":            {missed + stuck(12, 30, "timeout"), "? a ?"},
-		"the next term follows":             {missed + stuck(12, 30, "timeout") + "; 30 b wins 3 2; 35 b pipes a", "? a nobody b"},
-		"a leader without a log in between": {missed + "; 30 b misses d; 31 b wins 4 2; 35 b pipes a", "? a ? nobody b"},
+		"the next term follows":             {missed + stuck(12, 30, "timeout") + "; 30 b wins 3 2; 35 b pipes a", "? a ? b"},
+		"a leader without a log in between": {missed + "; 30 b misses d; 31 b wins 4 2; 35 b pipes a", "? a ? b"},
 		"a paused leader wakes": {
 			missed + stuck(12, 18, "timeout") + "; 18 a DEBUG failed to contact: server-id=b time=9s; 18 a quits; 20 b wins 3 2; 25 b pipes a", "? a nobody b"},
 		"only its own log shows a pause": {"1 a leads; 5 a pipes b; 30 a quits", "a ?"},
-		"it runs until it steps down":    {"1 a leads; 5 a pipes b; 30 a waits b 0.5s; 30 a quits", "a"},
-		"a removed server campaigns":     {works + "; 5" + remove + "; 10 b misses a; 12 b retries; 12 a refuses b a", "? a"},
+		"it runs until it steps down":    {"1 a leads; 5 a pipes b; 30 a waits b 0.5s; 30 a quits; 30 a follows", "a"},
+		"a removed server campaigns":     {works + "; 5" + remove + "; 10 b misses a; 12 b retries; 12 a refuses b a; 12 a snapshots", "? a"},
 		"and finds the leader dead":      {works + "; 5" + remove + stuck(12, 30, "connection refused"), "? a ? nobody"},
 		"heartbeats outlast a step-down": {"1 a waits b 1s; 2 a waits b 2s; 2 a quits" + lingering(3, 9), "a ?"},
 		"the logs begin in a pause":      {"1 b misses a; 1.1 b wins 3 2; 3 a DEBUG failed to contact: server-id=b time=9s; 3 a quits; 20 b pipes a", "b"},
@@ -100,7 +100,7 @@ I0309 10:00:00.100000 master.go:3 Start Seaweed Master 30GB 4.00 grpc server at 
 `
 	for setting, c := range map[string]struct {
 		start, a, b, address string
-		outages              int
+		complains            bool
 	}{
 		"-raft-log-level=INFO": {rqlite, `[raft] 2025/03/09 10:00:02 [WARN]  heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=
 [store] 2025/03/09 10:00:02 this node (ID=a, addr=a:4002) is now Leader
@@ -111,14 +111,15 @@ I0309 10:00:00.100000 master.go:3 Start Seaweed Master 30GB 4.00 grpc server at 
 [store] 2025/03/09 10:00:02 node a at a:4002 is now Leader
 [transport] 2025/03/09 10:00:30 TimeoutNowRequest received on this node (b:4002) from node a at a:4002
 [store] 2025/03/09 10:00:30 this node (ID=b, addr=b:4002) is now Leader
-`, "b:4002", 0},
+[store] 2025/03/09 10:00:31 a snapshot is due
+`, "b:4002", false},
 
 		"-v=2": {weed, `I0309 10:00:02.000000 raft_hashicorp.go:4 is leader true change event:  => a:9333.19333
 I0309 10:00:30.000000 raft_hashicorp.go:4 is leader false change event: a:9333.19333 =>
 E0309 10:00:50.000000 master_grpc_server.go:5 topo leader: leader not selected yet
 `, `I0309 10:00:30.200000 raft_hashicorp.go:4 is leader true change event:  => b:9333.19333
 I0309 10:01:00.000000 volume_growth.go:6 a volume is added
-`, "b:19333", 1},
+`, "b:19333", true},
 	} {
 		s, err := readFiles(t, Options{}, "a.log", strings.ReplaceAll(c.start, "NAME", "a")+c.a, "b.log", strings.ReplaceAll(c.start, "NAME", "b")+c.b)
 		if err != nil {
@@ -126,7 +127,7 @@ I0309 10:01:00.000000 volume_growth.go:6 a volume is added
 		}
 
 		knowsServers := len(s.Servers) == 2 && s.Servers[1].Address == c.address
-		knowsTrouble := s.Chronology.Outages == c.outages && (topicsOfProblems(s) == nil) == (c.outages == 0)
+		knowsTrouble := s.Chronology.Outages == 0 && (topicsOfProblems(s) != nil) == c.complains
 		if ledText(s) != "? a b" || !knowsServers || !knowsTrouble || !strings.Contains(s.Overview(TextOptions{Width: 80}), setting) {
 			t.Errorf("got %s and\n%s", ledText(s), textOf(t, s))
 		}

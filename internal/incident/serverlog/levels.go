@@ -110,11 +110,7 @@ func (v *server) surveySeries(first, end int) {
 // skipsInfo reports whether some records need a change of the role, which raft would have logged as INFO.
 func (v *server) skipsInfo(before, series []*record) bool {
 	var role Role
-	var ledAt time.Time
 	for _, rec := range before {
-		if role == Leader || rec.Kind == PipelineEnded {
-			ledAt = rec.At
-		}
 		if leaves := senseOf(&rec.Event).leaves; leaves != "" && !isLeaderNews(rec.Kind) {
 			role = leaves
 		}
@@ -129,17 +125,13 @@ func (v *server) skipsInfo(before, series []*record) bool {
 			return false
 		case role != "" && s.needs != "" && s.needs != role:
 			return true
-		case s.traits&newRound != 0 && quiet > 3*defaultTimeout, role == Stopped && quiet > maxError && s.traits&early == 0:
+		case role == Stopped && quiet > maxError && s.traits&early == 0:
 			return true
 		case s.traits&newRound != 0, rec.Kind == SteppedDown: // its new state would be the next line
 			return series[len(series)-1].Until.Sub(rec.At) > maxDelay
-		case role == Candidate && s.traits&unanswered == 0 && quiet > max(3*defaultTimeout, 3*v.product.timeout, 2*v.product.election):
-			return true
 		case s.traits&following != 0:
 			return role == Leader || role == Candidate
-		case rec.Reason == Vote:
-			return rec.Until.Sub(lastInfo) > requestTimeout || quiet > briefSilence && isRefusal(&rec.Event)
 		}
-		return s.traits&replicating != 0 && role != Leader && role != "" && rec.Until.Sub(later(ledAt, before[0].At)) > lingerMax+requestTimeout
+		return false
 	})
 }

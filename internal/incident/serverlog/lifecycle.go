@@ -18,6 +18,13 @@ type lifecycleWording struct {
 	opening string
 	rest    *regexp.Regexp // what must follow. It can have the groups "address" and "id"
 	loggers []string       // if other programs use the same words
+
+	isBuffered bool // the program holds it back until its start has succeeded or failed
+}
+
+func (w lifecycleWording) buffered() lifecycleWording {
+	w.isBuffered = true
+	return w
 }
 
 func (w lifecycleWording) from(loggers ...string) lifecycleWording {
@@ -49,7 +56,7 @@ var lifecycleWordings = []lifecycleWording{
 	announces("vault", Launched, AwaitsUnseal, "OpenBao server configuration:", ``),
 	announces("vault", Launched, AwaitsUnseal, "Vault server started!", ``),
 	announces("vault", Launched, AwaitsUnseal, "OpenBao server started!", ``),
-	announces("vault", Launched, AwaitsUnseal, "proxy environment", `(?:$|: http_proxy=)`),
+	announces("vault", Launched, AwaitsUnseal, "proxy environment", `(?:$|: http_proxy=)`).buffered(),
 	announces("vault", Advertised, "", "Cluster Address: ", `https://(?P<address>[^/\s]+)`),
 	announces("vault", ShuttingDown, "", "Vault shutdown triggered", ``),
 	announces("vault", ShuttingDown, "", "OpenBao shutdown triggered", ``),

@@ -50,7 +50,7 @@ const (
 	afterStop     // a supervisor's line about the end of an orderly stop
 	showsLostData // its server lacks entries that it had
 	showsMove     // its server's address is not the one in its configuration
-	endsStall     // a leader steps down after it has not run for a while
+	endsLate      // a leader steps down after another one has won, or a majority has left it
 	beginsReign   // its server takes the role of leader
 	endsReign     // or leaves it
 )

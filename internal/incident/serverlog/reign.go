@@ -134,7 +134,6 @@ func (c *chronicle) leave(m *member, e *Event) {
 	r.left = e
 	r.contested = r.contested || c.contestedAt.Sub(r.start().At) > maxDelay && e.At.Sub(c.contestedAt) <= maxSplitVote
 	m.reign = nil
-	m.leftOfficeAt = e.At
 }
 
 // contest records a timeout or the beginning of an outage. A transfer has neither.
@@ -259,4 +258,19 @@ func (r *reign) longSilent(silent events) (lines events) {
 		}
 	}
 	return lines
+}
+
+// lingerMax is how long a former leader can go on sending heartbeats to a follower that fails. They only stop when the backoff
+// of its AppendEntries ends, which doubles up to 10.24 s (replication.go, replicate).
+const lingerMax = 11 * time.Second
+
+// beginsBackoff reports whether a failed request can be the first one in a row.
+func beginsBackoff(e *Event) bool {
+	_, backoff, isLogged := strings.Cut(e.Line.Text, "backoff time=")
+	return !isLogged || strings.HasPrefix(backoff, "10ms")
+}
+
+// showsOffice reports whether a line shows that its server leads, whatever came before it.
+func showsOffice(e *Event) bool {
+	return provesReign(e) || e.is(replicating) && e.Count > 2 && (e.Until.Sub(e.At) > lingerMax || beginsBackoff(e))
 }

@@ -44,25 +44,25 @@ func TestRestraint(t *testing.T) {
 		"a banner with a time":           {"1" + banner + "; 50 a lacks", "10:00:01.000 ◆ a starts", ""},
 
 		"a lost quorum without INFO": {"10 a waits b 1s; 10 a waits c 1s; 10 a quits; 30 a refuses b a", "no line shows a leader for 20 s", ""},
-		"a lost quorum with INFO":    {misses + bWins, "the logs show no leader for 2.1 s", "cannot rule"},
+		"a lost quorum with INFO":    {misses + bWins, "no line shows a leader for 2.1 s", "cannot rule"},
 
-		"the missed follower wins": {misses + bWins, "up ? ? no leader", "unreachable"},
-		"it had refused requests":  {misses + "; 10 a appends b connection refused" + bWins, "up unreachable unreachable no leader", ""},
+		"the missed follower wins": {misses + bWins, "? ? ? no leader", "unreachable"},
+		"it had refused requests":  {misses + "; 10 a appends b connection refused" + bWins, "1 request from a to b fails: connection refused", ""},
 
-		"all logs end at a step-down": {ends, "The lines about raft end there.", "! "},
-		"the program runs on":         {ends + "; 50 a SAYS [INFO]  core: usage is measured", "! a stepped down", ""},
+		"all logs end at a step-down": {ends, "no line shows a leader until the logs end.", "! "},
+		"the program runs on":         {ends + "; 50 a SAYS [INFO]  core: usage is measured", "! a failed once", ""},
 		"the leader removes itself": {formed + "; 30 a INFO removed ourself, transitioning to follower; 30 a follows; 32 b misses a",
-			"The logs end 2 s later, without a leader.", "The last leader"},
+			"no line shows a leader until the logs end 2 s later.", "The last leader"},
 
-		"a peer starts later": {weed + refused("a", "b", 1, 3) + refused("a", "c", 50, 55), "a fails to reach c", "to reach b|to b failed"},
-		"it never starts":     {weed + refused("a", "b", 1, 55), "b is unreachable", ""},
+		"a peer starts later": {weed + refused("a", "b", 1, 3) + refused("a", "c", 50, 55), "requests from a to c fail", "to b fail"},
+		"it never starts":     {weed + refused("a", "b", 1, 55), "from a to b fail", ""},
 		"peers fail in turn": {formed + refused("a", "b", 8, 10) + refused("a", "c", 35, 41) + "; 43 a appends b EOF",
-			"a fails to reach c", "to replicate"},
+			"requests from a to c fail", "to replicate"},
 
-		"one delay":        {formed + "; 10 a waits b 515ms", "no outage", "! |unreachable"},
-		"a longer silence": {formed + "; 10 a waits b 515ms; 10.5 a waits b 1s", "b is unreachable", ""},
+		"one delay":        {formed + "; 10 a waits b 515ms; 20 a snapshots", "no outage", "! |unreachable"},
+		"a longer silence": {formed + "; 10 a waits b 515ms; 10.5 a waits b 1s", "leads unreachable|! a led", ""},
 
-		"a leader wakes slowly":   {formed + bWins + "; 19 a refuses b a; 19.2 a outdated b; 19.4 a follows", "a may have stalled", ""},
+		"a leader wakes slowly":   {formed + bWins + "; 19 a refuses b a; 19.2 a outdated b; 19.4 a follows", "a steps down only now", "stalled"},
 		"it has logged meanwhile": {formed + bWins + "; 15 a snapshots; 19 a refuses b a; 19.2 a outdated b", "b wins", "stalled"},
 
 		"rqlite is wiped": {"1" + rqlite + "; 2 a SAYS first log applied since node a started" + empty, "a is back without its data", ""},
@@ -73,22 +73,22 @@ func TestRestraint(t *testing.T) {
 		"its first write comes late": {"1" + rqlite + "; 2 a SAYS this node (ID=a) is now Leader; 9 a SAYS first log applied since node a started",
 			"The last leader is a.", ""},
 
-		"it still finds no leader": {replaced + "; 40" + noLeader, "a may have been cut off", ""},
-		"another row has begun":    {replaced + "; 35 c lacks; 40" + noLeader, "a may have been cut off", ""},
+		"it still finds no leader": {replaced + "; 40" + noLeader, "leader not selected yet", "cut off"},
+		"another row has begun":    {replaced + "; 35 c lacks; 40" + noLeader, "leader not selected yet", "cut off"},
 		"the leader is new":        {replaced + "; 22" + noLeader, "b wins", "cut off"},
 
 		"rejections that go on":      {retries[2:], "From 10:00:01.000, the leader a fails", ""},
 		"a catch-up before failures": {"1" + rejects("b") + "; 1" + rejects("c") + timeouts, "From 10:00:20.000, the leader a fails", ""},
 
-		"a panic without a time": {"1 a lacks; - a SAYS panic: bad page; 50 b lacks", "now or later, a panics", "down"},
+		"a panic without a time": {"1 a lacks; - a SAYS panic: bad page; 50 b lacks", "now or later, a panics|49 s ? ?", "down ?"},
 		"a panic with a time":    {"1 a lacks; 2 a SAYS panic: bad page; 50 b lacks", "a is down", "or later"},
 
-		"a timeout shows the loss": {formed + bWins, "after at least 100 ms without", ""},
+		"a timeout shows the loss": {formed + "; 12 c misses a; 12 c campaigns 3" + bWins, "after at least 100 ms without", ""},
 		"a step-down shows it":     {misses + bWins, "after 2.1 s without", ""},
 
 		"it is killed again and again": {weed + "; 0" + bStarts + bCalls + refused("a", "b", 10, 30) + "; 15" + bStarts + "; 30" + bStarts,
-			"2 restarts without a logged stop, of b.|b is unreachable or in an unknown state", "orderly"},
-		"it is killed once": {weed + "; 0" + bStarts + bCalls + refused("a", "b", 10, 30) + "; 30" + bStarts, "b is unreachable for", "restarts"},
+			"2 restarts without a logged stop, of b.|20 requests from a to b fail", "orderly"},
+		"it is killed once": {weed + "; 0" + bStarts + bCalls + refused("a", "b", 10, 30) + "; 30" + bStarts, "requests from a to b fail", "restarts"},
 
 		"a rolling restart": {formed + "; 10 b stops; 12 b launches; 20 c stops; 22 c launches", "2 orderly restarts, of b and c.", "logged stop"},
 		"a new ID":          {formed + `; 19 b SAYS opening store with node ID fresh, listening on b:1; 20 a INFO pipelining replication: peer="{Voter fresh b:1}"`, "b may have been wiped or replaced", ""},
@@ -96,18 +96,18 @@ func TestRestraint(t *testing.T) {
 
 		"a vote times out after the win": {elected + "; 4 a asks b i/o timeout; 6 a asks b i/o timeout", "leads", "unreachable"},
 		"a timeout after an answer":      {elected + "; 3" + rejects("b") + "; 6 a appends b i/o timeout", "leads", "unreachable"},
-		"a timeout without one":          {elected + "; 6 a appends b i/o timeout", "b is unreachable", ""},
+		"a timeout without one":          {elected + "; 6 a appends b i/o timeout", "from a to b fail", ""},
 
 		"timeouts after a stop": {formed + "; 10 b stops" + strings.ReplaceAll(refused("a", "b", 11, 30), "connection refused", "i/o timeout"),
-			"b is asked to stop|At the end, b is unreachable", ""},
-		"refusals after a stop": {formed + "; 10 b stops" + refused("a", "b", 11, 30), "At the end, b is stopped", ""},
+			"b is asked to stop|18 s leads unreachable", ""},
+		"refusals after a stop": {formed + "; 10 b stops" + refused("a", "b", 11, 30), "19.1 s leads stopped", ""},
 
 		"a restart hides INFO": {formed + "; 20 b launches; 30 b lacks", "A part of the log of b has no INFO lines", "levels are missing"},
 		"a banner before INFO": {"0 a launches; 0 a SAYS Cluster Address: https://a:1; 0 a launches; " + formed, "no outage", "no INFO"},
 		"it keeps its level":   {formed + "; 20 b launches; 21 b starts; 30 b lacks", "b starts", "no INFO"},
 
 		"a crash loop":       {formed + bWins + loop, "◆ b hears nothing from a|◆ b wins term 3|10:00:20.100 ◆ a panics", ""},
-		"a quiet server":     {formed + "; 20 b snapshots", "a and c are in an unknown state", "silent"},
+		"a quiet server":     {formed + "; 20 b snapshots", "18 s ? ? ? leader unknown", "silent"},
 		"the first election": {formed, "a wins term 2", "without a leader"},
 		"a power cut": {formed + "; 60 a launches; 60 a starts; 61 a misses; 61 a campaigns 3; 62 a wins 3 2",
 			"For 58 s before that|after at least 2 s", ""},
@@ -131,19 +131,19 @@ func TestRestraint(t *testing.T) {
 	}
 }
 
-// Only the entries show that a quiet leader has led until its step-down.
-func TestEntriesProveAQuietLeader(t *testing.T) {
-	const lines = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event; 50 a SAYS is leader false change event"
-	for last, want := range map[int]string{49: "leads", 10: "silent"} {
-		if got := statesAt(sketchWith(t, ledFor(2, 1, last), lines), 30); got != want {
-			t.Errorf("with entries until %d s, got %s, expected %s", last, got, want)
+// Only its own later line shows that a quiet leader has kept its role.
+func TestALaterLineProvesAQuietLeader(t *testing.T) {
+	const lines = "0 a SAYS Start Seaweed Master 4 at a:1; 1 a SAYS is leader true change event; 50 a SAYS "
+	for last, want := range map[string]string{"is leader false change event": "leads", "Start Seaweed Master 4 at a:1": "silent"} {
+		if got := statesAt(sketch(t, lines+last), 30); got != want {
+			t.Errorf("before %q, got %s, expected %s", last, got, want)
 		}
 	}
 }
 
 func TestTheLastLineIsNotTheEndIfEntriesFollow(t *testing.T) {
 	lines := formed + refused("a", "b", 10, 20)
-	for last, want := range map[int]string{20: "At the end, b is unreachable", 50: "At the last line about raft, b is unreachable"} {
+	for last, want := range map[int]string{20: "The last leader is a.\n", 50: "have later entries, until 10:00:50.000"} {
 		if got := sketchWith(t, ledFor(2, 1, last), lines).Overview(TextOptions{Width: 400}); !strings.Contains(got, want) {
 			t.Errorf("expected %q in\n%s", want, got)
 		}
@@ -179,7 +179,7 @@ func TestRemovalEndsWithAnUnseenLeader(t *testing.T) {
 `
 	s := storyIn(t, log)
 	last := &s.Chronology.Rows[len(s.Chronology.Rows)-1]
-	if !last.NoLeader || s.Chronology.stateIn(last, "n3") != StateSilent {
+	if !last.NoLeader || last.States[2] != StateUnknown {
 		t.Errorf("expected no leader and an unknown n3 at the end, got\n%s", textOf(t, s))
 	}
 }

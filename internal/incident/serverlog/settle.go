@@ -28,10 +28,18 @@ func (c *scene) settle() {
 	}
 }
 
-// mayBeOfUnloggedStop reports whether requests only fail in the last moment of logs that end abruptly.
+// mayBeOfUnloggedStop reports whether requests only fail just as the leader steps down without a complaint, and all logs end.
+// Some programs log no stop.
 func (c *chronicle) mayBeOfUnloggedStop(f *Finding) bool {
+	v := c.vacancy
+	if v == nil || v.troubled || v.length() >= resolution {
+		return false
+	}
+
+	runsOn := func(m *member) bool { return m.stillRuns(v.From.Add(briefFailure)) }
 	isEarlier := func(e Event) bool { return c.end.Sub(e.At) > briefFailure }
-	return c.endsAbruptly && (f.Topic == TopicRequests || f.Topic == TopicUnreachable) && !slices.ContainsFunc(f.Events, isEarlier)
+	isAboutRequests := f.Topic == TopicRequests || f.Topic == TopicUnreachable
+	return isAboutRequests && !slices.ContainsFunc(c.members, runsOn) && !slices.ContainsFunc(f.Events, isEarlier)
 }
 
 // settles reports whether the trouble in a finding's lines is over.
@@ -58,6 +66,12 @@ func (c *chronicle) settles(f *Finding) bool {
 	if f.Severity == Problem && c.tally.overlaps(trouble[0].At, trouble.end()) {
 		return false
 	}
+
+	// Such a fault is the incident, even if the cluster has kept its leader.
+	peer := c.byName[trouble[0].Peer]
+	if f.Topic == TopicUnreachable && peer != nil && peer.failedLong {
+		return false
+	}
 	return !slices.ContainsFunc(trouble, func(e *Event) bool { return !c.isOver(e) })
 }
 
@@ -76,7 +90,17 @@ func (c *chronicle) isOver(e *Event) bool {
 	if hasWorkedSince || e.marks&showsMove != 0 {
 		return hasWorkedSince
 	}
+	if e.IsFailure() && subject.hasRestartedSince(e) {
+		return true
+	}
 	return subject.wasAwayInOrder(e) || c.endsInShutdown() && !e.At.Before(c.firstStop())
+}
+
+// hasRestartedSince reports whether a server runs again after a failed request to it, and none has failed since.
+// A process opens its port some time after its first line.
+func (m *member) hasRestartedSince(e *Event) bool {
+	r := m.run
+	return r != nil && r.restarts && m.life == lifeRunning && later(r.last, e.Until).Sub(m.since) <= briefFailure
 }
 
 // wasAwayInOrder reports whether a line lies between the server's last orderly stop and the start of its raft.
@@ -84,7 +108,7 @@ func (m *member) wasAwayInOrder(e *Event) bool {
 	if m.leftAt.IsZero() || e.At.Before(m.leftAt.Add(-briefFailure)) {
 		return false
 	}
-	isBack := m.life == lifeRunning && m.failure == nil
+	isBack := m.life == lifeRunning
 	isStarting := m.life == lifeLaunched
 	return m.life.isLeaving() || (isBack || isStarting) && !e.Until.After(m.since.Add(briefFailure))
 }

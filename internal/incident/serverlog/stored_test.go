@@ -34,8 +34,8 @@ func configured(names ...string) (s Stored) {
 
 // The headline, the table, and the spans that the cockpit reads must agree on the end.
 func TestStoredTerms(t *testing.T) {
-	const quiet = formed + "; 4 b snapshots"
-	stuck := "1 a misses c; 1.5 b misses c" + repeated(2, 30, "a retries") + strings.ReplaceAll(repeated(2, 30, "b retries"), " b", ".5 b")
+	const quiet = formed + "; 4 b snapshots; 4 a SAYS [INFO]  core: usage is measured"
+	stuck := "1 a misses c; 1.5 b misses c" + repeated(2, 30, "a retries") + strings.ReplaceAll(repeated(2, 30, "b retries"), " b", ".05 b")
 	lost := formed + "; 9 a waits b 1s; 9 a quits; 9 a follows; 10 a misses; 10 b misses a" + repeated(11, 30, "a campaigns 3", "b campaigns 3", "a retries", "b retries")
 
 	for name, c := range map[string]struct {
@@ -48,20 +48,21 @@ func TestStoredTerms(t *testing.T) {
 		"a later term":          {quiet, Stored{Term: 3}, overview.UnknownLeader, "unknown: the data directories have reached term 3"},
 		"a later leader":        {quiet, ledFor(3, 3, 3), overview.UnknownLeader, "won term 3 at 10:00:03.000"},
 		"newer files":           {quiet, ledFor(3, 50, 50), overview.Led, "won term 3, after the last line"},
-		"no directories":        {stuck, Stored{}, overview.NoLeader, "until they end"},
-		"older entries":         {stuck, ledFor(2, -50, 0), overview.NoLeader, "until they end"},
-		"entries in the outage": {stuck, ledFor(3, 10, 40), overview.UnknownLeader, "no leader for at least"},
-		"entries after it":      {stuck, ledFor(3, 40, 40), overview.NoLeader, "until they end"},
+		"no directories":        {stuck, Stored{}, overview.NoLeader, "until the logs end"},
+		"older entries":         {stuck, ledFor(2, -50, 0), overview.NoLeader, "until the logs end"},
+		"entries in the outage": {stuck, ledFor(3, 10, 40), overview.UnknownLeader, "cannot rule one out"},
+		"entries after it":      {stuck, ledFor(3, 40, 40), overview.NoLeader, "until the logs end"},
 		"three voters":          {stuck, configured("a", "b", "c"), overview.NoLeader, "has 3 voters, so a leader needs 2"},
 		"more voters":           {stuck, configured("a", "b", "c", "d", "e"), overview.UnknownLeader, "is unknown"},
-		"only campaigns":        {lost, Stored{Term: 9}, overview.NoLeader, "until they end"},
+		"only campaigns":        {lost, Stored{Term: 9}, overview.NoLeader, "until the logs end"},
 		"entries without times": {lost, Stored{Led: []LedTerm{{Term: 3}}}, overview.UnknownLeader, "won term 3, maybe after the logs end"},
 	} {
 		s := sketchWith(t, c.stored, c.lines)
 		rows := s.Page().Rows
 		spans := map[Led]overview.Leadership{LedByServer: overview.Led, LedByNobody: overview.NoLeader, LedByUnknown: overview.UnknownLeader}
 		agree := rows[len(rows)-1].Leadership == c.end && spans[s.Leadership[len(s.Leadership)-1].Led] == c.end
-		if !agree || !strings.Contains(firstLines(s), c.says) || strings.Contains(firstLines(s), "until they end") != (c.end == overview.NoLeader) {
+		isOngoing := s.Chronology.Worst != nil && s.Chronology.Worst.Ongoing
+		if !agree || !strings.Contains(firstLines(s), c.says) || isOngoing != (c.end == overview.NoLeader) {
 			t.Errorf("%s: expected %s and %q, got\n%s", name, c.end, c.says, s.Overview(TextOptions{Width: 100}))
 		}
 	}

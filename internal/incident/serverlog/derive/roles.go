@@ -70,7 +70,7 @@ func (b *builder) followRole(s *server, st *step, line machine) {
 // knowsRole reports whether the role after a line holds. The story's Leadership decides who leads, as far back as it reaches.
 func (s *server) knowsRole(e *serverlog.Event) bool {
 	switch {
-	case e.At.Before(s.blindUntil):
+	case e.At.Before(s.blindUntil), e.IsUndated():
 		return false
 	case e.Role == serverlog.Leader:
 		spans := s.Leadership.During(e.At, e.At)

@@ -58,10 +58,7 @@ func leadGaps(s *serverlog.Server) (gaps []serverlog.Gap) {
 	return gaps
 }
 
-// roleLasts is how long a follower or a candidate is taken to stay one if its log would not show a change: three default timeouts.
-const roleLasts = 3 * time.Second
-
-// levelGaps returns the lines of a log without INFO after which no line confirms a follower or a candidate in time.
+// levelGaps returns the lines of a log without INFO after which no line confirms a follower or a candidate.
 func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
 	if !s.HasLog() {
 		return nil
@@ -76,7 +73,7 @@ func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.
 			continue
 		}
 
-		isConfirmed := e.Kind == serverlog.NowFollows || next.Kind == serverlog.ElectionTimeout || next.At.Sub(e.At) <= roleLasts
+		isConfirmed := e.Kind == serverlog.NowFollows || next.Kind == serverlog.ElectionTimeout || next.At.Equal(e.At)
 		wouldShow := s.ShowsAt(e.At).Info && s.ShowsAt(next.At.Add(-1)).Info
 		if !isConfirmed && !wouldShow && e.Role != serverlog.Leader {
 			gaps = append(gaps, serverlog.Gap{From: e.At, Why: levelLacks})
@@ -86,7 +83,7 @@ func levelGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.
 	return gaps
 }
 
-// hiddenStartGaps returns the lines after which a server is quiet for long enough to restart, where its log need not show that.
+// hiddenStartGaps returns the lines after which a server is quiet, where its log need not show a restart.
 func hiddenStartGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serverlog.Gap) {
 	next := s.Last
 	for _, e := range slices.Backward(lines) {
@@ -97,7 +94,7 @@ func hiddenStartGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serv
 			continue
 		}
 
-		if next.Sub(e.Until) > roleLasts && e.Role != serverlog.Leader {
+		if next.After(e.Until) && e.Role != serverlog.Leader {
 			gaps = append(gaps, serverlog.Gap{From: e.Until, Why: infoEnds})
 		}
 		next = e.At

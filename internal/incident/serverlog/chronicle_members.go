@@ -1,0 +1,72 @@
+package serverlog
+
+import (
+	"time"
+
+	"raftscope/internal/base/majority"
+)
+
+// membership is what the configurations in the lines say of a server.
+type membership struct {
+	hasNoVote bool
+
+	removed     bool // a leader has proposed that
+	removedAt   time.Time
+	removedTerm uint64 // 0 if no line tells
+	removal     *claim // that this leader still leads. The next one may add it again, and have no log
+}
+
+func (m *membership) votes() bool { return !m.hasNoVote && !m.removed }
+
+// voters returns how many there are. Without a configuration, the lines may not mention all of them.
+func (c *chronicle) voters() (n int) {
+	for _, m := range c.members {
+		if m.votes() {
+			n++
+		}
+	}
+	if !c.knowsVoters {
+		return max(n, votersMin, c.stored.voters())
+	}
+	return n
+}
+
+func (c *chronicle) quorum() int { return majority.Of(c.voters()) }
+
+// votersMin is the size of a cluster whose lines mention fewer servers, and have no configuration.
+const votersMin = 3
+
+// followVoters reads a configuration. One that a server starts with can be outdated, so it never takes a vote away.
+func (c *chronicle) followVoters(e *Event) {
+	isCurrent := e.Kind == Reconfigured || !c.knowsVoters
+	if isCurrent {
+		for _, m := range c.members {
+			m.hasNoVote = true
+		}
+	}
+
+	c.knowsVoters = true
+	for _, listed := range e.Members {
+		if m := c.byName[listed.Name]; m != nil && !listed.Nonvoter {
+			m.hasNoVote = false
+		}
+	}
+}
+
+// reconfigure reads a leader's proposal about a server, which can be that leader itself.
+func (c *chronicle) reconfigure(leader, peer *member, e *Event) {
+	c.readmit(peer)
+	if e.Reason == Removed {
+		peer.removed = true
+		peer.removedAt = e.At
+		peer.removedTerm = leader.term
+		peer.removal = leader.leads
+		c.endRun(peer)
+	}
+	c.note(ChangeMember, peer, e)
+}
+
+func (c *chronicle) readmit(m *member) {
+	m.removed = false
+	c.drop(&m.removal)
+}
