@@ -73,7 +73,7 @@ func TestTable(t *testing.T) {
 		// Writes only wait for the follower that lags while the other one is frozen.
 		load + "delay append n3 by=2s; advance 3s; freeze n2 for=700ms; advance 2s": {
 			` *2\.615–5\.615 +\d+ +0 +` + anyTime + ` ms +0\.\d +n3 \d+`,
-			`No write succeeded for .* from 5\.615 to 6\.3\d+ s, after .*"freeze n2 for=700ms"\. Writes mostly waited for the frozen node n2\.`,
+			`No write succeeded for .* from 5\.615 to 6\.3\d+ s, after .*"freeze n2 for=700ms"\. Writes mostly waited for the frozen node n2 or n3's disk\.`,
 		},
 		// Raft answers ok because the leader shuts down, but the target never leads.
 		"crash n3; write n1 set x 1 wait; transfer n3; advance 200ms; stop n1; advance 1s; restart n1; run until leader": {

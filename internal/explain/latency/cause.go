@@ -96,39 +96,11 @@ type Cause struct {
 	Resource Resource
 	Node     string // of the network and the replication: the follower; empty for the majority
 
-	// among has Node and the other voters that a majority lacks for the same reason, if there are any. A string keeps causes comparable.
+	// among has the Alternatives, if there are several. A string keeps causes comparable.
 	among string
 }
 
 func (r Resource) at(node string) Cause { return Cause{Resource: r, Node: node} }
-
-const nodeSeparator = "\x00"
-
-// Nodes returns Node, and the other voters that would have done as well.
-func (c Cause) Nodes() []string {
-	if c.among == "" {
-		return []string{c.Node}
-	}
-	return strings.Split(c.among, nodeSeparator)
-}
-
-// Renamed returns the cause with other names for its nodes.
-func (c Cause) Renamed(name func(node string) string) Cause {
-	if c.among != "" {
-		nodes := c.Nodes()
-		for i, node := range nodes {
-			nodes[i] = name(node)
-		}
-		c.among = strings.Join(nodes, nodeSeparator)
-	}
-	c.Node = name(c.Node)
-	return c
-}
-
-// isSame is ==, but it ignores which of several absent voters a path has followed.
-func (c Cause) isSame(other Cause) bool {
-	return c == other || c.among != "" && c.among == other.among && c.Resource == other.Resource
-}
 
 // Name returns a cause as the name of a part of a write: "n1's disk", "waiting for a leader".
 func (c Cause) Name() string {
@@ -146,21 +118,9 @@ func (r Resource) isPassive() bool {
 // Awaited returns the words after "waited for": "n1's disk", "a leader".
 func (c Cause) Awaited() string {
 	if c.among != "" {
-		return c.Resource.NameOnAny(c.Nodes())
+		return AnyOf(c.Alternatives())
 	}
 	return strings.Replace(resourceWords[c.Resource].noun, "@", cmp.Or(c.Node, "a node"), 1)
-}
-
-// NameOnAny returns a resource of two or more nodes as a noun: "n1's or n3's disk", "the network to n1 or n3".
-func (r Resource) NameOnAny(nodes []string) string {
-	noun, names := resourceWords[r].noun, slices.Clone(nodes)
-	if strings.Contains(noun, "@'s") {
-		for i := range names[:len(names)-1] {
-			names[i] += "'s"
-		}
-	}
-	last := len(names) - 1
-	return strings.Replace(noun, "@", strings.Join(names[:last], ", ")+" or "+names[last], 1)
 }
 
 // Class says what is busy.

@@ -68,7 +68,7 @@ func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits
 	}
 	if len(c.Causes) > 0 { // the bytes follow the last name
 		c.Payload = bytesOf(path, func(s Stretch) bool {
-			return s.Cause.Resource == Last(c.Causes).Resource && slices.Contains(c.Causes, s.Cause)
+			return s.Cause.Resource == Last(c.Causes).Resource && slices.Contains(c.Causes, s.Cause.alone())
 		})
 	}
 	return c
@@ -93,8 +93,7 @@ func sharesOf(exec *replay.Machine, path []Stretch) (s shares) {
 			earlier.add(x.Cause, x.Took)
 			continue
 		}
-		c := x.RootCause()
-		c.among = "" // slowFollowers names the others
+		c := x.RootCause().alone() // slowFollowers names the others
 		if x.Stage.replicates() && (c.Node != exec.Node() || c.Resource == OnCommitTimeout) {
 			s.followers.add(c, x.Took)
 			c.Node = anyFollower
@@ -133,7 +132,7 @@ func (c *Culprits) add(causes ...Cause) {
 
 // RootCause is Cause, but a queue in front of the state machine counts as what holds it up: a freeze, or FSM.Apply.
 func (s Stretch) RootCause() Cause {
-	if node, ok := frozenIn(s.Chain); ok {
+	if node, ok := frozenIn(s.Chain); ok && s.Cause.Resource != OnFreeze {
 		return OnFreeze.at(node)
 	}
 	queued := s.Cause.Resource == OnApplyQueue || s.Cause.Resource == OnFullQueue
@@ -173,8 +172,7 @@ func slowFollowers(v replay.View, exec *replay.Machine, whole []Stretch) (causes
 		var kept waits
 		for _, x := range t.waitFor(peer, path, end) {
 			if x.Stage.replicates() {
-				c := x.RootCause()
-				kept.add(c.Resource.at(c.Node), x.Took)
+				kept.add(x.RootCause().alone(), x.Took)
 			}
 		}
 		if len(kept) == 0 {

@@ -16,7 +16,7 @@
 // A [DiskOperation] looks the other way, from an operation to those that wait for it.
 //
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
-// wait for a node's main goroutine, disk or state machine to its root.
+// wait for a node's main goroutine, disk or state machine to its root. The files stall*.go add the other followers that would have done.
 //
 // bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The
 // screen, pictures and pages only differ in how they draw these.

@@ -69,7 +69,8 @@ func (t *tracer) addBooked(l *ledger, from, to sm.Time) sm.Time {
 	end := from
 	for _, a := range l.accounts {
 		took := total(a.bookings, to) - total(a.bookings, from)
-		t.addStretch(a.cause, a.own, end, end+took, nil, nil)
+		s := t.stretch(a.cause, a.own, end, end+took)
+		t.addStretch(&s)
 		end += took
 	}
 	return end
@@ -150,6 +151,7 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 		}
 		reader := t.reader
 		reader.v, reader.exec, reader.part, reader.path = t.v, t.exec, t.part, reader.path[:0]
+		reader.stalls = t.stalls
 		explain(reader, l.To, to)
 		lineUp(reader.path, l.To)
 		l.book(reader.path)

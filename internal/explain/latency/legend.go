@@ -31,6 +31,7 @@ func (l *Legend) AddPath(path []Stretch) {
 		if f, ok := s.Root().(Fault); ok {
 			l.Add(f.By.Rule)
 		}
+		l.AddPath(s.Others)
 	}
 }
 

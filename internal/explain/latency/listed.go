@@ -103,6 +103,7 @@ func (l *Listed) setPath(path []Stretch) {
 	for i := range l.Path {
 		l.Path[i].Machine, l.Path[i].Chain = nil, nil
 		l.Path[i].Payload = nil
+		l.Path[i].Others = nil
 	}
 }
 

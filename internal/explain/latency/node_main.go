@@ -23,7 +23,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 			t.wait(idle.at(node), a, b, t.then(via, Unexplained{})...)
 		}
 	}
-	if t.ledgers != nil {
+	if t.ledgers != nil && len(stallsIn(t.stalls, from, to)) == 0 { // its ledger knows nothing of other followers
 		booked := len(t.pieces)
 		rest(t.fromLedger(node, from, to), to)
 		t.logGaps(booked)

@@ -67,7 +67,7 @@ func MainCauseBesides(v replay.View, exec *replay.Machine, present Cause) Cause 
 	for _, s := range Path(v, exec) {
 		all.add(s.RootCause(), s.Took)
 	}
-	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.Cause == present }).longest().Cause
+	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.IsSame(present) }).longest().Cause
 }
 
 // PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.
@@ -152,11 +152,17 @@ func (t *tracer) isStillHeld(s Stretch) bool {
 }
 
 // RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
-func (s Stretch) RootReason() string {
+// It also names the other followers that would do as well.
+func (s Stretch) RootReason() string { return s.rootReason() + s.orOthers() }
+
+func (s Stretch) rootReason() string {
 	if s.Own && s.Machine != nil {
+		if s.Cause.among != "" && s.Cause.Class() == Network { // the noun of a request does not say which follower it is for
+			s.Chain = append([]Blocker{Wire{s.Cause.Node, s.Stage == Reply}}, s.Chain...)
+		}
 		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
 	} else if s.Own {
-		return s.Cause.Name() + inParentheses(s.Payload) + s.clauses(nil, s.Chain)
+		return s.Cause.alone().Name() + inParentheses(s.Payload) + s.clauses(nil, s.Chain)
 	}
 	s.Own = false
 	if _, over := s.Root().(Setback); over { // that request has ended, and the timer before it is what blocks now

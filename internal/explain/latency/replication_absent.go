@@ -3,7 +3,6 @@ package latency
 import (
 	"slices"
 	"sort"
-	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -137,21 +136,13 @@ func (t *tracer) absentBesides(peer string, from, to sm.Time) (others []Absent, 
 	return others, until
 }
 
-// causeAmong returns the cause of a wait for an absent voter, with those of the others that share its resource.
+// causeAmong returns the cause of a wait for an absent voter, with the others as its alternatives.
 func (a Absent) causeAmong(others []Absent) Cause {
-	c := a.cause()
-	nodes := []string{a.Node}
-	for _, other := range others {
-		if other.cause().Resource == c.Resource {
-			nodes = append(nodes, other.Node)
-		}
+	causes := make([]Cause, len(others))
+	for i, other := range others {
+		causes[i] = other.cause()
 	}
-
-	if len(nodes) > 1 {
-		slices.Sort(nodes)
-		c.among = strings.Join(nodes, nodeSeparator)
-	}
-	return c
+	return a.cause().or(causes)
 }
 
 // quorumChain returns the chain of a wait for absent voters, or nil if the tracer does not explain.

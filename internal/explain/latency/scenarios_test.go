@@ -137,7 +137,7 @@ advance 2s
 release all
 run until answered
 `).View()
-	if most := latency.MainCause(latency.Path(v, v.LastExec().Machine)); most.Cause.Name() != "n2's disk" || most.Took < 2e9 {
+	if most := latency.MainCause(latency.Path(v, v.LastExec().Machine)); most.Cause.Name() != "the offline node n1 or n2's disk" || most.Took < 2e9 {
 		t.Errorf("most of the time went to %s, %s", most.Name, human.Duration(most.Took))
 	}
 }

@@ -20,7 +20,7 @@ type Total struct {
 
 // Totals adds up the path of one write by cause, in the order in which the causes first occur.
 func Totals(path []Stretch) []Total {
-	return totalsBy(path, func(a, b Stretch) bool { return a.Cause.isSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
+	return totalsBy(path, func(a, b Stretch) bool { return a.Cause.IsSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
 }
 
 // Steps is Totals for the path of an average write. It keeps the stages apart, because the nodes of its causes can vary.
@@ -71,6 +71,7 @@ func (t *Total) label() {
 
 	isHeld := func(s Stretch) bool { return s.Held }
 	switch held := t.Time(isHeld); {
+	case t.Cause.among != "": // a hold may only be true of one follower
 	case slices.ContainsFunc(t.stretches, isHeld) && t.isNearlyWhole(held):
 		t.Name += ", held"
 		t.Class = Waiting

@@ -17,11 +17,11 @@ func TestViewsReadOneSum(t *testing.T) {
 	const write = "write n2 set x 1; "
 	for i, c := range []struct{ name, options, lines, cause, sentence string }{
 		{"one operation in several queues", "rpc-timeout=1s", "crash n3; hold append n1 for=2800ms; " + write + "advance 250ms",
-			"n1's disk, held", "waited 2.5# s for n1's main goroutine, which was writing entry 3, held by rule 1"},
+			"the offline node n3 or n1's disk", "waited 2.5# s for n1's main goroutine, which was writing entry 3, held by rule 1, or for the offline node n3"},
 		{"bytes of many requests", "bandwidth=80Mbit MaxAppendEntries=2 rpc-timeout=5s",
 			"crash n1; write n2 set a 1 x10 size=1MB wait; restart n1; crash n3",
-			"sending waits for the bandwidth to n1",
-			"waited 800 ms for n1 to catch up, one batch at a time: 4 requests with entries 5 to 12 on the way to n1 (8 MB at 80Mbit)"},
+			"sending waits for the offline node n3 or the bandwidth to n1",
+			"waited 800 ms for n1 to catch up, one batch at a time: 4 requests with entries 5 to 12 on the way to n1 (8 MB at 80Mbit), or for the offline node n3"},
 		{"queue and own work", "", "delay append n2 by=50ms; " + write + "advance 30ms",
 			"n2's disk (total)", "spent # ms on n2's disk, delayed by rule 1"},
 		{"one reason is only a part", "", "delay append n2 by=20ms count=1; " + write + "advance 1ms",

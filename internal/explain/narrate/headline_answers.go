@@ -72,7 +72,7 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, p
 	then := facts.AtEnd(v, call)
 	var slow []string
 	for _, name := range then.Voters(call.Node()) {
-		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause == latency.Cause{Resource: latency.OnDisk, Node: name} })
+		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause.Resource == latency.OnDisk && s.Cause.Node == name })
 		if name != call.Node() && !awaited && facts.Slowing(then.Newest(catalog.Append, name)).Slows() {
 			slow = append(slow, name)
 		}

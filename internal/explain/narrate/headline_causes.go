@@ -121,7 +121,7 @@ func withWait(f finding, what string, s latency.Stretch) finding {
 	case s.Stage > latency.ToCommit:
 		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())
 	default:
-		f.Text = human.Sentence(what + " is waiting for " + s.Reason())
+		f.Text = human.Sentence(what + " is waiting for " + s.Awaited())
 	}
 	return f
 }

@@ -216,7 +216,7 @@ func (t *Table) difference(a, b shape) float64 {
 	const long = 200e6
 	var change float64
 	lasts := unlike * float64(min(a.took, b.took)) / long
-	hasOtherCause := !hasOneCause || b.afterEvent && a.main().Cause != b.main().Cause
+	hasOtherCause := !hasOneCause || b.afterEvent && !a.main().IsSame(b.main().Cause)
 	hasCaughtUp := a.lags() && !b.lags() && b.ok > 0
 	hasFallenBehind := b.afterEvent && b.lags() && !a.lags() && a.ok > 0
 	if aIsSlow && bIsSlow && hasOtherCause || hasCaughtUp || hasFallenBehind {

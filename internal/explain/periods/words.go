@@ -17,19 +17,26 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Share is a part of a period's waiting: one resource, on one node or on those that took turns.
+// Share is a part of a period's waiting: one resource, on one node or on those that took turns. If any of several followers
+// would have done, it has the cause of each.
 type Share struct {
-	Resource latency.Resource
-	Nodes    []string
+	Resource latency.Resource // of its longest wait
+	Causes   []latency.Cause  // each without alternatives
 	Percent  int
 }
 
-// Name returns the share as a noun: "n1's disk", "the network to n1 or n3".
-func (s Share) Name() string {
-	if len(s.Nodes) == 1 {
-		return human.Clean(latency.Cause{Resource: s.Resource, Node: s.Nodes[0]}.Awaited())
+// Name returns the share as a noun: "n1's disk", "the network to n1 or n3", "the offline node n2 or n1's disk".
+func (s Share) Name() string { return human.Clean(latency.AnyOf(s.Causes)) }
+
+// isAbout reports whether some causes have the same resources as the share.
+func (s Share) isAbout(causes []latency.Cause) bool {
+	resources := func(all []latency.Cause) (set uint64) {
+		for _, c := range all {
+			set |= 1 << c.Resource
+		}
+		return set
 	}
-	return human.Clean(s.Resource.NameOnAny(s.Nodes))
+	return resources(s.Causes) == resources(causes)
 }
 
 // Shares returns the one or two things that writes waited for most. It has none if the waiting is spread over many.
@@ -38,22 +45,30 @@ func (p *Period) Shares() (all []Share) {
 	total := float64(max(1, p.Waited()))
 	var sums []sm.Time
 	for _, w := range p.Waits {
-		// Next to a slow disk, the healthy ones have their usual time. One share for all would spread the blame.
+		causes := w.Alternatives()
+		belongsTo := func(i int) bool {
+			// Next to a slow disk, the healthy ones have their usual time. One share for all would spread the blame.
+			isMinor := w.Took < sums[i]/sm.Time(len(all[i].Causes))/3
+			return slices.Equal(all[i].Causes, causes) || all[i].isAbout(causes) && !isMinor
+		}
+
 		i := 0
-		for i < len(all) && (all[i].Resource != w.Resource || w.Took < sums[i]/sm.Time(len(all[i].Nodes))/3) {
+		for i < len(all) && !belongsTo(i) {
 			i++
 		}
 		if i == len(all) {
 			all = append(all, Share{Resource: w.Resource})
 			sums = append(sums, 0)
 		}
-		all[i].Nodes = append(all[i].Nodes, w.Nodes()...)
+		for _, c := range causes {
+			if !slices.Contains(all[i].Causes, c) {
+				all[i].Causes = append(all[i].Causes, c)
+			}
+		}
 		sums[i] += w.Took
 	}
 
 	for i := range all {
-		slices.Sort(all[i].Nodes)
-		all[i].Nodes = slices.Compact(all[i].Nodes)
 		all[i].Percent = int(math.Round(100 * float64(sums[i]) / total))
 	}
 	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })

@@ -68,9 +68,7 @@ func (e *trial) periodClaim(p periods.Period) claim {
 			continue
 		}
 		x.percent += share.Percent
-		for _, node := range share.Nodes {
-			x.causes = append(x.causes, latency.Cause{Resource: share.Resource, Node: node})
-		}
+		x.causes = append(x.causes, share.Causes...)
 	}
 	return x
 }

@@ -1,0 +1,132 @@
+package latency
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// stallMin tells a majority that is blocked from one that is only slow. It is shorter than raft's default lease.
+const stallMin = sm.Time(200e6)
+
+// stall is a time of at least stallMin in which a leader lacks the majority for the same entry. All later entries wait behind
+// that one, so the same followers keep all writes waiting. It ends at forever if it still lasts.
+type stall struct {
+	Span
+	late []lateVoter
+}
+
+// lateVoter is a follower that had not confirmed the entry of a stall within stallMin.
+type lateVoter struct {
+	node  string
+	until sm.Time // when it did, or the end of the stall
+}
+
+// demand is the first entry on a leader's disk that no majority has confirmed. It is zero if there is none.
+type demand struct {
+	term, index uint64
+	voters      string // joined, so that demands are comparable
+}
+
+func demandOf(v replay.View, leader string) demand {
+	n := v.Node(leader)
+	if !n.Up || n.Role != catalog.Leader || n.Commit >= n.Last {
+		return demand{}
+	}
+	voters, needs := facts.VotersOf(v, leader)
+	if needs < 1 || needs >= len(voters) { // the leader has no choice of followers
+		return demand{}
+	}
+
+	matches := make([]uint64, len(voters))
+	for i, x := range voters {
+		matches[i] = x.Match
+	}
+	slices.Sort(matches)
+	confirmed := max(n.Commit, matches[len(matches)-needs])
+	if confirmed >= v.LogSpan(leader).Stored {
+		return demand{}
+	}
+	return demand{n.Term, confirmed + 1, strings.Join(v.Voters(leader), "\x00")}
+}
+
+// stallFinder finds the stalls of a leader in one view. Stalls are rare and every write asks, so it only samples the demand at
+// each multiple of stallStep, and keeps what it has found.
+type stallFinder struct {
+	leader  string
+	sampled Span
+	found   []stall
+}
+
+// stallStep is short enough for each stall to have two samples.
+const stallStep = stallMin / 2
+
+// during returns the stalls that overlap a time.
+func (f *stallFinder) during(v replay.View, leader string, from, to sm.Time) []stall {
+	first := (from/stallStep - 1) * stallStep
+	if f.leader != leader || first < f.sampled.From || first > f.sampled.To {
+		*f = stallFinder{leader: leader, sampled: Span{first, first}}
+	}
+	for f.sampled.To-stallStep <= to && f.sampled.To <= v.Now()-stallStep {
+		f.sampled.To = f.sample(v, f.sampled.To)
+	}
+	return stallsIn(f.found, from, to)
+}
+
+// sample looks for a stall that includes the step after a time. It returns the time of the next sample.
+func (f *stallFinder) sample(v replay.View, at sm.Time) sm.Time {
+	then := facts.At(v, at)
+	d := demandOf(then, f.leader)
+
+	unchangedUntil := forever
+	switch {
+	case d != demand{} && d == demandOf(facts.At(v, at+stallStep), f.leader):
+		span := f.spanOf(d, then, v)
+		if min(span.To, v.Now())-span.From >= stallMin {
+			f.found = append(f.found, stall{span, f.lateVoters(d, span, v)})
+		}
+		unchangedUntil = span.To
+	case then.Events() < v.Events():
+		unchangedUntil = v.Timeline().At(then.Events() + 1).Now()
+	}
+	return max(at+stallStep, unchangedUntil/stallStep*stallStep)
+}
+
+// spanOf returns for how long the leader has the demand of an earlier view.
+func (f *stallFinder) spanOf(d demand, then, v replay.View) Span {
+	lasts := func(v replay.View) bool { return demandOf(v, f.leader) == d }
+	first := min(v.Timeline().FirstEvent(), then.Events())
+
+	span := Span{facts.First(then, first, lasts).Now(), forever}
+	if !lasts(v) {
+		span.To = facts.First(v, then.Events(), func(v replay.View) bool { return !lasts(v) }).Now()
+	}
+	return span
+}
+
+func (f *stallFinder) lateVoters(d demand, span Span, v replay.View) (all []lateVoter) {
+	due := facts.At(v, span.From+stallMin-1)
+	last := facts.At(v, span.To-1)
+	for _, node := range due.Voters(f.leader) {
+		confirmed := func(v replay.View) bool { return v.Progress(f.leader, node).Match >= d.index }
+		switch {
+		case node == f.leader, confirmed(due):
+		case confirmed(last):
+			all = append(all, lateVoter{node, facts.First(last, due.Events(), confirmed).Now()})
+		default:
+			all = append(all, lateVoter{node, span.To})
+		}
+	}
+	return all
+}
+
+// stallsIn returns those of some stalls that overlap a time. An empty time counts where it is.
+func stallsIn(all []stall, from, to sm.Time) []stall {
+	all = all[sort.Search(len(all), func(i int) bool { return all[i].To > from }):]
+	return all[:sort.Search(len(all), func(i int) bool { return all[i].From > max(from, to-1) })]
+}

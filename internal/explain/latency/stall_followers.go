@@ -1,0 +1,131 @@
+package latency
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/sm"
+)
+
+// A path follows one follower: the one that completed the majority, or else the one that is likely to. That guess can turn out
+// wrong, so during a stall the cause names all late followers. Then it is the same whichever of them a path follows.
+
+// addStalled adds a stretch that may overlap stalls. It divides it wherever the cause of a late follower changes.
+func (t *tracer) addStalled(s Stretch) {
+	late := t.lateDuring(s.From, s.end())
+	for end := s.end(); ; {
+		kept, until := late.advance(s.From)
+		s.Took = min(until, end) - s.From
+		named := s.among(kept)
+		t.record(&named)
+		if until >= end {
+			return
+		}
+		s.From = until
+	}
+}
+
+// latePaths has what kept each late follower, in the order of time.
+type latePaths [][]Stretch
+
+func (t *tracer) lateDuring(from, to sm.Time) (all latePaths) {
+	for _, s := range stallsIn(t.stalls, from, to) {
+		for _, voter := range s.late {
+			facts.Overlap(from, to, s.From, voter.until, func(from, to sm.Time) {
+				all = append(all, t.whatKept(voter.node, from, to))
+			})
+		}
+	}
+	return all
+}
+
+// whatKept returns the waits for a follower in some time, without those that have their root elsewhere or have no known root.
+func (t *tracer) whatKept(peer string, from, to sm.Time) (path []Stretch) {
+	// The instant in which the leader builds a retry belongs to the wait before it, so that one must be known.
+	start := from
+	if from < to {
+		start -= 2 * t.sendTime()
+	}
+	other := tracer{v: t.v, explains: true, exec: t.exec, part: Part{Stage: Majority, From: from, Took: to - from}}
+	other.sender(other.link(peer), false, start, to)
+	lineUp(other.path, start)
+
+	for _, s := range other.path {
+		if s.Own && len(path) > 0 {
+			path[len(path)-1].Took += s.Took
+		} else {
+			path = append(path, s)
+		}
+	}
+	if from < to {
+		path = within(path, from, to)
+	}
+	return slices.DeleteFunc(path, func(s Stretch) bool { return s.Cause.Node != peer || s.Unnamed() })
+}
+
+// advance drops what is over at a time. It returns what keeps the followers then, and when any of that changes.
+func (all latePaths) advance(at sm.Time) (kept []Stretch, until sm.Time) {
+	until = forever
+	for i, path := range all {
+		for len(path) > 0 && path[0].From < at && path[0].end() <= at {
+			path = path[1:]
+		}
+		all[i] = path
+
+		switch {
+		case len(path) == 0:
+		case path[0].From > at:
+			until = min(until, path[0].From)
+		default:
+			kept = append(kept, path[0])
+			until = min(until, max(at+1, path[0].end()))
+		}
+	}
+	return kept, until
+}
+
+// among adds the other late followers to a stretch about one of them. kept has a stretch for each.
+func (s Stretch) among(kept []Stretch) Stretch {
+	i := slices.IndexFunc(kept, func(x Stretch) bool { return x.Cause.Node == s.Cause.Node })
+	if i < 0 || !slices.ContainsFunc(kept, Stretch.isObstacle) { // followers that are all busy only take turns
+		return s
+	}
+	if isUsualTrip := s.Own && s.Stage != FollowerDisk && !kept[i].isObstacle(); isUsualTrip {
+		return s
+	}
+
+	s.Others = slices.Delete(kept, i, i+1)
+	causes := make([]Cause, len(s.Others))
+	for k, other := range s.Others {
+		causes[k] = other.Cause
+	}
+	s.Cause = s.Cause.or(causes)
+	return s
+}
+
+// isObstacle reports whether a wait for a follower goes back to a fault or a failure, and not to work that takes its time.
+func (s Stretch) isObstacle() bool {
+	return slices.ContainsFunc(s.Chain, func(b Blocker) bool {
+		switch b.(type) {
+		case Absent, Halted, Fault, Loss, FailingDisk, Setback, Backoff, Deadlock:
+			return true
+		}
+		return false
+	})
+}
+
+// orOthers ends a sentence with the followers that its chain does not name: ", or for the offline node n2".
+func (s Stretch) orOthers() string {
+	if s.Cause.among == "" || len(s.Chain) == 0 {
+		return ""
+	}
+
+	_, namesAbsent := s.Chain[0].(Quorum)
+	others := slices.DeleteFunc(s.Cause.Alternatives(), func(c Cause) bool {
+		return c.Node == s.Cause.Node || namesAbsent && c.Resource.isAbsence()
+	})
+	if len(others) == 0 {
+		return ""
+	}
+	return ", or for " + AnyOf(others)
+}
