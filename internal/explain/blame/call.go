@@ -2,6 +2,7 @@ package blame
 
 import (
 	"cmp"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -20,7 +21,7 @@ func Write(v replay.View, attempt replay.MachineView) Causes {
 	if found := waits(v, attempt, 0); len(found) > 0 {
 		return found
 	}
-	return requestOf(v, attempt) // it may be large, or one of many
+	return Request(v, attempt) // it may be large, or one of many
 }
 
 // waits returns the faults that explain more than a minor part of a write's critical path, and of some other time.
@@ -86,7 +87,7 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 	if origin := facts.Origin(v, op, 0); len(origin) > 0 && !s.Faulted() {
 		isUsualWrite := facts.Is(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
 		if !isUsualWrite {
-			all = append(all, hit{requestOf(v, v.Of(origin[0])), s.Took})
+			all = append(all, hit{Request(v, v.Of(origin[0])), s.Took})
 		}
 	}
 	return all
@@ -95,7 +96,7 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 // Error returns why an attempt of a write, a read or an administrator's request has failed.
 func Error(v replay.View, call replay.MachineView) Causes {
 	then := facts.AtEnd(v, call)
-	switch e := facts.ErrorOf(v, call); e.Cause {
+	switch e := facts.ErrorOf(beforeNextCommand(v, then.Events()), call); e.Cause {
 	case facts.NotLeader:
 		if e.StepDown.Led {
 			return Join(Causes{e.StepDown.Event}, Leaderless(then))
@@ -106,7 +107,7 @@ func Error(v replay.View, call replay.MachineView) Causes {
 	case facts.NodeDown:
 		return Join(endOf(v, v.Of(e.By.Machine)), Leaderless(then))
 	case facts.Transferring:
-		return requestOf(v, e.By)
+		return Request(v, e.By)
 	case facts.TransferFailed:
 		x := facts.TransferOf(then, call)
 		w := wait{View: then, node: call.Node(), since: call.Born(), took: call.Since() - call.Born(), messages: entries}
@@ -114,17 +115,18 @@ func Error(v replay.View, call replay.MachineView) Causes {
 	}
 
 	if restore := then.Newest(catalog.UserRestore, call.Node()); facts.IsOpen(restore) { // it aborts the writes in flight
-		return requestOf(v, restore)
+		return Request(v, restore)
 	}
 	return nil
 }
 
-// Request returns the command of an administrator's request that has failed, and why it has.
-func Request(v replay.View, request replay.MachineView) Causes {
-	if !request.Known() {
-		return nil
+// beforeNextCommand ends a view at the first command from a position on. That can share the instant of an answer, but not cause it.
+func beforeNextCommand(v replay.View, position int) replay.View {
+	commands := v.Commands()
+	if next, _ := slices.BinarySearch(commands, uint32(position)); next < len(commands) {
+		return v.Timeline().At(int(commands[next]))
 	}
-	return Join(requestOf(v, request), Error(v, request))
+	return v
 }
 
 // StaleRead returns why the node of a read had old data.

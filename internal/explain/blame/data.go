@@ -14,26 +14,27 @@ import (
 
 // Violation returns the faults of the operations that break an invariant, and the edits of their nodes. The view ends with it.
 func Violation(v replay.View, broken rules.Violation) (all Causes) {
-	for _, id := range broken.Machines {
-		if rules.IsLiveness(broken.Rule) {
-			all = Join(all, faultsOf(v, v.Machine(id), v.Overdue()))
-			continue
+	if rules.IsLiveness(broken.Rule) {
+		for _, node := range broken.Nodes {
+			all = Join(all, Follower(v, node), Operation(v, v.Hung(node)))
 		}
+		return Join(all, Leaderless(v))
+	}
+
+	for _, id := range broken.Machines {
 		for _, step := range facts.Origin(v, v.Machine(id), 0) {
 			all = Join(all, failureOf(v, v.Of(step)))
 		}
 	}
-
 	for _, node := range broken.Nodes {
-		switch {
-		case rules.IsLiveness(broken.Rule):
-			all = Join(all, Follower(v, node), faultsOf(v, v.Hung(node), v.Overdue()))
-		case broken.Rule == rules.CachedLastEntry: // raft updates that after each write
+		switch broken.Rule {
+		case rules.CachedLastEntry: // raft updates that after each write
 			all = Join(all, failureOf(v, v.Newest(catalog.Append, node)))
+		case rules.ElectionSafety:
+			if won := v.Newest(catalog.Election, node); won.Known() {
+				all = Join(all, edits(v, 0, facts.BallotOf(v, won).Peers(facts.Granted)...))
+			}
 		}
-	}
-	if rules.IsLiveness(broken.Rule) {
-		return Join(all, Leaderless(v))
 	}
 	return Join(all, edits(v, 0, broken.Nodes...))
 }

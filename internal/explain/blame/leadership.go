@@ -155,12 +155,11 @@ func Crash(v replay.View, node string, position int) (all Causes) {
 	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
 	isByRaft := crash.IsPanic() || crash.Cause == catalog.CrashNoStart
 	for _, kind := range catalog.DiskKinds() {
-		op := then.Newest(kind, node)
-		if !op.Known() || op.Life() != life.Life() {
-			continue
-		}
-		if isLastWork := isByRaft && facts.EndOf(then, op.Machine) == life.Since(); isLastWork || op.CrashedAt() {
-			all = Join(all, failureOf(then, op))
+		for op := range then.Recent(kind, node, requestsBack) {
+			isLastWork := isByRaft && facts.EndOf(then, op.Machine) == life.Since()
+			if op.Life() == life.Life() && (isLastWork || op.CrashedAt()) {
+				all = Join(all, failureOf(then, op))
+			}
 		}
 	}
 	if len(all) > 0 || !isByRaft {

@@ -116,8 +116,8 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 // noticeable is the shortest time for which an operation counts as slow. A usual apply is so short that any delay doubles it.
 const noticeable = sm.Time(10 * time.Millisecond)
 
-// requestOf returns the command that has asked for an operation. Raft and the clients also begin some by themselves.
-func requestOf(v replay.View, op replay.MachineView) Causes {
+// Request returns the command that has asked for an operation. Raft and the clients also begin some by themselves.
+func Request(v replay.View, op replay.MachineView) Causes {
 	if !op.Known() {
 		return nil
 	}

@@ -43,10 +43,17 @@ func Follower(v replay.View, node string) Causes {
 	if leader == "" || leader == node {
 		return nil
 	}
-	return wait{View: v, node: leader, messages: entries, since: v.Now(), took: followerPatience}.obstacles(node)
+
+	// A short delay only counts if nothing stops the follower.
+	w := wait{View: v, node: leader, messages: entries, since: v.Now(), took: v.Overdue()}
+	if found := w.obstacles(node); len(found) > 0 {
+		return found
+	}
+	w.took = followerPatience
+	return w.obstacles(node)
 }
 
-// followerPatience is about what a delay must cost a request to let a follower fall behind. Larger batches make up for less.
+// followerPatience is about the round trip at which a follower falls behind. Larger batches make up for less.
 const followerPatience = 10 * noticeable
 
 // obstacles returns what has kept a peer from answering. While no message passes, nothing else about the peer matters.

@@ -117,6 +117,7 @@ func (s *Survey) violation() outcome.Item {
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
 	x.Finding = narrate.Violation(narrate.SpelledOut(first))
 	x.Place = s.violated.Place
+	x.Causes = s.violated.causes
 	if x.Count > 1 {
 		x.Remarks = []string{"raftscope check has the other violations."}
 	}
@@ -126,7 +127,8 @@ func (s *Survey) violation() outcome.Item {
 // located is the place of a violation.
 type located struct {
 	outcome.Place
-	rule string
+	rule   string
+	causes blame.Causes
 }
 
 // locateViolation notes the place of the worst violation, in the first part that knows it. A later part may lack its machines.
@@ -140,6 +142,9 @@ func (s *Survey) locateViolation(v replay.View) {
 	worst := worstOf(broken)
 	s.violated = located{rule: worst.Rule}
 	s.violated.Events = min(max(t.AtSeq(worst.Seq).Events(), t.AtTime(worst.At).Events()), v.Events())
+	if rules.IsLiveness(worst.Rule) { // no event shows it, so the table lacks it
+		s.violated.causes = blame.Violation(t.At(s.violated.Events).Later(worst.At), worst)
+	}
 	if len(worst.Machines) > 0 {
 		s.violated.Operation = refOf(t.Machine(worst.Machines[0]))
 	}

@@ -30,10 +30,12 @@ type example struct {
 // their time. So it picks the examples on its way, and an item takes those that are among its own calls.
 // The zero value is ready. A copy continues on its own.
 type examples struct {
-	all    []example
-	events map[int]blame.Causes // by position
-	picked map[class]pick
-	firsts []sm.ID // of the first calls, up to a handful
+	all      []example
+	events   map[int]blame.Causes // by position
+	requests map[int]blame.Causes // the commands of those that are failed requests
+	picked   map[class]pick
+	firsts   []sm.ID // of the first calls, up to a handful
+	measured sm.Time // when a write has last led to addLags
 }
 
 // class is what the calls share that one example stands for.
@@ -57,16 +59,20 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 	}
 	all.all = slices.Clip(all.all)
 	all.events = maps.Collect(maps.All(all.events))
+	all.requests = maps.Collect(maps.All(all.requests))
 	all.picked = maps.Collect(maps.All(all.picked))
 
 	for _, e := range events {
 		if e.Position >= p.From && e.Position < p.Events() {
-			all.events[e.Position] = blame.Join(all.events[e.Position], causesOf(p.View, e))
+			all.addEvent(p.View, e)
 		}
 	}
 	for e := range latency.Completions(p.View, p.From) {
 		all.addWrite(p.View, e)
-		all.addLags(p.View, e)
+		if at := e.Attempt.Since(); at-all.measured >= periods.StallMin {
+			all.measured = at
+			all.addLags(p.Timeline().At(e.Event + 1))
+		}
 	}
 	for _, read := range p.Finished(catalog.Read, p.From) {
 		all.addRead(p.View, p.Of(read))
@@ -80,6 +86,16 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 	}
 }
 
+func (all *examples) addEvent(v replay.View, e periods.Event) {
+	all.events[e.Position] = blame.Join(all.events[e.Position], causesOf(v, e))
+	if e.Kind == periods.Failure {
+		all.requests[e.Position] = blame.Request(v, v.Find(e.Operation))
+	}
+	if e.Kind == periods.Start || e.Effect == periods.Undoes { // a follower can stay behind while nobody writes
+		all.addLags(v.Timeline().At(e.Position).Later(e.At))
+	}
+}
+
 // causesOf returns the direct causes of an event of the table.
 func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 	then := v.Timeline().At(e.Position + 1)
@@ -89,7 +105,9 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 	case periods.Crash:
 		return blame.Crash(v, e.Node, e.Position)
 	case periods.Failure:
-		return blame.Request(v, v.Find(e.Operation))
+		if request := v.Find(e.Operation); request.Known() {
+			return blame.Join(blame.Request(v, request), blame.Error(v, request))
+		}
 	case periods.Deadlock:
 		return blame.Follower(then, e.Text)
 	case periods.Violation:
@@ -124,19 +142,11 @@ func (all *examples) addWrite(v replay.View, e latency.Completion) {
 	}
 }
 
-// addLags looks at the followers when a write ends.
-func (all *examples) addLags(v replay.View, e latency.Completion) {
-	at := e.Attempt.Since()
-	x := example{kind: Lag, Span: latency.Span{From: at, To: at}}
-	if !all.wants(class{kind: Lag}, x.Span) {
-		return
-	}
-
-	then := v.Timeline().At(e.Event + 1)
-	for _, node := range then.Nodes() {
-		x.node = strings.Clone(node)
-		x.causes = blame.Follower(then, node)
-		all.pick(class{kind: Lag}, x)
+// addLags looks at the followers.
+func (all *examples) addLags(v replay.View) {
+	now := latency.Span{From: v.Now(), To: v.Now()}
+	for _, node := range v.Nodes() {
+		all.add(example{kind: Lag, Span: now, node: strings.Clone(node), causes: blame.Follower(v, node)})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 )
@@ -23,12 +24,10 @@ func (r *Run) quote(x *Item) {
 		}
 	}
 
-	linked := r.eventsOf(blame.Join(found...))
+	// The error of a request says what became of its command.
+	linked := known.withRoots(blame.Join(found...))
 	for _, e := range r.Table.Events {
-		isItsRequest := func(request periods.Event) bool {
-			return request.Effect == periods.Asks && known.events[e.Position].Has(request.Position)
-		}
-		if e.Kind == periods.Failure && slices.ContainsFunc(linked, isItsRequest) {
+		if e.Kind == periods.Failure && slices.ContainsFunc(known.requests[e.Position], linked.Has) {
 			found = append(found, blame.Causes{e.Position})
 		}
 	}
@@ -91,6 +90,8 @@ func (x *Item) includes(e periods.Event) bool {
 func (x *Item) divide(linked []periods.Event) {
 	shown := x.From
 	switch {
+	case x.Kind == Lost:
+		shown = facts.Forever
 	case x.Kind == Stuck, len(x.Writes) > 0: // the words are about the end
 		shown = x.To
 	case len(linked) > 0 && linked[0].At < x.From+(x.To-x.From)/5: // the start of a period is an estimate

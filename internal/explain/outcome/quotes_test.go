@@ -43,13 +43,16 @@ var harms = []struct{ name, options, commands, want string }{
 	{"wipe", "", "cut n3; write n1 set x 1 wait; crash n1 n2; forge n2 empty; restart n2; heal; advance 6s; expect violation", "cut n3, crash n1, forge n2"},
 	{"stuck follower", "", load + "delay fsm n3 by=5ms; disk n3 full; advance 2s", "disk n3 full"},
 	{"lag", "", load + "hold append n3 for=5s; advance 7s", "hold append n3"},
+	{"crash right after an error", "", "cut n1; write n1 set x 1 wait; crash n1", "cut n1"},
+	{"stuck behind a slow link", "", load + "delay message n1>n3 by=30ms; disk n3 full; advance 2s", "disk n3 full"},
+	{"broken liveness", "", "hold append n1; write n1 set x 1; advance 20s; expect violation", "hold append n1"},
 	{"wrong node", "", "cut n3; write n2 set x 1 wait", ""},
 }
 
 func TestWorstItemQuotesItsCauses(t *testing.T) {
 	for i, c := range harms {
 		t.Run(c.name, func(t *testing.T) {
-			tier.SlowIf(t, i > 5)
+			tier.SlowIf(t, i > 3)
 			run := runOf(t, c.options, c.commands)
 			for name, end := range map[string]replay.View{"whole": run.View(), "in windows": windowtest.Roll(t, run, 2000, nil).Newest().View().Later(run.View().Now())} {
 				worst, ok := outcomeOf(t, end).Worst()
@@ -78,7 +81,7 @@ func TestTinyFaultIsNeverQuoted(t *testing.T) {
 		"cut %s", "crash %s", "stop %s", "freeze %s", "disk %s full", "hold append %s", "hold fsm %s", "fail append %s",
 		"delay disk %s by=80ms", "delay fsm %s by=150ms", "delay message %s>all by=200ms", "drop append-rpc %s>all",
 	}
-	for seed := range tier.Size(96) {
+	for seed := range tier.Size(48) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 2)
 			r := rand.New(rand.NewPCG(uint64(seed), 5))

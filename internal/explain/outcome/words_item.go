@@ -68,7 +68,10 @@ func (x Item) cameAfter(nouns string) string {
 func (x Item) rest(earlier *told) string {
 	var events []string
 	if x.Kind != Other {
-		events = sentencesOf(earlier.without(slices.Concat(x.After, x.During)), earlier)
+		// The plan of one truncation has several steps.
+		namesPlan := slices.ContainsFunc(x.After, func(e periods.Event) bool { return e.IsPlanned })
+		during := where(x.During, func(e periods.Event) bool { return !e.IsPlanned || !namesPlan })
+		events = sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
 	}
 	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
 }
