@@ -88,7 +88,9 @@ func causesOf(v replay.View, x stuck.Item) blame.Causes {
 	case stuck.Elections, stuck.Requests:
 		return blame.Join(own, blame.Uncommitted(v))
 	case stuck.Follower, stuck.Install, stuck.Lag:
-		return blame.Join(own, blame.Follower(v, x.Node))
+		if found := blame.Follower(v, x.Node); len(found) > 0 {
+			return found
+		}
 	}
 	return own
 }
