@@ -50,7 +50,7 @@ func (k *claim) reaches(at time.Time) bool { return k != nil && !k.last.at.Befor
 // standing is the claims that no line has contradicted yet.
 type standing struct {
 	servers [columnsMax]serverClaims
-	quorum  int
+	quorum  int // 0 if the voters are unknown
 
 	leader  *member // also one without a column
 	leads   *claim  // of that one
@@ -67,7 +67,10 @@ type serverClaims struct {
 }
 
 func (c *chronicle) standing() standing {
-	now := standing{quorum: c.quorum(), leader: c.leader, vacancy: c.vacancy}
+	now := standing{leader: c.leader, vacancy: c.vacancy}
+	if c.knowsVoters || c.covered || c.stored.voters() > 0 {
+		now.quorum = c.quorum()
+	}
 	if c.leader != nil {
 		now.leads = c.leader.leads
 	}
@@ -138,5 +141,6 @@ func (s *standing) rulesOutLeader(at time.Time) bool {
 			out++
 		}
 	}
-	return out >= s.quorum || s.vacancy.watched.reaches(at)
+	isMajority := s.quorum > 0 && out >= s.quorum
+	return isMajority || s.vacancy.watched.reaches(at)
 }

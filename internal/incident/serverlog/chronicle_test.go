@@ -157,3 +157,13 @@ func TestNewAddressIsNoPartition(t *testing.T) {
 		}
 	}
 }
+
+// Without INFO, a leader can have removed the servers that campaign.
+func TestAMajorityNeedsKnownVoters(t *testing.T) {
+	lines := "1 a misses c; 1 b misses c" + repeated(2, 9, "a retries") + strings.ReplaceAll(repeated(2, 9, "b retries"), " b", ".05 b")
+	alone := sketch(t, lines).Chronology
+	both := sketchWith(t, configured("a", "b", "c"), lines).Chronology
+	if alone.lastRow().NoLeader || !both.lastRow().NoLeader {
+		t.Errorf("got %+v alone, and %+v with the configuration", alone.lastRow(), both.lastRow())
+	}
+}

@@ -46,7 +46,7 @@ func (c *scene) lost(r *reign) bool {
 	case endNewerTerm, endSilently:
 		return r.contested || r.end.Kind == SteppedDown || c.history.clashes[r.term]
 	case endMissing:
-		return r.contested || c.Server(r.leader).ShowsAt(r.end.At).Leading
+		return c.Server(r.leader).ShowsAt(r.end.At).Leading
 	}
 	return false
 }

@@ -35,7 +35,8 @@ func configured(names ...string) (s Stored) {
 // The headline, the table, and the spans that the cockpit reads must agree on the end.
 func TestStoredTerms(t *testing.T) {
 	const quiet = formed + "; 4 b snapshots; 4 a SAYS [INFO]  core: usage is measured"
-	stuck := "1 a misses c; 1.5 b misses c" + repeated(2, 30, "a retries") + strings.ReplaceAll(repeated(2, 30, "b retries"), " b", ".05 b")
+	unconfigured := "1 a misses c; 1.5 b misses c" + repeated(2, 30, "a retries") + strings.ReplaceAll(repeated(2, 30, "b retries"), " b", ".05 b")
+	stuck := "0 a starts; 0.5 a launches; " + unconfigured
 	lost := formed + "; 9 a waits b 1s; 9 a quits; 9 a follows; 10 a misses; 10 b misses a" + repeated(11, 30, "a campaigns 3", "b campaigns 3", "a retries", "b retries")
 
 	for name, c := range map[string]struct {
@@ -52,8 +53,8 @@ func TestStoredTerms(t *testing.T) {
 		"older entries":         {stuck, ledFor(2, -50, 0), overview.NoLeader, "until the logs end"},
 		"entries in the outage": {stuck, ledFor(3, 10, 40), overview.UnknownLeader, "cannot rule one out"},
 		"entries after it":      {stuck, ledFor(3, 40, 40), overview.NoLeader, "until the logs end"},
-		"three voters":          {stuck, configured("a", "b", "c"), overview.NoLeader, "has 3 voters, so a leader needs 2"},
-		"more voters":           {stuck, configured("a", "b", "c", "d", "e"), overview.UnknownLeader, "is unknown"},
+		"three voters":          {unconfigured, configured("a", "b", "c"), overview.NoLeader, "has 3 voters, so a leader needs 2"},
+		"more voters":           {unconfigured, configured("a", "b", "c", "d", "e"), overview.UnknownLeader, "is unknown"},
 		"only campaigns":        {lost, Stored{Term: 9}, overview.NoLeader, "until the logs end"},
 		"entries without times": {lost, Stored{Led: []LedTerm{{Term: 3}}}, overview.UnknownLeader, "won term 3, maybe after the logs end"},
 	} {
