@@ -85,7 +85,7 @@ func TestChronologyUsesTheScreen(t *testing.T) {
 		c.shows("not shown", "pgup")
 
 		c.tell(tea.WindowSizeMsg{Width: 200, Height: 70})
-		c.shows("alpha, beta and gamma start", "requests from gamma to beta fail")
+		c.shows("alpha, beta and gamma start", "to beta fail, most often: connection refused: beta is down")
 		c.hides("not shown")
 		c.hides("pgup")
 	}

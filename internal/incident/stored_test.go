@@ -59,7 +59,7 @@ func TestDirectoriesOverruleLogs(t *testing.T) {
 			"The last leader is n1.", "The last leader is unknown: the data directories show that a server won term 3"},
 		"the logs are older": {"crash n2; crash n3; advance 20s; restart n2; advance 9s", "n1 n2 n3", before(20),
 			"a leader until the logs end", "a leader until the logs end|won term 3, after the last line"},
-		"the others elect a leader": {"cut n1 | n2 n3; advance 20s", "n1", all, "unknown", "a server won term 3 at 00:00:0"},
+		"the others elect a leader": {"cut n1 | n2 n3; advance 20s", "n1", all, "cannot rule one out", "a server won term 3 at 00:00:0"},
 		"a removal is lost": {"cut n1 | n2 n3; remove n3; advance 100ms; crash n1; campaign n2; advance 9s", "n1", all,
 			"proposed to remove n3", "has n3, although a leader proposed a removal"},
 		"a removal is not logged": {"crash n3; advance 5s; remove n3 wait; advance 1s", "n1", isLoud, "n3", "no longer has n3"},
