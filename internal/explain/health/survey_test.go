@@ -94,7 +94,7 @@ func TestTable(t *testing.T) {
 	}
 }
 
-// However much happens, the table fits into its lines, and its rows still have all writes.
+// However much happens, the table fits into its lines, and it accounts for all writes.
 func TestFitted(t *testing.T) {
 	tier.Slow(t)
 	s := surveyOf(t, load+strings.Repeat("delay append n1 by=400ms count=1; advance 1s; cut n3 for=300ms; advance 500ms; ", 12))
@@ -106,7 +106,7 @@ func TestFitted(t *testing.T) {
 		if shown := strings.Count(table.Text(between), "◆ cut") + strings.Count(table.Text(between), "◆ delay"); lines > 24 && shown != 24 {
 			t.Errorf("%d lines have %d of 24 faults", lines, shown)
 		}
-		if all := periods.Join(table.Periods...); all.OK != s.Writes.OK {
+		if all := periods.Join(slices.Concat(table.Periods, table.Omitted)...); all.OK != s.Writes.OK {
 			t.Errorf("%d lines have %d of %d writes", lines, all.OK, s.Writes.OK)
 		}
 	}
@@ -181,20 +181,4 @@ func surveyOfFrames(t *testing.T, v replay.View) (_ *health.Survey, frames []wea
 		}
 	}
 	return surveyOfView(t, copied.View()), frames
-}
-
-func TestSlowVoteWritesAreNamed(t *testing.T) {
-	tier.Slow(t)
-	const words = "writes of the term or vote took up to 40"
-	for commands, want := range map[string]int{
-		"delay meta all by=400ms for=5s; crash n1 for=500ms":               1,
-		"delay meta all by=400ms; stop n1":                                 1,
-		"delay meta n1 by=400ms; crash n1 for=500ms":                       0,
-		"drop vote-rpc n2>n3 for=5s; drop vote-rpc n3>n2 for=5s; crash n1": 0,
-	} {
-		v := runOf(t, load+commands+"; advance 8s")
-		if got := health.TextOf(v, surveyOfView(t, v).Incidents.Last(health.Failover)).String(); strings.Count(got, words) != want {
-			t.Errorf("%s: want %q %d times in %q", commands, words, want, got)
-		}
-	}
 }

@@ -11,43 +11,9 @@ import (
 	"raftscope/internal/explain/periods"
 )
 
-// Fitted returns a table with as many periods as fit into some lines, and how many lines of events it may have between two.
+// Fitted returns the table for a view with some lines. See periods.Table.Fitted.
 func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
-	t, between, _ = fit(s.tables(), lines, func(t *periods.Table, between int) int { return len(t.Lines(between)) })
-	return t, between
-}
-
-// tables returns Table with a cache.
-func (s *Survey) tables() func(rows int) periods.Table {
-	known := map[int]periods.Table{}
-	return func(rows int) periods.Table {
-		if _, ok := known[rows]; !ok {
-			known[rows] = s.Table(rows)
-		}
-		return known[rows]
-	}
-}
-
-// fit finds the most detailed table whose length is at most some lines. Events give way first, then periods, and faults last.
-// isWhole says that it has all periods and faults.
-func fit(table func(rows int) periods.Table, lines int, length func(t *periods.Table, between int) int) (t periods.Table, between int, isWhole bool) {
-	const fewRows = 3 // before, during and after
-	all := len(table(lines + 1).Periods)
-	for _, pass := range [...]struct {
-		keepsFaults bool
-		rowsMin     int
-	}{{true, min(all, fewRows)}, {false, 1}} {
-		for rows := min(lines, all); rows >= pass.rowsMin; rows-- {
-			t = table(rows)
-			t.KeepsFaults = pass.keepsFaults
-			for between = lines; between >= 1; between-- {
-				if length(&t, between) <= lines {
-					return t, between, pass.keepsFaults && len(t.Periods) == all
-				}
-			}
-		}
-	}
-	return table(1), 1, false
+	return s.Table(PeriodsMax).Fitted(lines)
 }
 
 // screenLines is what a small terminal shows above the next prompt.
@@ -81,21 +47,20 @@ type Screen struct {
 // Text returns a survey for one screen: the outcome, the table and the slowest writes. If there is room, it adds the details
 // that explain the worst item. The rest gives way before the table does.
 func (s *Survey) Text(on Screen) (text string) {
-	tables := s.tables()
-	sum := tables(1)
+	whole := s.Table(PeriodsMax)
 	length := func(t *periods.Table, between int) int { return strings.Count(t.TextIn(on.Width, between), "\n") }
 
 	for _, l := range layouts {
 		head := wrap("", on.Width, s.Outcome.Lines(l.items)...)
-		foot := s.footText(&sum, l, on)
+		foot := s.footText(&whole, l, on)
 		room := screenLines - strings.Count(head+"\n"+foot, "\n")
-		t, between, isWhole := fit(tables, max(room, 1), length)
+		t, between := whole.Fit(max(room, 1), length)
 
 		if on.KeepsSlowest {
-			foot = s.footText(&sum, layout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
+			foot = s.footText(&whole, layout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
 		}
 		text = head + narrate.Around("\n", t.TextIn(on.Width, between), "") + foot
-		if isWhole && between >= l.between {
+		if t.KeepsFaults && len(t.Omitted) == 0 && between >= l.between {
 			break
 		}
 	}

@@ -14,6 +14,7 @@
 //  3. Where the borders lie is a heuristic, see borders.go. A bad border makes a row less useful, but never false.
 //  4. A table has no headline. Package outcome says what happened, from all rows and the [Episodes].
 //  5. Health and a follower's lag are figures. Only the waits say whether writes waited for a follower.
+//  6. A row has the same figures in every view. One that lacks room leaves out rows, and counts them: see [Table.Fit].
 //
 // # Data flow
 //

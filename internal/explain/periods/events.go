@@ -57,6 +57,11 @@ type Event struct {
 	Why         facts.StepDown // without its machine
 	Writes      int            // that were acknowledged, and are undone
 	AtLeast     bool           // a long run may have had more of them
+	Election    cond.Ref       // that a Leader has Won
+
+	// Only Folded sets these.
+	Repeats int
+	LastAt  sm.Time
 
 	isStep     bool   // of a recovery, which starts and stops a node at once
 	postscript string // to the Text of a panic: see reasons.Tampering
@@ -319,6 +324,9 @@ func leaderOf(v replay.View) Event {
 		life := v.Newest(catalog.Node, n.Name)
 		e.Node, e.Term = n.Name, n.Term
 		e.Won = life.Since() == v.Now() && life.Born() != v.Now()
+		if election := v.Newest(catalog.Election, n.Name); e.Won && election.Known() {
+			e.Election = election.Ref()
+		}
 	}
 	return e
 }

@@ -21,7 +21,7 @@ type Line struct {
 // Lines returns the periods that are not idle, with the events between them. Events that lie within a period follow it.
 // Between two periods, there are at most some lines of events. It keeps those that matter most, and faults first.
 func (t *Table) Lines(between int) (all []Line) {
-	rest := t.Events
+	rest := Folded(t.Events)
 	until := func(end sm.Time) {
 		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && Seconds(e.At) != Seconds(end) })
 		if n < 0 {
@@ -76,6 +76,9 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 		}
 		worst := slices.MinFunc(l.Events, func(a, b Event) int { return slices.Index(worstFirst, a.Kind) - slices.Index(worstFirst, b.Kind) })
 		return slices.Index(worstFirst, worst.Kind)
+	}
+	if len(t.Omitted) > 0 && border != timeMax { // the fault of an omitted period would seem to explain the next one
+		slices.Reverse(all)
 	}
 	slices.SortStableFunc(all, func(a, b Line) int { return rank(a) - rank(b) })
 	kept, hidden := all[:most], all[most:]

@@ -10,7 +10,8 @@ import (
 
 // Table is the summary of a run.
 type Table struct {
-	Periods []Period // in order, without gaps. A view leaves out the idle ones
+	Periods []Period // in order. A view leaves out the idle ones
+	Omitted []Period // those for which Fit had no room. Only they leave gaps
 	Events  []Event  // in order, also those before the first period and after the last
 	Origin
 

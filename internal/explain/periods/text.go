@@ -60,6 +60,9 @@ func (t *Table) TextIn(width, between int) string {
 			text += grid.Line(row[:last]...) + human.Indent(margin, cells.Remarks(), width)
 		}
 	}
+	if len(t.Omitted) > 0 {
+		text += human.Indent("", t.OmittedText(), width)
+	}
 	return text
 }
 

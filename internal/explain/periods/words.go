@@ -262,7 +262,7 @@ func answersClause(p *Period) string {
 }
 
 // String words an event, without a period.
-func (e Event) String() string { return human.Clean(e.words()) }
+func (e Event) String() string { return human.Clean(e.words()) + e.repeatsText() }
 
 // Detail returns the reason of a step-down, or else the Text. It can be empty.
 func (e Event) Detail() string {

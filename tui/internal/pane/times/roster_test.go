@@ -86,7 +86,7 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 		if err := survey.Add(t.Context(), window.OnlyPart(run[1].View())); err != nil {
 			t.Fatal(err)
 		}
-		table, _ := survey.Fitted(16)
+		table := survey.Table(health.PeriodsMax)
 		if len(table.Periods) < 2 {
 			t.Fatalf("%s: the table is\n%s", name, table.Text(2))
 		}
