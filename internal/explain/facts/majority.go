@@ -13,7 +13,7 @@ type Majority struct {
 	Leader  string
 	Index   uint64
 	Voters  int
-	IsVoter bool    // the leader is one of them
+	AllVote bool    // the run has no other nodes
 	Needs   int     // voters that must have the entry
 	Known   int     // voters that the leader knows to have it
 	Stored  int     // voters that have it on disk
@@ -52,7 +52,8 @@ func Confirmations(v replay.View, node string) Majority { return MajorityAt(v, n
 func newMajority(v replay.View, leader string, index uint64, requests map[string]replay.MachineView) Majority {
 	all := v.Quorum(leader)
 	others, needed := VotersOf(v, leader)
-	q := Majority{Leader: leader, Index: index, Voters: len(v.Voters(leader)), IsVoter: all.HasVote(), Needs: all.Needs(), Known: all.Needs() - needed}
+	q := Majority{Leader: leader, Index: index, Voters: len(v.Voters(leader)), Needs: all.Needs(), Known: all.Needs() - needed}
+	q.AllVote = all.HasVote() && q.Voters >= len(v.Nodes())
 	for _, x := range others {
 		x.Request = requests[x.Node]
 		if r := x.Request; x.Absence == Unreachable && IsOpen(r) && r.StateName() != catalog.Sent {

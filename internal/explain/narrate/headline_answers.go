@@ -147,9 +147,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		if risk := facts.SafetyOf(v, o.Entry).Risk; risk == facts.Safe {
 			f = found(what+" will take effect"+but, human.Capital(index)+" is "+election.Undecided(risk)+".", cause)
 		}
-		if state == catalog.Stored {
-			f.More = human.Capital(index) + " is on " + node + "'s disk."
-		}
+		f.More = whereStored(v, o.Entry)
 		return f
 	}
 	return found(what+" is lost. No log has its "+index+" anymore", cause)

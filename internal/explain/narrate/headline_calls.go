@@ -210,7 +210,7 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	if q.Known >= q.Needs {
 		return commitFinding(v, q, what)
 	}
-	f := found(what+" "+q.waits(), q.next(v))
+	f := found(what+" "+q.waits(), q.next(v, entry.Machine))
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling

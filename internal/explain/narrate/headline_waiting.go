@@ -54,11 +54,11 @@ func (q *quorum) have(nodes int) string {
 	return strconv.Itoa(nodes) + q.nouns() + " have"
 }
 
-// nouns is " nodes", or " voters" if the leader has the entry but no vote.
+// nouns is " nodes", or " voters" if a node has no vote. Its copy does not count.
 func (q *quorum) nouns() string { return q.noun() + "s" }
 
 func (q *quorum) noun() string {
-	if q.IsVoter {
+	if q.AllVote {
 		return " node"
 	}
 	return " voter"
@@ -77,12 +77,12 @@ func (q *quorum) absentFor(leader string) string {
 }
 
 // next says what happens once enough voters have answered.
-func (q *quorum) next(v replay.View) string {
+func (q *quorum) next(v replay.View, entry *replay.Machine) string {
 	group, needed := q.Deciding()
 	index, majority := itoa(q.Index), outOf(q.Needs, q.Voters)+q.nouns()
 	switch {
-	case len(group) == 0:
-		return "Entry " + index + " is on " + q.Leader + "'s disk. It is committed once " + majority + " have it."
+	case len(group) == 0 && q.Stored < q.Needs:
+		return JoinSentences(whereStored(v, entry), "It is committed once "+majority+" have it.")
 	case q.Stored >= q.Needs:
 		return "When " + q.Leader + " hears that " + majority + " have stored entry " + index + ", it commits it and tells the client ok."
 	}
@@ -94,8 +94,17 @@ func (q *quorum) next(v replay.View) string {
 	if more := q.Needs - q.Stored; more != needed { // others must store it as well, and are closer to that
 		who, needed = strconv.Itoa(more)+" more"+q.nouns(), more
 	}
-	return "Entry " + index + " is on " + q.Leader + "'s disk. Once " + who + human.Pick(needed, " stores", " store") + " it too, " + majority +
-		" have it. That is a majority, so " + q.Leader + " commits it and tells the client ok."
+	return JoinSentences(whereStored(v, entry), "Once "+who+human.Pick(needed, " stores", " store")+" it too, "+majority+
+		" have it. That is a majority, so "+q.Leader+" commits it and tells the client ok.")
+}
+
+// whereStored names all disks that have an entry. It is empty if none does.
+func whereStored(v replay.View, entry *replay.Machine) string {
+	_, nodes := facts.Holders(v, v.Of(entry))
+	if len(nodes) == 0 {
+		return ""
+	}
+	return "Entry " + indexOf(v.Of(entry)) + " is on " + possessive(nodes) + human.Pick(len(nodes), " disk.", " disks.")
 }
 
 // owned is choice for something that each node has: "n2's disk", "n2's or n3's disk", "2 of 3 disks".

@@ -93,8 +93,8 @@ read n3 get x ; write n3 set y 1 ; advance 900ms
 func TestBlockedChange(t *testing.T) {
 	const start = "cluster\n" + settled + "advance 300ms ; run until idle ; crash n3 ; drop append-rpc n2>n1 count=1\n"
 	v := scenariotest.Lines(t, start+"demote n3 ; advance 20ms").View()
-	wantFinding(t, v, catalog.ConfigChange, "", "demote n3 is waiting for the timeout (rpc-timeout=500ms) of the request with entry 3, dropped by rule 1. 1 node has stored it; 2 are needed. "+
-		"Entry 3 is on n2's disk. Once n1 stores it too, 2 of 2 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
+	wantFinding(t, v, catalog.ConfigChange, "", "demote n3 is waiting for the timeout (rpc-timeout=500ms) of the request with entry 3, dropped by rule 1. 1 voter has stored it; 2 are needed. "+
+		"Entry 3 is on n2's disk. Once n1 stores it too, 2 of 2 voters have it. That is a majority, so n2 commits it and tells the client ok.")
 }
 
 func TestSlowApply(t *testing.T) {
