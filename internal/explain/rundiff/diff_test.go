@@ -21,6 +21,7 @@ import (
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 func TestMain(m *testing.M) {
@@ -209,7 +210,7 @@ func TestHostile(t *testing.T) {
 func TestRetriedReadCountsOnce(t *testing.T) {
 	const reads = leads + "client rate=20 get=1 calls=10 retry=on\n"
 	d := of(run(t, reads+"advance 6s"), run(t, reads+"crash leader\nadvance 6s"))
-	if attempts := d.items[1].calls.count; attempts <= 10 {
+	if attempts := len(d.runs[1].View.ByKind(catalog.Read)); attempts <= 10 {
 		t.Fatalf("no read was retried: %d attempts", attempts)
 	}
 	if a, b := d.items[0].reads, d.items[1].reads; a != 10 || b != 10 {

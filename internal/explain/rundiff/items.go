@@ -20,10 +20,10 @@ const (
 	typeLeader = "leader"
 )
 
-// Item is a client's call, an entry or a leader in one of the runs.
+// Item is a client's call with all its attempts, an entry or a leader in one of the runs.
 type Item struct {
 	Type    string  `json:"type"`            // write, read, entry or leader
-	Machine string  `json:"machine"`         // of an entry: its first copy
+	Machine string  `json:"machine"`         // an entry's first copy, or a call's first attempt
 	Label   string  `json:"label,omitempty"` // what a client asked, or what an entry holds
 	Node    string  `json:"node,omitempty"`
 	At      sm.Time `json:"at"`              // when it began
@@ -36,7 +36,12 @@ type Item struct {
 	Index   uint64  `json:"index,omitempty"`
 	Moved   bool    `json:"moved,omitempty"` // only in the second run: it has another place in the order
 
-	reached []string // of an entry: the nodes that have ever stored it
+	// Only a call that was retried has these.
+	Attempts int `json:"attempts,omitempty"`
+	Applied  int `json:"applied,omitempty"` // how many of them were
+
+	lastNode string   // of a call: where its newest attempt went
+	reached  []string // of an entry: the nodes that have ever stored it
 }
 
 // items is what a diff compares of one run.
@@ -61,8 +66,7 @@ type identity struct {
 // openItem is an item that may still change.
 type openItem struct {
 	Item
-	slot    int  // see listing.reserve
-	isRetry bool // an earlier attempt has counted the call
+	slot int // see listing.reserve
 }
 
 // newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
@@ -84,7 +88,9 @@ func (all *items) add(p window.Part) {
 			all.addLeaders(p, m)
 		case m.BornEvent() < p.From:
 		case catalog.IsCall(catalog.Ordinary(model)):
-			all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
+			if facts.FirstAttempt(p.View, m) == m {
+				all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
+			}
 			all.noteLabel(m)
 		case model == catalog.Entry:
 			all.addEntry(m, seen)
@@ -134,12 +140,10 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 
 func (all *items) settle(p window.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
-		o := p.Outcome(m.Machine)
-		it.isRetry = m.Number(catalog.AttrAttempt) > 1
-		it.Item = callOf(m, o)
-		return o.Answered && facts.IsFinal(o.Fate)
+		it.Item = callOf(p.View, m.Machine)
+		return facts.IsSettled(p.View, m.Machine)
 	}, func(it openItem) {
-		if it.Type == typeRead && !it.isRetry {
+		if it.Type == typeRead {
 			all.reads++
 		}
 		all.calls.put(it.slot, it.Item)
@@ -167,18 +171,42 @@ func (all *items) noteReached(v replay.View) {
 }
 
 // callOf copies the texts. Otherwise each one would keep all of its frame's texts in memory.
-func callOf(m replay.MachineView, o replay.Outcome) Item {
+func callOf(v replay.View, first *replay.Machine) Item {
+	call := facts.CallOf(v, first)
+	last := call.Last()
+	o := v.Outcome(last.Machine)
 	it := Item{
-		Type: typeWrite, Label: strings.Clone(m.Label()), Node: m.Node(), At: m.Born(), Ended: o.Answered,
-		Told: strings.Clone(o.Told), Result: strings.Clone(o.Result), Fate: o.Fate, Machine: m.Name(),
+		Type: typeWrite, Label: strings.Clone(first.Label()), Node: first.Node(), At: first.Born(), Ended: o.Answered && !call.Pending,
+		Told: strings.Clone(call.Told), Result: strings.Clone(o.Result), Fate: fateOf(v, call), Machine: first.Name(), lastNode: last.Node(),
 	}
-	if o.Fate == "" {
+
+	if it.Fate == "" {
 		it.Type = typeRead
 	}
-	if o.Answered {
-		_, it.Took = m.Motion()
+	if it.Ended {
+		it.Took = call.Took
+	}
+	if len(call.Attempts) > 1 {
+		it.Attempts = len(call.Attempts)
+		it.Applied = len(call.Applied)
 	}
 	return it
+}
+
+// fates are in the order of how close an attempt is to taking effect.
+var fates = []string{
+	replay.FateNeverStored, replay.FateTruncated, replay.FateOverwritten, replay.FateReplaced, replay.FateLost,
+	replay.FateUnknown, replay.FateUndecided, replay.FateCommitted, replay.FateApplied,
+}
+
+// fateOf returns the fate of the attempt that has got furthest. A refused retry does not undo an earlier entry.
+func fateOf(v replay.View, call facts.Call) (best string) {
+	for _, attempt := range call.Attempts {
+		if fate := v.Outcome(attempt.Machine).Fate; slices.Index(fates, fate) >= slices.Index(fates, best) {
+			best = fate
+		}
+	}
+	return best
 }
 
 // addLeaders adds an item for each time that a node begins to lead in one of its lives, and ends the one before.

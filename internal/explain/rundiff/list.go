@@ -143,12 +143,18 @@ func answer(it, other *Item) string {
 	case it.Told == catalog.ToldError:
 		text = "error " + when
 	case it.Told != "":
-		text, more = "error "+when, "\n"+short(it.Node)+": "+short(it.Told)
+		text, more = "error "+when, "\n"+short(it.lastNode)+": "+short(it.Told)
 	case it.Ended:
-		text, more = "no answer", "\n"+short(it.Node)+" went down"
+		text, more = "no answer", "\n"+short(it.lastNode)+" went down"
 	}
 	if it.Fate != "" {
 		text += ", " + it.Fate
+	}
+	if it.Applied > 1 {
+		text += " " + human.Times(it.Applied)
+	}
+	if it.Attempts > 1 {
+		text += ", " + human.Count(it.Attempts, "attempt")
 	}
 	return text + more
 }

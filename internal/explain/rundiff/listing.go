@@ -89,8 +89,7 @@ func isUndecided(v replay.View, m *replay.Machine) bool {
 	if !catalog.IsCall(m.Kind().Ordinary()) {
 		return v.Fate(m) == replay.FateUndecided
 	}
-	o := v.Outcome(m)
-	return !o.Answered || !facts.IsFinal(o.Fate)
+	return !facts.IsSettled(v, m)
 }
 
 // typeCounts counts items in the order of types.

@@ -106,6 +106,8 @@ func (p pair) likeness() likeness {
 	switch {
 	case a == nil || b == nil || a.Ended != b.Ended || a.Fate != b.Fate || !sameText(a.Told, b.Told) || !sameText(a.Result, b.Result):
 		return different
+	case a.Attempts != b.Attempts || a.Applied != b.Applied:
+		return different
 	case a.Node == b.Node && a.At == b.At && a.Took == b.Took && a.Term == b.Term && a.Index == b.Index && !b.Moved:
 		return equal
 	case a.Type == typeLeader || muchSlower(a, b) || muchSlower(b, a):

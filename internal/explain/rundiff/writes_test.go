@@ -58,3 +58,20 @@ hold fsm leader; advance 1500ms; stop leader; advance 100ms; clear 1; advance 60
 		t.Errorf("diff: got %q, want %s", got, pattern)
 	}
 }
+
+func TestAWriteHasOneRow(t *testing.T) {
+	const sent = "cluster leader=n2 seed=25\nrun until leader; run until logs equal and idle; write leader add n 1 retry; run until last n1 >= 3; "
+	healthy := run(t, sent+"advance 1s")
+	for commands, want := range map[string]string{
+		"crash n2; advance 8s":    `^ok after [\d.]+ s, applied twice, \d+ attempts\nreturned 2$`,
+		"crash n2; advance 500ms": `^no answer yet, undecided, \d attempts$`,
+	} {
+		rows := of(healthy, run(t, sent+commands)).JSON().Calls.Differences
+		if len(rows) != 1 {
+			t.Fatalf("%s: got %d rows", commands, len(rows))
+		}
+		if got := answer(rows[0].B, rows[0].A); !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("%s: got %q, want %s", commands, got, want)
+		}
+	}
+}
