@@ -76,10 +76,10 @@ func (r RunFigures) Rate() (perSecond float64, ok bool) {
 	return float64(r.OK) / time.Duration(r.Loaded).Seconds(), true
 }
 
-// hasLoad is false for a few quick writes, which say nothing about a rate.
+// hasLoad is false for a few writes. Their rate would only say when a scenario sends them.
 func (r RunFigures) hasLoad() bool {
 	const fewWrites = 10
-	return r.Writes() >= fewWrites || r.Writes() > 0 && time.Duration(r.Loaded) >= time.Second
+	return r.Writes() >= fewWrites
 }
 
 // Passed reports whether the run reached its end, broke no rule and met its expectations.

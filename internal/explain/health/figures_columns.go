@@ -19,6 +19,7 @@ type figure struct {
 	of     func(RunFigures) (value float64, known bool)
 	text   func(float64) string
 
+	isTime         bool // in whole nanoseconds
 	higherIsBetter bool
 	matters        func(RunFigures) bool // the text only has the figure if it matters in some run; nil: always
 }
@@ -28,9 +29,9 @@ var never = math.Inf(1)
 
 var columns = []figure{
 	{key: "rate", header: "writes/s", noun: "rate", text: threeDigits, higherIsBetter: true, of: RunFigures.Rate, matters: RunFigures.hasLoad},
-	{key: "p50", header: "p50", noun: "p50", text: duration,
+	{key: "p50", header: "p50", noun: "p50", text: duration, isTime: true,
 		of: func(r RunFigures) (float64, bool) { return r.latency(r.P50) }},
-	{key: "p99", header: "p99", noun: "p99", text: duration,
+	{key: "p99", header: "p99", noun: "p99", text: duration, isTime: true,
 		of: func(r RunFigures) (float64, bool) { return r.latency(r.P99) }},
 	{key: "failed", header: "failed", noun: "failed writes", text: count,
 		of: func(r RunFigures) (float64, bool) { return float64(r.Failed), r.Writes() > 0 }},
@@ -38,7 +39,7 @@ var columns = []figure{
 		matters: func(r RunFigures) bool { return r.Unanswered > 0 },
 		legend:  "writes that were overdue at the end, or never answered.",
 		of:      func(r RunFigures) (float64, bool) { return float64(r.Unanswered), true }},
-	{key: "leaderless", header: "no leader", noun: "time without a leader", text: duration,
+	{key: "leaderless", header: "no leader", noun: "time without a leader", text: duration, isTime: true,
 		of: func(r RunFigures) (float64, bool) { return float64(r.Leaderless), r.LeadersKnown }},
 	{key: "installs", header: "installs", noun: "snapshot installs", text: count,
 		matters: func(r RunFigures) bool { return r.Installs > 0 },
@@ -63,7 +64,7 @@ type spread struct {
 	low, median, high float64
 }
 
-// over returns the spread of the runs that reached their end. Of two middle values, the median is the worse one, so some run has it.
+// over returns the spread of the runs that reached their end. Of two middle values, the median is the mean.
 func (f figure) over(runs []RunFigures) spread {
 	var all []float64
 	for _, r := range runs {
@@ -75,11 +76,11 @@ func (f figure) over(runs []RunFigures) spread {
 		return spread{}
 	}
 	slices.Sort(all)
-	middle := len(all) / 2
-	if f.higherIsBetter {
-		middle = (len(all) - 1) / 2
+	median := (all[(len(all)-1)/2] + all[len(all)/2]) / 2
+	if f.isTime {
+		median = math.Round(median)
 	}
-	return spread{len(all), all[0], all[middle], all[len(all)-1]}
+	return spread{len(all), all[0], median, all[len(all)-1]}
 }
 
 // beats reports whether all of a is better than all of b. A difference that the table does not show is none.
@@ -112,7 +113,13 @@ func duration(ns float64) string {
 	return human.Duration(sm.Time(ns))
 }
 
-func count(n float64) string { return human.Thousands(int(n)) }
+// count words a whole number, or the mean of two.
+func count(n float64) string {
+	if n != math.Trunc(n) {
+		return human.Thousands(int(n)) + ".5"
+	}
+	return human.Thousands(int(n))
+}
 
 func threeDigits(x float64) string {
 	if x == 0 || x >= 99.95 {

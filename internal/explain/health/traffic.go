@@ -44,8 +44,8 @@ type Traffic struct {
 // NodeTraffic is how well a node keeps up. Busy and Batch are those of the last two seconds.
 type NodeTraffic struct {
 	replay.NodeState
-	Stored uint64  // the last of the leader's entries on its disk. Without a leader, the last of its own
-	Behind uint64  // the leader's Stored minus its own
+	Stored uint64  // the last entry on its disk, even if the leader has another one there
+	Behind uint64  // how many of the leader's entries it lacks
 	Busy   float64 // the share of the time in which its disk wrote entries
 	Batch  float64 // entries per disk write; 0 if there was none
 }
@@ -96,8 +96,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 		if n.NodeState = v.Node(name); !n.Unseen {
 			n.Stored = facts.Stored(v, name)
 			if leader != "" {
-				lag := facts.LagOf(v, leader, name)
-				n.Stored, n.Behind = lag.Has, lag.Entries()
+				n.Behind = facts.LagOf(v, leader, name).Entries()
 			}
 			n.Busy, n.Batch = w.diskOf(v, name)
 		}

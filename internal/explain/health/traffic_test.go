@@ -208,3 +208,10 @@ func durations(v replay.View, since sm.Time) (all []sm.Time) {
 	slices.Sort(all)
 	return all
 }
+
+func TestStoredIsWhatTheDiskHas(t *testing.T) {
+	v := runOf(t, "cut n1; write n1 set a 1 x3; advance 5s")
+	if n1 := new(health.TrafficWindow).At(v).Nodes[0]; n1.Stored != 5 || n1.Behind != 1 {
+		t.Errorf("n1 has stored %d and lacks %d, want its own entry 5 and the new leader's no-op", n1.Stored, n1.Behind)
+	}
+}
