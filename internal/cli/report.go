@@ -36,9 +36,9 @@ func newReport(s streams) *cobra.Command {
 			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
 			"current directory.\n\n" +
 			"ROOT is the write, or anything else. \"raftscope help tree\" explains it.\n" +
-			"Without ROOT, the page is about the newest write that was applied twice, failed\n" +
-			"or got lost. If there is none, it is about the newest entries that a node removed,\n" +
-			"or else about the slowest write.",
+			"Without ROOT, the page is about the worst problem in the run's outcome. If there\n" +
+			"is none, it is about the newest entries that a node removed, a failed request,\n" +
+			"or the slowest write.",
 		Example: "  raftscope report run.rsc\n" +
 			"  raftscope report run.rsc exec#12 > page.md",
 		Args: someFilesAndRoot,
@@ -50,9 +50,9 @@ func newReport(s streams) *cobra.Command {
 				return err
 			}
 			var root *replay.Machine
-			isPicked := name == "" && survey.Why != ""
+			isPicked := name == "" && survey.Picked != report.Choice{}
 			if isPicked {
-				root, err = r.find(c.Context(), survey.Picked)
+				root, err = r.find(c.Context(), survey.Picked.Operation)
 			} else {
 				root, err = r.root(c.Context(), name)
 			}
@@ -85,7 +85,7 @@ func newReport(s streams) *cobra.Command {
 				return err
 			}
 			if isPicked {
-				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), survey.Why)
+				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), survey.Picked.Why)
 			}
 			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", human.Clean(picture))
 			return cmp.Or(context.Cause(ctx), err)

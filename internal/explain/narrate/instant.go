@@ -65,9 +65,7 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 // TellInstant describes the events from (included) to (excluded) in one sentence. They should belong
 // to one instant. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
-func TellInstant(t *replay.Timeline, from, to int) string { return tellInstant(t, from, to, false) }
-
-func tellInstant(t *replay.Timeline, from, to int, spellOut bool) string {
+func TellInstant(t *replay.Timeline, from, to int) string {
 	from, to = max(from, 0), min(to, t.Events())
 	if from >= to {
 		return ""
@@ -76,7 +74,6 @@ func tellInstant(t *replay.Timeline, from, to int, spellOut bool) string {
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
-	s.spellsOut = spellOut
 	all := passes[:]
 	if t.Traced() {
 		all = tracedPasses

@@ -18,7 +18,7 @@ func (s *scene) describeBrokenRules() {
 	more, first := 0, ""
 	var postscript string
 	for i := s.from; i < s.to; i++ {
-		for _, v := range s.brokenAt(i) {
+		for _, v := range s.t.BrokenAt(i) {
 			switch stall, isStall := facts.HeldStallOf(v); {
 			case v.Rule == rules.Catalogue && s.t.Event(i).Type == sm.Violation:
 			case isStall:
@@ -48,9 +48,6 @@ func (s *scene) describeRunEvents() {
 		e := &s.events[i]
 		switch {
 		case e.Type == sm.Violation:
-			if move, objection, ok := reasons.ParseMove(e.Text); ok && s.spellsOut {
-				e = &sm.Event{Machine: e.Machine, Text: "it went from " + move.From + " to " + move.To + objection}
-			}
 			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(s.after, e))

@@ -23,7 +23,6 @@ type scene struct {
 	clauses   []clause
 	stepped   []string // nodes whose clause already says which newer term they follow
 	important bool     // the next clause is important, see clause
-	spellsOut bool     // see SpelledOut
 }
 
 // change is what happened to one machine.

@@ -42,17 +42,3 @@ func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch
 	}
 	return f.cleaned()
 }
-
-// TellSpelledOut is TellInstant for those readers.
-func TellSpelledOut(t *replay.Timeline, from, to int) string { return tellInstant(t, from, to, true) }
-
-// brokenAt returns the violations at an event, as the scene words them.
-func (s *scene) brokenAt(event int) []rules.Violation {
-	all := slices.Clone(s.t.BrokenAt(event))
-	if s.spellsOut {
-		for i := range all {
-			all[i] = SpelledOut(all[i])
-		}
-	}
-	return all
-}

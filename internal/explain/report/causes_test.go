@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -50,11 +49,11 @@ hold fsm n2
 client rate=100 set=1 calls=200
 advance 3s
 write n2 set late 1 timeout=1s
-advance 2s`, 0, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 4, held by rule 1", "timed out enqueuing"},
+advance 2s`, 202, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 4, held by rule 1", "timed out enqueuing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, c.scenario).View()
-			m, _ := Pick(window.OnlyPart(v))
+			m, _ := pick(t, v)
 			if c.exec > 0 {
 				m = v.Exec(c.exec).Machine
 			}
@@ -95,7 +94,7 @@ func TestPageHidesNothing(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; "+c.commands).View()
-			m, _ := Pick(window.OnlyPart(v))
+			m, _ := pick(t, v)
 			if page := Page(v, m, Source{}); !strings.Contains(page, c.want) {
 				t.Errorf("want %q in\n%s", c.want, page)
 			}

@@ -1,8 +1,10 @@
 // Package report writes a page about a write, or about anything else that happened in a run, to paste
 // into an issue. Its reader need not know raftscope.
 //
-//	m, _ := report.Pick(window.OnlyPart(v))
-//	page := report.Page(v, m, report.Source{File: "run.rsc", Picture: "run-exec12.png"})
+//	var survey report.Survey
+//	err := survey.Add(ctx, window.OnlyPart(v))
+//	m := v.Find(survey.Picked.Operation).Machine
+//	page := report.Page(v, m, report.Source{File: "run.rsc", Picture: "run-exec12.png", Survey: &survey})
 //
 // The page is Markdown as GitHub shows it. The words come from package narrate. Texts from a recording
 // cannot become links, images or mentions.

@@ -43,6 +43,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 		src.Survey.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	}
 	near := cmp.Or(src.Near, v)
+	isTakenBack := wasTakenBack(v, m)
 	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
 	run := &src.Survey.run
@@ -52,15 +53,17 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	h = narrate.WithAftermath(near, v, h, near.Of(m))
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+why)+answer(near, m)+src.Survey.picker.lost.besides(near, m))
+	paragraph(&b, prose(h.More+" "+why)+answer(near, m))
 	if _, first, _ := subjects(near, m); first < near.Timeline().FirstEvent() {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
 	brokenRules(&b, run, src.Versions[source.RaftModule])
-	meanwhile(&b, near, m, run)
+	src.Survey.meanwhile(&b, near, m, isTakenBack)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
-	times(&b, near, m)
+	if !isTakenBack { // its latency has nothing to do with that
+		times(&b, near, m)
+	}
 	happened(&b, near, m)
 	for _, rule := range legendOf(v, near, m, run) {
 		paragraph(&b, prose(human.Capital(rule)))
@@ -68,6 +71,12 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	listNotes(&b, v, src.Notes)
 	again(&b, m, src)
 	return b.String()
+}
+
+// wasTakenBack reports whether a machine is a write that was acknowledged, and lost later.
+func wasTakenBack(v replay.View, m *replay.Machine) bool {
+	isAcknowledged := m.Kind().Model() == catalog.Exec && v.Outcome(m).Told == catalog.ToldOK
+	return isAcknowledged && facts.MayUnsettle(v) && facts.IsTakenBack(v, v, m)
 }
 
 // listNotes writes the user's notes.
@@ -115,45 +124,6 @@ func answers(c facts.Call) string {
 		}
 	}
 	return " The client was told " + strings.Join(slices.Compact(all), ", then ") + "."
-}
-
-// alsoLostMax is how many other lost writes a page names.
-const alsoLostMax = 8
-
-// lostWrites counts the lost writes of a run, and has the first ones.
-type lostWrites struct {
-	count int
-	first []attempt
-}
-
-func (l *lostWrites) add(a attempt) {
-	l.count, l.first = l.count+1, append(l.first, a)
-	slices.SortFunc(l.first, func(a, b attempt) int { return cmp.Compare(a.id, b.id) })
-	l.first = l.first[:min(l.count, alsoLostMax+1)] // a page may be about one of them
-}
-
-// besides names the other writes that got lost, if the page is about a lost one.
-func (l *lostWrites) besides(v replay.View, m *replay.Machine) string {
-	if !facts.IsLost(v, m, v.Outcome(m)) {
-		return ""
-	}
-	var names []string
-	for _, a := range l.first {
-		if a.id != m.ID() && len(names) < alsoLostMax {
-			names = append(names, a.lost)
-		}
-	}
-	more := l.count - len(names)
-	if m.Kind().Name() == catalog.Exec.Name() {
-		more--
-	}
-	if more > 0 {
-		names = append(names, fmt.Sprintf("%d more", more))
-	}
-	if len(names) == 0 {
-		return ""
-	}
-	return " This run also lost " + human.JoinAnd(names) + "."
 }
 
 // Origin says in plain text what kind of run this is, and what raftscope is.

@@ -1,156 +1,91 @@
 package report
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/outcome"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Pick returns the write that a reader most likely wants to know about, and says why. It prefers writes that were applied twice,
-// then those that failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
-// as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
-// have some that nobody wrote in this run. Without any of this, Pick returns nil.
-func Pick(v window.Part) (m *replay.Machine, why string) {
-	var p picker
-	p.add(v)
-	ref, why := p.pick(v.View)
-	return v.Machine(sm.ID(ref.ID)).Machine, why
+// Choice is the operation that a reader should look at first. It is zero if there is none.
+type Choice struct {
+	Operation cond.Ref
+	Why       string // as a noun: "the slowest write"
 }
 
-// picker has the candidates of all parts so far. A newer machine has a higher ID, and 0 is none.
-type picker struct {
-	twice, stored, refused, slowest attempt
-	removal                         cond.Ref
-	lost                            lostWrites
-
-	open        window.Backlog[attempt]
-	from, parts int // where the first part begins, and how many there were
-}
-
-// attempt is what a picker knows of an attempt to write.
-type attempt struct {
-	id, first sm.ID
-	twice     sm.ID // if this attempt begins a call that was applied more than once: the first attempt that was applied
-	took      sm.Time
-	failed    bool
-	stored    bool
-	timedOut  bool
-	lost      string // its name in a list of lost writes; empty for others
-}
-
-func (k *picker) add(p window.Part) {
-	if k.parts++; k.parts == 1 {
-		k.from = p.From
+// Pick returns the operation that shows the worst harm of an outcome. Without harm, it returns the newest truncation, a failed
+// request of an administrator, or the slowest write. The survey must be complete at the view, and list its slowest write.
+// Pick fails like window.VisitMachines.
+func Pick(ctx context.Context, end replay.View, run *health.Survey) (Choice, error) {
+	items := slices.DeleteFunc(slices.Clone(run.Outcome.Items), func(x outcome.Item) bool { return x.Operation.ID == 0 })
+	if i := slices.IndexFunc(items, func(x outcome.Item) bool { return x.Kind.IsHarm() }); i >= 0 {
+		return exampleOf(ctx, end, run, items[i])
 	}
-	k.open.AddAll(writesOf(p))
-	k.open.Settle(p, func(m replay.MachineView, a *attempt) bool {
-		*a = attemptOf(p.View, m)
-		return p.Last || facts.IsSettled(p.View, m.Machine)
-	}, k.take)
-	if m := removal(p.View); m != nil && m.BornEvent() >= k.from && uint64(m.ID()) > k.removal.ID {
-		k.removal = m.Ref()
+
+	removal, err := newestRemoval(ctx, end, run.Outcome.Events)
+	switch slowest := run.Writes.WithPending(run.Slowest); {
+	case err != nil || removal.ID != 0:
+		return Choice{removal, "the newest truncation"}, err
+	case len(items) > 0 && items[0].Kind == outcome.Other && items[0].Operation.Kind != catalog.Node.Name():
+		return exampleOf(ctx, end, run, items[0])
+	case len(slowest) > 0:
+		return Choice{cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(slowest[0].ID)}, "the slowest write"}, nil
 	}
+	return Choice{}, nil
 }
 
-func writesOf(p window.Part) []*replay.Machine {
-	return slices.DeleteFunc(slices.Clone(p.Born(p.ByKind(catalog.Exec))), func(m *replay.Machine) bool {
-		return facts.ProposesNothing(p.View, p.Of(m))
+// exampleOf returns the operation of an item, unless another one says more about the same harm.
+func exampleOf(ctx context.Context, end replay.View, run *health.Survey, x outcome.Item) (Choice, error) {
+	// The page of a write names what blocks it, and also has its time.
+	if open := stuck.End(end).Unfinished(catalog.Exec); x.Kind == outcome.Stuck && run.Overdue > 0 && len(open) > 0 {
+		return Choice{open[0].Ref(), "the oldest write without an answer"}, nil
+	}
+
+	choice := Choice{x.Operation, "an example of the " + x.Kind.Topic()}
+	if x.Operation.Kind != catalog.Exec.Name() {
+		return choice, nil
+	}
+	err := window.VisitMachines(ctx, end, []cond.Ref{x.Operation}, func(v replay.View, write *replay.Machine) {
+		call := facts.CallOf(v, write)
+		isOneOfManyRefusals := len(x.Writes) == 0 && len(call.Attempts) == 1 && v.Outcome(write).Fate == replay.FateNeverStored
+		switch election := run.ElectionAwaitedAt(write.Born()); {
+		case isOneOfManyRefusals && election.ID != 0:
+			choice = Choice{election, "the election that ended the time without a leader"}
+		case x.Kind == outcome.Slow || x.Kind == outcome.Stall: // the last attempt was quick
+			choice.Operation = call.Attempts[0].Ref()
+		case x.Kind == outcome.Twice && len(call.Applied) > 0:
+			choice.Operation = call.Applied[0].Ref()
+		}
 	})
+	return choice, err
 }
 
-// review reads the writes again after the last part, if those of earlier parts may be lost by now. It fails like window.Scan.
-func (k *picker) review(ctx context.Context, end replay.View) error {
-	if k.parts == 1 || !facts.MayUnsettle(end) {
-		return nil
-	}
-	*k = picker{removal: k.removal, from: k.from}
-	return facts.EachFinal(ctx, end, k.from, writesOf, func(v replay.View, m *replay.Machine) { k.take(attemptOf(v, v.Of(m))) })
-}
-
-func attemptOf(v replay.View, m replay.MachineView) attempt {
-	o := v.Outcome(m.Machine)
-	first, took := facts.Elapsed(v, m)
-	awaitsRetry := facts.IsRetried(m) && !v.RetriedAs(m.Machine).Known()
-	if awaitsRetry && !facts.MayLackAnswers(v) {
-		took = v.Now() - first.Born()
-	}
-	a := attempt{id: m.ID(), first: first.ID(), took: took, failed: facts.HasFailed(v, m.Machine), stored: o.Fate != replay.FateNeverStored}
-	if m.Open() && facts.MayLackAnswers(v) { // it may have been quick
-		a.took = 0
-	}
-	a.timedOut = a.failed && catalog.ParseFailure(o.Told) == catalog.FailEnqueueTimeout
-	if facts.IsLost(v, m.Machine, o) {
-		a.failed, a.lost = true, prose(narrate.LabelOf(v, m.Machine).What)+" ("+code(m.Name())+")"
-	}
-	if !v.RetryOf(m.Machine).Known() && v.RetriedAs(m.Machine).Known() {
-		if applied := facts.CallOf(v, m.Machine).Applied; len(applied) > 1 {
-			a.twice = applied[0].ID()
+// newestRemoval returns the newest truncation of entries with data. Copies of raft.db files can have some that no client of the
+// run has written, so the outcome says nothing about them.
+func newestRemoval(ctx context.Context, end replay.View, events []periods.Event) (newest cond.Ref, err error) {
+	const back = 16
+	var all []cond.Ref
+	for _, e := range events {
+		if e.Kind == periods.Truncation {
+			all = append(all, e.Operation)
 		}
 	}
-	return a
-}
 
-func (k *picker) take(a attempt) {
-	keepNewer := func(kept *attempt, counts bool) {
-		if counts && a.id > kept.id {
-			*kept = a
-		}
-	}
-	keepNewer(&k.twice, a.twice != 0)
-	keepNewer(&k.stored, a.failed && a.stored)
-	keepNewer(&k.refused, a.failed && !a.stored)
-	if cmp.Or(cmp.Compare(a.took, k.slowest.took), cmp.Compare(a.id, k.slowest.id)) > 0 {
-		k.slowest = a
-	}
-	if a.lost != "" {
-		k.lost.add(a)
-	}
-}
-
-// pick is Pick after the last part, which has this view.
-func (k *picker) pick(v replay.View) (ref cond.Ref, why string) {
-	write := func(id sm.ID) cond.Ref { return cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(id)} }
-	switch open := v.Unfinished(catalog.Exec); {
-	case k.twice.id != 0 && len(v.BrokenRules()) == 0:
-		return write(k.twice.twice), "the newest write that was applied more than once"
-	case k.stored.id != 0:
-		return write(k.stored.id), "the newest write that failed or got lost after a leader had accepted it"
-	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
-	case !k.refused.timedOut && len(open) > 0 && isOverdue(v, open[0]):
-		return open[0].Ref(), "the oldest write without an answer"
-	case k.refused.id != 0:
-		return write(k.refused.id), "the newest write that failed"
-	case k.removal.ID != 0:
-		return k.removal, "the newest truncation"
-	case k.slowest.id != 0:
-		return write(k.slowest.first), "the slowest write"
-	}
-	return ref, ""
-}
-
-// isOverdue reports whether an open write is known to have waited too long.
-func isOverdue(v replay.View, write replay.MachineView) bool {
-	return !facts.MayLackAnswers(v) && stuck.End(v).Now()-write.Born() >= v.Overdue()
-}
-
-// removal returns the newest removal of entries with data, or nil.
-func removal(v replay.View) *replay.Machine {
-	const back = 64
-	for m := range v.Recent(catalog.Truncate, "", back) {
-		for l := range m.EffectsBack {
-			if l.Role == catalog.Removes && m.StateName() == catalog.Done && v.Of(l.Machine).Number(catalog.AttrBytes) > 0 {
-				return m.Machine
+	err = window.VisitMachines(ctx, end, all[max(0, len(all)-back):], func(v replay.View, m *replay.Machine) {
+		for l := range v.Of(m).EffectsBack {
+			if l.Role == catalog.Removes && v.Of(l.Machine).Number(catalog.AttrBytes) > 0 {
+				newest = m.Ref()
+				return
 			}
 		}
-	}
-	return nil
+	})
+	return newest, err
 }

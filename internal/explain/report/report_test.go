@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -46,7 +45,7 @@ func TestPages(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			v := scenariotest.Run(t, p.scenario).View()
 			src := Source{File: "run.rsc", Picture: "run.png", Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
-			m, _ := Pick(window.OnlyPart(v))
+			m, _ := pick(t, v)
 			if p.root != nil {
 				m = p.root(v)
 			}
@@ -109,7 +108,7 @@ func TestHostilePage(t *testing.T) {
 	s.AttrText(exec, catalog.AttrTold, evil)
 	s.Fail(exec, catalog.Failed, 1, evil)
 	v := timelinetest.Of(t, s.Events).View()
-	m, _ := Pick(window.OnlyPart(v))
+	m, _ := pick(t, v)
 	golden.Same(t, "testdata/hostile.md", Page(v, m, Source{
 		File: "a`b @all.rsc", Picture: "a.png", Versions: map[string]string{evil: evil}, Commands: []string{"write n1 set x \"```\""},
 	}))
@@ -137,7 +136,7 @@ func TestProse(t *testing.T) {
 
 // TestPick: without writes, there is nothing to choose.
 func TestPick(t *testing.T) {
-	if m, why := Pick(window.OnlyPart(timelinetest.Of(t, nil).View())); m != nil || why != "" {
+	if m, why := pick(t, timelinetest.Of(t, nil).View()); m != nil || why != "" {
 		t.Errorf("got %v, %q", m, why)
 	}
 }

@@ -3,6 +3,7 @@ package report
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftscope/internal/explain/facts"
@@ -12,51 +13,47 @@ import (
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/window"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
 )
 
 // Survey has what a page says about the whole run, whichever machine it is about. It only keeps values. The zero value is ready.
 type Survey struct {
-	// After the last part, these are the results of Pick.
-	Picked cond.Ref // zero if there is none
-	Why    string
-
-	picker picker
+	Picked Choice // after the last part
 	run    health.Survey
 }
 
 // Add adds the next part of a run. It fails like health.Survey.Add.
-func (s *Survey) Add(ctx context.Context, p window.Part) error {
-	s.picker.add(p)
+func (s *Survey) Add(ctx context.Context, p window.Part) (err error) {
 	s.run.WantsBugs = true
+	s.run.Top = 1
 	if err := s.run.Add(ctx, p); err != nil || !p.Last {
 		return err
 	}
+
+	s.Picked, err = Pick(ctx, p.View, &s.run)
 	s.run.Detach() // the page may load another part
-	err := s.picker.review(ctx, p.View)
-	s.Picked, s.Why = s.picker.pick(p.View)
 	return err
 }
 
 // tableLines is how long the table of a page can be.
 const tableLines = 16
 
-// meanwhile writes the periods of the run. A page about a write only has those of its story.
-func meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, run *health.Survey) {
-	whole, between := run.Fitted(tableLines)
-	title, table := "In this run", whole
-	if m.Kind().Model() == catalog.Exec {
+// meanwhile writes the periods and the changes of the run. A page about a write only has those of its story, unless it stands
+// for the whole run, or its write was lost after that story.
+func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine, isTakenBack bool) {
+	title := "In this run"
+	table := s.run.Table(health.PeriodsMax)
+	if m.Kind().Model() == catalog.Exec && m.Ref() != s.Picked.Operation && !isTakenBack {
 		_, _, last := subjects(v, m)
 		title = "At that time"
-		table = whole.During(latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()})
+		table = table.During(latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()})
 	}
 
-	// The page itself tells of a few writes, and of the events around them.
-	const several = 3
+	const several = 3 // the page itself tells of fewer writes
 	all := periods.Join(table.Periods...)
-	if all.OK+all.Failed+all.Open >= several {
-		text := table.Text(between)
+	if all.OK+all.Failed+all.Open >= several || slices.ContainsFunc(table.Events, periods.Event.Disturbs) {
+		short, between := table.Fitted(tableLines)
+		text := short.Text(between)
 		fmt.Fprintf(b, "\n**%s:**\n\n%stext\n%s%[2]s\n", title, fenceFor(text, 3), text)
 	}
 }

@@ -1,6 +1,6 @@
 package html
 
-// mark is the class of the sign before a finding, a line of the story or a tree. Most signs are those of the cockpit.
+// mark is the class of the sign before a finding or a tree, or in the overview. Most signs are those of the cockpit.
 type mark string
 
 const (
@@ -8,7 +8,6 @@ const (
 	markGood    mark = "good"
 	markBad     mark = "bad"
 	markRemoved mark = "removed"
-	markLeader  mark = "leader"
 	markFault   mark = "fault"
 	markOpen    mark = "open"
 	markWarning mark = "odd"
@@ -23,7 +22,6 @@ var signs = map[mark]string{
 	markGood:    "✓",
 	markBad:     "✗",
 	markRemoved: "✂\ufe0e", // the cockpit has ×, which looks like ✗ in a browser
-	markLeader:  "★",
 	markFault:   "◆",
 	markWarning: "!",
 	markOpen:    "…",

@@ -51,9 +51,21 @@ type status struct {
 	Cut   bool   // the node is cut off or frozen
 }
 
+// pin is an event of the table that the overview marks.
+type pin struct {
+	Row      string // its ID
+	At, Text string
+	Mark     mark
+	event    int
+	node     string
+}
+
+// pinOrder is the order in which pins get room in a lane.
+var pinOrder = []mark{markBad, markFault, markRemoved, markWarning}
+
 type laneMark struct {
 	X percent
-	line
+	pin
 	Crowded bool // a phone has no room for it
 	column  int
 }
@@ -66,7 +78,7 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(story []line, t *periods.Table) *lanes {
+func (b *builder) overview(pins []pin, t *periods.Table) *lanes {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}
@@ -80,19 +92,13 @@ func (b *builder) overview(story []line, t *periods.Table) *lanes {
 		}
 	}
 	o.Ticks = b.ticks(scale)
-	story = slices.Clone(story)
-	slices.SortStableFunc(story, func(x, y line) int { return cmp.Compare(y.weight, x.weight) }) // the heavier ones get the room
-	for _, l := range story {
-		if l.Mark == markBad || l.Mark == markRemoved || l.Mark == markFault || l.Mark == markWarning && l.node != "" {
-			i := slices.Index(nodes, l.node)
-			if i < 0 {
-				i = len(nodes)
-			}
-			o.Lanes[i].mark(scale.Column(b.t.At(l.Event+1)), l)
-			for k := 0; k < len(l.later) && l.Mark == markWarning; k += len(l.later)/timesMax + 1 { // errors would pile up
-				o.Lanes[i].mark(scale.Column(b.t.At(l.later[k]+1)), l)
-			}
+	slices.SortStableFunc(pins, func(x, y pin) int { return slices.Index(pinOrder, x.Mark) - slices.Index(pinOrder, y.Mark) })
+	for _, p := range pins {
+		i := slices.Index(nodes, p.node)
+		if i < 0 {
+			i = len(nodes)
 		}
+		o.Lanes[i].mark(scale.Column(b.t.At(p.event+1)), p)
 	}
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
@@ -178,8 +184,8 @@ func (l *lane) extend(column int, s status) {
 	last.Width = atColumn(column+1) - last.X
 }
 
-// mark adds the sign of a line, if there is room.
-func (l *lane) mark(column int, of line) {
+// mark adds the sign of a pin, if there is room.
+func (l *lane) mark(column int, of pin) {
 	crowded := false
 	for _, m := range l.Marks {
 		distance := max(column-m.column, m.column-column)
@@ -188,7 +194,7 @@ func (l *lane) mark(column int, of line) {
 		}
 		crowded = crowded || distance < phoneRoom && !m.Crowded
 	}
-	of.Text = human.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
+	of.Text = human.Clip(of.Text, 2*nameMax)
 	l.Marks = append(l.Marks, laneMark{atColumn(column), of, crowded, column})
 }
 

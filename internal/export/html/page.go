@@ -50,10 +50,10 @@ type content struct {
 	Versions    []pair
 	Overview    *lanes
 	Periods     *periodTable
+	AllPeriods  *periodTable // nil if Periods has all rows
 	Findings    []finding
 	Notes       []pair // by time
 	First       *first
-	Story       story
 	Messages    picture
 	Logs        *logs
 	Times       *times
@@ -101,10 +101,10 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	c.Findings = b.findings(n)
 	headline := b.headline(n)
 	c.Headline, c.Subheads = headline[0], headline[1:]
-	c.Periods = periodTableOf(n)
+	pins := b.tables(c, &n.table)
 	c.Rules = b.rules()
-	c.First, c.Story = b.first(n), b.story(n)
-	c.Overview = b.overview(c.Story.Lines, &n.table)
+	c.First = b.first(n)
+	c.Overview = b.overview(pins, &n.table)
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)
@@ -132,7 +132,7 @@ func (p *Page) Write(w io.Writer) error {
 	return p.template.ExecuteTemplate(w, "page.html", &p.content)
 }
 
-// LeftOut lists what did not fit: "20 of 700 elections". It is empty if the page has all trees and the whole story.
+// LeftOut lists what did not fit: "20 of 700 elections". It is empty if the page has all trees.
 func (p *Page) LeftOut() []string { return p.content.LeftOut }
 
 func leftOut(c *content) (all []string) {
@@ -140,9 +140,6 @@ func leftOut(c *content) (all []string) {
 		if n := g.Missing(); n > 0 {
 			all = append(all, human.Thousands(n)+" of "+human.Count(g.Total(), g.noun))
 		}
-	}
-	if n := c.Story.Missing; n > 0 {
-		all = append(all, human.Count(n, "event")+" of the story")
 	}
 	return all
 }

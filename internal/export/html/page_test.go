@@ -144,7 +144,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
 			scenario("findings/stuck-install"), "An invariant is broken: n1 has been stuck at commit index 12",
-			[]string{"A healthy node never caught up.", "n3 has sent n1 a snapshot 12 times", "more snapshots, until"}, "✓ raftscope",
+			[]string{"A healthy node never caught up.", "n3 has sent n1 a snapshot 12 times", "more installs until"}, "✓ raftscope",
 		},
 		{
 			scenario("stale-read"), "1 stale read returned old data at 1.204 s.",
@@ -226,10 +226,10 @@ func TestBudget(t *testing.T) {
 // TestFailover has many writes that are refused for the same reason.
 func TestFailover(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster nodes=3 seed=2\nrun until leader\nadvance 200ms\ncrash n3\n"+strings.Repeat("write n1 set a 1\nadvance 10ms\n", 40)+"advance 3s\n")
-	p, _ := written(t, run, Budget/5)
-	s, o := p.content.Story, p.content.Overview
-	if len(s.Folded()) > 0 || !slices.ContainsFunc(s.Lines, func(l line) bool { return strings.Contains(l.Repeats, "The same error goes to 39 more calls") }) {
-		t.Errorf("the story does not sum up the errors: %v", s.Lines)
+	p, page := written(t, run, Budget/5)
+	o := p.content.Overview
+	if rows := rowsOf(page); p.content.AllPeriods != nil || !strings.Contains(strings.Join(rows, " "), `40 got "node is not the leader"`) {
+		t.Errorf("the table does not sum up the errors: %q", rows)
 	}
 	if !strings.Contains(p.content.Headline, `40 writes failed with "node is not the leader"`) || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
 		t.Errorf("the headline is %q, and the first picture is %s", p.content.Headline, p.content.First.Why)
@@ -249,7 +249,7 @@ func TestFailover(t *testing.T) {
 func TestMarksKeepTheirDistance(t *testing.T) {
 	var l lane
 	for _, column := range []int{100, 98, 108, 116, 50} {
-		l.mark(column, line{})
+		l.mark(column, pin{})
 	}
 	var phone []int
 	for _, m := range l.Marks {

@@ -2,19 +2,24 @@ package html
 
 import (
 	"slices"
+	"strconv"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
+	"raftscope/sm"
 )
 
 // periodTable is the table of periods, as "raftscope slow" prints it.
 type periodTable struct {
 	Header []cell // empty if there are only events
+	Unit   string // of the times, if no header has it
 	Rows   []periodRow
 	Notes  []string
 }
 
 // periodRow is a period, or the events of a moment.
 type periodRow struct {
+	ID     string // empty unless the overview links to it
 	When   string
 	Cells  []cell // of a period
 	Events string
@@ -26,19 +31,96 @@ type cell struct {
 	IsText bool // else it is a figure
 }
 
-// periodTableOf returns nil if a run has neither a period nor an event.
-func periodTableOf(n *run) *periodTable {
-	lines := n.table.Lines(n.between)
+// tables gives a page its table, and the whole one if that is longer. It returns the pins that link to the rows.
+func (b *builder) tables(c *content, whole *periods.Table) []pin {
+	if b.t.Derived() {
+		return b.loggedTable(c)
+	}
+
+	lines := whole.Lines(len(whole.Events))
+	c.Periods = periodTableOf(whole, lines)
+	var pins []pin
+	for i, l := range lines {
+		if p := l.Period; p != nil && p.Failed > 0 {
+			pins = append(pins, b.pin(c.Periods, i, p.FirstFailed.Position, markBad, whole.Sentence(p)))
+		}
+		for _, e := range l.Events {
+			if mark := markOfEvent(e); mark != markNone {
+				pins = append(pins, b.pin(c.Periods, i, e.Position, mark, e.String()))
+			}
+		}
+	}
+
+	if len(lines) > tableLines {
+		short, between := whole.Fitted(tableLines)
+		c.AllPeriods = c.Periods
+		c.Periods = periodTableOf(&short, short.Lines(between))
+	}
+	return pins
+}
+
+// loggedTable is tables for server logs. They have no periods, so the rows are their notable events.
+func (b *builder) loggedTable(c *content) (pins []pin) {
+	const rowsMax = 400
+	t := new(periodTable)
+	for i := b.t.NextNotable(b.from-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {
+		if len(t.Rows) == rowsMax {
+			t.Notes = []string{"The table lacks the later events. To see them, use --from."}
+			break
+		}
+
+		e := b.t.Event(i)
+		text := narrate.Notable(b.t, i)
+		t.Rows = append(t.Rows, periodRow{When: b.moment(e.At), Events: clean(text)})
+		if e.Type == sm.Failed {
+			pins = append(pins, b.pin(t, len(t.Rows)-1, i, markBad, text))
+		}
+	}
+
+	if len(t.Rows) > tableLines {
+		c.AllPeriods = t
+	} else if len(t.Rows) > 0 {
+		c.Periods = t
+	}
+	return pins
+}
+
+// pin returns the pin for an event, and gives its row an ID.
+func (b *builder) pin(t *periodTable, row, event int, m mark, text string) pin {
+	t.Rows[row].ID = "row" + strconv.Itoa(row)
+	e := b.t.Event(event)
+	return pin{Row: t.Rows[row].ID, At: b.moment(e.At), Mark: m, Text: clean(text), event: event, node: e.Node}
+}
+
+func markOfEvent(e periods.Event) mark {
+	switch e.Kind {
+	case periods.Crash, periods.Deadlock, periods.Failure, periods.Violation:
+		return markBad
+	case periods.Truncation:
+		return markRemoved
+	case periods.Install, periods.Restore:
+		return markWarning
+	}
+	if e.IsFault() {
+		return markFault
+	}
+	return markNone
+}
+
+// periodTableOf returns a row for each line of a table, or nil if there is none.
+func periodTableOf(table *periods.Table, lines []periods.Line) *periodTable {
 	if len(lines) == 0 {
 		return nil
 	}
 
 	t := new(periodTable)
-	columns := n.table.Columns()
+	columns := table.Columns()
 	if slices.ContainsFunc(lines, func(l periods.Line) bool { return l.Period != nil }) {
 		for _, c := range columns {
 			t.Header = append(t.Header, cell{c.Header, c.IsText})
 		}
+	} else {
+		t.Unit = " s"
 	}
 
 	for _, l := range lines {
@@ -46,7 +128,7 @@ func periodTableOf(n *run) *periodTable {
 			t.Rows = append(t.Rows, periodRow{When: l.When(), Events: clean(l.Text())})
 			continue
 		}
-		cells := n.table.CellsOf(l.Period)
+		cells := table.CellsOf(l.Period)
 		row := periodRow{When: cells.When, Class: classOf(l.Period)}
 		for _, c := range columns[1:] {
 			row.Cells = append(row.Cells, cell{clean(c.Of(cells)), c.IsText})
@@ -54,7 +136,10 @@ func periodTableOf(n *run) *periodTable {
 		t.Rows = append(t.Rows, row)
 	}
 
-	t.Notes = cleanAll(n.table.Notes())
+	t.Notes = cleanAll(table.Notes())
+	if len(table.Omitted) > 0 {
+		t.Notes = append(t.Notes, table.OmittedText())
+	}
 	return t
 }
 

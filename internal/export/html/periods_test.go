@@ -85,3 +85,23 @@ func TestHeadlineHasLostWritesOnce(t *testing.T) {
 		t.Errorf("the first finding is %q, with %d links", f.Title, len(f.Links))
 	}
 }
+
+// However often a rule hits, it is one change. A table that is too long still has all faults, and the overview links to them.
+func TestPageHasEachChangeOnce(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; delay fsm n2 by=100us; "+
+		strings.Repeat("cut n3 for=50ms; advance 100ms; ", tableLines)+"crash n3; forge n3 empty")
+	p, _ := written(t, run, Budget/10)
+
+	var changes string
+	for _, row := range p.content.AllPeriods.Rows {
+		changes += row.Events
+	}
+	for text, want := range map[string]int{"delay fsm": 1, "◆ cut": tableLines, "forge n3 empty": 1} {
+		if got := strings.Count(changes, text); got != want {
+			t.Errorf("the whole table has %q %d times, want %d", text, got, want)
+		}
+	}
+	if o := p.content.Overview; len(p.content.Periods.Rows) > tableLines || !o.Has("fault") || !o.Has("bad") {
+		t.Errorf("the short table has %d rows, and the overview is %+v", len(p.content.Periods.Rows), o)
+	}
+}

@@ -26,7 +26,7 @@ func inline(s *draw.Scene) picture {
 	return ""
 }
 
-// first is what the reader should look at first. Unless a finding chooses it, it is what "raftscope report" is about.
+// first is what the reader should look at first. It is what "raftscope report" is about.
 type first struct {
 	Ref     *ref
 	Why     string

@@ -88,11 +88,8 @@ func (b *builder) violations(n *run) (all []finding) {
 			clause = "the application broke the invariant " + short(r.Rule)
 		}
 		text, reason := narrate.SpelledOut(r.Violation).Sentence, *r.Violation.InternalReason()
-		if len(r.involved) > 0 {
-			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the invariant "+short(r.Rule)
-		}
-		if reason.Cause == reasons.ForbiddenMove && f.pick != nil {
-			text = on(f.pick) + " " + reason.SpelledOut
+		if reason.Cause == reasons.ForbiddenMove && len(r.involved) > 0 {
+			text = on(r.involved[len(r.involved)-1]) + " " + reason.SpelledOut
 			if reason.Move == (reasons.Move{From: catalog.Applied, To: catalog.Truncated}) {
 				clause = "a node removed an entry that it had already applied"
 			}

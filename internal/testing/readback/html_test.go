@@ -282,7 +282,7 @@ func openHostilePage(t *testing.T, c *chromium) {
 	c.eval(t, `document.querySelectorAll("details").forEach((e) => e.open = true)`, nil)
 	c.press(t, "/")
 	c.call(t, "Input.insertText", params{"text": "<img src=x"}, nil)
-	for _, place := range []string{".name", ".overview", ".periods", ".findings", "#story", ".what", ".step dt", ".step ol", ".step .doc", ".kind b", ".printed", ".picture", "#about", "#results"} {
+	for _, place := range []string{".name", ".overview", ".periods", ".findings", ".what", ".step dt", ".step ol", ".step .doc", ".kind b", ".printed", ".picture", "#about", "#results"} {
 		c.expect(t, `Array.from(document.querySelectorAll("`+place+`")).some((e) => e.textContent.includes("<img src=x"))`)
 	}
 
