@@ -103,13 +103,13 @@ func TestSlowFitsOneScreen(t *testing.T) {
 	}
 }
 
-// The table only has the step-downs. JSON also says that they are a series, and what the lease has to do with it.
+// The table only has the step-downs. JSON also says that they are a series.
 func TestJSONHasFlapping(t *testing.T) {
 	needsEqualRuns(t)
 	t.Chdir(t.TempDir())
 	answers(t, "cluster net=30ms..60ms HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms"+leadsAndRests+"advance 4s", "run --record a.rsc -", "")
 	answers(t, "", "slow a.rsc", "steps down: its lease (LeaderLeaseTimeout=50ms) expired")
-	for _, want := range []string{`"kind": "flapping"`, "stepping down", "which is longer than the lease"} {
+	for _, want := range []string{`"kind": "flapping"`, "stepping down"} {
 		answers(t, "", "slow --json a.rsc", want)
 	}
 }

@@ -54,7 +54,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 	h := narrate.HeadlineOf(p.v, best)
 	switch flapping := new(health.Tracker).Leadership(p.v, 0).Last(health.Flapping); {
 	case flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
-		h.More = narrate.Sentence(p.v, health.TextOf(p.v, flapping).Line)
+		h.More = narrate.Sentence(p.v, health.TextOf(p.v, flapping))
 	case rank == rankCrash && elected != nil:
 		h.More = narrate.HeadlineOf(p.v, elected).Text
 	case rank == rankTruncation && p.removesOlder(best):

@@ -14,7 +14,7 @@
 // # Files
 //
 //   - survey*.go read a run, and lay it out as text.
-//   - incident*.go list the changes of the leader and the downtimes for JSON, and summary*.go word them.
+//   - incident*.go list the changes of the leader and the downtimes for JSON, and summary.go words them.
 //   - figures_*.go reduce a survey to a few numbers, and put those of several runs into a [Table].
 //   - traffic_*.go say how a cluster under load has done lately, for the live view: [TrafficWindow].
 package health

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/latency"
-	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -40,10 +39,7 @@ type Incident struct {
 
 // Details has what only some kinds have.
 type Details struct {
-	Machines []*replay.Machine // that show the incident, the oldest first
-
-	Change   LeaderChange // of a Failover, or a typical one of Flapping
-	Alike    int          // Flapping: how many leaders stepped down for the same reason as in Change
+	Change   LeaderChange // Failover
 	Downtime Downtime     // Down
 	Restated string       // the sentences about its periods, for the kinds that have some
 }

@@ -18,8 +18,6 @@ type Downtime struct {
 	Back         bool    `json:"back"`
 	CaughtUp     sm.Time `json:"caught_up,omitempty"` // when a real server had the entries that it missed
 	Behind       bool    `json:"behind,omitempty"`    // it is back, but still lacks some of them
-
-	Reason string `json:"-"` // of a crash
 }
 
 // turn is a notable event that begins or ends a downtime.
@@ -29,7 +27,6 @@ type turn struct {
 	node   string
 	kind   turnKind
 	ending Ending // of stops
-	reason string
 }
 
 type turnKind uint8
@@ -47,7 +44,7 @@ func (k *Tracker) noteTurn(i int) {
 		return
 	}
 	add := func(kind turnKind, ending Ending) {
-		k.turns = append(k.turns, turn{i, e.At, m.Node(), kind, ending, m.Now().Text(catalog.AttrReason)})
+		k.turns = append(k.turns, turn{i, e.At, m.Node(), kind, ending})
 	}
 	switch kind := m.Kind(); {
 	case kind.Model() == catalog.AppendFollower && t.Joined():
@@ -73,7 +70,7 @@ func (k *Tracker) Downtimes(v replay.View) (all []Downtime) {
 		switch {
 		case x.event >= v.Events():
 		case x.kind == stops:
-			newest[x.node], all = len(all), append(all, Downtime{Node: x.node, Ending: x.ending, Span: latency.Span{From: x.at, To: v.Now()}, Reason: x.reason})
+			newest[x.node], all = len(all), append(all, Downtime{Node: x.node, Ending: x.ending, Span: latency.Span{From: x.at, To: v.Now()}})
 		case !was:
 		case x.kind == starts && !all[i].Back:
 			all[i].To, all[i].Back = x.at, true

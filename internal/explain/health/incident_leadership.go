@@ -43,14 +43,10 @@ type LeaderChange struct {
 	Elected bool    `json:"elected,omitempty"` // To is the moment at which New won
 
 	// Only the changes in incidents have these.
-	Why         facts.StepDown `json:"-"`
-	CutOff      bool           `json:"-"` // the links of Old were cut
-	HadMajority bool           `json:"-"` // of voters that ran, and that it could reach
-	RoundTrip   sm.Time        `json:"-"` // of Old's requests, if its lease expired; 0 if unknown
-	VoteWrite   sm.Time        `json:"-"` // see slowVoteWrite
+	Why    facts.StepDown `json:"-"`
+	CutOff bool           `json:"-"` // the links of Old were cut
 
-	began     sm.Time // when Old was first seen to lead
-	roundTrip sm.Time // becomes RoundTrip in Flapping
+	began sm.Time // when Old was first seen to lead
 }
 
 // leadership names the one that a change ends.
@@ -58,9 +54,6 @@ type leadership struct {
 	node  string
 	began sm.Time
 }
-
-// standing is how a leader stood when it lost its role.
-type standing struct{ cutOff, hadMajority bool }
 
 // Gap returns how long there was no leader, or 0 if that is not known.
 func (c LeaderChange) Gap() sm.Time {
@@ -106,7 +99,7 @@ func (k *Tracker) Leadership(v replay.View, from sm.Time) (all Incidents) {
 			all, changes = append(all, flapping(v, changes[:n])), changes[n:]
 			continue
 		}
-		all, changes = append(all, k.failover(v, changes[0])), changes[1:]
+		all, changes = append(all, changes[0].incident()), changes[1:]
 	}
 	return all
 }
@@ -123,18 +116,9 @@ func (c LeaderChange) isForced() bool {
 	return !c.CutOff && c.Ending != Crashed && c.Ending != ShutDown && c.Why.Cause != facts.HandedOver && c.Why.Cause != facts.RemovedItself
 }
 
-// explain adds why a leader lost its role, and what slowed the next election.
+// explain adds why a leader lost its role.
 func (k *Tracker) explain(v replay.View, c *LeaderChange) {
-	old := leadership{c.Old, c.began}
-	s := k.past.standings.at(&k.past, c.span().From, old, func() standing {
-		then := viewAt(v, c.span().From)
-		q := then.Quorum(c.Old)
-		return standing{then.CutOff(c.Old), q.Majority(q.Reaches)}
-	})
-	c.CutOff, c.HadMajority = s.cutOff, s.hadMajority
-	c.VoteWrite = k.past.voteWrites.at(&k.past, c.To, old, func() sm.Time {
-		return max(k.past.voteWrites[old], slowVoteWrite(viewAt(v, c.To), c.span().From))
-	})
+	c.CutOff = k.past.wasCutOff(v, c)
 	if c.Ending != SteppedDown || !facts.RecordsOf(k.t).Raft {
 		return
 	}
@@ -144,74 +128,21 @@ func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 		c.Why.By = replay.MachineView{} // it would keep its timeline in memory
 		k.stepDowns[c.From] = c.Why
 	}
-	if c.Why.Cause == facts.LeaseExpired {
-		c.roundTrip = k.past.roundTrips.at(&k.past, c.To, old, func() sm.Time { return roundTrip(viewAt(v, c.To), c.Old) })
-	}
 }
 
-func (k *Tracker) failover(v replay.View, c LeaderChange) Incident {
-	x := Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Details: Details{Change: c}}
-	if won := viewAt(v, c.To).Newest(catalog.Election, c.New); c.Elected && won.Known() && c.To >= k.past.until {
-		x.Machines = []*replay.Machine{won.Machine}
-	}
-	return x
+func (c LeaderChange) incident() Incident {
+	return Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Details: Details{Change: c}}
 }
 
-// flapping sums up changes by their most frequent cause.
+// flapping sums up some changes.
 func flapping(v replay.View, changes []LeaderChange) Incident {
+	var longest sm.Time
+	for _, c := range changes[1:] {
+		longest = max(longest, c.span().From-c.began)
+	}
+
 	last := changes[len(changes)-1]
 	x := Incident{Kind: Flapping, Span: latency.Span{From: changes[0].span().From, To: last.To}, Count: len(changes)}
-	times, longest := map[facts.StepDownCause]int{}, sm.Time(0)
-	for i, c := range changes {
-		if times[c.Why.Cause]++; times[c.Why.Cause] >= x.Alike {
-			x.Change, x.Alike = c, times[c.Why.Cause]
-		}
-		if i > 0 {
-			longest = max(longest, c.span().From-c.began)
-		}
-	}
 	x.Open = v.Now()-last.To <= 2*longest // the newest leader has not yet clearly outlasted the others
-	x.Change.RoundTrip = x.Change.roundTrip
 	return x
-}
-
-// roundTrip returns the median time of a node's last answered requests, or 0. It only counts those that need no disk.
-func roundTrip(v replay.View, node string) sm.Time {
-	const back = 16
-	var took []sm.Time
-	for _, kind := range [...]*sm.Kind{catalog.Heartbeat, catalog.PreVoteRPC} {
-		for m := range v.Recent(kind, node, back) {
-			if state := m.StateName(); state == catalog.Done || state == catalog.Rejected {
-				took = append(took, m.Since()-m.Born())
-			}
-		}
-	}
-	if len(took) == 0 {
-		return 0
-	}
-	slices.Sort(took)
-	return took[len(took)/2]
-}
-
-// slowVoteWrite returns the longest write of a term or vote in the last elections since a time, or 0. An election only
-// counts if it timed out, and every majority in reach had a voter with such a slow write.
-func slowVoteWrite(v replay.View, from sm.Time) (longest sm.Time) {
-	const back = 32
-	for election := range v.Recent(catalog.Election, "", back) {
-		if election.Born() < from || election.StateName() != catalog.TimedOut {
-			continue
-		}
-		end, slow, worst := facts.AtEnd(v, election), map[string]bool{}, sm.Time(0)
-		for write := range end.Recent(catalog.Meta, "", back) {
-			if _, took := write.Motion(); took >= Noticeable && write.Born() >= election.Born() {
-				slow[write.Node()], worst = true, max(worst, took)
-			}
-		}
-		q := end.Quorum(election.Node())
-		isQuick := func(voter string) bool { return q.Reaches(voter) && !slow[voter] }
-		if q.Majority(q.Reaches) && !q.Majority(isQuick) {
-			longest = max(longest, worst)
-		}
-	}
-	return longest
 }

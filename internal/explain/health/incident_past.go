@@ -6,38 +6,26 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// past has the facts that only the earlier parts of a run could derive. It is zero for a single timeline.
+// past has the facts that only the earlier parts of a run could derive.
 type past struct {
-	until   sm.Time // the newest part answers from this time on
-	closing bool    // that part is about to go, so its facts are kept
-
-	standings  memo[leadership, standing]
-	roundTrips memo[leadership, sm.Time]
-	voteWrites memo[leadership, sm.Time]
+	until  sm.Time // the newest part answers from this time on
+	cutOff map[leadership]bool
 }
 
 // overlap is for how long before its end a part's facts are derived again in the next one, which also has what followed.
 const overlap sm.Time = 100e6
 
-// memo has facts of the past.
-type memo[K comparable, V any] map[K]V
-
-// at returns a fact about a time.
-func (m *memo[K, V]) at(p *past, at sm.Time, key K, derive func() V) V {
-	value, known := (*m)[key]
-	if known && at < p.until {
-		return value
+// wasCutOff reports whether the old leader of a change was cut off when it lost its role.
+func (p *past) wasCutOff(v replay.View, c *LeaderChange) bool {
+	old := leadership{c.Old, c.began}
+	if _, known := p.cutOff[old]; !known || c.span().From >= p.until {
+		p.cutOff[old] = viewAt(v, c.span().From).CutOff(c.Old)
 	}
-	if value = derive(); p.closing {
-		if *m == nil {
-			*m = memo[K, V]{}
-		}
-		(*m)[key] = value
-	}
-	return value
+	return p.cutOff[old]
 }
 
 // Clone returns a copy that continues on its own. Call it between two parts.
@@ -45,9 +33,7 @@ func (k *Tracker) Clone() Tracker {
 	c := *k
 	c.leaders, c.turns = slices.Clone(k.leaders), slices.Clone(k.turns)
 	c.stepDowns = maps.Clone(k.stepDowns)
-	p := &c.past
-	p.standings, p.roundTrips = maps.Clone(p.standings), maps.Clone(p.roundTrips)
-	p.voteWrites = maps.Clone(p.voteWrites)
+	c.past.cutOff = maps.Clone(k.past.cutOff)
 	return c
 }
 
@@ -61,8 +47,8 @@ func (k *Tracker) Add(p window.Part) {
 	if p.Last {
 		return
 	}
-	k.past.closing = true
 	k.Leadership(p.View, 0)
-	k.t, k.past.closing, k.past.until = nil, false, p.Now()-overlap
+	k.t = nil
+	k.past.until = p.Now() - overlap
 	maps.DeleteFunc(k.stepDowns, func(at sm.Time, _ facts.StepDown) bool { return at >= k.past.until })
 }

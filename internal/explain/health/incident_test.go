@@ -2,6 +2,7 @@ package health_test
 
 import (
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -67,17 +68,18 @@ func TestAnyOrder(t *testing.T) {
 
 func linesOf(v replay.View, all health.Incidents) (lines []string) {
 	for _, x := range all {
-		lines = append(lines, health.TextOf(v, x).String())
+		lines = append(lines, health.TextOf(v, x))
 	}
 	return lines
 }
 
 // A crash begins the time without a leader, but it does not explain its length.
 func TestTriggerIsNoCause(t *testing.T) {
+	const crash = `^the leader n1 crashed at [\d.]+ s`
 	run := scenariotest.Lines(t, "cluster"+leads+"delay meta all by=400ms for=8s; crash n1 for=500ms; advance 12s")
-	for at, want := range map[sm.Time]string{4e9: " since n1 crashed", 13e9: " after n1 crashed"} {
+	for at, want := range map[sm.Time]string{4e9: crash + "$", 13e9: crash + `, and n\d won an election at [\d.]+ s$`} {
 		v := run.AtTime(at)
-		if got := health.TextOf(v, new(health.Tracker).At(v).Last(health.Failover)).String(); !strings.Contains(got, want) {
+		if got := health.TextOf(v, new(health.Tracker).At(v).Last(health.Failover)); !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("%q lacks %q", got, want)
 		}
 	}

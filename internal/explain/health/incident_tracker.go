@@ -37,7 +37,7 @@ func (k *Tracker) At(v replay.View) Incidents {
 
 // begin forgets everything, and begins at a position of a timeline. The events before it only say who leads and who is down.
 func (k *Tracker) begin(t *replay.Timeline, from int) {
-	*k = Tracker{t: t, stepDowns: map[sm.Time]facts.StepDown{}}
+	*k = Tracker{t: t, past: past{cutOff: map[leadership]bool{}}, stepDowns: map[sm.Time]facts.StepDown{}}
 	if from > 0 {
 		k.start = t.At(from).Now()
 	}

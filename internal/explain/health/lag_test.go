@@ -97,7 +97,7 @@ func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
 
 	table := s.Table(health.PeriodsMax)
 	lag := s.AllIncidents(&table).Last(health.Lag)
-	if got := health.TextOf(v, lag).String(); !strings.HasSuffix(got, fmt.Sprintf(" s, n3 was up to %d entries behind", lag.Count)) {
+	if got := health.TextOf(v, lag); !strings.HasSuffix(got, fmt.Sprintf(" s, n3 was up to %d entries behind", lag.Count)) {
 		t.Errorf("got %q for %+v", got, lag)
 	}
 }

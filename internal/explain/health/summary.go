@@ -10,36 +10,42 @@ import (
 	"raftscope/sm"
 )
 
-// Text is an incident in words.
-type Text struct {
-	Line string // what happened, without a capital or a period
-	When string // empty if Line or More says that
-	More string // further sentences
-}
-
-// TextOf words an incident.
-func TextOf(v replay.View, x Incident) Text {
-	word := wordings[x.Kind]
-	if word == nil {
-		return Text{Line: x.Restated}
+// TextOf restates an incident, without a final period. It gives no reasons: the outcome and the table have those.
+func TextOf(v replay.View, x Incident) string {
+	switch x.Kind {
+	case Flapping:
+		return tense(x, "leaders kept", "leaders keep") + " stepping down, " + human.Times(x.Count) + " in " + lasting(x.Took())
+	case Failover:
+		return human.Clean(changeText(v, x.Change))
+	case TwoLeaders:
+		return "two nodes acted as leader for " + human.Duration(x.Took())
+	case Down:
+		return human.Clean(downtimeText(v, x.Downtime))
 	}
-	t := word(v, x)
-	return Text{human.Clean(t.Line), t.When, human.Clean(t.More)}
+	return strings.TrimSuffix(x.Restated, ".")
 }
 
-// String returns all of a text, without a capital or a final period.
-func (t Text) String() string {
-	if t.When != "" {
-		t.Line += " (" + t.When + ")"
+func changeText(v replay.View, c LeaderChange) string {
+	text := c.Old + " led"
+	if c.Ending != "" {
+		text = "the leader " + c.Old + " " + string(c.Ending) + " at " + moment(v, c.From)
 	}
-	return strings.TrimSuffix(narrate.JoinSentences(human.Sentence(t.Line), t.More), ".")
+
+	switch {
+	case c.New == "":
+		return text
+	case c.Elected:
+		return text + ", and " + c.New + " won an election at " + moment(v, c.To)
+	}
+	return text + ", and " + c.New + " led by " + moment(v, c.To)
 }
 
-var wordings = map[Kind]func(replay.View, Incident) Text{
-	Flapping:   flappingText,
-	Failover:   failover,
-	TwoLeaders: twoLeaders,
-	Down:       down,
+func downtimeText(v replay.View, d Downtime) string {
+	text := d.Node + " " + string(d.Ending) + " at " + moment(v, d.From)
+	if d.Back {
+		text += ", and restarted at " + moment(v, d.To)
+	}
+	return text
 }
 
 // IncidentJSON is an incident with its words.
@@ -51,7 +57,7 @@ type IncidentJSON struct {
 // IncidentsJSON words every incident.
 func IncidentsJSON(v replay.View, all Incidents) (list []IncidentJSON) {
 	for _, x := range all {
-		list = append(list, IncidentJSON{x, TextOf(v, x).String()})
+		list = append(list, IncidentJSON{x, TextOf(v, x)})
 	}
 	return list
 }
@@ -62,13 +68,6 @@ func moment(v replay.View, at sm.Time) string {
 		return t.Calendar().Short(at)
 	}
 	return human.Rounded(at, 3)
-}
-
-func when(v replay.View, x Incident) string {
-	if x.Open {
-		return "since " + moment(v, x.From)
-	}
-	return strings.TrimSuffix(moment(v, x.From), " s") + "–" + moment(v, x.To)
 }
 
 // tense picks the words for an incident that is over, or for one that is not.

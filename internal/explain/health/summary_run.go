@@ -10,6 +10,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// Text is a remark about a run.
+type Text struct {
+	Line string // without a capital or a period
+	More string // further sentences
+}
+
 // Unrecorded explains why no write of real servers has succeeded, if their leader may not be recorded. Otherwise, it returns the zero Text.
 func Unrecorded(v replay.View, ok int) (t Text) {
 	if !v.Timeline().Joined() || ok > 0 || !mayLackWrites(v) {

@@ -150,7 +150,7 @@ func (r reading) values() (all []string) {
 	add("writes", f.OK, f.Failed, f.Unanswered, r.Slowest[0].Took)
 	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)
 	for _, x := range r.Incidents {
-		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Change.Old, x.Change.Why.Cause, x.Change.VoteWrite)
+		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Change.Old, x.Change.Why.Cause, x.Change.CutOff)
 	}
 	for _, x := range r.Stuck {
 		add("stuck", x.Kind, x.Node, x.Count, x.Since, x.Cause.Absence, x.Cause.Fault)

@@ -43,7 +43,7 @@ func allSaid(t *testing.T, v replay.View) string {
 	r := readRun(t, v)
 	lines := slices.Concat(r.Findings.Texts(), r.Outcome.Texts(), []string{"diff: " + rundiff.Writes(v)})
 	for _, x := range r.Incidents {
-		lines = append(lines, health.TextOf(v, x).String())
+		lines = append(lines, health.TextOf(v, x))
 	}
 	if hung := v.Hung("n1"); hung.Known() {
 		lines = append(lines, v.HungLeader(hung.Machine))
