@@ -107,9 +107,14 @@ func TestExcerpts(t *testing.T) {
 func TestTwoLeadersThatLog(t *testing.T) {
 	leads := func(name, began string) string {
 		return "2026-03-01T16:00:" + began + `Z [INFO]  raft: entering leader state: leader="Node at ` + name + `:1 [Leader]"` + "\n" +
+			"2026-03-01T16:00:03.000Z [INFO]  raft: added peer, starting replication: peer=d\n" +
 			"2026-03-01T16:00:09.000Z [INFO]  raft: added peer, starting replication: peer=c\n"
 	}
 	run := timeline(t, storyOf(t, "a", leads("a", "00.000"), "b", leads("b", "01.000")))
+	if got := run.AtTime(2e9).LoggedLeaders(); len(got) != 1 {
+		t.Errorf("got the leaders %v before a logs again", got)
+	}
+
 	const want = "a and b may lead at the same time, or their clocks differ."
 	if got := narrate.HeadlineOf(run.AtTime(5e9), nil).Text; got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -76,7 +76,9 @@ func (s *server) knowsRole(e *serverlog.Event) bool {
 		spans := s.Leadership.During(e.At, e.At)
 		return len(spans) == 0 || spans.Has(s.Name)
 	}
-	return s.ShowsAt(e.At).Info || e.ProvesRole() || stateOf(e.Role) == s.machine.state
+
+	wouldShowChange := s.ShowsAt(e.At).Info && !s.MayHideStart(e.At)
+	return wouldShowChange || e.ProvesRole() || stateOf(e.Role) == s.machine.state
 }
 
 func (b *builder) become(s *server, role sm.State, term uint64) {
