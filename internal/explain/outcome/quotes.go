@@ -63,7 +63,9 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 		return isSlow && waitsIn && took >= periods.StallMin/2
 	case Slow:
 		if e.kind == Failed {
-			return e.isRetried && endsIn && e.To < x.To
+			fillsIt := x.Overlap(e.Span) > (x.To-x.From)/2
+			waitsOn := e.isRetried && endsIn && e.To < x.To
+			return fillsIt || waitsOn
 		}
 		return isSlow && waitsIn
 	case Failed:
