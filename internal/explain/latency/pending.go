@@ -157,9 +157,6 @@ func (s Stretch) RootReason() string { return s.rootReason() + s.orOthers() }
 
 func (s Stretch) rootReason() string {
 	if s.Own && s.Machine != nil {
-		if s.Cause.among != "" && s.Cause.Class() == Network { // the noun of a request does not say which follower it is for
-			s.Chain = append([]Blocker{Wire{s.Cause.Node, s.Stage == Reply}}, s.Chain...)
-		}
 		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
 	} else if s.Own {
 		return s.Cause.alone().Name() + inParentheses(s.Payload) + s.clauses(nil, s.Chain)
@@ -171,11 +168,25 @@ func (s Stretch) rootReason() string {
 	for i, b := range slices.Backward(s.Chain) {
 		if op, ok := b.(Operation); ok {
 			op.later = false // that differs between the writes
-			s.Chain = append([]Blocker{op}, s.Chain[i+1:]...)
+			s.Chain = slices.Concat([]Blocker{op}, s.wayOf(op), s.Chain[i+1:])
 			break
 		}
 	}
 	return s.Reason()
+}
+
+// wayOf says which of several followers a request is for, unless the chain does. The noun of a request names none.
+func (s Stretch) wayOf(op Operation) []Blocker {
+	isWire := func(b Blocker) bool {
+		_, ok := b.(Wire)
+		return ok
+	}
+	if s.Cause.among == "" || !catalog.IsMessage(op.kind()) || slices.ContainsFunc(s.Chain, isWire) {
+		return nil
+	}
+
+	loss, _ := s.Root().(Loss)
+	return []Blocker{Wire{s.Cause.Node, s.Stage == Reply || loss.Answer}}
 }
 
 // PendingPeer returns what a leader's replication to a peer has just waited for. Only the chain of the stretch counts.
