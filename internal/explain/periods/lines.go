@@ -16,6 +16,8 @@ type Line struct {
 	Events []Event
 	More   int // events from here up to the next period that have no room
 	Faults int // those of them that are faults
+
+	rank int // lines with a lower one keep their place first
 }
 
 // Lines returns the periods that are not idle, with the events between them. Events that lie within a period follow it.
@@ -23,7 +25,7 @@ type Line struct {
 func (t *Table) Lines(between int) (all []Line) {
 	rest := Folded(t.Events)
 	until := func(end sm.Time) {
-		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && Seconds(e.At) != Seconds(end) })
+		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && !looksSame(e.At, end) })
 		if n < 0 {
 			n = len(rest)
 		}
@@ -41,6 +43,12 @@ func (t *Table) Lines(between int) (all []Line) {
 	return all
 }
 
+// looksSame reports whether the table prints two times alike. Fitting asks that for each event many times, so it rarely formats them.
+func looksSame(a, b sm.Time) bool {
+	const lastDigit = 1e6
+	return a == b || max(a-b, b-a) <= lastDigit && Seconds(a) == Seconds(b)
+}
+
 // worstFirst is the order in which events keep their place.
 var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Failure, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
 
@@ -50,7 +58,7 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
-		if last >= 0 && Seconds(all[last].At()) == Seconds(e.At) && len(all[last].Events) < perLine {
+		if last >= 0 && looksSame(all[last].At(), e.At) && len(all[last].Events) < perLine {
 			all[last].Events = append(all[last].Events, e)
 		} else {
 			all = append(all, Line{Events: []Event{e}})
@@ -71,7 +79,7 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 		if l.asks() {
 			return -1
 		}
-		if Seconds(l.At()) == Seconds(border) && !l.has(Violation) && !l.has(Restore) {
+		if looksSame(l.At(), border) && !l.has(Violation) && !l.has(Restore) {
 			return slices.Index(worstFirst, Deadlock)
 		}
 		worst := slices.MinFunc(l.Events, func(a, b Event) int { return slices.Index(worstFirst, a.Kind) - slices.Index(worstFirst, b.Kind) })
@@ -80,7 +88,10 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 	if len(t.Omitted) > 0 && border != timeMax { // the fault of an omitted period would seem to explain the next one
 		slices.Reverse(all)
 	}
-	slices.SortStableFunc(all, func(a, b Line) int { return rank(a) - rank(b) })
+	for i := range all {
+		all[i].rank = rank(all[i])
+	}
+	slices.SortStableFunc(all, func(a, b Line) int { return a.rank - b.rank })
 	kept, hidden := all[:most], all[most:]
 	slices.SortStableFunc(kept, func(a, b Line) int { return cmp.Compare(a.Events[0].Position, b.Events[0].Position) })
 	for _, l := range hidden {
