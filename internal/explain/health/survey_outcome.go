@@ -144,7 +144,7 @@ func (s *Survey) locateViolation(v replay.View) {
 	worst := worstOf(broken)
 	s.violated = located{rule: worst.Rule}
 	s.violated.Events = min(max(t.AtSeq(worst.Seq).Events(), t.AtTime(worst.At).Events()), v.Events())
-	if rules.IsLiveness(worst.Rule) { // no event shows it, so the table lacks it
+	if rules.IsLiveness(worst.Rule) { // time breaks it, so the event of the table can come later
 		s.violated.causes = blame.Violation(t.At(s.violated.Events).Later(worst.At), worst)
 	}
 	if len(worst.Machines) > 0 {
