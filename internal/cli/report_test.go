@@ -31,16 +31,16 @@ func TestReport(t *testing.T) {
 	}
 	run(0, "run", "--record", "run.rsc", "lost-write")
 	page, errs := run(0, "report", "run.rsc")
-	if !strings.Contains(page, "](run-exec107.png)") || !strings.Contains(page, "\nraftscope run --force --record again-run.rsc - <<'END'\ncluster ") {
+	if !strings.Contains(page, "](run-exec56.png)") || !strings.Contains(page, "\nraftscope run --force --record again-run.rsc - <<'END'\ncluster ") {
 		t.Error(page)
 	}
-	if strings.Count(errs, "\n") != 2 || !strings.Contains(errs, "run-exec107.png") {
+	if strings.Count(errs, "\n") != 2 || !strings.Contains(errs, "run-exec56.png") {
 		t.Error(errs)
 	}
 	if again, _ := run(0, "report", "run.rsc"); again != page {
 		t.Errorf("the second page differs:\n%s", again)
 	}
-	if err := os.WriteFile("run-exec107.png", []byte("mine"), 0o600); err != nil {
+	if err := os.WriteFile("run-exec56.png", []byte("mine"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if out, errs := run(2, "report", "run.rsc"); out != "" || !strings.Contains(errs, "--force") {
