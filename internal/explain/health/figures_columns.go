@@ -19,7 +19,6 @@ type figure struct {
 	of     func(RunFigures) (value float64, known bool)
 	text   func(float64) string
 
-	isTime         bool // in whole nanoseconds
 	higherIsBetter bool
 	matters        func(RunFigures) bool // the text only has the figure if it matters in some run; nil: always
 }
@@ -29,9 +28,9 @@ var never = math.Inf(1)
 
 var columns = []figure{
 	{key: "rate", header: "writes/s", noun: "rate", text: threeDigits, higherIsBetter: true, of: RunFigures.Rate, matters: RunFigures.hasLoad},
-	{key: "p50", header: "p50", noun: "p50", text: duration, isTime: true,
+	{key: "p50", header: "p50", noun: "p50", text: duration,
 		of: func(r RunFigures) (float64, bool) { return r.latency(r.P50) }},
-	{key: "p99", header: "p99", noun: "p99", text: duration, isTime: true,
+	{key: "p99", header: "p99", noun: "p99", text: duration,
 		of: func(r RunFigures) (float64, bool) { return r.latency(r.P99) }},
 	{key: "failed", header: "failed", noun: "failed writes", text: count,
 		of: func(r RunFigures) (float64, bool) { return float64(r.Failed), r.Writes() > 0 }},
@@ -39,7 +38,7 @@ var columns = []figure{
 		matters: func(r RunFigures) bool { return r.Unanswered > 0 },
 		legend:  "writes that were overdue at the end, or never answered.",
 		of:      func(r RunFigures) (float64, bool) { return float64(r.Unanswered), true }},
-	{key: "leaderless", header: "no leader", noun: "time without a leader", text: duration, isTime: true,
+	{key: "leaderless", header: "no leader", noun: "time without a leader", text: duration,
 		of: func(r RunFigures) (float64, bool) { return float64(r.Leaderless), r.LeadersKnown }},
 	{key: "installs", header: "installs", noun: "snapshot installs", text: count,
 		matters: func(r RunFigures) bool { return r.Installs > 0 },
@@ -64,7 +63,7 @@ type spread struct {
 	low, median, high float64
 }
 
-// over returns the spread of the runs that reached their end. Of two middle values, the median is the mean.
+// over returns the spread of the runs that reached their end. Of two middle values, the median is the worse one, so some run has it.
 func (f figure) over(runs []RunFigures) spread {
 	var all []float64
 	for _, r := range runs {
@@ -76,11 +75,11 @@ func (f figure) over(runs []RunFigures) spread {
 		return spread{}
 	}
 	slices.Sort(all)
-	median := (all[(len(all)-1)/2] + all[len(all)/2]) / 2
-	if f.isTime {
-		median = math.Round(median)
+	middle := len(all) / 2
+	if f.higherIsBetter {
+		middle = (len(all) - 1) / 2
 	}
-	return spread{len(all), all[0], median, all[len(all)-1]}
+	return spread{len(all), all[0], all[middle], all[len(all)-1]}
 }
 
 // beats reports whether all of a is better than all of b. A difference that the table does not show is none.
@@ -113,13 +112,7 @@ func duration(ns float64) string {
 	return human.Duration(sm.Time(ns))
 }
 
-// count words a whole number, or the mean of two.
-func count(n float64) string {
-	if n != math.Trunc(n) {
-		return human.Thousands(int(n)) + ".5"
-	}
-	return human.Thousands(int(n))
-}
+func count(n float64) string { return human.Thousands(int(n)) }
 
 func threeDigits(x float64) string {
 	if x == 0 || x >= 99.95 {

@@ -41,7 +41,6 @@ func TestTableText(t *testing.T) {
 		"few runs":    {health.Table{row("a", 10, 11), slow()}, "Row 1 cannot be compared|runs", "better than|overlap"},
 		"single runs": {health.Table{row("a", 10), row("b", 1260)}, "10.0 ms|1.26 s", "Seed|..|better|Row"},
 		"no success":  {health.Table{row("a", 0, 0, 10), slow()}, "10.0 ms..none|none: no write", "better than"},
-		"two runs":    {health.Table{with(row("a", 10, 20), func(r *health.RunFigures) { r.Failed = 3 })}, "15.0 ms| 1.5 |10.0..20.0", ""},
 		"few writes":  {health.Table{with(row("a", 10), func(r *health.RunFigures) { r.OK = 2 })}, "p99", "writes/s"},
 		"stopped": {health.Table{with(row("a", 1, 10, 11, 12), stop), slow()},
 			"3 of 4|10.0..12.0|Stopped early in 1 of 4 runs. Seed 1: line 2|Row 1 cannot count as better", "better than"},
