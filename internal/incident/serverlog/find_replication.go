@@ -3,7 +3,6 @@ package serverlog
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/base/majority"
@@ -149,7 +148,7 @@ type electorate struct {
 // hasPeerOf reports whether the peer in a line has a vote. The line itself has the suffrage with which the replication began.
 func (v electorate) hasPeerOf(e *Event) bool {
 	if v.members == nil {
-		return !strings.Contains(e.Line.Text, "{Nonvoter ")
+		return !hasAny(e.Line.Text, []string{"{Nonvoter ", "{Suffrage:Nonvoter "})
 	}
 	return slices.ContainsFunc(v.members, func(m Member) bool { return m.Name == e.Peer })
 }
