@@ -99,8 +99,9 @@ func TestClaims(t *testing.T) {
 		"a refusal before a win": {"0 a refuses b c; 1 b leads", "a has 1 like", "refused"},
 		"it logs meanwhile":      {"0 b campaigns 4; 0 a waits b 0.5s; 0.5 a waits b 1s; 1 a waits b 1.5s", "b still logs at", "down"},
 		"it starts meanwhile":    {"0 a appends b EOF; 1 a appends b EOF; 2 a appends b EOF; 3 b starts; 4 a pipes b", "b starts at 10:00:03", "problem"},
-		"a partition":            {"0 a asks b timeout; 1 a asks c timeout; 1 b appends a timeout", "a may have been cut off from b and c", ""},
-		"errors are answers":     {"0 a asks b tls: bad; 1 a asks c tls: bad; 1 b appends a tls: bad", "TLS settings", "cut off"},
+		"a partition":            {"0 a retries; 0 a asks b timeout; 1 a asks c timeout; 1 b appends a timeout", "a may have been cut off from b and c", ""},
+		"only errors":            {"0 a asks b timeout; 1 a asks c timeout; 1 b appends a timeout", "a failed twice", "cut off"},
+		"errors are answers":     {"0 a retries; 0 a asks b tls: bad; 1 a asks c tls: bad; 1 b appends a tls: bad", "TLS settings", "cut off"},
 		"a loopback that works":  {loopback + `; 1 a leads; 1 a INFO pipelining replication: peer="{Voter b 127.0.0.1:1}"`, healthy, ""},
 
 		"no times":             {"- a campaigns 3; - a campaigns 4; - a campaigns 5; - a leads", "At line 4, a logs", " ms"},

@@ -149,7 +149,13 @@ func (c *scene) withoutAbsent(out events) events {
 // dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
 func (c *scene) dropped(out events) isolation {
 	peers := out.names(peerOf)
-	if len(peers) < 2 || !c.Server(out[0].Server).ShowsAt(out.end()).Info && !failTogether(out) {
+	if len(peers) < 2 {
+		return isolation{}
+	}
+
+	// With errors alone, servers that pause in turn look the same.
+	shows := c.Server(out[0].Server).ShowsAt(out.end())
+	if !shows.Warnings || !shows.Info && !failTogether(out) {
 		return isolation{}
 	}
 
