@@ -29,7 +29,7 @@ func (x *excerpt) judgeChanges(story *serverlog.Story, verdict verdictFunc) {
 		case serverlog.ChangeLeader:
 			verdict("change: leader", x.ever(0, at, leads(name)), change.Text)
 		case serverlog.ChangeStepDown:
-			hasEnded := x.ever(at, at+lingering, func(v replay.View) bool { return !leads(name)(v) })
+			hasEnded := x.ever(at, at+x.lingering(), func(v replay.View) bool { return !leads(name)(v) })
 			verdict("change: step-down", x.ever(0, at, leads(name)) && hasEnded, change.Text)
 		case serverlog.ChangeStart:
 			verdict("change: start", x.count(name, at, at, "initial configuration") == 1, change.Text)
@@ -55,7 +55,7 @@ func (x *excerpt) judgeRows(ch *serverlog.Chronology, verdict verdictFunc) {
 	for _, row := range ch.Rows {
 		from, to := row.From.Sub(began), row.To.Sub(began)
 		for at := from; at < to; at += time.Second {
-			lately := func(test func(replay.View) bool) bool { return x.ever(at-lingering, at+rounding, test) }
+			lately := func(test func(replay.View) bool) bool { return x.ever(at-x.lingering(), at+rounding, test) }
 			for i, state := range row.States {
 				name := ch.Servers[i]
 				text := fmt.Sprintf("%s is %s at %s", name, state, at)
@@ -70,13 +70,13 @@ func (x *excerpt) judgeRows(ch *serverlog.Chronology, verdict verdictFunc) {
 
 		if row.Outage {
 			text := fmt.Sprintf("no leader from %s to %s", from, to)
-			verdict("outage", x.ever(from-lingering, to+lingering, func(v replay.View) bool { return v.Count(catalog.Node, catalog.Leader) != 1 }), text)
+			verdict("outage", x.ever(from-x.lingering(), to+x.lingering(), func(v replay.View) bool { return v.Count(catalog.Node, catalog.Leader) != 1 }), text)
 		}
 	}
 
 	// The other way round: a time without a leader shows.
 	for at := 5 * time.Second; at < ch.Rows[len(ch.Rows)-1].To.Sub(began); at += time.Second {
-		if !x.ever(at-lingering, at, func(v replay.View) bool { return v.Count(catalog.Node, catalog.Leader) > 0 }) {
+		if !x.ever(at-x.lingering(), at, func(v replay.View) bool { return v.Count(catalog.Node, catalog.Leader) > 0 }) {
 			i := slices.IndexFunc(ch.Rows, func(p serverlog.Period) bool { return p.To.Sub(began) > at })
 			verdict("no leader", ch.Rows[i].Leader == "", fmt.Sprint("nobody leads at ", at))
 		}
@@ -93,7 +93,7 @@ func TestChronologiesTellTheTruth(t *testing.T) {
 	var previous *serverlog.Chronology
 	for i := range uint64(max(tier.Size(*excerptRuns), 4)) {
 		seed := *excerptSeed + i
-		x := truthOf(t, randomRun(t, seed)).whole()
+		x := randomTruth(t, seed, defaultTimeouts).whole()
 		story := x.read(t, t.TempDir())
 
 		failed := false

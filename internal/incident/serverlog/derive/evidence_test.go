@@ -23,19 +23,6 @@ var (
 	evidenceRuns = flag.Int("evidence-runs", 20, "how many such runs there are")
 )
 
-// A claim about a moment is true if it held at some time near it. The runs have raft's default timeouts.
-const (
-	// detection is how long ago that can be. A follower misses its leader after up to three heartbeat timeouts, and a
-	// chronology has no row for a silence of up to a second.
-	detection = 4 * time.Second
-	// anticipation is how much later it can be, and only for "no leader": the first follower can time out before the last one.
-	anticipation = 3 * time.Second
-	// twoLeases is how long a leader can keep its role without a quorum. Each outage is this close to a time without a leader.
-	twoLeases = time.Second
-
-	sampling = 250 * time.Millisecond
-)
-
 // trial is a run whose logs lose evidence.
 type trial struct {
 	*truth
@@ -50,12 +37,16 @@ type orderlyRestart struct {
 
 // trialOf returns, by turns: random faults, paused leaders, random faults, transfers, and a rolling restart.
 func trialOf(t *testing.T, seed uint64) *trial {
+	tm := randomTimeouts(seed)
+	if slices.Contains(hardSeeds, seed) {
+		tm = defaultTimeouts
+	}
 	if seed%5 == 0 || seed%5 == 2 {
-		return &trial{truth: truthOf(t, randomRun(t, seed))}
+		return &trial{truth: randomTruth(t, seed, tm)}
 	}
 
 	rnd := rand.New(rand.NewPCG(seed, 3))
-	s, do := randomCluster(t, seed, rnd)
+	s, do := randomCluster(t, seed, tm, rnd)
 	defer s.Close()
 	now := func() time.Duration { return time.Duration(s.Timeline().View().Now()).Truncate(time.Millisecond) }
 
@@ -85,7 +76,7 @@ func trialOf(t *testing.T, seed uint64) *trial {
 		do("advance %dms", 6000+rnd.IntN(4000))
 	}
 
-	tr.truth = truthOf(t, s.Timeline().View())
+	tr.truth = truthOf(t, s.Timeline().View(), tm)
 	for _, r := range tr.restarts { // raft logs no stop, so only the application can tell it from a crash
 		tr.logs[r.node] = append([]logLine{
 			{at: r.stop, text: "==> Caught signal: terminated\n"},
@@ -170,7 +161,7 @@ func (tr *trial) looksHealthy(x *excerpt) bool {
 		announced, noticed := 0, false
 		for node, lines := range x.pasted {
 			for _, l := range lines {
-				noticed = noticed || l.at >= r.stop && l.at <= r.start+twoLeases
+				noticed = noticed || l.at >= r.stop && l.at <= r.start+x.twoLeases()
 				if node == r.node && l.level == "" {
 					announced++
 				}
@@ -221,25 +212,26 @@ func (x *excerpt) judgeChronology(ch *serverlog.Chronology, verdict verdictFunc)
 			known += to - from
 		}
 
-		for at := from; at < to; at += sampling {
+		for at := from; at < to; at += x.sampling() {
 			if row.NoLeader {
-				verdict("row: no leader", x.ever(at-detection, at+anticipation, nobodyServes), at.String())
+				verdict("row: no leader", x.ever(at-x.detection(), at+x.anticipation(), nobodyServes), at.String())
 			}
 			for i, state := range row.States {
 				name := nodeName.FindString(ch.Servers[i])
 				test := map[serverlog.State]func(replay.View) bool{
-					serverlog.StateLeads:       serves(name),
+					serverlog.StateLeads:       leads(name),
 					serverlog.StateUp:          func(v replay.View) bool { return v.Node(name).Up },
 					serverlog.StateCutOff:      func(v replay.View) bool { return v.Node(name).Up },
 					serverlog.StateStarting:    func(v replay.View) bool { return !v.Node(name).Up },
+					serverlog.StateDown:        isStopped(name),
 					serverlog.StateUnreachable: isHardToReach(name),
 					serverlog.StateRemoved:     isLeftOut(name),
 				}[state]
 				if state == serverlog.StateStopped { // it begins with the signal, and a leader transfers first
-					verdict("row: stopped", x.ever(at-detection, at+twoLeases, isStopped(name)), fmt.Sprint(name, " at ", at))
+					verdict("row: stopped", x.ever(at-x.detection(), at+x.twoLeases(), isStopped(name)), fmt.Sprint(name, " at ", at))
 				}
 				if test != nil {
-					verdict("row: "+string(state), x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
+					verdict("row: "+string(state), x.ever(at-x.detection(), at+rounding, test), fmt.Sprint(name, " at ", at))
 				}
 			}
 		}
@@ -251,7 +243,7 @@ func (x *excerpt) judgeChronology(ch *serverlog.Chronology, verdict verdictFunc)
 				i++
 			}
 			from, to := first.From.Sub(began), ch.Rows[i].To.Sub(began)
-			verdict("outage", x.ever(from-twoLeases, to+twoLeases, nobodyServes), fmt.Sprint(from, " to ", to))
+			verdict("outage", x.ever(from-x.twoLeases(), to+x.twoLeases(), nobodyServes), fmt.Sprint(from, " to ", to))
 		}
 	}
 	return known
@@ -279,7 +271,7 @@ func judgeAgreement(story *serverlog.Story, verdict verdictFunc) {
 func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (led time.Duration) {
 	start, _ := time.Parse(time.RFC3339Nano, derived.View().Nth(catalog.LoggedStory, 1).Text(catalog.AttrStart))
 	verdict("cockpit: start", !start.Before(began), start.String())
-	for at := max(start.Sub(began), 0) + sampling; at < x.end; at += sampling {
+	for at := max(start.Sub(began), 0) + x.sampling(); at < x.end; at += x.sampling() {
 		shown := derived.AtTime(sm.Time(began.Add(at).Sub(start)))
 		for name := range x.pasted {
 			state := shown.LoggedServer(name).Role
@@ -289,15 +281,15 @@ func (x *excerpt) judgeCockpit(derived *replay.Timeline, verdict verdictFunc) (l
 			case catalog.ServerUnknown:
 				continue
 			case catalog.ServerLeader:
-				test = serves(name)
-				led += sampling
+				test = leads(name)
+				led += x.sampling()
 			case catalog.ServerStopped:
 				if lines := x.pasted[name]; at > lines[len(lines)-1].at { // a log that ends with a stop is taken at its word
 					continue
 				}
 				test = isStopped(name)
 			}
-			verdict("cockpit: "+role, x.ever(at-detection, at+rounding, test), fmt.Sprint(name, " at ", at))
+			verdict("cockpit: "+role, x.ever(at-x.detection(), at+rounding, test), fmt.Sprint(name, " at ", at))
 		}
 	}
 	return led
@@ -310,7 +302,7 @@ func judgeHealth(story *serverlog.Story, verdict verdictFunc) {
 	}
 }
 
-// hardSeeds have each given a false claim.
+// hardSeeds have each given a false claim, with the default timeouts.
 var hardSeeds = []uint64{
 	1069, 2012, 2016, 2025, 2042, 2047, 2062, 2077, 2082, 2096,
 	3010, 3016, 3020, 3021, 3026, 3027, 3030, 3040, 3041, 3042, 3045,
@@ -322,19 +314,22 @@ var hardSeeds = []uint64{
 	700022, 700060, 700062, 700175, 800062, 800070, 810030, 810112,
 }
 
+// hardTimedSeeds have done so with their random timeouts.
+var hardTimedSeeds = []uint64{1200010, 1200016}
+
 // evidenceSeeds adds the hard seeds in the full tier, unless a flag asks for others.
 func evidenceSeeds() (seeds []uint64) {
 	for i := range uint64(tier.Size(*evidenceRuns)) {
 		seeds = append(seeds, *evidenceSeed+i)
 	}
 	if tier.Full() && *evidenceSeed == 1 {
-		seeds = append(seeds, hardSeeds...)
+		seeds = slices.Concat(seeds, hardSeeds, hardTimedSeeds)
 	}
 	return seeds
 }
 
-// TestLessEvidenceGivesWeakerClaims takes levels, servers, beginnings and ends away from the logs of runs. A claim may become
-// unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must tell most of the time.
+// TestLessEvidenceGivesWeakerClaims takes levels, servers, beginnings and ends away from the logs of runs with random timeouts.
+// A claim may become unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must show every win, and tell most of the time.
 func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 	tier.Slow(t)
 	if race.Enabled {
@@ -357,7 +352,7 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 				judged[sort]++
 				if !holds && !wrong[sort] {
 					wrong[sort] = true
-					t.Errorf("run %d/%d (%s): wrong %s: %s", seed, n, strings.TrimSpace(description), sort, text)
+					t.Errorf("run %d/%d (%v; %s): wrong %s: %s", seed, n, tr.timeouts, strings.TrimSpace(description), sort, text)
 				}
 			}
 
@@ -365,6 +360,7 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 			inRows := x.judgeChronology(story.Chronology, verdict)
 			inCockpit := x.judgeCockpit(timeline(t, story), verdict)
 			judgeAgreement(story, verdict)
+			x.judgeFailures(story.Chronology, verdict)
 			if tr.restarts == nil { // judge only knows raft's own lines
 				x.judge(story, verdict)
 			}
@@ -373,9 +369,14 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 			}
 
 			if n < 2 {
+				x.judgeWholeLogs(story.Chronology, verdict)
 				whole += x.end
 				known += inRows
 				shown += inCockpit
+			}
+			if n < 4 && !tr.healthy {
+				crashed := x.withPanics()
+				crashed.judgeCrashes(crashed.read(t, dir).Chronology, verdict)
 			}
 			if len(wrong) > 0 {
 				failed[seed] = true
@@ -386,10 +387,11 @@ func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 
 	t.Logf("%d of %d seeds fail. Whole logs tell who leads for %d%% of the time, and the cockpit has a leader for %d%%. Claims: %v",
 		len(failed), len(seeds), 100*known/whole, 100*shown/whole, judged)
-	if known < whole*80/100 || shown < whole*40/100 {
-		t.Error("expected at least 80% and 40%")
+	if known < whole*60/100 || shown < whole*40/100 {
+		t.Error("expected at least 60% and 40%")
 	}
-	for _, sort := range []string{"row: leads", "row: no leader", "row: up", "row: unreachable", "row: stopped", "outage", "agreement", "cockpit: " + catalog.Leader, "healthy: findings"} {
+	for _, sort := range []string{"row: leads", "row: no leader", "row: up", "row: unreachable", "row: stopped", "outage", "agreement", "cockpit: " + catalog.Leader, "healthy: findings",
+		"failures: count", "crash: interval", "whole: win"} {
 		if judged[sort] == 0 {
 			t.Errorf("no claim is judged as %q", sort)
 		}

@@ -33,9 +33,10 @@ const stampLayout = "2006-01-02T15:04:05.000Z"
 
 // truth is a run with its complete logs.
 type truth struct {
+	timeouts
 	run     replay.View
 	logs    map[string][]logLine
-	moments []replay.View // before and after each line, and at least every second
+	moments []replay.View // before and after each line, and at least every heartbeat timeout
 }
 
 type logLine struct {
@@ -43,8 +44,12 @@ type logLine struct {
 	level, text string // the text has no time
 }
 
-func truthOf(t *testing.T, run replay.View) *truth {
-	all := &truth{run: run, logs: map[string][]logLine{}}
+func randomTruth(t *testing.T, seed uint64, tm timeouts) *truth {
+	return truthOf(t, randomRun(t, seed, tm), tm)
+}
+
+func truthOf(t *testing.T, run replay.View, tm timeouts) *truth {
+	all := &truth{timeouts: tm, run: run, logs: map[string][]logLine{}}
 	for _, node := range run.Roster() {
 		var b strings.Builder
 		if err := scenario.WriteLog(t.Context(), &b, run, node, scenario.LogOptions{Level: "DEBUG", Start: began}); err != nil {
@@ -59,13 +64,13 @@ func truthOf(t *testing.T, run replay.View) *truth {
 			all.logs[node] = append(all.logs[node], logLine{at.Sub(began), text[1:strings.Index(text, "]")], text})
 		}
 	}
-	for at := sm.Time(0); at < run.Now(); at += sm.Time(time.Second) { // a healthy cluster has no events
+	for at := sm.Time(0); at < run.Now(); at += sm.Time(tm.heartbeat) { // a healthy cluster has no events
 		all.moments = append(all.moments, run.Timeline().AtTime(at).Later(at))
 	}
 
 	var last sm.Time
 	for i := range run.Events() {
-		if e := run.Timeline().Event(i); e.Type == sm.Log || e.At-last > sm.Time(50*time.Millisecond) {
+		if e := run.Timeline().Event(i); e.Type == sm.Log || e.At-last > sm.Time(min(tm.heartbeat, time.Second)/20) {
 			all.moments, last = append(all.moments, run.Timeline().AtTime(e.At-1).Later(e.At-1), run.Timeline().AtTime(e.At)), e.At
 		}
 	}
@@ -154,7 +159,7 @@ func (x *excerpt) read(t *testing.T, dir string) *serverlog.Story {
 	for _, node := range slices.Sorted(maps.Keys(x.pasted)) {
 		var b strings.Builder
 		for _, l := range x.pasted[node] {
-			if !x.untimed {
+			if !x.untimed && l.text != panicLine {
 				b.WriteString(began.Add(l.at+x.ahead[node]).Format(stampLayout) + " ")
 			}
 			b.WriteString(l.text)
@@ -189,6 +194,14 @@ func (c claim) duration(i int) time.Duration {
 	return d
 }
 
+// precision returns how far a duration can be rounded.
+func (c claim) precision(i int) time.Duration {
+	if strings.HasSuffix(c.words[i], "min") {
+		return time.Minute / 2
+	}
+	return rounding
+}
+
 func (c claim) time(i int) time.Duration {
 	t, _ := time.Parse("15:04:05.000", c.words[i])
 	return (t.Sub(t.Truncate(time.Hour)) + time.Hour - began.Sub(began.Truncate(time.Hour))) % time.Hour
@@ -199,11 +212,7 @@ func (c claim) each(i int, test func(name string) bool) bool {
 	return !slices.ContainsFunc(nodeName.FindAllString(c.words[i], -1), func(name string) bool { return !test(name) })
 }
 
-const (
-	rounding = 60 * time.Millisecond // of durations in sentences
-	// lingering is how long a follower believes in a leader that is gone, and how long that leader's requests can still fail.
-	lingering = 3 * time.Second
-)
+const rounding = 60 * time.Millisecond // of durations in sentences
 
 // check says how to compare a sort of claim with the run.
 type check struct {
@@ -227,21 +236,21 @@ var checks = map[string]check{
 		return c.each(1, func(name string) bool { return c.ever(0, c.end, leads(name)) })
 	}},
 	"logs as the leader": {says(`At TIME, NAME logs as the leader\.`), true, func(c claim) bool {
-		return c.ever(c.time(1)-lingering, c.time(1), leads(c.words[2]))
+		return c.ever(c.time(1)-c.lingering(), c.time(1), leads(c.words[2]))
 	}},
 	"led meanwhile": {says(`of that time show NAMES as the leader`), true, func(c claim) bool {
-		return c.each(1, func(name string) bool { return c.ever(c.at-lingering, c.to, leads(name)) })
+		return c.each(1, func(name string) bool { return c.ever(c.at-c.lingering(), c.to, leads(name)) })
 	}},
 	"belief": {says(`NAME (?:still named|names) NAME`), false, func(c claim) bool { return c.count(c.words[1], 0, c.end, "leader-id="+c.words[2]) > 0 }},
 	"next leader": {says(`(?:next leader in raft's lines is|led before) NAME|NAME(?: \(term \d+\))? leads later`), true, func(c claim) bool {
 		return c.ever(c.at, c.end, leads(c.words[1]+c.words[2]))
 	}},
 	"time to the next leader": {says(`is NAME \(term \d+\), LONG later`), true, func(c claim) bool {
-		return c.count(c.words[1], c.at+c.duration(2)-2*rounding, c.at+c.duration(2)+2*rounding, "election won") > 0
+		return c.count(c.words[1], c.at+c.duration(2)-2*c.precision(2), c.at+c.duration(2)+2*c.precision(2), "election won") > 0
 	}},
 	"stepped down": {says(`^NAME (?:lost its quorum and stepped down|stepped down because)`), false, func(c claim) bool {
 		return c.ever(c.at-rounding, c.at, leads(c.words[1])) &&
-			c.ever(c.at, c.at+lingering, func(v replay.View) bool { return !leads(c.words[1])(v) })
+			c.ever(c.at, c.at+c.lingering(), func(v replay.View) bool { return !leads(c.words[1])(v) })
 	}},
 	"stopped as the leader": {says(`^NAME stopped or crashed while`), false, func(c claim) bool {
 		led := false
@@ -261,28 +270,30 @@ var checks = map[string]check{
 		return c.count("n1 n2 n3 n4 n5", 0, c.to, "election won") >= c.number(1)
 	}},
 	"campaigns": {says(`^NAMES campaigned (?:at least )?OFTEN`), true, func(c claim) bool {
-		said := func(text string) int { return c.count(c.words[1], c.from-lingering, c.to+rounding, text) }
+		said := func(text string) int { return c.count(c.words[1], c.from-c.lingering(), c.to+rounding, text) }
 		return max(said("entering candidate state"), said("reached, ")) >= c.number(2)
 	}},
 	"restarts": {says(`^NAME restarted (?:raft )?OFTEN`), false, func(c claim) bool {
 		return c.count(c.words[1], max(c.from, time.Second), c.to+rounding, "initial configuration") == c.number(2)
 	}},
-	"stalled": {says(`^NAME may have stalled`), true, func(c claim) bool {
-		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && v.Node(c.words[1]).Paused })
+	"late step-down": {says(`^NAME only stepped down after NAME`), true, func(c claim) bool {
+		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && leads(c.words[2])(v) })
 	}},
 	"silent peers": {says(`^NAME lost its quorum and stepped down: NAMES had not answered`), false, func(c claim) bool {
-		return c.each(2, func(peer string) bool { return c.mentions(c.words[1], c.at-30*time.Second, c.at, peer) })
+		return c.each(2, func(peer string) bool {
+			return c.mentions(c.words[1], c.at-30*max(c.heartbeat, time.Second), c.at, peer)
+		})
 	}},
 	"nothing listened": {says(`listened at the address of NAMES`), false, func(c claim) bool {
 		return c.each(1, func(name string) bool {
-			return c.ever(c.from-lingering, c.end, func(v replay.View) bool { return !v.Node(name).Up || v.Node(name).Stopping })
+			return c.ever(c.from-c.lingering(), c.end, func(v replay.View) bool { return !v.Node(name).Up || v.Node(name).Stopping })
 		})
 	}},
 	"runs": {says(`NAME (?:still logs|starts) at TIME`), true, func(c claim) bool { return c.count(c.words[1], c.time(2), c.time(2), "") > 0 }},
 	"cut": {says(`^NAMES may have been cut off from NAMES`), true, func(c claim) bool {
 		return c.each(1, func(name string) bool {
 			return c.each(2, func(peer string) bool {
-				return c.ever(c.from-lingering, c.to, func(v replay.View) bool { return v.IsCut(name, peer) || v.IsCut(peer, name) })
+				return c.ever(c.from-c.lingering(), c.to, func(v replay.View) bool { return v.IsCut(name, peer) || v.IsCut(peer, name) })
 			})
 		})
 	}},
@@ -290,13 +301,13 @@ var checks = map[string]check{
 		return c.ever(c.time(3)-rounding, c.time(3), func(v replay.View) bool { return v.Node(c.words[2]).Up && !v.IsCut(c.words[2], c.words[1]) })
 	}},
 	"duration": {says(`(?:times|twice) in LONG`), true, func(c claim) bool {
-		return !c.untimed && c.duration(1) > 0 && c.duration(1) <= c.end-c.from+rounding
+		return !c.untimed && c.duration(1) > 0 && c.duration(1) <= c.end-c.from+c.precision(1)
 	}},
 	"time": {says(`TIME|LONG (?:later|earlier)`), false, func(c claim) bool { return !c.untimed }},
 }
 
 // rareChecks need more excerpts than the quick tests have.
-var rareChecks = []string{"transfer", "two leaders", "stalled"}
+var rareChecks = []string{"transfer", "two leaders", "late step-down"}
 
 // impossible are the topics of what no random run does.
 var impossible = []serverlog.Topic{
@@ -381,7 +392,7 @@ func TestExcerptsTellTheTruth(t *testing.T) {
 	read, wrong := 0, map[string]bool{}
 	for i := range uint64(tier.Size(*excerptRuns)) {
 		seed := *excerptSeed + i
-		all := truthOf(t, randomRun(t, seed))
+		all := randomTruth(t, seed, defaultTimeouts)
 		for n := range uint64(tier.Size(120)) {
 			x := all.randomExcerpt(rand.New(rand.NewPCG(seed, n)))
 			if len(x.pasted) == 0 {

@@ -38,15 +38,21 @@ func TestMain(m *testing.M) {
 var began = time.Date(2026, 2, 28, 23, 59, 30, 0, time.UTC)
 
 // randomCluster starts three to five servers, and returns a function that runs commands on them.
-func randomCluster(t *testing.T, seed uint64, rnd *rand.Rand) (*engine.Session, func(format string, args ...any)) {
+func randomCluster(t *testing.T, seed uint64, tm timeouts, rnd *rand.Rand) (*engine.Session, func(format string, args ...any)) {
 	c := grammar.DefaultCluster()
 	c.Seed, c.Nodes, c.PreVoteDisabled, c.TrailingLogs = seed, 3+rnd.IntN(3), rnd.IntN(3) == 0, 1
+	c.HeartbeatTimeout = tm.heartbeat
+	c.ElectionTimeout = tm.election
+	c.LeaderLeaseTimeout = tm.lease
+	c.RPCTimeout = tm.request
+	c.CommitTimeout = tm.heartbeat / 20
+
 	s, err := engine.Start(c, engine.SessionOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return s, func(format string, args ...any) {
-		file, err := grammar.ParseFile("random", strings.NewReader(fmt.Sprintf("cluster nodes=%d\n", c.Nodes)+fmt.Sprintf(format, args...)))
+		file, err := grammar.ParseFile("random", strings.NewReader(fmt.Sprintf("cluster nodes=%d\n", c.Nodes)+tm.stretch(fmt.Sprintf(format, args...))))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,10 +67,10 @@ func randomCluster(t *testing.T, seed uint64, rnd *rand.Rand) (*engine.Session, 
 	}
 }
 
-// randomRun returns about a minute of cuts, crashes, stops, restarts, transfers, changes of members, writes and snapshots.
-func randomRun(t *testing.T, seed uint64) replay.View {
+// randomRun returns about 60 heartbeat timeouts of cuts, crashes, stops, restarts, transfers, changes of members, writes and snapshots.
+func randomRun(t *testing.T, seed uint64, tm timeouts) replay.View {
 	rnd := rand.New(rand.NewPCG(seed, 1))
-	s, do := randomCluster(t, seed, rnd)
+	s, do := randomCluster(t, seed, tm, rnd)
 	defer s.Close()
 
 	do("advance 3s")
@@ -207,7 +213,7 @@ func TestLogsTellTheTruth(t *testing.T) {
 	missing := []serverlog.Kind{serverlog.SteppedDown, serverlog.Transferring, serverlog.Reconfigured, serverlog.RefusedVote,
 		serverlog.ElectionTimeout, serverlog.SnapshotTaken, serverlog.InstalledSnapshot}
 	for seed := range uint64(tier.Size(*runs)) {
-		run, ahead := randomRun(t, seed+1), map[string]time.Duration{}
+		run, ahead := randomRun(t, seed+1, defaultTimeouts), map[string]time.Duration{}
 		rnd := rand.New(rand.NewPCG(seed, 2))
 		for _, node := range run.Roster() { // up to a minute, or up to a second
 			ahead[node] = time.Duration((2*rnd.Float64() - 1) * float64([]time.Duration{time.Minute, time.Second}[seed%2]))
