@@ -46,13 +46,13 @@ const (
 )
 
 // eventKinds has the kinds of event that can report an action. A killed server logs nothing, so others have to miss it.
-// A frozen one only shows that it has stalled when it goes on.
+// A frozen leader steps down when it continues.
 var eventKinds = map[verb][]string{
 	started:  {"start"},
 	unsealed: {"unseal"},
 	stopped:  {"stop"},
 	killed:   {"died", "unreachable"},
-	resumed:  {"stalled"},
+	resumed:  {"stepdown"},
 	wiped:    {"wiped"},
 	moved:    {"moved"},
 }
@@ -96,6 +96,12 @@ func compare(t *testing.T, s story, truth *truth, p product, harmless bool) {
 			continue
 		}
 		checkAction(t, s.Chronology.Events, a)
+
+		column := slices.Index(s.Chronology.Servers, a.server)
+		showsSeal := func(r row) bool { return column >= 0 && r.From.After(a.at) && r.States[column] == "sealed" }
+		if a.verb == leftSealed && !slices.ContainsFunc(s.Chronology.Rows, showsSeal) {
+			t.Errorf("%s stayed sealed from %s, but no row says so", a.server, stamp(a.at))
+		}
 	}
 	for _, r := range s.Chronology.Rows {
 		checkRow(t, s.Chronology.Servers, r, truth)
@@ -103,9 +109,9 @@ func compare(t *testing.T, s story, truth *truth, p product, harmless bool) {
 
 	// A chronology that never names a leader would contradict nothing.
 	for _, o := range truth.observations {
-		namesLeader := func(r row) bool { return r.Leader == o.leader }
-		if o.leader != "" && !slices.ContainsFunc(s.Chronology.Rows, namesLeader) {
-			t.Fatalf("%s led at %s, but no row says that it ever did", o.leader, stamp(o.to))
+		namesLeader := func(e event) bool { return e.Kind == "leader" && e.Server == o.leader }
+		if o.leader != "" && !slices.ContainsFunc(s.Chronology.Events, namesLeader) {
+			t.Fatalf("%s led at %s, but no event says that it ever did", o.leader, stamp(o.to))
 		}
 	}
 }
@@ -141,15 +147,15 @@ func contradiction(servers []string, r row, o observation, truth *truth) string 
 	}
 	for i, state := range r.States {
 		server := servers[i]
-		if slices.Contains(o.answering, server) && (state == "stopped" || state == "sealed") {
+		if slices.Contains(o.answering, server) && (state == "stopped" || state == "sealed" || state == "down") {
 			return server + " answered"
 		}
 		last := truth.lastAction(server, o.from)
-		isDead := last.verb == killed && o.from.Sub(last.at) > detection
+		isDead := last.verb == killed && o.from.Sub(last.at) > jitter
 		if isDead && (state == "leads" || state == "up") {
 			return server + " was dead"
 		}
-		if last.verb == leftSealed && o.from.Sub(last.at) > detection && state != "sealed" {
+		if last.verb == leftSealed && o.from.Sub(last.at) > detection && state != "sealed" && state != "silent" {
 			return server + " was sealed"
 		}
 	}
