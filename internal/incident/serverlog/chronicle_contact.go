@@ -72,12 +72,27 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	speaksForAll := m.leads != nil || c.vacancy != nil
 	isOwnClaim := peer.unreached == nil || peer.caller == m
 	if speaksForAll && isOwnClaim && m.Shows.Info && !isLeftOver {
-		peer.caller = m
-		c.extend(&peer.unreached, e)
+		c.claimUnreached(m, peer, e)
 	}
 
 	if isFirst {
 		c.note(ChangeUnreachable, peer, e).run = r
+	}
+}
+
+// claimUnreached extends the claim that requests to a peer fail, unless they may have worked since the last failure.
+func (c *chronicle) claimUnreached(m, peer *member, e *Event) {
+	// Raft logs no answer to a heartbeat, and a process with a higher level logs none at all.
+	isRefusedHeartbeat := e.Reason == Heartbeat && isRefusal(e)
+	mayLackAnswer := isRefusedHeartbeat || m.MayHideStart(e.At)
+	if mayLackAnswer && !peer.unreached.reaches(e.At.Add(-resolution)) {
+		c.drop(&peer.unreached)
+	}
+
+	mayHaveRestarted := m.MayHideStart(e.At) && m.leads == nil && m.campaigns == nil
+	if !mayHaveRestarted {
+		peer.caller = m
+		c.extend(&peer.unreached, e)
 	}
 }
 

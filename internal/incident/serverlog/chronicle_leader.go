@@ -67,7 +67,8 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 
 func (c *chronicle) win(m *member, e *Event) {
 	// Only a leader can make a server campaign without a timeout (raft.go, timeoutNow).
-	wasAsked := m.campaigns != nil && !m.timedOut
+	wouldShowTimeout := m.covers(m.roundsSince.Add(-maxDelay))
+	wasAsked := m.campaigns != nil && !m.timedOut && wouldShowTimeout
 	if old := c.leader; old != nil && old != m && wasAsked && old.wouldShowLeading(e.At) {
 		old.leads.confirm(e.At, e.Line)
 	}

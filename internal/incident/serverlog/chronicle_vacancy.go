@@ -59,7 +59,9 @@ func (c *chronicle) endVacancy(e *Event) *vacancy {
 	}
 
 	v.To = e.At
-	v.watched = c.watchUntil(v, e.At)
+	if c.byName[e.Server].wouldShowLeading(v.From) { // even if this line takes its vote
+		v.watched = c.watchUntil(v, e.At)
+	}
 	if e.is(winning) {
 		v.certain = c.covered
 		if v.lastTerm > 0 && e.Term == v.lastTerm+1 { // no term lies between them

@@ -213,6 +213,11 @@ func failTogether(out events) bool {
 		return false
 	}
 
+	failsOnce := func(sent events) bool { return sent.lines() == 1 }
+	if out.lines() > len(peers) && slices.ContainsFunc(peers, failsOnce) { // that peer may have answered the other rounds
+		return false
+	}
+
 	last := peers[len(peers)-1][0].At
 	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
 }

@@ -17,9 +17,10 @@ func (c *scene) failingReplication(v *Server) {
 	}
 
 	p := c.blockedIn(spell)
-	missesHeartbeats := slices.ContainsFunc(c.by[v.Name].during(spell[0].At, spell.end()), func(e *Event) bool { return e.Reason == Heartbeat && p.crosses(e) })
+	own := c.by[v.Name].during(spell[0].At, spell.end())
+	missesHeartbeats := slices.ContainsFunc(own, func(e *Event) bool { return e.Reason == Heartbeat && p.crosses(e) })
 	shows := v.ShowsAt(spell.end())
-	wouldShowStepDown := shows.Warnings || shows.Leading
+	wouldShowStepDown := (shows.Warnings || shows.Leading) && !v.mayRestartBetween(own)
 	if missesHeartbeats && !wouldShowStepDown {
 		return
 	}

@@ -29,6 +29,18 @@ func (s *Server) MayHideStart(at time.Time) bool {
 	return !s.lastInfo.IsZero() && at.Add(s.Clock.Offset).Sub(s.lastInfo) > maxDelay
 }
 
+// mayRestartBetween reports whether some of a server's lines have a pause that can hide a start.
+func (s *Server) mayRestartBetween(own events) bool {
+	var reached time.Time
+	for i, e := range own {
+		if i > 0 && e.At.Sub(reached) > resolution && s.MayHideStart(e.At) {
+			return true
+		}
+		reached = later(reached, e.Until)
+	}
+	return false
+}
+
 // followLevels gives each member the coverage of a time.
 func (c *chronicle) followLevels(now time.Time) {
 	for _, m := range c.releveled {
