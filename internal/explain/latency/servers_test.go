@@ -65,7 +65,11 @@ func TestNamesTheCause(t *testing.T) {
 				t.Fatalf("got %+v, expected about 48 writes because of %s", s.Slow, test.want)
 			}
 			o := surveyOf(run.View(), 0).Outcome
-			if all := o.Items; len(all) != 1 || all[0].Period.Waits[0].Name() != test.want || all[0].From < 0.9e9 {
+			items := 1
+			if test.name == "the only follower left" { // the crash has its own, because no event links it to the disk
+				items = 2
+			}
+			if all := o.Items; len(all) != items || all[0].Period.Waits[0].Name() != test.want || all[0].From < 0.9e9 {
 				t.Errorf("expected one slow time, which waits for %s: %q", test.want, o.Texts())
 			}
 			if before := summaryOf(run.AtTime(s.Slow[0].From)); len(before.Slow) > 0 {

@@ -120,7 +120,7 @@ func TestFullApplyQueue(t *testing.T) {
 	v := scenariotest.Lines(t, start+"hold fsm n2\n"+fill).View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n2's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 3, held by rule 1. n2 has committed up to entry 132. Its raft continues when the FSM takes the next batch.")
 	v = scenariotest.Lines(t, start+"crash n3 ; hold fsm n1\n"+fill).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for the full pipeline to n1 (MaxRPCsInFlight, 2 requests), behind n1's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Apply of entry 3, held by rule 1. 1 node has stored it; 2 are needed. Entry 173 is on n2's disk. Once n1 stores it too, 2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for the full pipeline to n1 (MaxRPCsInFlight, 2 requests), behind n1's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Apply of entry 3, held by rule 1, or for the offline node n3. 1 node has stored it; 2 are needed. Entry 173 is on n2's disk. Once n1 stores it too, 2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
 	wantDoing(t, v, "n1", "apply 3 held")
 }
 

@@ -59,7 +59,7 @@ func (r *Run) suffering(x *Item) float64 {
 		return r.timeOfFailures(x)
 	case Twice:
 		return shortStall
-	case FailedReads:
+	case StaleReads, FailedReads:
 		whole := periods.Join(r.Table.Periods...)
 		failing := float64(r.Table.Loaded()) * float64(x.Count) / float64(whole.Reads+whole.FailedReads+whole.OK+whole.Failed)
 		return max(0, failing-r.stalledIn(whole.Span))

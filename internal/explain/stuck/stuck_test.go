@@ -123,9 +123,9 @@ func TestAt(t *testing.T) {
 		{"hung compaction", "write n2 set a 1 x5 wait; hold compact n2; snapshot n2; advance 3s", "snapshot: n2 has been compacting its log for # s (held by rule 1)"},
 
 		{"writes in a backoff", "crash n3; fail append n1; write n2 set a 1; advance 3s",
-			"writes: 1 write has had no answer for 3 s, and waits for raft's backoff for n1 (# failures), after the request with … had failed in n1's write of entry 3 (…)\nfollower: …"},
+			"writes: 1 write has had no answer for 3 s, and waits for raft's backoff for n1 (# failures), after the request with … had failed in n1's write of entry 3 (…), or for the offline node n3\nfollower: …"},
 		{"writes before and in a backoff", "crash n3; hold append n1; client rate=40 set=1; advance 4s",
-			"writes: # writes have had no answer for up to # s, and wait for n1's write of entry 3, held by rule 1\nfollower: …"},
+			"writes: # writes have had no answer for up to # s, and wait for n1's write of entry 3, held by rule 1, or for the offline node n3\nfollower: …"},
 		{"hung write of the term", "hold meta n2; cut n2 | n1 n3; advance 5s; heal; advance 5s", "follower: n2 is …: its disk has been busy with meta# for # s (held by rule 1)"},
 		{"hung start", "write n2 set a 1 wait; advance 200ms; snapshot n1 wait; hold restore n1; crash n1; restart n1; advance 3s",
 			"state-machine: n1 has not finished starting: it has been restoring a snapshot for 3 s (held by rule 1)"},

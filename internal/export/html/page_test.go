@@ -164,7 +164,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{
 			scenario("hold-quorum"), "set x 1 and set x 2 took 312 ms to 2.01 s.",
-			[]string{"They mostly waited for n2's disk.", "rule 2: hold append n2 count=1"}, "✓ raftscope",
+			[]string{"They mostly waited for the offline node n1 or n2's disk.", "rule 2: hold append n2 count=1"}, "✓ raftscope",
 		},
 		{
 			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "1 write: ok.",
