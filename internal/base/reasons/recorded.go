@@ -16,7 +16,10 @@ const (
 	SaysUnapplied = " while its write is not applied, but a single server"
 	SaysPiledUp   = " have each left a goroutine behind"
 	SaysSurvives  = "a goroutine still runs"
+	SaysOriginal  = "without a restore"
 )
+
+var differsFromOriginal = regexp.MustCompile(` ` + SaysOriginal + `, but `)
 
 // recordedCauses are tried in order. A text also quotes the app's requests and answers, so they are anchored where they can be.
 var recordedCauses = []struct {
@@ -30,6 +33,8 @@ var recordedCauses = []struct {
 	{catalog.RuleOneServer, regexp.MustCompile(SaysDistorted + `$`), DistortedWrite},
 	{catalog.RuleOneServer, regexp.MustCompile(`a single server`), OtherAnswer},
 	{catalog.RuleHandlerReturns, regexp.MustCompile(`^\d+ calls on \S+` + SaysPiledUp + `|^` + SaysSurvives), LeakedGoroutine},
+	{catalog.RuleSnapshotRestores, differsFromOriginal, LaterApply},
+	{catalog.RuleRestoreReplaces, differsFromOriginal, LaterApply},
 }
 
 // ParseCause returns the cause of a violation that a run has recorded, or "".

@@ -37,6 +37,9 @@ const (
 
 	// handler-returns
 	LeakedGoroutine Cause = "leaked-goroutine"
+
+	// snapshot-restores and restore-replaces
+	LaterApply Cause = "later-apply" // the restored state was equal, but an entry then had another effect
 )
 
 // Move is a change of a machine's state, by the names of the states.
