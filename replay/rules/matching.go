@@ -74,6 +74,9 @@ func (w *Watcher) checkMatching(x *entry) {
 	if !same {
 		w.addMismatch(x.index)
 	}
+	if !same && x.isBootstrap() && v.by.isBootstrap() {
+		w.bootstrapsApart(x)
+	}
 	if !same && !v.differs {
 		v.differs = true
 		rule, what := LogMatching, "contents"

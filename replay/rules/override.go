@@ -3,13 +3,16 @@ package rules
 import (
 	"slices"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
 	"raftscope/sm/catalog"
 )
 
 // An operator can take away what raft relies on. RecoverCluster commits a node's whole log and
 // replaces its configuration, without asking any other node. A wrong address makes one node answer
-// for another. What breaks then is really broken, so the rules report it. But they name the cause,
-// and report each rule only once for it.
+// for another. Servers that bootstrap with different members begin different histories. What breaks
+// then is really broken, so the rules report it. But they name the cause, and report each rule only
+// once for it.
 
 // cause is a way to override raft.
 type cause uint8
@@ -18,6 +21,7 @@ const (
 	causeRecovery cause = iota
 	causeAddress
 	causeOldData
+	causeBootstrap
 	causes // how many there are
 )
 
@@ -66,6 +70,38 @@ func (n *node) misaddresses(w *Watcher, reaches string, seq uint64) {
 func (n *node) skips(w *Watcher, seq uint64) {
 	n.stateKnown = true
 	w.overrides[causeOldData] = override{what: n.name + " started with old data and NoSnapshotRestoreOnStart", seq: seq, node: n}
+}
+
+// isBootstrap reports whether a real server has an entry that only BootstrapCluster creates.
+func (x *entry) isBootstrap() bool { return x.node.server && x.config && x.term == 1 && x.index == 1 }
+
+// bootstrappedAlone reports whether the node's log begins with a cluster that has no other member.
+func (n *node) bootstrappedAlone() bool {
+	x := n.log.find(1)
+	if x == nil || !x.isBootstrap() {
+		return false
+	}
+	members, _ := membersIn(x.label)
+	return slices.Equal(members.Voters, []string{n.name}) && len(members.Others) == 0
+}
+
+// bootstrapsApart handles a first entry with other members than an earlier first entry.
+func (w *Watcher) bootstrapsApart(x *entry) {
+	var alone []string
+	for _, n := range w.order {
+		if n.bootstrappedAlone() {
+			alone = append(alone, n.name)
+		}
+	}
+	slices.SortFunc(alone, nodename.Compare)
+
+	o := &w.overrides[causeBootstrap]
+	o.seq = x.born
+	o.node = x.node
+	o.what = "the servers were bootstrapped with different members"
+	if len(alone) > 0 {
+		o.what = human.JoinAnd(alone) + human.Pick(len(alone), "", " each") + " bootstrapped a separate cluster"
+	}
 }
 
 // bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
