@@ -16,7 +16,7 @@ import (
 
 // LogsText prints the nodes' logs with a line per node and a column per index: each entry's term
 // and a mark for its state. If there are more indexes than fit the width, it prints the last ones
-// and says so. It returns w's error.
+// and says so. A recorded test also gets its commands and answers. It returns w's error.
 func (v View) LogsText(w io.Writer, width int) error {
 	logs := logView{View: v, names: v.Roster(), leader: v.newestLeader()}
 	for l := range v.eachLife {
@@ -25,7 +25,7 @@ func (v View) LogsText(w io.Writer, width int) error {
 		}
 	}
 	logs.choose(width)
-	_, err := io.WriteString(w, logs.print())
+	_, err := io.WriteString(w, logs.print()+logs.applies())
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -208,6 +209,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	case catalog.AttrTerm:
 		set(&l.terms, event, number)
 		l.noteTerm(event)
+	case reasons.AttrTest:
+		t.inTest.Store(true)
 	case catalog.AttrCluster:
 		l.node.cluster.Store(e.Num)
 	case catalog.AttrLeader:

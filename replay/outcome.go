@@ -69,6 +69,9 @@ func (v View) Writer(entry *Machine) MachineView {
 	if m.model() == catalog.DqliteEntry {
 		return m.dqliteWriter()
 	}
+	if m.isFSMApply() {
+		return v.Writer(m.applyHop().from)
+	}
 	ordinal := m.Number(catalog.AttrExec)
 	exec := v.client(ordinal)
 	if ordinal == 0 || ordinal > math.MaxInt32 || !exec.Known() {

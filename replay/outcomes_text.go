@@ -63,6 +63,8 @@ func (v View) outcomeRow(m MachineView) calls.Row {
 		told = "ok: " + human.Clip(o.Result, aboutMax)
 	case o.Result != "" && v.t.Joined(): // see reasons.NoteApplyError
 		told = "the FSM's error: " + human.Clip(o.Result, reasonMax)
+	case m.Text(catalog.AttrAnswer) != "":
+		told = "ok: " + human.Clip(m.Text(catalog.AttrAnswer), aboutMax)
 	case o.Told != "":
 		told = human.Clip(o.Told, reasonMax)
 	case o.Never:

@@ -46,6 +46,12 @@ func (t *Timeline) register(m *Machine, event uint32) {
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)
 		}
+	case catalog.FSMApply:
+		if p, ok := catalog.ParsePosition(m.subject); ok {
+			m.key = t.newKey(p)
+			t.fsmApplies.add(m)
+			m.life.commit(event, p.Index)
+		}
 	case catalog.Entry, catalog.DqliteEntry:
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)

@@ -116,7 +116,8 @@ func (s *selector) index(from, to uint64) {
 
 func isBusy(k *Kind) bool {
 	switch k.model {
-	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.Append, catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat:
+	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.Append, catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat,
+		catalog.FSMApply:
 		return true
 	}
 	return false

@@ -231,6 +231,9 @@ func (b *branch) remark(blocker string) string {
 	if p := b.payload(); p.Known() {
 		parts = append(parts, "("+p.WithWire()+")")
 	}
+	if answer := b.Answer(); answer != "" {
+		parts = append(parts, "(returned "+human.Clean(human.Clip(answer, reasonMax))+")")
+	}
 	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}

@@ -73,7 +73,7 @@ func (m MachineView) Inferred() bool { return m.Number(catalog.AttrInferred) != 
 // fateOnServers is fate for a joined run. There, a committed entry is never taken back, and an entry that is not seen may exist.
 func (v View) fateOnServers(entry *Machine, had history, alive bool) string {
 	switch {
-	case had.applied:
+	case had.applied, len(v.fsmApplies(entry)) > 0:
 		return FateApplied
 	case had.committed || v.committedWith(entry):
 		return FateCommitted
@@ -140,10 +140,15 @@ func (t *Timeline) noteOnServer(e *sm.Event, m *Machine, event uint32) bool {
 // SlowestWrite returns the slowest write of a joined run that has succeeded, or the zero view.
 func (v View) SlowestWrite() MachineView { return v.Of(stepAt(&v.t.slowest, v.n)) }
 
-// Command returns the label of a write. If a real server only recorded its size, it returns "write 17" for exec@17.
+// Command returns the label of a write. If a real server only recorded its size, it returns "write 17" for exec@17. In a test, many
+// writes have the same command, so it returns both: write 17 "inc x".
 func (m *Machine) Command() string {
-	if m.model() == catalog.Exec && m.OnlySize() {
+	switch {
+	case m.model() != catalog.Exec:
+	case m.OnlySize():
 		return "write " + m.subject
+	case m.t().inTest.Load():
+		return "write " + m.subject + " " + m.label
 	}
 	return m.label
 }

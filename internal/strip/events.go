@@ -138,7 +138,7 @@ func (s *Stripper) birth(e *sm.Event) (subject, label string) {
 	case nil:
 		s.foreign.add(e.Machine)
 		return s.limit.Text(e.Key), s.limit.Text(e.Text)
-	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry:
+	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.FSMApply:
 		if subject = e.Key; strings.Trim(subject, "0123456789/") != "" {
 			subject = s.limit.Text(subject)
 		}
@@ -192,12 +192,12 @@ func (s *Stripper) attribute(e *sm.Event) string {
 		if b, ok := catalog.ParseBroken(text); ok && ruleName().MatchString(b.Rule) {
 			return catalog.Broken{Rule: b.Rule, Sentence: s.limit.Text(b.Sentence)}.String()
 		}
-	case e.Key == catalog.AttrResultHash, e.Key == catalog.AttrHash && s.foreign.has(e.Machine):
+	case e.Key == catalog.AttrResultHash, hashKeys[e.Key] && s.foreign.has(e.Machine):
 		return clip.Limit(0).Text(text)
 	case s.foreign.has(e.Machine):
 	case nameKeys[e.Key], e.Key == catalog.AttrResult && text == catalog.ResultNone, e.Key == catalog.AttrReason && isOwnReason(text):
 		return text
-	case e.Key == catalog.AttrHash:
+	case hashKeys[e.Key]:
 		return s.secret.state(text)
 	case e.Key == catalog.AttrTold, e.Key == catalog.AttrReason, e.Key == catalog.AttrUnchecked:
 		return s.limit.Error(text)

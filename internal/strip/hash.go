@@ -60,7 +60,7 @@ func WithoutKeyed(e sm.Event) sm.Event {
 	switch {
 	case isTagged:
 		e.Text = e.Text[:tagAt]
-	case e.Key == catalog.AttrHash && IsKeyed(e.Text):
+	case hashKeys[e.Key] && IsKeyed(e.Text):
 		e.Text = keyedMark
 	}
 	return e

@@ -39,9 +39,11 @@ var (
 	// nameKeys have names, addresses, paths, indexes or raftscope's own words.
 	nameKeys = clip.SetOf(`address addresses clock-of config config-committed configuration corrupted file files forged forwarded held-by id kept
 		leader path reaches recovery release rolls-back skipped snapshot start stored timeouts type unjoined-alone unjoined-empty
-		unreadable untracked warning why`)
+		unreadable untracked warning why first-node`)
+	// hashKeys have hashes that a recording compares with each other.
+	hashKeys = clip.SetOf("hash command-hash answer-hash")
 	// otherKeys have texts that are stripped. A condition can also ask for a label.
-	otherKeys = clip.SetOf("answer broken changes detail differs fault hash label panic reason result result-hash told unchecked")
+	otherKeys = clip.SetOf("answer answer-hash broken changes command-hash detail differs fault first-answer hash label panic reason result result-hash told unchecked")
 )
 
 // labels are those of raft's own work.

@@ -17,7 +17,7 @@ type content struct {
 	snapshotOn       string // empty for an entry
 }
 
-// holder is a copy of an entry, or an operation that writes, restores or sends a snapshot.
+// holder is a copy of an entry or its fsm-apply, or an operation that writes, restores or sends a snapshot.
 type holder struct {
 	id   sm.ID
 	node string
@@ -111,7 +111,7 @@ func (p *pins) mayHaveFamily(window int) bool {
 	w := &p.windows[window]
 	for c, f := range p.families {
 		if c.snapshotOn == "" {
-			if w.Entries.Has(c.Index) {
+			if w.Entries.Has(c.Index) || p.hasBirth(window, catalog.FSMApply, "") {
 				return true
 			}
 			continue

@@ -87,6 +87,9 @@ func (g *graph) takeBirth(e *sm.Event) {
 	switch {
 	case isEntry:
 		g.holders = append(g.holders, holder{e.Machine, e.Node, content{Position: at}})
+	case e.Kind == catalog.FSMApply.Name():
+		at, _ = catalog.ParsePosition(e.Key)
+		g.holders = append(g.holders, holder{e.Machine, e.Node, content{Position: at}})
 	case isCall(e.Kind):
 		g.calls[e.Key] = e.Machine
 	case e.Kind == catalog.Install.Name():

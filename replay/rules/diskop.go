@@ -33,6 +33,8 @@ func (w *Watcher) bornDiskOp(e *sm.Event, kind *sm.Kind) {
 		if r, ok := catalog.ParseRange(e.Key); ok {
 			n.log.startRemoval(removal{e.Machine, r.First, r.Last})
 		}
+	case catalog.Restore:
+		n.lastApplied = 0
 	}
 	switch kind {
 	case catalog.Snapshot: // it does not change the log

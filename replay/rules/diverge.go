@@ -50,7 +50,7 @@ type stateAt struct {
 const contentsMax = 80
 
 func (x *entry) withContents() string {
-	return fmt.Sprintf("entry %d (%s)", x.index, human.Clip(x.label, contentsMax))
+	return fmt.Sprintf("entry %d (%s)", x.index, x.brief())
 }
 
 // faulted handles a fault on the entry's apply.

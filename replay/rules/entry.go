@@ -18,6 +18,7 @@ type entry struct {
 	label       string // type and contents
 	born        uint64 // event at which it was created
 	size        int64  // of its data, in bytes
+	sum         uint64 // of its data; 0 unless a test has recorded it
 	id          sm.ID
 	life        uint32
 	state       state
@@ -47,7 +48,7 @@ func (x *entry) same(y *entry) bool {
 		membersUnknown := x.node.server && (x.cut || y.cut)
 		return membersUnknown || sameMembers(x.label, y.label)
 	case x.node.server && !x.config && !y.config:
-		return x.size == y.size
+		return x.size == y.size && (x.sum == y.sum || x.sum == 0 || y.sum == 0)
 	}
 	return SameContents(x.label, y.label)
 }
@@ -89,6 +90,8 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 		}
 	case catalog.AttrBytes:
 		x.size = e.Num
+	case reasons.AttrCommandHash:
+		x.sum = hashed(e.Text)
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
 		if !w.app.runs { // an app must skip the entry by itself
@@ -123,6 +126,7 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		w.commit(x, e)
 	case stateApplying:
 		w.commit(x, e)
+		w.checkOrder(x)
 		n.applying++
 		x.applying = true
 	case stateApplied:

@@ -84,6 +84,8 @@ func (w *Watcher) born(e *sm.Event) {
 		w.bornNode(e, w.stateOf(kind, e.State))
 	case catalog.Entry:
 		w.bornEntry(e, w.stateOf(kind, e.State))
+	case catalog.FSMApply:
+		w.bornFSMApply(e)
 	case catalog.Exec:
 		w.machines[e.Machine] = &exec{id: e.Machine}
 	case catalog.Apply:

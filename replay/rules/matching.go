@@ -93,7 +93,7 @@ func (w *Watcher) checkMatching(x *entry) {
 		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).entry(v.by).entry(x).report()
 	}
 	switch {
-	case !known || !same:
+	case !known || !same, x.sum != 0 && v.by.sum != 0:
 	case x.node.server && !x.config:
 		w.cannotDecide(LogMatching, "real servers do not record the contents of entries, so only their sizes are compared")
 	case x.node.server && (x.cut || v.by.cut):

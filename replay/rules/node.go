@@ -96,6 +96,8 @@ type volatile struct {
 	stateKnown bool
 	applying   int
 
+	lastApplied uint64 // the index that the FSM of a server has got last; 0 after a restore
+
 	committedConfigs []entry // those that its next snapshot can have, oldest first
 
 	cachedDiffers  bool // raft's last entry differs from the store's

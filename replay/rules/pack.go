@@ -18,7 +18,7 @@ type packed struct {
 // from the one before. The fields hold the values of that one.
 type packer struct {
 	packed
-	entry   [8]uint64
+	entry   [9]uint64
 	label   string
 	place   [9]uint64
 	variant [3]uint64
@@ -116,7 +116,7 @@ func setFlags(n uint64, flags ...*bool) {
 
 func (x *entry) pack(p *packer) {
 	flags := uint64(x.state)<<8 | bitsOf(x.loaded, x.added, x.config, x.cut, x.applying, x.early)
-	p.put(p.entry[:], x.born, uint64(x.id), uint64(x.size), flags, refer(p, x.node), x.term, uint64(x.life), refer(p, x.wrong))
+	p.put(p.entry[:], x.born, uint64(x.id), uint64(x.size), flags, refer(p, x.node), x.term, uint64(x.life), refer(p, x.wrong), x.sum)
 	p.putLabel(x.label)
 }
 
@@ -124,7 +124,7 @@ func (*entry) unpack(p *packer, index uint64) *entry {
 	n := p.get(p.entry[:])
 	x := &entry{
 		index: index, born: n[0], id: sm.ID(n[1]), size: int64(n[2]), state: state(n[3] >> 8), node: resolve[node](p, n[4]),
-		term: n[5], life: uint32(n[6]), wrong: resolve[wrongApply](p, n[7]), label: p.getLabel(),
+		term: n[5], life: uint32(n[6]), wrong: resolve[wrongApply](p, n[7]), sum: n[8], label: p.getLabel(),
 	}
 	setFlags(n[3], &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early)
 	return x

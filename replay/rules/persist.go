@@ -129,12 +129,13 @@ func persistSubject(s *subject, c *persist.Codec) {
 		persist.Holding[subject]((*nodeLife).persist),
 		persist.Holding[subject]((*voteRequest).persist),
 		persist.Holding[subject]((*voteWrite).persist),
+		persist.Holding[subject]((*fsmApply).persist),
 	)
 }
 
 func (x *entry) persist(c *persist.Codec) {
 	persistNode(&x.node, c)
-	persist.Ints(c, &x.index, &x.term, &x.born)
+	persist.Ints(c, &x.index, &x.term, &x.born, &x.sum)
 	persist.Strings(c, &x.label)
 	persist.Ints(c, &x.size)
 	persist.Ints(c, &x.id)
@@ -143,6 +144,8 @@ func (x *entry) persist(c *persist.Codec) {
 	persist.Bools(c, &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early)
 	persist.Pointer(c, &x.wrong, (*wrongApply).persist)
 }
+
+func (a *fsmApply) persist(c *persist.Codec) { persistEntry(&a.got, c) }
 
 func (x *exec) persist(c *persist.Codec) {
 	persist.Ints(c, &x.id)
@@ -219,7 +222,7 @@ func (n *node) persist(c *persist.Codec) {
 }
 
 func (v *volatile) persist(c *persist.Codec) {
-	persist.Ints(c, &v.term, &v.halfVote.term, &v.replacedBy)
+	persist.Ints(c, &v.term, &v.halfVote.term, &v.replacedBy, &v.lastApplied)
 	persist.Ints(c, &v.logOps, &v.applying)
 	persist.Strings(c, &v.halfVote.who)
 	persist.Bools(c, &v.campaigns, &v.raftRuns, &v.stateKnown, &v.cachedDiffers, &v.cachedReported)

@@ -13,7 +13,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var subjects = []any{(*entry)(nil), (*exec)(nil), (*apply)(nil), (*diskOp)(nil), (*nodeLife)(nil), (*voteRequest)(nil), (*voteWrite)(nil)}
+var subjects = []any{
+	(*entry)(nil), (*exec)(nil), (*apply)(nil), (*diskOp)(nil), (*nodeLife)(nil), (*voteRequest)(nil), (*voteWrite)(nil), (*fsmApply)(nil),
+}
 
 func TestEveryFieldPersists(t *testing.T) {
 	persisttest.Complete(t, (*Watcher).persist, persisttest.Options{

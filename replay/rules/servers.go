@@ -8,7 +8,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// The recordings of real servers say less than a simulation. They have no contents. Of the entries that a log has when a
+// The recordings of real servers say less than a simulation. Only tests have contents. Of the entries that a log has when a
 // recording begins, only the last one has a machine. A server can run without being recorded, and a kill loses its last calls.
 
 // AnyRule is the Rule of an Undecided that limits all rules.

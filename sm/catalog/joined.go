@@ -2,8 +2,8 @@ package catalog
 
 import "raftscope/sm"
 
-// This file has the kinds that a run has in addition if it is joined from the recordings of real servers. Their machines belong to
-// no node.
+// This file has the kinds that a run has in addition if it is joined from the recordings of real servers. Only the machines of
+// FSMApply belong to a node.
 
 // Names of their attributes, and of their link. They also have AttrStart, AttrID, AttrAddress, AttrClockOf, AttrAhead and AttrMargin.
 const (
@@ -47,7 +47,26 @@ var JoinedServer = sm.MustBuild(sm.KindSpec{
 	},
 })
 
-var joined = [...]*sm.Kind{Join, JoinedServer}
+// The states of FSMApply.
+const (
+	FSMApplyStart sm.State = iota
+	FSMApplyRunning
+	FSMApplyDone
+)
+
+// FSMApply is the apply of an entry that has no machine in its node's log. Its subject, label and attributes are like those of an Entry.
+var FSMApply = sm.MustBuild(sm.KindSpec{
+	Name: "fsm-apply",
+	Doc: "A real server's FSM gets an entry that the recording does not show in its log. Usually, the server replays older entries after a restart. " +
+		"Otherwise, the entry differs from the one that raft has stored at that index.",
+	States: []sm.StateSpec{
+		FSMApplyStart:   {Name: "start", Flags: sm.Initial, Next: []string{"applying"}, Doc: "Raft has read the entry (processLogs). " + passedAtOnce},
+		FSMApplyRunning: {Name: "applying", Next: []string{"APPLIED"}, Doc: "The node is applying the entry to its FSM (runFSM calls FSM.Apply or ApplyBatch)."},
+		FSMApplyDone:    {Name: "APPLIED", Flags: sm.Final, Doc: "The entry's change is in this node's data."},
+	},
+})
+
+var joined = [...]*sm.Kind{Join, JoinedServer, FSMApply}
 
 // JoinedSpecs returns the descriptions of the kinds of a joined run: those of Specs, and those above. No doc speaks of a simulation.
 func JoinedSpecs() []sm.KindSpec {

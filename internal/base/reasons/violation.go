@@ -25,6 +25,9 @@ const (
 	LogShrank     Cause = "log-shrank"      // a real server has lost an entry while it was not recorded
 	LostAtRestart Cause = "lost-at-restart" // a node does not find what it had stored
 
+	// state-machine-safety
+	WrongApply Cause = "wrong-apply" // a real server's FSM has got another entry than the next committed one
+
 	// catalogue
 	ForbiddenMove Cause = "forbidden-move"
 

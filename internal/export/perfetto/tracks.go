@@ -36,6 +36,8 @@ func stepOf(kind *sm.Kind) string {
 	switch kind.Name() {
 	case catalog.DqliteApply.Name():
 		return stepApply
+	case catalog.FSMApply.Name():
+		return stepEntry
 	case catalog.DqliteTrunc.Name():
 		return stepDisk
 	}

@@ -50,7 +50,8 @@ func parse(from *export.Machine) *machine {
 	}
 	if p, ok := catalog.ParsePosition(m.Subject); ok {
 		m.term, m.last = unsigned(p.Term), unsigned(p.Index)
-		m.first = when(m.Kind.Name() == catalog.Entry.Name(), m.last) // a snapshot covers all earlier entries too
+		isEntry := m.Kind.Name() == catalog.Entry.Name() || m.Kind.Name() == catalog.FSMApply.Name()
+		m.first = when(isEntry, m.last) // a snapshot covers all earlier entries too
 	} else if r, ok := catalog.ParseRange(m.Subject); ok {
 		m.first, m.last = unsigned(r.First), unsigned(r.Last)
 	} else if r, ok := catalog.ParseRoute(m.Subject); ok {
