@@ -11,16 +11,46 @@ import (
 // applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
 const applyingMax = 256
 
-// Applying returns the entry that a running node's state machine is applying, or the zero view.
+// Applying returns the entry that a running node's state machine is applying, or the zero view. It can be a catalog.FSMApply.
 func Applying(v replay.View, node string) replay.MachineView {
 	n := v.Node(node)
 	if !n.Up || n.Applied >= n.Commit {
 		return replay.MachineView{}
 	}
+	if m := openFSMApply(v, node); m.Known() {
+		return m
+	}
 	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
 		if entry := v.Of(e); entry.StateName() == catalog.Applying {
 			return entry
 		}
+	}
+	return replay.MachineView{}
+}
+
+// batchMax is how many entries raft gives to a state machine in one call (config.go, MaxAppendEntries).
+const batchMax = 1024
+
+// openFSMApply returns the first fsm-apply of the call in progress, or the zero view.
+func openFSMApply(v replay.View, node string) (first replay.MachineView) {
+	for m := range v.Recent(catalog.FSMApply, node, batchMax) {
+		if !m.Open() {
+			break
+		}
+		first = m
+	}
+	return first
+}
+
+// EntryAt returns the entry that a node's state machine has just got for an index, or else the one in its log, or the zero view.
+func EntryAt(v replay.View, node string, index uint64) replay.MachineView {
+	for m := range v.Recent(catalog.FSMApply, node, batchMax) {
+		if IndexOf(m.Machine) == index && m.Life() == v.Node(node).Life {
+			return m
+		}
+	}
+	for _, entry := range v.LogBetween(node, index, index) {
+		return v.Of(entry)
 	}
 	return replay.MachineView{}
 }
@@ -84,4 +114,13 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 		}
 	}
 	return false
+}
+
+// IsAppliedUncommitted reports whether a real server has applied the entry of a write, although raft has only committed another one.
+func IsAppliedUncommitted(v replay.View, o replay.Outcome) bool {
+	if o.Fate != replay.FateApplied || !v.Timeline().Joined() {
+		return false
+	}
+	_, isCommitted := v.Decided(o)
+	return !isCommitted && v.CommittedInstead(o.Entry) != nil
 }

@@ -86,6 +86,10 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
 		return
 	}
+	if IsAppliedUncommitted(v, p.Outcome) {
+		p.Applied.Reached = true
+		return
+	}
 	if RiskAfterCommit(v, entry.Machine) == Safe {
 		p.Majority.Reached = true // even if an unrecorded node or a change of members made it
 	}

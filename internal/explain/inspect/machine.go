@@ -41,7 +41,7 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 	switch kind := m.Kind().Model(); {
 	case catalog.IsMessage(kind), facts.IsHandling(m):
 		in.message()
-	case kind == catalog.Entry:
+	case kind == catalog.Entry, kind == catalog.FSMApply:
 		in.entry()
 	case catalog.IsCall(kind), kind == catalog.ConfigChange:
 		in.request()

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -44,6 +45,11 @@ func (l *Logs) same() narrate.Headline {
 	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
 	if b, ok := l.View.AppViolation(); ok {
 		return narrate.Headline{Text: narrate.Violation(b)}
+	}
+	for _, b := range l.View.BrokenRules() {
+		if b.InternalReason().Cause == reasons.WrongApply {
+			return narrate.Headline{Text: narrate.Violation(narrate.SpelledOut(b))}
+		}
 	}
 	for _, node := range l.View.Nodes() {
 		if d, ok := l.View.Diverged(node); ok {

@@ -75,7 +75,7 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 	case e.Type == sm.Born && m.Number(catalog.AttrAttempt) > 1:
 		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
-		if m.OnlySize() {
+		if isNumbered := m.Command() != m.Label(); isNumbered {
 			return m.Node() + " gets " + called(m)
 		}
 		return "a client asks " + m.Node() + " to " + called(m)

@@ -88,6 +88,7 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 		return withShutdown(v, f)
 	}
 	f = withData(v, withPayload(v, f, w), w)
+	f = withAnswers(v, f, w)
 	f = withPanic(v, f, w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
@@ -126,6 +127,8 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 		return applyFinding(v, m)
 	case catalog.Entry:
 		return entryFinding(v, m)
+	case catalog.FSMApply:
+		return found(fsmApplyWords(m))
 	case catalog.Append, catalog.Compact, catalog.Meta, catalog.Restore:
 		return diskFinding(v, m)
 	case catalog.Truncate:

@@ -73,7 +73,7 @@ func told(m replay.MachineView, o replay.Outcome) string {
 	case o.Result != "" && facts.Is(m, catalog.Exec) && !isSet(m):
 		return "ok, result " + clipLabel(o.Result)
 	}
-	return "ok"
+	return "ok" + Around(", result ", clipLabel(m.Text(catalog.AttrAnswer)), "")
 }
 
 // callWaits describes a request that has not been answered.

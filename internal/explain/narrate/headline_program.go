@@ -32,7 +32,8 @@ func withPanic(v replay.View, f finding, m replay.MachineView) finding {
 	if facts.Is(m, catalog.Exec) {
 		m = v.Of(v.Outcome(m.Machine).Entry)
 	}
-	isItsEntry := m.Known() && facts.Is(m, catalog.Entry) && p.First <= facts.IndexOf(m.Machine) && facts.IndexOf(m.Machine) <= p.Last
+	isEntry := facts.Is(m, catalog.Entry) || facts.Is(m, catalog.FSMApply)
+	isItsEntry := isEntry && p.First <= facts.IndexOf(m.Machine) && facts.IndexOf(m.Machine) <= p.Last
 	if isItsEntry || m.Machine == life.Machine {
 		p.Text = QuoteProgram(p.Text)
 		f.Text = "On " + life.Node() + ", " + p.String() + "."

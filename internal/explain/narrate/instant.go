@@ -104,6 +104,7 @@ var passes = [...]func(*scene){
 	(*scene).describeAnswers,
 	(*scene).describeCommits,
 	(*scene).describeApplied,
+	(*scene).describeFSMApplies,
 	(*scene).describeVotes,
 	(*scene).describeAppendEntries,
 	(*scene).describeElections,

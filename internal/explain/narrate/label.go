@@ -70,6 +70,8 @@ func PlainLabel(m replay.MachineView) Label {
 		return Label{What: "proposal"}
 	case catalog.Entry:
 		return entryLabel(m)
+	case catalog.FSMApply:
+		return Label{"apply of entry " + indexOf(m), m.Label()}
 	case catalog.DiskBarrier:
 		return diskBarrierLabel(m)
 	case catalog.AppendFollower:

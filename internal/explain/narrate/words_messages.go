@@ -89,7 +89,7 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 		return m.Node() + "'s " + workOf(m).NounOf(diskObject(v, m))
 	case kind == catalog.Replication: // that is its only operation
 		return from + "'s read of its snapshot for " + to
-	case kind == catalog.Entry:
+	case kind == catalog.Entry, kind == catalog.FSMApply:
 		return m.Node() + "'s apply of entry " + indexOf(m)
 	case !catalog.IsMessage(kind):
 		return m.Name()

@@ -29,6 +29,7 @@ type Calls struct {
 	first    []cond.Ref // of the first writes, up to one more than a handful
 	stale    tally
 	program  program
+	answers  answers
 	examples examples
 
 	// These are complete after the last part.
@@ -77,6 +78,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event) 
 		}
 	}
 	c.program.read(p)
+	c.answers.read(p)
 	c.examples.read(p, events)
 
 	if !p.Last {
@@ -84,6 +86,9 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event) 
 	}
 	if !p.Cut {
 		c.test = testEndOf(p.View)
+	}
+	if err := c.answers.finish(ctx, p.View); err != nil {
+		return err
 	}
 	return c.finish(ctx, p.View)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay/cond"
@@ -30,6 +31,8 @@ const (
 	ApplyError Kind = "apply-error"
 	StoreError Kind = "store-error" // also of a snapshot or a restore
 
+	Answers Kind = "different-answers" // in a test; it has Responses
+
 	Twice       Kind = "applied-twice"
 	FailedReads Kind = "failed-reads"
 	StaleReads  Kind = "stale-reads"
@@ -39,7 +42,7 @@ const (
 
 // worstFirst orders the kinds where the size of their items does not: see rank.go.
 var worstFirst = []Kind{
-	Lost, Violation, WrongData, Panic, Stuck, Unjoined, Undecided, ApplyError, StoreError,
+	Lost, Violation, WrongData, Panic, Stuck, Unjoined, Undecided, Answers, ApplyError, StoreError,
 	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
 }
 
@@ -79,6 +82,8 @@ type Item struct {
 	Remarks []string       // further sentences, such as the known bug behind a violation
 	Subject Subject        // only on real servers
 	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
+
+	Responses []facts.Response // of the nodes, for the entry of the Subject
 
 	suffering float64 // see Run.suffering
 	weight    float64 // orders the items of a kind with equal suffering
@@ -135,7 +140,7 @@ func Of(r Run) Outcome {
 	} else {
 		o.Items = append(o.Items, r.summed()...)
 	}
-	o.Items = slices.Concat(o.Items, r.lost(), r.oddities(), r.Calls.program.items)
+	o.Items = slices.Concat(o.Items, r.lost(), r.oddities(), r.Calls.program.items, r.Calls.answers.items())
 	if o.Test != nil {
 		o.Items = slices.DeleteFunc(o.Items, Item.isJitter)
 		o.Items = o.Test.withHung(o.Items)
@@ -159,7 +164,7 @@ func Kinds() []Kind { return slices.Clone(worstFirst) }
 func (k Kind) rank() int { return slices.Index(worstFirst, k) }
 
 // IsHarm reports whether clients can notice items of the kind, or raft has broken a promise.
-func (k Kind) IsHarm() bool { return k != Other && k != Lag && k != Undecided }
+func (k Kind) IsHarm() bool { return k != Other && k != Lag && k != Undecided && k != Answers }
 
 // Worst returns the worst item of some kinds, or of all if none is given.
 func (o *Outcome) Worst(kinds ...Kind) (_ Item, ok bool) {

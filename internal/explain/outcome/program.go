@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -22,6 +23,7 @@ type Subject struct {
 	Node        string
 	Write       int    // its number in the run
 	First, Last uint64 // of the entries
+	Command     string // of the first one, if a test has recorded it
 }
 
 // Fault is a call of a real server's own code that went wrong.
@@ -137,10 +139,13 @@ func (g *program) add(x Item, call, text string) {
 // or else the node.
 func faultAt(kind Kind, v replay.View, s Subject) Item {
 	shows := v.Newest(catalog.Node, s.Node)
-	if entries := v.LogBetween(s.Node, s.First, s.First); s.First > 0 && len(entries) > 0 {
-		shows = v.Of(entries[0])
-		s.Write = int(shows.Number(catalog.AttrExec))
-		write := v.Writer(entries[0])
+	if entry := facts.EntryAt(v, s.Node, s.First); entry.Known() {
+		shows = entry
+		s.Write = writeIn(v, entry)
+		if entry.Text(catalog.AttrType) == catalog.TypeCommand {
+			s.Command = commandOf(v, entry.Machine)
+		}
+		write := v.Writer(entry.Machine)
 		isCurrent := write.Known() && (write.Open() || write.Since() == v.Now()) // a restart applies old entries again
 		if isCurrent && write.Node() == s.Node {
 			shows = write
@@ -157,6 +162,23 @@ func faultAt(kind Kind, v replay.View, s Subject) Item {
 	return x
 }
 
+// writeIn returns the number of the write in an entry, or 0. What a restart has found on disk has no number of its own.
+func writeIn(v replay.View, entry replay.MachineView) int {
+	number := entry.Number(catalog.AttrExec)
+	for _, m := range v.Applies(entry.Machine) {
+		number = cmp.Or(number, m.Number(catalog.AttrExec))
+	}
+	return int(number)
+}
+
+// commandOf returns the command of a test's write or entry, or "".
+func commandOf(v replay.View, m *replay.Machine) string {
+	if m.OnlySize() || !facts.IsTest(v) {
+		return ""
+	}
+	return strings.Clone(m.Label())
+}
+
 func subjectOfWork(m *replay.Machine) Subject {
 	s := Subject{Node: m.Node()}
 	s.First, s.Last, _ = m.Range()
@@ -164,7 +186,7 @@ func subjectOfWork(m *replay.Machine) Subject {
 }
 
 func subjectOfWrite(v replay.View, write *replay.Machine) Subject {
-	s := Subject{Node: strings.Clone(write.Node())}
+	s := Subject{Node: strings.Clone(write.Node()), Command: commandOf(v, write)}
 	s.Write, _ = strconv.Atoi(write.Subject())
 	if entry := v.Outcome(write).Entry; entry != nil {
 		s.First = facts.IndexOf(entry)

@@ -45,7 +45,7 @@ func (o *Outcome) Totals() string {
 		return "These recordings have no write. Only the leader records writes."
 	case c.All() == 0:
 		return "There were no writes."
-	case c.OK == c.All() && !o.lacksRefusals && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, ApplyError, Twice):
+	case c.OK == c.All() && !o.lacksRefusals && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
 
@@ -107,8 +107,8 @@ var topics = map[Kind]string{
 	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "stuck operations", Undecided: "missing events",
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
 	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",
-	Unjoined: "nodes that never joined",
-	Panic:    "panics", ApplyError: "errors of the FSM", StoreError: "errors of stores or snapshots",
+	Unjoined: "nodes that never joined", Answers: "different answers",
+	Panic: "panics", ApplyError: "errors of the FSM", StoreError: "errors of stores or snapshots",
 }
 
 // leftOut names the harm after the first items.

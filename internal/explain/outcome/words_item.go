@@ -87,6 +87,8 @@ func (x Item) harm() string {
 			return names(x.Writes) + was(x.Count) + " acknowledged and then lost"
 		}
 		return human.Count(x.Count, "acknowledged write") + was(x.Count) + " lost"
+	case Answers:
+		return x.Subject.what() + " returned " + narrate.Contrast(x.Responses)
 	case Stall:
 		return x.stall()
 	case Failed:

@@ -22,19 +22,20 @@ func (o *Outcome) TestLines() []string {
 	return lines
 }
 
-// what returns "write 4 (entry 6)", or as much of that as is known.
+// what returns `write 4 "inc x" (entry 6)`, or as much of that as is known.
 func (s Subject) what() string {
+	command := narrate.Around(" ", human.Clip(s.Command, narrate.LabelMax), "")
 	switch {
 	case s.First < s.Last && s.Write > 0:
 		return fmt.Sprintf("entries %d..%d (from write %d on)", s.First, s.Last, s.Write)
 	case s.First < s.Last:
 		return fmt.Sprintf("entries %d..%d", s.First, s.Last)
 	case s.First > 0 && s.Write > 0:
-		return fmt.Sprintf("write %d (entry %d)", s.Write, s.First)
+		return fmt.Sprintf("write %d%s (entry %d)", s.Write, command, s.First)
 	case s.First > 0:
-		return fmt.Sprint("entry ", s.First)
+		return fmt.Sprint("entry ", s.First, command)
 	case s.Write > 0:
-		return fmt.Sprint("write ", s.Write)
+		return fmt.Sprint("write ", s.Write, command)
 	}
 	return ""
 }
@@ -60,6 +61,7 @@ func (x Item) fault() string {
 // aboutSubject returns a sentence with what the harm leaves out of the Subject, or "".
 func (x Item) aboutSubject() string {
 	switch s := x.Subject; {
+	case x.Kind == Answers:
 	case x.Fault.Call != "" && x.Count > 1:
 		return "That happened " + human.Times(x.Count) + " on " + s.Node + "."
 	case len(x.Writes) == 1 && s.Write > 0:

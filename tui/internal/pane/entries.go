@@ -127,8 +127,12 @@ func EntryText(e replay.MachineView) string {
 }
 
 // ToldOfEntry returns what the client was told whose write is in an entry. It returns "" if there is no
-// such client. brief says it in a word or two.
+// such client. brief says it in a word or two. If the nodes of a test have different answers, it returns those instead.
 func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
+	if all := facts.DifferentAnswers(v, e.Machine); all != nil {
+		return grid.Clean(narrate.Contrast(all)), "answers differ"
+	}
+
 	exec := v.Writer(e.Machine)
 	if !exec.Known() {
 		return "", ""
@@ -143,7 +147,7 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 		if err := facts.ApplyError(v, exec); err != "" {
 			return "the FSM's error " + narrate.QuoteProgram(err), "error"
 		}
-		return o.Told, o.Told
+		return o.Told + narrate.Around(", ", grid.CleanFor(exec.Text(catalog.AttrAnswer), narrate.LabelMax), ""), o.Told
 	default:
 		return "error, " + grid.Clean(errtext.Clip(catalog.ShortError(o.Told), 100)), "error"
 	}

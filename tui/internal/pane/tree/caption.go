@@ -84,6 +84,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
+	case r.Answer() != "" && (r.Answer() != reasons.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
+		answer := s.Shown(human.Clip(r.Answer(), copyWidth))
+		c.remark = remark{long: "returned " + answer, brief: "= " + answer, matters: true, mayBeCut: true}
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
 	case c.isDeciding:

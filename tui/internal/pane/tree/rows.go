@@ -222,12 +222,12 @@ func (g *grower) showsEntriesElsewhere(r *row) bool {
 }
 
 // needsCopy reports whether a copy of the entry above it needs a row even in a small pane: the tree is about that entry, no
-// other row stands for the copy, or its node has sent it on.
+// other row stands for the copy, its node has sent it on, or has another answer for it.
 func (g *grower) needsCopy(r *row, m replay.MachineView) bool {
 	if r.Entry == nil {
 		return false
 	}
-	return facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) || r.Machine == r.Entry || g.walk.HasEffects(m)
+	return facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) || r.Machine == r.Entry || g.walk.HasEffects(m) || facts.IsOtherAnswer(m)
 }
 
 // limit returns how many effects of a row are shown unless the user decides.
@@ -245,6 +245,9 @@ func (g *grower) limit(at int) int {
 // staysOpen reports whether a message shows its effects even in a brief tree.
 func (g *grower) staysOpen(message *row) bool {
 	if facts.Is(g.walk.Rows[0].MachineView, catalog.Entry) { // its copies are below the messages
+		return true
+	}
+	if facts.DifferentAnswers(g.v, message.Entry) != nil {
 		return true
 	}
 	if _, to, _ := message.Ends(); g.waited != nil && to == g.waited.Node() { // a later leader has made the majority

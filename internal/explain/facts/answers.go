@@ -1,0 +1,77 @@
+package facts
+
+import (
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Response is what the state machines of some nodes have returned for an entry of a test.
+type Response struct {
+	Text  string
+	Nodes []string // sorted
+
+	// What all of these nodes had done before, in the life in which they answered.
+	Restarted, Restored bool
+
+	hash string
+}
+
+// DifferentAnswers returns the answers for an entry so far, the most common first. It returns nil unless there are several.
+// entry is like that of replay.View.Applies.
+func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
+	if !v.Timeline().Joined() {
+		return nil
+	}
+	applies := v.Applies(entry)
+	i := slices.IndexFunc(applies, IsOtherAnswer)
+	if i < 0 {
+		return nil
+	}
+	other := applies[i]
+
+	for _, m := range applies {
+		if m.Answer() != "" && m.Text(reasons.AttrCommandHash) == other.Text(reasons.AttrCommandHash) {
+			all = withAnswer(all, answerOf(v, m))
+		}
+	}
+	if len(all) == 1 { // a long run has forgotten the first one
+		first := Response{Text: other.Text(reasons.AttrFirstAnswer), Nodes: []string{other.Text(reasons.AttrFirstNode)}}
+		return []Response{first, all[0]}
+	}
+	slices.SortStableFunc(all, func(a, b Response) int { return len(b.Nodes) - len(a.Nodes) })
+	return all
+}
+
+// IsOtherAnswer reports whether an apply has returned something else than the first apply of its entry.
+func IsOtherAnswer(apply replay.MachineView) bool {
+	return apply.Answer() != "" && apply.Text(reasons.AttrFirstNode) != ""
+}
+
+func answerOf(v replay.View, apply replay.MachineView) Response {
+	then := v.Timeline().At(SetAt(apply, reasons.AttrAnswerHash))
+	restore := then.Newest(catalog.Restore, apply.Node())
+	return Response{
+		Text:      apply.Answer(),
+		Nodes:     []string{apply.Node()},
+		Restarted: apply.Life() > 1,
+		Restored:  IsIn(restore, catalog.Done) && restore.Life() == apply.Life(),
+		hash:      apply.Text(reasons.AttrAnswerHash),
+	}
+}
+
+// withAnswer adds the answer of one node.
+func withAnswer(all []Response, a Response) []Response {
+	i := slices.IndexFunc(all, func(old Response) bool { return old.hash == a.hash })
+	if i < 0 {
+		return append(all, a)
+	}
+
+	same := &all[i]
+	same.Nodes = slices.Compact(slices.Sorted(slices.Values(append(same.Nodes, a.Nodes...))))
+	same.Restarted = same.Restarted && a.Restarted
+	same.Restored = same.Restored && a.Restored
+	return all
+}

@@ -1,0 +1,73 @@
+package outcome
+
+import (
+	"context"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// answers finds the lowest entry of a test for which state machines have different answers. Later differences mostly follow from
+// that one. A copy continues on its own.
+type answers struct {
+	first Item
+	apply cond.Ref // the first one with another answer; zero if there is none
+}
+
+func (a *answers) read(p window.Part) {
+	if !facts.IsTest(p.View) {
+		return
+	}
+
+	t := p.Timeline()
+	for i := p.From; i < p.Events(); i++ {
+		e := t.Event(i)
+		if e.Type != sm.Attributed || e.Key != reasons.AttrFirstNode || !p.Machine(e.Machine).Known() {
+			continue
+		}
+
+		apply := t.Machine(e.Machine)
+		if index := facts.IndexOf(apply); a.apply.ID == 0 || index < a.first.Subject.First {
+			a.apply = apply.Ref()
+			a.first = faultAt(Answers, facts.AfterInstant(p.View, i), Subject{Node: e.Node, First: index, Last: index})
+			a.first.Count = 0
+			a.first.Causes = blame.Causes{} // any of the nodes can be the odd one
+		}
+	}
+}
+
+// finish adds the answers of all nodes. It fails like window.VisitMachines.
+func (a *answers) finish(ctx context.Context, end replay.View) error {
+	if a.apply.ID == 0 {
+		return nil
+	}
+
+	return window.VisitMachines(ctx, end, []cond.Ref{a.apply}, func(v replay.View, apply *replay.Machine) {
+		x := &a.first
+		x.Responses = facts.DifferentAnswers(v, apply)
+		x.Subject.Write = writeIn(v, v.Of(apply))
+		if write := v.Writer(apply); write.Known() {
+			x.Operation = write.Ref()
+		}
+
+		// The place is where a view has all that the item says.
+		for _, m := range v.Applies(apply) {
+			done, _ := m.Kind().State(catalog.Applied)
+			event, _, _ := m.Entered(done)
+			x.Events = max(x.Events, event+1)
+		}
+	})
+}
+
+func (a *answers) items() []Item {
+	if a.first.Responses == nil {
+		return nil
+	}
+	return []Item{a.first}
+}
