@@ -1,0 +1,198 @@
+package payload
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+)
+
+// Limits of one answer. What is beyond them is neither shown nor compared. They also end cycles.
+const (
+	valuesMax = 4096
+	depthMax  = 16
+	bytesMax  = 1 << 20 // of all its strings
+)
+
+// Answer returns a text and a hash for what FSM.Apply has returned. The text is printable, and empty for nil. What the mode does not
+// read appears as its type, like <*kv.Result>. Equal answers have equal hashes, also in different processes. See [Hash].
+func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
+	p := printer{deep: m == Deep, sum: uint32(index)}
+	if answer != nil {
+		p.dynamic(reflect.ValueOf(answer))
+	}
+	return p.String(), cmp.Or(p.sum, 1)
+}
+
+// printer writes a value much like a Go literal.
+type printer struct {
+	deep bool
+	text []byte // only its beginning
+	sum  uint32 // of all of it
+
+	values, depth, bytes int // so far
+}
+
+func (p *printer) String() string { return shorten(string(p.text), answerMax) }
+
+func (p *printer) hash(s string) { p.sum = crc32.Update(p.sum, crc32.IEEETable, []byte(s)) }
+
+func (p *printer) write(s string) {
+	p.hash(s)
+	if len(p.text) <= answerMax {
+		p.text = append(p.text, s...)
+	}
+}
+
+// dynamic writes the value in an interface.
+func (p *printer) dynamic(v reflect.Value) {
+	if message, ok := messageOf(v); ok {
+		p.write("error(")
+		p.quote(message)
+		p.write(")")
+		return
+	}
+
+	p.hash(v.Type().String())
+	if isError(v) && p.reads(v) { // its type says more than its fields
+		p.write(v.Type().String() + "(")
+		defer p.write(")")
+	}
+	p.value(v)
+}
+
+// reads reports whether the printer may look into a value.
+func (p *printer) reads(v reflect.Value) bool {
+	switch v.Kind() {
+	case reflect.Chan, reflect.Func, reflect.UnsafePointer, reflect.Uintptr: // addresses differ between nodes
+		return false
+	case reflect.Pointer:
+		return p.deep || v.IsNil() || isLibraryError(v)
+	case reflect.Slice:
+		return p.deep || v.Len() == 0
+	case reflect.Map:
+		return p.deep && v.Len() <= valuesMax && keyOrder(v.Type().Key()) != nil
+	}
+	return !isTime(v) || v.CanInterface()
+}
+
+func (p *printer) value(v reflect.Value) {
+	p.values++
+	p.depth++
+	defer func() { p.depth-- }()
+
+	switch kind := v.Kind(); {
+	case p.depth > depthMax:
+		p.write(ellipsis)
+	case !p.reads(v) && kind == reflect.Slice:
+		p.write(fmt.Sprintf("<%s of %d>", v.Type(), v.Len()))
+	case !p.reads(v):
+		p.write("<" + v.Type().String() + ">")
+	case isTime(v): // its fields also have a zone and a monotonic clock, which a snapshot changes
+		p.write(v.Convert(timeType).Interface().(time.Time).UTC().Format(time.RFC3339Nano))
+	case kind == reflect.Interface, kind == reflect.Pointer:
+		p.target(v)
+	case kind == reflect.Struct:
+		p.fields(v)
+	case kind == reflect.Map:
+		p.pairs(v)
+	case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
+		p.quote(string(v.Bytes()[:min(v.Len(), bytesMax-p.bytes)]))
+	case kind == reflect.Slice, kind == reflect.Array:
+		p.list("[", "]", v.Len(), func(i int) { p.value(v.Index(i)) })
+	case kind == reflect.String:
+		p.quote(v.String())
+	default:
+		p.write(scalar(v))
+	}
+}
+
+// target writes what an interface or a pointer holds.
+func (p *printer) target(v reflect.Value) {
+	switch {
+	case v.IsNil():
+		p.write("nil")
+	case v.Kind() == reflect.Interface:
+		p.dynamic(v.Elem())
+	default:
+		p.value(v.Elem())
+	}
+}
+
+func (p *printer) fields(v reflect.Value) {
+	p.list("{", "}", v.NumField(), func(i int) {
+		p.write(v.Type().Field(i).Name + ": ")
+		p.value(v.Field(i))
+	})
+}
+
+func (p *printer) pairs(v reflect.Value) {
+	keys := v.MapKeys()
+	slices.SortFunc(keys, keyOrder(v.Type().Key()))
+	p.list("{", "}", len(keys), func(i int) {
+		p.value(keys[i])
+		p.write(": ")
+		p.value(v.MapIndex(keys[i]))
+	})
+}
+
+func (p *printer) list(opening, closing string, n int, item func(i int)) {
+	p.write(opening)
+	for i := range n {
+		if i > 0 {
+			p.write(", ")
+		}
+		if p.values >= valuesMax {
+			p.write(ellipsis)
+			break
+		}
+		item(i)
+	}
+	p.write(closing)
+}
+
+func (p *printer) quote(s string) {
+	s = s[:min(len(s), bytesMax-p.bytes)]
+	p.bytes += len(s)
+
+	shown := min(len(s), answerMax)
+	p.write(strconv.Quote(s[:shown]))
+	p.hash(s[shown:])
+}
+
+// scalar formats a number or a bool. Package fmt would call its String method.
+func scalar(v reflect.Value) string {
+	switch {
+	case v.CanInt():
+		return strconv.FormatInt(v.Int(), 10)
+	case v.CanUint():
+		return strconv.FormatUint(v.Uint(), 10)
+	case v.CanFloat():
+		return strconv.FormatFloat(v.Float(), 'g', -1, v.Type().Bits())
+	case v.CanComplex():
+		return strconv.FormatComplex(v.Complex(), 'g', -1, v.Type().Bits())
+	}
+	return strconv.FormatBool(v.Bool())
+}
+
+// keyOrder returns an order of a map's keys that is the same on each node, or nil.
+func keyOrder(key reflect.Type) func(a, b reflect.Value) int {
+	switch zero := reflect.Zero(key); {
+	case key.Kind() == reflect.String:
+		return func(a, b reflect.Value) int { return cmp.Compare(a.String(), b.String()) }
+	case zero.CanInt():
+		return func(a, b reflect.Value) int { return cmp.Compare(a.Int(), b.Int()) }
+	case zero.CanUint() && key.Kind() != reflect.Uintptr:
+		return func(a, b reflect.Value) int { return cmp.Compare(a.Uint(), b.Uint()) }
+	}
+	return nil
+}
+
+var timeType = reflect.TypeFor[time.Time]()
+
+func isTime(v reflect.Value) bool {
+	return v.Kind() == reflect.Struct && v.Type().ConvertibleTo(timeType)
+}

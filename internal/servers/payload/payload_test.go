@@ -1,0 +1,182 @@
+package payload
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"math/rand"
+	"reflect"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/quick"
+	"time"
+)
+
+// touchy panics if one of its methods is called.
+type touchy int
+
+func (touchy) Error() string                { panic("called") }
+func (touchy) String() string               { panic("called") }
+func (touchy) Format(fmt.State, rune)       { panic("called") }
+func (touchy) MarshalJSON() ([]byte, error) { panic("called") }
+
+type result struct {
+	n   int
+	Err error
+}
+
+func TestAnswers(t *testing.T) {
+	gone := errors.New("gone")
+	_, syntax := strconv.Atoi("x")
+	for i, c := range []struct {
+		answer   any
+		on, deep string // deep is empty if it is the same
+	}{
+		{nil, "", ""},
+		{-3, "-3", ""},
+		{"a\x1b[2J\n", `"a\x1b[2J\n"`, ""},
+		{[3]any{true, math.NaN(), nil}, "[true, NaN, nil]", ""},
+		{result{1, fmt.Errorf("x: %w", gone)}, `{n: 1, Err: error("x: gone")}`, ""},
+		{errors.Join(gone, gone), `error("gone; gone")`, ""},
+		{syntax, `*strconv.NumError({Func: "Atoi", Num: "x", Err: error("invalid syntax")})`, ""},
+		{touchy(4), "payload.touchy(4)", ""},
+		{time.Unix(1, 5).In(time.FixedZone("", 3600)), "1970-01-01T00:00:01.000000005Z", ""},
+		{struct{ at time.Time }{time.Now()}, "{at: <time.Time>}", ""},
+		{make(chan int), "<chan int>", ""},
+		{(*result)(nil), "nil", ""},
+		{[]int(nil), "[]", ""},
+		{&result{n: 1}, "<*payload.result>", "{n: 1, Err: nil}"},
+		{[]byte("abc"), "<[]uint8 of 3>", `"abc"`},
+		{map[string]int{"b": 2, "a": 1}, "<map[string]int>", `{"a": 1, "b": 2}`},
+		{map[*int]int{new(1): 1}, "<map[*int]int>", ""},
+	} {
+		for mode, want := range map[Mode]string{On: c.on, Deep: cmp.Or(c.deep, c.on)} {
+			if got, hash := mode.Answer(7, c.answer); got != want || hash == 0 {
+				t.Errorf("case %d, mode %d: got %s and %x, want %s", i, mode, got, hash, want)
+			}
+		}
+	}
+}
+
+func TestErrorIn(t *testing.T) {
+	gone := errors.New("gone")
+	for i, c := range []struct {
+		answer   any
+		on, deep string
+	}{
+		{gone, "gone", "gone"},
+		{result{Err: gone}, "gone", "gone"},
+		{&result{Err: gone}, "", "gone"},
+		{touchy(4), "payload.touchy(4)", "payload.touchy(4)"},
+		{new(touchy(4)), "<*payload.touchy>", "*payload.touchy(4)"},
+		{result{}, "", ""},
+		{(*touchy)(nil), "", ""},
+		{&struct{ error }{}, "", ""},
+	} {
+		if on, deep := On.ErrorIn(c.answer), Deep.ErrorIn(c.answer); on != c.on || deep != c.deep {
+			t.Errorf("case %d: got %q and %q, want %q and %q", i, on, deep, c.on, c.deep)
+		}
+	}
+}
+
+func hashOf(m Mode, answer any) uint32 {
+	_, hash := m.Answer(7, answer)
+	return hash
+}
+
+// With -race, this also shows that nothing reads what the other goroutine writes.
+func TestSharedMemoryIsNotRead(t *testing.T) {
+	pointer, slice, table, err := &result{}, []int{0}, map[int]int{}, new(touchy)
+	for _, answer := range []any{pointer, slice, table, err, result{Err: err}, [2]any{pointer, table}, errors.Join(err)} {
+		before := hashOf(On, answer)
+		done := make(chan struct{})
+		go func() {
+			defer close(done)
+			*pointer = result{pointer.n + 1, err}
+			slice[0]++
+			table[len(table)] = 1
+			*err++
+		}()
+		hashOf(On, answer)
+		On.ErrorIn(answer)
+		<-done
+
+		if hashOf(On, answer) != before {
+			t.Errorf("the hash of %T depends on shared memory", answer)
+		}
+	}
+}
+
+func TestHashesAreEqualIfAnswersAre(t *testing.T) {
+	type answer struct {
+		Text  string
+		Table map[string][]int8
+		Next  *struct{ F float64 }
+		Last  int64
+	}
+	generate := func(seed int64) answer {
+		v, _ := quick.Value(reflect.TypeFor[answer](), rand.New(rand.NewSource(seed)))
+		return v.Interface().(answer)
+	}
+
+	for seed := range int64(50) {
+		a, same, other := generate(seed), generate(seed), generate(seed)
+		other.Last++
+		for _, m := range []Mode{On, Deep} {
+			if hashOf(m, a) != hashOf(m, same) || hashOf(m, a) == hashOf(m, other) {
+				t.Errorf("seed %d, mode %d", seed, m)
+			}
+		}
+	}
+
+	long := strings.Repeat("x", 1000)
+	if hashOf(On, long+"a") == hashOf(On, long+"b") || hashOf(On, 1) == hashOf(On, 1.0) {
+		t.Error("the hash only covers the text")
+	}
+}
+
+func TestCyclesAndLargeValues(t *testing.T) {
+	ring := map[int]any{}
+	ring[0] = ring
+	ring[1] = &ring
+	var self, tree any
+	self = &self
+	joined := errors.New("")
+	for range 100 {
+		tree = [4]any{tree, tree, tree, tree}
+		joined = errors.Join(joined, joined)
+	}
+
+	for i, answer := range []any{ring, self, tree, joined, strings.Repeat("é", 1<<21), make([]struct{}, math.MaxInt32), [1 << 16]byte{}} {
+		for _, m := range []Mode{On, Deep} {
+			if text, _ := m.Answer(7, answer); text == "" || len(text) > answerMax || !isPrintable(text) {
+				t.Errorf("case %d, mode %d: %q", i, m, text)
+			}
+		}
+	}
+}
+
+func TestCommands(t *testing.T) {
+	for data, want := range map[string]string{
+		"":                              `""`,
+		"no-op":                         `"no-op"`,
+		"\x82\xa2op":                    `"\x82\xa2op"`,
+		`{"op":"set"}` + "\n":           `{"op":"set"}`,
+		"{\"\x1b\u202e":                 `"{\"\x1b\u202e"`,
+		strings.Repeat("é", 999):        `"` + strings.Repeat("é", 62) + "…",
+		`{"` + strings.Repeat("é", 999): `{"` + strings.Repeat("é", 61) + "…",
+	} {
+		if got := Command([]byte(data)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestUnknownModeRecordsNothing(t *testing.T) {
+	t.Setenv(Env, "no")
+	if mode, err := FromEnv(); mode != Off || err == nil {
+		t.Errorf("got mode %d and %v", mode, err)
+	}
+}
