@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -38,6 +39,7 @@ type Log struct {
 	Type    raft.LogType
 	Bytes   int                 // of its data
 	Label   string              // of a command
+	Hash    string              // of its data, if a test has recorded that
 	Members *raft.Configuration // of a configuration entry that can be decoded
 	Exec    int64               // the number of the write that it comes from, or zero
 	Apply   *Apply              // the call that it comes from, on the leader
@@ -67,22 +69,34 @@ func (p *Probe) logOf(log *raft.Log) Log {
 
 // bornEntry creates the machine of an entry. p.mu is held.
 func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role string) *entry {
-	label := log.Label
-	if log.Type != raft.LogCommand {
-		label = typeName(log.Type)
-	}
+	label := log.label()
 	e := p.unused.new(log)
 	if log.Members != nil {
 		e.config = &config{*log.Members, log.Index}
 		label = catalog.Label{Form: catalog.LabelConfiguration, Text: ConfigText(e.config.Configuration)}.String()
 	}
 	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
-	e.machine.AttrText(catalog.AttrType, typeName(log.Type))
-	showBytes(e.machine, int64(log.Bytes), int64(log.modeled))
-	if log.Exec > 0 {
-		e.machine.Attr(catalog.AttrExec, log.Exec)
-	}
+	log.describe(e.machine)
 	return e
+}
+
+func (log *Log) label() string {
+	if log.Type != raft.LogCommand {
+		return typeName(log.Type)
+	}
+	return log.Label
+}
+
+// describe gives a new machine the attributes of an entry.
+func (log *Log) describe(m *sm.Machine) {
+	m.AttrText(catalog.AttrType, typeName(log.Type))
+	showBytes(m, int64(log.Bytes), int64(log.modeled))
+	if log.Hash != "" {
+		m.AttrText(reasons.AttrCommandHash, log.Hash)
+	}
+	if log.Exec > 0 {
+		m.Attr(catalog.AttrExec, log.Exec)
+	}
 }
 
 // entryBlock allocates entries together. A backlog can have half a million, and the garbage collector reaches them in the

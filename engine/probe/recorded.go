@@ -227,6 +227,31 @@ func (r *Recorded) Applies(indexes []uint64) (end func()) {
 	}
 }
 
+// AppliesLog is Applies for one entry of a call, as the state machine has got it. A term of zero is unknown. changed says that its
+// contents are not those that raft has stored.
+//
+// m is the machine of that entry in the log, or else a new catalog.FSMApply. It is nil if neither the log nor the term is known.
+func (r *Recorded) AppliesLog(log Log, changed bool) (m *sm.Machine, end func()) {
+	if r.skipsWork() {
+		return nil, func() {}
+	}
+
+	e := r.entries.get(log.Index)
+	isLogged := e != nil && (log.Term == 0 || log.Term == e.term && !changed)
+	if isLogged {
+		return e.machine, r.Applies([]uint64{log.Index})
+	}
+
+	r.reachFSM(log.Index)
+	if log.Term == 0 {
+		return nil, func() {}
+	}
+	m = r.opt.Buffer.Born(catalog.FSMApply, catalog.FSMApplyStart, laneFSM, subject(log.Term, log.Index), log.label())
+	log.describe(m)
+	m.Move(catalog.FSMApplyRunning)
+	return m, func() { m.Move(catalog.FSMApplyDone) }
+}
+
 // SnapshotCause says why raft writes a snapshot.
 type SnapshotCause uint8
 

@@ -206,7 +206,7 @@ func (a *audit) call(call calls.Call) (problem string) {
 	case calls.Done:
 		return a.end(c.Op)
 	case calls.Apply:
-		if a.applying || c.Indexes[len(c.Indexes)-1] > a.state.Commit {
+		if a.applying || c.Entries[len(c.Entries)-1].Index > a.state.Commit {
 			return "comes before an Applied or a Commit"
 		}
 		a.applying = true

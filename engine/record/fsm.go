@@ -16,7 +16,7 @@ type stateMachine struct {
 	batching       raft.BatchingFSM        // inner, or nil
 	configurations raft.ConfigurationStore // inner, or nil
 	life           *life
-	indexes        []uint64 // of the Apply in progress
+	entries        []calls.Entry // of the Apply in progress
 }
 
 func (l *life) wrapFSM(inner raft.FSM) raft.FSM {
@@ -45,11 +45,11 @@ func (l *life) wrapFSM(inner raft.FSM) raft.FSM {
 
 // Apply implements raft.FSM.
 func (f *stateMachine) Apply(log *raft.Log) (response any) {
-	f.indexes = append(f.indexes[:0], log.Index)
+	f.describe(log)
 	f.begin()
 	f.life.guardEntries("FSM.Apply", log.Index, log.Index, func() { response = f.inner.Apply(log) })
 	if f.life.server.InTest {
-		f.life.responded(log.Index, response)
+		f.life.responded(&f.entries[0], response)
 	}
 	f.end()
 	return response
@@ -60,15 +60,12 @@ func (f *stateMachine) ApplyBatch(logs []*raft.Log) (responses []any) {
 	if len(logs) == 0 {
 		return f.batching.ApplyBatch(logs)
 	}
-	f.indexes = f.indexes[:0]
-	for _, log := range logs {
-		f.indexes = append(f.indexes, log.Index)
-	}
+	f.describe(logs...)
 	f.begin()
 	f.life.guardEntries("FSM.ApplyBatch", logs[0].Index, logs[len(logs)-1].Index, func() { responses = f.batching.ApplyBatch(logs) })
 	if f.life.server.InTest && len(responses) == len(logs) { // otherwise raft panics
-		for i, index := range f.indexes {
-			f.life.responded(index, responses[i])
+		for i := range f.entries {
+			f.life.responded(&f.entries[i], responses[i])
 		}
 	}
 	f.end()
@@ -77,19 +74,28 @@ func (f *stateMachine) ApplyBatch(logs []*raft.Log) (responses []any) {
 
 // StoreConfiguration implements raft.ConfigurationStore.
 func (f *stateMachine) StoreConfiguration(index uint64, configuration raft.Configuration) {
-	f.indexes = append(f.indexes[:0], index)
+	f.describe(&raft.Log{Index: index, Type: raft.LogConfiguration})
 	f.begin()
 	f.life.guardEntries("FSM.StoreConfiguration", index, index, func() { f.configurations.StoreConfiguration(index, configuration) })
 	f.end()
+}
+
+// describe sets the entries. It comes before the call, because the state machine may change or keep what it gets.
+func (f *stateMachine) describe(logs ...*raft.Log) {
+	f.entries = f.entries[:0]
+	for i, log := range logs {
+		f.entries = append(f.entries, entryOf(log))
+		f.life.recorder.addContents(&f.entries[i], log)
+	}
 }
 
 func (f *stateMachine) begin() {
 	l := f.life
 	l.lock()
 	defer l.unlock()
-	add(l, calls.Apply{Indexes: f.indexes})
+	add(l, calls.Apply{Entries: f.entries})
 	l.applying = l.recording
-	l.state.Applied = f.indexes[len(f.indexes)-1]
+	l.state.Applied = f.entries[len(f.entries)-1].Index
 }
 
 func (f *stateMachine) end() {

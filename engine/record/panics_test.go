@@ -14,6 +14,7 @@ import (
 	"raftscope/engine/record"
 	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/servers/payload"
 )
 
 // scripted is a state machine whose responses come from a function.
@@ -31,7 +32,7 @@ func recordBatch(t *testing.T, inTest bool, n int, respond func() []any) (failur
 	must(t, err)
 	defer rec.Close()
 	if inTest {
-		plug.BeginTest(rec, t.Name())
+		plug.BeginTest(rec, t.Name(), payload.On)
 	}
 	conf, store, snapshots, transport := singleServer()
 	fsm := rec.Wrap(conf, scripted{respond: respond}, store, store, snapshots, transport).FSM.(raft.BatchingFSM)
@@ -90,7 +91,7 @@ func TestGoexitIsNoPanic(t *testing.T) {
 
 func TestOnlyTestsRecordErrorsOfTheFSM(t *testing.T) {
 	type response struct{ Err error }
-	responses := []any{errQuoting, &response{errQuoting}, nil, "text", response{}, (*runtime.PanicNilError)(nil), struct{ error }{}}
+	responses := []any{errQuoting, response{errQuoting}, nil, "text", response{}, (*runtime.PanicNilError)(nil), struct{ error }{}}
 	both := []calls.Call{calls.Reject{Index: 7, Err: "top secret"}, calls.Reject{Index: 8, Err: "top secret"}}
 	for inTest, want := range map[bool][]calls.Call{true: both, false: nil} {
 		if got, _, _ := recordBatch(t, inTest, len(responses), func() []any { return responses }); !slices.Equal(got, want) {

@@ -34,7 +34,7 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 	}
 	l := newLife(r, r.describeServer(conf, trans), trans)
 	early := earlyReader{logs, stable, snaps, &l.owed}
-	l.state = readState(conf, early, early, early, trans)
+	l.state = r.readState(conf, early, early, early, trans)
 	r.lives.add(l)
 
 	failure := "it panicked" // unless it returns

@@ -18,7 +18,7 @@ func indexesIn(r recording) (stored, applied map[uint64]bool, sent map[calls.Ser
 		stored[e.Index] = true
 	}
 	for _, a := range callsOf[calls.Apply](r) {
-		applied[a.Indexes[0]] = true
+		applied[a.Entries[0].Index] = true
 	}
 	for _, s := range callsOf[calls.Send](r) {
 		if sent[s.To] == nil {

@@ -8,7 +8,7 @@ import (
 
 // readState returns what a server knows before raft starts. It reads one entry, however long the log is. It ignores errors, because
 // raft.NewRaft reads the same things and reports them.
-func readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore, trans raft.Transport) calls.State {
+func (r *Recorder) readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore, trans raft.Transport) calls.State {
 	var s calls.State
 	s.Term, _ = stable.GetUint64([]byte(keyCurrentTerm))
 	s.End, _ = logs.LastIndex()
@@ -17,6 +17,7 @@ func readState(conf *raft.Config, logs raft.LogStore, stable raft.StableStore, s
 		var last raft.Log
 		if logs.GetLog(s.End, &last) == nil {
 			s.Last = entryOf(&last)
+			r.addContents(&s.Last, &last)
 			s.Last.Members = decodeMembers(&last, trans)
 		}
 	}

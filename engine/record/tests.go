@@ -1,8 +1,6 @@
 package record
 
 import (
-	"cmp"
-	"reflect"
 	"slices"
 	"time"
 
@@ -11,6 +9,7 @@ import (
 	"raftscope/engine/internal/tap"
 	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/servers/payload"
 )
 
 // This file has what only "raftscope go test" records.
@@ -20,7 +19,10 @@ const testBatchTime = 10 * time.Millisecond
 
 func init() {
 	plug.Unwrap = tap.Unwrap
-	plug.BeginTest = func(recorder any, test string) { recorder.(*Recorder).test = test }
+	plug.BeginTest = func(recorder any, test string, mode payload.Mode) {
+		recorder.(*Recorder).test = test
+		recorder.(*Recorder).payload = mode
+	}
 	plug.EndTest = func(recorder any) {
 		for _, l := range recorder.(*Recorder).lives.all() {
 			l.endTest()
@@ -77,6 +79,7 @@ func (w witness) Propose(entry any) plug.Answer {
 
 // enqueue records a Propose. It returns zero if the life is not recording.
 func (l *life) enqueue(log *raft.Log) calls.Op {
+	label := l.recorder.command(log)
 	l.lock()
 	defer l.unlock()
 	if !l.recording {
@@ -88,7 +91,7 @@ func (l *life) enqueue(log *raft.Log) calls.Op {
 	}
 	l.lastOp++
 	l.queued[log] = l.lastOp
-	addClient(l, calls.Propose{Op: l.lastOp, Size: len(log.Data)})
+	addClient(l, calls.Propose{Op: l.lastOp, Size: len(log.Data), Label: label})
 	return l.lastOp
 }
 
@@ -112,36 +115,4 @@ func (l *life) isPeerOf(s calls.Server) bool {
 	defer l.unlock()
 	members := slices.Concat(l.state.Configuration.Members, l.state.Before.Members)
 	return !l.stopping.Load() && slices.ContainsFunc(members, func(m calls.Member) bool { return m.ID == s.ID && m.Address == s.Address })
-}
-
-// responded records the error in a response of the state machine, if there is one.
-func (l *life) responded(index uint64, response any) {
-	if failure := errorIn(response); failure != "" {
-		l.lock()
-		defer l.unlock()
-		add(l, calls.Reject{Index: index, Err: failure})
-	}
-}
-
-// errorIn returns the text of a response that is an error, or a struct with one in an exported field. Otherwise it returns "".
-func errorIn(response any) string {
-	defer func() { _ = recover() }() // a response can embed a nil error
-
-	value := reflect.Indirect(reflect.ValueOf(response))
-	if !value.IsValid() {
-		return ""
-	}
-	if err, ok := response.(error); ok {
-		return cmp.Or(err.Error(), "error")
-	}
-	if value.Kind() != reflect.Struct {
-		return ""
-	}
-
-	for i := range value.NumField() {
-		if field := value.Field(i); field.Type() == reflect.TypeFor[error]() && field.CanInterface() && !field.IsNil() {
-			return errorIn(field.Interface())
-		}
-	}
-	return ""
 }

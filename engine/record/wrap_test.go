@@ -21,7 +21,7 @@ type Wrapped struct {
 // Wrap is NewRaft without raft.
 func (r *Recorder) Wrap(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore, trans raft.Transport) Wrapped {
 	l := newLife(r, r.describeServer(conf, trans), trans)
-	l.state = readState(conf, logs, stable, snaps, trans)
+	l.state = r.readState(conf, logs, stable, snaps, trans)
 	r.lives.add(l)
 	return Wrapped{l.wrapLogger(loggerOf(conf), nil), l.wrapFSM(fsm), l.wrapLogs(logs), l.wrapStable(stable), l.wrapSnapshots(snaps),
 		l.wrapTransport(), l.attach}

@@ -23,7 +23,8 @@ func newGo(s streams) *cobra.Command {
 			"command's. After a failed test, raftscope prints what happened in its cluster,\n" +
 			"and the line that opens it there.\n\n" +
 			"A program only records if RAFTSCOPE_RECORD names a directory. With that variable,\n" +
-			"the recordings of passed tests are kept too.",
+			"the recordings of passed tests are kept too.\n\n" +
+			"Tests record their commands and answers, unless RAFTSCOPE_PAYLOAD is off.",
 		Example: "  raftscope go test ./...\n" +
 			"  raftscope go build -o server ./cmd/server\n" +
 			"  RAFTSCOPE_RECORD=recordings ./server",

@@ -2,6 +2,7 @@ package gocmd
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"raftscope/internal/servers/join"
+	"raftscope/internal/servers/payload"
 	"raftscope/internal/testing/tier"
 )
 
@@ -25,19 +27,20 @@ func TestOutcomesOfFailedTests(t *testing.T) {
 	for _, c := range []struct{ test, want, output string }{
 		{"Healthy", `^Raft did nothing notable. 3 writes: all ok.\nAt the test's end, a led.$`, ""},
 		{"Jitter", `^Raft did nothing notable`, ""},
-		{"Slow", `^write 3 took 200`, ""},
-		{"Restarted", `^On b, FSM.Apply returned an error .*, after the restart of b\.`, ""},
-		{"EarlyRead", `^Raft did nothing notable.*\n.*b and c had not applied write 3 \(entry 5\)`, ""},
+		{"Slow", `^write 3 "nap on a" took 200`, ""},
+		{"Restarted", `^write 1 "good" .* 1 on a, b and c, but 3 on b, which had restarted.\nOn b, FSM.Apply returned an error .*, after the restart of b\.`, ""},
+		{"EarlyRead", `^Raft did nothing notable.*\n.*b and c had not applied write 3 "take time" \(entry 5\)`, ""},
 		{"Restored", `a, b and c had restored a snapshot up to entry 5`, ""},
-		{"Panic", `^On b, FSM.Apply panicked at write 3 \(entry 5\): "unknown command".\n3 writes: 3 ok.$`, "bugs.(*node).Apply("},
+		{"Panic", `^On b, FSM.Apply panicked at write 3 "panic on b" \(entry 5\): "unknown command".\n3 writes: 3 ok.$`, "bugs.(*node).Apply("},
 		{"RaftPanics", `^On b, raft panicked: ".*no more terms"`, "hashicorp/raft@v1.7.3/raft.go:2144"},
-		{"LeaderRejects", `^On a, FSM.Apply returned an error for write 3 \(entry 5\): "no such account".\n3 writes: 2 ok, 1 with an error`, ""},
-		{"FollowerRejects", `^On c, FSM.Apply returned an error for write 3 \(entry 5\).*\n3 writes: 3 ok`, ""},
-		{"Hangs", `^On c, FSM.Apply had not finished write 3 \(entry 5\) after (3\d\d|40[01]) ms`, ""}, // c hears of the commit within 100 ms
-		{"Timeout", `^On a, FSM.Apply had not finished write 3 \(entry 5\)`, "test timed out"},
-		{"LossyStore", `^On b, raft panicked at write 3 \(entry 5\): "log not found"`, "processLogs"},
+		{"LeaderRejects", `3 on b and c, but error.* on a.\nOn a, FSM.Apply returned an error for write 3 "reject on a" \(entry 5\): "no such account".\n3 writes: 2 ok, 1 with an error`, ""},
+		{"FollowerRejects", `3 on a and b, but error.* on c.\nOn c, FSM.Apply returned an error for write 3 "reject on c" \(entry 5\).*\n3 writes: 3 ok`, ""},
+		{"Hangs", `^On c, FSM.Apply had not finished write 3 "wait on c" \(entry 5\) after (3\d\d|40[01]) ms`, ""}, // c hears of the commit within 100 ms
+		{"Timeout", `^On a, FSM.Apply had not finished write 3 "wait on a" \(entry 5\)`, "test timed out"},
+		{"LossyStore", `^On b, raft panicked at write 3 "drop on b" \(entry 5\): "log not found"`, "processLogs"},
+		{"StaleStore", `^An invariant is broken: b applied entry 5 \(term 1\), "old", but the committed one is .*"stale on b"`, ""},
 		{"FullStore", `^On b, LogStore.StoreLogs failed for .*entry 5.*"disk full". That happened \d+ times on b.\n`, ""},
-		{"NotLeader", `^write 3 failed with "node is not the leader" and was never stored.* went to b`, ""},
+		{"NotLeader", `^write 3 "" failed with "node is not the leader" and was never stored.* went to b`, ""},
 		{"Stopped", `^write 3 failed with "raft is already shutdown".* went to b`, ""},
 	} {
 		dir := filepath.Join(s.keep(), "bugs", "Test"+c.test)
@@ -52,6 +55,24 @@ func TestOutcomesOfFailedTests(t *testing.T) {
 		if got := strings.Join(lines, "\n"); len(lines) > 3 || !regexp.MustCompile(c.want).MatchString(got) {
 			t.Errorf("%s: got %v and\n%s\nwant %s", c.test, err, got, c.want)
 		}
+	}
+}
+
+func TestPayloadSetting(t *testing.T) {
+	tier.Slow(t)
+	s := newShop(t)
+	for setting, want := range map[string]bool{"": true, "off": false} {
+		t.Setenv(payload.Env, setting)
+		dir := s.keep()
+		s.run(0, "test", "-run", "TestPasses", "./node")
+		if got := strings.Contains(fmt.Sprint(s.files(dir)), "top secret"); got != want {
+			t.Errorf("with %q, the files have the command: %t", setting, got)
+		}
+	}
+
+	t.Setenv(payload.Env, "no")
+	if _, err := (Command{Args: []string{"test", "./node"}}).Run(t.Context()); err == nil {
+		t.Error("an unknown setting is no error")
 	}
 }
 

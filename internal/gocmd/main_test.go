@@ -129,7 +129,7 @@ func (s shop) wantRecordings(dir string, want ...string) {
 		if strings.HasSuffix(name, ".rsc") && !strings.HasSuffix(name, ".dump.rsc") {
 			got = append(got, name)
 		}
-		if strings.Contains(contents, "top secret") {
+		if isServer := !strings.Contains(name, "Test"); isServer && strings.Contains(contents, "top secret") {
 			s.Errorf("%s has the data of a command", name)
 		}
 	}

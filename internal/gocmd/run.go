@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/gocmd/ledger"
+	"raftscope/internal/servers/payload"
 )
 
 // Command is one "raftscope go".
@@ -26,6 +27,9 @@ type Command struct {
 func (c Command) Run(ctx context.Context) (status int, err error) {
 	line, err := parseCommandLine(c.Args)
 	if err != nil {
+		return 0, err
+	}
+	if _, err := payload.FromEnv(); err != nil {
 		return 0, err
 	}
 	if _, err := exec.LookPath("go"); err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/gocmd/ledger"
+	"raftscope/internal/servers/payload"
 )
 
 // flushMax is how long the end of a program waits for the disk.
@@ -23,6 +24,8 @@ const flushMax = time.Second
 var (
 	keptDir = dirIn(ledger.RecordEnv)
 	runDir  = dirIn(ledger.RunEnv)
+
+	payloadMode, _ = payload.FromEnv() // package gocmd reports the error
 )
 
 // mu guards all scopes, folders and nodes. It is not held while raft starts or a recorder closes.

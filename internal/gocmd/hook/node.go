@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/gocmd/plug"
+	"raftscope/internal/servers/payload"
 	"raftscope/internal/servers/spool"
 )
 
@@ -60,7 +61,7 @@ func openNode(who identity) (*node, error) {
 		warn("cannot record %q yet: %q", who.id, err)
 	}
 	if inTests() {
-		plug.BeginTest(recorder, n.owner.top().name)
+		plug.BeginTest(recorder, n.owner.top().name, payloadMode)
 	}
 
 	mu.Lock()
@@ -72,7 +73,7 @@ func openNode(who identity) (*node, error) {
 // recorderOptions keep the recorder out of a test's output. A server's errors can quote real users' data, so they are left out.
 func recorderOptions() record.Options {
 	if inTests() {
-		return record.Options{Logger: hclog.NewNullLogger()}
+		return record.Options{PayloadOff: payloadMode == payload.Off, Logger: hclog.NewNullLogger()}
 	}
 	return record.Options{PayloadOff: true, Logger: hclog.New(&hclog.LoggerOptions{Name: "raftscope", Level: hclog.Warn})}
 }

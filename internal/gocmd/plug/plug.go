@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"sync/atomic"
 	"testing"
+
+	"raftscope/internal/servers/payload"
 )
 
 // CopyPrefix begins the name of the directory that replaces raft's in the module cache.
@@ -25,7 +27,7 @@ var (
 	// Unwrap returns the application's value in one of the recorder's wrappers. It returns other values as they are.
 	Unwrap = func(value any) any { return value }
 	// BeginTest lets a *record.Recorder record texts that can quote commands. Call it before NewRaft. test is not empty.
-	BeginTest func(recorder any, test string)
+	BeginTest func(recorder any, test string, mode payload.Mode)
 	// EndTest records that the test of a *record.Recorder has failed or returned.
 	EndTest func(recorder any)
 )

@@ -44,7 +44,16 @@ type Vote struct {
 
 // Apply begins FSM.Apply, ApplyBatch or StoreConfiguration. [Applied] ends it. There is only one at a time.
 type Apply struct {
-	Indexes []uint64 // at least one; they rise
+	// Entries are as the state machine gets them, but without proposals and members. There is at least one. If the term is zero, only
+	// the index is known: StoreConfiguration gets no more, and releases up to 0.7.0 record no more.
+	Entries []Entry
+}
+
+// Return is what the state machine has returned for a command of the [Apply] in progress. Only tests record it.
+type Return struct {
+	Index uint64
+	Text  string // empty for nil
+	Hash  uint32 // like that of an Entry; zero if the file is stripped
 }
 
 // Applied ends an [Apply].

@@ -13,7 +13,7 @@ import (
 func everything() *Batch {
 	members := []Member{{"a", "10.0.0.1:1", 0}, {"b", "10.0.0.2:1", 1}}
 	config := Configuration{7, members}
-	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members}
+	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members, 1<<32 - 1}
 	b := &Batch{Until: time.Minute, Stop: StopClosed, Head: Head{
 		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true, true},
 		Life:   1<<63 + 5, Number: 9, After: AfterSample, At: time.Second, Wall: time.Unix(1e9, 5).UTC(), Operations: 70, Dropped: 3,
@@ -21,7 +21,8 @@ func everything() *Batch {
 	}}
 	for i, c := range []Call{
 		Store{71, []Entry{entry, {Position: Position{3, 2}}}}, Delete{72, 3, 9, Conflict}, Set{73, "key", 4, "vote", 4, 60}, Vote{"there"},
-		Apply{[]uint64{4, 6}}, Applied{}, Snapshot{74, Position{2, 9}, config, Backup}, Restore{75, Position{2, 9}, config, 1 << 33},
+		Apply{[]Entry{entry, {Position: Position{0, 6}}}}, Return{6, "42", 1 << 31}, Applied{},
+		Snapshot{74, Position{2, 9}, config, Backup}, Restore{75, Position{2, 9}, config, 1 << 33},
 		Propose{76, 12, "set y"}, Done{71, 1 << 33, "full"}, Send{77, "b", Request{InstallSnapshot, 3, Position{2, 9}, 4, 8, 1 << 33, true}, true},
 		Receive{78, "c", Request{Term: 4}, true}, Take{78}, Answer{77, Response{4, true, 12, true}, "late"}, Commit{12}, Become{Shutdown},
 		Follow{"c"}, Find{config}, Line{3, "added peer", []Arg{{"peer", "b", true}, {"term", "3", false}}}, Mark{"slow write"},

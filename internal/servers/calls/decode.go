@@ -91,7 +91,11 @@ func (d *decoder) call() Call {
 	case tagVote:
 		return Vote{d.text()}
 	case tagApply:
-		return Apply{list(d, 1, d.logIndex)}
+		return Apply{list(d, 1, d.entry)}
+	case tagApplyIndexes:
+		return Apply{list(d, 1, func() Entry { return Entry{Position: Position{Index: d.logIndex()}} })}
+	case tagReturn:
+		return Return{d.logIndex(), d.text(), d.hash()}
 	case tagApplied:
 		return Applied{}
 	case tagCapture:
@@ -139,7 +143,7 @@ func (d *decoder) call() Call {
 	case tagEndTest:
 		return EndTest{}
 	}
-	d.fail("unknown type of record", "1 to 25")
+	d.fail("unknown type of record", "1 to 27")
 	return nil
 }
 
@@ -158,16 +162,19 @@ func (d *decoder) state() State {
 
 func (d *decoder) entry() Entry {
 	x := Entry{Type: EntryType(d.upTo(math.MaxUint8))}
-	label, proposal, members := d.flags()
+	flags := d.uint()
 	x.Position, x.Size = d.position(), d.count()
-	if label {
+	if flags&hasLabel != 0 {
 		x.Label = d.text()
 	}
-	if proposal {
+	if flags&hasProposal != 0 {
 		x.Proposal = d.operation()
 	}
-	if members {
+	if flags&hasMembers != 0 {
 		x.Members = list(d, 1, d.member)
+	}
+	if flags&hasHash != 0 {
+		x.Hash = d.hash()
 	}
 	return x
 }
@@ -192,6 +199,7 @@ func (d *decoder) arg() Arg {
 }
 
 func (d *decoder) position() Position { return Position{d.uint(), d.logIndex()} }
+func (d *decoder) hash() uint32       { return uint32(d.upTo(math.MaxUint32)) }
 func (d *decoder) role() Role         { return Role(d.upTo(uint64(Shutdown))) }
 func (d *decoder) cause() Cause       { return Cause(d.upTo(uint64(Backup))) }
 

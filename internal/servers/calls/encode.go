@@ -37,7 +37,7 @@ const (
 	tagDelete
 	tagSet
 	tagVote
-	tagApply
+	tagApplyIndexes // only read
 	tagApplied
 	tagSnapshot
 	tagRestore
@@ -58,6 +58,16 @@ const (
 	tagReject
 	tagRefuse
 	tagEndTest
+	tagApply
+	tagReturn
+)
+
+// The flags of an entry.
+const (
+	hasLabel = 1 << iota
+	hasProposal
+	hasMembers
+	hasHash
 )
 
 // Encoder builds one batch at a time. It allocates nothing once its buffer is large enough. It is not safe for concurrent use.
@@ -130,10 +140,7 @@ func (e *Encoder) Finish(until time.Duration) (frame []byte) {
 
 func (c Store) put(e *Encoder) {
 	e.begin(tagStore, c.Op)
-	e.uint(uint64(len(c.Entries)))
-	for i := range c.Entries {
-		e.entry(&c.Entries[i])
-	}
+	e.entries(c.Entries)
 }
 
 func (c Delete) put(e *Encoder) {
@@ -160,10 +167,14 @@ func (c Vote) put(e *Encoder) {
 func (c Apply) put(e *Encoder) {
 	e.operations++
 	e.uint(tagApply)
-	e.uint(uint64(len(c.Indexes)))
-	for _, index := range c.Indexes {
-		e.logIndex(index)
-	}
+	e.entries(c.Entries)
+}
+
+func (c Return) put(e *Encoder) {
+	e.uint(tagReturn)
+	e.logIndex(c.Index)
+	e.text(c.Text)
+	e.uint(uint64(c.Hash))
 }
 
 func (Applied) put(e *Encoder) { e.uint(tagApplied) }
@@ -309,9 +320,16 @@ func (e *Encoder) state(s *State) {
 	e.configuration(s.Before)
 }
 
+func (e *Encoder) entries(all []Entry) {
+	e.uint(uint64(len(all)))
+	for i := range all {
+		e.entry(&all[i])
+	}
+}
+
 func (e *Encoder) entry(x *Entry) {
 	e.uint(uint64(x.Type))
-	e.flags(x.Label != "", x.Proposal != 0, len(x.Members) > 0)
+	e.uint(bit(x.Label != "")*hasLabel | bit(x.Proposal != 0)*hasProposal | bit(len(x.Members) > 0)*hasMembers | bit(x.Hash != 0)*hasHash)
 	e.position(x.Position)
 	e.int(int64(x.Size))
 	if x.Label != "" {
@@ -322,6 +340,9 @@ func (e *Encoder) entry(x *Entry) {
 	}
 	if len(x.Members) > 0 {
 		e.members(x.Members)
+	}
+	if x.Hash != 0 {
+		e.uint(uint64(x.Hash))
 	}
 }
 

@@ -6,14 +6,14 @@ import (
 )
 
 // Strip returns the frame of a batch without users' data, and without compression. It takes what Decode takes, and fails like it.
-// A batch has no hashes, and a join compares no texts. So each file can be stripped alone, and needs no secret.
+// It drops the hashes of a test, and a join compares no texts. So each file can be stripped alone, and needs no secret.
 func Strip(h wire.FrameHeader, payload []byte, limit clip.Limit) (frame []byte, err error) {
 	b, err := Decode(h, payload, nil)
 	if err != nil {
 		return nil, err
 	}
 	var e Encoder
-	b.State.Last.Label = stripLabel(b.State.Last.Label, limit)
+	b.State.Last.strip(limit)
 	e.Begin(nil, &b.Head)
 	e.Stop(b.Stop)
 	for _, r := range b.Records {
@@ -26,8 +26,14 @@ func stripCall(call Call, limit clip.Limit) Call {
 	switch c := call.(type) {
 	case Store:
 		for i := range c.Entries {
-			c.Entries[i].Label = stripLabel(c.Entries[i].Label, limit)
+			c.Entries[i].strip(limit)
 		}
+	case Apply:
+		for i := range c.Entries {
+			c.Entries[i].strip(limit)
+		}
+	case Return:
+		return Return{Index: c.Index}
 	case Propose:
 		c.Label = stripLabel(c.Label, limit)
 		return c
@@ -64,6 +70,11 @@ func stripCall(call Call, limit clip.Limit) Call {
 		return Mark{limit.Mark(c.Text)}
 	}
 	return call
+}
+
+func (e *Entry) strip(limit clip.Limit) {
+	e.Label = stripLabel(e.Label, limit)
+	e.Hash = 0
 }
 
 // stripLabel drops a label if nothing of it stays. Readers then show the size of the command.

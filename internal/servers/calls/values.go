@@ -11,9 +11,10 @@ type Entry struct {
 	Position
 	Type     EntryType
 	Size     int      // of its data, in bytes
-	Label    string   // how the application describes a command; empty unless it asked for that
+	Label    string   // how the application describes a command; empty unless it asked for that, or runs in a test
 	Proposal Op       // the Propose that it comes from, or zero
 	Members  []Member // of a configuration entry
+	Hash     uint32   // of its index and its data in a test; otherwise zero
 }
 
 // EntryType has the values of raft.LogType.

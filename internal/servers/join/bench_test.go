@@ -19,7 +19,7 @@ func heavy(b *testing.B) (paths []string, records int) {
 				p.add(r.At, calls.Done{Op: c.Op})
 			case calls.Send:
 				p.add(r.At, calls.Commit{Index: c.Request.Position.Index})
-				p.add(r.At, calls.Apply{Indexes: []uint64{c.Request.Position.Index}})
+				p.add(r.At, calls.Apply{Entries: []calls.Entry{{Position: c.Request.Position}}})
 				p.add(r.At, calls.Applied{})
 			}
 		}

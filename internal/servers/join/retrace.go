@@ -80,6 +80,7 @@ type run struct {
 	nodes   map[string]*node
 	writes  int64 // so far, on all servers
 	effort  int64 // beyond what the steps so far allow
+	answers recent[hashedEntry, firstAnswer]
 }
 
 // addNames adds the names of the servers that are new.

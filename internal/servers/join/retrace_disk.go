@@ -14,6 +14,7 @@ func (l *retracedLife) store(c calls.Store) {
 	var writes []*clientWrite
 	for i, e := range c.Entries {
 		logs[i] = l.run.log(e)
+		l.fsm.expect(e)
 		if w := l.writeOf(e); w != nil {
 			logs[i].Apply, logs[i].Exec = w.apply, w.number
 			writes = append(writes, w)
@@ -53,23 +54,6 @@ func (l *retracedLife) set(c calls.Set) {
 
 func (l *retracedLife) awaitError(op calls.Op, end func(error)) {
 	l.await(op, func(d calls.Done) { end(errorOf(d.Err)) })
-}
-
-func (l *retracedLife) apply(c calls.Apply) {
-	end := l.probe.Applies(c.Indexes)
-	l.applied = func() {
-		end()
-		for _, index := range c.Indexes {
-			l.succeed(index)
-		}
-	}
-}
-
-func (l *retracedLife) endApply() {
-	if l.applied != nil {
-		l.applied()
-		l.applied = nil
-	}
 }
 
 func snapshotCause(c calls.Cause) probe.SnapshotCause {

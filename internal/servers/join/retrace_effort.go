@@ -24,7 +24,7 @@ func (l *retracedLife) effort(call calls.Call) int {
 	case calls.Store:
 		return len(c.Entries)
 	case calls.Apply:
-		return len(c.Indexes)
+		return len(c.Entries)
 	case calls.Send:
 		return min(c.Request.Entries, retracedEntriesMax)
 	case calls.Receive:

@@ -92,10 +92,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 		{"compressed", 0, two, func(f *forger) { f.store(1, 250) }, "unpacks to more than"},
 		{"the densest that raft can write", ratioMax, two, func(f *forger) {
 			for first := uint64(1); first < 17_000; first += 1000 {
-				apply := calls.Apply{}
-				for i := range uint64(1000) {
-					apply.Indexes = append(apply.Indexes, first+i)
-				}
+				apply := calls.Apply{Entries: commands(first, 1000)}
 				f.store(first, 1)
 				send := calls.Send{Op: 2, To: "b", Request: calls.Request{Term: 2, Position: calls.Position{Term: 2, Index: first - 1}, Entries: 1000}}
 				f.add(4, send, calls.Answer{Op: 2})

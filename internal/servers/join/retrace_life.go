@@ -25,7 +25,7 @@ type retracedLife struct {
 	probe   *probe.Recorded
 
 	open     map[calls.Op]func(calls.Done) // ends an operation
-	applied  func()                        // ends what the state machine is doing; nil if it is idle
+	fsm      fsm
 	messages messages
 	clients  clients
 	backup   *backup // nil unless the application is restoring one
@@ -37,6 +37,7 @@ func (r *run) begin(s *Stretch, number uint32) *retracedLife {
 	l := &retracedLife{run: r, stretch: s, buffer: r.tracker.Buffer(s.Node, number), open: map[calls.Op]func(calls.Done){},
 		messages: newMessages(), clients: newClients(r.tracker.Buffer(s.Node, 0))}
 	server, state := &s.Head.Server, &s.Head.State
+	l.fsm.expect(state.Last)
 	past := probe.Past{
 		Running: s.Head.After != calls.AfterStart, Role: raft.RaftState(state.Role), Term: state.Term, Leader: r.name(state.Leader),
 		Last: r.log(state.Last), Snapshot: catalog.Position(state.Snapshot), Commit: state.Commit, Applied: state.Applied,
@@ -102,6 +103,8 @@ func (l *retracedLife) take(step Step) {
 		l.probe.ReadsVote(l.run.name(calls.ServerID(c.Address)))
 	case calls.Apply:
 		l.apply(c)
+	case calls.Return:
+		l.returns(c)
 	case calls.Applied:
 		l.endApply()
 	case calls.Capture:

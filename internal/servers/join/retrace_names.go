@@ -34,7 +34,7 @@ func (r *run) configuration(c calls.Configuration) probe.Configuration {
 }
 
 func (r *run) log(e calls.Entry) probe.Log {
-	log := probe.Log{Position: catalog.Position(e.Position), Type: raft.LogType(e.Type), Bytes: e.Size}
+	log := probe.Log{Position: catalog.Position(e.Position), Type: raft.LogType(e.Type), Bytes: e.Size, Hash: hashText(e.Hash)}
 	switch {
 	case len(e.Members) > 0:
 		c := r.configuration(calls.Configuration{Members: e.Members})

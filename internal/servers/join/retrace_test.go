@@ -147,7 +147,7 @@ func story() *script {
 	s.call(a, calls.Propose{Op: 3, Size: 64}, calls.Store{Op: 4, Entries: []calls.Entry{reported, command(11)}}, calls.Done{Op: 4})
 	s.deliver(a, b, 5, calls.Request{Term: 2, Position: command(9).Position, Entries: 2, Commit: 9})
 	s.call(b, calls.Take{Op: 5}, calls.Store{Op: 6, Entries: []calls.Entry{command(10), command(11)}}, calls.Done{Op: 6}, calls.Answer{Op: 5, Response: ok})
-	s.call(a, calls.Answer{Op: 5, Response: ok}, calls.Commit{Index: 11}, calls.Apply{Indexes: []uint64{10, 11}}, calls.Applied{}, calls.Done{Op: 3})
+	s.call(a, calls.Answer{Op: 5, Response: ok}, calls.Commit{Index: 11}, calls.Apply{Entries: commands(10, 2)}, calls.Applied{}, calls.Done{Op: 3})
 
 	// The follower dies. The leader loses its quorum with a write in flight, and refuses the next one.
 	s.end(b, join.Died)
