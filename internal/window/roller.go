@@ -19,6 +19,8 @@ type Part struct {
 	// A user can choose a span of time. Then the run does not simply begin with its first event, and end with its last.
 	Since sm.Time // where the span begins, or 0
 	Cut   bool    // the span ends with the view, but the run continues
+
+	AsThen bool // the user has chosen the moment of the view, so nothing after it counts
 }
 
 // Born returns those of some machines that are born in the part. They must be in the order of their births.

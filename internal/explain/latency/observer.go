@@ -36,7 +36,7 @@ type Answered struct {
 
 // ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
 func ObserveEnded(v replay.View, from int, o Observer) {
-	t := newObservedTracer(v, o)
+	t := newObservedTracer(withHindsight(v), o)
 	for e := range Completions(v, from) {
 		if e.Status != calls.Retried {
 			t.call(e.First)
@@ -49,8 +49,13 @@ func ObserveEnded(v replay.View, from int, o Observer) {
 
 // ObserveOpen tells an observer what the writes without a final answer have waited for so far. It returns their first attempts.
 // After lost events it tells nothing, because their answers may be among these.
+//
+// It traces them in the view itself, as Path does. So a sum names the same followers as the open writes beside it.
 func ObserveOpen(v replay.View, o Observer) []*replay.Machine {
-	t := newObservedTracer(v, o)
+	return newObservedTracer(v, o).observeOpen(v)
+}
+
+func (t *tracer) observeOpen(v replay.View) []*replay.Machine {
 	open := OpenCalls(v)
 	for _, first := range open {
 		if !facts.MayLackAnswers(v) {
@@ -79,14 +84,18 @@ func OpenCalls(v replay.View) (all []*replay.Machine) {
 	return all
 }
 
-// newObservedTracer returns a tracer for many writes. It uses all that the timeline knows, also after the view. So what a write
-// waited for at some time does not depend on where a summary ends.
-func newObservedTracer(v replay.View, o Observer) *tracer {
+// withHindsight returns all that the timeline of a view knows. Paths in it do not depend on where a part of the run ends.
+func withHindsight(v replay.View) replay.View {
 	known := v.Timeline().View()
 	if known.Now() < v.Now() {
-		known = known.Later(v.Now())
+		return known.Later(v.Now())
 	}
-	return &tracer{v: known, ledgers: map[ledgerKey]*ledger{}, observer: o, deferred: map[source][]Span{}}
+	return known
+}
+
+// newObservedTracer returns a tracer for many writes.
+func newObservedTracer(v replay.View, o Observer) *tracer {
+	return &tracer{v: v, ledgers: map[ledgerKey]*ledger{}, observer: o, deferred: map[source][]Span{}}
 }
 
 // piece is a time in which a write waited.

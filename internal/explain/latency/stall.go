@@ -15,7 +15,7 @@ import (
 const stallMin = sm.Time(200e6)
 
 // stall is a time of at least stallMin in which a leader lacks the majority for the same entry. All later entries wait behind
-// that one, so the same followers keep all writes waiting. It ends at forever if it still lasts.
+// that one, so the same followers keep all writes waiting. It ends at forever if it still lasts. Only a youngStall is shorter.
 type stall struct {
 	Span
 	late []lateVoter

@@ -121,11 +121,15 @@ func (s Stretch) isObstacle() bool {
 
 // orOthers ends a sentence with the followers that its chain does not name: ", or for the offline node n2".
 func (s Stretch) orOthers() string {
-	if s.Cause.among == "" || len(s.Chain) == 0 {
+	isOnlyCause := len(s.Chain) == 0 && !s.Own // its name has all of them
+	if s.Cause.among == "" || isOnlyCause {
 		return ""
 	}
 
-	_, namesAbsent := s.Chain[0].(Quorum)
+	namesAbsent := false
+	if len(s.Chain) > 0 {
+		_, namesAbsent = s.Chain[0].(Quorum)
+	}
 	others := slices.DeleteFunc(s.Cause.Alternatives(), func(c Cause) bool {
 		return c.Node == s.Cause.Node || namesAbsent && c.Resource.isAbsence()
 	})

@@ -2,6 +2,7 @@ package latency_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -37,7 +39,7 @@ var obstacles = []obstacle{
 // patient keeps n1 in office without a majority.
 const patient = "cluster leader=n1 HeartbeatTimeout=8s ElectionTimeout=8s LeaderLeaseTimeout=8s rpc-timeout=5s"
 
-// The table knows which follower will come back first, and an open write does not. Both must name all that are blocked.
+// Whichever follower comes back first, the table and the open writes name all that are blocked.
 func TestBlockedFollowersAreAllNamed(t *testing.T) {
 	for seed := range tier.Size(60) {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
@@ -58,9 +60,38 @@ func TestBlockedFollowersAreAllNamed(t *testing.T) {
 				patient, 2*blocked-1, seed+1, faults, strings.Repeat("write n1 set x 1; advance 500ms; ", 4), ends[r.IntN(blocked)])).View()
 			checkPaths(t, end, new(tally))
 
-			at := end.ByKind(catalog.Exec)[0].Born() + 1900e6
-			checkBlockers(t, end.Timeline().AtTime(at).Later(at), want)
+			checkBlockers(t, afterFirstWrite(end, 1900e6), want)
+			checkPresent(t, afterFirstWrite(end, 1900e6), want)
+			if !strings.Contains(faults, "delay") {
+				checkBlockers(t, afterFirstWrite(end, 100e6), want)
+			}
+			for waited := sm.Time(1e6); waited < 500e6; waited *= 2 {
+				checkTableIsPath(t, afterFirstWrite(end, waited))
+			}
 		})
+	}
+}
+
+func afterFirstWrite(end replay.View, waited sm.Time) replay.View {
+	at := end.ByKind(catalog.Exec)[0].Born() + waited
+	return end.Timeline().AtTime(at).Later(at)
+}
+
+// checkTableIsPath compares the table of a view with the waits of its only write.
+func checkTableIsPath(t *testing.T, v replay.View) {
+	t.Helper()
+	byCause := func(waits []latency.Wait) map[latency.Cause]sm.Time {
+		all := map[latency.Cause]sm.Time{}
+		for _, w := range waits {
+			all[w.Cause] += w.Took
+		}
+		return all
+	}
+
+	table := periods.Join(surveyOf(v, 1).Table(health.PeriodsMax).Periods...).Waits
+	path := latency.Waits(v, v.ByKind(catalog.Exec)[0])
+	if !maps.Equal(byCause(table), byCause(path)) {
+		t.Errorf("at %v, the table has %v, but the write has %v", v.Now(), table, path)
 	}
 }
 
@@ -81,11 +112,20 @@ func checkBlockers(t *testing.T, v replay.View, want []latency.Cause) {
 		check("the path of "+write.Name(), latency.MainCause(latency.Path(v, write.Machine)).Cause.Alternatives())
 
 		now := latency.Pending(v, write.Machine)
-		check("the wait of "+write.Name(), now.Cause.Alternatives())
 		for _, c := range want {
 			if !strings.Contains(now.RootReason(), c.Node) || !strings.Contains(now.Name(), c.Node) {
 				t.Errorf("%s is missing in %q or %q", c.Node, now.RootReason(), now.Name())
 			}
+		}
+	}
+}
+
+// checkPresent expects exactly some causes for what the open writes wait for now. No retry may be on its way.
+func checkPresent(t *testing.T, v replay.View, want []latency.Cause) {
+	t.Helper()
+	for _, write := range v.Unfinished(catalog.Exec) {
+		if got := latency.Pending(v, write.Machine).Cause.Awaited(); got != latency.AnyOf(want) {
+			t.Errorf("%s waits for %s, expected %s", write.Name(), got, latency.AnyOf(want))
 		}
 	}
 }
