@@ -4,20 +4,25 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/servers/calls"
 )
 
 // Outdated is the error of Steps if the files that it follows no longer continue its run. Open them again with Options.After.
 type Outdated struct {
-	NewCluster bool   // otherwise a file has appeared with calls from the run's past
-	File       string // the one that shows it
+	NewCluster bool     // it has replaced that of the run
+	Merged     *Cluster // the run's cluster has become a part of this one. Use it as Options.Cluster
+	File       string   // shows the new cluster, or else has appeared with calls from the run's past
 
 	superseded map[lifeKey]bool // the lives of all earlier clusters
 }
 
 // Error implements error.
 func (o *Outdated) Error() string {
-	if o.NewCluster {
+	switch {
+	case o.Merged != nil:
+		return human.JoinAnd(o.Merged.Nodes) + " have become one cluster"
+	case o.NewCluster:
 		return "a new cluster has begun to write into " + o.File
 	}
 	return o.File + " has appeared, with earlier calls"
@@ -73,8 +78,10 @@ func (r *Run) admitNewLives(now time.Duration) (decided bool, err error) {
 		}
 
 		// A user who has chosen one of several clusters stays with it while it runs.
-		l.excluded = r.options.Cluster != nil && slices.ContainsFunc(r.lives, func(old *life) bool { return old.admitted && old.outlasts(l) })
-		if !l.excluded {
+		isChosen := func(old *life) bool { return old.admitted && r.options.Cluster != nil }
+		l.excluded = slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && old.outlasts(l) })
+		mayStillRun := slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && r.holdsUp(old) })
+		if !l.excluded && !mayStillRun {
 			return false, r.outdated(l, func(old *life) bool { return old.admitted || !old.listed })
 		}
 	}
@@ -128,7 +135,10 @@ func (r *Run) checkNewLives() error {
 	known := r.lineages()
 	for _, l := range r.lives {
 		isOther := func(old *life) bool { return !old.listed || known.of(old) != known.of(l) }
-		contradicts := func(old *life) bool { return old.number < l.number && isOther(old) && l.terms.contradicts(&old.terms) }
+		contradicts := func(old *life) bool {
+			isSettled := old.initial && l.initial && l.server != old.server // the rules of raft judge servers that were opened as one cluster
+			return old.number < l.number && !isSettled && isOther(old) && l.terms.contradicts(&old.terms)
+		}
 		if r.isLive(l) && slices.ContainsFunc(r.lives, contradicts) {
 			return r.outdated(l, isOther)
 		}

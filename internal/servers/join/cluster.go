@@ -10,6 +10,9 @@ import (
 	"raftscope/internal/explain/unjoined"
 )
 
+// Ambiguous is the error of Open if the files have several clusters, and none has replaced all others. Choose one of Clusters.
+type Ambiguous struct{ error }
+
 // separate finds the clusters in the files, unless the caller has chosen one.
 func (r *Run) separate(ctx context.Context) error {
 	if chosen := r.options.Cluster; chosen != nil {
@@ -50,7 +53,7 @@ func (r *Run) keepNewest() error {
 		current = all
 	}
 	if len(current) > 1 {
-		return current[0].differsFrom(current[1])
+		return Ambiguous{current[0].differsFrom(current[1])}
 	}
 
 	r.unjoined = current[0].unjoined(all)

@@ -36,9 +36,9 @@ const (
 	endBytes   = 512 << 10
 )
 
-// Clusters lists the clusters in some files. It only reads both ends of long lives. Of the options, it uses Name and Home.
+// Clusters lists the clusters in some files. It only reads both ends of long lives. Of the options, it uses Name, Home and Watch.
 func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, error) {
-	r := newRun(Options{Name: opt.Name, Home: opt.Home})
+	r := newRun(Options{Name: opt.Name, Home: opt.Home, Watch: opt.Watch})
 	r.roster.unlimited = true
 	defer r.Close()
 	if err := r.scanAll(ctx, paths); err != nil {

@@ -38,6 +38,8 @@ type following struct {
 
 	searches, alignments throttle
 	aligned              int // how many batches the last alignment had
+
+	strangers strangers
 }
 
 // throttle keeps costly work from taking more than a small part of the time.
@@ -183,13 +185,14 @@ func (r *Run) settle(ctx context.Context) error {
 			r.followed = append(r.followed, f)
 		}
 	}
-	for len(r.lives) == 0 || r.horizon() == -never {
+	for len(r.lives) == 0 || r.horizon() == -never || slices.ContainsFunc(r.lives, r.hasJustJoined) {
 		if err := r.poll(ctx); err != nil {
 			return err
 		}
 	}
 	for _, l := range r.lives {
 		l.admitted = true // Open checks that they are one cluster
+		l.initial = true
 	}
 	r.pin = pin{} // another life may be the reference by now
 	return r.align()
@@ -301,6 +304,9 @@ func (m *merger) wait(ctx context.Context) error {
 		r.options.Reaches(Present{At: sm.Time(m.now - r.origin), Silent: r.silent()})
 	}
 	if err := r.poll(ctx); err != nil {
+		return err
+	}
+	if err := r.checkStrangers(ctx); err != nil {
 		return err
 	}
 

@@ -34,6 +34,7 @@ type life struct {
 	appeared  time.Time // when its first batch was found
 	requested time.Time // when its server was last asked for a batch
 	admitted  bool      // it is known to be of the run's cluster
+	initial   bool      // Open has found it
 }
 
 // entry describes a batch, and says where it is.
@@ -67,7 +68,7 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 		return nil, fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
 	}
 	if r.options.Cluster.excludes(key) || r.options.After.leavesOut(key) {
-		r.lifeOf[key] = &life{excluded: true}
+		r.lifeOf[key] = &life{excluded: true, appeared: r.polled}
 		return r.lifeOf[key], nil
 	}
 	s, err := r.roster.recorded(b.Server)
@@ -80,13 +81,14 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 
 // addBatch adds a batch to its life.
 func (r *Run) addBatch(l *life, e entry) error {
+	l.grew = r.polled
 	if l.excluded {
 		return nil
 	}
 	if r.batches-r.released == batchesMax {
 		return fmt.Errorf("%w: more than %d batches. Open fewer files", frames.ErrTooLarge, batchesMax)
 	}
-	if l.grew = r.polled; !l.listed {
+	if !l.listed {
 		l.listed, r.lives, l.server.lives = true, append(r.lives, l), append(l.server.lives, l)
 	}
 	l.found = append(l.found, e)

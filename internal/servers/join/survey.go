@@ -26,6 +26,7 @@ type survey struct {
 type peer struct {
 	sent, received flow
 	contacts       contacts
+	noted          time.Duration // the start of the last contact that Run.noteStrangers has seen
 }
 
 // peerSize is about the memory of a new peer, in bytes.

@@ -21,6 +21,7 @@ type watched struct {
 	unsaved map[*proc][]*calls.Batch
 	before  func(now time.Duration) // if it is set, it is called before the files grow
 	present Present
+	chosen  *Cluster
 }
 
 func (w *world) watch() *watched {
@@ -62,7 +63,8 @@ func (d *watched) add(name string, frame []byte) {
 func (d *watched) steps(until time.Duration, after *Outdated) (all []Step, outdated *Outdated) {
 	ctx, cancel := context.WithDeadline(d.t.Context(), d.began.Add(until))
 	defer cancel()
-	r, err := Open(ctx, nil, Options{Follow: true, Watch: []string{d.dir}, After: after, Waits: d.grow, Reaches: func(p Present) { d.present = p }})
+	reach := func(p Present) { d.present = p }
+	r, err := Open(ctx, nil, Options{Follow: true, Watch: []string{d.dir}, After: after, Cluster: d.chosen, Waits: d.grow, Reaches: reach})
 	if err != nil {
 		d.t.Fatal(err)
 	}

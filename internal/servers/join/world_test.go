@@ -47,6 +47,7 @@ type proc struct {
 	life       calls.Life
 	born, dead time.Duration
 	records    []calls.Record
+	alone      bool // it has bootstrapped with itself as the only member
 
 	ahead  time.Duration
 	drift  float64                              // in parts per million
@@ -191,6 +192,9 @@ func (w *world) batches(p *proc) (all []*calls.Batch) {
 	slices.SortStableFunc(records, func(a, b calls.Record) int { return cmp.Compare(a.At, b.At) })
 	head := calls.Head{Server: p.server, Life: p.life, After: calls.AfterStart}
 	head.State.Configuration = calls.Configuration{Index: 1, Members: w.members}
+	if p.alone {
+		head.State.Configuration.Members = []calls.Member{{ID: p.server.ID, Address: p.server.Address}}
+	}
 	for at := p.born; at < p.dead; {
 		until := min(p.awake(at+200*ms), p.dead)
 		head.Number, head.At, head.Wall = head.Number+1, p.own(at), p.wall(at)
