@@ -198,3 +198,26 @@ func TestSaysWhatServersDoNotShow(t *testing.T) {
 		}
 	}
 }
+
+func TestViolationsNameSeparateBootstraps(t *testing.T) {
+	for cause, members := range map[string]map[string][]string{
+		"n1, n2 and n3 each bootstrapped a separate cluster":   {"n1": {"n1"}, "n2": {"n2"}, "n3": {"n3"}},
+		"n1 bootstrapped a separate cluster":                   {"n1": {"n1"}, "n2": {"n2", "n3"}, "n3": {"n2", "n3"}},
+		"the servers were bootstrapped with different members": {"n1": {"n1", "n2"}, "n2": {"n1", "n2"}},
+	} {
+		paths := servertest.Record(t, servertest.Options{Bootstrap: members}, func(c *servertest.Cluster) {
+			c.Sleep(3 * time.Second)
+			for _, s := range c.Servers[1:] {
+				c.Servers[0].Raft().AddNonvoter(s.Member().ID, s.Member().Address, 0, 0)
+			}
+			c.Sleep(time.Second)
+		})
+
+		broken := servertest.Join(t, paths...).View().BrokenRules()
+		namesCause := func(v rules.Violation) bool { return v.Overridden && strings.HasSuffix(v.Sentence, " after "+cause) }
+		lacksCause := func(v rules.Violation) bool { return v.Rule == rules.ElectionSafety && !namesCause(v) }
+		if !slices.ContainsFunc(broken, namesCause) || slices.ContainsFunc(broken, lacksCause) {
+			t.Errorf("expected %q in %v", cause, broken)
+		}
+	}
+}

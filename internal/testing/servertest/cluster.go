@@ -27,6 +27,8 @@ type Options struct {
 	Record record.Options // of every server
 	Tell   bool           // clients write with Recorder.Apply
 
+	// Bootstrap has the IDs with which a server bootstraps, by its own ID. The default is all of them.
+	Bootstrap map[string][]string
 	// Index and Term are the end of a snapshot that all servers start from.
 	Index, Term uint64
 	// TrailingLogs is how many entries a snapshot leaves in the log; 0: raft's default.
@@ -63,7 +65,7 @@ func Record(t *testing.T, o Options, script func(*Cluster)) (paths []string) {
 			members.Servers = append(members.Servers, raft.Server{ID: raft.ServerID(id), Address: address})
 		}
 		for i, m := range members.Servers {
-			s := newServer(c, m, paths[i], members)
+			s := newServer(c, m, paths[i], o.firstMembers(m, members))
 			c.Servers = append(c.Servers, s)
 			s.Start()
 		}
@@ -71,6 +73,16 @@ func Record(t *testing.T, o Options, script func(*Cluster)) (paths []string) {
 		script(c)
 	})
 	return paths
+}
+
+// firstMembers returns the configuration with which a server bootstraps.
+func (o Options) firstMembers(s raft.Server, all raft.Configuration) raft.Configuration {
+	ids, ok := o.Bootstrap[string(s.ID)]
+	if !ok {
+		return all
+	}
+	isLeftOut := func(m raft.Server) bool { return !slices.Contains(ids, string(m.ID)) }
+	return raft.Configuration{Servers: slices.DeleteFunc(all.Clone().Servers, isLeftOut)}
 }
 
 func (c *Cluster) end() {
