@@ -2,11 +2,13 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -95,32 +97,69 @@ func (in *runFiles) needsList(follow bool) bool {
 	return in.clusters != nil
 }
 
-// replayClusters shows the list of clusters and the chosen one in turn, until the user quits the list.
+// replayClusters shows the list of clusters and the chosen one in turn, until the user quits the list. The list of followed
+// servers also ends once there is nothing left to choose.
 func replayClusters(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, follow bool) error {
 	p, err := s.newCockpit(look, "raftscope check "+in.words())
 	if err != nil {
 		return err
 	}
 
-	title := fmt.Sprintf("%d clusters in %s", len(in.clusters), in)
-	heads := []string{"N", "DIRECTORY", "START (UTC)", "LENGTH", "NODES"}
 	at := max(0, slices.IndexFunc(in.clusters, func(c *join.Cluster) bool { return !c.Replaced }))
 	ctx := c.Context() // cleanly leaves the command with one that has ended
 	for {
-		list := tui.NewChooser(title, heads, in.clusterRows(), at)
+		var isChosen bool
+		err := cleanly(c, s, func() (err error) {
+			at, isChosen, err = p.showClusters(c.Context(), in, at)
+			return err
+		})
 		c.SetContext(ctx)
-		err := cleanly(c, s, func() error { return p.show(c.Context(), tui.Source{Name: in.title(), Cover: list}) })
-		chosen, ok := list.Chosen()
-		if err != nil || !ok {
+
+		continues := errors.Is(err, errRegrouped) || err == nil && isChosen
+		if !continues {
 			return err
 		}
 
-		at = chosen
-		c.SetContext(ctx)
-		if err := replayFiles(c, s, look, in.only(in.clusters[at]), follow); err != nil {
-			return err
+		if isChosen {
+			if err := replayFiles(c, s, look, in.only(in.clusters[at]), follow); err != nil {
+				return err
+			}
+			c.SetContext(ctx)
+		}
+
+		if in.followed != nil {
+			in = in.regrouped(ctx)
+		}
+		switch {
+		case in.needsList(follow):
+		case isChosen: // the user has quit the only cluster that is left
+			return nil
+		default:
+			return replayFiles(c, s, look, in, follow)
 		}
 	}
+}
+
+// showClusters shows the list with the cursor on a row, and returns the cursor's last row. It fails with errRegrouped if followed
+// servers form other clusters meanwhile.
+func (p *cockpit) showClusters(ctx context.Context, in *runFiles, at int) (row int, isChosen bool, err error) {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, leave := context.WithCancelCause(ctx)
+	defer leave(nil)
+	if in.followed != nil {
+		watching.Go(func() {
+			in.awaitRegrouping(ctx)
+			leave(errRegrouped)
+		})
+	}
+
+	title := fmt.Sprintf("%d clusters in %s", len(in.clusters), in)
+	heads := []string{"N", "DIRECTORY", "START (UTC)", "LENGTH", "NODES"}
+	list := tui.NewChooser(title, heads, in.clusterRows(), min(at, len(in.clusters)-1))
+	err = p.show(ctx, tui.Source{Name: in.title(), Cover: list})
+	row, isChosen = list.Chosen()
+	return row, isChosen, err
 }
 
 func (in *runFiles) clusterRows() (rows [][]string) {
@@ -131,10 +170,14 @@ func (in *runFiles) clusterRows() (rows [][]string) {
 		}
 
 		nodes := strings.Join(c.Nodes, " ")
-		if !c.Unjoined.IsZero() {
+		length := human.Lasting(c.To.Sub(c.From))
+		switch {
+		case in.followed != nil && !c.Replaced: // its servers can still run and join
+			length = "at least " + length
+		case !c.Unjoined.IsZero():
 			nodes += fmt.Sprintf(" (%d never joined)", c.Unjoined.Count())
 		}
-		rows = append(rows, []string{fmt.Sprint(c.Number), dir, c.From.Format(time.Stamp), human.Lasting(c.To.Sub(c.From)), nodes})
+		rows = append(rows, []string{fmt.Sprint(c.Number), dir, c.From.Format(time.Stamp), length, nodes})
 	}
 	return rows
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/breaks"
@@ -107,7 +108,48 @@ func (in *runFiles) prepareFollowing() {
 			in.cluster = nil
 			in.clusters = nil
 		}
+		if o.Merged != nil {
+			*in = *in.only(o.Merged)
+		}
 	}
 	in.followed = next
 	in.servers = slices.DeleteFunc(slices.Clone(in.servers), isMissing)
+}
+
+// regrouped returns the input with the clusters that its followed servers have now, and none of them chosen.
+func (in *runFiles) regrouped(ctx context.Context) *runFiles {
+	now := *in
+	now.followed = &followedServers{watched: in.followed.watched}
+	now.servers = slices.DeleteFunc(slices.Clone(in.servers), isMissing)
+	now.cluster = nil
+	now.cut.cluster = 0
+
+	all, err := join.Clusters(ctx, now.servers, join.Options{Name: in.copies.Shown, Watch: in.followed.watched})
+	if err == nil { // a file can be rotated while it is read
+		now.clusters = all
+	}
+	return &now
+}
+
+// errRegrouped ends a list of clusters that is out of date.
+var errRegrouped = errors.New("the clusters have changed")
+
+// awaitRegrouping returns when the followed servers have other clusters than in.clusters, or when ctx ends.
+func (in *runFiles) awaitRegrouping(ctx context.Context) {
+	const restFactor = 10 // large files take long to list
+	isSame := func(a, b *join.Cluster) bool { return a.Dir == b.Dir && slices.Equal(a.Nodes, b.Nodes) }
+
+	for pause := time.Duration(0); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(max(pause, time.Second/2)):
+		}
+
+		began := time.Now()
+		if !slices.EqualFunc(in.clusters, in.regrouped(ctx).clusters, isSame) {
+			return
+		}
+		pause = restFactor * time.Since(began)
+	}
 }

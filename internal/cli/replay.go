@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/save"
+	"raftscope/internal/servers/join"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -78,7 +79,9 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 	if err != nil {
 		return err
 	}
-	return cleanly(c, s, func() error {
+
+	ctx := c.Context()
+	err = cleanly(c, s, func() error {
 		for src := (tui.Source{Config: debugger.Config{Follow: follow}, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			in.prepareFollowing()
 			err := p.showRecording(c.Context(), in, src)
@@ -94,6 +97,18 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 			}
 		}
 	})
+
+	if _, isAmbiguous := errors.AsType[join.Ambiguous](err); !isAmbiguous || in.followed == nil {
+		return err
+	}
+	c.SetContext(ctx)
+	switch now := in.regrouped(ctx); { // several clusters have started at once
+	case now.isAmbiguous():
+		return replayClusters(c, s, look, now, follow)
+	case len(now.clusters) == 1: // and they have already merged
+		return replayFiles(c, s, look, now.only(now.clusters[0]), follow)
+	}
+	return err
 }
 
 // errNoRoom ends a cockpit that follows servers. They can run for months, and their files have the past anyway.

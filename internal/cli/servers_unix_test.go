@@ -7,10 +7,13 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
@@ -59,6 +62,47 @@ func TestServersChosenFromAList(t *testing.T) {
 	}, "replay", ".")
 	if status != 0 || len(presses) > 0 || strings.Join(opened, " ") != "b" {
 		t.Errorf("it has opened %q, and the keys %q are left. Status %d, errors %q", opened, presses, status, errs)
+	}
+}
+
+// The cockpit waits for servers, lists the two that appear, and opens them once their files show that they talk.
+func TestListOfFollowedClustersUpdates(t *testing.T) {
+	alone := servertest.Options{IDs: []string{"a", "b"}, Bootstrap: map[string][]string{"a": {"a"}, "b": {"b"}}}
+	apart := servertest.Record(t, alone, func(c *servertest.Cluster) { c.Sleep(2 * time.Second) })
+	joined := servertest.Record(t, alone, func(c *servertest.Cluster) {
+		b := c.Servers[1].Member()
+		c.Sleep(2 * time.Second)
+		c.Servers[0].Raft().AddVoter(b.ID, b.Address, 0, 0)
+		c.Sleep(4 * time.Second)
+	})
+
+	dir := t.TempDir()
+	publish := func(paths []string) error { // both files at once
+		link := filepath.Join(t.TempDir(), "link")
+		return errors.Join(os.Symlink(filepath.Dir(paths[0]), link), os.Rename(link, filepath.Join(dir, "rec")))
+	}
+	if err := os.Symlink(t.TempDir(), filepath.Join(dir, "rec")); err != nil {
+		t.Fatal(err)
+	}
+
+	var lists []bool
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) (err error) {
+		lists = append(lists, src.Cover != nil)
+		switch {
+		case len(lists) == 1:
+			err = publish(apart)
+			src.Load(ctx)
+		case src.Cover != nil:
+			err = publish(joined)
+			until(t, "the list ends", func() bool { return ctx.Err() != nil })
+		default:
+			go src.Load(ctx)
+			until(t, "both servers run", func() bool { return src.Timeline.View().Node("a").Up && src.Timeline.View().Node("b").Up })
+		}
+		return err
+	}, "replay", "--follow", filepath.Join(dir, "rec"))
+	if status != 0 || !slices.Equal(lists, []bool{false, true, false}) {
+		t.Errorf("the screens that were lists: %v. Status %d, errors %q", lists, status, errs)
 	}
 }
 
