@@ -10,13 +10,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// FailedElections returns the item of the kind Elections that At has, at less cost.
+// FailedElections returns the item of the kind Elections that At has if campaigns keep failing, at less cost.
 func FailedElections(v replay.View) (x Item, ok bool) {
 	m, ok := momentOf(v)
 	if !ok {
 		return x, false
 	}
-	all := m.elections()
+	all := m.failedElections()
 	if len(all) == 0 {
 		return x, false
 	}
@@ -25,15 +25,73 @@ func FailedElections(v replay.View) (x Item, ok bool) {
 	return x, true
 }
 
-// elections reports a cluster without a leader, in which a node has campaigned in vain again and again.
+// elections reports a cluster that does not get a leader.
 func (m moment) elections() []Item {
+	if failed := m.failedElections(); failed != nil {
+		return failed
+	}
+	return m.missingVoters()
+}
+
+// leaderlessSince returns the moment from which no node has led. ok is false unless a leader is overdue.
+func (m moment) leaderlessSince() (began replay.View, ok bool) {
 	if m.leader != "" || m.UnseenLeader() != "" {
-		return nil
+		return began, false
 	}
 	won := m.Count(catalog.Election, catalog.Won)
-	began := facts.First(m.View, 0, func(v replay.View) bool {
+	began = facts.First(m.View, 0, func(v replay.View) bool {
 		return v.Count(catalog.Election, catalog.Won) == won && leaderOf(v) == ""
 	})
+	return began, began.Now() <= m.due
+}
+
+// missingVoters reports members that wait for a leader, while too few voters run to elect one. A running voter soon shows that by
+// its failed elections, but nonvoters never campaign, and a test gives up sooner.
+func (m moment) missingVoters() []Item {
+	members := m.Cluster()
+	if members == nil || m.TooFewVoters() == "" || m.then.TooFewVoters() == "" {
+		return nil
+	}
+
+	waits := func(node string) bool { return m.Node(node).Up && m.then.Node(node).Up }
+	mayRun := func(node string) bool { return m.Node(node).Up || m.Unseen(node) }
+	isWaiting := slices.ContainsFunc(members.Voters, waits) || slices.ContainsFunc(members.Others, waits)
+	electionsWillShow := slices.ContainsFunc(members.Voters, mayRun) && !facts.IsTest(m.View)
+	if !isWaiting || electionsWillShow {
+		return nil
+	}
+	began, ok := m.leaderlessSince()
+	if !ok {
+		return nil
+	}
+
+	failed := 0
+	for _, node := range m.Nodes() {
+		failed += inVain(m.View, node) - inVain(began, node)
+	}
+	line := fmt.Sprintf("the cluster has had no leader for %s: %s%s", m.since(began.Now()), m.TooFewVoters(), m.runningNonvoters())
+	return m.item(Elections, "", failed, began.Now(), line, replay.MachineView{})
+}
+
+// runningNonvoters continues a clause about too few voters: ", and n4 is a nonvoter". It is empty if none runs.
+func (m moment) runningNonvoters() string {
+	var running []string
+	if members := m.Cluster(); members != nil {
+		running = slices.DeleteFunc(slices.Clone(members.Others), func(node string) bool { return !m.Node(node).Up })
+	}
+	if len(running) == 0 {
+		return ""
+	}
+	return ", and " + human.JoinAnd(running) + human.Pick(len(running), " is a nonvoter", " are nonvoters")
+}
+
+// failedElections reports a cluster without a leader, in which a node has campaigned in vain again and again.
+func (m moment) failedElections() []Item {
+	began, ok := m.leaderlessSince()
+	if !ok {
+		return nil
+	}
+
 	var total, most int
 	var candidate string
 	for _, node := range m.Nodes() {
@@ -42,7 +100,7 @@ func (m moment) elections() []Item {
 			most, candidate = n, node
 		}
 	}
-	if most < again || began.Now() > m.due {
+	if most < again {
 		return nil
 	}
 	why, op := m.whyNoWinner(candidate)
@@ -60,7 +118,7 @@ const electionsBack = 6
 // whyNoWinner says what the cluster lacks, or else what became of a candidate's last requests for votes.
 func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 	if few := m.TooFewVoters(); few != "" {
-		return few, replay.MachineView{}
+		return few + m.runningNonvoters(), replay.MachineView{}
 	}
 	for _, node := range m.Nodes() {
 		if why, op := m.decidingVoter(node); why != "" {
