@@ -126,6 +126,42 @@ func TestStateThatReadsTheClock(t *testing.T) {
 	}
 }
 
+// stamping takes time for a snapshot, so a restored copy applies an entry later than the original.
+type stamping struct {
+	*table
+	stamp func(*expiry) (answer any)
+}
+
+func (s stamping) Apply(log *raft.Log) any {
+	s.table.Apply(log)
+	return s.stamp(s.Ends[string(log.Data)])
+}
+
+func (s stamping) Snapshot() (raft.FSMSnapshot, error) {
+	time.Sleep(time.Millisecond)
+	return s.table.Snapshot()
+}
+
+func TestDifferenceAfterARestoreNamesTheClock(t *testing.T) {
+	for name, stamp := range map[string]func(*expiry) any{
+		"in the state":  func(e *expiry) any { e.At = time.Now().UTC(); return nil },
+		"in the answer": func(*expiry) any { return time.Now().UnixNano() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := leasing()
+			a.New = func(node, _ string) (raft.FSM, error) { return stamping{newTable(node), stamp}, nil }
+			a.State = func(fsm raft.FSM) any { return fsm.(stamping).table }
+			wantTranscript(t, a, "nodes=1", twoLeases, "snapshot-restores.* If Apply reads the clock.* Persist must", "state-visible")
+		})
+	}
+
+	t.Run("unless it shows at once", func(t *testing.T) {
+		forgetful := leasing()
+		forgetful.Ignore = []string{"Ends[*].local"}
+		wantTranscript(t, forgetful, "nodes=1", twoLeases, "snapshot-restores.* Persist must", "clock")
+	})
+}
+
 // hasty only applies the last command of a batch.
 type hasty struct{ *table }
 

@@ -77,6 +77,12 @@ func (c Class) remedy() remedy {
 		return remedy{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
 			"however raft groups the entries. If it does, something else in it is not deterministic."}
 	}
+	if c.symptom == reasons.LaterApply { // the two state machines need not have applied the entry at the same time
+		r := remedies[c.Rule]
+		r.check = "The states were equal after Restore, and only a later Apply made a difference. " +
+			"If Apply reads the clock, use Log.AppendedAt instead. Otherwise, " + r.check
+		return r
+	}
 	return cmp.Or(remediesBySymptom[c.symptom], remedies[c.Rule])
 }
 
