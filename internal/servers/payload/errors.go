@@ -7,10 +7,13 @@ import (
 	"strings"
 )
 
-var errorType = reflect.TypeFor[error]()
+var (
+	errorType  = reflect.TypeFor[error]()
+	errorsType = reflect.TypeFor[[]error]()
+)
 
 // libraries never change an error after they have returned it.
-var libraries = []string{"errors", "fmt", "strconv", "io/fs", "encoding/json", "github.com/pkg/errors"}
+var libraries = []string{"errors", "fmt", "strconv", "context", "syscall", "io/fs", "encoding/json", "github.com/pkg/errors"}
 
 // ErrorIn describes an answer that is an error, or a struct with one in an exported field. Otherwise it returns "".
 func (m Mode) ErrorIn(answer any) string {
@@ -78,9 +81,43 @@ func isLibraryError(v reflect.Value) bool {
 	return target.Kind() == reflect.Struct && slices.Contains(libraries, target.PkgPath())
 }
 
-// messageOf returns the text of an error from errors.New, fmt.Errorf, or errors.Join of such errors. Their Error methods only return
-// what they have stored.
+// messageOf returns the text of an error, unless that takes a call of the user's code.
 func messageOf(v reflect.Value) (_ string, ok bool) {
+	if message, ok := storedMessage(v); ok {
+		return message, true
+	}
+	if !isLibraryChain(v, depthMax) || !v.CanInterface() {
+		return "", false
+	}
+
+	defer func() { _ = recover() }() // a literal can lack a field that Error needs
+	return v.Interface().(error).Error(), true
+}
+
+// isLibraryChain reports whether an error and all that it wraps, up to some depth, come from the libraries.
+func isLibraryChain(v reflect.Value, depth int) bool {
+	if isLibraryError(v) {
+		v = v.Elem()
+	} else if !isError(v) || !slices.Contains(libraries, v.Type().PkgPath()) {
+		return false
+	}
+
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		switch field := v.Field(i); field.Type() {
+		case errorsType:
+			return false
+		case errorType:
+			if !field.IsNil() && (depth == 0 || !isLibraryChain(field.Elem(), depth-1)) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// storedMessage returns the text of an error from errors.New, fmt.Errorf, or errors.Join of such errors. It also works in an
+// unexported field, whose methods reflection cannot call.
+func storedMessage(v reflect.Value) (_ string, ok bool) {
 	if !isLibraryError(v) || v.Elem().NumField() == 0 {
 		return "", false
 	}
@@ -89,7 +126,7 @@ func messageOf(v reflect.Value) (_ string, ok bool) {
 	switch name := v.Type().Elem().Field(0).Name; {
 	case first.Kind() == reflect.String && (name == "s" || name == "msg"):
 		return first.String(), true
-	case first.Type() == reflect.TypeFor[[]error]():
+	case first.Type() == errorsType:
 		return joinedMessage(first)
 	}
 	return "", false
@@ -99,7 +136,7 @@ func messageOf(v reflect.Value) (_ string, ok bool) {
 func joinedMessage(errs reflect.Value) (_ string, ok bool) {
 	var all strings.Builder
 	for i := 0; i < errs.Len() && all.Len() < answerMax; i++ {
-		message, ok := messageOf(errs.Index(i).Elem())
+		message, ok := storedMessage(errs.Index(i).Elem())
 		if !ok {
 			return "", false
 		}

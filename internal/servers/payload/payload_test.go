@@ -2,8 +2,10 @@ package payload
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"math/rand"
 	"reflect"
@@ -21,6 +23,11 @@ func (touchy) Error() string                { panic("called") }
 func (touchy) String() string               { panic("called") }
 func (touchy) Format(fmt.State, rune)       { panic("called") }
 func (touchy) MarshalJSON() ([]byte, error) { panic("called") }
+
+// wordy shows a call of its method where a panic would be recovered.
+type wordy struct{}
+
+func (wordy) Error() string { return "called" }
 
 type result struct {
 	n   int
@@ -40,7 +47,10 @@ func TestAnswers(t *testing.T) {
 		{[3]any{true, math.NaN(), nil}, "[true, NaN, nil]", ""},
 		{result{1, fmt.Errorf("x: %w", gone)}, `{n: 1, Err: error("x: gone")}`, ""},
 		{errors.Join(gone, gone), `error("gone; gone")`, ""},
-		{syntax, `*strconv.NumError({Func: "Atoi", Num: "x", Err: error("invalid syntax")})`, ""},
+		{syntax, `error("strconv.Atoi: parsing \"x\": invalid syntax")`, ""},
+		{context.DeadlineExceeded, `error("context deadline exceeded")`, ""},
+		{&fs.PathError{}, `*fs.PathError({Op: "", Path: "", Err: nil})`, ""},
+		{&fs.PathError{Err: wordy{}}, `*fs.PathError({Op: "", Path: "", Err: payload.wordy({})})`, ""},
 		{touchy(4), "payload.touchy(4)", ""},
 		{time.Unix(1, 5).In(time.FixedZone("", 3600)), "1970-01-01T00:00:01.000000005Z", ""},
 		{struct{ at time.Time }{time.Now()}, "{at: <time.Time>}", ""},
@@ -143,13 +153,15 @@ func TestCyclesAndLargeValues(t *testing.T) {
 	ring[1] = &ring
 	var self, tree any
 	self = &self
+	wrapped := &fs.PathError{}
+	wrapped.Err = wrapped
 	joined := errors.New("")
 	for range 100 {
 		tree = [4]any{tree, tree, tree, tree}
 		joined = errors.Join(joined, joined)
 	}
 
-	for i, answer := range []any{ring, self, tree, joined, strings.Repeat("é", 1<<21), make([]struct{}, math.MaxInt32), [1 << 16]byte{}} {
+	for i, answer := range []any{ring, self, wrapped, tree, joined, strings.Repeat("é", 1<<21), make([]struct{}, math.MaxInt32), [1 << 16]byte{}} {
 		for _, m := range []Mode{On, Deep} {
 			if text, _ := m.Answer(7, answer); text == "" || len(text) > answerMax || !isPrintable(text) {
 				t.Errorf("case %d, mode %d: %q", i, m, text)
