@@ -96,9 +96,10 @@ func (t Tree) headline() string {
 
 // result has the facts about a machine that can change long after it has run.
 type result struct {
-	state  sm.State
-	fate   string
-	broken bool
+	state   sm.State
+	fate    string
+	broken  bool
+	answers int // how many different ones the FSMs have given, if there are several
 }
 
 func resultOf(v replay.View, id sm.ID) result {
@@ -106,5 +107,5 @@ func resultOf(v replay.View, id sm.ID) result {
 	entry := cmp.Or(v.Outcome(m.Machine).Entry, m.Machine)
 	_, broken := v.BrokenBy(m.Machine)
 	_, entryBroken := v.BrokenBy(entry)
-	return result{m.State(), v.Fate(entry), broken || entryBroken}
+	return result{m.State(), v.Fate(entry), broken || entryBroken, len(facts.DifferentAnswers(v, entry))}
 }

@@ -9,7 +9,9 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/outcome"
+	"raftscope/internal/grammar"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/payload"
@@ -182,8 +184,9 @@ func TestFirstDifferentAnswer(t *testing.T) {
 	var text strings.Builder
 	v := run.View()
 	v.LogsText(&text, 1000)
-	v.Tree(v.Exec(3).Machine, replay.Options{}).Text(&text, replay.Style{})
-	for _, want := range []string{`2/12 "add secret" 12 12, then "secret"`, `(returned 12)`, `(returned "secret")`} {
+	beforeReplay := run.At(run.Events() / 2)
+	inspect.Tree{View: v, During: beforeReplay, Root: v.Exec(3).ID()}.Print(&text, grammar.PrintOptions{})
+	for _, want := range []string{`2/12 "add secret" 12 12, then "secret"`, `but "secret" on b`, `(returned 12)`, `(returned "secret")`} {
 		if !strings.Contains(strings.Join(strings.Fields(text.String()), " "), want) {
 			t.Errorf("%s is missing in\n%s", want, &text)
 		}
