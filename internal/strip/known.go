@@ -32,18 +32,19 @@ var (
 		heartbeat-interval held index inferred last-index last-term loaded lost margin modeled moment new-entries new_entries_nr no-year
 		outlives paused pipelined prev-index prev-term process raft-last-index raft-last-term rank rate read reading real received
 		repeats resumed retransmit retry seconds sent-before served size sm_id stopping term thread timeout timeout-now transfer unlinked until
-		test test-ended timed-out wire wrote`)
+		test test-ended test-since timed-out wire wrote`)
 	snapshotKeys = clip.SetOf("size reading arrived") // numbers that are always bytes of a snapshot
 	byteKeys     = clip.SetOf("bytes modeled")        // and those that can be
 
 	// nameKeys have names, addresses, paths, indexes or raftscope's own words.
 	nameKeys = clip.SetOf(`address addresses clock-of config config-committed configuration corrupted file files forged forwarded held-by id kept
 		leader path reaches recovery release rolls-back skipped snapshot start stored timeouts type unjoined-alone unjoined-empty
-		unreadable untracked warning why first-node`)
+		test-failure test-line test-name unreadable untracked warning why first-node`)
 	// hashKeys have hashes that a recording compares with each other.
 	hashKeys = clip.SetOf("hash command-hash answer-hash")
 	// otherKeys have texts that are stripped. A condition can also ask for a label.
-	otherKeys = clip.SetOf("answer answer-hash broken changes command-hash detail differs fault first-answer hash label panic reason result result-hash told unchecked")
+	otherKeys = clip.SetOf(`answer answer-hash broken changes command-hash detail differs fault first-answer hash label panic reason result result-hash
+		test-message told unchecked`)
 )
 
 // labels are those of raft's own work.

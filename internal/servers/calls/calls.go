@@ -162,5 +162,21 @@ type Refuse struct {
 	Size   int // of the command, in bytes
 }
 
-// EndTest says that the server's test has failed or returned. What follows is its cleanup.
+// EndTest says that the server's test has returned. In files of 0.7.0, it can also begin the cleanup of a failed test.
 type EndTest struct{}
+
+// Fail is the first failure of a test that may have used the server. It can follow the shutdown.
+type Fail struct {
+	How       How
+	Test      string // with its subtests
+	Line      string // like "bank_test.go:41", or empty
+	Message   string
+	Delay     time.Duration // how long after its record it happened; zero while the server runs
+	SincePass time.Duration // how long before it the previous test passed, or zero
+}
+
+// Clock names the monotonic clock of a life. Only tests record it, at the start.
+type Clock struct {
+	Name  string        // equal for the lives of one process, or of one bubble of testing/synctest
+	Start time.Duration // of the life, on that clock
+}

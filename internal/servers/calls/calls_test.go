@@ -27,6 +27,7 @@ func everything() *Batch {
 		Receive{78, "c", Request{Term: 4}, true}, Take{78}, Answer{77, Response{4, true, 12, true}, "late"}, Commit{12}, Become{Shutdown},
 		Follow{"c"}, Find{config}, Line{3, "added peer", []Arg{{"peer", "b", true}, {"term", "3", false}}}, Mark{"slow write"},
 		Capture{79, Threshold}, Panic{"FSM.ApplyBatch", 11, 12, "no key"}, Reject{12, "no key"}, Refuse{"b", 3}, EndTest{},
+		Fail{Unwinding, "TestA/b", "a_test.go:7", "got 2", 3, 4}, Clock{"7f", time.Hour},
 	} {
 		b.Records = append(b.Records, Record{time.Second + time.Duration(i*i), c})
 	}

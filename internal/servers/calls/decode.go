@@ -142,8 +142,12 @@ func (d *decoder) call() Call {
 		return Refuse{ServerID(d.name()), d.count()}
 	case tagEndTest:
 		return EndTest{}
+	case tagFail:
+		return Fail{How(d.upTo(uint64(Unwinding))), d.text(), d.text(), d.text(), d.duration(), d.duration()}
+	case tagClock:
+		return Clock{d.text(), d.duration()}
 	}
-	d.fail("unknown type of record", "1 to 27")
+	d.fail("unknown type of record", "1 to 29")
 	return nil
 }
 
@@ -202,6 +206,8 @@ func (d *decoder) position() Position { return Position{d.uint(), d.logIndex()} 
 func (d *decoder) hash() uint32       { return uint32(d.upTo(math.MaxUint32)) }
 func (d *decoder) role() Role         { return Role(d.upTo(uint64(Shutdown))) }
 func (d *decoder) cause() Cause       { return Cause(d.upTo(uint64(Backup))) }
+
+func (d *decoder) duration() time.Duration { return time.Duration(d.upTo(uint64(lifeMax))) }
 
 // list reads a number, and that many items.
 func list[T any](d *decoder, least uint64, item func() T) (items []T) {

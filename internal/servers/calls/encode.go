@@ -60,6 +60,8 @@ const (
 	tagEndTest
 	tagApply
 	tagReturn
+	tagFail
+	tagClock
 )
 
 // The flags of an entry.
@@ -295,6 +297,24 @@ func (c Refuse) put(e *Encoder) {
 }
 
 func (EndTest) put(e *Encoder) { e.uint(tagEndTest) }
+
+func (c Fail) put(e *Encoder) {
+	e.uint(tagFail)
+	e.uint(uint64(c.How))
+	e.text(c.Test)
+	e.text(c.Line)
+	e.text(c.Message)
+	e.duration(c.Delay)
+	e.duration(c.SincePass)
+}
+
+func (c Clock) put(e *Encoder) {
+	e.uint(tagClock)
+	e.text(c.Name)
+	e.duration(c.Start)
+}
+
+func (e *Encoder) duration(d time.Duration) { e.uint(uint64(min(max(d, 0), lifeMax))) }
 
 func (e *Encoder) server(s *Server) {
 	e.name(string(s.ID))

@@ -66,6 +66,9 @@ func stripCall(call Call, limit clip.Limit) Call {
 	case Reject:
 		c.Err = limit.Text(c.Err)
 		return c
+	case Fail:
+		c.Message = limit.Text(c.Message)
+		return c
 	case Mark:
 		return Mark{limit.Mark(c.Text)}
 	}

@@ -109,3 +109,16 @@ type Arg struct {
 	Key, Value string
 	Server     bool // the value is the ID or the address of a server
 }
+
+// How says how a test has failed.
+type How uint8
+
+// The ways to fail.
+const (
+	Reported How = iota // by a call like t.Errorf
+	Panicked
+	TimedOut
+	Noticed // afterward
+	// Unwinding is a panic that the test may still recover. It only counts if Panicked follows in that life, with the same line.
+	Unwinding
+)

@@ -9,6 +9,8 @@ import (
 type clock struct {
 	knots []knot // both of their times rise; there is at least one
 	hint  int    // where the last search ended
+
+	isExact bool // it is the clock of the axis
 }
 
 // knot is a moment whose time on the axis is known. Between two knots, the clock runs at a steady speed.
@@ -29,6 +31,9 @@ func (c *clock) read(own time.Duration) (at, margin time.Duration) {
 	i := c.find(own)
 	k := &c.knots[i]
 	since := own - k.own
+	if c.isExact {
+		return k.axis + since, 0
+	}
 	if since < 0 || i == len(c.knots)-1 {
 		return k.axis + since, k.margin + scale(since.Abs(), rateUsual)
 	}

@@ -23,7 +23,8 @@
 //
 // # Clocks
 //
-// Each life has its own monotonic clock. The wall clock is only used where no messages say better.
+// The nodes of a test share one clock (process.go). Otherwise each life has its own monotonic clock, and the wall clock is only used
+// where no messages say better.
 //
 //  1. Both ends of a request can recognize some requests without a clock: by their contents, or by the random rhythm of heartbeats
 //     (anchor.go).

@@ -93,6 +93,12 @@ func (m *merger) load(l *lane) error {
 	}
 	for _, record := range b.Records {
 		at, margin := life.clock.read(record.At)
+		if f, fails := record.Call.(calls.Fail); fails {
+			if isRecovered := f.How == calls.Unwinding && f.Line != life.panicLine; isRecovered {
+				continue
+			}
+			at++ // in virtual time, the other servers have steps at the same moment that came before it
+		}
 		items = append(items, item{at: at, stretch: l.stretch, call: record.Call, phase: Calls})
 		m.matcher.note(&items[len(items)-1], margin)
 	}

@@ -25,7 +25,7 @@ type life struct {
 	survey
 	clock  clock
 	group  *group
-	tied   bool      // messages tie it to another life
+	tied   bool      // messages or a shared clock tie it to another life
 	grew   time.Time // when its last batch was found
 	listed bool      // it is in Run.lives
 	ending Ending    // of its last stretch

@@ -9,11 +9,10 @@ import (
 
 // align gives each life its clock and its ending, and puts the lives of each server in order.
 func (r *Run) align() error {
-	points, err := r.points()
+	groups, err := r.groups()
 	if err != nil || len(r.lives) == 0 {
 		return err
 	}
-	groups := buildAxis(r.lives, points)
 	size := func(g *group) (batches int) {
 		for _, l := range g.lives {
 			batches += len(l.batches)
@@ -47,6 +46,18 @@ func (r *Run) align() error {
 		}
 	}
 	return nil
+}
+
+// groups gives each life a clock and a group.
+func (r *Run) groups() ([]*group, error) {
+	if shareOneClock(r.lives) {
+		return exactAxis(r.lives), nil
+	}
+	points, err := r.points()
+	if err != nil {
+		return nil, err
+	}
+	return buildAxis(r.lives, points), nil
 }
 
 // pin fixes the axis: a time of one life has this time on it. At first, that is the life's wall clock.

@@ -26,6 +26,10 @@ func (r *Run) groupOf(s *server) (best *group) {
 // compareClocks compares a server with the reference of a group, in all their lives in that group.
 func compareClocks(s *server, g *group) Server {
 	c := Server{ClockOf: g.reference.server.Node}
+	if g.reference.clock.isExact {
+		return c
+	}
+
 	var gained, compared time.Duration
 	nearest := never
 	for _, l := range s.lives {

@@ -43,6 +43,9 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 			r.tracker.Flush() // the first error is the better one
 			return err
 		}
+		if step.Stretch != nil {
+			r.failure.noteUpTo(step.At, &r.clock, facts.join)
+		}
 		// An instant of raft is never split, because rules judge its end.
 		if step.Stretch == nil || r.clock.advance(step) && waiting >= flushSteps || waiting >= instantMax {
 			if r.clock.now >= facts.at+factsEvery {
@@ -66,6 +69,7 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 			waiting += 1 + effort/flushEffort + stores(step.Call)
 		}
 	}
+	r.failure.noteUpTo(sm.Time(never), &r.clock, facts.join)
 	facts.update(r.clock.now)
 	_, err := r.tracker.Flush()
 	return err
@@ -78,6 +82,7 @@ type run struct {
 	clock   retraceClock
 	names   []string
 	nodes   map[string]*node
+	failure firstFailure
 	writes  int64 // so far, on all servers
 	effort  int64 // beyond what the steps so far allow
 	answers recent[hashedEntry, firstAnswer]

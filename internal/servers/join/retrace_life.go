@@ -144,6 +144,8 @@ func (l *retracedLife) take(step Step) {
 		l.run.refuse(c)
 	case calls.EndTest:
 		l.probe.Machine().Attr(reasons.AttrTestEnded, 1)
+	case calls.Fail:
+		l.run.failure.take(step.At, c)
 	case calls.Mark:
 		l.buffer.NoteOf(catalog.NoteMark, 0, c.Text)
 	}

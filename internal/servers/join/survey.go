@@ -19,6 +19,8 @@ type survey struct {
 	evidence  evidence
 	stretches int
 	shutDown  bool
+	shared    calls.Clock   // zero unless it has named its clock
+	panicLine string        // where its test has panicked
 	active    time.Duration // of its last call that an idle server does not make
 }
 
@@ -199,6 +201,12 @@ func (r *Run) surveyRecord(l *life, record calls.Record) {
 		if c.Role == calls.Leader { // a single node sends no request that would show it
 			l.terms.lead(l.evidence.setTerm, l.server)
 		}
+	case calls.Fail:
+		if c.How == calls.Panicked {
+			l.panicLine = c.Line
+		}
+	case calls.Clock:
+		l.shared = c
 	case calls.Find:
 		r.surveyMembers(l, c.Configuration.Members)
 	case calls.Commit:
