@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -53,6 +54,7 @@ func (d *display) headline(bug bugView) *headline {
 	if from.bug != "" {
 		is = narrate.Headline{Text: from.bug, More: is.Text}
 	}
+	is, isFailure := d.withTestFailure(is)
 	shown := d.scene.Shown
 	if d.onFiles() { // they have no aliases
 		shown = grid.Clean
@@ -73,7 +75,7 @@ func (d *display) headline(bug bugView) *headline {
 	if d.onFiles() { // its findings can name long paths
 		rows = max(rows, d.size.H/6)
 	}
-	isOutcome := d.page().has(timeless) || d.view == viewTime
+	isOutcome := d.page().has(timeless) || d.view == viewTime || isFailure
 	if isOutcome { // it says the same at every size
 		rows = max(rows, d.size.H/3)
 	}
@@ -103,6 +105,23 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = grid.Wrap(shown(narrate.Violation(b)), room, 2) // a later write would look like an all-clear
 	}
 	return h
+}
+
+// withTestFailure leads the tree with the failure of a test, at its moment. The headline of a write that succeeded would look like an all-clear.
+func (d *display) withTestFailure(own narrate.Headline) (_ narrate.Headline, isFailure bool) {
+	v := d.scene.View
+	if d.view != viewTree || d.page().has(sumsUp) {
+		return own, false
+	}
+	h, isFailure := outcome.FailureHeadline(v)
+	if !isFailure {
+		return own, false
+	}
+
+	if m := v.Machine(d.scene.Subject); m.Known() && m.Text(catalog.AttrTold) != catalog.ToldOK {
+		h.More = narrate.JoinSentences(h.More, own.Text)
+	}
+	return h, true
 }
 
 // liveRowsBelow wraps what follows the first sentence of the live view, which has some rows. Both together have at least two.

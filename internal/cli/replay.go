@@ -261,7 +261,11 @@ func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tu
 
 	place, ok := run.Outcome.Opening()
 	src.OpenOn = &debugger.Place{IsEnd: !ok, Events: place.Events, Operation: sm.ID(place.Operation.ID), IsExact: true}
-	if worst, ok := run.Outcome.Worst(); ok {
+	shown := &run.Outcome
+	if shown.Failure != nil {
+		shown = &shown.Failure.Then
+	}
+	if worst, ok := shown.Worst(); ok {
 		src.OpenOn.IsExact = worst.Open
 		src.Notice = sentences(src.Notice, strings.TrimSuffix(worst.Harm(), "."))
 	}

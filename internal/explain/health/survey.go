@@ -55,6 +55,13 @@ func (s Survey) Fork() Survey {
 
 // Add adds the next part. It fails like latency.Survey.Add.
 func (s *Survey) Add(ctx context.Context, p window.Part) error {
+	if err := s.add(ctx, p); err != nil || !p.Last {
+		return err
+	}
+	return s.addFailure(ctx, p)
+}
+
+func (s *Survey) add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
 	s.log.Read(p)
 	s.sheet.ReadOthers(ctx, p.View, p.From, &s.log)

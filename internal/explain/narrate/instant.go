@@ -89,6 +89,7 @@ var passes = [...]func(*scene){
 	(*scene).describeCorruptions,
 	(*scene).describeBrokenRules,
 	(*scene).describeRunEvents,
+	(*scene).describeTestFailure,
 	(*scene).describeRecoveries,
 	(*scene).describeRetransmissions,
 	(*scene).describeInterventions,

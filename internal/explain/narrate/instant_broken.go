@@ -1,11 +1,13 @@
 package narrate
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -51,16 +53,22 @@ func (s *scene) describeRunEvents() {
 			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(s.after, e))
-		case e.Type == sm.Attributed && e.Key == reasons.AttrPanic, e.Type == sm.Note && e.Key == reasons.NoteApplyError:
+		case e.Type == sm.Note && e.Key == reasons.NoteApplyError:
 			s.say(rankViolation, "on ", e.Node, ", ", clipReason(e.Text))
-		case e.Type == sm.Attributed && e.Key == reasons.AttrTestEnded:
-			s.say(rankUser, "the test of ", e.Node, " has ended")
 		case e.Type == sm.Note:
 			if _, isPlan := catalog.ParsePlan(e.Text); isPlan {
 				continue
 			}
 			s.loaded(e.Node, e.Life) // the note on a forged log already lists its entries
 			s.say(rankUser, "note: ", clipReason(e.Text))
+		}
+	}
+}
+
+func (s *scene) describeTestFailure() {
+	for _, c := range s.changes {
+		if c.kind == catalog.Join && slices.ContainsFunc(c.attrs, testfail.IsEvent) {
+			s.say(rankUser, "the test has failed")
 		}
 	}
 }

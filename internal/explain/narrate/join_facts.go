@@ -20,13 +20,22 @@ func withRecording(j *replay.Join) []replay.JoinedServer {
 	return slices.DeleteFunc(slices.Clone(j.Servers), func(s replay.JoinedServer) bool { return !s.Recorded })
 }
 
-// ClockError says how far the times of a server may be off: "clocks ±40.0 µs". It is empty if only one server is recorded.
+// ClockError says how far the times of a server may be off: "clocks ±40.0 µs". It is empty if there is only one clock.
 func ClockError(j *replay.Join) string { return Around("clocks ", ClockMargin(j), "") }
+
+// hasOneClock reports whether several servers have read the same clock. A fitted one always has a margin.
+func hasOneClock(j *replay.Join) bool {
+	all := withRecording(j)
+	isApart := func(s replay.JoinedServer) bool {
+		return s.ClockOf == "" || s.ClockOf != all[0].ClockOf || s.Margin > 0
+	}
+	return len(all) > 1 && !slices.ContainsFunc(all, isApart)
+}
 
 // ClockMargin is ClockError without its noun: "±40.0 µs", or "not aligned".
 func ClockMargin(j *replay.Join) string {
 	all := withRecording(j)
-	if len(all) < 2 {
+	if len(all) < 2 || hasOneClock(j) {
 		return ""
 	}
 	var margin time.Duration
@@ -135,7 +144,9 @@ func clockRows(j *replay.Join, end sm.Time) [][]string {
 	rows := [][]string{{"SERVER", "CLOCK", "DRIFT", "ERROR", "RECEIVED", "UNLINKED", "MISSING"}}
 	for _, s := range withRecording(j) {
 		clock, drift, margin := "its own", "-", "-"
-		if s.ClockOf == s.Node {
+		if hasOneClock(j) {
+			clock = "shared"
+		} else if s.ClockOf == s.Node {
 			clock = "reference"
 		} else if s.ClockOf != "" {
 			clock, margin = clockOffset(j, s), "±"+human.Exact(sm.Time(s.Margin))

@@ -11,5 +11,5 @@
 //     would be healthy without them, so they are worded with "after", never with "because".
 //  3. A group is counted. If its members differ, the words say "mostly" or give a count.
 //  4. A run with a handful of writes names them, and has no medians or percentages.
-//  5. The cleanup of a test is no item, see testend.go.
+//  5. The cleanup of a test is no item, see testend.go. A failed test also has an outcome up to its failure, see failure.go.
 package outcome

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/testfail"
 )
 
 // JSON is an outcome as JSON. Fields never change their meaning, but there can be new ones.
@@ -12,6 +13,8 @@ type JSON struct {
 	Text   string     `json:"text"` // what a summary begins with
 	Writes Counts     `json:"writes"`
 	Items  []ItemJSON `json:"items"`
+
+	TestFailure *testfail.Failure `json:"test_failure,omitempty"`
 }
 
 // ItemJSON is an Item.
@@ -32,6 +35,9 @@ type ItemJSON struct {
 // JSON returns all items.
 func (o *Outcome) JSON() JSON {
 	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}}
+	if o.Failure != nil {
+		j.TestFailure = &o.Failure.Failure
+	}
 	for _, x := range o.Items {
 		item := ItemJSON{Kind: x.Kind, Span: x.Span, Open: x.Open, Count: x.Count, Text: x.Text()}
 		item.Node = x.Subject.Node

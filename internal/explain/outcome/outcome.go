@@ -55,6 +55,8 @@ type Outcome struct {
 	End    sm.Time
 	Test   *TestEnd // nil unless the run is that of a test
 
+	Failure *Failure // nil unless the run has that of a test
+
 	busiest string // restates the row with the most writes
 	isReal  bool   // the run is from real servers
 
@@ -187,10 +189,12 @@ func (o *Outcome) HasHarm() bool {
 	return slices.ContainsFunc(o.Items, func(x Item) bool { return x.Kind.IsHarm() })
 }
 
-// Opening returns the place of the worst item, or else the end of a test. ok is false if the run has neither.
+// Opening returns the place of a test's failure, or of the worst item, or of a test's end. ok is false if the run has none of them.
 func (o *Outcome) Opening() (_ Place, ok bool) {
 	worst, ok := o.Worst()
 	switch {
+	case o.Failure != nil:
+		return o.Failure.Place, true
 	case !ok && o.Test != nil:
 		return o.Test.Place, true
 	case worst.Kind == Failed && len(worst.Writes) > 0:

@@ -13,7 +13,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// TestEnd is the cluster of a test, just before its cleanup. Raft cannot see a wrong restore or a read that comes too early, but
+// TestEnd is the cluster of a test, at its failure or just before its cleanup. Raft cannot see a wrong restore or a read that comes too early, but
 // this shows where one can be.
 type TestEnd struct {
 	At sm.Time
@@ -30,10 +30,11 @@ type TestEnd struct {
 
 // NodeEnd is a node at the end of a test.
 type NodeEnd struct {
-	Name      string
-	Standing  Standing
-	Restarted bool
-	Restored  uint64 // the last entry of the snapshot that its state machine has restored, or zero
+	Name       string
+	Standing   Standing
+	IsNonvoter bool
+	Restarted  bool
+	Restored   uint64 // the last entry of the snapshot that its state machine has restored, or zero
 }
 
 // Standing says how far a node has got.
@@ -81,6 +82,7 @@ func testEndOf(last replay.View) *TestEnd {
 
 	for _, node := range v.Roster() {
 		n := NodeEnd{Name: strings.Clone(node), Standing: e.standingOf(v, node), Restarted: v.Node(node).Life > 1}
+		n.IsNonvoter = v.Cluster() != nil && slices.Contains(v.Cluster().Others, node)
 		if restore := v.Newest(catalog.Restore, node); restore.Known() && restore.StateName() == catalog.Done {
 			n.Restored = restore.Number(catalog.AttrIndex)
 		}

@@ -10,7 +10,20 @@ import (
 )
 
 // Lines returns what a summary begins with: at most some items, and then the totals. It has at least one text, and all are safe to print.
+// The failure of a test comes first.
 func (o *Outcome) Lines(items int) []string {
+	if o.Failure == nil {
+		return o.wholeLines(items)
+	}
+
+	all := o.Failure.Lines(items)
+	if o.exceedsFailure() {
+		all = append(all, "In the whole run: "+narrate.JoinSentences(o.wholeLines(items)...))
+	}
+	return all
+}
+
+func (o *Outcome) wholeLines(items int) []string {
 	all := o.Texts()
 	if len(all) == 0 {
 		return []string{narrate.JoinSentences(o.Totals(), o.Usual(), o.atTestEnd())}

@@ -10,9 +10,12 @@ import (
 	"raftscope/internal/explain/narrate"
 )
 
-// TestLines returns at most three texts about the cluster of a failed test. All are safe to print.
+// TestLines returns at most four texts about the cluster of a failed test. All are safe to print.
 func (o *Outcome) TestLines() []string {
 	const itemsMax = 2
+	if o.Failure != nil {
+		return o.Failure.Lines(itemsMax)
+	}
 	if len(o.Items) == 0 {
 		return where([]string{"Raft did nothing notable. " + o.Totals(), o.atTestEnd()}, func(line string) bool { return line != "" })
 	}
@@ -72,13 +75,16 @@ func (x Item) aboutSubject() string {
 	return ""
 }
 
-// atTestEnd describes the nodes at the end of a test in one sentence. It is empty for other runs, and after a panic.
+// atTestEnd describes the nodes at the end of a test in one sentence. It is empty for other runs, and after a panic or a Failure.
 func (o *Outcome) atTestEnd() string {
-	e := o.Test
-	if e == nil || o.Has(Panic) {
+	if o.Test == nil || o.Failure != nil || o.Has(Panic) {
 		return ""
 	}
+	return o.Test.describe("At the test's end")
+}
 
+// describe returns a sentence on the nodes, which begins with when.
+func (e *TestEnd) describe(when string) string {
 	parts := []string{cmp.Or(e.Leader, "no node") + " led"}
 	if e.Waiting.Write > 0 {
 		parts = append(parts, e.Waiting.what()+" still waited on "+e.Waiting.Node)
@@ -97,7 +103,7 @@ func (o *Outcome) atTestEnd() string {
 	for _, phrase := range phrases {
 		parts = append(parts, human.JoinAnd(nodes[phrase])+" "+phrase)
 	}
-	return human.Clean("At the test's end, " + strings.Join(parts, "; ") + ".")
+	return human.Clean(when + ", " + strings.Join(parts, "; ") + ".")
 }
 
 // phrasesOf returns what is worth saying of a node. Each phrase also fits several nodes.
@@ -115,6 +121,9 @@ func (e *TestEnd) phrasesOf(n NodeEnd) (all []string) {
 		all = append(all, "had not applied "+e.Acknowledged.what())
 	}
 
+	if n.IsNonvoter && e.Leader == "" {
+		all = append(all, "had no vote")
+	}
 	if n.Restored > 0 {
 		return append(all, fmt.Sprint("had restored a snapshot up to entry ", n.Restored))
 	}

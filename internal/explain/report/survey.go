@@ -60,7 +60,7 @@ func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine,
 
 // writeOutcome writes what happened in the whole run.
 func writeOutcome(b *strings.Builder, o *outcome.Outcome) {
-	if o.Counts.All()+len(o.Items) == 0 {
+	if o.Counts.All()+len(o.Items) == 0 && o.Failure == nil {
 		return
 	}
 

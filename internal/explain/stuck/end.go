@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,6 +15,9 @@ import (
 // For a test, it is the moment before its cleanup. It returns other views as they are.
 func End(v replay.View) replay.View {
 	if t := v.Timeline(); !t.Joined() || v.Events() != t.Events() {
+		return v
+	}
+	if _, fails := testfail.At(v); fails {
 		return v
 	}
 	if end, ok := TestEnd(v); ok {

@@ -20,6 +20,9 @@ func (b *builder) headline(n *run) []string {
 	if worst, ok := o.Worst(); ok {
 		all = []string{worst.Harm(), worst.Context(), o.Totals()}
 	}
+	if o.Failure != nil {
+		all = o.Lines(1)
+	}
 	if !n.history.OK() && !o.Has(outcome.Lost, outcome.Violation, outcome.WrongData) { // a survey does not check that
 		all = slices.Insert(all, 0, "The answers that the clients got are not linearizable.")
 	}
@@ -33,7 +36,7 @@ func (b *builder) soleHeadline(n *run) string {
 		return "This recording has no events."
 	case b.t.Derived():
 		return narrate.HeadlineOf(b.v, n.pick).Text
-	case len(n.Outcome.Items) > 0:
+	case len(n.Outcome.Items) > 0, n.Outcome.Failure != nil:
 		return ""
 	case unrecorded != "":
 		return narrate.Sentence(b.v, unrecorded)

@@ -38,6 +38,7 @@ const (
 	endOfRun
 	serverMark // if a flight recorder wrote the files, the trouble is just before it
 	worstItem
+	testFailure
 )
 
 // afterEvents is the order of a row that has only a time.
@@ -60,7 +61,7 @@ func (r row) signStyle() grid.Style {
 // rowsOf returns at least one row, in the order of time. run is nil until it is added up.
 func rowsOf(run *Run, end replay.View, noted notes.List) (all []row) {
 	if run != nil {
-		all = slices.Concat(run.withItems(run.eventRows()), run.writeRows())
+		all = slices.Concat(run.withItems(run.eventRows()), run.writeRows(), run.failureRows())
 	}
 	all = append(all, serverRows(end)...)
 	for _, n := range noted {
@@ -141,6 +142,16 @@ func (r *Run) itemRow(x outcome.Item) row {
 		is.place.Events = cmp.Or(r.settled(x.Writes[0]), x.Events)
 	}
 	return is
+}
+
+// failureRows has the failure of a test, if there is one.
+func (r *Run) failureRows() []row {
+	f := r.outcome.Failure
+	if f == nil {
+		return nil
+	}
+	place := debugger.Place{Events: f.Events, Operation: sm.ID(f.Operation.ID)}
+	return []row{{at: f.At, sign: theme.Failed, text: strings.TrimSuffix(f.String(), "."), rank: testFailure, place: place}}
 }
 
 // settled returns after how many events a failed write has both its answer and its fate. It is 0 if only the end shows that.

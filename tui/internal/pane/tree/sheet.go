@@ -3,8 +3,10 @@ package tree
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
 
@@ -56,6 +58,9 @@ func (t *Tree) prepare(s *pane.Scene) {
 	if q := &t.request; q.hasProgress {
 		t.milestones = progressLineOf(t.milestones, s, &q.progress, q.Attempts[0].Born())
 		t.loss = lossReasonOf(s, q)
+		if _, fails := testfail.At(s.View); fails && q.progress.Told == catalog.ToldOK {
+			t.milestones = t.milestones[:0] // below a test's failure, a row of check marks would look like an all-clear
+		}
 	}
 	t.lag = t.lagLineOf(s)
 	t.lost.word(s)
