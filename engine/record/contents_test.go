@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/payload"
 )
@@ -39,7 +38,7 @@ func TestOnlyTestsRecordCommandsAndAnswers(t *testing.T) {
 		must(t, err)
 		defer rec.Close()
 		if c.inTest {
-			plug.BeginTest(rec, t.Name(), c.mode)
+			rec.Internal().Begin(t.Name(), c.mode)
 		}
 		conf, store, snapshots, transport := singleServer()
 		w := rec.Wrap(conf, consuming{}, store, store, snapshots, transport)

@@ -39,6 +39,9 @@ func (r *Recorder) WriteTo(w io.Writer) (int64, error) {
 
 // trouble asks the flight recorder for a dump. It never blocks and takes no mutex of a life.
 func (r *Recorder) trouble(why string) {
+	if r.test != "" { // a test causes trouble on purpose, and its file has all of it
+		return
+	}
 	select {
 	case r.troubles <- why:
 	default:

@@ -9,6 +9,7 @@ import (
 // lives are the running servers of a Recorder.
 type lives struct {
 	running atomic.Pointer[[]*life] // replaced, never changed: Apply reads it without a lock
+	newest  atomic.Pointer[life]    // only in a test; it may have ended
 
 	mu        sync.Mutex // take it before the mutex of a life
 	off       bool
@@ -96,6 +97,10 @@ func (s *lives) add(l *life) {
 		return
 	}
 	l.turn(s.on())
+	if l.server.InTest {
+		l.recordClock()
+		s.newest.Store(l)
+	}
 	running := append(slices.Clone(s.all()), l)
 	s.running.Store(&running)
 }

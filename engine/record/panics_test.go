@@ -12,7 +12,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/payload"
 )
@@ -32,7 +31,7 @@ func recordBatch(t *testing.T, inTest bool, n int, respond func() []any) (failur
 	must(t, err)
 	defer rec.Close()
 	if inTest {
-		plug.BeginTest(rec, t.Name(), payload.On)
+		rec.Internal().Begin(t.Name(), payload.On)
 	}
 	conf, store, snapshots, transport := singleServer()
 	fsm := rec.Wrap(conf, scripted{respond: respond}, store, store, snapshots, transport).FSM.(raft.BatchingFSM)

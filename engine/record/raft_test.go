@@ -33,7 +33,7 @@ func TestDependencies(t *testing.T) {
 		return strings.Fields(string(out))
 	}
 	allowed := append(list("github.com/hashicorp/raft", "raftscope/internal/servers/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap",
-		"raftscope/internal/gocmd/plug", "raftscope/internal/servers/payload")
+		"raftscope/internal/gocmd/plug", "raftscope/internal/servers/payload", "raftscope/internal/servers/testrec")
 	for _, p := range list(".") {
 		if !slices.Contains(allowed, p) || strings.Contains(p, "bolt") || strings.Contains(p, "catalog") {
 			t.Errorf("it depends on %s", p)

@@ -6,10 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/internal/tap"
 	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/payload"
 )
 
 // This file has what only "raftscope go test" records.
@@ -17,32 +15,9 @@ import (
 // testBatchTime replaces batchTime. A test can be shorter than that, and a timeout or os.Exit ends it without notice.
 const testBatchTime = 10 * time.Millisecond
 
-func init() {
-	plug.Unwrap = tap.Unwrap
-	plug.BeginTest = func(recorder any, test string, mode payload.Mode) {
-		recorder.(*Recorder).test = test
-		recorder.(*Recorder).payload = mode
-	}
-	plug.EndTest = func(recorder any) {
-		for _, l := range recorder.(*Recorder).lives.all() {
-			l.endTest()
-		}
-	}
-}
-
 // inTest is the part of a life that only a test uses.
 type inTest struct {
-	queued    map[*raft.Log]calls.Op // the calls of ApplyLog whose entries are not stored yet
-	testEnded bool
-}
-
-func (l *life) endTest() {
-	l.lock()
-	defer l.unlock()
-	if !l.testEnded {
-		add(l, calls.EndTest{})
-	}
-	l.testEnded = true
+	queued map[*raft.Log]calls.Op // the calls of ApplyLog whose entries are not stored yet
 }
 
 // witness is a life as a plug.Witness.

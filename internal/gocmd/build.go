@@ -23,6 +23,8 @@ type build struct {
 	overlay  *overlay
 	mod      modCopy
 	packages packages
+
+	unwatched error // why package testing does not report failures, or nil
 }
 
 // flags returns what makes the go command record. A *goError means that the go command will fail anyway.
@@ -52,6 +54,9 @@ func (b *build) flags(ctx context.Context) ([]string, error) {
 	}
 	if b.line.verb == "test" {
 		if err := b.plugRaft(hookPath); err != nil {
+			return nil, err
+		}
+		if err := b.watchFailures(); err != nil {
 			return nil, err
 		}
 	}

@@ -4,15 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/gocmd/ledger"
 	"raftscope/internal/servers/join"
 )
 
-// testCluster is a cluster of a top test that has not passed.
+// testCluster is a cluster of a test.
 type testCluster struct {
 	ledger.Entry
 	source join.Recordings // its run
@@ -27,19 +25,13 @@ func (c testCluster) args() string {
 	return fmt.Sprint(human.ShellWord(c.Dir), " --cluster ", c.number)
 }
 
-// collectClusters sorts the recordings of a run into directories by cluster, and deletes the temporary ones of passed tests. If the
-// go command has failed, it returns the clusters of the tests that have not passed. It continues after an error.
-func collectClusters(ctx context.Context, runDir string, failed bool) (all []testCluster, err error) {
+// collectClusters sorts the recordings of a run into directories by cluster. It continues after an error.
+func collectClusters(ctx context.Context, runDir string) (all []testCluster, err error) {
 	entries, err := ledger.Read(runDir)
-	isListed := func(e ledger.Entry) bool { return failed && e.Test != "" }
 
 	var order []string
 	families := map[string][]ledger.Entry{}
 	for _, e := range entries {
-		if !isListed(e) && isBelow(runDir, e.Dir) {
-			os.RemoveAll(e.Dir)
-			continue
-		}
 		if families[e.Family] == nil {
 			order = append(order, e.Family)
 		}
@@ -49,7 +41,7 @@ func collectClusters(ctx context.Context, runDir string, failed bool) (all []tes
 	for _, family := range order {
 		dirs, unsorted := regroup(ctx, families[family])
 		err = errors.Join(err, unsorted)
-		for _, e := range slices.DeleteFunc(dirs, func(e ledger.Entry) bool { return !isListed(e) }) {
+		for _, e := range dirs {
 			all = append(all, clustersIn(ctx, e)...)
 		}
 	}

@@ -86,7 +86,8 @@ func TestFailedTestsKeepAllClusters(t *testing.T) {
 		t.Fatalf("the lines open %q, want %q:\n%s", got, want, stderr)
 	}
 
-	s.wantText(stderr, "TestFailsAfterChild failed")
+	s.wantText(stderr, "TestFailsInSteps/write failed at groups_test.go")
+	s.wantText(stderr, "TestFailsAfterChild failed at an unknown moment")
 	s.wantRecordings(dir, "TestChild/child.rsc", "TestFailsApart/a.rsc", "TestFailsApart/b.rsc", "TestFailsInSteps.start/a.rsc", "TestFailsInSteps.start/b.rsc")
 	s.wantWrites(filepath.Join(dir, "TestFailsInSteps.start/a.rsc"), 2)
 }

@@ -10,7 +10,8 @@
 //     requires it in a copy of go.mod.
 //  5. For tests, rewrite_raft.go inserts calls of package plug into raft itself: they see ApplyLog, raft's panics and its own
 //     calls of NewRaft. plugged.go puts them into the overlay, or into a copy if raft is in the module cache.
-//  6. run.go runs the command, and failures.go then prints what happened in the clusters of failed tests.
+//  6. rewrite_testing.go makes Go's package testing report each failure to package hook.
+//  7. run.go runs the command. failures.go then prints what happened in the clusters of failed tests, and checks all others.
 //
 // The overlay does not reach three things: Go's module cache, vendor/modules.txt (see unpack.go), and the tool for coverage (see cover.go).
 //

@@ -3,33 +3,29 @@ package gocmd
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/payload"
 	"raftscope/internal/testing/tier"
 )
 
 func TestOutcomesOfFailedTests(t *testing.T) {
-	tier.Slow(t)
-	bugs, err := os.ReadFile("testdata/bugs.txt")
-	s := newShop(t)
-	s.check(err)
-	s.write("bugs/bugs_test.go", string(bugs))
+	s := newBugs(t)
 	program := filepath.Join(t.TempDir(), "bugs.exe")
 	s.run(0, "test", "-c", "-o", program, "./bugs")
 
 	for _, c := range []struct{ test, want, output string }{
-		{"Healthy", `^Raft did nothing notable. 3 writes: all ok.\nAt the test's end, a led.$`, ""},
-		{"Jitter", `^Raft did nothing notable`, ""},
+		{"Healthy", `^Until then, raft did nothing notable. 3 writes: all ok.\nAt the failure, a led.$`, ""},
+		{"Jitter", `^Until then, raft did nothing notable`, ""},
 		{"Slow", `^write 3 "nap on a" took 200`, ""},
 		{"Restarted", `^write 1 "good" .* 1 on a, b and c, but 3 on b, which had restarted.\nOn b, FSM.Apply returned an error .*, after the restart of b\.`, ""},
-		{"EarlyRead", `^Raft did nothing notable.*\n.*b and c had not applied write 3 "take time" \(entry 5\)`, ""},
+		{"EarlyRead", `^Until then, raft did nothing notable.*\n.*b and c had not applied write 3 "take time" \(entry 5\)`, ""},
 		{"Restored", `a, b and c had restored a snapshot up to entry 5`, ""},
 		{"Panic", `^On b, FSM.Apply panicked at write 3 "panic on b" \(entry 5\): "unknown command".\n3 writes: 3 ok.$`, "bugs.(*node).Apply("},
 		{"RaftPanics", `^On b, raft panicked: ".*no more terms"`, "hashicorp/raft@v1.7.3/raft.go:2144"},
@@ -51,7 +47,14 @@ func TestOutcomesOfFailedTests(t *testing.T) {
 		output, _ := cmd.CombinedOutput()
 		s.wantText(string(output), c.output)
 
-		lines, err := outcomeLines(t.Context(), join.Recordings{Paths: recordingsIn(dir)})
+		o, err := outcomeOf(t.Context(), join.Recordings{Paths: recordingsIn(dir)})
+		lines := o.TestLines()
+		if !o.Has(outcome.Panic) { // that ends the process before the test can fail
+			if !regexp.MustCompile(`^Test\w+ failed at bugs_test.go:\d+: "on purpose".$|^TestTimeout timed out.$`).MatchString(lines[0]) {
+				t.Errorf("%s: it begins with %q", c.test, lines[0])
+			}
+			lines = lines[1:]
+		}
 		if got := strings.Join(lines, "\n"); len(lines) > 3 || !regexp.MustCompile(c.want).MatchString(got) {
 			t.Errorf("%s: got %v and\n%s\nwant %s", c.test, err, got, c.want)
 		}
@@ -89,7 +92,7 @@ func TestMade(t *testing.T) {
 }`)
 
 	stdout, stderr := s.run(1, "test", "-json", "./made")
-	s.wantOneCluster(stderr, "TestMade failed")
+	s.wantOneCluster(stderr, `TestMade failed at made_test.go:7: "on purpose"`)
 	s.wantText(stderr, "1 write: ok.")
 	for line := range strings.Lines(stdout) {
 		if !json.Valid([]byte(line)) {
@@ -127,7 +130,7 @@ func TestOwn(t *testing.T) {
 
 	for _, flag := range []string{"-cover=false", "-cover"} {
 		_, stderr := s.run(1, "test", flag, raftPath)
-		s.wantOneCluster(stderr, "TestOwn failed")
+		s.wantOneCluster(stderr, `TestOwn failed at own_test.go:16: "on purpose"`)
 		s.wantText(stderr, "2 writes: all ok.")
 	}
 }
@@ -154,8 +157,8 @@ func (q *quoting) Apply(log *raft.Log) any {
 		"n1.rsc": "1 write: 1 ok. Refused writes are not recorded.",
 		"n2.rsc": "On n2, FSM.Apply panicked at write 1 (entry 3).",
 	} {
-		lines, err := outcomeLines(t.Context(), join.Recordings{Paths: []string{filepath.Join(dir, file)}})
+		o, err := outcomeOf(t.Context(), join.Recordings{Paths: []string{filepath.Join(dir, file)}})
 		s.check(err)
-		s.wantText(strings.Join(lines, "\n"), want)
+		s.wantText(strings.Join(o.TestLines(), "\n"), want)
 	}
 }

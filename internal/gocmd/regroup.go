@@ -90,9 +90,9 @@ func (b *bundle) entry(entryOf map[string]ledger.Entry) ledger.Entry {
 	first := slices.IndexFunc(b.paths, func(path string) bool { return filepath.Dir(path) == b.clusters[0].Dir })
 	e := entryOf[b.paths[max(0, first)]]
 	for _, path := range b.paths {
-		if e.Test == "" {
-			e.Test = entryOf[path].Test
-			e.Failed = entryOf[path].Failed
+		if other := entryOf[path]; e.Result == ledger.Passed && other.Result != ledger.Passed {
+			e.Test = other.Test
+			e.Result = other.Result
 		}
 	}
 	return e

@@ -115,7 +115,7 @@ func (s *source) enterTest(f *ast.FuncType, body *ast.BlockStmt, testing []strin
 	default:
 		name = first.Names[0].Name
 	}
-	s.beginWith(body, hookName+".Enter("+name+")")
+	s.beginWith(body, "defer "+hookName+".Enter("+name+")()")
 }
 
 // enterSuite handles the methods with which a test of a testify suite can begin.
@@ -181,12 +181,17 @@ func (s *source) insert(at token.Pos, text string) {
 	s.insertions = append(s.insertions, insertion{at, text})
 }
 
-// rewritten returns the file with its insertions. Line directives keep its path, lines and columns, for errors and stack traces.
+// rewritten returns the file with its insertions, and the import that they need.
 func (s *source) rewritten(hookPath string) []byte {
 	all := slices.Clone(s.insertions)
 	if len(all) > 0 {
 		all = append(all, insertion{s.syntax.Name.End(), fmt.Sprintf("; import %s %q", hookName, hookPath)})
 	}
+	return s.with(all)
+}
+
+// with returns the file with some insertions, which it sorts. Line directives keep its path, lines and columns, for errors and stack traces.
+func (s *source) with(all []insertion) []byte {
 	slices.SortStableFunc(all, func(a, b insertion) int { return cmp.Compare(a.at, b.at) })
 
 	out := fmt.Appendf(nil, "//line %s:1:1\n", s.path)

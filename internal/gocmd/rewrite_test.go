@@ -36,9 +36,9 @@ func TestRewrite(t *testing.T) {
 		{". " + raft, "func (T) NewRaft() { NewRaft := 1; _ = NewRaft }", ""},
 		{`"example.com/raft"`, "var f = raft.NewRaft // raft.NewRaft", ""},
 
-		{`"testing"`, "func TestA(x *testing.T) {}", "func TestA(x *testing.T) {H.Enter(x);}"},
-		{`. "testing"`, "var f = func(*T) {}", "var f = func(raftscopeT *T) {H.Enter(raftscopeT);}"},
-		{`"testing"`, "var f = func(_ *testing.T, b []byte) {}", "var f = func(_raftscopeT *testing.T, b []byte) {H.Enter(_raftscopeT);}"},
+		{`"testing"`, "func TestA(x *testing.T) {}", "func TestA(x *testing.T) {defer H.Enter(x)();}"},
+		{`. "testing"`, "var f = func(*T) {}", "var f = func(raftscopeT *T) {defer H.Enter(raftscopeT)();}"},
+		{`"testing"`, "var f = func(_ *testing.T, b []byte) {}", "var f = func(_raftscopeT *testing.T, b []byte) {defer H.Enter(_raftscopeT)();}"},
 		{`"testing"`, "func f(t *testing.T) int { return 1 }; func g(*testing.T, int) {}; func h(b *testing.B) {}", ""},
 		{"", "func (s *S) TestA() {}; func (s *S) other() {}", "func (s *S) TestA() {H.EnterSuite(s);}; func (s *S) other() {}"},
 	} {

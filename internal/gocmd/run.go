@@ -59,7 +59,7 @@ func (c Command) Run(ctx context.Context) (status int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return c.runRecorded(ctx, line, flags, signals)
+	return c.runRecorded(ctx, b, flags, signals)
 }
 
 // runBroken lets the go command report a fault of the module or the command line, in its own words and with its own status.
@@ -71,7 +71,8 @@ func (c Command) runBroken(args []string, fault error, signals <-chan os.Signal)
 	return status, err
 }
 
-func (c Command) runRecorded(ctx context.Context, line *commandLine, flags []string, signals <-chan os.Signal) (int, error) {
+func (c Command) runRecorded(ctx context.Context, b *build, flags []string, signals <-chan os.Signal) (int, error) {
+	line := b.line
 	var env []string
 	kept := os.Getenv(ledger.RecordEnv)
 	if kept != "" {
@@ -101,7 +102,7 @@ func (c Command) runRecorded(ctx context.Context, line *commandLine, flags []str
 
 	ctx, stop := untilSignal(ctx, signals)
 	defer stop()
-	c.finishTests(ctx, runDir, status != 0)
+	c.finishTests(ctx, testRun{dir: runDir, failed: status != 0, unwatched: b.unwatched})
 	return status, err
 }
 

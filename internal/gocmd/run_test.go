@@ -34,7 +34,7 @@ func (s shop) wantWrites(path string, want int) {
 // wantOneCluster checks that stderr is the lines for one cluster, and returns its directory.
 func (s shop) wantOneCluster(stderr, sentence string) string {
 	s.Helper()
-	line := regexp.MustCompile(`^raftscope: ` + sentence + `\. (?:.*\n){1,3}raftscope:   To open its cluster, type: raftscope replay --worst ['"]?(.*?)['"]?\n$`)
+	line := regexp.MustCompile(`^raftscope: ` + sentence + `\.\n(?:.*\n){1,3}raftscope:   To open its cluster, type: raftscope replay --worst ['"]?(.*?)['"]?\n$`)
 	match := line.FindStringSubmatch(stderr)
 	if match == nil {
 		s.Fatalf("want the line for %q, got:\n%s", sentence, stderr)
@@ -65,13 +65,12 @@ func TestTests(t *testing.T) {
 	}
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|Parallel")
-	s.wantText(stderr, "TestParallel/bad failed")
-	s.wantText(stderr, "TestParallel failed") // it may have used the cluster of its other subtest
+	s.wantOneCluster(stderr, `TestParallel/bad failed at node_test.go:34: "on purpose"`)
 	kept, _ := filepath.Glob(filepath.Join(s.temp, "raftscope-test-*"))
-	s.wantRecordings(strings.Join(kept, " "), "node/TestParallel.bad/bad.rsc", "node/TestParallel.good/good.rsc")
+	s.wantRecordings(strings.Join(kept, " "), "node/TestParallel.bad/bad.rsc")
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesOfPanic")
-	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesOfPanic failed"), "panics.rsc"), 1)
+	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesOfPanic panicked at node_test.go:58"), "panics.rsc"), 1)
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesElsewhere")
 	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesElsewhere did not finish"), "elsewhere.rsc"), 1)

@@ -11,9 +11,6 @@ import (
 	"testing"
 )
 
-// pluggedIn is compiled into raft. It cannot import the recorder, which imports raft, so the recorder sets its variables.
-const pluggedIn = "raftscope/internal/gocmd/plug"
-
 func TestOfferedPackagesHaveNoBackDoors(t *testing.T) {
 	byDir := map[string][]*ast.File{}
 	for file, f := range goFiles(t) {
@@ -86,7 +83,7 @@ func embeddedIn(s *ast.StructType) (names []string) {
 	return names
 }
 
-// isOfInternalPackage reports whether an expression begins with an internal package that the file imports, other than pluggedIn.
+// isOfInternalPackage reports whether an expression begins with an internal package that the file imports.
 func isOfInternalPackage(f *ast.File, e ast.Expr) bool {
 	return slices.ContainsFunc(f.Imports, func(spec *ast.ImportSpec) bool {
 		imported := literal(spec.Path)
@@ -94,6 +91,6 @@ func isOfInternalPackage(f *ast.File, e ast.Expr) bool {
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
-		return strings.Contains(imported, "/internal/") && imported != pluggedIn && strings.HasPrefix(types.ExprString(e), name+".")
+		return strings.Contains(imported, "/internal/") && strings.HasPrefix(types.ExprString(e), name+".")
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 	"unicode"
 
 	"github.com/hashicorp/raft"
@@ -29,6 +30,10 @@ type scope struct {
 	folders  []*folder
 	listed   bool         // the ledger has its beginning
 	result   ledger.Event // empty while the test runs
+	failed   ledger.Event // Failed or SubtestFailed, as soon as that is known
+
+	lastPass   time.Time // of a subtest, or of a top test for the process
+	passBefore time.Time // the latest lastPass above it, when it began
 }
 
 // process has the nodes of a server, and those that belong to no test.
@@ -115,8 +120,10 @@ func (s *scope) allFolders() (all []*folder) {
 }
 
 // nodes returns the nodes of the scope and its subtests that have a recorder.
-func (s *scope) nodes() (all []*node) {
-	for _, f := range s.allFolders() {
+func (s *scope) nodes() []*node { return nodesIn(s.allFolders()) }
+
+func nodesIn(folders []*folder) (all []*node) {
+	for _, f := range folders {
 		for _, n := range f.nodes {
 			if n.recorder != nil {
 				all = append(all, n)

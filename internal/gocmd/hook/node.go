@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/gocmd/plug"
 	"raftscope/internal/servers/payload"
 	"raftscope/internal/servers/spool"
 )
@@ -27,6 +26,8 @@ type node struct {
 	recorder *record.Recorder // nil until it is open
 	stopped  atomic.Bool
 	closer   atomic.Pointer[time.Timer] // closes the recorder after a stop
+
+	hasFailure bool // it has recorded one of a test
 }
 
 // openNode opens the file for a raft that the calling goroutine is about to start. If it is a restart, that is the old file.
@@ -61,7 +62,7 @@ func openNode(who identity) (*node, error) {
 		warn("cannot record %q yet: %q", who.id, err)
 	}
 	if inTests() {
-		plug.BeginTest(recorder, n.owner.top().name, payloadMode)
+		recorder.Internal().Begin(n.owner.top().name, payloadMode)
 	}
 
 	mu.Lock()
@@ -89,9 +90,7 @@ func (n *node) stopWith(r *raft.Raft) {
 }
 
 func (n *node) stop() {
-	if n.owner.isCleaningUp() {
-		plug.EndTest(n.recorder)
-	}
+	n.onShutdown()
 	isFirst := !n.stopped.Swap(true)
 	if isFirst {
 		n.closer.Store(time.AfterFunc(closeDelay, func() { n.recorder.Close() }))
@@ -114,7 +113,7 @@ func (n *node) handOver() *record.Recorder {
 // close ends the recording now. Many tests never stop their nodes, and readers should not advise them to call Close later.
 func (n *node) close() {
 	if !n.stopped.Load() {
-		plug.EndTest(n.recorder)
+		n.recorder.Internal().End()
 		n.recorder.Off()
 	}
 	n.recorder.Close()

@@ -1,15 +1,16 @@
 package hook
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"os"
-	"runtime"
 	"runtime/pprof"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 	"unsafe"
 
 	"github.com/hashicorp/raft"
@@ -29,21 +30,23 @@ var (
 )
 
 // Enter gives t the nodes that this goroutine starts from now on, and those of its new goroutines. Each function of a test file
-// that looks like a test or a subtest begins with it. Helpers can look the same, so only the first call for t counts.
-func Enter(t *testing.T) {
+// that looks like a test or a subtest begins with it, and defers exit. Helpers can look the same, so only the first call for t counts.
+func Enter(t *testing.T) (exit func()) {
 	isRealTest := t != nil && t.Name() != "" // a helper can get a T that package testing has not made
 	if !recording() || !isRealTest {
-		return
+		return func() {}
 	}
 
 	mu.Lock()
 	defer mu.Unlock()
 	if entered[t] {
-		return
+		return func() {}
 	}
 	entered[t] = true
 
 	s := &scope{id: fmt.Sprint(process.id, "/", len(entered)), name: t.Name(), t: t, parent: parentOf(t.Name())}
+	above := cmp.Or(s.parent, process)
+	s.passBefore = cmp.Or(above.lastPass, above.passBefore)
 	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("test", s.name)))
 	byLabels[goroutineLabels()] = s
 	running = append(running, s)
@@ -54,6 +57,7 @@ func Enter(t *testing.T) {
 		s.list() // it may use the nodes of the process, or start a child
 	}
 	t.Cleanup(func() { s.leave(t) }) // the first cleanup runs last, after those that stop the nodes
+	return s.onExit
 }
 
 // parentOf returns the parent of a test that begins on this goroutine, or nil. The name helps if that has set its own labels.
@@ -61,6 +65,11 @@ func parentOf(name string) *scope {
 	if s := byLabels[goroutineLabels()]; s != nil {
 		return s
 	}
+	return runningAbove(name)
+}
+
+// runningAbove returns the innermost test that runs, and can have a subtest with a name. It returns nil if there is none.
+func runningAbove(name string) *scope {
 	for _, s := range slices.Backward(running) {
 		if strings.HasPrefix(name, s.name+"/") {
 			return s
@@ -109,7 +118,7 @@ func currentScope() *scope {
 
 // leave ends a test. The nodes that a subtest leaves running continue to record, because later subtests may use them.
 func (s *scope) leave(t *testing.T) {
-	failed := t.Failed() || panicking()
+	s.onExit() // a cleanup can fail too
 	isTop := s.parent == nil
 
 	mu.Lock()
@@ -131,52 +140,28 @@ func (s *scope) leave(t *testing.T) {
 		maps.DeleteFunc(f.nodes, func(_ raft.ServerID, n *node) bool { return slices.Contains(ending, n) })
 	}
 
-	s.result = ledger.Passed
-	if failed {
-		s.result = ledger.Failed
+	s.result = cmp.Or(s.failed, ledger.Passed)
+	isBubble := !isTop && s.name == s.parent.name
+	if s.result == ledger.Passed && !isBubble && !t.Skipped() {
+		cmp.Or(s.parent, process).lastPass = time.Now()
 	}
 	s.reportResult()
 	if isTop {
-		s.dispose(t, failed)
+		s.dispose(t, s.result != ledger.Passed)
 	}
 }
 
-// dispose deletes the recordings of a top test if nobody wants them. In a child process, a test of the parent can still fail.
+// dispose deletes the recordings of a top test if nobody will read them.
 func (s *scope) dispose(t *testing.T, failed bool) {
 	var dirs string
 	for _, f := range s.allFolders() {
 		dirs += fmt.Sprintf(" %q", f.dir)
-		if !failed && keptDir == "" && !isChild {
+		if !failed && keptDir == "" && isFuzzWorker {
 			os.RemoveAll(f.dir)
 		}
 	}
 
 	if failed && runDir == "" && dirs != "" { // the program is from "go test -c", so nobody reads a ledger
 		t.Logf("To open its cluster, type: raftscope replay --worst%s", dirs)
-	}
-}
-
-// isCleaningUp reports whether a test has failed. After its end, its nodes belong to its parent.
-func (s *scope) isCleaningUp() bool {
-	mu.Lock()
-	for s.result != "" && s.parent != nil {
-		s = s.parent
-	}
-	mu.Unlock()
-	return s.t != nil && (s.t.Failed() || panicking())
-}
-
-// panicking reports whether a panic has called this cleanup. Package testing only marks the test as failed after its cleanups.
-func panicking() bool {
-	callers := make([]uintptr, 64)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers)])
-	for {
-		frame, more := frames.Next()
-		if strings.HasPrefix(frame.Function, "runtime.gopanic") {
-			return true
-		}
-		if !more {
-			return false
-		}
 	}
 }

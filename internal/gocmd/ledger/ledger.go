@@ -1,4 +1,4 @@
-// Package ledger tells "raftscope go test" which tests have not passed, and where their recordings are.
+// Package ledger tells "raftscope go test" how the tests have ended, and where their recordings are.
 //
 // A test's process can die at any moment, in a panic or a timeout. So all processes of a run append to one file as things happen.
 // The order of its lines also says which tests were running when a child process started.
@@ -35,6 +35,8 @@ const (
 	Made    Event = "made"    // a directory: Dir and Stem
 	Passed  Event = "passed"
 	Failed  Event = "failed"
+
+	SubtestFailed Event = "subtest-failed" // and the test itself has not
 )
 
 // Line is a line of the ledger.

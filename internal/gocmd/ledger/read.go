@@ -14,8 +14,10 @@ type Entry struct {
 	Dir, Stem string
 	Family    string // equal for the directories whose nodes can be of one cluster
 
-	Test   string // the nearest one that has not passed, and may have used the nodes; empty if there is none
-	Failed bool   // else that test did not finish
+	// Test is the nearest one that may have used the nodes and has not passed, or else the one that started them. It is empty if
+	// no test has run.
+	Test   string
+	Result Event // Passed, Failed, or empty if it did not finish
 }
 
 // scope is a test or a process.
@@ -82,17 +84,34 @@ func (all scopes) take(line Line) {
 		s.parent.tests = append(s.parent.tests, s)
 	case Made:
 		s.shares = s.name == ""
-	case Passed, Failed:
+	case Passed, Failed, SubtestFailed:
 		s.result = line.Event
 	}
 }
 
 func (s *scope) entry(made Line) Entry {
 	users, family := s.users()
-	e := Entry{Dir: made.Dir, Stem: made.Stem, Family: family.id}
-	if i := slices.IndexFunc(users, func(test *scope) bool { return test.result != Passed }); i >= 0 {
-		e.Test = users[i].name
-		e.Failed = users[i].result == Failed
+	e := Entry{Dir: made.Dir, Stem: made.Stem, Family: family.id, Result: Passed}
+	if len(users) == 0 {
+		return e
+	}
+
+	// If another subtest has failed with these nodes, their recordings say so.
+	isOwn := users[0] == s
+	i := slices.IndexFunc(users, func(test *scope) bool {
+		failedElsewhere := isOwn && test != s && test.result == SubtestFailed
+		return test.result != Passed && !failedElsewhere
+	})
+	test := users[max(0, i)]
+	e.Test = test.name
+	e.Result = test.result
+
+	isShared := s.name == "" && len(s.spawners) == 0
+	switch {
+	case e.Result == SubtestFailed:
+		e.Result = Failed
+	case e.Result == Passed && isShared:
+		e.Test = "TestMain"
 	}
 	return e
 }

@@ -1,4 +1,4 @@
-// Package plug connects a test's raft, package hook and the unexported parts of package record.
+// Package plug connects a test's raft to the packages hook and record.
 //
 // In a test, package gocmd inserts calls of it into raft itself. So it cannot import raft, and raft's types appear as any. If the
 // program lacks the other two packages, these calls do nothing.
@@ -8,8 +8,6 @@ import (
 	"runtime"
 	"sync/atomic"
 	"testing"
-
-	"raftscope/internal/servers/payload"
 )
 
 // CopyPrefix begins the name of the directory that replaces raft's in the module cache.
@@ -18,19 +16,17 @@ const CopyPrefix = "raft-for-tests"
 // Package hook sets these to its functions of the same names. Raft's own tests cannot import it.
 var (
 	Record     = func(newRaft any) any { return newRaft }
-	Enter      = func(*testing.T) {}
+	Enter      = func(*testing.T) (exit func()) { return func() {} }
 	EnterSuite = func(suite any) {}
 )
 
-// Package record sets these.
-var (
-	// Unwrap returns the application's value in one of the recorder's wrappers. It returns other values as they are.
-	Unwrap = func(value any) any { return value }
-	// BeginTest lets a *record.Recorder record texts that can quote commands. Call it before NewRaft. test is not empty.
-	BeginTest func(recorder any, test string, mode payload.Mode)
-	// EndTest records that the test of a *record.Recorder has failed or returned.
-	EndTest func(recorder any)
-)
+// Unwrap returns the application's value in one of the recorder's wrappers. It returns other values as they are.
+func Unwrap(value any) any {
+	if wrapper, ok := value.(interface{ RaftscopeOriginal() any }); ok {
+		return wrapper.RaftscopeOriginal()
+	}
+	return value
+}
 
 // Witness records what no wrapper can see of one raft.
 type Witness interface {

@@ -1,0 +1,128 @@
+package record
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/servers/payload"
+	"raftscope/internal/servers/spool"
+	"raftscope/internal/servers/testrec"
+)
+
+// Internal is for "raftscope go test". Its result can change in any release.
+func (r *Recorder) Internal() testrec.Recorder { return testRecorder{r} }
+
+type testRecorder struct{ *Recorder }
+
+// Begin implements testrec.Recorder.
+func (r testRecorder) Begin(test string, mode payload.Mode) {
+	r.test = test
+	r.payload = mode
+}
+
+// End implements testrec.Recorder.
+func (r testRecorder) End() {
+	for _, l := range r.lives.all() {
+		l.lock()
+		add(l, calls.EndTest{})
+		l.unlock()
+	}
+}
+
+// Fail implements testrec.Recorder.
+func (r testRecorder) Fail(failure calls.Fail) {
+	l := r.reachableLife()
+	if l == nil {
+		return
+	}
+
+	l.lock()
+	add(l, failure)
+	l.cut()
+	l.unlock()
+}
+
+// Drain implements testrec.Recorder.
+func (r testRecorder) Drain() {
+	if currentBubble() != "" { // waiting would advance the test's clock
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), panicDelayMax)
+	defer cancel()
+	r.spool.Drain(ctx)
+}
+
+// FailAfterStop implements testrec.Recorder.
+func (r testRecorder) FailAfterStop(failure calls.Fail) {
+	l := r.reachableLife()
+	if l == nil {
+		return
+	}
+
+	l.flush() // this records the shutdown
+	frame := l.failAfterStop(failure)
+	if frame == nil {
+		return
+	}
+
+	r.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), diskTimeout)
+	defer cancel()
+	again, _ := spool.Open(ctx, r.path, r.options.forSpool()) // after an error, the file only lacks the failure
+	again.Put(frame, 0)
+	again.Close(ctx)
+}
+
+// reachableLife returns the newest life, or nil. One in another bubble has another clock, and channels that this goroutine must not use.
+func (r testRecorder) reachableLife() *life {
+	if r.bubble != currentBubble() {
+		return nil
+	}
+	return r.lives.newest.Load()
+}
+
+// failAfterStop records a failure at the life's last moment, so that it does not seem to have run for longer. If its recording has
+// ended, it returns the frame of one more batch.
+func (l *life) failAfterStop(failure calls.Fail) (frame []byte) {
+	l.lock()
+	defer l.unlock()
+	if !l.down {
+		return nil
+	}
+	if isFinished := l.encoder.Len() == 0; isFinished {
+		l.after = calls.AfterBatch
+		l.beginBatch()
+	}
+
+	l.now = l.encoder.Time()
+	failure.Delay = time.Since(l.start) - l.now
+	addClient(l, failure)
+	if !l.recording {
+		return l.encoder.Finish(l.now)
+	}
+	l.cut()
+	return nil
+}
+
+var (
+	processID    = rand.Uint64()
+	processStart = time.Now()
+	// bubbleStart is the time at which testing/synctest starts each of its clocks.
+	bubbleStart = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+)
+
+// recordClock tells readers which other lives have the same clock.
+func (l *life) recordClock() {
+	zero := processStart
+	if l.recorder.bubble != "" {
+		zero = bubbleStart
+	}
+
+	l.lock()
+	defer l.unlock()
+	add(l, calls.Clock{Name: fmt.Sprintf("%x %s", processID, l.recorder.bubble), Start: l.start.Sub(zero)})
+}
