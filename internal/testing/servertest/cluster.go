@@ -19,6 +19,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
+	"raftscope/internal/servers/calls"
 )
 
 // Options describe a cluster. The zero value is three servers n1, n2 and n3 with empty logs.
@@ -26,6 +27,7 @@ type Options struct {
 	IDs    []string       // the first one becomes the first leader
 	Record record.Options // of every server
 	Tell   bool           // clients write with Recorder.Apply
+	InTest bool           // the servers record as in "raftscope go test"
 
 	// Bootstrap has the IDs with which a server bootstraps, by its own ID. The default is all of them.
 	Bootstrap map[string][]string
@@ -118,6 +120,15 @@ func (c *Cluster) Leader() *Server {
 	}
 	c.t.Fatal("no leader after a minute")
 	return nil
+}
+
+// Fail records the failure of a test on the running servers. It needs Options.InTest.
+func (c *Cluster) Fail(failure calls.Fail) {
+	for _, s := range c.Servers {
+		if s.life != nil {
+			s.Recorder().Internal().Fail(failure)
+		}
+	}
 }
 
 // Followers returns the running servers other than the leader.

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
+	"raftscope/internal/servers/payload"
 )
 
 // Server is a member of a Cluster.
@@ -104,6 +105,9 @@ func (s *Server) Start() {
 	var err error
 	l.recorder, err = record.Open(s.path, c.options.Record)
 	c.check(err)
+	if c.options.InTest {
+		l.recorder.Internal().Begin(c.t.Name(), payload.Off)
+	}
 	l.listener = c.network.listen(s)
 	l.transport = raft.NewNetworkTransport(l.listener, 3, time.Second, io.Discard)
 	d := &disk{s.store, s}
