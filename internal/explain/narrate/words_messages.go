@@ -55,6 +55,9 @@ func brokenConnection(v replay.View, request replay.MachineView, reason string, 
 		if d.Peer == to && peer.Up && !peer.Stopping && facts.Simulated(v) {
 			return to + " had not finished starting, and refused the connection"
 		}
+		if mayRun := peer.Up && !peer.Stopping || peer.Unseen || peer.Life == 0; mayRun && v.Timeline().Joined() {
+			return "the address that " + from + tense(" has for it refuses", " had for it refused") + " the connection"
+		}
 		return to + tense(" is down and refuses", " was down and refused") + " the connection"
 	case catalog.PeerRestarted:
 		return to + " has restarted, which ended the connection"
