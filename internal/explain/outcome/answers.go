@@ -2,6 +2,7 @@ package outcome
 
 import (
 	"context"
+	"strings"
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
@@ -18,6 +19,8 @@ import (
 type answers struct {
 	first Item
 	apply cond.Ref // the first one with another answer; zero if there is none
+
+	unread string // the first part of an answer that the recorder has not looked into
 }
 
 func (a *answers) read(p window.Part) {
@@ -28,6 +31,9 @@ func (a *answers) read(p window.Part) {
 	t := p.Timeline()
 	for i := p.From; i < p.Events(); i++ {
 		e := t.Event(i)
+		if a.unread == "" && e.Type == sm.Attributed && e.Key == catalog.AttrAnswer {
+			a.unread = strings.Clone(unreadIn(e.Text))
+		}
 		if e.Type != sm.Attributed || e.Key != reasons.AttrFirstNode || !p.Machine(e.Machine).Known() {
 			continue
 		}

@@ -60,7 +60,8 @@ type Outcome struct {
 	busiest string // restates the row with the most writes
 	isReal  bool   // the run is from real servers
 
-	lacksRefusals bool // its writes are inferred from their entries
+	unread        string // see unreadIn
+	lacksRefusals bool   // its writes are inferred from their entries
 }
 
 // Item is one harm.
@@ -131,6 +132,7 @@ func Of(r Run) Outcome {
 	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
 	o.Counts.Rejected = r.Calls.program.rejected
 	o.Test = r.Calls.test
+	o.unread = r.Calls.answers.unread
 	o.lacksRefusals = s.Inferred > 0
 	if p := r.Table.Busiest(); p != nil && len(o.Writes) == 0 {
 		o.busiest = r.Table.Sentence(p)

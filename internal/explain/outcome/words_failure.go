@@ -19,7 +19,7 @@ func (f *Failure) Lines(items int) []string {
 		earlier = append(earlier, kind.Topic())
 	}
 	before := narrate.Around("Before that, there were ", human.JoinAnd(earlier), ".")
-	nodes := f.Then.Test.atFailure(f.Failure)
+	nodes := narrate.JoinSentences(f.Then.Test.atFailure(f.Failure), f.Then.aboutUnread())
 
 	if len(f.Then.Items) == 0 {
 		return []string{f.String(), narrate.JoinSentences(span+", raft did nothing notable.", f.Then.Totals(), before), nodes}

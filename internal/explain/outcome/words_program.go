@@ -80,7 +80,16 @@ func (o *Outcome) atTestEnd() string {
 	if o.Test == nil || o.Failure != nil || o.Has(Panic) {
 		return ""
 	}
-	return o.Test.describe("At the test's end")
+	return narrate.JoinSentences(o.Test.describe("At the test's end"), o.aboutUnread())
+}
+
+// aboutUnread says that answers can hide a difference or an error. It is empty if they cannot, or if there is a better lead.
+func (o *Outcome) aboutUnread() string {
+	if o.unread == "" || o.Has(lasting...) {
+		return ""
+	}
+	return fmt.Sprintf("The FSM's answers may hide a difference or an error in %s. To look into pointers, slices and maps, set RAFTSCOPE_PAYLOAD=deep.",
+		human.Clip(human.Clean(o.unread), narrate.LabelMax))
 }
 
 // describe returns a sentence on the nodes, which begins with when.

@@ -192,3 +192,24 @@ func TestFirstDifferentAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestUnreadAnswersAreNoAllClear(t *testing.T) {
+	const hint = "in <*int>. To look into pointers, slices and maps, set " + payload.Env + "=deep."
+	for answer, want := range map[any]bool{new(int): true, "<*int>": false} {
+		s := &script{}
+		a := s.begin("a", calls.Leader)
+		a.Head.Server.InTest = true
+		entries := []calls.Entry{withData(firstWrite, "add")}
+		text, hash := payload.On.Answer(firstWrite, answer)
+		s.call(a, calls.Store{Op: 1, Entries: entries}, calls.Done{Op: 1}, calls.Commit{Index: firstWrite})
+		s.call(a, calls.Apply{Entries: entries}, calls.Return{Index: firstWrite, Text: text, Hash: hash}, calls.Applied{})
+		s.call(a, calls.Fail{Test: "TestA", Message: "wrong"})
+
+		run := s.run(t)
+		got := strings.Join(outcomeOf(t, run.View()).TestLines(), "\n")
+		stripped := strings.Join(outcomeOf(t, withoutPayload(t, run).View()).TestLines(), "\n")
+		if strings.Contains(got, hint) != want || strings.Contains(stripped, payload.Env) {
+			t.Errorf("for %s:\n%s\nand without the payload:\n%s", text, got, stripped)
+		}
+	}
+}
