@@ -88,7 +88,10 @@ func (c *chronicle) findMajority(m *member, e *Event) {
 	if m.campaigns == nil || !m.timedOut {
 		return
 	}
-	if c.leader != nil && c.leader.leads.reaches(e.At) {
+
+	stillLeads := c.leader != nil && c.leader.leads.reaches(e.At)
+	mayStillLead := c.vacancy == nil && c.missed != nil && c.missed.replicatesUntil.After(e.At)
+	if stillLeads || mayStillLead {
 		return
 	}
 

@@ -14,11 +14,14 @@ type citation struct {
 // claim is a state that holds from one line to the last line that confirms it. Nil is a claim that never holds.
 //
 // The moments share a claim for as long as no line contradicts it. So a confirmation reaches back to all of them.
-type claim struct{ last citation }
+type claim struct {
+	from time.Time
+	last citation
+}
 
 // begin replaces a claim by one that begins at a line.
 func (c *chronicle) begin(k **claim, e *Event) {
-	*k = &claim{citation{e.At, e.Line}}
+	*k = &claim{from: e.At, last: citation{e.At, e.Line}}
 	c.changed = true
 }
 
@@ -46,6 +49,9 @@ func (k *claim) confirm(at time.Time, line Line) {
 
 // reaches reports whether a claim is confirmed at a time or later.
 func (k *claim) reaches(at time.Time) bool { return k != nil && !k.last.at.Before(at) }
+
+// outlastsBurst reports whether a claim rests on more than one instant. A leader that wakes from a pause blames all peers at once.
+func (k *claim) outlastsBurst() bool { return k != nil && k.last.at.Sub(k.from) > maxDelay }
 
 // standing is the claims that no line has contradicted yet.
 type standing struct {
@@ -106,6 +112,7 @@ func (s *standing) appendClaims(all []*claim) []*claim {
 
 // stateAt returns what the claims say of a time. led says whether any server leads then.
 func (v *serverClaims) stateAt(at time.Time, led bool) State {
+	isUnreached := v.unreached.reaches(at) && v.unreached.outlastsBurst()
 	switch {
 	case v.leads.reaches(at):
 		return StateLeads
@@ -113,13 +120,13 @@ func (v *serverClaims) stateAt(at time.Time, led bool) State {
 		return v.life.state()
 	case v.removal.reaches(at):
 		return StateRemoved
-	case led && v.campaigns.reaches(at) && v.unreached.reaches(at):
+	case led && v.campaigns.reaches(at) && isUnreached:
 		return StateCutOff
 	case v.campaigns.reaches(at):
 		return StateUp
 	case v.campaigns != nil && !led: // it may still campaign, which would say more
 		return StateSilent
-	case v.unreached.reaches(at):
+	case isUnreached:
 		return StateUnreachable
 	case !v.hasLog:
 		return StateUnknown

@@ -37,7 +37,7 @@ func (c *chronicle) followContact(m, peer *member, e *Event) {
 	}
 }
 
-// longFailure is how long requests must fail to remain a problem after an answer.
+// longFailure is how long trouble must last to remain a problem after its end. It only ranks what the lines say.
 const longFailure = 10 * time.Second
 
 func (c *chronicle) fail(m, peer *member, e *Event) {

@@ -10,6 +10,8 @@ type leadership struct {
 	leads     *claim    // that it has the role, and that no other log speaks against that
 	lastLed   *claim    // the newest such claim, even if it has ended
 	deposedAt time.Time // when another server won or a majority left it, if its own log lacks a step-down so far
+
+	replicatesUntil time.Time // the last repeat of its lines about replication
 }
 
 // confirmRole extends a leadership or a candidacy to a line, if the log would have shown an end before it.
@@ -33,7 +35,7 @@ func (c *chronicle) confirmRole(m *member, e *Event) {
 		m.leads.confirm(e.Until, e.Line)
 	}
 
-	keepsCampaigning := e.Role == Candidate && e.Kind != HeartbeatTimeout
+	keepsCampaigning := e.Role == Candidate && e.Kind != HeartbeatTimeout && !m.MayHideStart(e.At)
 	if keepsCampaigning || endsRole || e.is(winning) {
 		m.campaigns.confirm(e.At, e.Line)
 	}
@@ -43,6 +45,9 @@ func (c *chronicle) confirmRole(m *member, e *Event) {
 func (c *chronicle) followLeader(m *member, e *Event) {
 	isSameWin := m.reign.isWonAgain(e)
 	c.followReign(m, e, isSameWin)
+	if e.is(replicating) {
+		m.replicatesUntil = later(m.replicatesUntil, e.Until)
+	}
 
 	hasLed := c.leader == m || m.leads != nil || !m.deposedAt.IsZero()
 	hasOtherRole := e.Role == Follower || e.Role == Candidate
@@ -112,7 +117,8 @@ func (c *chronicle) lead(m *member, e *Event) {
 
 	// A leader that was paused logs a burst of complaints before it learns of its successor.
 	succeeds := provesReign(e) && !e.is(unanswered|complaint)
-	isAtWork := succeeds || e.Until.Sub(e.At) > resolution
+	answersMajority := provesReign(e) && c.vacancy != nil && e.At.Sub(c.vacancy.From) <= maxDelay
+	isAtWork := succeeds || answersMajority || e.Until.Sub(e.At) > resolution
 	isDeposed := m.Shows.Leading && !m.deposedAt.IsZero()
 	hasRival := c.leader != nil && c.leader != m && c.leader.Shows.Leading
 	isSuperseded := isDeposed || hasRival

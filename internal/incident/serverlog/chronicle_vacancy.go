@@ -65,7 +65,7 @@ func (c *chronicle) endVacancy(e *Event) *vacancy {
 	if e.is(winning) {
 		v.certain = c.covered
 		if v.lastTerm > 0 && e.Term == v.lastTerm+1 { // no term lies between them
-			v.watched = &claim{citation{e.At, e.Line}}
+			v.watched = &claim{from: v.From, last: citation{e.At, e.Line}}
 		}
 	}
 
@@ -89,7 +89,7 @@ func (c *chronicle) closeVacancy(v *vacancy) {
 
 // watchUntil returns the claim that each voter's log would show a win, from the beginning of a vacancy to at most some time.
 func (c *chronicle) watchUntil(v *vacancy, to time.Time) *claim {
-	watched := claim{citation{at: to}}
+	watched := claim{from: v.From, last: citation{at: to}}
 	voters := 0
 	for _, m := range c.members {
 		if !m.votes() {

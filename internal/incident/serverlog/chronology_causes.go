@@ -83,7 +83,7 @@ func (s *Story) tellingErrors() (all []cause) {
 	for _, words := range tellingWords {
 		for _, f := range s.Findings {
 			i := slices.IndexFunc(f.Events, func(e Event) bool { return hasAny(strings.ToLower(cmp.Or(e.Err, e.Line.Text)), words) })
-			if i < 0 || !f.mattered() {
+			if i < 0 || f.Severity != Problem {
 				continue
 			}
 
@@ -94,12 +94,6 @@ func (s *Story) tellingErrors() (all []cause) {
 		}
 	}
 	return all
-}
-
-// mattered reports whether a finding with lines is a problem, or was one for longer than a start takes.
-func (f *Finding) mattered() bool {
-	isLate := func(e Event) bool { return e.is(complaint) && e.Until.Sub(f.Events[0].At) >= requestTimeout }
-	return f.Severity == Problem || f.wasProblem && slices.ContainsFunc(f.Events, isLate)
 }
 
 func (s *Story) errorText(e *Event) string {

@@ -40,9 +40,9 @@ type episode struct {
 	certain bool   // a line tells how many voters there are
 }
 
-// explains reports whether something at a time can follow from the episode or from its end.
-func (p *episode) explains(at time.Time) bool {
-	return !at.Before(p.from.Add(-requestTimeout)) && !at.After(p.to.Add(requestTimeout))
+// includes reports whether a time lies between the episode's first line and its last one.
+func (p *episode) includes(at time.Time) bool {
+	return !at.Before(p.from.Add(-resolution)) && !at.After(p.to.Add(resolution))
 }
 
 // missing is the evidence whose lack rules out an all-clear.
@@ -119,12 +119,12 @@ func (s *Story) mainEpisode() *Finding {
 func (f *Finding) outranks(o *Outage) bool {
 	switch p := f.episode; f.Topic {
 	case TopicRestore:
-		return !o.Ongoing && o.Duration() <= maxSplitVote
+		return !o.Ongoing && o.Duration() <= longFailure
 	case TopicReplication:
 		return !o.Ongoing && o.Duration() <= p.to.Sub(p.from)
 	default:
-		outlasts := p.answer != nil && (o.Ongoing || o.From.Sub(p.to) > time.Second)
-		return p.explains(o.From) && !outlasts
+		outlasts := p.answer != nil && o.Ongoing
+		return p.includes(o.From) && !outlasts
 	}
 }
 

@@ -179,7 +179,7 @@ func (c *scene) appErrors(v *Server) {
 		leader := c.events.after(same.last()).firstWhere(showsLeader)
 		if leaderless && leader != nil && leader.At.After(same.end()) {
 			meaning = sentences(meaning, c.leadsAt(leader))
-			if same.duration() <= maxSplitVote {
+			if same.duration() <= longFailure {
 				severity = Notice
 			}
 		}

@@ -9,12 +9,8 @@ import (
 	"raftscope/internal/base/human"
 )
 
-const (
-	// minRounds is how many campaigns in a row are a problem. A split vote explains two.
-	minRounds = 3
-	// maxSplitVote is how long a split vote can delay an election. Consul's election timeout is up to 10 s.
-	maxSplitVote = 20 * time.Second
-)
+// minRounds is how many campaigns in a row are a problem. A split vote explains two.
+const minRounds = 3
 
 // showsLeader reports whether a line names a leader, or is written by one.
 func showsLeader(e *Event) bool { return leaderIn(e) != "" }
@@ -46,7 +42,8 @@ func stuckRounds(lines events) int {
 		return 0
 	}
 	all, most := roundsIn(lines)
-	if most >= minRounds || all >= minRounds && lines.duration() > maxSplitVote {
+	first, last := termsIn(lines)
+	if most >= minRounds || all >= minRounds && last+1 >= first+minRounds {
 		return all
 	}
 	return 0

@@ -132,8 +132,7 @@ func (c *scene) successor(r *reign) string {
 
 // mayHaveLedAgain reports whether the end of an overtaken reign can be that of a later one, whose win its log would not show.
 func (c *scene) mayHaveLedAgain(r *reign) bool {
-	nextIsOver := !r.next.open(r.end.order) || r.end.At.Sub(r.next.won().At) > lingerMax
-	return nextIsOver && !c.Server(r.leader).ShowsAt(r.end.At).Leading
+	return !c.Server(r.leader).ShowsAt(r.end.At).Leading
 }
 
 func (c *scene) lostLease(r *reign) {

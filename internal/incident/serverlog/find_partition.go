@@ -7,9 +7,6 @@ import (
 	"time"
 )
 
-// requestTimeout is how long after its cause a request can fail. Most programs give up after 10 s.
-const requestTimeout = 10*time.Second + maxError
-
 // isolation is a time in which a server runs, and requests from it and to it fail.
 type isolation struct {
 	server  string
@@ -124,27 +121,27 @@ func (c *scene) withoutStalled(out events) events {
 	return out
 }
 
-// withoutAbsent leaves out a server's failures to reach its last leader, if that logs nothing, and another of its peers misses it too.
+// withoutAbsent leaves out a server's failures to reach its last leader, unless that one misses it meanwhile.
+// A leader that is paused or stopping does not answer either.
 func (c *scene) withoutAbsent(out events) events {
 	if len(out) == 0 {
 		return out
 	}
 
-	from, to := out[0].At, out.end()
-	leader := c.firstMiss(out[0]).Leader
-	wouldNameLeader := c.Server(out[0].Server).ShowsAt(from).Warnings
-	peers := out.names(peerOf)
-	isOfPeer := func(e *Event) bool { return lostInNetwork(e) && slices.Contains(peers, e.Server) }
-
-	for _, peer := range peers {
-		mayHaveLed := peer == leader || !wouldNameLeader
-		isQuiet := len(c.by[peer].during(from, to)) == 0
-		if mayHaveLed && isQuiet && slices.ContainsFunc(c.about[peer].during(from, to.Add(maxError)), isOfPeer) {
-			out = out.where(func(e *Event) bool { return e.Peer != peer })
-		}
+	server := out[0].Server
+	timeout := c.by[server].before(out[0].order).lastWhere(func(e *Event) bool { return e.Kind == HeartbeatTimeout || endsIsolation(e) })
+	if timeout == nil || out[0].Reason != Vote {
+		return out
 	}
-	return out
+	keep(timeout)
+
+	miss := c.about[server].during(timeout.At, out.end()).firstWhere(func(e *Event) bool { return e.Server == timeout.Leader && missesPeer(e) })
+	keep(miss)
+	return out.where(func(e *Event) bool { return miss != nil || e.Peer != timeout.Leader })
 }
+
+// missesPeer reports whether a line says that nothing has come back from its peer, not even an error.
+func missesPeer(e *Event) bool { return lostInNetwork(e) || e.Kind == NoContact }
 
 // dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
 func (c *scene) dropped(out events) isolation {
@@ -154,33 +151,41 @@ func (c *scene) dropped(out events) isolation {
 	}
 
 	// With errors alone, servers that pause in turn look the same.
-	shows := c.Server(out[0].Server).ShowsAt(out.end())
-	if !shows.Warnings || !shows.Info && !failTogether(out) {
+	writer := c.Server(out[0].Server)
+	shows := writer.ShowsAt(out.end())
+	mayLackInfo := !shows.Info || writer.MayHideStart(out[0].At)
+	if !shows.Warnings || mayLackInfo && !failTogether(out) {
 		return isolation{}
 	}
 
 	one := isolation{server: out[0].Server, peers: peers, first: c.firstMiss(out[0]), out: out}
-	missedIn := func(from, to time.Time) events {
-		return c.about[one.server].during(from, to).where(func(e *Event) bool {
-			return (lostInNetwork(e) || e.Kind == NoContact) && slices.Contains(peers, e.Server)
-		})
-	}
-	one.in = missedIn(one.first.At, out.end().Add(maxError)).where(func(e *Event) bool {
-		return e.Reason != Vote || one.first.Leader == "" || one.first.At.Sub(e.At) <= maxError // or else it still had a leader
+	one.in = c.about[one.server].during(one.first.At, out.end().Add(maxError)).where(func(e *Event) bool {
+		stillHadLeader := e.Reason == Vote && one.first.Leader != "" && one.first.At.Sub(e.At) > maxError
+		return missesPeer(e) && slices.Contains(peers, e.Server) && !stillHadLeader
 	})
-
-	// A leader that runs misses the others before they miss it.
-	ran := ranThrough(out) || missedIn(one.first.At.Add(-repeatWindow), one.first.At) == nil
+	ran := ranThrough(out) || c.missesFirst(one)
 	if one.in == nil || !ran || !ranThrough(one.in) && c.wasPaused(one.in[0]) {
 		return isolation{}
 	}
 
-	// A leader misses a follower before that one times out.
-	earlier := one.first.At.Sub(one.in[0].At)
-	if one.in[0].Server == one.first.Leader && earlier > 0 && earlier < requestTimeout {
+	// A leader misses a follower before that one times out, and its repeats go on from there.
+	if one.in[0].Server == one.first.Leader && one.in[0].At.Before(one.first.At) {
 		one.first = one.in[0]
 	}
 	return one
+}
+
+// missesFirst reports whether a server misses its peers before they miss it, since their last contact. A leader that runs does.
+func (c *scene) missesFirst(one isolation) bool {
+	earlier := c.about[one.server].before(one.first.order)
+	contact := c.by[one.server].before(one.first.order).lastWhere(endsIsolation)
+	if contact != nil {
+		earlier = earlier.after(contact)
+	}
+
+	miss := earlier.lastWhere(func(e *Event) bool { return missesPeer(e) && slices.Contains(one.peers, e.Server) })
+	keep(contact, miss)
+	return miss == nil
 }
 
 // ranThrough reports whether failures are more than those of a leader that wakes from a pause: all its requests expire at once.
@@ -222,21 +227,31 @@ func failTogether(out events) bool {
 	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
 }
 
-// firstMiss returns the line at which a server began to miss the others. Its first request only fails a timeout later.
+// firstMiss returns the line at which a server began to miss the others: the timeout or the step-down that leads to a failure.
+// It looks no further back than the last line that says how a request to that peer has ended.
 func (c *scene) firstMiss(failure *Event) *Event {
+	own := c.by[failure.Server].before(failure.order)
+	heard := c.about[failure.Server].before(failure.order).lastWhere(func(e *Event) bool {
+		return e.Server == failure.Peer && e.is(hearing|answered) && failure.At.Sub(e.At) > maxError // the clocks can differ
+	})
+	if heard != nil {
+		own = own.after(heard)
+	}
+
 	first := failure
-	for _, e := range slices.Backward(c.by[failure.Server].before(failure.order)) {
-		if failure.At.Sub(e.At) > requestTimeout {
-			break
-		}
+	mayHideWin := failure.Reason != Vote && !c.Server(failure.Server).ShowsAt(failure.At).Leading
+	for _, e := range slices.Backward(own) {
 		if e.Kind == HeartbeatTimeout && failure.Reason == Vote || e.Reason == NoQuorum {
 			first = e
 		}
-		if endsIsolation(e) {
+
+		isEarlierResult := e.Peer == failure.Peer && (e.is(answered) || e.Kind == RequestFailed && !lostInNetwork(e))
+		if isEarlierResult || endsIsolation(e) || e.Reason == NoQuorum || mayHideWin && e.is(newRound) {
+			keep(e)
 			break
 		}
 	}
-	keep(first)
+	keep(first, heard)
 	return first
 }
 
@@ -250,8 +265,12 @@ func (c *scene) reportPartition(side []isolation) {
 	slices.SortFunc(out, inOrder)
 
 	p := &episode{from: firsts[0].At, servers: out.names(writerOf), peers: side[0].peers}
-	answer := c.events.from(out[0].order).firstWhere(func(e *Event) bool {
-		return e.is(answered) && p.crosses(e) && e.order > side[0].in[0].order && out.end().Sub(e.At) <= requestTimeout
+	failsUntil := map[string]time.Time{}
+	for _, one := range side {
+		failsUntil[one.server] = one.out.end()
+	}
+	answer := c.events.from(max(out[0].order, side[0].in[0].order)).firstWhere(func(e *Event) bool {
+		return e.is(answered) && p.crosses(e) && !e.At.Before(later(failsUntil[e.Server], failsUntil[e.Peer]))
 	})
 	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
 		return lostInNetwork(e) && p.crosses(e)
@@ -285,6 +304,6 @@ func (p *episode) crosses(e *Event) bool {
 func (c *scene) followFromPartition(losses events) bool {
 	return slices.ContainsFunc(c.findings, func(f Finding) bool {
 		p := f.episode
-		return f.Topic == TopicPartition && losses.lines() <= 1+len(p.servers) && p.explains(losses[0].At) && p.explains(losses.end())
+		return f.Topic == TopicPartition && losses.lines() <= 1+len(p.servers) && p.includes(losses[0].At) && p.includes(losses.end())
 	})
 }

@@ -87,22 +87,26 @@ func (c *scene) blockedIn(spell events) *episode {
 	// It begins with the first failure for one voter too many, and ends with the last one.
 	slices.SortStableFunc(failing, func(a, b events) int { return b.end().Compare(a.end()) })
 	to := failing[spare].end()
-	failing = slices.DeleteFunc(failing, func(own events) bool { return to.Sub(own[0].At) <= maxError || to.Sub(own.end()) > 2*requestTimeout })
+	failing = slices.DeleteFunc(failing, func(own events) bool { return to.Sub(own[0].At) <= maxError })
 	if len(failing) <= spare {
 		return nil
 	}
-	slices.SortFunc(failing, func(a, b events) int { return inOrder(a[0], b[0]) })
+
+	byFirstLine := func(a, b events) int { return inOrder(a[0], b[0]) }
+	together := slices.MaxFunc(failing[:spare+1], byFirstLine)[0].At
+	failing = slices.DeleteFunc(failing, func(own events) bool { return own.during(together, to) == nil })
+	if len(failing) <= spare {
+		return nil
+	}
+	slices.SortFunc(failing, byFirstLine)
 	from := failing[spare][0].At
-	failing = slices.DeleteFunc(failing, func(own events) bool {
-		return own.end().Before(from) || own.during(from.Add(-requestTimeout), to) == nil
-	})
 
 	// Without a majority's heartbeats, the leader steps down. That is an outage, even if the log lacks its level.
 	leader := spell[0].Server
-	silent := c.by[leader].during(from.Add(-requestTimeout), to).where(func(e *Event) bool {
+	silent := c.by[leader].during(failing[0][0].At, to).where(func(e *Event) bool {
 		return (e.Reason == Heartbeat || wasRefused(e)) && voters.hasPeerOf(e)
 	})
-	if len(failing) <= spare || len(silent.names(peerOf)) > spare {
+	if len(silent.names(peerOf)) > spare {
 		return nil
 	}
 

@@ -23,7 +23,7 @@ func (times problemTimes) areNear(e *Event) bool {
 
 func (s *Story) problemTimes() (times problemTimes) {
 	for _, f := range s.Findings {
-		if len(f.Events) == 0 || !f.mattered() {
+		if len(f.Events) == 0 || f.Severity != Problem {
 			continue
 		}
 

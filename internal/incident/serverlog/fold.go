@@ -58,8 +58,8 @@ func (e *Event) absorb(other *Event) {
 	}
 }
 
-// repeatWindow is the longest pause between repeats. Raft retries a failed request after at most 10.24 s
-// (replication.go: failureWait, maxFailureScale), and a transport usually gives up after 10 s.
+// repeatWindow is the longest pause between lines that are read together. Lines that are further apart are told separately,
+// and nothing is claimed about the time between them.
 const repeatWindow = 30 * time.Second
 
 // A pause of these lengths can end a series of repeats. That only decides which lines share an event.

@@ -130,6 +130,23 @@ func TestFirstLines(t *testing.T) {
 	}
 }
 
+func TestPartitionWithAnyRequestTimeout(t *testing.T) {
+	for _, timeout := range []int{1, 10, 25, 120} {
+		failures := repeated(10+timeout, 13+timeout, "c retries", "c asks a i/o timeout", "c asks b i/o timeout", "a appends c i/o timeout")
+		checkEpisode(t, sketch(t, formed+"; 10 c misses a"+failures), TopicPartition, "From 10:00:10.000, a partition may separate c")
+	}
+}
+
+// A leader that is paused does not answer either.
+func TestPartitionNeedsTheLastLeadersFailures(t *testing.T) {
+	for caller, want := range map[string]bool{"a": true, "b": false} {
+		s := sketch(t, formed+"; 10 c misses a"+repeated(11, 15, "c asks a i/o timeout", "c asks b i/o timeout", caller+" appends c i/o timeout"))
+		if slices.Contains(topicsOfProblems(s), TopicPartition) != want {
+			t.Errorf("if %s misses c, got\n%s", caller, textOf(t, s))
+		}
+	}
+}
+
 // The lines of these episodes are thinned out long before the logs end.
 func TestEpisodesInALongLog(t *testing.T) {
 	tier.Slow(t)

@@ -21,7 +21,7 @@ type reign struct {
 	next   *reign // the next one in the cluster
 	number int    // among all in the cluster
 
-	contested bool // a timeout or an outage lies near its end, so that was no transfer
+	contested bool // a timeout or an outage goes with its end, so that was no transfer
 }
 
 // ending is how a leadership ended.
@@ -132,16 +132,23 @@ func (c *chronicle) cite(e *Event) {
 func (c *chronicle) leave(m *member, e *Event) {
 	r := m.reign
 	r.left = e
-	r.contested = r.contested || c.contestedAt.Sub(r.start().At) > maxDelay && e.At.Sub(c.contestedAt) <= maxSplitVote
 	m.reign = nil
+
+	isChallenged := e.marks&endsLate != 0 || slices.ContainsFunc(c.members, func(other *member) bool { return other.timedOut })
+	r.contested = isChallenged && c.contestedAt.Sub(r.start().At) > maxDelay
 }
 
-// contest records a timeout or the beginning of an outage. A transfer has neither.
+// contest records a timeout or the beginning of an outage. A transfer has neither, before its step-down or in the vacancy after it.
 func (c *chronicle) contest(at time.Time) {
 	c.contestedAt = later(c.contestedAt, at)
+
+	since := at
+	if c.vacancy != nil {
+		since = c.vacancy.From
+	}
 	if n := len(c.reigns); n > 0 {
 		r := c.reigns[n-1]
-		r.contested = r.contested || r.left != nil && at.Sub(r.left.At) <= maxSplitVote
+		r.contested = r.contested || r.left != nil && !since.After(r.left.At)
 	}
 }
 

@@ -103,7 +103,7 @@ func (f *follower) followTerm(rec *record, leaves Role) {
 	switch {
 	case rec.Kind == BecameCandidate, rec.is(winning) && rec.Term > 0:
 		f.campaign, f.asked = rec.Term, rec.At
-	case rec.is(winning) && rec.At.Sub(f.asked) < maxSplitVote:
+	case rec.is(winning) && rec.At.Sub(f.asked) < repeatWindow:
 		rec.Term = f.campaign
 	case rec.Kind == ElectionTimeout:
 		f.asked = time.Time{}

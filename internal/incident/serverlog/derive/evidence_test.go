@@ -315,7 +315,7 @@ var hardSeeds = []uint64{
 }
 
 // hardTimedSeeds have done so with their random timeouts.
-var hardTimedSeeds = []uint64{1200010, 1200016}
+var hardTimedSeeds = []uint64{1200010, 1200016, 1300072, 1300100, 1300102, 1300106, 1300115, 1400036, 1400156, 1400165, 1400180}
 
 // evidenceSeeds adds the hard seeds in the full tier, unless a flag asks for others.
 func evidenceSeeds() (seeds []uint64) {

@@ -154,8 +154,7 @@ func markInterrupted(steps []step) {
 	}
 }
 
-// retryMax is the longest time between two failures of one silence. Raft waits up to 10.24 s before it retries (backoff in util.go),
-// and the timeout of a transport is usually 10 s.
+// retryMax is how far apart two failures can be and still share a silence. Its end does not claim that the peer has answered.
 const retryMax = 30 * time.Second
 
 // lookAhead tells each step what follows it.
