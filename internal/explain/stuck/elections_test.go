@@ -2,8 +2,11 @@ package stuck_test
 
 import (
 	"testing"
+	"time"
 
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/servertest"
 )
 
 func TestNonvotersWithoutALeader(t *testing.T) {
@@ -22,4 +25,16 @@ func TestNonvotersWithoutALeader(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, start+c.text)), c.want) })
 	}
+}
+
+// A test can give up before the last voter has lost two elections.
+func TestTooFewVotersInATest(t *testing.T) {
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{InTest: true}, func(c *servertest.Cluster) {
+		c.Sleep(time.Second)
+		c.Servers[0].Stop()
+		c.Servers[1].Stop()
+		c.Sleep(1100 * time.Millisecond)
+		c.Fail(calls.Fail{Test: "TestA"})
+	})...)
+	expect(t, stuck.At(stuck.End(run.View())), "elections: the cluster has had no leader for # s: only 1 of 3 voters is running")
 }
