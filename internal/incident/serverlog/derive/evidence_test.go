@@ -175,7 +175,7 @@ func (tr *trial) looksHealthy(x *excerpt) bool {
 }
 
 func serves(name string) func(replay.View) bool {
-	return func(v replay.View) bool { return leads(name)(v) && !v.Node(name).Paused }
+	return func(v replay.View) bool { return leads(name)(v) && !v.Node(name).Paused && !v.Node(name).Stopping }
 }
 
 func nobodyServes(v replay.View) bool {
@@ -315,7 +315,10 @@ var hardSeeds = []uint64{
 }
 
 // hardTimedSeeds have done so with their random timeouts.
-var hardTimedSeeds = []uint64{1200010, 1200016, 1300072, 1300100, 1300102, 1300106, 1300115, 1400036, 1400156, 1400165, 1400180}
+var hardTimedSeeds = []uint64{
+	1200010, 1200016, 1200180, 1300072, 1300100, 1300102, 1300106, 1300115, 1300142,
+	1400036, 1400156, 1400165, 1400180, 1400237, 1400285,
+}
 
 // evidenceSeeds adds the hard seeds in the full tier, unless a flag asks for others.
 func evidenceSeeds() (seeds []uint64) {

@@ -274,7 +274,7 @@ var checks = map[string]check{
 		return max(said("entering candidate state"), said("reached, ")) >= c.number(2)
 	}},
 	"restarts": {says(`^NAME restarted (?:raft )?OFTEN`), false, func(c claim) bool {
-		return c.count(c.words[1], max(c.from, time.Second), c.to+rounding, "initial configuration") == c.number(2)
+		return c.count(c.words[1], max(c.from, c.heartbeat), c.to+rounding, "initial configuration") == c.number(2)
 	}},
 	"late step-down": {says(`^NAME only stepped down after NAME`), true, func(c claim) bool {
 		return c.ever(c.from, c.to, func(v replay.View) bool { return leads(c.words[1])(v) && leads(c.words[2])(v) })
