@@ -118,7 +118,7 @@ func TestOwn(t *testing.T) {
 	old := c.Leader()
 	old.Apply(nil, 0).Error()
 	old.Shutdown().Error()
-
+	old.fsm.(*MockFSM).logs = nil // or the replay returns another answer
 	conf := old.config()
 	r, _ := NewRaft(&conf, old.fsm, old.logs, old.stable, old.snapshots, old.trans)
 	_, _, _ = r.fsm.(*MockFSM), r.logs.(*InmemStore), r.trans.(*InmemTransport)
