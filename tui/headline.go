@@ -118,7 +118,7 @@ func (d *display) withTestFailure(own narrate.Headline) (_ narrate.Headline, isF
 		return own, false
 	}
 
-	if m := v.Machine(d.scene.Subject); m.Known() && m.Text(catalog.AttrTold) != catalog.ToldOK {
+	if m := v.Machine(d.scene.Subject); m.Known() && m.Open() { // an operation that ended long ago would read like news
 		h.More = narrate.JoinSentences(h.More, own.Text)
 	}
 	return h, true
