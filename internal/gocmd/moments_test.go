@@ -50,7 +50,8 @@ func TestMomentsOfFailures(t *testing.T) {
 		`TestMomentParent failed at an unknown moment.*`,
 		`TestMomentShowsLater failed.* on c. That only showed after the failure.\n2 writes.*`,
 		`TestMomentOuterT failed.*Since the last test that passed, raft did nothing notable. There were no writes.*`,
-		`TestMomentPanics panicked at moments_test.go:124.*At the failure, a led.`,
+		`TestMomentLateFollower/adds failed.* 1 write: ok. Before that, there were errors of the FSM.*`,
+		`TestMomentPanics panicked at moments_test.go:135.*At the failure, a led.`,
 	)
 
 	_, stderr = s.run(1, "test", "./bugs", "-run", "Exits")
@@ -75,7 +76,7 @@ func TestUnknownPackageTesting(t *testing.T) {
 
 	_, stderr := s.run(1, "test", "./bugs", "-overlay", "overlay.json", "-run", "Leaves|Table")
 	s.wantReports(stderr,
-		`TestMomentLeaves failed at an unknown moment.\n.*\nAt the test's end, a led.`,
+		`TestMomentLeaves failed at an unknown moment.\nUntil its end, .*\nAt the test's end, a led.`,
 		`TestMomentTable/counts failed at an unknown moment.* 1 write: ok.*`,
 	)
 	s.wantText(stderr, errOtherTesting.Error())

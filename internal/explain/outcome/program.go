@@ -49,11 +49,19 @@ var storeWork = [...]struct {
 type program struct {
 	items    []Item
 	rejected int // writes for which the state machine has returned an error
+
+	start      sm.Time // of the first part
+	hasStarted bool
 }
 
 func (g *program) read(p window.Part) {
 	if !p.Timeline().Joined() {
 		return
+	}
+
+	if !g.hasStarted {
+		g.start = p.Timeline().At(p.From).Now()
+		g.hasStarted = true
 	}
 
 	g.items = slices.Clone(g.items)
@@ -85,8 +93,12 @@ func (g *program) readPanics(p window.Part) {
 func (g *program) readApplyErrors(p window.Part) {
 	t := p.Timeline()
 	for i := p.From; i < p.Events(); i++ {
-		if e := t.Event(i); e.Type == sm.Note && e.Key == reasons.NoteApplyError {
-			x := faultAt(ApplyError, t.At(t.EndOfInstant(i)), Subject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
+		e := t.Event(i)
+		if e.Type != sm.Note || e.Key != reasons.NoteApplyError {
+			continue
+		}
+		if v := t.At(t.EndOfInstant(i)); !g.wasRejectedEarlier(v, facts.EntryAt(v, e.Node, uint64(e.Num))) {
+			x := faultAt(ApplyError, v, Subject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
 			g.add(x, "FSM.Apply", strings.TrimPrefix(e.Text, reasons.SaysReturned))
 		}
 	}
@@ -96,6 +108,16 @@ func (g *program) readApplyErrors(p window.Part) {
 			g.rejected++
 		}
 	}
+}
+
+// wasRejectedEarlier reports whether an entry's client got an error of the FSM before the first part. Followers apply later, so
+// they repeat the error of one test during the next.
+func (g *program) wasRejectedEarlier(v replay.View, entry replay.MachineView) bool {
+	if !entry.Known() {
+		return false
+	}
+	write := v.Writer(entry.Machine)
+	return write.Known() && !write.Open() && write.Since() <= g.start && facts.ApplyError(v, write) != ""
 }
 
 func (g *program) readStoreErrors(p window.Part) {

@@ -10,8 +10,11 @@ import (
 // Lines words the failure, at most some items, and then the totals and the nodes. All are safe to print.
 func (f *Failure) Lines(items int) []string {
 	span := "Until then"
-	if f.Since > 0 {
+	switch {
+	case f.Since > 0:
 		span = "Since the last test that passed"
+	case f.Kind == testfail.Noticed:
+		span = "Until its end"
 	}
 
 	var earlier []string
