@@ -12,7 +12,7 @@ func TestFailedTestLeadsTheScreen(t *testing.T) {
 	run := servertest.Join(t, servertest.Record(t, servertest.Options{InTest: true, Tell: true}, func(c *servertest.Cluster) {
 		c.Write(1, 2)
 		c.Sleep(time.Second)
-		c.Fail(calls.Fail{Test: "TestA", Line: "a_test.go:7", Message: "got 2"})
+		c.Fail(calls.Fail{Test: "TestA", Line: "a_test.go:7", Message: "got 2"}, time.Time{})
 		c.Write(1, 1)
 	})...)
 

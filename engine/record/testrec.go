@@ -33,13 +33,14 @@ func (r testRecorder) End() {
 }
 
 // Fail implements testrec.Recorder.
-func (r testRecorder) Fail(failure calls.Fail) {
+func (r testRecorder) Fail(failure calls.Fail, passed time.Time) {
 	l := r.reachableLife()
 	if l == nil {
 		return
 	}
 
 	l.lock()
+	failure.SincePass = l.sincePass(passed, l.now)
 	add(l, failure)
 	l.cut()
 	l.unlock()
@@ -57,14 +58,14 @@ func (r testRecorder) Drain() {
 }
 
 // FailAfterStop implements testrec.Recorder.
-func (r testRecorder) FailAfterStop(failure calls.Fail) {
+func (r testRecorder) FailAfterStop(failure calls.Fail, passed time.Time) {
 	l := r.reachableLife()
 	if l == nil {
 		return
 	}
 
 	l.flush() // this records the shutdown
-	frame := l.failAfterStop(failure)
+	frame := l.failAfterStop(failure, passed)
 	if frame == nil {
 		return
 	}
@@ -87,7 +88,7 @@ func (r testRecorder) reachableLife() *life {
 
 // failAfterStop records a failure at the life's last moment, so that it does not seem to have run for longer. If its recording has
 // ended, it returns the frame of one more batch.
-func (l *life) failAfterStop(failure calls.Fail) (frame []byte) {
+func (l *life) failAfterStop(failure calls.Fail, passed time.Time) (frame []byte) {
 	l.lock()
 	defer l.unlock()
 	if !l.down {
@@ -100,12 +101,21 @@ func (l *life) failAfterStop(failure calls.Fail) (frame []byte) {
 
 	l.now = l.encoder.Time()
 	failure.Delay = time.Since(l.start) - l.now
+	failure.SincePass = l.sincePass(passed, l.now+failure.Delay)
 	addClient(l, failure)
 	if !l.recording {
 		return l.encoder.Finish(l.now)
 	}
 	l.cut()
 	return nil
+}
+
+// sincePass returns the SincePass of a failure at a time of the life. Reading the clock again would move the pass into the next test.
+func (l *life) sincePass(passed time.Time, at time.Duration) time.Duration {
+	if passed.IsZero() {
+		return 0
+	}
+	return max(0, l.start.Add(at).Sub(passed)) // the clock of a bubble is decades behind
 }
 
 var (

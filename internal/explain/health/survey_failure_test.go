@@ -35,11 +35,11 @@ func TestOutcomeAtAFailure(t *testing.T) {
 			follower.Cut(isCutOff)
 			c.Write(1, writes)
 			c.Sleep(200 * time.Millisecond)
-			c.Fail(calls.Fail{Test: "TestA/b", Line: "a_test.go:7", Message: "first", SincePass: time.Since(passed)})
+			c.Fail(calls.Fail{Test: "TestA/b", Line: "a_test.go:7", Message: "first"}, passed)
 
 			follower.Stop()
 			c.Write(1, 30)
-			c.Fail(calls.Fail{Test: "TestA/c", Message: "second"})
+			c.Fail(calls.Fail{Test: "TestA/c", Message: "second"}, passed)
 		})...)
 
 		for _, run := range []*window.Run{window.RunOf(whole), windowtest.Roll(t, whole, 300, nil)} {

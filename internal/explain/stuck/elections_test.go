@@ -34,7 +34,7 @@ func TestTooFewVotersInATest(t *testing.T) {
 		c.Servers[0].Stop()
 		c.Servers[1].Stop()
 		c.Sleep(1100 * time.Millisecond)
-		c.Fail(calls.Fail{Test: "TestA"})
+		c.Fail(calls.Fail{Test: "TestA"}, time.Time{})
 	})...)
 	expect(t, stuck.At(stuck.End(run.View())), "elections: the cluster has had no leader for # s: only 1 of 3 voters is running")
 }

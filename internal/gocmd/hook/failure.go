@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"raftscope/internal/gocmd/ledger"
 	"raftscope/internal/servers/calls"
@@ -67,7 +66,7 @@ func (n *node) onShutdown() {
 	}
 
 	if line, panics := panicLine(); panics {
-		n.recorder.Internal().Fail(calls.Fail{How: calls.Unwinding, Test: s.name, Line: line, SincePass: s.sincePass()})
+		n.recorder.Internal().Fail(calls.Fail{How: calls.Unwinding, Test: s.name, Line: line}, s.passBefore)
 	}
 	s.noticeFailure()
 }
@@ -99,7 +98,6 @@ func (s *scope) fail(failure calls.Fail) {
 	for above := s.parent; above != nil; above = above.parent {
 		above.failed = cmp.Or(above.failed, ledger.SubtestFailed)
 	}
-	failure.SincePass = s.sincePass()
 
 	var live, stopped []*node
 	for _, n := range s.usedNodes() {
@@ -115,22 +113,14 @@ func (s *scope) fail(failure calls.Fail) {
 	mu.Unlock()
 
 	for _, n := range live {
-		n.recorder.Internal().Fail(failure)
+		n.recorder.Internal().Fail(failure, s.passBefore)
 	}
 	for _, n := range stopped { // these can wait for the disk, so they come last
-		n.recorder.Internal().FailAfterStop(failure)
+		n.recorder.Internal().FailAfterStop(failure, s.passBefore)
 	}
 	for _, n := range slices.Concat(live, stopped) { // a timeout, a panic or os.Exit may follow
 		n.recorder.Internal().Drain()
 	}
-}
-
-// sincePass returns how long ago the last test before s passed, or zero.
-func (s *scope) sincePass() time.Duration {
-	if s.passBefore.IsZero() {
-		return 0
-	}
-	return max(0, time.Since(s.passBefore)) // the clock of a bubble is decades behind
 }
 
 // usedNodes returns the nodes of a test, its subtests, its parents and the process. A test without nodes of its own may also use

@@ -2,6 +2,8 @@
 package testrec
 
 import (
+	"time"
+
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/payload"
 )
@@ -12,10 +14,10 @@ type Recorder interface {
 	Begin(test string, mode payload.Mode)
 	// End records that the test has returned while the server runs.
 	End()
-	// Fail records a failure of the test while the server runs.
-	Fail(calls.Fail)
+	// Fail records a failure of the test while the server runs, and sets its times. passed is when the previous test passed, or zero.
+	Fail(failure calls.Fail, passed time.Time)
 	// FailAfterStop is Fail for a server that has shut down. The recorder may be closed.
-	FailAfterStop(calls.Fail)
+	FailAfterStop(failure calls.Fail, passed time.Time)
 	// Drain waits briefly until the file has the failure.
 	Drain()
 }

@@ -122,11 +122,11 @@ func (c *Cluster) Leader() *Server {
 	return nil
 }
 
-// Fail records the failure of a test on the running servers. It needs Options.InTest.
-func (c *Cluster) Fail(failure calls.Fail) {
+// Fail is testrec.Recorder.Fail on the running servers. It needs Options.InTest.
+func (c *Cluster) Fail(failure calls.Fail, passed time.Time) {
 	for _, s := range c.Servers {
 		if s.life != nil {
-			s.Recorder().Internal().Fail(failure)
+			s.Recorder().Internal().Fail(failure, passed)
 		}
 	}
 }
