@@ -122,7 +122,10 @@ func (u *trailed) forkQuickly(at replay.View) {
 }
 
 func TestTrailerServesEachUndo(t *testing.T) {
-	waits := []string{"advance 40ms", "advance 40ms ; advance 40ms", "advance 700ms", "step 40", "write leader set x 1 wait", "snapshot n1"}
+	waits := []string{
+		"advance 40ms", "advance 40ms ; advance 40ms", "advance 700ms", "step 40", "write leader set x 1 wait",
+		"advance 100ms ; snapshot n1", // the one before must have finished
+	}
 	actions := []string{"crash n1", "cut n1 | n2 ; advance 200ms", "write leader set y 2 ; step 9"}
 
 	for seed := range 12 {
