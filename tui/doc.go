@@ -45,9 +45,16 @@
 //
 // # Add a page to view 1
 //
+// The table of voters is an example: search for pageVoters.
+//
 //  1. Write its pane, and create it: newPanes in display.go. If it is a pane.Mover, add it to display.move.
 //  2. Add its constant and its row to viewpage.go. The layout, the header and the headline follow from the row's traits.
 //  3. Say when it shows: display.fittingPage. A key that opens it calls display.leave and then display.pickOn, so backspace returns.
+//  4. Offer its keys in the last row: runScreen.likelyKeys in screen_run.go.
+//  5. Play it in a story, in tui/testdata/stories.
+//
+// The traits do not cover a page that opens by itself, or that changes what keys and clicks do. Such a page needs code of its own,
+// as in voters.go and recap.go, and cases in the handlers and in trail.go.
 //
 // # Add a command to the cockpit
 //

@@ -16,6 +16,10 @@
 //  2. Add its type, with Pos and a String method, as in snapshot.go. Call a field with a node Node, one with several Nodes, and the
 //     option wait Wait.
 //  3. Carry it out: World.do in engine/internal/cluster/do.go.
+//  4. Give it short forms, so that it takes roles like leader: rules in internal/grammar/habit/habit.go. Its other names go into
+//     internal/grammar/habit/synonyms.go.
+//
+// A fault has further steps, which engine/internal/fault/doc.go lists.
 //
 // Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
 //

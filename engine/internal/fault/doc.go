@@ -14,20 +14,45 @@
 // stream.go has the random streams, from which all durations of a run come too. Each link, disk, state machine and client has
 // its own. rule.go matches operations, and verbs.go says what each fault does to one.
 //
-// # Add a fault
+// # Add a fault on operations
 //
-// These steps are for a fault that acts on single operations, like delay. One that acts on a whole node, like crash, is only a
-// command. internal/grammar/doc.go has the steps for a command, and the tests to run for both.
+// Such a fault hits single operations, like duplicate.
 //
 //  1. Add its constant: FaultVerb in internal/grammar/fault.go.
-//  2. Add a row like that of delay: verbs in internal/grammar/verbs.go. The trait hits says which operations it applies to.
-//     If it has options of its own, read them: Reader.faultOptions in internal/grammar/read_fault.go.
+//  2. Add its command, and run the tests, as internal/grammar/doc.go describes. The trait hits says which operations it applies to.
+//     If it has options, read them: Reader.faultOptions in internal/grammar/read_fault.go. Fault.String must print them.
 //  3. Do it to new operations: Op.apply in verbs.go. [Op.Do] does it to one that is in flight.
 //     An Op does not have the content of a message. To change that content, also edit engine/internal/simnet/deliver.go.
 //     There, a message only arrives if its outcome is [Arrived].
 //  4. Add the word that recordings use for it: ParseFault in sm/catalog/faults.go.
-//  5. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
+//  5. Offer it in the menu of the key x, in tui/internal/dialog/faults_inflight.go.
+//  6. Let the search inject it, as in internal/explore/random/net.go, and count it: faultOfOperation in internal/explore/random/fault.go.
+//  7. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
 //     Its short form is in internal/explain/narrate/brief.go.
+//  8. If it delays or fails an operation, let outcomes quote it: hitOf in internal/explain/blame/operation.go.
 //
-// The verb corrupt already exists, but only for entries that a state machine applies.
+// # Add a fault on a node
+//
+// The command is the smaller part, because every view must also explain the fault's effects. These are the steps for timeout:
+//
+//  1. Add its command, and run the tests, as internal/grammar/doc.go describes.
+//  2. Carry it out: World.timeout in engine/internal/cluster/intervene.go.
+//  3. Record it as an attribute of the node: AttrTimedOut in sm/catalog/attributes.go. List the attribute in
+//     internal/strip/known.go, so that --payload keeps it.
+//  4. Let a recording show whether the cluster refused it: View.showsAtOnce in replay/refused.go.
+//  5. Offer it in the menu of the key x, as in tui/internal/dialog/faults_variables.go.
+//  6. Say what the screen follows after it: causes in tui/subject.go.
+//  7. Derive its effect once: IsForcedTimeout in internal/explain/facts/tampering.go. Word that in internal/explain/narrate.
+//  8. Link it to its harm, or no outcome quotes it: campaign in internal/explain/blame/leadership.go.
+//
+// A fault that lasts, like freeze, needs more:
+//
+//   - Give it a field: NodeState in replay/node.go.
+//   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
+//   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.
+//   - Let the plans of truncate allow for it, in internal/truncation.
+//
+// If a fault breaks one of raft's rules, like corrupt raft, later violations must name it. See replay/rules/tampering.go.
+//
+// A fault of either sort also needs a row or an exception: TestEveryFaultVerbIsTried in tui/internal/pane/entries_property_test.go.
 package fault
