@@ -176,6 +176,9 @@ func (*casting) IsOperation(kind string) bool { return slices.Contains(operation
 
 var operationKinds = sync.OnceValue(func() []string { return words.Texts(operations(Hold)) })
 
+func (*casting) HitsOnlyMessages(verb string) bool { return VerbIn(verb).hits&(disks|applies) == 0 }
+func (*casting) HitsOnlyRequests(verb string) bool { return VerbIn(verb).hits == requests }
+
 func (*casting) Setting(word string) string {
 	word = strings.ReplaceAll(strings.ReplaceAll(word, "_", ""), "-", "")
 	for _, o := range raftOptions() {

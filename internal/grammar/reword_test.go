@@ -61,6 +61,26 @@ func TestEveryEventHasACondition(t *testing.T) {
 	}
 }
 
+func TestShortFormsFollowWhatAFaultHits(t *testing.T) {
+	for line, want := range map[string]string{
+		"drop append n2":           "[drop append-rpc n2>all drop append-rpc all>n2]",
+		"duplicate append n2":      "[duplicate append-rpc n2>all duplicate append-rpc all>n2]",
+		"reorder n2":               "[reorder message n2>all reorder message all>n2]",
+		"hold append n2 n3":        "[hold append n2 hold append n3]",
+		"drop messages to n1":      "[drop message all>n1 drop message n1>all answers]",
+		"duplicate messages to n1": "[duplicate message all>n1]",
+		"reorder messages to n1":   "[reorder message all>n1]",
+	} {
+		all, err := ParseLine(1, line)
+		if err == nil && len(all) == 1 {
+			all, err = supposedState([]string{"n1", "n2", "n3"}, 0).Resolve(all[0])
+		}
+		if fmt.Sprint(all) != want {
+			t.Errorf("%s: got %v, %v, want %s", line, all, err, want)
+		}
+	}
+}
+
 func TestRolesFitTheCommand(t *testing.T) {
 	state := supposedState([]string{"n1", "n2", "n3", "n4", "n5"}, 0)
 	state.All[1].Up, state.All[3].Frozen, state.All[4].Suffrage, state.Loaded = false, true, "", true

@@ -15,13 +15,7 @@ type DiskWork struct {
 	Undone string // effect of an operation that has not begun
 }
 
-// diskKinds lists the kinds of disk operations. To add one:
-//
-//  1. Describe its states in sm/catalog/disk.go.
-//  2. Add it here, and its words to byKind in internal/base/diskwork/diskwork.go. Then faults, conditions, completion and the screen know it.
-//  3. Add it to the list of kinds: all in sm/catalog/doc.go.
-//  4. Report it where raft makes the call, as logStore.StoreLogs in engine/probe/logstore.go does.
-//  5. Add a scenario that reaches every state, and optionally sentences in internal/explain/narrate.
+// diskKinds lists the kinds of disk operations. CONTRIBUTING.md has the steps to add one.
 var diskKinds = []*sm.Kind{Append, Truncate, Compact, Meta, Snapshot, Restore}
 
 // DiskKinds returns the kinds of disk operations. Disk faults apply to these. The caller must not

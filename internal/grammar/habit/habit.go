@@ -30,6 +30,8 @@ type Cluster interface {
 	Setting(word string) string // the field of raft.Config that a word like trailing_logs names, or ""
 	IsMessage(kind string) bool
 	IsOperation(kind string) bool // what a fault rule can select
+	HitsOnlyMessages(verb string) bool
+	HitsOnlyRequests(verb string) bool
 	HasApp() bool
 	Shown() string                                  // the node whose source the user looks at, or ""
 	ToSet(settings []string, mayReload bool) string // a sentence that says what to type for them, or "" if they are invalid

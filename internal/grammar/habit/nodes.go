@@ -165,7 +165,7 @@ func faultRule(s sentence) (r Reading) {
 		return Reading{Advice: join("for a single message, type:", s.verb, p.kind, "leader>all count=1")}
 	}
 	p.direct()
-	onlyMessages := s.verb == "drop" || s.verb == "duplicate" || s.verb == "reorder"
+	onlyMessages := s.HitsOnlyMessages(s.verb)
 	if p.kind == "append" && (onlyMessages || len(p.links) > 0) {
 		p.kind = "append-rpc"
 	}
@@ -212,7 +212,7 @@ func (s sentence) messageRules(p parts) (r Reading) {
 		right = s.namesOrAll(p.sides[1])
 	}
 	// A rule selects requests. But the messages "to the leader" are answers.
-	alsoAnswers := p.inWords && p.kind == "message" && s.verb != "duplicate" && s.verb != "reorder" &&
+	alsoAnswers := p.inWords && p.kind == "message" && !s.HitsOnlyRequests(s.verb) &&
 		!slices.Contains(p.rest, "answers") && !strings.Contains(p.end(), "count=")
 	if p.inWords && slices.Contains(p.rest, "answers") { // a rule names the direction of their requests
 		left, right = right, left
