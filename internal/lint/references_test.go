@@ -50,7 +50,7 @@ var (
 	ourPath   = regexp.MustCompile(`(?:^|[^\w./-])(?:\./|raftscope/)?((?:docs/(?:start|debug|keep|teach|your-system|reference|formats|dev)|engine|internal|recorder|replay|sim|sm|tui)/(?:[\w./*-]|\{[\w./,]+\})+)`)
 	braceList = regexp.MustCompile(`\{([^{}]*)\}`)
 	// foreignPath matches packages of Go and bbolt, and the placeholders of recipes.
-	foreignPath = regexp.MustCompile(`^internal/(chacha8rand|common|freelist|sync|syscall)\b|NAME`)
+	foreignPath = regexp.MustCompile(`^internal/(chacha8rand|common|freelist|runtime|sync|syscall)\b|NAME`)
 )
 
 // expand returns a text for each choice in its lists, as a shell does for braces.
