@@ -252,51 +252,6 @@ func (p *pins) add(id sm.ID, d direction) bool {
 	return true
 }
 
-// meanwhileMax is how many events after the birth of a write addMeanwhile looks at.
-const meanwhileMax = 1 << 15
-
-// addMeanwhile pins the operations that moved between the birth of a write and its last move. It ignores other machines.
-func (p *pins) addMeanwhile(write sm.ID) error {
-	first := sort.Search(len(p.windows), func(i int) bool { return p.windows[i].To.Machine >= write })
-	brief := map[sm.ID]bool{} // the others have events for as long as a node runs or leads
-	note := func(e *sm.Event) {
-		if e.Type == sm.Born && e.Kind != catalog.Node.Name() && e.Kind != catalog.Replication.Name() {
-			brief[e.Machine] = true
-		}
-	}
-	if first < len(p.windows) {
-		k, err := p.run.now().keyframeBefore(first)
-		if err != nil {
-			return err
-		}
-		for i := range k.Carried {
-			note(&k.Carried[i].Event)
-		}
-	}
-	var moved []sm.ID
-	began, until := false, 0
-	for n := first; n < len(p.windows) && (n == first || began && len(moved) < meanwhileMax && p.windows[n].IsAbout(write)); n++ {
-		err := p.each(n, func(e *sm.Event) {
-			note(e)
-			began = began || e.Machine == write && e.Type == sm.Born && e.Kind == catalog.Exec.Name()
-			if began && len(moved) < meanwhileMax {
-				if moved = append(moved, e.Machine); e.Machine == write {
-					until = len(moved)
-				}
-			}
-		})
-		if err != nil {
-			return err
-		}
-	}
-	for _, id := range moved[:until] {
-		if brief[id] {
-			p.add(id, 0)
-		}
-	}
-	return nil
-}
-
 // follow pins all that the pins lead to.
 func (p *pins) follow() error {
 	p.read = make([]progress, len(p.windows))

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -36,7 +37,7 @@ type request struct {
 
 // Limits of what a request shows.
 const (
-	neighborsMax = 4
+	neighborsMax = window.NeighborsMax
 	attemptsMax  = 100 // the newest ones, besides those with an entry
 )
 
