@@ -96,7 +96,7 @@ func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
 	}
 	lay.rows = h - 1 // the header
 	if facts > 0 {
-		facts = min(facts, h/2, p.spareRows(h))
+		facts = min(facts, h/2, p.spareRows(h), max(0, h-entriesMin-1))
 	}
 	if facts > 0 {
 		lay.rows -= facts + 1
