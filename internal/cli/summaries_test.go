@@ -19,7 +19,7 @@ var troubledRuns = []struct{ name, scenario, line string }{
 	{"leader crashes", "cluster seed=4" + leadsAndRests + "client rate=20 set=1; advance 1s; crash n1; advance 5s", `#–# 0 # – 0.0 no leader; # got "node is down"`},
 	{
 		"rolling restart", "cluster" + leadsAndRests + "client rate=5 set=1; crash n2; advance 12s; restart n2; advance 1s; crash n3; advance 12s",
-		"#–# 0 0 – # n2 # the backoff for n2 # %",
+		"the offline node n3 or the backoff for n2 100 %",
 	},
 	{
 		"disk pauses", "cluster nodes=5 seed=3" + leadsAndRests + "client rate=20 set=1; advance 1s; delay append n1 by=1500ms count=1; advance 3s",

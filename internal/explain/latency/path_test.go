@@ -86,9 +86,9 @@ func TestLeaderWaits(t *testing.T) {
 		{"queue-behind-snapshot", last, "queue for n2's snapshot write, held",
 			"has waited # ms" + main + "is writing entry 6 and waiting for n2's disk, which is writing a snapshot up to entry 5, held by rule 1", catalog.Snapshot},
 		{"follower-snapshot", last, "n1's snapshot write", "waited 1# ms for n1's disk, which was writing a snapshot up to entry 5, delayed by rule 1", catalog.Snapshot},
-		{"install-behind-snapshot", last, "sending waits for n1's restore of a snapshot",
+		{"install-behind-snapshot", last, "sending waits for the offline node n3 or n1's restore of a snapshot",
 			"waited # s for n1 to catch up by a snapshot, behind n1's main goroutine, which was installing a snapshot and waiting for n1's disk, " +
-				"which was writing a snapshot up to entry 5, delayed by rule 1", catalog.Snapshot},
+				"which was writing a snapshot up to entry 5, delayed by rule 1, or for the offline node n3", catalog.Snapshot},
 		{"fsm-snapshot", last, "n2's FSM.Snapshot", "waited # ms for n2's FSM, which was in FSM.Snapshot", catalog.Snapshot},
 		{"full-behind-fsm-snapshot", last, "queue for n1's full FSM queue",
 			"has waited # ms for n1's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Snapshot", catalog.Snapshot},

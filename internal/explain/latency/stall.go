@@ -102,9 +102,9 @@ func (f *stallFinder) sample(v replay.View, at sm.Time) sm.Time {
 // spanOf returns for how long the leader has the demand of an earlier view.
 func (f *stallFinder) spanOf(d demand, then, v replay.View) Span {
 	lasts := func(v replay.View) bool { return demandOf(v, f.leader) == d }
-	first := min(v.Timeline().FirstEvent(), then.Events())
 
-	span := Span{facts.First(then, first, lasts).Now(), forever}
+	// It can begin before the timeline of a long run does. That carries the entry, since it is not committed.
+	span := Span{facts.First(then, 0, lasts).Now(), forever}
 	if !lasts(v) {
 		span.To = facts.First(v, then.Events(), func(v replay.View) bool { return !lasts(v) }).Now()
 	}

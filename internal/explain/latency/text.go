@@ -122,23 +122,32 @@ func (s *Summary) HistogramText() string {
 }
 
 func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.Unit, width int) {
-	table := func(labelMax int) string {
+	table := func(labelMax, partMax int) string {
 		t := newTable("lrlr", title, unit.Name, "longest part", unit.Name)
 		for _, x := range slowest {
 			name, took := "", ""
 			if x.mostTook > 0 {
 				name, took = x.most, unit.Text(x.mostTook)
 			}
-			t.Add(human.Clip(x.Label, labelMax), unit.Text(x.Took), name, took, x.Name)
+			t.Add(human.Clip(x.Label, labelMax), unit.Text(x.Took), human.Clip(name, partMax), took, x.Name)
 		}
 		return t.String()
 	}
 
-	others := 0
-	for line := range strings.Lines(table(len(title) - 1)) {
-		others = max(others, utf8.RuneCountInString(line)-len(title))
+	labelMin := len(title) - 1
+	partMax := 0
+	for _, x := range slowest {
+		partMax = max(partMax, utf8.RuneCountInString(x.most))
 	}
-	b.WriteString(table(max(len(title)-1, width-others)))
+	widest := 0
+	for line := range strings.Lines(table(labelMin, partMax)) {
+		widest = max(widest, utf8.RuneCountInString(strings.TrimSuffix(line, "\n")))
+	}
+
+	// The labels get the spare room. If room is lacking, the parts give way, because the sentences below repeat them.
+	const partMin = 30
+	spare := width - widest
+	b.WriteString(table(labelMin+max(0, spare), max(partMin, partMax+spare)))
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same main cause, it only has the first.
