@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about an hour.
+# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for over an hour.
 # It needs GNU time, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,15 +10,28 @@ raftscope=$tmp/raftscope
 # measure PACKAGE BENCHMARKS [FLAG...]
 measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep -E '^(Benchmark|--- FAIL|    )'; }
 
-# once ARG... times a command of raftscope. The memory is the peak of its largest process.
+# timed COMMAND... prints what a command takes. The memory is the peak of its largest process.
+timed() {
+  env time -q -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB, status %x' "$@" &> /dev/null || true
+  echo "${*#"$tmp"/}: $(cat "$tmp/took")"
+}
+
+# once ARG... times a command of raftscope.
 once() {
   rm -rf "$tmp"/out*
-  env time -q -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB, status %x' "$raftscope" "$@" &> /dev/null || true
-  echo "${*##*/}: $(cat "$tmp/took")"
+  timed "$raftscope" "$@"
 }
 
 thrice() {
   for _ in 1 2 3; do once "$@"; done
+}
+
+build() {
+  local -x GOCACHE=$tmp/go-build
+  go mod download
+  timed go build -o "$tmp/first" ./cmd/raftscope
+  timed go test ./...
+  rm -rf "$GOCACHE"
 }
 
 events() {
@@ -35,7 +48,7 @@ screens() {
 
 cluster() {
   measure ./engine/internal/cluster '^BenchmarkWorld$' -benchtime 11x
-  measure ./engine/internal/cluster '^BenchmarkApp(State)?$' -benchtime 5x
+  measure ./engine/internal/cluster '^BenchmarkAppState$' -benchtime 5x
   measure ./engine '^BenchmarkLoadedCluster$' -benchtime 5x
   "$raftscope" run --verify 100 --pause 1ms stress | tail -n 1
 }
@@ -44,6 +57,9 @@ travel() {
   measure ./engine '^BenchmarkStepBack$/./100000/repeat' -benchtime 11x -events 100000
   measure ./engine '^BenchmarkStepBack$/./100000/checkpoints' -benchtime 21x -events 100000
   measure ./engine '^BenchmarkLook$/./100000' -benchtime 21x -events 100000
+}
+
+undo() {
   for load in 200x120s 200x1200s 2000x380s 10x300s; do
     measure ./internal/debugger "^BenchmarkTravel$/^$load" -benchtime 1x
   done
@@ -51,7 +67,7 @@ travel() {
 
 files() {
   measure ./internal/incident/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  go test -vet=off ./internal/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 1024 -log-dir "$tmp" > /dev/null
+  go test -vet=off ./internal/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 256 -log-dir "$tmp" > /dev/null
   for log in one-percent only-raft seven-servers; do
     once open --text "$tmp/$log.log"
     rm "$tmp/$log.log"
@@ -61,8 +77,7 @@ files() {
 }
 
 search() {
-  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2,voter-without-snapshot -harmful
-  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -seeds 1
+  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
   go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
   # These seeds only count while the detectors have not been improved with them.
   go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
@@ -95,37 +110,32 @@ long() {
     once "$command" "$tmp/10m.rsc"
     once "$command" "$tmp/100m.rsc"
   done
-  # The later a follower restarts, the more entries stay open in the keyframes.
-  local load='cluster leader=n1 ; run until leader ; client rate=1500 set=1' fault='crash n3 ; advance 2s ; start n3'
-  echo "$load ; advance 20s ; $fault ; advance 78s" > "$tmp/early.txt"
-  echo "$load ; advance 58s ; $fault ; advance 15s" > "$tmp/late.txt"
-  for run in early late; do
-    once run --record "$tmp/$run.rsc" "$tmp/$run.txt"
-    once slow "$tmp/$run.rsc"
-  done
-  once tree "$tmp/early.rsc" exec@34000
-  once tree "$tmp/early.rsc" exec@40000
-  once tree "$tmp/late.rsc" exec@93000
+}
+
+# The later a follower restarts, the more entries stay open in the keyframes.
+restart() {
+  local -x XDG_CACHE_HOME=$tmp/cache
+  "$raftscope" run --record "$tmp/restart.rsc" - <<END | tail -n 1
+cluster leader=n1
+run until leader
+client rate=1500 set=1
+advance 58s ; crash n3 ; advance 2s ; start n3 ; advance 15s
+END
+  thrice tree "$tmp/restart.rsc" exec@80000
+  thrice tree "$tmp/restart.rsc" exec@93000
 }
 
 whatif() {
   local cluster='cluster leader=n1 bandwidth=10Gbit disk-rate=1GB/s rpc-timeout=10s TrailingLogs=10'
-  for size in 1KB 15MB; do
-    echo "$cluster ; run until leader ; write n1 set a 1 size=$size x1000 wait" > "$tmp/entries-$size.txt"
-  done
-  for size in 1KB 10GB; do
-    echo "$cluster snapshot-size=$size ; run until leader ; stop n3 ; write n1 set a 1 x100 wait ; snapshot n1 wait ; restart n3 ; advance 1m" > "$tmp/snapshot-$size.txt"
-  done
-  for scenario in "$tmp"/{entries,snapshot}-*.txt; do
-    once run "$scenario"
-  done
-  for _ in 1 2 3; do
-    GOMAXPROCS=1 once run wide-network --seeds 20 --with '' --with inflight=2
-    once run wide-network --seeds 20 --with '' --with inflight=2
-  done
+  echo "$cluster ; run until leader ; write n1 set a 1 size=15MB x1000 wait" > "$tmp/entries.txt"
+  echo "$cluster snapshot-size=10GB ; run until leader ; stop n3 ; write n1 set a 1 x100 wait ; snapshot n1 wait ; restart n3 ; advance 1m" > "$tmp/snapshot.txt"
+  once run "$tmp/entries.txt"
+  once run "$tmp/snapshot.txt"
+  thrice run wide-network --seeds 20 --with '' --with inflight=2
 }
 
-recording() { go run -C bench ./cost -run bolt -time 5m; }
+# With fsync, the disk's noise hides the recorder's cost.
+recording() { go run -C bench ./cost -run NoSync -time 150s; }
 
 reality() {
   go run -C bench ./reality -runs 5 > "$tmp/results.md"
@@ -135,7 +145,7 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
-[ $# -gt 0 ] || set -- events screens cluster travel files search exports long whatif recording reality
+[ $# -gt 0 ] || set -- build screens cluster undo travel long restart events recording search exports files whatif reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
   "$section"
