@@ -76,6 +76,28 @@ func TestDropABranchThatWasSavedOverTheRecording(t *testing.T) {
 	})
 }
 
+// Nobody has chosen the newest write, and it is older than the window. Its tree must still be whole.
+func TestTreeOfAnOldWriteThatWasNotChosen(t *testing.T) {
+	tier.Slow(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Replayed, nil, 11), 140, 40)}
+		for _, input := range []string{":goto end", "w enter s s X enter f", "d g enter", ":step 40", "s", ":with disk=5ms", "["} {
+			s.Sees(p.play(input))
+		}
+	})
+}
+
+func TestReturnToTheRecapFromAnotherWindow(t *testing.T) {
+	tier.Slow(t)
+	input := runtest.Servers.Source(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Servers, input, 0), 140, 40)}
+		p.play(":goto 1168")
+		p.play("d")
+		s.Sees(p.play("O k enter backspace"))
+	})
+}
+
 // player is a user who waits for each answer.
 type player struct {
 	*cockpit

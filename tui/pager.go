@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // paging loads the parts of a long run that the debugger's window needs. If the moment is not loaded, the screen and the keys wait
@@ -88,6 +89,20 @@ func (m *Model) neededSubject() sm.ID {
 	return m.subjects().wanted()
 }
 
+// defaultRequest returns the request on the screen if the user has chosen no subject, or else 0. Its tree is loaded ahead, but only
+// while time stands still.
+func (m *Model) defaultRequest() sm.ID {
+	if m.subjects().wanted() != 0 || m.queue.busy || m.timePasses() {
+		return 0
+	}
+
+	shown := m.scene.View.Machine(m.scene.Subject)
+	if !shown.Known() || !catalog.IsCall(shown.Kind().Model()) {
+		return 0
+	}
+	return shown.ID()
+}
+
 // timePasses reports whether the moment on the screen keeps changing without a key.
 func (m *Model) timePasses() bool {
 	b := m.current()
@@ -125,7 +140,8 @@ func (m *Model) page() {
 		p.stop()
 		p.since = time.Time{}
 		m.page()
-	case p.job == nil && p.window.NearsBorder(m.pace.on):
+	case p.job != nil:
+	case p.window.NearsBorder(m.pace.on), p.window.Lacks(m.defaultRequest()):
 		m.startLeg(true)
 	}
 }
@@ -177,10 +193,16 @@ func (m *Model) followPart() {
 // startLeg runs the next leg of the trip or, without one, loads what is around the moment.
 func (m *Model) startLeg(ahead bool) {
 	p := &m.paging
+	subject := m.subjects().wanted()
+	if ahead && subject == 0 {
+		subject = m.defaultRequest()
+	}
+
 	leg := p.trip.Far
 	if leg == nil {
-		leg = p.window.Around(m.subjects().wanted(), m.pace.on)
+		leg = p.window.Around(subject, m.pace.on)
 	}
+
 	p.stop()
 	ctx, cancel := context.WithCancel(m.ctx)
 	job := &loadJob{cancel, ahead, p.trip.Far != nil}

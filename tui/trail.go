@@ -149,8 +149,8 @@ func (m *Model) returnTo(to stop) {
 	switch to.asked {
 	case pageRecap: // the user did not choose the subject behind it
 		d.pick(0)
-		m.look()
 		m.openRecap()
+		m.look()
 		d.enter(regionSubject)
 		return
 	case pageLists, pageLive:
