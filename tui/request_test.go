@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -47,6 +48,7 @@ func TestScreenStaysOnAnOpenWrite(t *testing.T) {
 }
 
 func TestNotableKeysStayUntilTheRemoval(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := atRisk(t)
 	write := c.scene().Subject

@@ -4,9 +4,12 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestValidZstdIsNotCalledDamaged(t *testing.T) {
+	tier.Slow(t)
 	const (
 		line      = "2025-03-09T10:00:00.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down\n"
 		skippable = "\x5f\x2a\x4d\x18\x02\x00\x00\x00ab"

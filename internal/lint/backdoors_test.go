@@ -9,9 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestOfferedPackagesHaveNoBackDoors(t *testing.T) {
+	tier.Slow(t)
 	byDir := map[string][]*ast.File{}
 	for file, f := range goFiles(t) {
 		if isProduct(file) {

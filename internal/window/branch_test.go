@@ -151,6 +151,7 @@ func forksIn(whole *replay.Timeline, seed uint64) (positions []int) {
 }
 
 func TestBranchFindsAViolationThatBeganInItsParent(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const loaded = "cluster leader=n1\nrun until leader\nclient rate=5 set=1\nadvance 1s\n"
 	for name, whole := range map[string]*replay.Timeline{
@@ -197,6 +198,7 @@ func twoFutures(t *testing.T) (a, b *replay.Timeline, common int) {
 const recently = sm.Time(5 * time.Second)
 
 func TestParentAndBranchLeaveEachOtherAlone(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	a, b, common := twoFutures(t)
 	f := family{t, 1000}
@@ -225,6 +227,7 @@ func TestParentAndBranchLeaveEachOtherAlone(t *testing.T) {
 }
 
 func TestBranchesOutliveTheirRecording(t *testing.T) {
+	tier.Slow(t)
 	f := family{t, 1000}
 	windowtest.Tiny(t, f.size)
 	a, b, common := twoFutures(t)

@@ -19,6 +19,7 @@ import (
 
 // Only the writes of the failed test count, and the nodes are described as they were at its first failure. The same holds for a long run.
 func TestOutcomeAtAFailure(t *testing.T) {
+	tier.Slow(t)
 	for seed := range max(4, tier.Size(40)) {
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		writes := 1 + random.IntN(12)

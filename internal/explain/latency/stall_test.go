@@ -41,6 +41,7 @@ const patient = "cluster leader=n1 HeartbeatTimeout=8s ElectionTimeout=8s Leader
 
 // Whichever follower comes back first, the table and the open writes name all that are blocked.
 func TestBlockedFollowersAreAllNamed(t *testing.T) {
+	tier.Slow(t)
 	for seed := range tier.Size(60) {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
 		blocked := 2 + r.IntN(2)

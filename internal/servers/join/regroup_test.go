@@ -32,6 +32,7 @@ func (d *watched) clustersAt(at time.Duration) []*Cluster {
 
 // Whenever the servers start and join, and whichever one the user follows, the last run has all that have joined.
 func TestFollowedClustersMerge(t *testing.T) {
+	tier.Slow(t)
 	const end = 16 * sec
 	for seed := range uint64(tier.Size(24)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/payload"
 	"raftscope/internal/strip"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -123,6 +124,7 @@ func withoutPayload(t *testing.T, run *replay.Timeline) *replay.Timeline {
 }
 
 func TestEachWrongApplyIsOneViolation(t *testing.T) {
+	tier.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, c := range []struct {
 		lives []calls.Life

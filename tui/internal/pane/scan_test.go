@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -24,6 +25,7 @@ func (s digestSum) With(_ context.Context, p window.Part) (digestSum, error) {
 }
 
 func TestScanOfABranchBeginsInTheCommonPast(t *testing.T) {
+	tier.Slow(t)
 	endOf := func(story string) replay.View {
 		opt := window.RollerOptions{Size: 2000, Branches: true}
 		return windowtest.RollWith(t, savetest.Run(t, story).Timeline(), opt).Newest().View()
