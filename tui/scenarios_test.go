@@ -67,6 +67,19 @@ func TestWalkEveryScenario(t *testing.T) {
 	}
 }
 
+func TestPageShowsItsPlans(t *testing.T) {
+	tier.Slow(t)
+	c := newCockpit(t, scenarioSource(t, "truncations"), 140, 60)
+	for c.walk().Progress().Ran < 5 {
+		c.page()
+	}
+
+	if c.dialog() != nil {
+		t.Fatalf("a dialog covers the page:\n%s", c.screen())
+	}
+	c.shows("only shows a plan", "> truncate plan", "cut n2 | n1 n3", "> truncate n3 plan")
+}
+
 // You can run other commands between the pages of a scenario. Pages may then fail, but
 // nothing crashes.
 func TestActBetweenLines(t *testing.T) {

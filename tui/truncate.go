@@ -204,6 +204,11 @@ func (m *Model) showPlan(c grammar.Truncate, from int) {
 		if plan.Depends {
 			text += "\n\nThe rest is planned once these commands have run."
 		}
+
+		if w := m.walk(); w.Busy() { // a dialog would hide the page's text, and take its keys
+			w.Planned(c, text)
+			return
+		}
 		m.display.dialogs.showText(c.String(), text)
 		return
 	}

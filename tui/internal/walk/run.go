@@ -258,10 +258,18 @@ func (w *Walk) learned() (err error) {
 }
 
 // Printed keeps the output of a print command for its page.
-func (w *Walk) Printed(p Print, text string) {
+func (w *Walk) Printed(p Print, text string) { w.pages[p.Page].printed = cleanLines(text) }
+
+// Planned adds the plan of a truncation to the output of the running page.
+func (w *Walk) Planned(c grammar.Truncate, plan string) {
+	p := &w.pages[w.at]
+	p.printed = slices.Concat(p.printed, cleanLines("> "+c.String()+"\n"+plan))
+}
+
+func cleanLines(text string) []string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		lines[i] = grid.Clean(line)
 	}
-	w.pages[p.Page].printed = lines
+	return lines
 }
