@@ -90,7 +90,7 @@ func (m *Model) neededSubject() sm.ID {
 }
 
 // defaultRequest returns the request on the screen if the user has chosen no subject, or else 0. Its tree is loaded ahead, but only
-// while time stands still.
+// while the run is paused.
 func (m *Model) defaultRequest() sm.ID {
 	if m.subjects().wanted() != 0 || m.queue.busy || m.timePasses() {
 		return 0
