@@ -26,7 +26,8 @@ func (v View) fate(entry *Machine) string {
 		had.stored = had.stored || c.reachedDisk()
 		alive = alive || c.mayComeBack()
 	}
-	if !had.committed && v.hasForgotten(entry) {
+	// After a rewrite of all copies, a term can be used again. Then a forgotten entry at this position is another one.
+	if !had.committed && v.hasForgotten(entry) && !(had.stored && v.isErasedEverywhere(entry)) {
 		return FateApplied
 	}
 	if v.t.Joined() {
@@ -51,11 +52,21 @@ func (v View) fate(entry *Machine) string {
 		return FateOverwritten
 	case had.replaced:
 		return FateReplaced
-	case had.committed: // a user rewrote the files
+	case had.committed, v.isErasedEverywhere(entry): // a user rewrote the files
 		return FateOverwritten
 	}
 	// It was stored when its node went down, and the node has not read its log yet.
 	return v.pending(entry)
+}
+
+// isErasedEverywhere reports whether a user has rewritten the files of each node that has stored an entry.
+func (v View) isErasedEverywhere(entry *Machine) bool {
+	for c := range v.eachCopy(entry) {
+		if (c.history().stored || c.reachedDisk()) && !v.isErased(entry, c.Machine) {
+			return false
+		}
+	}
+	return true
 }
 
 // pending returns the fate of an entry that may still be on a disk.
@@ -191,6 +202,7 @@ type copies struct {
 	node    *node
 	newest  MachineView
 	removed bool // a copy was removed; older ones do not count
+	gone    bool // that was the newest one
 	history
 }
 
@@ -202,8 +214,9 @@ func (v View) copiesOf(entry *Machine, all []copies) []copies {
 			all = append(all, copies{node: c.life.node, newest: c})
 			h = &all[len(all)-1]
 		}
-		if r := c.role(); r == roleTruncated || r == roleOverwritten || r == roleFailed {
+		if r := c.role(); r == roleTruncated || r == roleOverwritten || r == roleFailed || v.isErased(entry, c.Machine) {
 			h.removed = true
+			h.gone = h.gone || c.Machine == h.newest.Machine
 		}
 		if !h.removed {
 			h.add(c)
@@ -259,7 +272,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 	case at != nil && (MachineView{at, v.n}).role() != roleReplaced:
 		inLog = at.same(entry)
 	case at == nil && index > l.covered():
-		inLog = c != nil && !c.removed && c.newest.life != l.life && !l.hasRead() // it will find the entry on its disk
+		inLog = c != nil && !c.gone && c.newest.life != l.life && !l.hasRead() // it will find the entry on its disk
 	default:
 		return v.hasInSnapshot(n, entry, c, installs)
 	}
@@ -290,16 +303,9 @@ func (v View) hasInSnapshot(n *node, entry *Machine, c *copies, installs int) bo
 		return false
 	}
 	if len(r) > 0 && (c == nil || r[0].born > c.newest.born || c.stayReplaced()) {
-		from := v.t.node(catalog.ParseLabel(r[0].label).Text)
-		if from == nil || installs == 0 {
-			return false
-		}
-		then := View{t: v.t, n: r[0].born}
-		var room [8]copies
-		had := copiesOn(then.copiesOf(entry, room[:0]), from)
-		return (had == nil || had.committed) && then.has(from, entry, had, installs-1)
+		return !v.isErased(entry, r[0].Machine) && v.isSentWith(r[0], entry, installs)
 	}
-	return c != nil && !c.removed
+	return c != nil && c.stored
 }
 
 // hasRead reports whether the node has read its log since it started: it found an entry or a

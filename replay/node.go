@@ -17,6 +17,8 @@ type node struct {
 	born  uint32            // position of the first birth
 	lives list[step[*life]] // the newest life after each event
 
+	rewrites list[rewrite]
+
 	cluster atomic.Int64 // only in a trace, see View.SameCluster
 
 	onlyReadLogs *atomic.Bool // that of its timeline
@@ -152,11 +154,17 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		t.forgedFirst(e, event)
 		return
 	}
+
+	snapshot, hasNewLog := catalog.ParsePosition(e.Key)
+	if hasNewLog {
+		t.noteRewrite(e, event, snapshot.Index)
+	}
+
 	old := t.lives[t.rows.at(event).place]
 	if old == nil || old != stepAt(&old.node.lives, event) {
 		return
 	}
-	if snapshot, ok := catalog.ParsePosition(e.Key); ok {
+	if hasNewLog {
 		l := t.replaceLife(old, event)
 		if m, ok := lastItem(&old.machines); ok {
 			set(&l.machines, event, m.value)

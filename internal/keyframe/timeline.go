@@ -42,6 +42,11 @@ type Window interface {
 	OutcomeRow(events int, call sm.ID) calls.Row
 	// Loss returns why a message is lost after a number of events: see replay.View.Lost.
 	Loss(events int, message sm.ID) reasons.Loss
+	// Departure returns when and how the node of an entry's copy has lost that entry, within a number of events. It follows the
+	// copy through restarts. If the node has got the entry again, that newer copy has a departure of its own.
+	Departure(events int, entry sm.ID) reasons.Departure
+	// Rewrites returns how often a user has replaced the log or the snapshots of a node that had run, within a number of events.
+	Rewrites(events int) int
 	// Electorate returns the logs of all nodes after a number of events, and which of them have an entry. That may be 0.
 	Electorate(events int, entry sm.ID) *election.Cluster
 	// Risk says whether an entry can still be lost after a number of events. The entry needs no machine.
