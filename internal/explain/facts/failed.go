@@ -27,7 +27,7 @@ const (
 	fates
 )
 
-// Decided reports whether a fate is final. Only a node that starts on other files can change it then.
+// Decided reports whether a fate is final. See MayUnsettle for what can change it then.
 func (f Fate) Decided() bool { return f == AppliedAnyway || f >= Lost }
 
 // FailedWrite is the last attempt of a write that failed.
@@ -119,8 +119,8 @@ type FailureTracker struct {
 // proposal is a failed write whose fate depends on the moment.
 type proposal struct {
 	FailedWrite
-	fate          Fate
-	events, lives int // of the run when the fate was derived
+	fate           Fate
+	events, upsets int // of the run when the fate was derived
 }
 
 // Since returns the writes that failed from an event on, with their fates in a view. In a long run, it only has those that
@@ -131,10 +131,10 @@ func (k *FailureTracker) Since(v replay.View, event int) (all FailedWrites) {
 		*k = FailureTracker{t: v.Timeline(), from: event, to: event}
 	}
 	k.read(v)
-	lives := len(v.ByKind(catalog.Node))
+	upsets := countUpsets(v)
 	for i := range k.proposed {
 		if p := &k.proposed[i]; event <= p.Event && p.Event < v.Events() {
-			p.update(v, lives)
+			p.update(v, upsets)
 			all[p.fate] = append(all[p.fate], p.FailedWrite)
 		}
 	}
@@ -157,12 +157,20 @@ func (k *FailureTracker) read(v replay.View) {
 	k.to = max(k.to, v.Events())
 }
 
+// countUpsets counts what can change a decided fate: starts, rewritten files, truncations and restored snapshots.
+func countUpsets(v replay.View) int {
+	removals := v.Count(catalog.Truncate, catalog.Done) + v.Count(catalog.Restore, catalog.Done)
+	return len(v.ByKind(catalog.Node)) + v.Timeline().Internal().Rewrites(v.Events()) + removals
+}
+
 // update derives the fate for a view.
-func (p *proposal) update(v replay.View, lives int) {
-	if p.events == v.Events() || p.fate.Decided() && p.events < v.Events() && p.lives == lives {
+func (p *proposal) update(v replay.View, upsets int) {
+	if p.events == v.Events() || p.fate.Decided() && p.events < v.Events() && p.upsets == upsets {
 		return
 	}
-	p.fate, p.events, p.lives = FateOf(v, p.Machine), v.Events(), lives
+	p.fate = FateOf(v, p.Machine)
+	p.events = v.Events()
+	p.upsets = upsets
 }
 
 // FateOf returns the fate of a failed write, given its last attempt.

@@ -10,7 +10,7 @@ type Failure struct {
 	Writes  int    `json:"writes"`
 	Bursts
 
-	fates FateCounts // if Unknown and not Retried
+	fates FateCounts // unless Retried
 }
 
 // errorsMax is how many different errors a Survey tells apart. A store can put anything into its errors.

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -57,7 +58,7 @@ func (s *Summary) FailuresText() string {
 		then := f.fates.String()
 		if f.Retried {
 			then = "retried"
-		} else if !f.Unknown {
+		} else if f.fates[facts.NeverStored] == f.Writes {
 			then = replay.FateNeverStored
 		}
 		t.Add(human.Clean(errtext.Clip(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 )
 
 // NeverAnswered says in sentences that raft has shut down with writes in its queues. It is empty if it has not.
@@ -19,14 +18,8 @@ func (s *Summary) NeverAnswered() string {
 // Fates returns what became of the writes whose final answer was an error.
 func (s *Summary) Fates() (all FateCounts) {
 	for _, f := range s.Failures {
-		switch {
-		case f.Retried:
-		case f.Unknown:
-			for fate, n := range f.fates {
-				all[fate] += n
-			}
-		default:
-			all[facts.NeverStored] += f.Writes
+		for fate, n := range f.fates {
+			all[fate] += n
 		}
 	}
 	return all
