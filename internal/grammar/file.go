@@ -28,6 +28,8 @@ type File struct {
 
 	// LossyCuts means that the file's cuts lose messages that TCP would retransmit, without its having asked for that.
 	LossyCuts bool
+	// ConditionalCuts means that some of these have until=.
+	ConditionalCuts bool
 	// TimedCutLine is the line that turns retransmission on for the whole file, by giving a cut a length. It is 0 if none does.
 	TimedCutLine int
 

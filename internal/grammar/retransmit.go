@@ -25,7 +25,7 @@ func (c Cluster) withoutRetransmission() Cluster {
 
 // chooseRetransmission sets retransmitOption for a file that does not name it.
 //
-// A cut of a stated length asks what such an outage does, so it gets TCP's answer. A cut that lasts until something has happened
+// A cut of a fixed length asks what such an outage does, so it gets TCP's answer. A cut that lasts until something has happened
 // is a way to make a node miss messages. Scenarios rely on that, so it keeps the meaning that it had up to 0.5.0.
 func (f *File) chooseRetransmission() {
 	if !f.Cluster.Retransmits() {
@@ -40,16 +40,18 @@ func (f *File) chooseRetransmission() {
 
 	f.Cluster.Retransmit = false
 	f.LossyCuts = slices.ContainsFunc(commands, isCut)
+	f.ConditionalCuts = slices.ContainsFunc(commands, func(c Command) bool { return isCut(c) && endingOf(c).Until != nil })
 }
 
-// firstCutLength returns the first command that gives a cut a length, or nil: a cut with "for=", or an advance between a cut and a heal.
+// firstCutLength returns the first command that gives a cut a length, or nil: a cut with for= and without until=, or an
+// advance between a cut and a heal.
 func firstCutLength(commands []Command) Command {
 	var cut bool
 	var advance Command
 	for _, c := range commands {
 		switch Plain(c).(type) {
 		case Cut:
-			if isTimed(c) {
+			if end := endingOf(c); end.Command != nil && end.Until == nil {
 				return c
 			}
 			cut = true
@@ -72,12 +74,13 @@ func isCut(c Command) bool {
 	return ok
 }
 
-func isTimed(c Command) bool {
+// endingOf returns the for= and until= of a command. It is zero if there are none.
+func endingOf(c Command) Timed {
 	if deferred, ok := c.(Deferred); ok {
 		c = deferred.example
 	}
-	timed, ok := c.(Timed)
-	return ok && timed.Until == nil
+	timed, _ := c.(Timed)
+	return timed
 }
 
 // Records reports whether the text of an event is that of a command, in this release or in an earlier one.

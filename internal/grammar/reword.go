@@ -94,11 +94,35 @@ func (d Deferred) reword(roles *casting) rewording {
 	}
 	asked := roles.asked
 	*roles = before
-	r := d.parse(readHabit(d.words, roles), roles)
+	r := d.parseHabit(roles)
 	if len(r.Commands) == 0 && asked {
 		r.err, roles.asked = plain.err, true
 	}
 	return r
+}
+
+// parseHabit returns the first valid reading of a short form. If there is none, it returns the first that takes no node for a keyword.
+func (d Deferred) parseHabit(roles *casting) rewording {
+	before := *roles
+	read := func(start int) rewording {
+		*roles = before
+		return d.parse(readHabit(d.words, start, roles), roles)
+	}
+
+	starts := conditionStarts(d.words)
+	if len(starts) == 1 {
+		return read(starts[0])
+	}
+	for _, start := range starts {
+		if r := read(start); r.err == nil && len(r.commands) > 0 {
+			return r
+		}
+	}
+
+	if roles.IsNode(untilWord) {
+		return read(starts[len(starts)-1])
+	}
+	return read(starts[0])
 }
 
 // parse parses standard commands. Wherever the grammar stumbles over leader or follower, it tries that node's name.
@@ -135,11 +159,23 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
 	if r.err != nil && refusal.Problem == "" && (unknownVerb || refusal.Suggestion() == "") {
 		e := *r.err
 		isCockpitVerb := e.Column == 1 && e.Problem == ""
-		e.Column = columnOf(e.Word, typed, end, refusal.Column)
+
+		// The standard grammar sets for= and until= aside. So if it misses a word, it has only understood what is before them.
+		understood := refusal.Column
+		ending := endingColumn(typed)
+		stopsAtEnding := refusal.Word == "" && ending > 0 && e.Expected != refusal.Expected
+		if stopsAtEnding {
+			understood = ending
+		}
+
+		e.Column = columnOf(e.Word, typed, end, understood)
+		if lacksValue := e.Word == `""`; lacksValue && stopsAtEnding {
+			e.Column = end
+		}
 		switch {
 		case isCockpitVerb:
 			return refusal
-		case e.Column > refusal.Column && refusal.Word != "":
+		case e.Column > understood && (refusal.Word != "" || stopsAtEnding):
 			if e.Unfinished = e.Column >= last.Column; r.Example != "" && !namesLine(e.Expected) {
 				e.Expected += forExample + r.Example
 			}

@@ -138,21 +138,47 @@ func (r *Reader) until() cond.Cond {
 	return c
 }
 
-// readHabit is habit.Read for words that may end with a condition, like "isolate leader until leader n3".
-func readHabit(typed []string, c habit.Cluster) habit.Reading {
-	at := slices.IndexFunc(typed, func(w string) bool { return w == "until" || strings.HasPrefix(w, untilPrefix) })
-	if at < 1 || !VerbIn(cmp.Or(habit.Verb(typed[0]), typed[0])).Lasts {
-		return habit.Read(typed, c)
+// untilWord is how people type untilPrefix from habit. It is also a valid name for a node.
+const untilWord = "until"
+
+// conditionStarts returns the positions of the words at which the condition of a short form may begin. len(typed) stands for no
+// condition. In "kill until until leader n3", the first until is a node, but only the parser can tell.
+func conditionStarts(typed []string) (starts []int) {
+	lasts := VerbIn(cmp.Or(habit.Verb(typed[0]), typed[0])).Lasts
+	for i := 1; lasts && i < len(typed); i++ {
+		if strings.HasPrefix(typed[i], untilPrefix) {
+			return append(starts, i)
+		}
+		if typed[i] == untilWord {
+			starts = append(starts, i)
+		}
+	}
+	return append(starts, len(typed))
+}
+
+// readHabit is habit.Read for words whose condition begins at one of their conditionStarts.
+func readHabit(typed []string, at int, c habit.Cluster) habit.Reading {
+	r := habit.Read(typed[:at], c)
+	if at == len(typed) {
+		return r
 	}
 
 	until := strings.Join(typed[at:], " ")
-	if typed[at] == "until" {
+	if typed[at] == untilWord {
 		until = untilPrefix + strings.Join(typed[at+1:], " ")
 	}
-
-	r := habit.Read(typed[:at], c)
 	for i := range r.Commands {
 		r.Commands[i] += " " + until
 	}
 	return r
+}
+
+// endingColumn returns the column of the first for= or until= among some words, or 0.
+func endingColumn(typed []words.Word) int {
+	for _, w := range typed {
+		if text := w.Label + w.Text; strings.HasPrefix(text, forPrefix) || strings.HasPrefix(text, untilPrefix) {
+			return w.Column
+		}
+	}
+	return 0
 }

@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"errors"
+	"strings"
 	"testing"
 )
 
@@ -38,6 +39,33 @@ func TestFormsOfUntil(t *testing.T) {
 		_, err := parser.Line(1, typed)
 		if wrong, ok := errors.AsType[*Error](err); !ok || wrong.Column != column {
 			t.Errorf("%s: got %v, want an error in column %d", typed, err, column)
+		}
+	}
+}
+
+// "cut n3" is only a short form, but it is valid. So the error is in what follows it.
+func TestShortCutHasTheErrorOfItsEnding(t *testing.T) {
+	parser := Parser{Nodes: []string{"n1", "n2", "n3"}, Kinds: kinds()}
+	for ending, word := range map[string]string{
+		"until=leadr n2": "leadr", "until=5s": "5s", "until=leader n9": "n9", "for=5x": "5x", "for=1s until=leadr": "leadr",
+		`until="leader n9"`: "n9", "until=leader n2 or": "", "until=": "", "for=": `""`, "until leadr": "leadr",
+	} {
+		_, err := parser.Line(1, "crash n3 "+ending)
+		want, _ := errors.AsType[*Error](err)
+		expected, _, _ := strings.Cut(want.Expected, forExample)
+
+		_, err = parser.Line(1, "cut n3 "+ending)
+		if got, ok := errors.AsType[*Error](err); !ok || got.Word != word || !strings.HasPrefix(got.Expected, expected) {
+			t.Errorf("%s: got %v, want an error like %v", ending, err, want)
+		}
+	}
+}
+
+func TestConditionalCutHasNoFixedLength(t *testing.T) {
+	for ending, want := range map[string]bool{"for=1s": false, "for=1s until=leader n2": true} {
+		f, err := ParseFile("cut", strings.NewReader("cluster rpc-timeout=10s\ncut n1 "+ending))
+		if err != nil || f.ConditionalCuts != want || f.Cluster.Retransmits() == want {
+			t.Errorf("%s: got %+v, %v", ending, f, err)
 		}
 	}
 }

@@ -216,7 +216,10 @@ func (r *runner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
 		if r.file.LossyCuts {
-			r.w.say("No cut has a stated length, so cuts lose messages. To let TCP retransmit them, add retransmit=on.")
+			r.w.say("No cut has a fixed length, so cuts lose messages. To let TCP retransmit them, add retransmit=on.")
+		}
+		if r.file.ConditionalCuts {
+			r.w.say("A cut with until= can end at any time, so even for= gives it no fixed length.")
 		}
 		if line := r.file.TimedCutLine; line > 0 {
 			r.w.hint = fmt.Sprintf(retransmitHint, line)

@@ -212,6 +212,10 @@ func inspection(s sentence) (r Reading) {
 	all := without(s.splitSelectors(slices.Concat(s.implied, tidy(s.typed))), topicFillers, s)
 	command, rest, found := topics.find(all, s)
 	nodes, rest := s.subjects(rest)
+	if command == "print winners" && len(rest) > 0 && s.IsNode("winners") { // that topic takes no other words
+		nodes = append(nodes, "winners")
+		command, rest, found = topics.find(rest, s)
+	}
 	switch word := join(rest...); {
 	case s.Setting(word) != "":
 		return means("print settings")
