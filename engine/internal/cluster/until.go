@@ -6,7 +6,9 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
+	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm"
 )
 
 // A fault with until= has ordinary expiries, which become due when its condition holds. The condition is only asked after new
@@ -47,7 +49,8 @@ func (w *World) checkEndings() {
 	}
 }
 
-// hasHeld asks a condition after each new event, like run until. The first time, it only asks about the present.
+// hasHeld asks a condition after each new event, like run until. The first time, the newest events are the command's own, so only
+// the state of the cluster counts.
 func (w *World) hasHeld(end *ending) bool {
 	// A truncation waits for this one. Catching up with the timeline would stall a loaded cluster for seconds.
 	if c, ok := end.Until.(cond.CommitTerm); ok {
@@ -56,15 +59,49 @@ func (w *World) hasHeld(end *ending) bool {
 
 	t := w.Timeline()
 	if end.checked == 0 {
-		return t.View().Holds(end.Until)
+		return isAtAnyEvent(t.View(), end.Until, true)
 	}
 	for events := end.checked + 1; events <= t.Events(); events++ {
 		w.alive()
-		if t.At(events).Holds(end.Until) {
+		if t.At(events).Holds(end.Until) && !end.isRestatedBy(t.Event(events-1)) {
 			return true
 		}
 	}
 	return false
+}
+
+// isRestatedBy reports whether an event is a command with the same condition about events. One line can give several of these,
+// like "freeze followers until=...", and each has the text that the others wait for.
+func (e *ending) isRestatedBy(event sm.Event) bool {
+	if event.Type != sm.Command || !cond.AboutEvent(e.Until) {
+		return false
+	}
+	other, _ := grammar.Recorded(event.Text).(grammar.Timed)
+	return other.Until != nil && other.Until.String() == e.Until.String()
+}
+
+// isAtAnyEvent reports whether a condition has a value no matter what the newest event is. While n1 leads,
+// "leader n1 or kind:append" is true in that way, and "leader n1 and kind:append" is neither true nor false.
+func isAtAnyEvent(v replay.View, c cond.Cond, value bool) bool {
+	var a, b cond.Cond
+	var oneDecides bool
+	switch c := c.(type) {
+	case cond.Not:
+		return isAtAnyEvent(v, c.C, !value)
+	case cond.And:
+		a, b = c.A, c.B
+		oneDecides = !value
+	case cond.Or:
+		a, b = c.A, c.B
+		oneDecides = value
+	default:
+		return !cond.AboutEvent(c) && v.Holds(c) == value
+	}
+
+	if oneDecides {
+		return isAtAnyEvent(v, a, value) || isAtAnyEvent(v, b, value)
+	}
+	return isAtAnyEvent(v, a, value) && isAtAnyEvent(v, b, value)
 }
 
 func (w *World) commitTerm() (term uint64) {

@@ -39,6 +39,28 @@ func TestFaultEndsWhenItsConditionHolds(t *testing.T) {
 	}
 }
 
+func TestFaultDoesNotEndOnItsOwnCommand(t *testing.T) {
+	const write = ` until="text:\"set x\""`
+	for faults, want := range map[string]struct{ atOnce, afterWrite int }{
+		"cut n3 | n1 n2" + write:                           {0, 1},
+		"hold disk n2" + write + " ; hold disk n3" + write: {0, 2},
+		"freeze n3 until=node:n3":                          {0, 0},
+		"cut n2 | n3 until=leader n1 and type:command":     {0, 1},
+		"cut n2 | n3 until=not kind:append":                {0, 1},
+		"cut n2 | n3 until=leader n1 or kind:append":       {1, 1},
+		"cut n2 | n3 until=not (leader n2 and node:n3)":    {1, 1},
+	} {
+		inWorld(t, "cluster leader=n1", func(w *testWorld) {
+			w.do("run until leader", "advance 200ms", faults)
+			atOnce := len(w.endings(grammar.ConditionMark))
+			w.do("write n1 set x 1")
+			if afterWrite := len(w.endings(grammar.ConditionMark)); atOnce != want.atOnce || afterWrite != want.afterWrite {
+				t.Errorf("%s: %d have ended at once and %d after the write, want %+v", faults, atOnce, afterWrite, want)
+			}
+		})
+	}
+}
+
 // endings returns the times of the commands that have a mark.
 func (w *testWorld) endings(mark string) (times []sm.Time) {
 	for _, at := range w.Timeline().View().Commands() {
