@@ -29,3 +29,15 @@ func TestUnread(t *testing.T) {
 		}
 	}
 }
+
+func TestUnreadAnswersAreNotAllOK(t *testing.T) {
+	for unread, want := range map[string]string{
+		"":             "2 writes: all ok.",
+		"<*kv.Result>": "2 writes: 2 ok. The FSM's answers were not fully read.",
+	} {
+		o := Outcome{Counts: Counts{OK: 2}, unread: unread}
+		if got := o.Totals(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

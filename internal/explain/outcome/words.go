@@ -58,7 +58,7 @@ func (o *Outcome) Totals() string {
 		return "These recordings have no write. Only the leader records writes."
 	case c.All() == 0:
 		return "There were no writes."
-	case c.OK == c.All() && !o.lacksRefusals && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
+	case c.OK == c.All() && !o.lacksRefusals && o.unread == "" && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
 
@@ -82,6 +82,9 @@ func (o *Outcome) Totals() string {
 	text := human.Count(c.All(), "write") + ": " + strings.Join(parts, ", ") + "."
 	if o.lacksRefusals {
 		text += " Refused writes are not recorded."
+	}
+	if o.unread != "" && c.OK > c.Rejected {
+		text += " The FSM's answers were not fully read."
 	}
 	return text
 }

@@ -20,7 +20,7 @@ const (
 // Answer returns a text and a hash for what FSM.Apply has returned. The text is printable, and empty for nil. What the mode does not
 // read appears as its type, like <*kv.Result>. Equal answers have equal hashes, also in different processes. See [Hash].
 func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
-	p := printer{deep: m == Deep, sum: uint32(index)}
+	p := printer{mode: m, sum: uint32(index)}
 	if answer != nil {
 		p.dynamic(reflect.ValueOf(answer))
 	}
@@ -29,7 +29,7 @@ func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
 
 // printer writes a value much like a Go literal.
 type printer struct {
-	deep bool
+	mode Mode
 	text []byte // only its beginning
 	sum  uint32 // of all of it
 
@@ -49,7 +49,7 @@ func (p *printer) write(s string) {
 
 // dynamic writes the value in an interface.
 func (p *printer) dynamic(v reflect.Value) {
-	if message, ok := messageOf(v); ok {
+	if message, ok := p.mode.messageOf(v); ok {
 		p.write("error(")
 		p.quote(message)
 		p.write(")")
@@ -70,11 +70,11 @@ func (p *printer) reads(v reflect.Value) bool {
 	case reflect.Chan, reflect.Func, reflect.UnsafePointer, reflect.Uintptr: // addresses differ between nodes
 		return false
 	case reflect.Pointer:
-		return p.deep || v.IsNil() || isLibraryError(v)
+		return p.mode == Deep || v.IsNil() || isLibraryError(v)
 	case reflect.Slice:
-		return p.deep || v.Len() == 0
+		return p.mode == Deep || v.Len() == 0
 	case reflect.Map:
-		return p.deep && v.Len() <= valuesMax && keyOrder(v.Type().Key()) != nil
+		return p.mode == Deep && v.Len() <= valuesMax && keyOrder(v.Type().Key()) != nil
 	}
 	return !isTime(v) || v.CanInterface()
 }

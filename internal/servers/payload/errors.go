@@ -3,7 +3,6 @@ package payload
 import (
 	"cmp"
 	"reflect"
-	"slices"
 	"strings"
 )
 
@@ -12,35 +11,39 @@ var (
 	errorsType = reflect.TypeFor[[]error]()
 )
 
-// libraries never change an error after they have returned it.
-var libraries = []string{"errors", "fmt", "strconv", "context", "syscall", "io/fs", "encoding/json", "github.com/pkg/errors"}
-
-// ErrorIn describes an answer that is an error, or a struct with one in an exported field. Otherwise it returns "".
+// ErrorIn describes an answer that is an error, or a struct with one in an exported or embedded field. Otherwise it returns "".
+//
+// Many FSMs return &result{Err: err}, so it also reads such a field through a pointer. Hardly any program changes it later. But if
+// one does, the race detector would fail its test because of the recorder. So with -race, only Deep follows the pointer.
 func (m Mode) ErrorIn(answer any) string {
 	v := reflect.ValueOf(answer)
 	if isError(v) {
 		return m.describeError(v)
 	}
 
-	if m == Deep {
+	if m == Deep || !detectsRaces {
 		v = reflect.Indirect(v)
 	}
 	if v.Kind() != reflect.Struct {
 		return ""
 	}
 	for i := range v.NumField() {
-		if field := v.Field(i); field.Type() == errorType && field.CanInterface() && isError(field.Elem()) {
-			return m.describeError(field.Elem())
+		field := v.Field(i)
+		if field.Type() != errorType || !(field.CanInterface() || i == embeddedError(v.Type())) {
+			continue
+		}
+		if err := field.Elem(); isError(err) {
+			return m.describeError(err)
 		}
 	}
 	return ""
 }
 
 func (m Mode) describeError(v reflect.Value) string {
-	if message, ok := messageOf(v); ok {
+	if message, ok := m.messageOf(v); ok {
 		return cmp.Or(message, "error")
 	}
-	p := printer{deep: m == Deep}
+	p := printer{mode: m}
 	p.dynamic(v)
 	return p.String()
 }
@@ -78,46 +81,52 @@ func isLibraryError(v reflect.Value) bool {
 		return false
 	}
 	target := v.Type().Elem()
-	return target.Kind() == reflect.Struct && slices.Contains(libraries, target.PkgPath())
+	return target.Kind() == reflect.Struct && isLibraryType(target)
 }
 
-// messageOf returns the text of an error, unless that takes a call of the user's code.
-func messageOf(v reflect.Value) (_ string, ok bool) {
-	if message, ok := storedMessage(v); ok {
-		return message, true
-	}
-	if !isLibraryChain(v, depthMax) || !v.CanInterface() {
+// messageOf returns the text of an error. Only Deep calls the user's code for that.
+func (m Mode) messageOf(v reflect.Value) (_ string, ok bool) {
+	if !isError(v) {
 		return "", false
+	}
+	if !v.CanInterface() || !m.mayCall(v, depthMax) {
+		return m.storedMessage(v)
 	}
 
 	defer func() { _ = recover() }() // a literal can lack a field that Error needs
 	return v.Interface().(error).Error(), true
 }
 
-// isLibraryChain reports whether an error and all that it wraps, up to some depth, come from the libraries.
-func isLibraryChain(v reflect.Value, depth int) bool {
+// mayCall reports whether the mode allows calls of a value's methods. A library's error calls those of the values in its fields, as
+// net.OpError does with Err and Addr. The limit on the depth ends cycles.
+func (m Mode) mayCall(v reflect.Value, depth int) bool {
+	if !isLibraryType(v.Type()) {
+		return m == Deep
+	}
 	if isLibraryError(v) {
 		v = v.Elem()
-	} else if !isError(v) || !slices.Contains(libraries, v.Type().PkgPath()) {
-		return false
 	}
 
 	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
-		switch field := v.Field(i); field.Type() {
-		case errorsType:
+		field := v.Field(i)
+		switch {
+		case field.Type() == errorsType: // see joinedMessage
 			return false
-		case errorType:
-			if !field.IsNil() && (depth == 0 || !isLibraryChain(field.Elem(), depth-1)) {
-				return false
-			}
+		case field.Kind() == reflect.Interface:
+			field = field.Elem()
+		case !isError(field):
+			continue
+		}
+		if field.IsValid() && (depth == 0 || !m.mayCall(field, depth-1)) {
+			return false
 		}
 	}
 	return true
 }
 
-// storedMessage returns the text of an error from errors.New, fmt.Errorf, or errors.Join of such errors. It also works in an
-// unexported field, whose methods reflection cannot call.
-func storedMessage(v reflect.Value) (_ string, ok bool) {
+// storedMessage returns the text of an error from errors.New, fmt.Errorf or errors.Join. It also works in an unexported field, whose
+// methods reflection cannot call.
+func (m Mode) storedMessage(v reflect.Value) (_ string, ok bool) {
 	if !isLibraryError(v) || v.Elem().NumField() == 0 {
 		return "", false
 	}
@@ -126,17 +135,23 @@ func storedMessage(v reflect.Value) (_ string, ok bool) {
 	switch name := v.Type().Elem().Field(0).Name; {
 	case first.Kind() == reflect.String && (name == "s" || name == "msg"):
 		return first.String(), true
-	case first.Type() == errorsType:
-		return joinedMessage(first)
+	case first.Type() != errorsType:
+		return "", false
 	}
-	return "", false
+
+	if v.CanInterface() { // unlike the field, Unwrap gives parts whose methods can be called
+		if joined, ok := v.Interface().(interface{ Unwrap() []error }); ok {
+			first = reflect.ValueOf(joined.Unwrap())
+		}
+	}
+	return m.joinedMessage(first)
 }
 
 // joinedMessage stops once it has enough text, because joined errors can share their parts.
-func joinedMessage(errs reflect.Value) (_ string, ok bool) {
+func (m Mode) joinedMessage(errs reflect.Value) (_ string, ok bool) {
 	var all strings.Builder
 	for i := 0; i < errs.Len() && all.Len() < answerMax; i++ {
-		message, ok := storedMessage(errs.Index(i).Elem())
+		message, ok := m.messageOf(errs.Index(i).Elem())
 		if !ok {
 			return "", false
 		}

@@ -1,8 +1,8 @@
 // Package payload turns the commands and answers of a test into short texts and hashes. It runs inside the user's test.
 //
-// It calls no method of the user's types. The recorder only sees an answer after FSM.Apply has released its locks. By then, other
-// goroutines may write to whatever a pointer, slice or map in it refers to. So by default, this package only reads the copy in the
-// interface value, and strings, which nobody can change.
+// The recorder only sees an answer after FSM.Apply has released its locks. By then, other goroutines may write to whatever a pointer,
+// slice or map in it refers to. So by default, this package calls no method of the user's types. It only reads the copy in the
+// interface value, and strings, which nobody can change. [Mode.ErrorIn] makes one exception.
 package payload
 
 import (
@@ -25,7 +25,7 @@ type Mode uint8
 const (
 	Off  Mode = iota
 	On        // what is safe to read
-	Deep      // also what answers refer to: the user knows that no other goroutine changes it
+	Deep      // also what answers refer to, and the text of the user's errors: no other goroutine changes these
 )
 
 // FromEnv returns the mode that the user has chosen. With an error, it is Off.

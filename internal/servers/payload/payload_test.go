@@ -3,11 +3,16 @@ package payload
 import (
 	"cmp"
 	"context"
+	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"math"
 	"math/rand"
+	"net"
+	"net/url"
+	"os"
 	"reflect"
 	"strconv"
 	"strings"
@@ -50,7 +55,7 @@ func TestAnswers(t *testing.T) {
 		{syntax, `error("strconv.Atoi: parsing \"x\": invalid syntax")`, ""},
 		{context.DeadlineExceeded, `error("context deadline exceeded")`, ""},
 		{&fs.PathError{}, `*fs.PathError({Op: "", Path: "", Err: nil})`, ""},
-		{&fs.PathError{Err: wordy{}}, `*fs.PathError({Op: "", Path: "", Err: payload.wordy({})})`, ""},
+		{&fs.PathError{Err: wordy{}}, `*fs.PathError({Op: "", Path: "", Err: payload.wordy({})})`, `error(" : called")`},
 		{touchy(4), "payload.touchy(4)", ""},
 		{time.Unix(1, 5).In(time.FixedZone("", 3600)), "1970-01-01T00:00:01.000000005Z", ""},
 		{struct{ at time.Time }{time.Now()}, "{at: <time.Time>}", ""},
@@ -70,15 +75,70 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
+// address is a net.Addr of the user's.
+type address struct{}
+
+func (address) Network() string { return "called" }
+func (address) String() string  { return "called" }
+
+func TestStandardErrorsKeepTheirText(t *testing.T) {
+	_, _, port := net.SplitHostPort("nohost")
+	_, duration := time.ParseDuration("soon")
+	_, date := time.Parse(time.DateOnly, "today")
+	_, link := url.Parse("%zz")
+	for _, err := range []error{
+		port, duration, date, link, hex.InvalidByteError('z'), os.ErrDeadlineExceeded, errors.Join(port),
+		json.Unmarshal([]byte("1"), new(string)),
+		&os.LinkError{Op: "rename", Old: "a", New: "b", Err: fs.ErrNotExist},
+		&net.OpError{Op: "dial", Addr: &net.TCPAddr{Port: 1}, Err: os.NewSyscallError("connect", port)},
+	} {
+		if got := On.ErrorIn(result{Err: err}); got != err.Error() {
+			t.Errorf("%T: got %q, want %q", err, got, err)
+		}
+	}
+}
+
+func TestOnlyDeepCallsTheUsersCode(t *testing.T) {
+	for _, answer := range []any{
+		wordy{}, &wordy{}, result{Err: wordy{}}, &result{Err: &wordy{}}, errors.Join(fs.ErrClosed, wordy{}),
+		&url.Error{Err: &net.OpError{Err: wordy{}}}, &net.OpError{Addr: address{}, Err: fs.ErrClosed},
+	} {
+		for _, m := range []Mode{Off, On, Deep} {
+			text, _ := m.Answer(7, answer)
+			for _, got := range []string{text, m.ErrorIn(answer)} {
+				if strings.Contains(got, "called") != (m == Deep) {
+					t.Errorf("%T, mode %d: got %s", answer, m, got)
+				}
+			}
+		}
+	}
+}
+
+func TestModulesAreNotStandard(t *testing.T) {
+	for path, want := range map[string]bool{"net/url": true, "kv": false, "main": false, "": false, "index": false, "index/fsm": false} {
+		if got := isStandard(path, []string{"index"}); got != want {
+			t.Errorf("%q: got %t", path, got)
+		}
+	}
+}
+
 func TestErrorIn(t *testing.T) {
 	gone := errors.New("gone")
+	behindPointer := "gone"
+	if detectsRaces {
+		behindPointer = ""
+	}
+
 	for i, c := range []struct {
 		answer   any
 		on, deep string
 	}{
 		{gone, "gone", "gone"},
 		{result{Err: gone}, "gone", "gone"},
-		{&result{Err: gone}, "", "gone"},
+		{&result{Err: gone}, behindPointer, "gone"},
+		{&struct{ error }{gone}, behindPointer, "gone"},
+		{&result{}, "", ""},
+		{(*result)(nil), "", ""},
 		{touchy(4), "payload.touchy(4)", "payload.touchy(4)"},
 		{new(touchy(4)), "<*payload.touchy>", "*payload.touchy(4)"},
 		{result{}, "", ""},
