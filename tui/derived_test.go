@@ -112,8 +112,10 @@ func TestPrintedChronologyOfARelease(t *testing.T) {
 }
 
 func TestStoredChronologyOfARelease(t *testing.T) {
-	c := replayCockpit(t, "../testdata/released/044ce31e/recordings/server-logs.rsc", 100, 44)
-	c.shows("From 00:00:02.146, a partition may separate alpha from beta and gamma.", "when (UTC)")
+	for _, release := range []string{"044ce31e", "78b971c1"} {
+		c := replayCockpit(t, "../testdata/released/"+release+"/recordings/server-logs.rsc", 100, 44)
+		c.shows("From 00:00:02.146, a partition may separate alpha from beta and gamma.", "when (UTC)")
+	}
 }
 
 func TestDerivedKeys(t *testing.T) {

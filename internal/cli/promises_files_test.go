@@ -2,11 +2,13 @@ package cli
 
 import (
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/testing/tier"
 )
@@ -51,6 +53,7 @@ func TestPromiseStrippedRunIsTheSame(t *testing.T) {
 		succeeds(t, "diff", released(release, "recordings/options.rsc"), released(release, "recordings/stripped.rsc"))
 	}
 	succeeds(t, "diff", released(seventhRelease, "recordings/lose.rsc"), released(seventhRelease, "recordings/stripped.rsc"))
+	succeeds(t, "diff", released(eighthRelease, "recordings/variables.rsc"), released(eighthRelease, "recordings/stripped.rsc"))
 }
 
 // A recording with a release's keyframes must look like a new recording of the same scenario.
@@ -125,6 +128,52 @@ func TestPromiseFailuresOfATest(t *testing.T) {
 	}
 }
 
+func TestPromiseAnswersOfATest(t *testing.T) {
+	weigh := []string{"longan", "rambutan", "no jar of cherimoya", "pantry_test.go:93", "the shelf lacks soursop"}
+	for name, want := range map[string]struct {
+		events int
+		texts  []string
+	}{
+		"gotest/pantry/TestWeigh":         {973, weigh},
+		"recordings/answers.rsc":          {973, weigh},
+		"recordings/answers-stripped.rsc": {973, []string{"first-node"}},
+		"gotest/pantry/TestDrop":          {537, []string{"tamarillo"}},
+		"gotest/pantry/TestWait":          {537, nil},
+	} {
+		out := succeeds(t, "events", "--json", released(eighthRelease, name))
+		if events := strings.Count(out, "\n"); events != want.events {
+			t.Errorf("%s: got %d events, want %d", name, events, want.events)
+		}
+		for _, text := range want.texts {
+			if !strings.Contains(out, text) {
+				t.Errorf("%s lacks %q", name, text)
+			}
+		}
+	}
+}
+
+// A receipt allows --force to replace a backup, but only the very file that it describes.
+func TestPromiseReceiptOfABackup(t *testing.T) {
+	written := time.Unix(0, 1798882433737444053)
+	for modified, isKept := range map[time.Time]bool{written: false, written.Add(time.Hour): true} {
+		dir := t.TempDir()
+		backup := filepath.Join(dir, "run.old.rsc")
+		if err := errors.Join(os.CopyFS(dir, os.DirFS(released(eighthRelease, "backup"))), os.Chtimes(backup, modified, modified)); err != nil {
+			t.Fatal(err)
+		}
+		if info, err := os.Stat(backup); err != nil || !info.ModTime().Equal(modified) {
+			t.Skip("the file system does not keep nanoseconds")
+		}
+
+		if status, _, errs := call(t.Context(), "cluster seed=4", "run", "--record", filepath.Join(dir, "run.rsc"), "--force", "-"); status != statusOK {
+			t.Fatalf("status %d: %s", status, errs)
+		}
+		if got, _ := os.ReadFile(backup); (string(got) == releasedText(t, eighthRelease, "backup/run.old.rsc")) != isKept {
+			t.Errorf("the backup of %s must be kept: %t", modified, isKept)
+		}
+	}
+}
+
 // A loop needs one backup of its own. It spares one that a release has left, and those of real servers.
 func TestPromiseForceKeepsBackups(t *testing.T) {
 	tier.Slow(t)
@@ -157,12 +206,14 @@ func TestPromiseForceKeepsBackups(t *testing.T) {
 }
 
 func TestPromiseProgressInALesson(t *testing.T) {
-	state := t.TempDir()
-	if err := os.CopyFS(state, os.DirFS(released(seventhRelease, "home/state"))); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("XDG_STATE_HOME", state)
-	if out := succeeds(t, "learn"); !strings.Contains(out, "1 of 2") {
-		t.Errorf("want the answers of no-return:\n%s", out)
+	for release, want := range map[string]string{seventhRelease: "1 of 2", eighthRelease: "2 of 3"} {
+		state := t.TempDir()
+		if err := os.CopyFS(state, os.DirFS(released(release, "home/state"))); err != nil {
+			t.Fatal(err)
+		}
+		t.Setenv("XDG_STATE_HOME", state)
+		if out := succeeds(t, "learn"); !strings.Contains(out, want) {
+			t.Errorf("%s: want %s right answers:\n%s", release, want, out)
+		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/timelinetest"
 )
 
 func needsReleasedRuns(t *testing.T) {
@@ -58,6 +59,9 @@ func TestPromiseRunsRepeat(t *testing.T) {
 	for _, path := range releasedFiles(t, 3, seventhRelease, "recordings/lose.rsc", "recordings/investigation.rsc", "kept/*.rsc") {
 		succeeds(t, "share", path)
 	}
+	for _, path := range releasedFiles(t, 6, eighthRelease, "recordings/in*.rsc", "recordings/variables.rsc", "recordings/halfway.rsc", "recordings/shared-past.rsc", "kept/*.rsc") {
+		succeeds(t, "share", path)
+	}
 	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {
 		if out := succeeds(t, "learn", "--check", lesson, released(thirdRelease, "homework/majority.rsc")); !strings.Contains(out, "solved with 3 actions") {
 			t.Errorf("%s: %s", lesson, out)
@@ -87,10 +91,62 @@ func TestPromiseLessonThatLosesAWrite(t *testing.T) {
 	}
 }
 
+func TestPromiseInjectionsKeepTheirDigests(t *testing.T) {
+	needsReleasedRuns(t)
+	for _, name := range []string{"inject", "variables"} {
+		want := recordedDigest(t, released(eighthRelease, "recordings/"+name+".rsc"))
+		if out := succeeds(t, "run", released(eighthRelease, name+".txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
+			t.Errorf("want the digest %s:\n%s", want, out)
+		}
+	}
+}
+
+func TestPromiseLessonsThatBreakARule(t *testing.T) {
+	tier.Slow(t)
+	needsReleasedRuns(t)
+	for lesson, digest := range map[string]string{"last-term": "7d89062bc6b1771b", "own-term": "936458380db76d0c", "match-index": "9c6534dbafb45777"} {
+		if out := succeeds(t, "run", lesson); !strings.Contains(out, " digest "+digest+"\n") {
+			t.Errorf("%s has lost its digest:\n%s", lesson, out)
+		}
+	}
+	for _, lesson := range []string{"match-index", released(eighthRelease, "homework/match-index.txt")} {
+		if out := succeeds(t, "learn", "--check", lesson, released(eighthRelease, "homework/match-index.rsc")); !strings.Contains(out, "solved with 1 action") {
+			t.Errorf("%s: %s", lesson, out)
+		}
+	}
+}
+
+// In 0.8.0, this cut ended on its own command. The recording keeps that, and a repetition names the correction.
+func TestPromiseCorrectedEndOfAFault(t *testing.T) {
+	needsReleasedRuns(t)
+	old, fresh := released(eighthRelease, "recordings/until-text.rsc"), filepath.Join(t.TempDir(), "fresh.rsc")
+	succeeds(t, "run", "--record", fresh, released(eighthRelease, "until-text.txt"))
+
+	for path, healsFirst := range map[string]bool{old: true, fresh: false} {
+		succeeds(t, "check", path)
+		before, _, heals := strings.Cut(succeeds(t, "events", path), "its condition holds")
+		if !heals || strings.Contains(before, "set x 1") == healsFirst {
+			t.Errorf("%s: the events before the heal are\n%s", path, before)
+		}
+	}
+
+	journal, err := engine.JournalOf(timelinetest.Recorded(t, old).View())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := engine.Resume(t.Context(), journal, engine.SessionOptions{})
+	if s != nil {
+		s.Close()
+	}
+	if !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), "In release 0.8.0, it could end on") {
+		t.Errorf("got %v, want the correction", err)
+	}
+}
+
 func TestPromiseShareLine(t *testing.T) {
 	tier.Slow(t)
 	needsReleasedRuns(t)
-	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease} {
+	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease} {
 		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
 		if err != nil {
 			t.Fatalf("%s: %v", release, err)

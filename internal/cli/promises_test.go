@@ -26,9 +26,10 @@ const (
 	sixthRelease  = "173a02dd" // 0.6.0, with the digests of 0.4.0
 
 	seventhRelease = "044ce31e" // 0.7.0, with the Go names of 0.6.0
+	eighthRelease  = "78b971c1" // 0.8.0
 )
 
-var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease}
+var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease, eighthRelease}
 
 // released returns the path of a file that a release made.
 func released(release, name string) string {
@@ -141,6 +142,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 4, fifthRelease, "*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 9, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 15, seventhRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 20, eighthRelease, "*/*.rsc", "gotest/*/TestWeigh/*.rsc", "gotest/*/TestDrop/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool
