@@ -83,7 +83,7 @@ func (o *Outcome) Totals() string {
 	if o.lacksRefusals {
 		text += " Refused writes are not recorded."
 	}
-	if o.unread != "" && c.OK > c.Rejected {
+	if o.unread != "" && c.OK > 0 && c.Rejected == 0 { // else nobody takes the count for an all-clear
 		text += " The FSM's answers were not fully read."
 	}
 	return text
