@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -58,7 +59,7 @@ func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
 				c.command("goto end ; root exec@3")
 				write := c.subject().ID()
 
-				c.keys("X").shows("too late", "Forks at the last step")
+				c.keys("X").shows("too late", "Forks at the last step at which a cut is enough")
 				c.keys("enter").shows("branch 2")
 				fork := c.scene().Fork.Events()
 				c.keys("f").hasTruncated(write)
@@ -67,7 +68,9 @@ func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
 				c.command("branch 1")
 				c.jump(fork)
 				c.shows("○ safe")
-				c.keys("]").shows("✓ safe")
+				if holders, _ := facts.Holders(c.at(), c.at().Of(c.at().Outcome(c.subject().Machine).Entry)); len(holders) != 1 {
+					s.T.Errorf("%v have stored it, want only the leader", holders)
+				}
 			})
 		})
 	}

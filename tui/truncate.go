@@ -31,7 +31,7 @@ func truncateKey(m *Model) {
 	m.offerTruncations()
 }
 
-// offerTruncations opens the menu. If the selected write is safe, it first finds the last moment at which it was not.
+// offerTruncations opens the menu. If the selected write is safe, it first finds a moment at which it was not.
 func (m *Model) offerTruncations() {
 	v := m.scene.View
 	offer := dialog.Truncations{Rules: m.branch().activeRules(v), Running: m.runsInRealTime()}

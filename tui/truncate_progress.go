@@ -5,9 +5,11 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -20,8 +22,9 @@ import (
 // shownTruncation is the newest truncation at the moment on the screen. Its Progress is zero if there is none.
 type shownTruncation struct {
 	truncation.Progress
-	at     replay.View
-	isNews bool // the user has not moved on since its end
+	at      replay.View
+	isNews  bool   // the user has not moved on since its end
+	finding string // what is stuck on its way, or empty
 }
 
 // resultShown is how long the result stays under load. The charts of the live view cover as much.
@@ -38,6 +41,7 @@ func (m *Model) followTruncation() {
 	if p, ok := tracker.At(v); ok {
 		hasScrolledOut := p.Loaded && v.Now()-p.EndAt > resultShown
 		shown.Progress = p
+		shown.finding = findingFor(v, p)
 		shown.isNews = p.InProgress() || !(hasScrolledOut || tracker.ActedSince(p.End, v))
 	}
 
@@ -50,6 +54,19 @@ func (m *Model) followTruncation() {
 	case was.Removal.Operation == m.scene.Selected && m.scene.Selected != 0 && !m.scene.Machine().Known(): // the user has gone back
 		m.scene.Choose(pane.Select{Machine: m.scene.Subject})
 	}
+}
+
+// findingFor returns the worst thing that is stuck on a node that a hindered truncation waits for, or "".
+func findingFor(v replay.View, p truncation.Progress) string {
+	if !p.InProgress() || p.Hindrance == nil || p.Hindrance.Stalemate { // a stalemate has its own sentence
+		return ""
+	}
+	for _, x := range stuck.At(v) {
+		if p.Awaits(x.Node) {
+			return x.Line
+		}
+	}
+	return ""
 }
 
 // truncationRows are the rows about a truncation.
@@ -72,8 +89,13 @@ func (rows truncationRows) draw(c grid.Canvas, top int) {
 
 // subjectIsRemoved reports whether the truncation has removed the entry of the subject.
 func (d *display) subjectIsRemoved() bool {
+	return d.truncation.Removal.Operation != 0 && d.subjectIsLost()
+}
+
+// subjectIsLost reports whether the truncation has ended with the loss of the subject's entry.
+func (d *display) subjectIsLost() bool {
 	v, p := d.scene.View, d.truncation
-	if p.Removal.Operation == 0 {
+	if p.Stage != truncation.Ended || !(replay.Outcome{Fate: p.Fate}).IsGone() {
 		return false
 	}
 	stake, ok := facts.StakeOf(v, v.Machine(d.scene.Subject))
@@ -108,10 +130,19 @@ func (d *display) truncationRows() (rows truncationRows) {
 	}
 
 	sign := styledText{theme.Ink, "  "}
-	text := p.Trouble()
-	if p.InProgress() {
+	text := p.Trouble(p.finding)
+	if p.finding != "" && len(p.Hindrance.Faults) > 0 && len(grid.Wrap(text, d.size.W-4, headlineRows+1)) > headlineRows {
+		text = p.Trouble("") // the command at its end must stay
+	}
+
+	subject := d.scene.View.Machine(d.scene.Subject)
+	headlineHasLoss := d.page() == pageTree && d.subjectIsLost() && facts.Is(subject, catalog.Exec) && !subject.Open() && !facts.IsRetried(subject)
+	switch {
+	case p.InProgress():
 		rows = append(rows, d.progressRow(p.Progress))
-	} else {
+	case headlineHasLoss:
+		text = strings.TrimSpace(p.OtherLosses() + " " + text)
+	default:
 		sign = resultSign(p.Fate)
 		text = strings.TrimSpace(p.Result() + " " + text)
 	}
@@ -143,12 +174,18 @@ func (d *display) wayOn(p truncation.Progress) string {
 }
 
 // progressRow returns the line of stages. Without room, it leaves out the links, then the finished stages, and then those
-// before the last one.
+// before the last one. Crashes decide the fate, and nobody expects them. So their stage goes last, after the final one.
 func (d *display) progressRow(p truncation.Progress) []styledText {
 	link := " " + strings.Repeat(string(theme.Shaft), 2) + " "
 	first, last := truncation.Cutting, truncation.Healing
+	hasCrashes := len(p.Crashed) > 0
+	hasFinal := true
+	isShown := func(s truncation.Stage) bool {
+		return first <= s && s <= last || s == p.Stage || s == truncation.Cutting && hasCrashes || s == truncation.Removing && hasFinal
+	}
+
 	for {
-		row := d.stagesRow(p, first, last, link)
+		row := d.stagesRow(p, isShown, link)
 		width := 0
 		for _, part := range row {
 			width += grid.Width(part.text)
@@ -163,18 +200,22 @@ func (d *display) progressRow(p truncation.Progress) []styledText {
 			first++
 		case last > p.Stage:
 			last--
+		case hasCrashes && hasFinal:
+			hasFinal = false
+		case hasCrashes:
+			hasCrashes = false
 		default:
 			return row
 		}
 	}
 }
 
-func (d *display) stagesRow(p truncation.Progress, first, last truncation.Stage, link string) []styledText {
+func (d *display) stagesRow(p truncation.Progress, isShown func(truncation.Stage) bool, link string) []styledText {
 	row := []styledText{{theme.Spike, string(theme.Fault)}, {theme.Ink, " losing " + d.scene.Shown(p.Subject())}}
 	gap := "   "
-	for stage := first; stage <= truncation.Removing; stage++ {
+	for stage := truncation.Cutting; stage <= truncation.Removing; stage++ {
 		words := d.scene.Shown(p.Words(stage))
-		if isLeftOut := last < stage && stage < truncation.Removing; words == "" || isLeftOut {
+		if words == "" || !isShown(stage) {
 			continue
 		}
 

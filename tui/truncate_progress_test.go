@@ -152,3 +152,52 @@ func TestTruncationKeepsThePaceAndTheView(t *testing.T) {
 	}
 	c.shows("running 1x", "writes are lost")
 }
+
+func TestProgressNamesTheCrashes(t *testing.T) {
+	t.Parallel()
+	for _, width := range []int{80, 120} {
+		c := liveCockpit(t, "cluster leader=n1", width, 24, "run until leader", "advance 200ms").keys("w", "enter", "ssssss", "X", "enter")
+		for c.shows("◆ losing"); c.truncation().InProgress(); c.keys("s") {
+			c.shows("✓ cut n1 off, crash n2, n3")
+		}
+	}
+}
+
+func TestLossIsSaidOnce(t *testing.T) {
+	t.Parallel()
+	beforeElection := losing(t).types("advance 1s ; crash n1").keys("f")
+	inRemoval := losing(t)
+	for !inRemoval.at().Newest(catalog.Truncate, "n1").Known() {
+		inRemoval.keys("s")
+	}
+	inRemoval.types("crash n1")
+
+	for _, c := range []*cockpit{beforeElection, inRemoval} {
+		c.types("root exec@1").says("n1 still has the entry")
+		if n := strings.Count(c.screen(), "set x 1 is lost"); n != 1 {
+			t.Errorf("it is lost %d times:\n%s", n, c.screen())
+		}
+	}
+}
+
+func TestLateTruncationOnlyCuts(t *testing.T) {
+	t.Parallel()
+	for _, nodes := range []string{"3", "5", "7"} {
+		t.Run(nodes, func(t *testing.T) {
+			tier.SlowIf(t, nodes != "3")
+			c := liveCockpit(t, "cluster leader=n1 nodes="+nodes, 120, 36, "run until leader", "advance 200ms")
+			c.keys("w", "enter", "s", "w", "enter", "s", "w", "enter", "f", "X", "enter", "f")
+			if p := c.truncation(); p.Fate != replay.FateTruncated || len(p.CutOff) != 1 || p.Crashed != nil {
+				t.Errorf("got %+v:\n%s", p, c.screen())
+			}
+		})
+	}
+}
+
+func TestTruncationQuotesWhatIsStuck(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "advance 200ms", "corrupt raft n1 lastLogIndex=4")
+	c.keys("w", "enter", "sss", "X", "enter", "f", "2")
+	c.says("The entry is lost, but still on n1. Stuck: n1")
+	c.hides("keep the clock running")
+}

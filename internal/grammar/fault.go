@@ -120,6 +120,10 @@ type Truncate struct {
 	Distinct bool     // each lost write has another value
 	NoWait   bool     // only inject the faults, which then end by themselves
 	Plan     bool     // only show the plan
+
+	// AtOnce makes NoWait inject the faults now, even if a wait would spare older writes. It has no text: only the cockpit sets
+	// it, for a moment that it has chosen, and a run records the commands of the plan.
+	AtOnce bool
 }
 
 const (

@@ -21,8 +21,17 @@ type Chance struct {
 	Plan    Plan
 }
 
-// LastChance returns the last step before v that has a plan for an entry which is safe by now. If there is none, the error is
-// the planner's at the last step at which the entry was at risk. In a long run, it reads that part from the disk.
+// LastChance returns a step before v that has a plan for an entry which is safe by now. It is the last one at which a cut of the
+// leader is enough. Later ones need more faults, which hide what loses the write:
+//
+//	n2 has stored the entry         cut n2 off
+//	n2 has sent it                  cut n2 off                      <- the result
+//	n1 is writing it                cut n2 off, crash n1
+//	n1 and n3 are writing it        cut n2 off, crash n1 and n3
+//	n1 has stored it                no plan
+//
+// Without such a step, it is the last one with any plan. Without that, the error is the planner's at the last step at which the
+// entry was at risk. In a long run, LastChance reads that part from the disk.
 func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chance, error) {
 	first := facts.FirstCopy(v, entry) // a follower's copy may not exist yet
 	from, to := facts.RiskSpan(v, entry)
@@ -42,7 +51,8 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 
 	var faults injected.Tracker
 	var refusal error
-	cmd := grammar.Truncate{Machine: entry.Ref(), NoWait: true}
+	var fallback *Chance
+	cmd := grammar.Truncate{Machine: entry.Ref(), NoWait: true, AtOnce: true} // a wait would lead to the later steps again
 	tries := 0
 	for step, ok := t.NextVisible(to, -1); ok && step >= from && tries < triesMax; step, ok = t.NextVisible(step, -1) {
 		then := t.At(step)
@@ -51,11 +61,19 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 		}
 
 		plan, err := PlanFor(ClusterAt(then, faults.Rules(then)), cmd)
-		if err == nil {
+		switch {
+		case err != nil:
+			refusal = cmp.Or(refusal, err)
+		case plan.OnlyCutsLeader():
 			return Chance{then, cmd, plan}, nil
+		case fallback == nil:
+			fallback = &Chance{then, cmd, plan}
 		}
-		refusal = cmp.Or(refusal, err)
 		tries++
+	}
+
+	if fallback != nil {
+		return *fallback, nil
 	}
 	return Chance{}, cmp.Or(refusal, errNeverAtRisk)
 }

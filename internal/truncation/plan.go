@@ -50,6 +50,11 @@ func (p Plan) Note(runs bool) grammar.Note {
 	return grammar.Note{Text: note.String()}
 }
 
+// OnlyCutsLeader reports whether a plan for an existing entry needs no other fault than a cut of the node that has made it.
+func (p Plan) OnlyCutsLeader() bool {
+	return !p.Incomplete && len(p.takeover.Crashed) == 0 && len(p.takeover.CutOff) == 1
+}
+
 func (p *Plan) add(cmds ...grammar.Command) { p.Commands = append(p.Commands, cmds...) }
 
 // shorter reports whether p takes fewer commands than other. A complete plan is always

@@ -21,6 +21,7 @@ type planner struct {
 	busy     bool                 // background clients keep writing, so the logs may never be equal
 	distinct bool                 // each lost write has another value
 	injects  bool                 // see plan_inject.go
+	atOnce   bool                 // it does not wait to spare older writes
 }
 
 func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
@@ -32,6 +33,7 @@ func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 		busy:     mindsLoad && c.View.RunningClients() > 0,
 		distinct: cmd.Distinct,
 		injects:  cmd.NoWait,
+		atOnce:   cmd.AtOnce,
 	}
 }
 

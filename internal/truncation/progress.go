@@ -55,10 +55,19 @@ type Progress struct {
 	End     int // the position of the deciding event
 	EndAt   sm.Time
 	Removal Removal
+	Loss    Loss
 }
 
 // InProgress reports whether the truncation still waits for something.
 func (p Progress) InProgress() bool { return p.Stage != 0 && p.Stage != Ended }
+
+// Awaits reports whether the next stage depends on a node. An empty name stands for the whole cluster.
+func (p Progress) Awaits(node string) bool {
+	if p.Fate == replay.FateUndecided {
+		return !slices.Contains(p.CutOff, node)
+	}
+	return node == "" || slices.Contains(p.Holders, node)
+}
 
 // isFinal reports whether nothing can follow. A lost entry is still removed when a holder restarts.
 func (p Progress) isFinal() bool {

@@ -2,7 +2,6 @@ package truncation
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -16,8 +15,6 @@ type Removal struct {
 	Operation sm.ID    // the truncation of the goal's node, or else another one
 	Request   sm.ID    // the handling of the AppendEntries that has caused it; may be 0
 
-	Lost   []string // the labels of the requests, in the order of their entries. A long run forgets them
-	ToldOK int      // how many lost requests had succeeded, which only a bug allows
 	Voters []string // of the configuration that is back; nil unless a change of members is lost
 }
 
@@ -51,16 +48,28 @@ func (p *Progress) conclude(v replay.View) {
 	p.Entries = catalog.Range{First: p.Index, Last: p.Index}
 	p.End = max(p.Event, p.decidedAt(v))
 
-	if removals := p.removals(v); len(removals) > 0 && !facts.IsCommitted(p.Fate) {
-		p.Entries.First, p.Entries.Last, _ = removals[0].Range()
-		p.Removal = removalBy(v, removals[0])
+	if isGone(p.Fate) {
+		p.concludeLoss(v)
+	}
+	p.EndAt = v.Timeline().At(p.End + 1).Now()
+}
+
+func (p *Progress) concludeLoss(v replay.View) {
+	lost := p.lostEntries(v)
+	p.Entries = lost
+
+	var removal replay.MachineView
+	if removals := p.removals(v); len(removals) > 0 {
+		removal = removals[0]
+		p.Entries.First, p.Entries.Last, _ = removal.Range()
+		p.Removal = removalBy(v, removal)
 		for _, op := range removals {
 			p.Removal.Nodes = append(p.Removal.Nodes, op.Node())
 			p.End = max(p.End, facts.LastMove(op))
 		}
 		slices.Sort(p.Removal.Nodes)
 	}
-	p.EndAt = v.Timeline().At(p.End + 1).Now()
+	p.Loss = p.lossOf(v, lost, removal)
 }
 
 // decidedAt returns the position of the event that has given the entry its fate.
@@ -80,16 +89,7 @@ func removalBy(v replay.View, op replay.MachineView) (r Removal) {
 		r.Request = request.ID()
 	}
 
-	first, last, _ := op.Range()
-	if removed, _ := facts.DiskEntries(v, op, int(last+1-first)); len(removed) < int(last+1-first) { // a part would be taken for all
-		return r
-	}
-
 	for _, w := range facts.RemovedWrites(v, op) {
-		r.Lost = append(r.Lost, strings.Clone(w.Write.Label()))
-		if w.Write.Text(catalog.AttrTold) == catalog.ToldOK {
-			r.ToldOK++
-		}
 		if facts.Is(w.Write, catalog.ConfigChange) {
 			r.Voters = facts.AfterInstant(v, facts.LastMove(op)).Voters(op.Node())
 		}

@@ -19,7 +19,7 @@ func (p *planner) spare(entry *replay.Machine) (older uint64, wait cond.Cond) {
 	term, index, _ := entry.Position()
 	leader := v.Leader()
 	isSimple := leader != "" && v.Node(leader).Term == term && p.healthy(p.Nodes) && !p.config.Pending()
-	if !isSimple {
+	if !isSimple || p.atOnce {
 		return 0, nil
 	}
 

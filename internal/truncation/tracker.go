@@ -13,9 +13,10 @@ import (
 // Injection is a truncation whose faults the cluster has got.
 type Injection struct {
 	Goal
-	Event  int // the position of its plan's note
-	At     sm.Time
-	CutOff []string // may be empty
+	Event   int // the position of its plan's note
+	At      sm.Time
+	CutOff  []string // may be empty
+	Crashed []string // the nodes that it has crashed and restarted
 
 	others []string // the nodes on the other side of the cut
 }
@@ -87,13 +88,20 @@ func (t *Tracker) read(event int) {
 		return
 	}
 
+	var crashed []string
 	for _, line := range plan.Lines {
-		if cut, ok := grammar.Lenient(line).(grammar.Cut); ok {
-			t.cut = cut
+		switch c := grammar.Lenient(line).(type) {
+		case grammar.Cut:
+			t.cut = c
+		case grammar.Crash:
+			crashed = append(crashed, c.Node)
 		}
 	}
 	if plan.Loser != "" {
-		t.all = append(t.all, Injection{Goal{plan.Loser, plan.Lost}, event, t.run.Event(event).At, t.cut.Left, t.cut.Right})
+		t.all = append(t.all, Injection{
+			Goal: Goal{plan.Loser, plan.Lost}, Event: event, At: t.run.Event(event).At,
+			CutOff: t.cut.Left, Crashed: crashed, others: t.cut.Right,
+		})
 	}
 	if !plan.Depends {
 		t.cut = grammar.Cut{}

@@ -23,8 +23,8 @@ func (p Progress) Subject() string {
 // Words names a stage. It is empty for one that this truncation lacks.
 func (p Progress) Words(s Stage) string {
 	switch hasCut := len(p.CutOff) > 0; {
-	case s == Cutting && hasCut:
-		return "cut " + strings.Join(p.CutOff, ", ") + " off"
+	case s == Cutting:
+		return p.faults()
 	case s == Electing:
 		return "new leader"
 	case s == Committing:
@@ -45,22 +45,27 @@ func (p Progress) Words(s Stage) string {
 	return node + " removes " + p.Entries.Entries()
 }
 
+// faults names what the truncation has injected: "cut n2 off, crash n1, n3".
+func (in Injection) faults() string {
+	var all []string
+	if len(in.CutOff) > 0 {
+		all = append(all, "cut "+strings.Join(in.CutOff, ", ")+" off")
+	}
+	if len(in.Crashed) > 0 {
+		all = append(all, "crash "+strings.Join(in.Crashed, ", "))
+	}
+	return strings.Join(all, ", ")
+}
+
 // Result says in sentences what has come of a truncation that has ended.
 func (p Progress) Result() string {
-	entries := p.Entries.Entries()
 	switch {
 	case facts.IsCommitted(p.Fate):
 		return p.Subject() + " survived, and is committed: " + p.whyHealed() + "."
 	case p.Fate == replay.FateNeverStored:
 		return p.Subject() + " never reached a disk, so there is nothing to truncate."
-	case len(p.Removal.Nodes) > 0:
-		return p.loss()
-	case p.Fate == replay.FateLost:
-		return p.Subject() + " is lost: another " + entries + " takes its place."
-	case p.Fate == replay.FateReplaced:
-		return p.Subject() + " is lost: a snapshot replaced " + entries + "."
 	}
-	return p.Subject() + " is lost: " + entries + " was " + p.Fate + "."
+	return p.loss()
 }
 
 func (p Progress) whyHealed() string {
@@ -73,36 +78,58 @@ func (p Progress) whyHealed() string {
 	return "the entry reached a majority despite the faults"
 }
 
-// loss is Result for an entry that raft has truncated.
+// loss is Result for an entry that is lost.
 func (p Progress) loss() string {
-	r := p.Removal
-	removed := human.JoinAnd(r.Nodes) + " removed " + p.Entries.Entries() + "."
-	lost := r.Lost
-
 	const few = 3
-	var text string
+	lost := p.Loss.Labels
+	text := p.endOfEntries() + "."
 	switch {
-	case len(lost) == 0:
-		return removed
-	case len(lost) <= few:
-		text = names(lost) + human.Pick(len(lost), " is", " are") + " lost: " + removed
-	case r.ToldOK == 0:
-		text = human.Count(len(lost), "write") + " are lost: " + removed + " No client was told ok for them."
-	default:
-		text = human.Count(len(lost), "write") + " are lost: " + removed
+	case len(lost) > few:
+		text = human.Count(len(lost), "write") + " are lost: " + text
+	case len(lost) > 0:
+		text = names(lost) + human.Pick(len(lost), " is", " are") + " lost: " + text
+	case len(p.Removal.Nodes) == 0: // else it begins with a node's name
+		text = human.Capital(text)
 	}
 
-	if r.ToldOK > 0 {
-		text += " " + human.Count(r.ToldOK, "client") + " had been told ok."
+	switch {
+	case p.Loss.ToldOK > 0:
+		text += " " + human.Count(p.Loss.ToldOK, "client") + " had been told ok."
+	case len(lost) > few:
+		text += " No client was told ok for them."
 	}
-	if r.Voters != nil {
-		text += " The old configuration is back, with the voters " + human.JoinAnd(r.Voters) + "."
+	if voters := p.Removal.Voters; voters != nil {
+		text += " The old configuration is back, with the voters " + human.JoinAnd(voters) + "."
 	}
 	return text
 }
 
+// endOfEntries says in a clause what has become of the lost entries.
+func (p Progress) endOfEntries() string {
+	entries := p.Entries.Entries()
+	switch {
+	case len(p.Removal.Nodes) > 0:
+		return human.JoinAnd(p.Removal.Nodes) + " removed " + entries
+	case p.Fate == replay.FateLost:
+		return "a committed entry conflicts with " + entries
+	case p.Fate == replay.FateReplaced:
+		return "a snapshot replaced " + entries
+	}
+	return "no log has " + entries + " anymore"
+}
+
+// OtherLosses is Result for a reader who knows that one of the requests is lost. It is empty if there are no others.
+func (p Progress) OtherLosses() string {
+	others := len(p.Loss.Labels) - 1
+	if others < 1 {
+		return ""
+	}
+	return human.Count(others, "other write") + human.Pick(others, " is", " are") + " lost too."
+}
+
 // Trouble says in sentences why the truncation does not get further, and what to type. It is empty if there is no trouble.
-func (p Progress) Trouble() string {
+// finding is a line of package stuck about a node that the truncation Awaits, or empty.
+func (p Progress) Trouble(finding string) string {
 	h := p.Hindrance
 	var text string
 	switch {
@@ -111,7 +138,7 @@ func (p Progress) Trouble() string {
 	case h == nil:
 		return ""
 	case p.Stage == Ended:
-		text = human.JoinAnd(p.Holders) + human.Pick(len(p.Holders), " still has", " still have") + " the entry."
+		text = human.JoinAnd(p.Holders) + human.Pick(len(p.Holders), " still has", " still have") + human.Pick(int(p.Entries.Last+1-p.Entries.First), " the entry.", " the entries.")
 	case h.Stalemate:
 		text = "No node can win an election."
 	case p.Fate == replay.FateUndecided:
@@ -120,11 +147,11 @@ func (p Progress) Trouble() string {
 		text = "The entry is lost, but still on " + human.JoinAnd(p.Holders) + "."
 	}
 
-	switch {
-	case h == nil:
+	if finding != "" {
+		text += " Stuck: " + finding + "."
+	}
+	if h == nil || len(h.Faults) == 0 {
 		return text
-	case len(h.Faults) == 0:
-		return text + " No other fault is active, so keep the clock running."
 	}
 	return text + " " + OtherFaults(h.Faults)
 }

@@ -81,9 +81,13 @@ func (b *builder) rewind(t Stake, action pane.Truncate, offer Truncations) Item 
 	action.Goal = chance.Command
 	action.Back = chance.At.Events()
 	plan := chance.Plan.Explain(chance.At, chance.At.Machine(action.Subject))
+	when := "it could be lost. "
+	if chance.Plan.OnlyCutsLeader() {
+		when = "a cut is enough. "
+	}
 	return Item{
 		Action: action,
-		Effect: "Forks at the last step at which it could be lost. " + b.sentences(plan),
+		Effect: "Forks at the last step at which " + when + b.sentences(plan),
 		remark: "too late here, enter rewinds",
 	}
 }
