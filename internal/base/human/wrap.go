@@ -2,6 +2,7 @@ package human
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -12,7 +13,7 @@ func Wrap(text string, width int) (lines []string) {
 		rest := []rune(line)
 		for len(rest) > width {
 			end := width
-			for end > 0 && (rest[end] != ' ' || isUnit(rest[end+1:])) {
+			for end > 0 && (rest[end] != ' ' || IsBeforeUnit(rest[end-1], string(rest[end+1:min(len(rest), end+unitMax+2)]))) {
 				end--
 			}
 			next := end + 1
@@ -26,11 +27,23 @@ func Wrap(text string, width int) (lines []string) {
 	return lines
 }
 
-// isUnit reports whether a text begins with a unit of time.
-func isUnit(text []rune) bool {
-	word, _, _ := strings.Cut(string(text[:min(len(text), 4)]), " ")
-	word = strings.TrimRight(word, ".,")
-	return word == "s" || word == "ms" || word == "µs"
+// unitMax is the number of letters in the longest unit.
+const unitMax = 3
+
+// IsBeforeUnit reports whether a space parts a number from its unit of time or size. It gets what precedes and follows that space.
+func IsBeforeUnit(before rune, after string) bool {
+	if !unicode.IsDigit(before) {
+		return false
+	}
+
+	if end := strings.IndexAny(after, " .,:;)/"); end >= 0 {
+		after = after[:end]
+	}
+	switch after {
+	case "ns", "µs", "ms", "s", "min", "h", "B", "kB", "KB", "MB", "GB", "KiB", "MiB", "GiB":
+		return true
+	}
+	return false
 }
 
 // Indent wraps a text, and begins each line with margin. The width includes the margin.

@@ -1,8 +1,10 @@
 package grid
 
+import "raftscope/internal/base/human"
+
 // Wrap breaks a clean text into lines of at most w columns, between words if possible. After most-1
 // lines, the last one has all the rest, even if that is too long. If most is 0, there is no limit. If
-// not even one character fits, the text stays in one line.
+// not even one character fits, the text stays in one line. A number stays with its unit.
 func Wrap(text string, w, most int) []string { return WrapInto(nil, text, w, most) }
 
 // WrapInto is Wrap, but reuses the memory of lines.
@@ -10,7 +12,7 @@ func WrapInto(lines []string, text string, w, most int) []string {
 	for lines = lines[:0]; len(lines) != most-1 && !Fits(text, w); {
 		end, next, used := 0, 0, 0
 		for i, r := range text {
-			if r == ' ' && i > 0 {
+			if r == ' ' && i > 0 && (end == 0 || !human.IsBeforeUnit(rune(text[i-1]), text[i+1:])) {
 				end, next = i, i+1
 			}
 			if used += RuneWidth(r); used > w {
