@@ -62,3 +62,65 @@ func (v View) allowForCorruptions(c *election.Cluster) {
 func (v View) isCommittedTooEarly(entry *Machine) bool {
 	return v.hasCorruptions() && v.electorate(stakeOf(entry)).Safety().Risk == election.AtRisk
 }
+
+// claimOf returns the change of commitIndex that has made an entry count as committed on its node. Raft itself does not act on such
+// a value. A leader applies by the index in its commitment (raft.go, leaderLoop), and a follower when a request raises its own.
+func (v View) claimOf(entry MachineView) (_ recorded.Corruption, ok bool) {
+	for _, c := range slices.Backward(recorded.Corruptions(v.t, v.Events())) {
+		if c.Field.Variable != raftvar.CommitIndex || c.Node != entry.Node() || c.Life != entry.Life() || entry.key == nil {
+			continue
+		}
+
+		event, at, isCommitted := entry.reached(roleCommitted)
+		if isCommitted && c.Event < int(event) {
+			isInForce := at == c.At || (lifeView{entry.life, event}).commit() == c.New // the new value is recorded after its instant
+			return c, isInForce && entry.key.Index <= c.New
+		}
+	}
+	return recorded.Corruption{}, false
+}
+
+// commitOf returns when raft committed a leader's entry. After a claim, no event shows that before the call of the FSM.
+func (v View) commitOf(entry MachineView) (event uint32, at sm.Time, ok bool) {
+	if _, isClaimed := v.claimOf(entry); !isClaimed {
+		return entry.reached(roleCommitted)
+	}
+
+	for mv := range entry.EachMove {
+		if state := entry.Kind().StateName(mv.State); state == catalog.Applying || state == catalog.Applied {
+			return uint32(mv.Event), mv.At, true
+		}
+	}
+	return 0, 0, false
+}
+
+// missingFor returns an entry that a leader's log lacks after a change of a variable, although its next request to a peer needs it.
+// Otherwise, it returns 0. Raft reads the entry before the next index, and then one batch (replication.go, setupAppendEntries).
+func (v View) missingFor(leader, peer string) uint64 {
+	l := v.life(leader)
+	if !v.hasCorruptions() || !l.leads() || v.clusterLine() == nil {
+		return 0
+	}
+
+	previous := max(v.Progress(leader, peer).Next, 1) - 1
+	_, last := v.RaftEnd(leader)
+	last = max(previous, min(last, previous+uint64(v.clusterLine().MaxAppendEntries)))
+
+	log := v.LogSpan(leader)
+	for index := max(previous, log.Covered()+1, log.Untracked.Last+1); index <= last; index++ {
+		if l.slot(index) == nil && l.forgottenTerm(index) == 0 {
+			return index
+		}
+	}
+	return 0
+}
+
+func (t asWindow) Claim(events int, entry sm.ID) (event int, ok bool) {
+	v := t.At(events)
+	c, ok := v.claimOf(v.Machine(entry))
+	return c.Event, ok
+}
+
+func (t asWindow) MissingFor(events int, leader, peer string) uint64 {
+	return t.At(events).missingFor(leader, peer)
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -95,15 +96,15 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 	var why string
 	write := w.oldestWaiting(leader)
 	if write.Known() {
-		why = fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), human.Roughly(write.Born()))
+		why = fmt.Sprintf("%s has had no answer since %s", cmp.Or(write.Command(), "a write"), human.Roughly(write.Born()))
 	} else if write = w.refused(leader); write.Known() {
-		why = fmt.Sprintf("it answered %s (%s) with %q", write.Name(), write.Command(), write.Text(catalog.AttrTold))
+		why = fmt.Sprintf("it answered %s with %q", cmp.Or(write.Command(), "a write"), write.Text(catalog.AttrTold))
 	} else {
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.born(write)}}
 	if op := w.hung[leader]; op.Known() {
-		why = fmt.Sprintf("its disk has hung in %s since %s, and no other node takes over", op.Name(), human.Roughly(op.Born()))
+		why = fmt.Sprintf("its disk has hung in the %s since %s, and no other node takes over", diskNoun(op.Machine), human.Roughly(op.Born()))
 		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.born(op))
 	}
 	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, human.Roughly(w.length()), why)
@@ -221,6 +222,14 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 		if m.StateName() == catalog.Rejected && m.Number(catalog.AttrTerm) >= w.now.Node(leader).Term {
 			return "it refuses all entries (" + m.Reason() + ")", m
 		}
+	}
+
+	n := w.now.Node(leader)
+	if index := w.now.missingFor(leader, follower); index > 0 && n.Snapshot == 0 {
+		return leader + " " + reasons.LooksInVain(index, follower), m
+	}
+	if last := max(n.Last, n.Snapshot); n.Commit > last {
+		return fmt.Sprintf("%s's log ends with entry %d", leader, last), m
 	}
 	return "the cause is unknown", m
 }

@@ -137,7 +137,7 @@ func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
 	if !isStored {
 		stored = notYet
 	}
-	_, committed, isCommitted := entry.reached(roleCommitted)
+	_, committed, isCommitted := v.commitOf(entry)
 	path, decides := v.deciding(entry)
 	overtaken := isCommitted && committed < stored // the followers alone were a majority
 	parallel := decides && path.rpc.Born() < stored

@@ -155,7 +155,7 @@ func (m MachineView) arrives() sm.Time {
 // deciding returns the message that completes the majority for an entry, see Phases.
 func (v View) deciding(entry MachineView) (route, bool) {
 	at := v
-	event, committed, isCommitted := entry.reached(roleCommitted)
+	event, committed, isCommitted := v.commitOf(entry)
 	if isCommitted {
 		at = v.t.At(int(event) + 1)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/sm"
@@ -122,12 +123,38 @@ func (p *treePrinter) printWaits(more bool) {
 		}
 		if w.On != nil {
 			what, about, id = p.name(w.On, w.On.About())
-			name += " for " + what
+			name += " for " + p.nounOf(w.On, what)
 			node = w.On.Node()
 		}
 		p.table.Add(name, about, node, "", human.Plus(w.From-p.start), human.Exact(w.Took), "", id, human.Clean(w.Text))
 	}
 	p.waits = nil
+}
+
+// nounOf returns the name of a machine as a noun. In words, some are clauses, like "loads a snapshot".
+func (p *treePrinter) nounOf(m *Machine, name string) string {
+	if p.words == nil {
+		return name
+	}
+
+	switch m.model() {
+	case catalog.Truncate, catalog.Compact, catalog.Snapshot, catalog.Restore:
+		return diskNoun(m)
+	case catalog.Install:
+		return "install of a snapshot"
+	case catalog.UserRestore:
+		return "restore of a backup"
+	}
+	return name
+}
+
+// diskNoun names a disk operation: "compaction of entries 1–5".
+func diskNoun(op *Machine) string {
+	work := diskwork.Of(op.ordinary())
+	if first, last, ok := op.Range(); ok && work.Object.IsEntries() {
+		return work.NounOf(catalog.Range{First: first, Last: last}.Entries())
+	}
+	return work.NounOf(work.Object.String())
 }
 
 // moves prints the states of m.

@@ -32,6 +32,10 @@ type Window interface {
 	// Forgotten returns the term of an entry that a node has applied and still stores, but that has no machine here. Otherwise it
 	// returns 0.
 	Forgotten(events int, node string, index uint64) (term uint64)
+	// Claim returns the position of the change of commitIndex that has made an entry count as committed on its node.
+	Claim(events int, entry sm.ID) (event int, ok bool)
+	// MissingFor returns an entry that a changed variable makes a leader look for in vain, for a request to a peer. Otherwise it returns 0.
+	MissingFor(events int, leader, peer string) (index uint64)
 	// Touched returns the machines up to an ID that the events between two positions are about, in no order and with repeats.
 	Touched(from, to int, upTo sm.ID) []sm.ID
 	// Call returns a client's call after a number of events. Its first attempt must be there.

@@ -8,13 +8,17 @@ import (
 // commit records that a node knows that an entry is committed.
 func (w *Watcher) commit(x *entry, e *sm.Event) {
 	p := w.placeOf(x.index)
-	p.committed = w.unedited(p.committed)
+	witness := p.committed // its node has committed it. A copy that stands in for it may only be stored
+	p.committed = w.unedited(witness)
 	switch {
 	case p.committed == nil:
 		p.committed, p.committedSeq, p.conflictReported = x, e.Seq, false
+	case p.committed != witness && witness.same(x):
+		p.committed = x
+		p.committedSeq = e.Seq
 	case !p.committed.same(x) && !p.conflictReported:
 		p.conflictReported = true
-		y := p.committed
+		y := witness
 		f := w.found(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s", y, y.node.name, x, x.node.name)
 		if y.term == x.term {
 			f = w.found(StateMachineSafety, "entry %s is committed on %s and on %s, with different contents", x, y.node.name, x.node.name)

@@ -121,7 +121,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	}
 	if x != nil && next > s.index+1 {
 		n.gapReported = true
-		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: entries %s are in neither",
-			n.name, s.index, next, indexRange(s.index+1, next-1)).because(reasons.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
+		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: %s in neither",
+			n.name, s.index, next, entriesAre(s.index+1, next-1)).because(reasons.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
 	}
 }

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 
 	"raftscope/internal/base/human"
@@ -64,8 +63,11 @@ func (x *entry) faulted(text string) {
 		did = "apply " + x.withContents() + " with a wrong result"
 	}
 	if did != "" && !x.config {
-		by := human.Clip(cmp.Or(f.By, "a command"), contentsMax)
-		x.wrong = &wrongApply{entry: x, injected: true, reason: fmt.Sprintf("an injected fault (%s) made %s %s", by, x.node.name, did)}
+		fault := "an injected fault"
+		if f.By != "" {
+			fault += " (" + human.Clip(f.By, contentsMax) + ")"
+		}
+		x.wrong = &wrongApply{entry: x, injected: true, reason: fmt.Sprintf("%s made %s %s", fault, x.node.name, did)}
 	}
 }
 

@@ -3,7 +3,6 @@ package rules
 import (
 	"fmt"
 	"hash/fnv"
-	"strconv"
 	"strings"
 
 	"raftscope/internal/base/reasons"
@@ -251,19 +250,19 @@ func (w *Watcher) checkGap(x, last *entry) {
 		return
 	}
 	n.gapReported = true
-	f := w.found(DurableLog, "the log of %s has a hole: entry %d is stored, and entries %s are not, nor in a snapshot", n.name, x.index, indexRange(from, x.index-1))
+	f := w.found(DurableLog, "the log of %s has a hole: entry %d is stored, and %s not, nor in a snapshot", n.name, x.index, entriesAre(from, x.index-1))
 	if last != nil {
 		f.entry(last)
 	}
 	f.because(reasons.LogHasGap).entry(x).report()
 }
 
-// indexRange names a range of indexes.
-func indexRange(from, to uint64) string {
+// entriesAre returns "entry 3 is" or "entries 3 to 5 are".
+func entriesAre(from, to uint64) string {
 	if from == to {
-		return strconv.FormatUint(from, 10)
+		return fmt.Sprintf("entry %d is", from)
 	}
-	return fmt.Sprintf("%d to %d", from, to)
+	return fmt.Sprintf("entries %d to %d are", from, to)
 }
 
 // removed handles an entry that was truncated or overwritten.

@@ -107,6 +107,10 @@ func (w *Watcher) misbehaved(e *sm.Event) {
 			Move:       move,
 			SpelledOut: "went from " + move.From + " to " + move.To + objection,
 		}
+		if x, isEntry := w.subject(e.Machine).(*entry); isEntry {
+			f.reason.Entry = x.position()
+			f.v.Sentence = fmt.Sprintf("%s's entry %s %s", e.Node, x.position(), e.Text)
+		}
 	}
 	f.event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
 }

@@ -71,3 +71,8 @@ func (t Tampering) Postscript() (text string) {
 	}
 	return text
 }
+
+// LooksInVain is the predicate for a leader that needs a missing entry for its next request to a peer.
+func LooksInVain(index uint64, peer string) string {
+	return fmt.Sprintf("looks in vain for entry %d or a snapshot to send to %s", index, peer)
+}
