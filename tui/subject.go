@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/voters"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -271,6 +272,7 @@ func (m *Model) openSubject(id sm.ID) {
 	}
 	m.display.leave()
 	m.display.view = viewTree
+	m.subjects().stall.lasts = voters.IsStalled(s.View) // one that began behind another page must not replace this choice
 	if opensTree {
 		m.display.pickOn(pageTree, id)
 	} else {

@@ -135,3 +135,12 @@ func TestWhy(t *testing.T) {
 	c.command("crash n2 ; why no leader")
 	c.shows("There is no leader", "it crashed at")
 }
+
+func TestChosenWriteStaysDuringAStalemate(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster nodes=3 leader=n2", 120, 36, "run until leader n2")
+	c.command("client rate=30 set=1 ; advance 500ms ; crash n1 ; crash n3 ; advance 5s")
+	c.command("root exec@2")
+	c.shows("proposal")
+	c.hides("restart n1")
+}
