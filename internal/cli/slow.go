@@ -129,14 +129,11 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	return j
 }
 
-// legendOf names the fault rules behind the slowest writes, and behind what is wrong at the end.
+// legendOf names the fault rules that the text cites, for the slowest writes and for what is wrong at the end.
 func legendOf(end replay.View, run *health.Survey, slowest []latency.Listed) []string {
-	var legend latency.Legend
+	legend := run.Findings.Rules(end)
 	for _, write := range slowest[:min(len(slowest), slowestInText)] {
 		legend.Add(write.Rules...)
-	}
-	if len(run.Findings) > 0 {
-		legend.AddLasting(end)
 	}
 	return legend.Lines(end)
 }

@@ -53,7 +53,6 @@ type Words struct {
 	Verb
 	Object Object
 	Place  string // follows the object: " to disk", or empty
-	Why    string // a note on the object, or empty
 	Undone string // what is true until the operation begins
 
 	brief Verb
@@ -69,7 +68,7 @@ var byKind = map[string]Words{
 	"append":   {Noun: "write", Verb: write, Object: NewEntries, Place: " to disk", Undone: nothingWritten, brief: store},
 	"meta":     {Noun: "write", Verb: write, Object: TermOrVote, Place: " to disk", Undone: nothingWritten, brief: store},
 	"truncate": {Noun: "truncation", Verb: remove, Object: OldEntries, Place: " from disk", Undone: nothingRemoved},
-	"compact":  {Noun: "compaction", Verb: compact, Object: OldEntries, Why: "covered by the snapshot", Undone: nothingRemoved},
+	"compact":  {Noun: "compaction", Verb: compact, Object: OldEntries, Undone: nothingRemoved},
 	"snapshot": {Noun: "write", Verb: save, Object: NewSnapshot, Undone: nothingWritten},
 	"restore":  {Noun: "restore", Verb: load, Object: OldSnapshot, Undone: "the FSM is unchanged"},
 }

@@ -14,6 +14,9 @@ const applyingMax = 256
 // Applying returns the entry that a running node's state machine is applying, or the zero view. It can be a catalog.FSMApply.
 func Applying(v replay.View, node string) replay.MachineView {
 	n := v.Node(node)
+	if !TrustsCommits(v) { // a lowered commit index takes nothing back from the FSM
+		n.Commit = n.Last
+	}
 	if !n.Up || n.Applied >= n.Commit {
 		return replay.MachineView{}
 	}
@@ -101,6 +104,9 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 		if n.Commit <= n.Applied+FSMQueueSize {
 			continue
 		}
+		if virtual && !TrustsCommits(then) { // a raised commit index queues nothing
+			return n.Last > n.Applied+FSMQueueSize && IsFSMBusy(then, node)
+		}
 		if virtual {
 			return true
 		}
@@ -123,4 +129,9 @@ func IsAppliedUncommitted(v replay.View, o replay.Outcome) bool {
 	}
 	_, isCommitted := v.Decided(o)
 	return !isCommitted && v.CommittedInstead(o.Entry) != nil
+}
+
+// IsFSMBusy reports whether a simulated node is in a call of its state machine.
+func IsFSMBusy(v replay.View, node string) bool {
+	return Applying(v, node).Known() || Capturing(v, node).Known() || IsOpen(v.Newest(catalog.Restore, node))
 }

@@ -44,3 +44,16 @@ func TrailingLogs(v replay.View, node string) string {
 	}
 	return "TrailingLogs"
 }
+
+// Uncovered returns the entries of a compaction that its node's snapshot lacked when it began. That is zero if the snapshot had them
+// all. ok is false if the events show no snapshot.
+func Uncovered(v replay.View, compaction replay.MachineView) (lost catalog.Range, ok bool) {
+	first, last, _ := compaction.Range()
+	covered := At(v, compaction.Born()).Node(compaction.Node()).Snapshot
+	if covered >= last {
+		return lost, covered > 0
+	}
+
+	isLoaded := compaction.BornEvent() >= v.Timeline().FirstEvent() // of earlier times, a long run may lack the newest snapshot
+	return catalog.Range{First: max(first, covered+1), Last: last}, covered > 0 && isLoaded
+}

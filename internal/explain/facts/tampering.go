@@ -51,20 +51,3 @@ func IsForcedTimeout(v replay.View, election replay.MachineView) bool {
 	}
 	return v.Timeline().Event(SetAt(life, catalog.AttrTimedOut)).At == election.Born()
 }
-
-// LacksEntriesToSend reports whether a changed variable makes a leader look for an entry that its log does not have. For a peer's
-// next index, it reads the previous entry, and all up to the one that it takes for its last.
-func LacksEntriesToSend(v replay.View, leader string, next uint64) bool {
-	if TrustsCommits(v) {
-		return false
-	}
-
-	log := v.LogSpan(leader)
-	_, last := v.RaftEnd(leader)
-	for index := max(next-1, log.Covered()+1, log.Untracked.Last+1); index <= max(last, next-1); index++ {
-		if _, ok := TermAt(v, leader, index); !ok {
-			return true
-		}
-	}
-	return false
-}

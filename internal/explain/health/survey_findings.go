@@ -2,9 +2,12 @@ package health
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
@@ -62,8 +65,8 @@ func (s State) Wrong(v replay.View) (all Findings) {
 	for _, line := range knownbugs.Summary(s.Bugs) {
 		all.add(v, Bug, line)
 	}
-	for _, line := range s.Diverged {
-		all.add(v, WrongData, line)
+	if len(s.Diverged) > 0 {
+		all.add(v, WrongData, s.wrongData(v))
 	}
 	for _, x := range stuck.Joined(s.Stuck) {
 		all.add(v, Stuck, x.Line).Stuck = x
@@ -79,6 +82,35 @@ func (s State) Wrong(v replay.View) (all Findings) {
 		all.add(v, Overdue, s.abandoned)
 	}
 	return all
+}
+
+// wrongData names all nodes with wrong data in one finding, because a view may only show the worst one.
+func (s State) wrongData(v replay.View) string {
+	if len(s.Diverged) == 1 {
+		return s.Diverged[0]
+	}
+
+	var nodes, why []string
+	for _, node := range v.Roster() {
+		if d, ok := v.Diverged(node); ok {
+			nodes = append(nodes, node)
+			why = append(why, human.Capital(d.Reason))
+		}
+	}
+	return "the data of " + human.JoinAnd(nodes) + " has diverged. " + strings.Join(slices.Compact(why), ". ") + ". That is no bug in raft"
+}
+
+// Rules returns the numbers of the fault rules that the findings of a view cite.
+func (all Findings) Rules(v replay.View) (cited latency.Legend) {
+	for _, f := range all {
+		cited.Add(f.Stuck.Cause.Rule)
+	}
+	for _, node := range v.Roster() {
+		if d, ok := v.Diverged(node); ok {
+			cited.Add(facts.FaultOn(v.Machine(d.Entry)).By.Rule)
+		}
+	}
+	return cited
 }
 
 func (s State) writesAreStuck() bool {

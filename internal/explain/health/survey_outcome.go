@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -11,6 +13,7 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
@@ -44,7 +47,7 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 
 	switch f.Kind {
 	case Violation:
-		return s.violation()
+		return s.violation(v)
 	case WrongData:
 		x.Kind = outcome.WrongData
 		for _, node := range v.Roster() {
@@ -60,6 +63,10 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 		x.Operation = refOf(operationOf(end, f.Stuck))
 		x.SparesClients = f.Stuck.Kind.SparesClients()
 		x.Causes = causesOf(end, f.Stuck)
+		if b := f.Stuck.Cause.Blockage; b.Exists() {
+			x.Named = blame.Causes{facts.CommandOf(end, b.Change)}
+			x.Causes = blame.Join(x.Causes, x.Named)
+		}
 		for _, other := range s.Stuck {
 			if f.Stuck.IsLike(other) {
 				x.Causes = blame.Join(x.Causes, causesOf(end, other))
@@ -104,26 +111,73 @@ func worstOf(all []rules.Violation) rules.Violation {
 }
 
 // firstOf returns the first violation. A stall that the user holds sounds harmless, and so does a last entry that the user has set. So
-// they must not stand for others.
+// they must not stand for others. Nor must a forbidden move, if one of raft's own safety rules says what it has cost.
 func firstOf(all []rules.Violation) rules.Violation {
-	isNews := func(b rules.Violation) bool {
-		isSet := b.Rule == rules.CachedLastEntry && b.Overridden
-		return !isSet && !facts.IsHeldStall(b)
+	isNews := func(b rules.Violation) bool { return !isSetLastEntry(b) && !facts.IsHeldStall(b) }
+	first := all[max(0, slices.IndexFunc(all, isNews))]
+
+	isUnsafe := func(b rules.Violation) bool {
+		return isNews(b) && b.Rule != rules.Catalogue && !rules.IsLiveness(b.Rule)
 	}
-	return all[max(0, slices.IndexFunc(all, isNews))]
+	if i := slices.IndexFunc(all, isUnsafe); i >= 0 && first.InternalReason().Cause == reasons.ForbiddenMove {
+		return all[i]
+	}
+	return first
 }
 
+func isSetLastEntry(b rules.Violation) bool { return b.Rule == rules.CachedLastEntry && b.Overridden }
+
 // violation returns the item for the worst violation.
-func (s *Survey) violation() outcome.Item {
+func (s *Survey) violation(v replay.View) outcome.Item {
 	first := worstOf(s.Violations)
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
-	x.Finding = narrate.Violation(narrate.SpelledOut(first))
+	x.Finding = narrate.Violation(narrate.WithoutAssignments(narrate.SpelledOut(first)))
 	x.Place = s.violated.Place
 	x.Causes = s.violated.causes
+	if isSetLastEntry(first) {
+		x.Remarks = removalsAfter(v, first)
+	}
 	if x.Count > 1 {
-		x.Remarks = []string{"raftscope check has the other violations."}
+		x.Remarks = append(x.Remarks, "raftscope check has the other violations.")
 	}
 	return x
+}
+
+// removalsAfter says which entries the node of a violation has since made others remove. If those were not committed, no invariant does.
+func removalsAfter(v replay.View, b rules.Violation) (sentences []string) {
+	var all []string
+	for _, node := range v.Nodes() {
+		removal := v.Newest(catalog.Truncate, node)
+		if !facts.IsIn(removal, catalog.Done) || removal.Born() < b.At {
+			continue
+		}
+		if request := facts.CauseAs(v, removal, catalog.TruncatesBy); request.Known() {
+			if leader, _, _ := request.Ends(); slices.Contains(b.Nodes, leader) {
+				all = append(all, narrate.Removal(removal))
+			}
+		}
+	}
+
+	if len(all) == 0 {
+		return nil
+	}
+	return []string{"Under the leader " + b.Nodes[0] + ", " + human.JoinAnd(all) + "."}
+}
+
+// unlinkedChanges returns the commands that have changed variables before a violation, unless the events link one of them to it.
+// After any such change, the violation shows no bug, so the reader must learn of one.
+func unlinkedChanges(then replay.View, b rules.Violation) (all blame.Causes) {
+	if len(b.InternalReason().Tampering.Assignments) == 0 {
+		return nil
+	}
+
+	for _, c := range recorded.Corruptions(then.Timeline(), then.Events()) {
+		all = append(all, facts.CommandOf(then, c))
+	}
+	if slices.ContainsFunc(all, blame.Violation(then, b).Has) {
+		return nil
+	}
+	return all
 }
 
 // located is the place of a violation.
@@ -147,6 +201,7 @@ func (s *Survey) locateViolation(v replay.View) {
 	if rules.IsLiveness(worst.Rule) { // time breaks it, so the event of the table can come later
 		s.violated.causes = blame.Violation(t.At(s.violated.Events).Later(worst.At), worst)
 	}
+	s.violated.causes = blame.Join(s.violated.causes, unlinkedChanges(t.At(s.violated.Events).Later(worst.At), worst))
 	if len(worst.Machines) > 0 {
 		s.violated.Operation = refOf(t.Machine(worst.Machines[0]))
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -106,7 +108,9 @@ func (in *inspector) log(n replay.NodeState) {
 		snapshot = Field{"snapshot", Position{Term: span.SnapTerm, Index: span.Snapshot}}
 	}
 	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
-	if n.Up && n.Applied < n.Commit {
+	if b, _ := facts.ApplyBlockage(in.v, n.Name); b.Exists() {
+		in.remark(human.Sentence(latency.Variable(b).Clause()))
+	} else if n.Up && n.Applied < n.Commit {
 		for _, e := range in.v.LogBetween(n.Name, n.Commit, n.Commit) {
 			if what := e.Label(); what == catalog.TypeNoOp || what == catalog.TypeBarrier {
 				in.remark("(" + what + "s are never applied)")
@@ -131,6 +135,9 @@ func (in *inspector) followers(leader string) {
 			inFlight = Field{"in flight", Number(len(p.Requests))}
 		}
 		in.add(textField("", peer), Field{"next", Number(p.Next)}, Field{"match", Number(p.Match)}, mode, inFlight)
+		if b := facts.SendBlockage(in.v, leader, peer); b.Exists() {
+			in.remark(human.Sentence(latency.Variable(b).Clause()))
+		}
 	}
 }
 

@@ -46,6 +46,7 @@ const (
 	OnDiskRate                       // a disk writes the bytes of entries at its rate
 	OnAddress                        // the leader has a wrong address for a follower
 	OnRetransmission                 // a cut has lost a request or its answer, and TCP has not sent it again yet
+	OnVariable                       // a user has set a variable of the leader to a value at which raft stops
 	resources
 )
 
@@ -86,6 +87,7 @@ var resourceWords = [resources]struct {
 	OnAddress:       {"cut link", "the wrong address for @", Waiting}, // programs rely on that name
 
 	OnRetransmission: {"TCP retransmission", "TCP's retransmission timer for @", Waiting},
+	OnVariable:       {"changed variable", "@'s changed variable", Waiting},
 }
 
 // String returns the name of a resource in JSON.

@@ -25,14 +25,28 @@ func (l *Legend) Add(rules ...int) {
 	}
 }
 
-// AddPath adds the rules that have delayed or held a write.
+// AddPath adds the rules that a write has waited for.
 func (l *Legend) AddPath(path []Stretch) {
 	for _, s := range path {
-		if f, ok := s.Root().(Fault); ok {
-			l.Add(f.By.Rule)
-		}
+		l.Add(s.Rule())
 		l.AddPath(s.Others)
 	}
+}
+
+// Rule returns the number of the rule that Reason cites, or 0.
+func (s Stretch) Rule() int {
+	root := s.Root()
+	if failure, ok := root.(Setback); ok {
+		root = failure.Root
+	}
+
+	switch root := root.(type) {
+	case Fault:
+		return root.By.Rule
+	case Loss:
+		return root.By.Rule
+	}
+	return 0
 }
 
 // AddHits adds the rules that have hit an operation in the events of a view from a position on.
@@ -44,16 +58,6 @@ func (l *Legend) AddHits(v replay.View, from int) {
 		f, _ := catalog.ParseFault(e.Text)
 		by, _ := catalog.ParseHolds(f.By).Find(catalog.HoldByRule)
 		l.Add(by.Rule)
-	}
-}
-
-// AddLasting adds the rules that can explain what is wrong at a moment: those in force, and those that have left wrong data.
-func (l *Legend) AddLasting(v replay.View) {
-	l.Add(facts.RulesSince(v, v.Now())...)
-	for _, node := range v.Roster() {
-		if d, ok := v.Diverged(node); ok {
-			l.Add(facts.FaultOn(v.Machine(d.Entry)).By.Rule)
-		}
 	}
 }
 

@@ -15,13 +15,12 @@ hold fsm n3 ; clear 1
 delay disk n2 by=90ms ; write n2 set a "rule 1" wait ; clear 2
 hold truncate n1`).View()
 
-	var path, hits, lasting latency.Legend
+	var path, hits latency.Legend
 	path.AddPath(latency.Path(v, v.LastExec().Machine))
 	hits.AddHits(v, 0)
-	lasting.AddLasting(v)
 
-	got := slices.Concat(path.Lines(v), hits.Lines(v), lasting.Lines(v))
-	want := []string{"rule 2: delay disk n2 by=90ms", "rule 2: delay disk n2 by=90ms", "rule 3: hold truncate n1"}
+	got := slices.Concat(path.Lines(v), hits.Lines(v))
+	want := []string{"rule 2: delay disk n2 by=90ms", "rule 2: delay disk n2 by=90ms"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

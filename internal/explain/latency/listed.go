@@ -15,7 +15,7 @@ import (
 // Listed is a write in words, as a list of the slowest ones needs it. It outlives its timeline.
 type Listed struct {
 	Brief
-	Rules Legend // behind its chains
+	Rules Legend // that its sentence cites
 
 	json WriteJSON // without its path
 	pathWords
@@ -73,7 +73,9 @@ func (t *tracer) list(writes []finish) (all []Listed) {
 			}
 			l.plain = new(l.pathWords)
 			l.setPath(path)
-			l.Rules.AddPath(path)
+			if l.why != "" {
+				l.Rules.Add(MainCause(path).Detail().Rule())
+			}
 			l.chains.stretches = explainer.added
 			budget.spend(l.chains)
 		}

@@ -82,6 +82,9 @@ const batchMax = 1024
 func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	then := t.at(at)
 	n := then.Node(node)
+	if !facts.TrustsCommits(then) { // a lowered commit index takes nothing back from the FSM
+		n.Commit = n.Last
+	}
 	var found []*replay.Machine
 	next := n.Applied + 1
 	if len(then.AppendLog(found, node, next, next)) == 0 {

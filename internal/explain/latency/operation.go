@@ -74,6 +74,12 @@ func (op Operation) Noun() string {
 	return noun
 }
 
+// NounOf names an operation in a sentence that has named its node: "the write of entry 3".
+func NounOf(m *replay.Machine) string {
+	_, noun := operation(m, 0).wordsAfter("the ")
+	return noun
+}
+
 func (op Operation) after(before Blocker, is string) string {
 	doing, noun := op.words()
 	switch b := before.(type) {

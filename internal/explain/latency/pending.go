@@ -106,11 +106,11 @@ func awaitedEntry(v replay.View, request replay.MachineView) *replay.Machine {
 func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
 	from, now := max(entry.Since(), v.Now()-lately), v.Now()
 	t := tracer{v: v, explains: true, exec: entry.Machine, part: Part{Node: entry.Node(), From: from, Took: now - from}}
-	switch entry.StateName() {
-	case catalog.Stored:
+	switch _, isClaimed := facts.ClaimOf(v, entry); {
+	case facts.IsIn(entry, catalog.Stored), isClaimed:
 		t.part.Stage = Majority
 		t.majorityFor(entry.Machine, "", from, now)
-	case catalog.Committed:
+	case facts.IsIn(entry, catalog.Committed):
 		t.part.Stage = FSMQueue
 		t.fsm(entry.Node(), from, now)
 	}

@@ -128,6 +128,11 @@ func (t *tracer) commit(from, to sm.Time) {
 			from = changed
 		}
 	}
+
+	if !facts.TrustsCommits(t.v) && t.entry() != nil {
+		t.uncommitted(t.entry(), from, to)
+		return
+	}
 	t.main(t.proposer(), from, to, OnRaft)
 }
 
@@ -179,7 +184,7 @@ func (t *tracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Tim
 		}
 	}
 	if end < to || peer == "" { // only the main goroutine commits the entry, or tells the client that it cannot
-		t.main(entry.Node(), end, to, OnRaft)
+		t.uncommitted(entry, end, to)
 	}
 }
 

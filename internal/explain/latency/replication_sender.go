@@ -250,16 +250,20 @@ func (t *tracer) preparing(u round, from, to sm.Time) {
 
 // idle adds a wait for a replication that has no request in flight.
 func (t *tracer) idle(u round, from, to sm.Time) {
-	unreadable, cannotRead := UnreadableFor(t.at(from), u.leader, u.peer)
+	then := t.at(from)
+	unreadable, cannotRead := UnreadableFor(then, u.leader, u.peer)
+	blockage := facts.SendBlockage(then, u.leader, u.peer)
 	switch {
 	case facts.IsReading(u.machine):
 		t.reading(u, from, to)
+	case cannotRead: // no timer matters while the next try is bound to fail
+		t.wait(OnDisk.at(u.leader), from, to, unreadable)
+	case blockage.Exists():
+		t.wait(OnVariable.at(u.leader), from, to, Variable(blockage))
 	case u.state == catalog.Backoff:
 		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
-	case cannotRead:
-		t.wait(OnDisk.at(u.leader), from, to, unreadable)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
 		t.beforeRetry(u, OnCommitTimeout.at(u.leader), t.timer(CommitTimer, u.peer), from, to)
 	default:
@@ -287,11 +291,23 @@ func (t *tracer) reading(u round, from, to sm.Time) {
 func UnreadableFor(v replay.View, leader, peer string) (u Unreadable, ok bool) {
 	_, indexes := v.BadDisk(leader)
 	for _, word := range strings.FieldsFunc(indexes, func(r rune) bool { return !unicode.IsDigit(r) }) {
-		if index, _ := strconv.ParseUint(word, 10, 64); index+1 >= v.Progress(leader, peer).Next {
+		if index, _ := strconv.ParseUint(word, 10, 64); willRead(v, leader, peer, index) {
 			return Unreadable{leader, index}, true
 		}
 	}
 	return u, false
+}
+
+// willRead reports whether a leader must read an entry of its log to bring a peer up to date.
+func willRead(v replay.View, leader, peer string, index uint64) bool {
+	next := v.Progress(leader, peer).Next
+	log := v.LogSpan(leader)
+	if _, sendsSnapshot := facts.GapBefore(v, leader, next); sendsSnapshot && index > next {
+		next = log.Snapshot + 1
+	}
+
+	needsItsTerm := index+1 == next && index != log.Snapshot
+	return needsItsTerm || next <= index && index <= log.Last
 }
 
 // woken reports whether the leader has stored entries since a replication last had a result. That wakes it (triggerCh).

@@ -3,8 +3,10 @@ package latency
 import (
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // A path follows one follower: the one that completed the majority, or else the one that is likely to. That guess can turn out
@@ -136,5 +138,40 @@ func (s Stretch) orOthers() string {
 	if len(others) == 0 {
 		return ""
 	}
-	return ", or for " + AnyOf(others)
+
+	var alike []string
+	for _, other := range s.Others {
+		if own := problemOf(s.Root()); own != nil && own == problemOf(other.Root()) {
+			alike = append(alike, other.Cause.Node)
+		}
+	}
+	if len(alike) != len(others) {
+		return ", or for " + AnyOf(others)
+	}
+
+	verb := " had"
+	if s.Open {
+		verb = human.Pick(len(alike), " has", " have")
+	}
+	return ". " + human.JoinAnd(alike) + verb + " the same problem"
+}
+
+// problemOf returns why requests to a follower fail, without what is particular to that follower or to one try. It returns nil for
+// a root that is no such failure.
+func problemOf(root Blocker) Blocker {
+	switch root := root.(type) {
+	case FailingDisk:
+		return FailingDisk{}
+	case Loss:
+		return Loss{Answer: root.Answer, By: catalog.Hold{Cause: root.By.Cause}}
+	case Setback:
+		switch root.Cause {
+		case DiskFailed:
+			return FailingDisk{}
+		case TimedOut:
+			return problemOf(root.Root)
+		}
+		return Setback{Cause: root.Cause, Text: root.Text}
+	}
+	return nil
 }

@@ -148,6 +148,9 @@ func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.
 	// The labels get the spare room. If room is lacking, the parts give way, because the sentences below repeat them.
 	const partMin = 30
 	spare := width - widest
+	if spare < 0 {
+		spare-- // for the mark at the cut
+	}
 	b.WriteString(table(labelMin+max(0, spare), max(partMin, partMax+spare)))
 }
 

@@ -2,6 +2,7 @@ package logdiff
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftscope/internal/base/election"
@@ -28,13 +29,13 @@ func (l *Logs) Headline() narrate.Headline {
 	if n := l.firstDifferent(); n != nil {
 		return l.differs(n)
 	}
-	if h := cmp.Or(l.diverged(), l.changes()); h.Text != "" {
+	if h := cmp.Or(l.diverged(), l.changes(), l.holed()); h.Text != "" {
 		return h
 	}
 	if n := l.shortest(); n != nil {
 		return l.lacks(n)
 	}
-	if h := l.writing(); h.Text != "" {
+	if h := cmp.Or(l.writing(), l.endsDiffer()); h.Text != "" {
 		return h
 	}
 	return l.same()
@@ -120,6 +121,37 @@ func (l *Logs) diverged() (h narrate.Headline) {
 			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
 			h.More = "Raft does not notice that."
 			return h
+		}
+	}
+	return h
+}
+
+// holed says which member lacks entries in the middle of its log.
+func (l *Logs) holed() (h narrate.Headline) {
+	for n := range l.eachNode {
+		if !n.counts() || n.Hole.First == 0 {
+			continue
+		}
+
+		h.Text = n.Name + "'s log has a hole: it lacks " + n.Hole.Entries() + "."
+		if c, ok := facts.SkippedBy(l.View, n.Name, n.Hole.First); ok {
+			h.More = fmt.Sprintf("You set its %s to %d.", c.Field, c.New)
+		}
+		return h
+	}
+	return h
+}
+
+// endsDiffer says which member's log is no shorter than the best one, but ends with another entry.
+func (l *Logs) endsDiffer() (h narrate.Headline) {
+	best := l.Best()
+	for n := range l.eachNode {
+		switch own, other := n.lastTerm(), best.lastTerm(); {
+		case !n.counts() || best.State.Unseen:
+		case n.Last() > best.Last():
+			return narrate.Headline{Text: n.Name + " has " + span{best.Last() + 1, n.Last()}.String() + ", which " + best.Name + " lacks."}
+		case own != other && min(own, other) > 0: // one of the two is only in a snapshot
+			return narrate.Headline{Text: fmt.Sprintf("%s's entry %d has term %d, and %s's has term %d.", n.Name, n.Last(), own, best.Name, other)}
 		}
 	}
 	return h
@@ -274,7 +306,9 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 func (l *Logs) whyLacks(n *Node) string {
 	first := cmp.Or(l.Best().Span.Untracked.First, l.Best().Span.First)
 	catchUp, catchesUp := l.View.CatchUp(n.Name)
-	switch {
+	switch why := narrate.CannotSend(l.View, l.Leader, n.Name); {
+	case why != "":
+		return why
 	case catchesUp && !catchUp.Done():
 		return n.Name + " is catching up"
 	case first > n.Last()+1:

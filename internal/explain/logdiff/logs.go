@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -36,6 +37,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	if !v.AllVote() {
 		config = v.Configuration()
 	}
+	mayHaveHoles := facts.Simulated(v) && v.Missing() == 0 && (!facts.TrustsCommits(v) || v.CountBroken(rules.DurableLog) > 0)
 	for i, name := range names {
 		n := &l.Nodes[i]
 		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0], Faults: n.Faults[:0]}
@@ -45,6 +47,9 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
 		n.Role = n.role(v)
+		if mayHaveHoles {
+			n.Hole = n.hole()
+		}
 		if first := n.Span.First; first > 0 && (l.First == 0 || first < l.First) {
 			l.First = first
 		}

@@ -26,6 +26,7 @@ type Node struct {
 	WrongFrom uint64           // the entry since which its app's state differs; 0: it does not
 	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
+	Hole      catalog.Range    // the first entries that it lacks between its snapshot and its last entry; the zero value: none
 	Recalled  *replay.Machine  // the truncation that removed it, if Logs.Recall has named one
 	Forged    replay.ForgedLog // what its disk has before the first start
 
@@ -68,6 +69,8 @@ func (n *Node) Before(to uint64) (text, short string) {
 		return "", ""
 	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to, n.WrongFrom > 0 && n.WrongFrom <= to:
 		return "differs", "!"
+	case n.Hole.First > 0 && n.Hole.First <= to:
+		return "has a hole", "!"
 	case stored < to && (last >= to || stored == 0):
 		return "writing", "~"
 	case last < to:
@@ -101,6 +104,27 @@ func (n *Node) TermAt(index uint64) (term uint64) {
 		term, _ = facts.TermAt(n.view, n.Name, index)
 	}
 	return term
+}
+
+// lastTerm returns the term of Last, or 0 if that is not known.
+func (n *Node) lastTerm() uint64 {
+	if n.Last() == n.Span.Snapshot {
+		return n.Span.SnapTerm
+	}
+	return n.TermAt(n.Last())
+}
+
+// hole returns the value of Hole. Raft applies nothing beyond one, so only the later entries need a look.
+func (n *Node) hole() catalog.Range {
+	next := max(n.Span.First, max(n.State.Applied, n.Span.Covered())+1)
+	for _, entry := range n.view.LogBetween(n.Name, next, n.Span.Last) {
+		index := facts.IndexOf(entry)
+		if index > next && !n.keeps(next) {
+			return catalog.Range{First: next, Last: index - 1}
+		}
+		next = index + 1
+	}
+	return catalog.Range{}
 }
 
 // Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.

@@ -67,7 +67,7 @@ func (c *coming) news(pending []replay.Pending) {
 		p := c.v.Progress(name, peer)
 		switch n := c.v.Node(peer); {
 		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
-		case facts.LacksEntriesToSend(c.v, name, p.Next):
+		case facts.MissingFor(c.v, name, peer) > 0, CannotSend(c.v, name, peer) != "":
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:

@@ -62,7 +62,10 @@ func whyBehind(v replay.View, node string) string {
 func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	term, at, _ := entry.Position()
 	index := "entry " + itoa(at)
+	skips, _ := facts.ApplyBlockage(v, node)
 	switch own := v.Entry(node, term, at); {
+	case skips.Exists():
+		return human.Sentence(latency.Variable(skips).Clause())
 	case v.Node(node).Commit >= at:
 		text := node + " knew that " + index + " was committed, but had not applied it."
 		if busy := facts.Applying(v, node); busy.Known() {
@@ -88,6 +91,8 @@ func whyUntold(v replay.View, node string) string {
 	switch {
 	case node == v.NewestLeader():
 		return "A new leader learns the commit index by committing an entry of its own term."
+	case v.Node(n.Leader).Role == catalog.Leader && CannotSend(v, n.Leader, node) != "":
+		return human.Sentence(CannotSend(v, n.Leader, node))
 	case !waits && !n.Frozen && n.Leader != node && facts.HearsLeader(v, n.Leader, node):
 		return "The commit index comes with the next entries, or after one to two CommitTimeouts. Heartbeats do not carry it."
 	case n.Life > 1 && n.Commit <= n.Snapshot:

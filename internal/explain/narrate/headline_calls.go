@@ -197,6 +197,11 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	case catalog.Stored:
 		return quorumFinding(v, entry, what)
 	case catalog.Committed, catalog.Applying:
+		if c, isClaimed := facts.ClaimOf(v, entry); isClaimed {
+			f := quorumFinding(v, entry, what)
+			f.Why = JoinSentences(human.Sentence(claims(c, index)), f.Why)
+			return f
+		}
 		return committedFinding(v, entry, what)
 	case catalog.Applied, catalog.Compacted:
 		return found(what + " is applied. The answer is on its way")
@@ -208,9 +213,12 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
 	q := quorum{facts.MajorityOf(v, entry)}
 	if q.Known >= q.Needs {
-		return commitFinding(v, q, what)
+		return commitFinding(v, q, entry, what)
 	}
 	f := found(what+" "+q.waits(), q.next(v, entry.Machine))
+	if b := facts.CommitBlockage(v, q.Leader, q.Index); b.Exists() { // the next answer may commit nothing
+		f.Why = JoinSentences(whereStored(v, entry.Machine), human.Sentence(latency.Variable(b).Clause()))
+	}
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
@@ -227,11 +235,15 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
-func commitFinding(v replay.View, q quorum, what string) finding {
+func commitFinding(v replay.View, q quorum, entry replay.MachineView, what string) finding {
 	majority := outOf(q.Known, q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
 	why := majority + ". That is a majority."
+	if b := facts.CommitBlockage(v, q.Leader, q.Index); b.Exists() {
+		return found(what+" is waiting for "+latency.Variable(b).Noun(), whereStored(v, entry.Machine))
+	}
 	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
 		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
+		return found(what+" is waiting for "+q.Leader+" to commit it", why)
 	}
 	return found(q.Leader+" is about to commit "+what, why)
 }

@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"strings"
+
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -16,6 +18,9 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
 	}
 	first := facts.Applying(v, node)
+	if !first.Known() && !facts.IsIn(entry, catalog.Applying) {
+		return found(what+" is committed, but "+node+" has not begun to apply it", strings.TrimSpace(safe))
+	}
 	if !first.Known() || first.Machine == entry.Machine {
 		return found(what+" is committed. "+node+" is applying it"+ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
 	}
@@ -48,6 +53,9 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Stored:
 		return uncommittedFinding(v, m, human.Capital(entry))
 	case catalog.Committed:
+		if c, isClaimed := facts.ClaimOf(v, m); isClaimed {
+			return found(claims(c, entry))
+		}
 		return found(human.Capital(entry)+" is committed", commitMeans(v, m.Machine, "It can no longer be lost."))
 	case catalog.Applying:
 		return found(node + " is applying " + entry)
@@ -56,7 +64,11 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Truncated:
 		return found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
 	case catalog.Compacted:
-		return found(node+" removed "+entry+" from its log", "Its snapshot has it.")
+		f := found(node + " removed " + entry + " from its log")
+		if v.Node(node).Snapshot >= facts.IndexOf(m.Machine) {
+			f.Why = "Its snapshot has it."
+		}
+		return f
 	case catalog.Replaced:
 		return found("A snapshot replaced " + node + "'s " + entry)
 	case catalog.Overwritten:

@@ -21,14 +21,14 @@ func TestCausesOfAnswers(t *testing.T) {
 		nth               int
 		want              string
 	}{
-		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by exec#|and its retry exec#|n2 was cut off and crashed"},
-		"applied by its retry": {"", "cut n2 | n1 n3; write n2 add a retry; advance 9s", write, 1, "add a took|; it waited|It was applied once, by its retry|The client made"},
-		"quick retry":          {"", "write n1 add a retry; advance 1s", write, 1, "add a was applied once, by its retry|The client waited"},
+		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by attempts 1 and |n2 was cut off and crashed"},
+		"applied by its retry": {"", "cut n2 | n1 n3; write n2 add a retry; advance 9s", write, 1, "add a took|; it waited|It was applied once, by attempt |The client made"},
+		"quick retry":          {"", "write n1 add a retry; advance 1s", write, 1, "add a was applied once, by attempt |The client waited"},
 		"newer term in a read": {"", "drop vote-rpc n1>n2; drop append-rpc n1>n2; drop heartbeat n1>n2; transfer n1; advance 20ms; read n2 get a wait", read, 1, "answer showed term 3"},
 		"a safe attempt":       {"", "crash n3; cut n1 > n2; write n2 add a retry; advance 20ms; crash n1; advance 15s", write, 10, "failed in all 10 attempts|can no longer be lost"},
 		"all attempts fail":    {"", "crash n1; crash n3; write n2 add a retry; advance 15s", write, 10, "failed in all 10 attempts|may still take effect"},
 		"still trying":         {"", "crash n2; write n2 add a retry; advance 300ms", write, 1, "The client is still trying"},
-		"retried read":         {"", "crash n2; read n2 get a retry; advance 9s", read, 1, "found no value, in its retry|n2 crashed"},
+		"retried read":         {"", "crash n2; read n2 get a retry; advance 9s", read, 1, "found no value, in attempt |n2 crashed"},
 		"lease":                {"LeaderLeaseTimeout=200ms rpc-timeout=5s", "delay message n2>all answers by=700ms; write n2 set a 1 wait", write, 1, "because its lease (LeaderLeaseTimeout=200ms) expired"},
 		"lease of a read":      {"", "cut n2 | n1 n3; read n2 get a wait; advance 5s", read, 1, "LeaderLeaseTimeout=500ms|is the leader now"},
 		"lease of a change":    {"", "cut n2 | n1 n3; demote n3 wait; advance 5s", change, 1, "is lost|LeaderLeaseTimeout=500ms"},

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -213,9 +214,16 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 	if m.Abandoned() {
 		return found(wentDown(m) + " while it replicated its log to " + to)
 	}
+	isActive := m.Open() && m.State() != catalog.ReplicationEnding && m.StateName() != catalog.Stuck
+	if why := CannotSend(v, from, to); isActive && why != "" {
+		return found(why)
+	}
 	switch m.StateName() {
 	case catalog.Pipelining, catalog.Sequential:
 		next := v.Progress(from, to).Next
+		if missing := facts.MissingFor(v, from, to); missing > 0 {
+			return found(from + " needs entry " + itoa(missing) + " for its next request to " + to + ", but its log lacks it")
+		}
 		if next > v.Node(from).Last {
 			return found(from + " has sent " + to + " all its entries")
 		}
@@ -252,4 +260,15 @@ func endingFinding(v replay.View, m replay.MachineView) finding {
 		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."
 	}
 	return f
+}
+
+// CannotSend says why a leader cannot build its next request to a peer, or returns "".
+func CannotSend(v replay.View, leader, peer string) string {
+	if u, ok := latency.UnreadableFor(v, leader, peer); ok {
+		return leader + " cannot read entry " + itoa(u.Index) + ", which it needs for " + peer
+	}
+	if b := facts.SendBlockage(v, leader, peer); b.Exists() {
+		return latency.Variable(b).Clause()
+	}
+	return ""
 }

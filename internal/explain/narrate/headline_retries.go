@@ -44,8 +44,7 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 		}
 		m = c.Attempts[0]
 	}
-	number := max(1, m.Number(catalog.AttrAttempt))
-	f = attemptOutcome(v, m, "Attempt "+itoa(number)+" ("+m.Name()+")", nil)
+	f = attemptOutcome(v, m, "Attempt "+attemptNumber(m), nil)
 	call.Why = JoinSentences(f.Text, f.More, f.Why)
 	return call
 }
@@ -66,7 +65,7 @@ func appliedBefore(c facts.Call) string {
 	if len(c.Applied) == 0 || c.Applied[0].Open() {
 		return ""
 	}
-	return "A retry that succeeds repeats " + c.Applied[0].Name() + ", which was applied."
+	return "A retry that succeeds repeats attempt " + attemptNumber(c.Applied[0]) + ", which was applied."
 }
 
 // prospect says whether an attempt is yet to take effect. It is empty if the attempt has been applied, or never will be.
@@ -83,38 +82,36 @@ func prospect(v replay.View, attempt replay.MachineView) string {
 	return "may still take effect"
 }
 
-// callResult says what all attempts of a finished call have done: "was applied once, by its retry exec#9".
+// callResult says what all attempts of a finished call have done: "was applied once, by attempt 2".
 func callResult(v replay.View, c facts.Call) string {
 	var by []string
 	for _, m := range c.Applied {
-		if m.Machine == c.Attempts[0].Machine {
-			by = append(by, m.Name())
-		} else {
-			by = append(by, "its retry "+m.Name())
-		}
+		by = append(by, attemptNumber(m))
 	}
 	undecided := ""
 	for _, m := range c.Attempts {
 		if words := prospect(v, m); words != "" {
-			undecided = ". " + m.Name() + " " + words
+			undecided = ". Attempt " + attemptNumber(m) + " " + words
 		}
 	}
 	last := v.Outcome(c.Last().Machine)
-	retry := c.Last().Name()
-	applied := "was applied " + human.Times(len(by)) + ", by " + List(by)
+	retry := "attempt " + attemptNumber(c.Last())
+	applied := "was applied " + human.Times(len(by)) + human.Pick(len(by), ", by attempt ", ", by attempts ") + List(by)
 	switch ok := c.Told == catalog.ToldOK; {
 	case len(by) > 0 && ok:
 		return applied + undecided
 	case len(by) > 0:
 		return applied + ", although no attempt succeeded" + undecided
 	case ok && last.IsGone():
-		return "is lost, although its retry " + retry + " succeeded"
+		return "is lost, although " + retry + " succeeded"
 	case ok && facts.Is(c.Last(), catalog.Read):
-		return returned(last.Result) + ", in its retry " + retry
+		return returned(last.Result) + ", in " + retry
 	case ok:
-		return "succeeded in its retry " + retry
+		return "succeeded in " + retry
 	case c.Told == "":
-		return "got no answer to its retry " + retry + undecided
+		return "got no answer to " + retry + undecided
 	}
 	return "failed in all " + strconv.Itoa(len(c.Attempts)) + " attempts" + undecided
 }
+
+func attemptNumber(m replay.MachineView) string { return itoa(max(1, m.Number(catalog.AttrAttempt))) }

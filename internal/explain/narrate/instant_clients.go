@@ -54,6 +54,9 @@ func (s *scene) readAnswer(c *change) string {
 	if value == catalog.ResultNone {
 		text = called(c.m) + " finds no value"
 	}
+	if d, ok := s.after.Diverged(c.node); ok { // no check of raft notices that
+		return text + ", but " + d.String()
+	}
 	switch c.text(catalog.AttrPath) {
 	case catalog.PathVerify:
 		if isOnlyNode(s.after, c.node) {
@@ -61,6 +64,9 @@ func (s *scene) readAnswer(c *change) string {
 		}
 		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
 			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + called(write)
+		}
+		if !facts.TrustsCommits(s.after) {
+			return text + ": VerifyLeader has succeeded"
 		}
 		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
 	case catalog.PathBarrier:

@@ -22,6 +22,11 @@ func (s *scene) describeCommits() {
 			return
 		}
 		indexes = s.withForgottenCommits(node, indexes)
+		if claim, ok := facts.ClaimOf(s.after, c.m); ok {
+			s.important = true
+			s.say(rankCommit, claims(claim, entryList(indexes)))
+			return
+		}
 		applies := s.applies(node)
 		if s.leads(node) {
 			s.describeLeaderCommits(node, indexes, applies)

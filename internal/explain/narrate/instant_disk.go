@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,9 +33,12 @@ func (s *scene) describeDisk() {
 	s.cover(catalog.Compact, "", "", func(c *change) {
 		what := spanWords(c.m)
 		first, last, _ := c.m.Range()
-		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
-		if lost := uncovered(s.after, c); lost != "" {
-			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
+		why := " from the front of its log"
+		switch lost, ok := facts.Uncovered(s.after, c.m); {
+		case ok && lost.Last == 0:
+			why += ", since a snapshot covers " + pronoun(first, last)
+		case ok && facts.IsPartOfInstall(s.after, c.m):
+			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost.Entries()
 		}
 		switch {
 		case c.done:

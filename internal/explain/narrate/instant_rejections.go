@@ -11,16 +11,6 @@ import (
 
 // After it has restored a snapshot, raft empties a monotonic store instead of compacting it (snapshot.go, removeOldLogs).
 
-// uncovered names the entries that a compaction drops although they are after the snapshot, or returns "".
-func uncovered(v replay.View, compact *change) string {
-	first, last, _ := compact.m.Range()
-	covered := v.Node(compact.node).Snapshot
-	if covered == 0 || last <= covered || !facts.IsPartOfInstall(v, compact.m) {
-		return ""
-	}
-	return Entries(max(first, covered+1), last)
-}
-
 // harmOfKeeping says what follows from a failed compaction.
 func (s *scene) harmOfKeeping(compact *change) string {
 	if !compact.m.DoneAnyway() && (s.logged(compact.node, "failed to reset logs") || s.logged(compact.node, "failed to remove old logs")) {

@@ -34,6 +34,9 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 		return Label{}
 	}
 	l := PlainLabel(w)
+	if facts.Is(w, catalog.Compact) {
+		l.Detail = coverage(v, w)
+	}
 	if p := facts.PayloadOf(v, w); p.Known() && facts.Is(w, catalog.Entry) {
 		l.Detail = strings.TrimSuffix(p.Amount()+", "+l.Detail, ", ")
 	} else if p.Known() { // the entry above it says which ones
@@ -165,11 +168,23 @@ func diskLabel(m replay.MachineView) Label {
 	case diskwork.TermOrVote:
 		return Label{"disk " + work.Noun, savedNoun(m)}
 	case diskwork.OldEntries:
-		return Label{work.Does + " " + spanWords(m), work.Why}
+		return Label{What: work.Does + " " + spanWords(m)}
 	case diskwork.NewSnapshot, diskwork.OldSnapshot:
 		return Label{work.Does + " a snapshot", upTo(m)}
 	}
 	return Label{"disk " + work.Noun, m.Label()}
+}
+
+// coverage says whether the snapshot has the entries of a compaction. It is empty if that is not known.
+func coverage(v replay.View, compaction replay.MachineView) string {
+	lost, ok := facts.Uncovered(v, compaction)
+	switch {
+	case !ok:
+		return ""
+	case lost.Last > 0:
+		return "the snapshot lacks " + lost.Entries()
+	}
+	return "covered by the snapshot"
 }
 
 func diskBarrierLabel(m replay.MachineView) Label {

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/majority"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -53,8 +54,19 @@ func corrupts(node, value string) string {
 	return text + ". " + GuardedRule(c.Field.Variable)
 }
 
+// claims describes entries that are only committed by a changed commitIndex. See facts.ClaimOf.
+func claims(c recorded.Corruption, entries string) string {
+	return fmt.Sprintf("%s takes %s for committed, because you set its commitIndex to %d. That alone applies nothing on %[1]s", c.Node, entries, c.New)
+}
+
 // GuardedRule says what raft needs a variable for, without the last period.
-func GuardedRule(v raftvar.Variable) string { return "It guards this rule: " + v.Spec().Rule }
+func GuardedRule(v raftvar.Variable) string {
+	text := "It guards this rule: " + v.Spec().Rule
+	if v == raftvar.CommitIndex { // the rule suggests that the node itself applies too early
+		text += ". Raising a leader's makes its followers apply early. Raising a follower's stops its applies"
+	}
+	return text
+}
 
 // timerExpires describes catalog.AttrTimedOut.
 func timerExpires(node string) string {

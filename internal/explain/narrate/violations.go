@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -29,8 +30,25 @@ func SpelledOut(b rules.Violation) rules.Violation {
 	reason := *b.InternalReason()
 	b.Sentence = cmp.Or(reason.SpelledOut, b.Sentence)
 	if reason.Cause == reasons.ForbiddenMove {
-		b.Sentence = "it " + b.Sentence
+		b.Sentence = moverOf(b) + " " + b.Sentence
 	}
+	return b
+}
+
+// moverOf names the machine that has made a forbidden move.
+func moverOf(b rules.Violation) string {
+	if entry := b.InternalReason().Entry; entry.Index > 0 {
+		return fmt.Sprintf("%s's entry %d (term %d)", List(b.Nodes), entry.Index, entry.Term)
+	}
+	return "an operation" + Around(" of ", List(b.Nodes), "")
+}
+
+// WithoutAssignments returns a violation that does not list the changed variables, for a text that quotes their commands.
+func WithoutAssignments(b rules.Violation) rules.Violation {
+	sentence, _ := splitViolation(b)
+	tampering := &b.InternalReason().Tampering
+	*tampering = reasons.Tampering{Election: tampering.Election, Logs: tampering.Logs}
+	b.Sentence = sentence + tampering.Postscript()
 	return b
 }
 

@@ -12,7 +12,9 @@ import (
 // violationOf describes a state change that package catalog does not allow.
 func violationOf(v replay.View, m replay.MachineView, e *sm.Event) string {
 	name := "the run"
-	if m.Known() {
+	if facts.Is(m, catalog.Entry) {
+		name = m.Node() + "'s entry " + indexOf(m)
+	} else if m.Known() {
 		name = m.Name()
 	}
 	return "an invariant is broken by " + name + ": " + clipReason(e.Text) + facts.TamperingAt(v).Postscript()

@@ -147,6 +147,9 @@ func downWords(r facts.VoteReason) string {
 	case !r.Op.Known():
 		return "it has never started"
 	case r.Op.StateName() == catalog.Crashed:
+		if cause, _ := whyNoStart(r.At, r.Op); cause != "" {
+			return "it failed to start: " + cause
+		}
 		return "it crashed at " + human.Rounded(r.Since, 3)
 	}
 	return "it shut down at " + human.Rounded(r.Since, 3)

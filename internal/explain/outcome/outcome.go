@@ -77,6 +77,7 @@ type Item struct {
 	During []periods.Event
 
 	Causes        blame.Causes // that its maker knows; examples add the others
+	Named         blame.Causes // those that its Finding names, so that its text does not quote them again
 	SparesClients bool         // Stuck: no client waits for it
 
 	Period  periods.Period // of the kinds that come from sums

@@ -42,6 +42,18 @@ func (o *Outcome) Texts() (all []string) {
 	return all
 }
 
+// Lead returns the first of the Lines. Among a handful of writes, it also says why one has failed, even if something else is worse.
+func (o *Outcome) Lead() string {
+	first := o.Lines(1)[0]
+	failed := slices.IndexFunc(o.Items, func(x Item) bool { return x.Kind == Failed && len(x.Writes) > 0 })
+	if failed <= 0 || o.Failure != nil {
+		return first
+	}
+
+	var earlier told
+	return narrate.JoinSentences(o.Items[0].text(&earlier), o.Items[failed].text(&earlier))
+}
+
 // Headline returns the Harm of the worst item, or else the Totals.
 func (o *Outcome) Headline() string {
 	if worst, ok := o.Worst(); ok {

@@ -40,7 +40,10 @@ func (x Item) text(earlier *told) string {
 
 // after lists the plain events before an item, unless all are told. Half of that list would seem to be all of it.
 func (x Item) after(earlier *told) string {
-	plain := where(x.After, isPlain)
+	isNamed := func(e periods.Event) bool { return x.Named.Has(e.Position) }
+	earlier.add(where(x.After, isNamed)...)
+
+	plain := slices.DeleteFunc(where(x.After, isPlain), isNamed)
 	if len(earlier.without(plain)) == 0 {
 		return ""
 	}

@@ -233,12 +233,9 @@ func waits(b *strings.Builder, path []latency.Stretch) {
 
 // legendOf names the fault rules behind the story of a machine, and behind what is wrong at the end.
 func legendOf(end, near replay.View, m *replay.Machine, run *health.Survey) []string {
-	var legend latency.Legend
+	legend := run.Findings.Rules(end)
 	_, first, last := subjects(near, m)
 	legend.AddHits(near.Timeline().At(last), first)
 	legend.AddPath(latency.CallPath(near, m))
-	if len(run.Findings) > 0 {
-		legend.AddLasting(end)
-	}
 	return legend.Lines(end)
 }

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -59,6 +60,7 @@ type likeness struct {
 	traits  traits
 	absence facts.Absence
 	fault   facts.Fault
+	change  recorded.Corruption
 	frozen  bool // the node itself, and not its leader
 	leads   bool // of a shutdown: its heartbeats can go on
 
@@ -72,6 +74,7 @@ type likeness struct {
 func (m moment) likenessOf(x Item) likeness {
 	n := m.Node(x.Node)
 	like := likeness{traits: x.Cause.traits, absence: x.Cause.Absence, fault: x.Cause.Fault, frozen: n.Frozen}
+	like.change = x.Cause.Blockage.Change
 	like.leads = x.Kind == Shutdown && n.Role == catalog.Leader
 	if x.Kind == Lag {
 		_, like.absence = m.obstacle(x.Node)

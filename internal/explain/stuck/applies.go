@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,10 +20,27 @@ func (m moment) hungApply(node string) []Item {
 		return nil
 	}
 	_, index, _ := entry.Position()
-	lacks := int(max(n.Commit, m.Node(m.leader).Commit) - index + 1)
+	lacks := int(max(index, committed(m.View, node), committed(m.View, m.leader)) - index + 1)
 	line := fmt.Sprintf("%s's FSM is %s behind: entry %d has been in FSM.Apply for %s%s",
 		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(entry))
 	return m.item(StateMachine, node, lacks, entry.Since(), line, entry)
+}
+
+// skippedApplies reports a follower that a raised commit index keeps from applying what its leader has committed.
+func (m moment) skippedApplies(node string) []Item {
+	b, entry := facts.ApplyBlockage(m.View, node)
+	if !b.Exists() || entry.Since() > m.due {
+		return nil
+	}
+	index := facts.IndexOf(entry.Machine)
+	goal := committed(m.View, m.leader)
+	if min(goal, committed(m.then, m.leader)) < index {
+		return nil
+	}
+
+	lacks := int(goal - index + 1)
+	line := fmt.Sprintf("%s's FSM is %s behind: %s", node, human.Count(lacks, "entry"), latency.Variable(b).Clause())
+	return []Item{{Kind: StateMachine, Node: node, Count: lacks, Since: entry.Since(), Line: line, Cause: Cause{Blockage: b}}}
 }
 
 // hungStart reports a node that a fault keeps in NewRaft, which restores its snapshot.
@@ -70,7 +88,7 @@ func (m moment) slowApply(node string) []Item {
 	began := facts.First(m.View, entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
 	// A full queue stops the node's commit index too, so the leader's is the measure.
 	lacks := func(v replay.View) uint64 {
-		return behind(v.Node(node).Applied, max(v.Node(node).Commit, v.Node(m.leader).Commit))
+		return behind(v.Node(node).Applied, max(committed(v, node), committed(v, m.leader)))
 	}
 	applied := behind(began.Node(node).Applied, n.Applied)
 	if applied == 0 || !m.fallsBehind(began, lacks) || m.isDraining(node, lacks) {

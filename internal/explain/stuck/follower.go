@@ -81,14 +81,18 @@ func (m moment) stalledSince(node string, has uint64, underLeader replay.View) r
 func (m moment) uninformed(node string) []Item {
 	knows := func(v replay.View) uint64 { n := v.Node(node); return max(n.Commit, n.Snapshot) }
 	commit := knows(m.View)
-	if !m.records.CommitIndexes || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
+	if !m.records.CommitIndexes || commit >= min(committed(m.then, m.leader), committed(m.View, m.leader)) || commit > knows(m.then) {
 		return nil
 	}
 	began := facts.First(m.View, 0, func(v replay.View) bool {
 		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
 	})
-	count := int(behind(commit, m.Node(m.leader).Commit))
+	count := int(behind(commit, committed(m.View, m.leader)))
 	why, cause := m.whyStalled(node)
+	if b := facts.FollowerCommitBlockage(m.View, node); b.Exists() && cause.Absence == facts.Present {
+		why = latency.Variable(b).Clause()
+		cause = Cause{Blockage: b}
+	}
 	cause.traits |= lacksCommitIndex
 	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
 	return []Item{{Kind: Follower, Node: node, Count: count, Since: began.Now(), Line: line, Cause: cause}}
@@ -179,17 +183,19 @@ func (m moment) whyStalled(node string) (string, Cause) {
 		return m.leader + " cannot read the snapshot for it, with " + quote(err) + ByUser(read), m.causedBy(read)
 	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
-	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
+	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && len(open) == 0 {
 		return "it waits for " + u.Noun(), Cause{traits: unreadableEntry}
+	}
+	if b := facts.SendBlockage(m.View, m.leader, node); b.Exists() && len(open) == 0 {
+		return latency.Variable(b).Clause(), Cause{Blockage: b}
 	}
 	// The deadline of a large snapshot is hours away, so earlier failures no longer matter.
 	awaitsLargeSnapshot := len(open) > 0 && open[0].Kind().Model() == catalog.InstallRPC && facts.PayloadOf(m.View, m.Of(open[0])).Known()
 	if failed.count == 0 || awaitsLargeSnapshot {
 		if len(open) > 0 {
-			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
+			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, latency.NounOf(open[0]), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
-		cause := cmp.Or(facts.TamperingAt(m.View).Postscript(), ", and the cause is unknown")
-		return m.leader + " has no request to it in flight" + cause, Cause{}
+		return m.leader + " has no request to it in flight, and the cause is unknown", Cause{}
 	}
 	why := m.leader + "'s last request failed with " + m.why(failed.last)
 	if failed.last.StateName() == catalog.Rejected {

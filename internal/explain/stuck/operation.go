@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,11 +28,23 @@ func (m moment) busyText(op replay.MachineView) string {
 		}
 		return text
 	}
-	what := "its disk has been busy with " + op.Name()
+	what := "its disk has been busy with " + latency.NounOf(op.Machine)
 	if facts.Is(op, catalog.Restore) {
 		what = "it has been restoring a snapshot"
 	}
-	return what + " for " + m.since(op.Born()) + ByUser(op)
+	return what + " for " + m.since(m.beganWork(op)) + ByUser(op)
+}
+
+// beganWork returns when a disk operation left the queue: it began to run, or a user held it.
+func (m moment) beganWork(op replay.MachineView) sm.Time {
+	began := facts.Entered(m.View, op.Machine, catalog.Writing, catalog.Deleting)
+	if holds := op.Holds(); len(holds) > 0 {
+		began = min(began, holds[0].From)
+	}
+	if began == facts.Forever {
+		return op.Born()
+	}
+	return began
 }
 
 // leaderDisk reports a leader whose disk hangs.

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -42,9 +43,9 @@ func (m moment) awaitedText(op replay.MachineView) string {
 	case facts.Capturing(m.View, op.Node()).Machine == op.Machine:
 		return "its FSM.Snapshot"
 	case catalog.IsDisk(kind):
-		return "its disk to finish " + op.Name() + ByUser(op)
+		return "its disk to finish " + latency.NounOf(op.Machine) + ByUser(op)
 	}
-	return peer + " to answer " + op.Name() + ByUser(op) + ", or for rpc-timeout"
+	return peer + " to answer " + latency.NounOf(op.Machine) + ByUser(op) + ", or for rpc-timeout"
 }
 
 // keptByHeartbeats returns the nodes that still follow a stopping leader because of its heartbeats. Those to a peer only end with

@@ -61,6 +61,8 @@ type Cause struct {
 	Operation *replay.Machine // that hangs, is slow, or was the last to fail
 	Fault     facts.Fault     // behind Operation
 	Wait      latency.Cause   // what writes wait for now
+	Blockage  facts.Blockage  // that the Line names
+	Rule      int             // the fault rule that the Line cites
 
 	traits traits
 }
@@ -72,10 +74,14 @@ func (m moment) item(kind Kind, node string, count int, since sm.Time, line stri
 
 // causedBy returns the Cause for an operation, which may be the zero view.
 func (m moment) causedBy(op replay.MachineView) Cause {
+	c := Cause{Operation: op.Machine, Fault: facts.FaultOn(op)}
 	if op.Known() && op.Failed() {
-		return Cause{Operation: op.Machine, Fault: facts.FaultBehind(m.View, op)}
+		c.Fault = facts.FaultBehind(m.View, op)
 	}
-	return Cause{Operation: op.Machine, Fault: facts.FaultOn(op)}
+	if !c.Fault.Slows() || isSlowed(op) {
+		c.Rule = c.Fault.By.Rule
+	}
+	return c
 }
 
 // again is how often something must fail in a row to be stuck. Raft is made to get over a single failure.
@@ -160,7 +166,7 @@ func leaderOf(v replay.View) string {
 
 // progress returns why a node does not keep up, in at most one item.
 func (m moment) progress(node string) []Item {
-	for _, ask := range []func(string) []Item{m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply, m.hungStart} {
+	for _, ask := range []func(string) []Item{m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.skippedApplies, m.slowApply, m.hungStart} {
 		if found := ask(node); found != nil {
 			return found
 		}
@@ -172,3 +178,11 @@ func (m moment) progress(node string) []Item {
 func (m moment) since(at sm.Time) string { return lasting(m.Now() - at) }
 
 func lasting(d sm.Time) string { return human.Lasting(time.Duration(max(d, 0))) }
+
+// committed returns a node's commit index. One that a user has raised counts no entries beyond the log.
+func committed(v replay.View, node string) uint64 {
+	if facts.TrustsCommits(v) {
+		return v.Node(node).Commit
+	}
+	return min(v.Node(node).Commit, facts.Stored(v, node))
+}

@@ -84,13 +84,13 @@ func TestAt(t *testing.T) {
 			"# are behind the full FSM queue (fsmMutateCh, 128 batches)"},
 		{"hung leader", "hold append n2" + five, "writes: 5 writes have had no answer for up to 3 s, and wait for n2's write of entry 3, held by rule 1"},
 		{"hung leader without writes", "hold append n2; demote n3; advance 3s",
-			"disk: n2 leads, but can commit nothing: its disk has been busy with append# for 3 s (held by rule 1)"},
+			"disk: n2 leads, but can commit nothing: its disk has been busy with the write of entry # for 3 s (held by rule 1)"},
 		{"hung majority", "crash n3; hold append n1" + five,
 			"writes: 5 writes have had no answer for up to 3 s, and wait for n1's write of entry 3…\n" + stalled + "its disk …"},
 
 		{"cut", "cut n1 | n2 n3" + five, stalled + "it is cut off from n2"},
 		{"frozen", "freeze n1" + five, stalled + "it is frozen"},
-		{"hung disk", "hold append n1" + five, stalled + "its disk has been busy with append# for 3 s (held by rule 1)"},
+		{"hung disk", "hold append n1" + five, stalled + "its disk has been busy with the write of entry # for 3 s (held by rule 1)"},
 		{"failing disk", "fail append n1" + five, stalled + `it rejected n2's last request with "store failed: input/output error" (rule 1)…`},
 		{"failing disk under a new leader", "client rate=20 set=1; advance 1s; fail append n1; advance 2s; transfer n3 wait; advance 3s",
 			`follower: n1 is # entries behind, and has made no progress for 5 s: it rejected n3's last request with "store failed: …`},
@@ -126,7 +126,7 @@ func TestAt(t *testing.T) {
 			"writes: 1 write has had no answer for 3 s, and waits for raft's backoff for n1 (# failures), after the request with … had failed in n1's write of entry 3 (…), or for the offline node n3\nfollower: …"},
 		{"writes before and in a backoff", "crash n3; hold append n1; client rate=40 set=1; advance 4s",
 			"writes: # writes have had no answer for up to # s, and wait for n1's write of entry 3, held by rule 1, or for the offline node n3\nfollower: …"},
-		{"hung write of the term", "hold meta n2; cut n2 | n1 n3; advance 5s; heal; advance 5s", "follower: n2 is …: its disk has been busy with meta# for # s (held by rule 1)"},
+		{"hung write of the term", "hold meta n2; cut n2 | n1 n3; advance 5s; heal; advance 5s", "follower: n2 is …: its disk has been busy with the write of its term or vote for # s (held by rule 1)"},
 		{"hung start", "write n2 set a 1 wait; advance 200ms; snapshot n1 wait; hold restore n1; crash n1; restart n1; advance 3s",
 			"state-machine: n1 has not finished starting: it has been restoring a snapshot for 3 s (held by rule 1)"},
 		{"hung restore of a backup", "write n2 set a 1 wait; snapshot n2 wait; hold restore n2; restore from=n2; advance 3s",
@@ -180,10 +180,10 @@ func TestShutdown(t *testing.T) {
 		request = "hold append-rpc n2>n1; write n2 set a 1 wait; write n2 set a 2 x5 wait; stop n2; advance 20s"
 	)
 	for _, c := range []struct{ name, text, want string }{
-		{"request", request, "shutdown: n2 has been shutting down for 20 s: it waits for n1 to answer append-rpc# (held by rule 1), or for rpc-timeout. " +
+		{"request", request, "shutdown: n2 has been shutting down for 20 s: it waits for n1 to answer the request with entry 4 (held by rule 1), or for rpc-timeout. " +
 			"Its heartbeats continue, and keep n1 from electing another leader\nelections: # elections in 20 s had no winner. Now n1 refuses to vote for n3: …"},
 		{"disk", "hold append n2; write n2 set a 2; advance 10ms; stop n2; advance 5s",
-			"shutdown: n2 has been shutting down for 5 s: it waits for its disk to finish append# (held by rule 1). " +
+			"shutdown: n2 has been shutting down for 5 s: it waits for its disk to finish the write of entry # (held by rule 1). " +
 				"Its heartbeats continue, and keep n1 and n3 from electing another leader\nwrites: 1 write …"},
 		{"follower", "advance 200ms; hold fsm n1; write n2 set a 2 wait; advance 200ms; stop n1; advance 5s",
 			"shutdown: n1 has been shutting down for 5 s: it waits for its FSM.Apply of entry 4 (held by rule 1)"},
@@ -240,7 +240,7 @@ func TestRealServers(t *testing.T) {
 		{"stopped", func(c *servertest.Cluster) { c.Servers[2].Stop() }, ""},
 		{"cut", func(c *servertest.Cluster) { c.Servers[2].Cut(true) }, "follower: n3 is 5 entries behind, and has made no progress for # s: n1's last request failed with …"},
 		{"hung disk", func(c *servertest.Cluster) { c.Servers[2].SlowDisk(4 * time.Second) },
-			"follower: n3 is 5 entries behind, and has made no progress for # s: its disk has been busy with append# for # s"},
+			"follower: n3 is 5 entries behind, and has made no progress for # s: its disk has been busy with the write of entry # for # s"},
 		{"hung FSM", func(c *servertest.Cluster) { c.Servers[2].SlowApply(4 * time.Second) },
 			"state-machine: n3's FSM is 5 entries behind: entry # has been in FSM.Apply for # s"},
 	} {
@@ -303,10 +303,10 @@ func TestBackgroundWork(t *testing.T) {
 	for _, c := range []struct{ option, held, fault, want string }{
 		{"disk-mode=pipelined", "compact", "drop append-rpc n2>n1", dropped},
 		{"disk-mode=sync", "compact", "drop append-rpc n2>n1", dropped},
-		{"disk-mode=pipelined", "compact", "hold append n1", "its disk has been busy with append# for # s (held by rule 2)"},
-		{"disk-mode=sync", "compact", "advance 1ms", "its disk has been busy with compact# for # s (held by rule 1)"},
+		{"disk-mode=pipelined", "compact", "hold append n1", "its disk has been busy with the write of entry # for # s (held by rule 2)"},
+		{"disk-mode=sync", "compact", "advance 1ms", "its disk has been busy with the compaction of entries 1 to 6 for # s (held by rule 1)"},
 		{"nodes=5", "snapshot", "drop append-rpc n2>n1", dropped},
-		{"snapshot-disk=shared", "snapshot", "advance 1ms", "its disk has been busy with snapshot# for # s (held by rule 1)"},
+		{"snapshot-disk=shared", "snapshot", "advance 1ms", "its disk has been busy with the write of the snapshot for # s (held by rule 1)"},
 	} {
 		t.Run(c.option+" "+c.fault, func(t *testing.T) {
 			v := end(t, "cluster seed=4 leader=n2 TrailingLogs=2 "+c.option+"\nrun until leader; write n2 set a 1 x6 wait; advance 300ms; "+
@@ -321,7 +321,7 @@ func TestWhyNoWinner(t *testing.T) {
 	tier.Slow(t)
 	const heldVoter = "hold disk n3; write n1 set a 1 wait; cut n1 | n2 n3"
 	for name, c := range map[string]struct{ text, want string }{
-		"held voter":   {sized("") + heldVoter, "n3 does not answer n2: its disk has been busy with append# for # s (held by rule 1)"},
+		"held voter":   {sized("") + heldVoter, "n3 does not answer n2: its disk has been busy with the write of entry # for # s (held by rule 1)"},
 		"long timeout": {sized("rpc-timeout=1m") + heldVoter, "n3 does not answer n2: its disk …"},
 		"cut snapshot": {sized(largeSnapshots) + n3Late + "advance 8s; cut n1 | n2 n3",
 			"n3 does not answer n2: it has been waiting for the bytes of n1's snapshot for # s, and that link is cut"},
@@ -379,4 +379,9 @@ func TestJoinedIgnoresTheWording(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestQueuedTimeIsNoWork(t *testing.T) {
+	run := scenariotest.Lines(t, n2Leads+"delay disk n1 by=3s; write n2 set a 1; advance 100ms; transfer n3; advance 5500ms")
+	expect(t, stuck.At(run.View()), "follower: n1 …: its disk has been busy with the write of its term or vote for 2.6 s (delayed by rule 1)")
 }

@@ -19,6 +19,7 @@ type group struct {
 	reason    string
 	operation *replay.Machine // that reason names; may be nil
 	byUser    bool            // reason names a fault
+	rule      int             // that reason cites
 	oldest    replay.MachineView
 	count     int
 	moving    bool // bytes that move explain the wait
@@ -90,6 +91,10 @@ func (m moment) writes() (all []Item) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
 				cause.Wait = g.wait
+				cause.Rule = g.rule
+				if b, ok := g.first.Root().(latency.Variable); ok && !g.varies {
+					cause.Blockage = facts.Blockage(b)
+				}
 				all = append(all, Item{Kind: Writes, Node: node, Count: g.count, Since: g.oldest.Born(), Line: m.waitText(g), Cause: cause})
 			}
 		}
@@ -107,12 +112,13 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), operation: s.Operation(), moving: m.waitsForBytes(s)})
+			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), rule: s.Rule(), operation: s.Operation(), moving: m.waitsForBytes(s)})
 		}
 		g := &all[i]
 		g.varies = g.varies || !m.waitAlike(g.first, s)
 		if s.Faulted() && !g.byUser { // in a batch, only one entry has the fault
 			g.reason, g.operation, g.byUser, g.moving = s.RootReason(), s.Operation(), true, false
+			g.rule = s.Rule()
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -43,7 +44,7 @@ func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 	switch n := v.Node(r.Node); {
 	case r.Cause == facts.VoterDown && n.Life == 0:
 		return remedy("start "+r.Node, grammar.Start{Nodes: []string{r.Node}})
-	case r.Cause == facts.VoterDown && !n.Up:
+	case r.Cause == facts.VoterDown && !n.Up && !panicsAgain(v, r.Node):
 		return remedy("restart "+r.Node, grammar.Restart{Node: r.Node})
 	case r.Cause == facts.NodeFrozen && n.Frozen:
 		return remedy("thaw "+r.Node, grammar.Thaw{Node: r.Node})
@@ -59,6 +60,28 @@ func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 		return remedy("make room on "+voter+"'s disk", grammar.Disk{Node: voter, State: grammar.DiskHeal})
 	}
 	return Remedy{}
+}
+
+// panicsAgain reports whether raft has panicked over a node's log at its last start, and no command has changed its disk since.
+func panicsAgain(v replay.View, node string) bool {
+	life := v.Newest(catalog.Node, node)
+	if !life.Known() || catalog.ParseCrash(life.Text(catalog.AttrReason)).Cause != catalog.PanicAtStart {
+		return false
+	}
+
+	mayRepair := func(position uint32) bool {
+		switch c := recorded.At(v.Timeline(), int(position)).Done().(type) {
+		case grammar.Forge:
+			return slices.Contains(c.Nodes, node)
+		case grammar.Disk:
+			return c.Node == node
+		case grammar.Clear: // a rule may have kept it from loading its snapshot
+			return true
+		}
+		return false
+	}
+	earlier := len(facts.Before(v, life).Commands())
+	return !slices.ContainsFunc(v.Commands()[earlier:], mayRepair)
 }
 
 // releases returns the commands that let a held operation continue. They also end its rules, which would hold the next one.

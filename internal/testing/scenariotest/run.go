@@ -43,7 +43,22 @@ func Lines(t testing.TB, text string) *replay.Timeline {
 	return run(t, "test", strings.NewReader(text))
 }
 
+// Breaking is Lines for a scenario without expectations, which may break any invariant.
+func Breaking(t testing.TB, text string) *replay.Timeline {
+	t.Helper()
+	return play(t, "test", strings.NewReader(text)).Kept
+}
+
 func run(t testing.TB, name string, in io.Reader) *replay.Timeline {
+	t.Helper()
+	v := play(t, name, in)
+	if !v.OK() {
+		t.Fatalf("%s: %s", name, v.Failure())
+	}
+	return v.Kept
+}
+
+func play(t testing.TB, name string, in io.Reader) scenario.Verdict {
 	t.Helper()
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
@@ -53,8 +68,8 @@ func run(t testing.TB, name string, in io.Reader) *replay.Timeline {
 		t.Fatal(err)
 	}
 	v, err := scenario.Run(context.Background(), file, io.Discard, scenario.Options{Whole: true})
-	if err != nil || !v.OK() {
+	if err != nil {
 		t.Fatalf("%s: %v, %s", name, err, v.Failure())
 	}
-	return v.Kept
+	return v
 }

@@ -32,7 +32,7 @@ type positions struct {
 // Of takes a survey that is complete at a view, and any of its tables. It fails like window.VisitMachines.
 func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View) (*Run, error) {
 	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
-	r.headline.Text = s.Outcome.Lines(1)[0]
+	r.headline.Text = s.Outcome.Lead()
 	if f := s.Outcome.Failure; f != nil {
 		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)
 	} else if len(s.Outcome.Items) > 0 { // the list has the other items

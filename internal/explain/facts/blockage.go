@@ -1,0 +1,206 @@
+package facts
+
+import (
+	"slices"
+
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// This file finds the changed variable that keeps raft from its next step. For example:
+//
+//	corrupt raft n1 startIndex=100
+//	write n1 set x 1
+//
+// All three nodes store entry 3, and n1 gets both answers. No operation is open, so no event shows what the write waits for. But the
+// value lasts as long as n1 leads, and no majority has entry 100. So CommitBlockage returns BelowStart for that change.
+//
+// An earlier change alone proves nothing. Each function checks that the value is still in force, and that raft's rule stops at it.
+
+// Blockage is a changed variable that keeps its node from committing, sending or applying. The zero value means none.
+type Blockage struct {
+	Effect BlockageEffect
+	Change recorded.Corruption
+	Index  uint64 // see the effects
+	Peer   string
+}
+
+// BlockageEffect says what a Blockage does.
+type BlockageEffect uint8
+
+// The effects.
+const (
+	BelowStart     BlockageEffect = iota + 1 // the leader commits nothing until a majority has Index
+	Uncounted                                // it has not counted the copies since the match index of Peer was raised
+	MatchForgotten                           // Peer had confirmed Index, and is not asked again
+	IndexReused                              // it had committed Index before it stored another entry there
+	EntryMissing                             // a request to Peer needs Index, and the leader has neither that nor a snapshot
+	EntryHidden                              // the leader takes Index for its last entry, so it sends no later one
+	CommitCapped                             // a follower takes Index for its last entry, so it commits no later one
+	AppliesSkipped                           // a follower applies nothing until its leader has committed Index
+)
+
+// Exists reports whether there is a blockage.
+func (b Blockage) Exists() bool { return b.Effect != 0 }
+
+// lastChange returns the newest change of a field in a node's present life. A leader's variables end with its leadership.
+func lastChange(v replay.View, node string, variable raftvar.Variable, peer string) (_ recorded.Corruption, ok bool) {
+	for _, c := range slices.Backward(recorded.Corruptions(v.Timeline(), v.Events())) {
+		if c.Node != node || c.Field != (raftvar.Field{Variable: variable, Peer: peer}) {
+			continue
+		}
+
+		life := v.Newest(catalog.Node, node)
+		isSameLife := IsOpen(life) && life.Life() == c.Life
+		return c, isSameLife && (!variable.Spec().OfLeader || LastMove(life) < c.Event)
+	}
+	return recorded.Corruption{}, false
+}
+
+// CommitBlockage returns what keeps a leader from committing an entry, although enough followers have answered.
+func CommitBlockage(v replay.View, leader string, index uint64) Blockage {
+	if c, ok := lastChange(v, leader, raftvar.StartIndex, ""); ok && index < c.New && !hasMajority(v, leader, c.New) {
+		return Blockage{Effect: BelowStart, Change: c, Index: c.New}
+	}
+
+	if c, ok := lastChange(v, leader, raftvar.LastLogIndex, ""); ok && c.New < index {
+		entry := EntryAt(v, leader, index)
+		if entry.Known() && entry.BornEvent() > c.Event && Before(v, entry).Node(leader).Commit >= index {
+			return Blockage{Effect: IndexReused, Change: c, Index: index}
+		}
+	}
+
+	for _, peer := range v.Voters(leader) {
+		switch c, ok := lastChange(v, leader, raftvar.MatchIndex, peer); {
+		case !ok || v.Progress(leader, peer).Match != c.New:
+		case c.New < index && index <= c.Old && !hasMajority(v, leader, index):
+			return Blockage{MatchForgotten, c, index, peer}
+		case c.Old < index && index <= c.New && !hasCountedSince(v, c):
+			return Blockage{Uncounted, c, index, peer}
+		}
+	}
+	return Blockage{}
+}
+
+// hasMajority reports whether a leader takes an index for stored on a majority.
+func hasMajority(v replay.View, leader string, index uint64) bool {
+	return v.Quorum(leader).Majority(func(voter string) bool { return matchOf(v, leader, voter) >= index })
+}
+
+// hasCountedSince reports whether another match index has risen after a change. Only that makes raft count (commitment.go, match).
+func hasCountedSince(v replay.View, c recorded.Corruption) bool {
+	then := At(v, c.At)
+	return slices.ContainsFunc(v.Voters(c.Node), func(voter string) bool {
+		return voter != c.Field.Peer && matchOf(v, c.Node, voter) > matchOf(then, c.Node, voter)
+	})
+}
+
+func matchOf(v replay.View, leader, voter string) uint64 {
+	if voter == leader {
+		return Stored(v, leader)
+	}
+	return v.Progress(leader, voter).Match
+}
+
+// SendBlockage returns what keeps a leader from sending its next entries to a peer.
+func SendBlockage(v replay.View, leader, peer string) Blockage {
+	if TrustsCommits(v) {
+		return Blockage{}
+	}
+
+	next := v.Progress(leader, peer).Next
+	missing := MissingFor(v, leader, peer)
+	isInVain := missing > 0 && v.Node(leader).Snapshot == 0
+	if c, ok := lastChange(v, leader, raftvar.NextIndex, peer); ok && isInVain && next == c.New && missing < next {
+		return Blockage{EntryMissing, c, missing, peer}
+	}
+
+	if c, ok := SkippedBy(v, leader, missing); ok && isInVain {
+		return Blockage{EntryMissing, c, missing, peer}
+	}
+
+	if _, backsOff := v.Paused(peer); backsOff { // its retry can still have the last index from before the change
+		return Blockage{}
+	}
+	_, last := v.RaftEnd(leader)
+	if c, ok := lastChange(v, leader, raftvar.LastLogIndex, ""); ok && last < next && next <= min(c.Old, Stored(v, leader)) {
+		return Blockage{EntryHidden, c, last, peer}
+	}
+	return Blockage{}
+}
+
+// SkippedBy returns the change that has raised a node's lastLogIndex over an index. The hole that this leaves outlasts a restart.
+func SkippedBy(v replay.View, node string, index uint64) (_ recorded.Corruption, ok bool) {
+	for _, c := range slices.Backward(recorded.Corruptions(v.Timeline(), v.Events())) {
+		if c.Node == node && c.Field.Variable == raftvar.LastLogIndex && c.Old < index && index <= c.New {
+			return c, true
+		}
+	}
+	return recorded.Corruption{}, false
+}
+
+// MissingFor returns an entry that a changed variable makes a leader look for, although its log lacks it. Otherwise, it returns 0.
+func MissingFor(v replay.View, leader, peer string) uint64 {
+	return v.Timeline().Internal().MissingFor(v.Events(), leader, peer)
+}
+
+// FollowerCommitBlockage returns what keeps a follower from taking over its leader's commit index. Raft limits that to its own last
+// index (raft.go, appendEntries).
+func FollowerCommitBlockage(v replay.View, node string) Blockage {
+	c, ok := lastChange(v, node, raftvar.LastLogIndex, "")
+	if _, last := v.RaftEnd(node); !ok || last != c.New || last > v.Node(node).Commit {
+		return Blockage{}
+	}
+	return Blockage{Effect: CommitCapped, Change: c, Index: c.New}
+}
+
+// ApplyBlockage returns what keeps a follower from applying a command, and the first such entry. Raft only applies when a request
+// raises the commit index (raft.go, appendEntries).
+func ApplyBlockage(v replay.View, node string) (b Blockage, first replay.MachineView) {
+	c, ok := lastChange(v, node, raftvar.CommitIndex, "")
+	if !ok {
+		return b, first
+	}
+	n := v.Node(node)
+	if n.Role == catalog.Leader || n.Commit != c.New {
+		return b, first
+	}
+
+	applied := max(n.Applied, n.Snapshot)
+	for _, m := range v.LogBetween(node, applied+1, applied+applyingMax) {
+		entry := v.Of(m)
+		if _, isClaimed := ClaimOf(v, entry); isClaimed && entry.Text(catalog.AttrType) == catalog.TypeCommand {
+			return Blockage{Effect: AppliesSkipped, Change: c, Index: c.New + 1}, entry
+		}
+	}
+	return b, first
+}
+
+// ClaimOf returns the change of commitIndex that alone has put an entry into the state committed. That proves no majority, and
+// passes nothing to the FSM. ok is false for an entry in any other state.
+func ClaimOf(v replay.View, entry replay.MachineView) (c recorded.Corruption, ok bool) {
+	if TrustsCommits(v) || !IsIn(entry, catalog.Committed) {
+		return c, false
+	}
+
+	event, ok := v.Timeline().Internal().Claim(v.Events(), entry.ID())
+	if !ok {
+		return c, false
+	}
+	upToIt := recorded.Corruptions(v.Timeline(), event+1)
+	return upToIt[len(upToIt)-1], true
+}
+
+// CommandOf returns the position of the command that has made a change.
+func CommandOf(v replay.View, c recorded.Corruption) int {
+	commands := v.Timeline().At(c.Event).Commands()
+	for _, position := range slices.Backward(commands) {
+		if _, ok := recorded.At(v.Timeline(), int(position)).Done().(grammar.CorruptRaft); ok {
+			return int(position)
+		}
+	}
+	return c.Event
+}

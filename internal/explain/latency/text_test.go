@@ -1,0 +1,19 @@
+package latency
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestLongPartsFitTheTable(t *testing.T) {
+	write := Listed{Brief: Brief{Label: "set a-long-key a-long-value", Name: "exec#1234", Took: 2e9}}
+	write.mostTook = 1e9
+	for length := 40; length < 70; length++ {
+		write.most = strings.Repeat("x", length)
+		for line := range strings.SplitSeq(new(Summary).SlowestText([]Listed{write}, 0, 80), "\n") {
+			if len([]rune(line)) > 80 {
+				t.Fatalf("%q is too long", line)
+			}
+		}
+	}
+}
