@@ -33,7 +33,7 @@ func TestLiveness(t *testing.T) {
 		t.Skip("the race detector makes runs differ")
 	}
 	const (
-		hangs   = "write-commits: n1 leads, but has committed no write for 17.2 s: its disk has hung in append#"
+		hangs   = "write-commits: n1 leads, but has committed no write for 17.2 s: its disk has hung in the write of entry "
 		refuses = "follower-catches-up: n3 has been stuck at commit index 4 for 17.2 s, while its leader n1 is at 9: it refuses all entries"
 	)
 	for i, c := range []struct{ name, text, want string }{
