@@ -66,12 +66,17 @@ func TestDamageNamesTheCorruption(t *testing.T) {
 		}
 
 		change := fmt.Sprintf("you set %s's %s to %d", c.Node, c.Field(), c.Value)
+		isQuoted := false // by the outcome, whose later items do not repeat it
 		for line := range strings.Lines(out) {
+			isOutcome := strings.HasPrefix(line, "= ") && !strings.HasPrefix(line, "= read#")
+			isQuoted = isQuoted || isOutcome && strings.Contains(line, c.String())
+			isBlamed := strings.Contains(line, change) || isOutcome && isQuoted
+
 			isHarm := tellsOfHarm.MatchString(line)
 			if isHarm {
 				harms++
 			}
-			if isHarm && !strings.Contains(line, change) || tellsOfBug.MatchString(line) {
+			if isHarm && !isBlamed || tellsOfBug.MatchString(line) {
 				t.Errorf("%sdoes not blame the change in:\n%s", line, text)
 			}
 		}
