@@ -82,14 +82,9 @@ func (v View) sinceHeal(all []uint32) []uint32 {
 
 // linksOf returns the links that a command names. It ignores unknown nodes.
 func (t *Timeline) linksOf(c grammar.Cut) (links []link) {
-	for _, a := range c.Left {
-		for _, b := range c.Right {
-			if !t.isNode(a) || !t.isNode(b) {
-				continue
-			}
-			if links = append(links, link{a, b}); !c.OneWay {
-				links = append(links, link{b, a})
-			}
+	for from, to := range c.EachLink {
+		if t.isNode(from) && t.isNode(to) {
+			links = append(links, link{from, to})
 		}
 	}
 	return links

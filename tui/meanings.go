@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/tui/internal/dialog"
@@ -61,9 +62,9 @@ func (m *Model) sayUnhealed(done grammar.Command) {
 	if outdated {
 		m.message.clear()
 	}
-	typedHeal := resolve.HealsAll(done) && !m.walk().Busy()
+	typedHeal := injected.HealsAll(done) && !m.walk().Busy()
 	if outdated || typedHeal {
-		remaining := resolve.Unhealed(m.scene.End, m.current().Report().Rules)
+		remaining := injected.Unhealed(m.scene.End, m.current().Report().Rules)
 		m.message.say(remaining)
 		m.message.unhealed = remaining != ""
 	}

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/paper"
@@ -256,8 +257,8 @@ func (r *runner) command(cmd grammar.Command) error {
 	if _, ok := cmd.(grammar.Clear); ok {
 		r.cleared(rules)
 	}
-	if resolve.HealsAll(cmd) && err == nil {
-		if text := resolve.Unhealed(r.session.Timeline().View(), r.session.Status().Rules); text != "" {
+	if injected.HealsAll(cmd) && err == nil {
+		if text := injected.Unhealed(r.session.Timeline().View(), r.session.Status().Rules); text != "" {
 			r.w.say("%s", text)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -15,7 +14,7 @@ import (
 type Hindrance struct {
 	Stalemate bool    // no node can win an election
 	Waited    sm.Time // since the injection, if that is too long; else 0
-	Faults    []resolve.Fault
+	Faults    []injected.Remedy
 }
 
 // hindrance returns nil if the truncation takes its usual course.
@@ -39,22 +38,23 @@ func (p *Progress) hindrance(v replay.View) *Hindrance {
 		return nil
 	}
 
-	h.Faults = append(p.otherCuts(v), resolve.Faults(v, new(injected.Tracker).Rules(v))...)
+	active := new(injected.Tracker).Active(v)
+	h.Faults = append(p.otherCuts(v, active), active.Remedies(v)...)
 	return &h
 }
 
 // otherCuts returns the cuts that the user must heal. While the fate is open, that is not the truncation's own.
-func (p *Progress) otherCuts(v replay.View) (all []resolve.Fault) {
+func (p *Progress) otherCuts(v replay.View, active injected.List) (all []injected.Remedy) {
 	nodes := v.Roster()
 	if p.Fate == replay.FateUndecided && len(p.others) > 0 {
 		nodes = p.others
 	}
 
 	for i, node := range nodes {
-		peers := slices.DeleteFunc(slices.Clone(nodes[i+1:]), func(peer string) bool { return !v.IsCut(node, peer) && !v.IsCut(peer, node) })
+		peers := slices.DeleteFunc(slices.Clone(nodes[i+1:]), func(peer string) bool { return !active.Cuts(node, peer) && !active.Cuts(peer, node) })
 		if len(peers) > 0 {
 			links := grammar.Cut{Left: []string{node}, Right: peers}
-			all = append(all, resolve.Fault{What: links.String(), End: grammar.Heal(links)})
+			all = append(all, injected.Remedy{Kind: injected.Cut, What: links.String(), End: grammar.Heal(links)})
 		}
 	}
 	return all

@@ -6,8 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/explain/injected"
 	"raftscope/replay"
 )
 
@@ -157,12 +156,7 @@ func (p Progress) Trouble(finding string) string {
 }
 
 // OtherFaults names some faults, and the commands that end them.
-func OtherFaults(faults []resolve.Fault) string {
-	var what []string
-	var ends []grammar.Command
-	for _, f := range faults {
-		what = append(what, f.What)
-		ends = append(ends, f.End)
-	}
-	return "Other faults: " + strings.Join(what, ", ") + ". To end them, type: " + resolve.Line(ends)
+func OtherFaults(all []injected.Remedy) string {
+	faults, line := injected.Summary(all)
+	return "Other faults: " + faults + ". To end them, type: " + line
 }

@@ -3,12 +3,11 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"raftscope/engine/internal/fault"
 	"raftscope/internal/base/errtext"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -101,8 +100,7 @@ func (w *World) salvage(p truncation.Plan, timeout error) error {
 		return w.truncate(grammar.Truncate{Machine: p.Goal.Ref()}) // it heals, so it does not get here again
 	}
 
-	rules := slices.DeleteFunc(w.Rules(), func(r grammar.RuleState) bool { return r.Spent })
-	if faults := resolve.Faults(v, rules); len(faults) > 0 {
+	if faults := injected.ActiveNow(v, w.Rules()).Remedies(v); len(faults) > 0 {
 		return errtext.Advise(timeout, "%s", truncation.OtherFaults(faults))
 	}
 	return timeout

@@ -8,6 +8,7 @@
 package raftvar
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -83,6 +84,12 @@ func All() (all []Variable) {
 
 // Spec returns the variable's row in the table.
 func (v Variable) Spec() Spec { return specs[v] }
+
+// ShortName returns the name without its path and its peer, like nextIndex.
+func (v Variable) ShortName() string {
+	name := strings.TrimSuffix(cmp.Or(v.Spec().InPaper, v.Spec().Name), AnyPeer)
+	return name[strings.LastIndex(name, ".")+1:]
+}
 
 // PerPeer reports whether a leader has one such variable for each node.
 func (v Variable) PerPeer() bool { return strings.Contains(v.Spec().Name, AnyPeer) }

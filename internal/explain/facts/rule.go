@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Rules returns the positions of the commands that made fault rules, also of cleared ones. The first is rule 1.
@@ -56,4 +57,25 @@ func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {
 		}
 	}
 	return Forever
+}
+
+// OpsOf returns what a rule selects, or what a rule would have to select to hit the operation of a single fault. The view ends
+// before the command. The result is zero if a long run has forgotten that operation.
+func OpsOf(before replay.View, c grammar.Fault) grammar.Ops {
+	if c.Machine.Form == 0 {
+		return c.Ops
+	}
+	op := before.Find(c.Machine)
+	if !op.Known() {
+		return grammar.Ops{}
+	}
+
+	kind := op.Kind().Model()
+	if from, to, ok := op.Ends(); ok {
+		return grammar.Ops{Kind: kind.Name(), From: from, To: to, Answers: IsMessage(op) && op.StateName() != catalog.Sent}
+	}
+	if kind == catalog.Entry {
+		return grammar.Ops{Kind: grammar.FSM, Node: op.Node()}
+	}
+	return grammar.Ops{Kind: kind.Name(), Node: op.Node()}
 }

@@ -1,18 +1,9 @@
-// Package injected says which of the user's faults are active at a moment: rules, faults of single operations, limits of
-// bandwidth and scaled timeouts. The events show these only when they hit, so it follows the commands of the run.
-//
-//	var t injected.Tracker
-//	for _, f := range t.Active(v) {
-//		fmt.Println(f.Node, f.Words(func(node string) string { return node })) // n1 slow network
-//	}
-//
-// Cuts, freezes and bad disks are part of a node's state. Package logdiff has those.
 package injected
 
 import (
-	"math"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -26,134 +17,133 @@ type Tracker struct {
 	commands int // how many it has read
 	events   int // up to where it has counted the hits of rules
 
-	rules    []*rule // the first is rule 1
-	singles  []single
-	links    []link // whose bandwidth a command has changed
-	timeouts []scaling
+	all   []*history
+	open  []*history // those that a later command can end
+	rules []*history // the first is rule 1
 }
 
-// rule is a fault rule with its history. Its numbers are positions of events.
-type rule struct {
-	grammar.Fault
-	made, cleared, spent int
-
-	hits map[sm.ID]bool // only if it has a Count
+// Active returns the faults that last at a moment.
+//
+// A rule with count= stays active if its hits are not in the events, as in the part of a long run that is not loaded.
+func (t *Tracker) Active(v replay.View) List {
+	t.readCommands(v)
+	t.countHits(v.Events())
+	return t.lasting(v)
 }
 
-// never is the position of an event that has not been read.
-const never = math.MaxInt
-
-// single is a fault of one operation.
-type single struct {
-	event int
-	verb  grammar.FaultVerb
-	op    sm.ID
+// ActiveNow is Active for the present of a cluster, which knows what has become of its rules.
+func ActiveNow(v replay.View, rules []grammar.RuleState) List {
+	var t Tracker
+	t.readCommands(v)
+	for _, h := range t.rules {
+		canFire := func(r grammar.RuleState) bool { return r.N == h.Rule && !r.Spent && !r.Cleared }
+		if !slices.ContainsFunc(rules, canFire) {
+			h.spent = h.Event
+		}
+	}
+	return t.lasting(v)
 }
 
-type link struct{ from, to string }
+func (t *Tracker) lasting(v replay.View) (active List) {
+	for _, h := range t.all {
+		if !h.mayLast(v.Events()) {
+			continue
+		}
+		if f := h.at(v); f.Lasts() {
+			active = append(active, f)
+		}
+	}
 
-type scaling struct {
-	grammar.Timeouts
-	event int
+	// A node also goes down by a rule or a panic, and it may never have started.
+	for _, node := range v.Roster() {
+		if target := (Target{Node: node}); !v.Node(node).Up && facts.Simulated(v) && !active.Covers(Down, target) {
+			active = append(active, Fault{Kind: Down, Scope: []Target{target}, To: facts.Forever, End: grammar.Restart{Node: node}})
+		}
+	}
+	return active
 }
 
-// follow reads a run up to a moment.
-func (t *Tracker) follow(v replay.View) {
+// Rules returns the fault rules that are active at a moment. They do not say how often they have fired.
+func (t *Tracker) Rules(v replay.View) (active []grammar.RuleState) {
+	for _, f := range t.Active(v).Of(Rule) {
+		active = append(active, grammar.RuleState{N: f.Rule, Text: f.Command.String()})
+	}
+	return active
+}
+
+// Among returns the faults whose commands are among some positions, which are in order.
+func (t *Tracker) Among(v replay.View, positions []int) (some List) {
+	if len(positions) == 0 {
+		return nil
+	}
+
+	t.readCommands(v)
+	t.countHits(v.Events())
+	for _, position := range positions {
+		i, found := slices.BinarySearchFunc(t.all, position, func(h *history, event int) int { return h.Event - event })
+		if found && position < v.Events() {
+			some = append(some, t.all[i].at(v))
+		}
+	}
+	return some
+}
+
+// readCommands reads the commands of a run up to a moment.
+func (t *Tracker) readCommands(v replay.View) {
 	if run := v.Timeline(); run != t.run {
 		*t = Tracker{run: run, events: run.FirstEvent()}
 	}
 	for all := v.Commands(); t.commands < len(all); t.commands++ {
 		t.read(int(all[t.commands]))
 	}
-	t.countHits(v.Events())
 }
 
-// read reads the command of an event.
+// read reads the command of an event. That can end faults, and begin one.
 func (t *Tracker) read(event int) {
-	switch c := recorded.At(t.run, event).Done().(type) {
-	case grammar.Fault:
-		if c.Machine.Form == 0 {
-			t.rules = append(t.rules, &rule{Fault: c, made: event, cleared: never, spent: never})
-		} else if op := t.run.At(event).Find(c.Machine); op.Known() {
-			t.singles = append(t.singles, single{event, c.Verb, op.ID()})
-		}
-	case grammar.Clear:
-		for i, r := range t.rules {
-			if c.All || c.Rule == i+1 {
-				r.cleared = min(r.cleared, event)
-			}
-		}
-	case grammar.Bandwidth:
-		for _, a := range c.Left {
-			for _, b := range c.Right {
-				t.addLink(link{a, b})
-				t.addLink(link{b, a})
-			}
-		}
-	case grammar.Timeouts:
-		t.timeouts = append(t.timeouts, scaling{c, event})
+	c := recorded.At(t.run, event)
+	if c.Done() == nil || c.Class.Passive() || c.Class == grammar.WorkClass {
+		return
 	}
+
+	for _, h := range t.open {
+		h.endBy(c.Done(), event)
+	}
+	t.open = slices.DeleteFunc(t.open, func(h *history) bool { return !h.mayLast(event + 1) })
+
+	h := begin(t.run.At(event), c)
+	if h == nil {
+		return
+	}
+	if h.Kind == Rule {
+		t.rules = append(t.rules, h)
+		h.Rule = len(t.rules)
+		h.End = grammar.Clear{Rule: h.Rule}
+	}
+	t.all = append(t.all, h)
+	t.open = append(t.open, h)
 }
 
-func (t *Tracker) addLink(l link) {
-	if !slices.Contains(t.links, l) {
-		t.links = append(t.links, l)
-	}
-}
-
-// countHits finds out when the rules with a Count were spent. It only reads the events during which such a rule could fire.
+// countHits finds out when the rules with a count were spent. It only reads the events during which such a rule could fire.
 func (t *Tracker) countHits(end int) {
-	for i, r := range t.rules {
-		if r.Count == 0 {
+	for _, h := range t.rules {
+		count := h.Command.(grammar.Fault).Count
+		if count == 0 || h.spent != never {
 			continue
 		}
-		name := catalog.Hold{Cause: catalog.HoldByRule, Rule: i + 1}.String()
-		for at := max(t.events, r.made); at < min(end, r.cleared) && r.spent == never; at++ {
+
+		name := catalog.Hold{Cause: catalog.HoldByRule, Rule: h.Rule}.String()
+		for at := max(t.events, h.Event); at < min(end, h.ends[0]) && h.spent == never; at++ {
 			e := t.run.Event(at)
 			if e.Type != sm.Attributed || e.Key != catalog.AttrFault {
 				continue
 			}
 			if f, _ := catalog.ParseFault(e.Text); f.By == name {
-				r.hit(e.Machine, at)
+				h.addHit(e.Machine)
+			}
+			if uint64(len(h.hits)) >= count {
+				h.spent = at
 			}
 		}
 	}
 	t.events = max(t.events, end)
-}
-
-func (r *rule) hit(op sm.ID, event int) {
-	if r.hits == nil {
-		r.hits = map[sm.ID]bool{}
-	}
-	r.hits[op] = true
-	if uint64(len(r.hits)) >= r.Count {
-		r.spent = event
-	}
-}
-
-// isActive reports whether a rule can still fire, or still acts on an operation that it has hit.
-func (r *rule) isActive(v replay.View) bool {
-	switch now := v.Events(); {
-	case now <= r.made || now > r.cleared:
-		return false
-	case now <= r.spent:
-		return true
-	}
-	for op := range r.hits {
-		if lasts(r.Verb, v.Machine(op)) {
-			return true
-		}
-	}
-	return false
-}
-
-// lasts reports whether a fault that has hit an operation still acts on it.
-func lasts(verb grammar.FaultVerb, op replay.MachineView) bool {
-	switch {
-	case !op.Known():
-		return false
-	case verb == grammar.Hold:
-		return op.IsHeld()
-	}
-	return op.Open()
 }

@@ -11,8 +11,10 @@ const DiskHeld = "disk held"
 
 // Words returns a fault in a few words, to stand next to its node: "slow network", "drops heartbeat to n2". name returns
 // what to call another node.
-func (f Fault) Words(name func(node string) string) string {
+func (f Mark) Words(name func(node string) string) string {
 	switch {
+	case f.Variable != 0:
+		return f.Variable.ShortName() + " changed"
 	case f.Factor != 0:
 		return "timeouts " + catalog.Factor(f.Factor).String()
 	case f.Rate != 0:
@@ -33,7 +35,7 @@ func (f Fault) Words(name func(node string) string) string {
 }
 
 // noun returns the word for the operations that a fault hits.
-func (f Fault) noun() string {
+func (f Mark) noun() string {
 	slows := f.Verb == grammar.Hold || f.Verb == grammar.Delay
 	switch {
 	case f.Answers && f.Kind == grammar.AnyMessage:
@@ -53,7 +55,7 @@ func (f Fault) noun() string {
 }
 
 // links returns which links of its node a fault is about. It is empty for all of them, and for none.
-func (f Fault) links(name func(node string) string) string {
+func (f Mark) links(name func(node string) string) string {
 	out, in := " to ", " from "
 	if f.Answers { // they travel against their requests
 		out, in = in, out
@@ -75,4 +77,12 @@ func (f Fault) links(name func(node string) string) string {
 		return out + human.JoinAnd(peers)
 	}
 	return ""
+}
+
+// String returns a word for the state.
+func (s State) String() string {
+	return [...]string{
+		Active: "active", PartlyEnded: "partly on", Healed: "healed", Restarted: "restarted", Thawed: "thawed", Cleared: "cleared",
+		Spent: "spent", Ended: "ended",
+	}[s]
 }

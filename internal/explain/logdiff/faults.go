@@ -1,35 +1,59 @@
 package logdiff
 
 import (
+	"slices"
+
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/narrate"
 )
 
 // linksMax is the largest number of nodes for which single cut links are shown.
 const linksMax = 32
 
-// readFaults reads which faults of the user keep a node from working normally, the gravest first.
-func (l *Logs) readFaults(n *Node) {
+// readFaults reads which faults of the user keep each node from working normally, the gravest first.
+func (l *Logs) readFaults(short func(node string) string) {
+	if len(l.View.Faults()) == 0 {
+		return
+	}
+
+	active := l.injected.Active(l.View)
+	for n := range l.eachNode {
+		l.readGraveFaults(n, active)
+	}
+	for _, mark := range active.Marks(l.View.Roster()) {
+		n := l.Find(mark.Node)
+		if words := mark.Words(short); n != nil && !slices.Contains(n.Faults, words) {
+			n.Faults = append(n.Faults, words)
+		}
+	}
+}
+
+// readGraveFaults reads the freeze, the cuts and the bad disk of a node.
+func (l *Logs) readGraveFaults(n *Node, active injected.List) {
 	thawed := n.State
 	thawed.Frozen = false
 	cutOff := narrate.FaultOn(l.View, thawed)
-	full, unreadable := facts.BadDisk(l.View, n.Name)
 
-	if n.State.Frozen && n.State.Up {
-		n.Faults = append(n.Faults, narrate.FaultOn(l.View, n.State))
+	node := injected.Target{Node: n.Name}
+	if active.Covers(injected.Freeze, node) {
+		n.Faults = append(n.Faults, "frozen")
 	}
 	if cutOff != "" {
 		n.Faults = append(n.Faults, cutOff)
 	}
-	if full {
-		n.Faults = append(n.Faults, "disk full")
-	}
-	if unreadable != "" {
-		n.Faults = append(n.Faults, "cannot read "+clean(unreadable))
+	if active.Covers(injected.BadDisk, node) {
+		full, unreadable := facts.BadDisk(l.View, n.Name)
+		if full {
+			n.Faults = append(n.Faults, "disk full")
+		}
+		if unreadable != "" {
+			n.Faults = append(n.Faults, "cannot read "+clean(unreadable))
+		}
 	}
 	if cutOff == "" && len(l.Nodes) <= linksMax {
-		l.addCutLinks(n)
+		l.addCutLinks(n, active)
 	}
 
 	if n.State.Up && len(n.Faults) > 0 {
@@ -39,12 +63,12 @@ func (l *Logs) readFaults(n *Node) {
 
 // addCutLinks says which nodes a node cannot reach because of cut links. It leaves out nodes that are cut
 // off themselves.
-func (l *Logs) addCutLinks(n *Node) {
+func (l *Logs) addCutLinks(n *Node, active injected.List) {
 	var both, oneWay []string
 	for other := range l.eachNode {
 		switch {
-		case !l.View.IsCut(n.Name, other.Name) || l.View.CutOff(other.Name):
-		case l.View.IsCut(other.Name, n.Name):
+		case !active.Cuts(n.Name, other.Name) || l.View.CutOff(other.Name):
+		case active.Cuts(other.Name, n.Name):
 			both = append(both, other.Short)
 		default:
 			oneWay = append(oneWay, other.Short)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -20,6 +21,8 @@ type Logs struct {
 	Term   uint64      // the highest term of a node or an entry, at least 1
 
 	best int // the node that the others are compared with: see Best
+
+	injected injected.Tracker
 }
 
 // indexMax is the highest index that is shown, so that calculations with indexes cannot overflow.
@@ -32,7 +35,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	if more := len(names) - cap(l.Nodes); more > 0 {
 		l.Nodes = append(l.Nodes[:cap(l.Nodes)], make([]Node, more)...)
 	}
-	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1}
+	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1, injected: l.injected}
 	config := replay.Configuration{}
 	if !v.AllVote() {
 		config = v.Configuration()
@@ -68,8 +71,8 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		if at := v.Mismatch(n.Name, l.Best().Name); n.Differs == 0 || at < n.Differs {
 			n.Diverges = at
 		}
-		l.readFaults(n)
 	}
+	l.readFaults(short)
 }
 
 // Recall shows the entries that a truncation removed, even if its disk has new ones by now.

@@ -13,15 +13,10 @@ type limit struct {
 	event int
 }
 
-func (l limit) covers(from, to string) bool {
-	leads := func(a, b string) bool { return slices.Contains(l.Left, a) && slices.Contains(l.Right, b) }
-	return leads(from, to) || !l.OneWay && leads(to, from)
-}
-
 // Bandwidth returns the rate of one direction of a link after some events. Zero means that it has no limit.
 func Bandwidth(t Timeline, events int, from, to string) quantity.Rate {
 	for _, l := range slices.Backward(listed(&stateOf(t).limits)) {
-		if l.event < events && l.covers(from, to) {
+		if l.event < events && l.Links().Covers(from, to) {
 			return l.Rate
 		}
 	}

@@ -3,12 +3,11 @@ package dialog
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -20,60 +19,83 @@ const (
 	ruleMax   = 60 // characters of a rule
 )
 
-// withActive adds the faults that are in force, with a digit to end each.
+// withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
 func (b *builder) withActive(p Page) Page {
+	active := slices.DeleteFunc(injected.ActiveNow(b.View, b.rules), func(f injected.Fault) bool {
+		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node())
+	})
+
 	var all []Item
 	add := func(label string, c grammar.Command, effect string) {
-		all = append(all, item(strconv.Itoa(len(all)+1), label, c, effect))
-	}
-	var clear []string
-	if cuts := b.cuts(); len(cuts) > 0 {
-		clear = append(clear, grammar.Heal{}.String())
-		for _, c := range cuts {
-			add(c.label, c.heal, "Messages pass again.")
+		next := item(strconv.Itoa(len(all)+1), label, c, effect)
+		if !slices.ContainsFunc(all, func(other Item) bool { return other.Command == next.Command }) {
+			all = append(all, next)
 		}
 	}
-	for _, n := range b.Roster() {
-		if is := b.state(n); is.Up {
-			if is.Frozen {
-				add(b.name(n)+" frozen", grammar.Thaw{Node: n}, b.name(n)+" continues.")
-			}
-			if is.Full || is.Lost {
-				c := grammar.Disk{Node: n, State: grammar.DiskHeal}
-				add(b.diskFault(n), c, "The disk of "+b.name(n)+" works again.")
+	addKinds := func(kinds ...injected.Kind) {
+		for _, f := range active.Of(kinds...) {
+			if label, effect := b.activeWords(f); label != "" {
+				add(label, f.End, effect)
 			}
 		}
 	}
+
+	for _, c := range b.cuts(active) {
+		add(c.label, c.heal, "Messages pass again.")
+	}
+	addKinds(injected.Freeze, injected.BadDisk)
 	marked := false
-	for _, h := range b.Held() {
-		if resolve.FrozenOnly(h.By) {
-			continue
-		}
-		m := b.Of(h.Machine)
-		add(b.releaseLabel(m), grammar.Release{Machine: m.Ref()}, b.released(m))
-		if b.outlivesSender(m) && len(all) <= activeMax && !marked {
-			p.First, marked = all[len(all)-1].Key, true // it was held to be delivered late
-		}
-	}
-	for _, r := range b.rules {
-		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The fault rule ends, and what it holds continues.")
-	}
-	for _, f := range resolve.Faults(b.View, b.rules) {
-		if c, ok := f.End.(grammar.Bandwidth); ok {
-			add("thin links from "+b.names(c.Left), c, "They get the cluster's bandwidth again.")
-		}
-		if node := grammar.NodeOf(f.End); node == "" || b.up(node) {
-			clear = append(clear, f.End.String())
+	for _, f := range active {
+		for _, m := range f.Held {
+			add(b.releaseLabel(m), grammar.Release{Machine: m.Ref()}, b.released(m))
+			if b.outlivesSender(m) && len(all) <= activeMax && !marked {
+				p.First = all[len(all)-1].Key // it was held to be delivered late
+				marked = true
+			}
 		}
 	}
+	addKinds(injected.Rule, injected.Bandwidth, injected.Timeouts, injected.Variable)
 	if len(all) == 0 {
 		return p
 	}
+
 	all = all[:min(len(all), activeMax)]
-	end := Item{Key: "0", Label: "end all these", Command: strings.Join(clear, " ; "), Effect: "Nodes that are not running stay as they are."}
-	end.Action = pane.Command{Line: end.Command, Picked: true}
-	p.Columns = append(p.Columns, Column{Name: "active", Row: true, Items: append(all, end)})
+	p.Columns = append(p.Columns, Column{Name: "active", Row: true, Items: append(all, b.endAll(active))})
 	return p
+}
+
+// activeWords returns the label of the choice that ends a fault, and its effect. A rule that is spent has none.
+func (b *builder) activeWords(f injected.Fault) (label, effect string) {
+	node := b.name(f.Node())
+	switch c := f.Command.(type) {
+	case grammar.Freeze:
+		return node + " frozen", node + " continues."
+	case grammar.Disk:
+		return b.diskFault(c.Node), "The disk of " + node + " works again."
+	case grammar.Bandwidth:
+		return "thin links from " + b.names(c.Left), "They get the cluster's bandwidth again."
+	case grammar.Timeouts:
+		return b.name(c.Node) + " timeouts " + catalog.Factor(c.Factor).String(), "The timeouts are those of the cluster again."
+	case grammar.CorruptRaft:
+		return node + " " + c.Variable.ShortName() + " changed", node + " restarts, and raft sets its variables anew."
+	}
+	if _, canFire := f.End.(grammar.Clear); canFire {
+		return grid.Clean(human.Clip(f.Command.String(), ruleMax)), "The fault rule ends, and what it holds continues."
+	}
+	return "", ""
+}
+
+// endAll returns the choice that ends all faults of a list.
+func (b *builder) endAll(active injected.List) Item {
+	remedies := active.Remedies(b.View)
+	if len(active.Of(injected.Cut)) > 0 {
+		remedies = slices.Insert(remedies, 0, injected.Remedy{End: grammar.Heal{}})
+	}
+
+	_, line := injected.Summary(remedies)
+	end := Item{Key: "0", Label: "end all these", Command: line, Effect: "Nodes that are not running stay as they are."}
+	end.Action = pane.Command{Line: line, Picked: true}
+	return end
 }
 
 // way returns between which nodes a request or its answer is on its way. ok is false for other operations.
@@ -135,7 +157,7 @@ func (b *builder) cutOffLabel(node string) string { return b.name(node) + " cut 
 
 // cuts returns all cut links in as few groups as possible: first the nodes that are cut off
 // from everyone, then groups of nodes, then single directions.
-func (b *builder) cuts() (all []cut) {
+func (b *builder) cuts(active injected.List) (all []cut) {
 	nodes := b.Roster()
 	seen := map[[2]string]bool{}
 	add := func(label string, left, right []string, oneWay bool) {
@@ -157,7 +179,7 @@ func (b *builder) cuts() (all []cut) {
 	for _, oneWay := range [...]bool{false, true} {
 		from := func(n string) []string { // the nodes that n is cut off from
 			return slices.DeleteFunc(slices.Clone(nodes), func(to string) bool {
-				return seen[[2]string{n, to}] || !b.IsCut(n, to) || !oneWay && !b.IsCut(to, n)
+				return seen[[2]string{n, to}] || !active.Cuts(n, to) || !oneWay && !active.Cuts(to, n)
 			})
 		}
 		for _, n := range nodes {

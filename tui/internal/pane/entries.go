@@ -1,12 +1,9 @@
 package pane
 
 import (
-	"slices"
-
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -25,14 +22,13 @@ type Logs struct {
 
 	Old map[catalog.Position]string // the contents of entries that a long run has forgotten; may be nil
 
-	recent   []*replay.Machine // see ContentsW
-	injected injected.Tracker
+	recent []*replay.Machine // see ContentsW
 }
 
 // Read reads how far the logs reach, and all active faults. It keeps the memory of the last call.
 func (l *Logs) Read(s *Scene) {
 	l.Logs.Read(s.View, func(node string) string { return s.NodeName(node, NameMax) })
-	l.readFaults(s)
+	l.cleanFaults()
 	for i := range l.Nodes {
 		l.Nodes[i].Role = grid.Clean(l.Nodes[i].Role)
 	}
@@ -42,15 +38,8 @@ func (l *Logs) Read(s *Scene) {
 	}
 }
 
-// readFaults adds the rules and the limits to the Faults of the nodes, and cleans them all.
-func (l *Logs) readFaults(s *Scene) {
-	short := func(node string) string { return s.NodeName(node, NameMax) }
-	for _, f := range l.injected.Active(s.View) {
-		n, words := l.Find(f.Node), f.Words(short)
-		if n != nil && !slices.Contains(n.Faults, words) {
-			n.Faults = append(n.Faults, words)
-		}
-	}
+// cleanFaults makes the words for the faults of all nodes fit for the grid.
+func (l *Logs) cleanFaults() {
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
 		n.Fault = grid.Clean(n.Fault)

@@ -1,0 +1,96 @@
+package injected
+
+import (
+	"slices"
+
+	"raftscope/internal/base/quantity"
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
+)
+
+// Mark is what is being done to one node. A fault of a link belongs to the sender, unless it only names the receiver.
+type Mark struct {
+	Node string
+	Effect
+
+	To             []string // the receivers, if it is about some links
+	ToAll, FromAll bool     // it is about all links in this direction
+}
+
+// Effect is what a fault does. One of Verb, Rate, Factor and Variable is set.
+type Effect struct {
+	Verb    grammar.FaultVerb
+	Kind    string // of the operations that Verb hits, as in grammar.Ops
+	Answers bool   // it hits the answers to these
+
+	Rate   quantity.Rate // the limit of links
+	Factor float64       // of the node's timeouts
+
+	Variable raftvar.Variable
+}
+
+// Marks returns what the faults of a list do to each of some nodes. Those with the same effect on a node are one. Cuts, freezes
+// and bad disks have none, because their words depend on the node's state.
+func (l List) Marks(nodes []string) []Mark {
+	all := marks{nodes: nodes}
+	for i := range l {
+		switch f := &l[i]; c := f.Command.(type) {
+		case grammar.Fault:
+			all.addOps(c.Verb, f.Ops)
+		case grammar.Bandwidth:
+			for _, link := range f.Scope {
+				all.addLink(Effect{Rate: c.Rate}, link.Node, link.Peer)
+			}
+		case grammar.Timeouts:
+			for _, target := range f.Scope {
+				all.of(target.Node, Effect{Factor: c.Factor})
+			}
+		case grammar.CorruptRaft:
+			all.of(c.Node, Effect{Variable: c.Variable})
+		}
+	}
+	return all.found
+}
+
+// marks collects marks.
+type marks struct {
+	nodes []string
+	found []Mark
+}
+
+// of returns the mark with an effect on a node. It adds one if there is none.
+func (l *marks) of(node string, e Effect) *Mark {
+	at := slices.IndexFunc(l.found, func(f Mark) bool { return f.Node == node && f.Effect == e })
+	if at < 0 {
+		at = len(l.found)
+		l.found = append(l.found, Mark{Node: node, Effect: e})
+	}
+	return &l.found[at]
+}
+
+func (l *marks) addLink(e Effect, from, to string) {
+	if f := l.of(from, e); !slices.Contains(f.To, to) {
+		f.To = append(f.To, to)
+	}
+}
+
+func (l *marks) addOps(verb grammar.FaultVerb, ops grammar.Ops) {
+	e := Effect{Verb: verb, Kind: ops.Kind, Answers: ops.Answers}
+	toAll, fromAll := ops.To == cond.AllNodes, ops.From == cond.AllNodes
+	if ops.From != "" && !toAll && !fromAll {
+		l.addLink(e, ops.From, ops.To)
+		return
+	}
+	for _, node := range l.nodes {
+		if names(ops.Node, node) {
+			l.of(node, e)
+		}
+		if toAll && names(ops.From, node) {
+			l.of(node, e).ToAll = true
+		}
+		if fromAll && names(ops.To, node) {
+			l.of(node, e).FromAll = true
+		}
+	}
+}
