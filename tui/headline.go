@@ -21,6 +21,7 @@ type headline struct {
 	side  string   // a label at the right end, empty if there is no value
 	value []string // its value, wrapped
 
+	reason     []string       // why the subject has taken its course. It comes right after the lines
 	truncation truncationRows // below all that
 
 	valueWidth int // columns of the value
@@ -61,6 +62,7 @@ func (d *display) headline(bug bugView) *headline {
 	}
 	*h = headline{from: from, side: shown(is.Side)}
 	h.truncation = d.truncationRows()
+	h.reason = d.reasonRows()
 	room := d.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
 		most := max(1, d.size.W/2-grid.Width(h.side))
@@ -96,7 +98,13 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = grid.Wrap(more, room, rows)
 	}
 	if line := d.stuckBehindSubject(); line != "" && d.size.H >= heightLongHeadline && !d.truncation.InProgress() {
+		if len(h.reason) > 0 { // it is clear of the value
+			room = d.size.W - 2
+		}
 		h.below = grid.Wrap(shown(line), room, 2)
+	}
+	if line := d.wrongDataBehindSubject(); line != "" {
+		h.below = append(h.below, grid.Wrap(shown(line), room, 1)...)
 	}
 	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.page().has(sumsUp) && is.Text != narrate.Violation(b) {
 		if h.valueRow+len(h.value) <= h.belowRow() {
@@ -192,12 +200,17 @@ type worstStuck struct {
 // height returns the number of rows that the headline needs.
 func (h *headline) height() int { return h.truncationRow() + len(h.truncation) }
 
+func (h *headline) reasonRow() int { return max(len(h.lines), h.valueRow+len(h.value)) }
+
 func (h *headline) truncationRow() int {
 	return max(h.belowRow()+len(h.below), h.valueRow+len(h.value))
 }
 
 // belowRow returns the first row of below. It follows a value that has rows of its own.
 func (h *headline) belowRow() int {
+	if len(h.reason) > 0 {
+		return h.reasonRow() + len(h.reason)
+	}
 	if h.valueRow >= len(h.lines) {
 		return h.valueRow + len(h.value)
 	}
@@ -219,6 +232,7 @@ func (h *headline) draw(c grid.Canvas) {
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
 	c.Lines(1, h.belowRow(), theme.Ink, h.below)
+	c.Lines(1, h.reasonRow(), theme.Ink, h.reason)
 	h.truncation.draw(c, h.truncationRow())
 	if len(h.value) == 0 {
 		return

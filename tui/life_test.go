@@ -32,7 +32,7 @@ func (c *cockpit) treeRow(text string) (y int, row string) {
 func TestLostWriteHasItsWholeLife(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		write := c.keys("w", "enter", "s", "s").subject().ID()
-		c.keys("X", "enter", "f").shows("was cut off before it could commit entry 3", "meanwhile", "election of term 3", "≈")
+		c.keys("X", "enter", "f").shows("n1 was cut off", "n2 became leader", "meanwhile", "election of term 3", "≈")
 		removal := c.selected()
 		if c.subject().ID() != write || !facts.Is(removal, catalog.Truncate) {
 			t.Fatalf("the cursor is not on the write's removal:\n%s", c.screen())

@@ -68,7 +68,7 @@ func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
 				c.command("branch 1")
 				c.jump(fork)
 				c.shows("○ safe")
-				if holders, _ := facts.Holders(c.at(), c.at().Of(c.at().Outcome(c.subject().Machine).Entry)); len(holders) != 1 {
+				if holders, _ := facts.AccountOf(c.at(), c.at().Outcome(c.subject().Machine).Entry).Holders(); len(holders) != 1 {
 					s.T.Errorf("%v have stored it, want only the leader", holders)
 				}
 			})

@@ -96,6 +96,10 @@ func (m *Model) defaultRequest() sm.ID {
 		return 0
 	}
 
+	if m.display.view == viewTime && m.scene.Subject == 0 { // it compares the selected write with the average
+		return m.scene.Selected
+	}
+
 	shown := m.scene.View.Machine(m.scene.Subject)
 	if !shown.Known() || !catalog.IsCall(shown.Kind().Model()) {
 		return 0

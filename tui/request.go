@@ -3,14 +3,17 @@ package tui
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
-// The screen stays on the user's request until that is settled. An election that decides its fate is a part of its story, and does not
+// The screen stays on the user's request until that has succeeded, or the user moves on. An election that decides its fate is a part of its story, and does not
 // become the subject by itself.
 
-// isUnsettled reports whether a machine stands for a request of the user whose fate is open, or whose lost entry is still in a log.
+// isUnsettled reports whether a machine stands for a request of the user that has no answer, whose fate is open, or whose lost
+// entry is still in a log.
 func isUnsettled(v replay.View, m replay.MachineView) bool {
 	if facts.Is(m, catalog.Read) { // it has no entry
 		return m.Open() && v.Client(m.Machine) == 0
@@ -18,7 +21,13 @@ func isUnsettled(v replay.View, m replay.MachineView) bool {
 
 	stake, _ := facts.StakeOf(v, m)
 	isOwn := stake.Call.Known() && v.Client(stake.Call.Machine) == 0
-	return isOwn && (stake.Fate == replay.FateUndecided || stake.Fate == replay.FateLost)
+	return isOwn && (stake.Call.Open() || stake.Fate == replay.FateUndecided || stake.Fate == replay.FateLost)
+}
+
+// hasFailed reports whether a machine stands for a write of the user that has ended without an ok.
+func hasFailed(v replay.View, m replay.MachineView) bool {
+	stake, _ := facts.StakeOf(v, m)
+	return stake.Call.Known() && v.Client(stake.Call.Machine) == 0 && facts.LastAttempt(v, stake.Call.Machine).Failed()
 }
 
 // isGuided reports whether the pages of a lesson or a scenario choose the subject. Their text is about it.
@@ -36,19 +45,36 @@ func (m *Model) heldRequest() replay.MachineView {
 	}
 
 	path := m.display.panes.tree.Origin(&m.scene)
-	if len(path) == 0 || !isUnsettled(v, v.Of(path[0])) {
+	if len(path) == 0 {
 		return replay.MachineView{}
 	}
-	return v.Of(path[0])
+	if request := v.Of(path[0]); isUnsettled(v, request) || hasFailed(v, request) {
+		return request
+	}
+	return replay.MachineView{}
 }
 
 func (m *Model) staysOnRequest() bool { return m.heldRequest().Known() }
+
+// outranks reports whether the held request stays the subject, instead of what a command has caused. A user who asks for something else
+// has moved on, unless that can still decide the request. from is the number of events before the command.
+func (m *Model) outranks(cmd grammar.Command, from int) bool {
+	request := m.heldRequest()
+	if !request.Known() {
+		return false
+	}
+
+	before := m.scene.View.Timeline().At(from)
+	_, isElect := cmd.(grammar.Elect)
+	isFault := grammar.VerbOf(cmd).Class == grammar.FaultClass || isElect
+	return isFault || pane.IsWrite(request) && isUnsettled(before, before.Of(request.Machine))
+}
 
 // keepRequest returns a function that brings the held request back, after an event that matters has become the subject. It does
 // nothing if the request was settled before that instant, or if the instant breaks an invariant.
 func (m *Model) keepRequest() sequel {
 	request := idOf(m.heldRequest())
-	if request == 0 {
+	if !isUnsettled(m.scene.View, m.scene.View.Machine(request)) { // a user who seeks another event has moved on from a failed write
 		return nothing
 	}
 

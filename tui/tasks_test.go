@@ -90,7 +90,7 @@ func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
 		request := c.keys("H").selected().Name()
 		c.types("crash n1").says("stays held until it is released")
 		c.types("elect n2 ; run until leader n2 ; advance 100ms ; print held").shows(request)
-		c.keys("esc").types("select " + request).says("is still on the way to n3")
+		c.keys("esc").types("select " + request).keys("enter").says("is still on the way to n3")
 		c.matches(`AppendEntries to n3[^✗\n]*\n`)
 		c.keys("i").shows("held by hand", "outlives its sender")
 		c.keys("i", "H").says("its sender went down meanwhile")

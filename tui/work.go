@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/sm/catalog"
 )
 
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
@@ -186,15 +185,13 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 		m.watch.show(&m.display)
 		m.follow()
 	}
-	if life := failedStart(b.Run(), from); life != 0 && b.Moment().End {
+	isAside := grammar.Waits(cmd) && m.staysOnRequest() // a crash with for= has run out
+	if life := failedStart(b.Run(), from); life != 0 && b.Moment().End && !isAside {
 		m.display.pick(life)
 		return
 	}
 	if kind := causes(cmd, m.scene.End); kind != nil {
-		_, isTransfer := cmd.(grammar.Elect)
-		_, isTimeout := cmd.(grammar.Timeout)
-		isSideEffect := kind == catalog.Election && !isTransfer && !isTimeout
-		if isSideEffect && m.staysOnRequest() {
+		if m.outranks(cmd, from) {
 			return
 		}
 		m.subjects().awaited = awaited{kind, from}

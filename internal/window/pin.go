@@ -83,6 +83,7 @@ type pins struct {
 	windows []Summary
 
 	roots  []sm.ID
+	lines  []uint64 // of raft's log, by the numbers of their events
 	links  map[sm.ID]direction
 	order  []sm.ID        // each time that one was added, or got a direction
 	bare   bool           // only births and moves are needed
@@ -374,6 +375,10 @@ func (p *pins) addTo(k *keyframe.Keyframe) error {
 
 // needs reports whether an event belongs to a pin. A link needs both of its ends.
 func (p *pins) needs(e *sm.Event, has map[sm.ID]bool) bool {
+	if e.Type == sm.Log {
+		return slices.Contains(p.lines, e.Seq)
+	}
+
 	_, pinned := p.links[e.Machine]
 	if e.Type != sm.Linked {
 		return pinned && (!p.bare || e.Type != sm.Attributed)

@@ -3,6 +3,7 @@ package window
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -10,6 +11,9 @@ import (
 
 // meanwhileMax is how many events after the birth of a write addMeanwhile looks at.
 const meanwhileMax = 1 << 15
+
+// stepMax is how far apart the events of one step of raft can be on a real clock.
+const stepMax = sm.Time(2 * time.Millisecond)
 
 // addMeanwhile pins the operations that moved between the birth of a write and its last move. It ignores other machines.
 func (p *pins) addMeanwhile(write sm.ID) error {
@@ -34,6 +38,9 @@ func (p *pins) addMeanwhile(write sm.ID) error {
 		}
 	}
 	var moved []sm.ID
+	var warnings []sm.Event
+	var ended sm.Time
+	var hasFailed bool
 	began, until := false, 0
 	for n := first; n < len(p.windows) && (n == first || began && len(moved) < meanwhileMax && p.windows[n].IsAbout(write)); n++ {
 		err := p.each(n, func(e *sm.Event) {
@@ -42,6 +49,11 @@ func (p *pins) addMeanwhile(write sm.ID) error {
 			if began && len(moved) < meanwhileMax {
 				if moved = append(moved, e.Machine); e.Machine == write {
 					until = len(moved)
+					ended = e.At
+					hasFailed = hasFailed || e.Type == sm.Failed
+				}
+				if e.Type == sm.Log && e.Node == writes[write] && e.Key == "WARN" {
+					warnings = append(warnings, sm.Event{Seq: e.Seq, At: e.At})
 				}
 			}
 		})
@@ -54,7 +66,39 @@ func (p *pins) addMeanwhile(write sm.ID) error {
 			p.add(id, 0)
 		}
 	}
+
+	// If a step-down has ended the write, only raft's log says that a lease has expired.
+	for _, e := range warnings {
+		if max(e.At-ended, ended-e.At) <= stepMax {
+			p.lines = append(p.lines, e.Seq)
+		}
+	}
 	p.addNeighbors(write, moved[:until], writes)
+	if !hasFailed {
+		return nil
+	}
+	return p.addCampaigns(write, first)
+}
+
+// campaignKinds are the operations of an election.
+var campaignKinds = []string{catalog.Election.Name(), catalog.PreVoteRPC.Name(), catalog.VoteRPC.Name(), catalog.Vote.Name(), catalog.Meta.Name()}
+
+// addCampaigns pins the elections that follow a failed write, from its window on. They decide its fate, and no link leads to them.
+func (p *pins) addCampaigns(write sm.ID, first int) error {
+	read := 0
+	for n := first; n < len(p.windows) && read < meanwhileMax; n++ {
+		err := p.each(n, func(e *sm.Event) {
+			if read > 0 || e.Machine == write {
+				read++
+			}
+			if read > 0 && read < meanwhileMax && e.Type == sm.Born && slices.Contains(campaignKinds, e.Kind) {
+				p.add(e.Machine, 0)
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -43,6 +43,7 @@ func TestReasonsSurviveTheIndex(t *testing.T) {
 	want := reasons.Violation{
 		Cause:      reasons.ForbiddenMove,
 		Move:       reasons.Move{From: catalog.Applied, To: catalog.Truncated},
+		Entry:      catalog.Position{Term: 2, Index: 4},
 		SpelledOut: "went from APPLIED to TRUNCATED, which is not allowed",
 	}
 	openTwice(t, "testdata/released/b9ca0549/recordings/wrong-commit.rsc", 200, func(end replay.View) {

@@ -43,10 +43,12 @@
 //  5. Offer it in the menu of the key x, as in tui/internal/dialog/faults_variables.go.
 //  6. Say what the screen follows after it: causes in tui/subject.go.
 //  7. Derive its effect once: IsForcedTimeout in internal/explain/facts/tampering.go. Word that in internal/explain/narrate.
-//  8. Link it to its harm, or no outcome quotes it: campaign in internal/explain/blame/leadership.go.
+//  8. Link it to its harm, or no outcome quotes it: forcedCampaign in internal/explain/blame/leadership.go.
+//  9. Word it for the reason of a write: faultStatement in internal/explain/narrate/reason_faults.go.
 //
 // A fault that lasts, like freeze, needs more:
 //
+//   - Give it a scope and an end: begin in internal/explain/injected/commands.go.
 //   - Give it a field: NodeState in replay/node.go.
 //   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
 //   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.

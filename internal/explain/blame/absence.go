@@ -40,6 +40,9 @@ func endOf(v replay.View, life replay.MachineView) (all Causes) {
 	return all
 }
 
+// End returns what stands for the end of a node's life among the causes of a Reason.
+func End(v replay.View, life replay.MachineView) Causes { return asCommands(v, endOf(v, life)) }
+
 // cuts returns the commands that keep either direction of a link cut.
 func cuts(v replay.View, a, b string) (all Causes) {
 	for _, way := range [...][2]string{{a, b}, {b, a}} {
@@ -47,7 +50,7 @@ func cuts(v replay.View, a, b string) (all Causes) {
 			if !v.Timeline().At(int(position)+1).IsCut(way[0], way[1]) {
 				break
 			}
-			if c, ok := commandAt[grammar.Cut](v, int(position)); ok && covers(c, way[0], way[1]) {
+			if c, ok := commandAt[grammar.Cut](v, int(position)); ok && c.Covers(way[0], way[1]) {
 				all = append(all, int(position))
 			}
 		}
@@ -55,16 +58,8 @@ func cuts(v replay.View, a, b string) (all Causes) {
 	return Join(all)
 }
 
-// covers reports whether a command names the link from one node to another.
-func covers(c grammar.Cut, from, to string) bool {
-	leads := func(a, b string) bool { return slices.Contains(c.Left, a) && slices.Contains(c.Right, b) }
-	return leads(from, to) || !c.OneWay && leads(to, from)
-}
-
 func bandwidth(v replay.View, from, to string) Causes {
-	return newest(v, func(c grammar.Bandwidth) bool {
-		return covers(grammar.Cut{Left: c.Left, Right: c.Right, OneWay: c.OneWay}, from, to)
-	})
+	return newest(v, func(c grammar.Bandwidth) bool { return c.Links().Covers(from, to) })
 }
 
 func freeze(v replay.View, node string) Causes {

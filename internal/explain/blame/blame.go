@@ -5,7 +5,7 @@
 // that of a violation, whose history can be arbitrarily long.
 //
 // A result stops at a step-down or a crash, because many writes share these, and a long run forgets what led to them.
-// Ask [StepDown] and [Crash] while their events are loaded.
+// Ask [StepDown] and [Crash] while their events are loaded. [Explain] does that for the views of one write.
 package blame
 
 import (
@@ -49,4 +49,10 @@ func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
 		}
 	}
 	return nil
+}
+
+// commandsFrom returns the positions of the commands from a position on.
+func commandsFrom(v replay.View, position int) []uint32 {
+	first, _ := slices.BinarySearch(v.Commands(), uint32(position))
+	return v.Commands()[first:]
 }

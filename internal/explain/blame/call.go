@@ -11,24 +11,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Write returns why an attempt has taken its time, and why it has failed if it has.
-func Write(v replay.View, attempt replay.MachineView) Causes {
-	if attempt.Failed() {
-		// A delay that is large for a refusal is still far too small to make a write fail.
-		patience := cmp.Or(sm.Time(attempt.Number(catalog.AttrTimeout)), facts.TimeoutsOf(facts.Before(v, attempt), attempt.Node()).Lease, v.Overdue())
-		return Join(waits(v, attempt, patience), Error(v, attempt))
-	}
-	if found := waits(v, attempt, 0); len(found) > 0 {
-		return found
-	}
-	return Request(v, attempt) // it may be large, or one of many
-}
-
-// waits returns the faults that explain more than a minor part of a write's critical path, and of some other time.
-func waits(v replay.View, write replay.MachineView, atLeast sm.Time) (all Causes) {
+// waits returns the faults that explain more than a minor part of a write's critical path. A path that is shorter than atLeast
+// counts as that long.
+func waits(v replay.View, write replay.MachineView, path []latency.Stretch, atLeast sm.Time) (all Causes) {
 	var total, sent, replicating sm.Time
 	costs := map[int]sm.Time{}
-	for _, s := range latency.Path(v, write.Machine) {
+	for _, s := range path {
 		if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // those writes were slow for the same reason
 			continue
 		}
@@ -62,6 +50,10 @@ func waits(v replay.View, write replay.MachineView, atLeast sm.Time) (all Causes
 
 // hitsIn returns the faults at the root of a stretch, each with the time of the stretch that it explains.
 func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
+	if variable, ok := s.Root().(latency.Variable); ok {
+		return []hit{{blockedBy(v, facts.Blockage(variable)), s.Took}}
+	}
+
 	then := facts.At(v, s.From)
 	switch s.Cause.Resource {
 	case latency.OnFreeze:
@@ -70,10 +62,7 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 		all = append(all, hit{bandwidth(then, leader, s.Cause.Node), s.Took})
 	}
 
-	op := v.Of(s.Operation())
-	if s.Own && s.Stage == latency.FollowerDisk {
-		op = cmp.Or(facts.EffectAs(v, op, catalog.StoresBy), op)
-	}
+	op := operationOf(v, s)
 	count := 1
 	for _, b := range s.Chain {
 		if several, ok := b.(latency.Operation); ok {
@@ -122,9 +111,8 @@ func Error(v replay.View, call replay.MachineView) Causes {
 
 // beforeNextCommand ends a view at the first command from a position on. That can share the instant of an answer, but not cause it.
 func beforeNextCommand(v replay.View, position int) replay.View {
-	commands := v.Commands()
-	if next, _ := slices.BinarySearch(commands, uint32(position)); next < len(commands) {
-		return v.Timeline().At(int(commands[next]))
+	if later := commandsFrom(v, position); len(later) > 0 {
+		return v.Timeline().At(int(later[0]))
 	}
 	return v
 }
@@ -133,4 +121,30 @@ func beforeNextCommand(v replay.View, position int) replay.View {
 func StaleRead(v replay.View, read replay.MachineView) Causes {
 	then := facts.AtEnd(v, read)
 	return Join(Follower(then, read.Node()), Operation(then, facts.Applying(then, read.Node())))
+}
+
+// WithoutMinorDelays returns a path in which a write's own work only counts as delayed if that made a difference.
+func WithoutMinorDelays(v replay.View, path []latency.Stretch) []latency.Stretch {
+	if !slices.ContainsFunc(path, latency.Stretch.Faulted) {
+		return path
+	}
+
+	path = slices.Clone(path)
+	for i, s := range path {
+		hits := hitsOn(v, operationOf(v, s))
+		matters := func(h hit) bool { return h.cost >= s.Took/minorPart }
+		if s.Own && s.Faulted() && len(hits) > 0 && !slices.ContainsFunc(hits, matters) {
+			path[i].Chain = nil
+		}
+	}
+	return path
+}
+
+// operationOf returns the operation at the root of a stretch, or the zero view.
+func operationOf(v replay.View, s latency.Stretch) replay.MachineView {
+	op := v.Of(s.Operation())
+	if s.Own && s.Stage == latency.FollowerDisk {
+		return cmp.Or(facts.EffectAs(v, op, catalog.StoresBy), op)
+	}
+	return op
 }

@@ -3,10 +3,8 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -25,6 +23,9 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 		for _, step := range facts.Origin(v, v.Machine(id), 0) {
 			all = Join(all, failureOf(v, v.Of(step)))
 		}
+		if m := v.Machine(id); facts.Is(m, catalog.Entry) {
+			all = Join(all, departures(v, facts.AccountOf(v, m.Machine)))
+		}
 	}
 	for _, node := range broken.Nodes {
 		switch broken.Rule {
@@ -39,37 +40,6 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 	return Join(all, edits(v, 0, broken.Nodes...))
 }
 
-// Loss returns why a write that was acknowledged is gone at the end of a run: what has kept it from some voters, and what has
-// taken it from the others.
-func Loss(v replay.View, write replay.MachineView) (all Causes) {
-	entry := v.Outcome(write.Machine).Entry
-	if entry == nil {
-		return nil
-	}
-	if v.UndoneByBackup(entry) {
-		undone := facts.First(v, entry.BornEvent()+1, func(then replay.View) bool { return then.UndoneByBackup(entry) })
-		return newest[grammar.Restore](undone, nil)
-	}
-
-	told := facts.AtEnd(v, write)
-	gone := v
-	if event, ok := v.Decided(v.Outcome(write.Machine)); ok && event > told.Events() {
-		gone = v.Timeline().At(event)
-	}
-	if s, ok := facts.StepDownAfter(gone, entry.Node(), entry.BornEvent()); ok {
-		all = Causes{s.Event}
-	}
-
-	term, index, _ := entry.Position()
-	for _, voter := range told.Voters(entry.Node()) {
-		if !v.Entry(voter, term, index).Known() {
-			all = Join(all, absence(told, entry.Node(), voter))
-		}
-		all = Join(all, edits(gone, entry.BornEvent(), voter))
-	}
-	return Join(all, corruptions(told, entry.Node()))
-}
-
 // edits returns the commands from a position on that have changed the files of some nodes, and those that have changed the
 // variables that they run with.
 func edits(v replay.View, from int, nodes ...string) (all Causes) {
@@ -79,16 +49,6 @@ func edits(v replay.View, from int, nodes ...string) (all Causes) {
 		all = Join(all, forged, recovered, corruptions(v, node))
 	}
 	return slices.DeleteFunc(all, func(position int) bool { return position < from })
-}
-
-// corruptions returns the commands that have changed variables in a node's newest life. A wrong next index only costs a rejection.
-func corruptions(v replay.View, node string) (all Causes) {
-	for _, c := range recorded.Corruptions(v.Timeline(), v.Events()) {
-		if c.Node == node && c.Life == v.Node(node).Life && c.Field.Variable != raftvar.NextIndex {
-			all = Join(all, newest[grammar.CorruptRaft](v.Timeline().At(c.Event), nil))
-		}
-	}
-	return all
 }
 
 // Restart returns the end of a node's previous life. Its state machine was rebuilt after that.

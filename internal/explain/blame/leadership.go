@@ -1,6 +1,7 @@
 package blame
 
 import (
+	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -18,7 +19,7 @@ func StepDown(v replay.View, node string, position int) Causes {
 		return expiredLease(then, s)
 	case facts.StoreError:
 		return failureOf(v, s.By)
-	case facts.HandedOver:
+	case facts.HandedOver, facts.ToldToCampaign:
 		return handover(then)
 	case facts.NewerAnswer, facts.NewerCandidate, facts.OtherLeader:
 		return newerTerm(then, s)
@@ -51,18 +52,15 @@ func newerTerm(v replay.View, s facts.StepDown) Causes {
 			return campaign(v, election, s.Node)
 		}
 	}
-	return edits(v, 0, s.Peer)
+	return Join(edits(v, 0, s.Peer), variables(v, s.Node, raftvar.CurrentTerm))
 }
 
 // campaign returns why the node of an election has stopped following a leader. That can be many elections ago.
 func campaign(v replay.View, election replay.MachineView, leader string) Causes {
 	node := election.Node()
 	during := facts.AfterInstant(v, election.BornEvent())
-	switch {
-	case election.Number(catalog.AttrTimeoutNow) != 0:
-		return handover(during)
-	case facts.IsForcedTimeout(v, election):
-		return newest(during, func(c grammar.Timeout) bool { return c.Node == node })
+	if found := forcedCampaign(v, election); len(found) > 0 {
+		return found
 	}
 
 	life := during.Newest(catalog.Node, node)
@@ -79,6 +77,29 @@ func campaign(v replay.View, election replay.MachineView, leader string) Causes 
 
 	if timeout < facts.TimeoutsOf(then, leader).Heartbeat { // the leader's own timeout sets the pace of its heartbeats
 		return newest(then, func(c grammar.Timeouts) bool { return c.Node == node || c.Node == leader || c.Node == cond.AllNodes })
+	}
+	return nil
+}
+
+// forcedCampaign returns the command that has begun an election, if one has.
+func forcedCampaign(v replay.View, election replay.MachineView) Causes {
+	during := facts.AfterInstant(v, election.BornEvent())
+	switch {
+	case election.Number(catalog.AttrTimeoutNow) != 0:
+		return handover(during)
+	case facts.IsForcedTimeout(v, election):
+		// A voter only grants a pre-vote if it has given up its leader too.
+		var all Causes
+		for _, voter := range v.Voters(election.Node()) {
+			own := v.Newest(catalog.Election, voter)
+			if voter == election.Node() {
+				own = election
+			}
+			if own.Known() && facts.EndOf(v, own.Machine) >= election.Born() && facts.IsForcedTimeout(v, own) {
+				all = Join(all, newest(facts.Before(v, own), func(c grammar.Timeout) bool { return c.Node == voter }))
+			}
+		}
+		return all
 	}
 	return nil
 }

@@ -31,17 +31,24 @@ func Uncommitted(v replay.View) Causes {
 }
 
 // noMajority returns the faults that leave a node without a majority. Raft tolerates those of a minority, so it returns none then.
-func (w wait) noMajority(isLate func(peer string) bool) (all Causes) {
-	voters := w.Voters(w.node)
+func (w wait) noMajority(isLate func(peer string) bool) Causes {
 	blocked := map[string]Causes{}
-	for _, peer := range voters {
+	for _, peer := range w.Voters(w.node) {
 		if peer == w.node || !isLate(peer) {
 			continue
 		}
 		if found := w.obstacles(peer); len(found) > 0 || w.isMissing(peer) {
 			blocked[peer] = found
-			all = Join(all, found)
 		}
+	}
+	return w.decisive(blocked)
+}
+
+// decisive returns the faults of some blocked peers that deny the node a majority.
+func (w wait) decisive(blocked map[string]Causes) (all Causes) {
+	voters := w.Voters(w.node)
+	for _, voter := range voters {
+		all = Join(all, blocked[voter])
 	}
 
 	isBlocked := func(peer string) bool {

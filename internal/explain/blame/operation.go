@@ -33,7 +33,7 @@ func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
 		switch e.Key {
 		case catalog.AttrHeldBy:
 			for _, hold := range catalog.ParseHolds(e.Text) {
-				all = append(all, hit{commandOf(then, hold), heldFrom(v, op, e.At)})
+				all = append(all, hit{commandOf(then, op, hold), heldFrom(v, op, e.At)})
 			}
 		case catalog.AttrFault:
 			f, _ := catalog.ParseFault(e.Text)
@@ -51,12 +51,12 @@ func hitOf(v replay.View, op replay.MachineView, f catalog.Fault) hit {
 		return hit{cuts(v, from, to), facts.Forever}
 	case catalog.FaultDelayed:
 		delay, _ := time.ParseDuration(f.How)
-		return hit{commandOf(v, facts.FaultOf(f).By), sm.Time(delay)}
-	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed, catalog.FaultDropped:
+		return hit{commandOf(v, op, facts.FaultOf(f).By), sm.Time(delay)}
+	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed, catalog.FaultDropped, catalog.FaultCorrupted:
 		if f.How == catalog.SinceFull {
 			return hit{badDisk(v, op.Node(), grammar.DiskFull), facts.Forever}
 		}
-		return hit{commandOf(v, facts.FaultOf(f).By), facts.Forever}
+		return hit{commandOf(v, op, facts.FaultOf(f).By), facts.Forever}
 	}
 	return hit{}
 }
@@ -72,12 +72,12 @@ func heldFrom(v replay.View, op replay.MachineView, at sm.Time) sm.Time {
 }
 
 // commandOf returns the command behind a fault that is about to be recorded.
-func commandOf(v replay.View, by catalog.Hold) Causes {
+func commandOf(v replay.View, op replay.MachineView, by catalog.Hold) Causes {
 	if by.Cause == catalog.HoldFreeze {
 		return freeze(v, by.Node)
 	}
 	if by.Rule <= 0 {
-		return newest(v, func(c grammar.Fault) bool { return c.Machine.Form != 0 })
+		return newest(v, func(c grammar.Fault) bool { return c.Machine.Form != 0 && v.Find(c.Machine).Machine == op.Machine })
 	}
 	if rules := facts.Rules(v); by.Rule <= len(rules) {
 		return Causes{int(rules[by.Rule-1])}
@@ -104,6 +104,10 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 		return nil
 	}
 
+	if op.IsHeld() { // however briefly so far
+		return Join(holdsOn(v, op), failureOf(v, op))
+	}
+
 	began := op.Born()
 	ends := max(min(facts.EndOf(v, op.Machine), v.Now()), op.Due())
 	if facts.Is(op, catalog.Entry) { // it is much older than its apply
@@ -111,6 +115,15 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 		ends = max(op.Since(), op.Due())
 	}
 	return faultsOf(v, op, max(ends-began, noticeable))
+}
+
+// holdsOn returns the faults that hold an operation now.
+func holdsOn(v replay.View, op replay.MachineView) (all Causes) {
+	then := v.Timeline().At(facts.SetAt(op, catalog.AttrHeldBy))
+	for _, hold := range catalog.ParseHolds(op.Text(catalog.AttrHeldBy)) {
+		all = Join(all, commandOf(then, op, hold))
+	}
+	return all
 }
 
 // noticeable is the shortest time for which an operation counts as slow. A usual apply is so short that any delay doubles it.

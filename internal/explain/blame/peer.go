@@ -127,7 +127,8 @@ func (w wait) setbacks(request replay.MachineView, peer string) Causes {
 
 // unsent returns what keeps a leader from sending entries to a peer.
 func (w wait) unsent(peer string) Causes {
-	if _, ok := latency.UnreadableFor(w.View, w.node, peer); ok {
+	isIdle := len(w.Progress(w.node, peer).Requests) == 0 // a request that has left needs no read
+	if _, ok := latency.UnreadableFor(w.View, w.node, peer); ok && isIdle {
 		return badDisk(w.View, w.node, grammar.DiskUnreadable)
 	}
 

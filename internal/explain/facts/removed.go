@@ -58,20 +58,3 @@ func Requester(v replay.View, entry *replay.Machine) replay.MachineView {
 	}
 	return replay.MachineView{}
 }
-
-// Holders returns the nodes that have ever stored an entry, and those that have it now. Both are sorted.
-func Holders(v replay.View, entry replay.MachineView) (ever, now []string) {
-	for _, s := range storingsOf(v, entry) {
-		ever = append(ever, s.copy.Node())
-	}
-	slices.Sort(ever)
-	ever = slices.Compact(ever)
-
-	term, index, _ := entry.Position()
-	for _, name := range ever {
-		if stores(v, name, term, index) {
-			now = append(now, name)
-		}
-	}
-	return ever, now
-}

@@ -26,6 +26,7 @@ const (
 	RemovedItself                           // it committed a configuration in which it has no vote
 	NodeCrashed
 	NodeStopped
+	ToldToCampaign // it got a TimeoutNow request. Nothing else makes a leader a candidate
 )
 
 // StepDown is the end of a node's role as leader or candidate.
@@ -106,6 +107,8 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 		s.Cause = RemovedItself
 	case next == catalog.Stopped:
 		s.Cause = NodeStopped
+	case s.Cause == 0 && s.Led && next == catalog.Candidate && RecordsOf(t).Faults:
+		s.Cause = ToldToCampaign
 	case s.Cause == LeaseExpired:
 		s.Lease = TimeoutsOf(then, node).Lease
 	case s.Cause == VerifyRefused: // raft's log names no peer, and can come before the answer in the same instant

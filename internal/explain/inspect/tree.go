@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -91,7 +92,9 @@ func (t Tree) headline() string {
 	if facts.MissedBy(v, root).Writes > 0 {
 		return text + "\n" + why
 	}
-	return text
+
+	reason := blame.Explain(v, root, nil)
+	return text + narrate.Around("\n", narrate.ReasonOf(v, &reason).Plain, "")
 }
 
 // result has the facts about a machine that can change long after it has run.

@@ -341,7 +341,7 @@ func (a Absent) Clause(is string) string {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
 	return human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
-		[...]string{facts.Down: " down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
+		[...]string{facts.Down: " down", " frozen", " cut off from the leader", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
 }
 
 func (a Absent) after(before Blocker, is string) string {

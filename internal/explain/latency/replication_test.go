@@ -102,7 +102,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"frozen", "", onlyN1 + "freeze n1 ; " + write + "advance 200ms ; thaw n1 ; " + answered,
 			"a majority (2 of 3 voters) while n3 was down and n1 was frozen"},
 		{"no majority until the lease ends", "", onlyN1 + "cut n1 | n2 ; " + write + answered,
-			"a majority (2 of 3 voters) while n3 was down and n1 was cut off"},
+			"a majority (2 of 3 voters) while n3 was down and n1 was cut off from the leader"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			tier.Sample(t, i)

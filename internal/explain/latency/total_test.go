@@ -26,7 +26,7 @@ func TestViewsReadOneSum(t *testing.T) {
 			"n2's disk (total)", "spent # ms on n2's disk, delayed by rule 1"},
 		{"one reason is only a part", "", "delay append n2 by=20ms count=1; " + write + "advance 1ms",
 			"n2's disk (total)", "spent # ms on n2's disk, most of it waiting for n2's main goroutine, which was writing entry 3 to a slow disk (rule 1)"},
-		{"both links cut", "", "cut n2 | n1 n3", "the cut link to n1 or n3", "waited # ms for a majority (2 of 3 voters) while n1 and n3 were cut off"},
+		{"both links cut", "", "cut n2 | n1 n3", "the cut link to n1 or n3", "waited # ms for a majority (2 of 3 voters) while n1 and n3 were cut off from the leader"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 0)

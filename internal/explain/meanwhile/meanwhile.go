@@ -1,14 +1,16 @@
 // Package meanwhile finds what has decided the course of a request, although the request did not cause it: faults, elections and
 // other writes.
 //
-// Time alone proves nothing. So a fault only counts if it has hit one of the request's own operations or its leadership, and an
+// Time alone proves nothing. So a fault only counts if package blame names it, and an
 // election only if the request's fate was waiting for a new leader.
 package meanwhile
 
 import (
 	"slices"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -16,7 +18,7 @@ import (
 
 // Story is what has happened to a request from outside, up to one moment.
 type Story struct {
-	Faults    []Fault              // the oldest first
+	Faults    injected.List
 	Elections []replay.MachineView // those that were won, and then the newest one if the request still waits for a winner
 
 	// How the last of these elections leads to the request's entry. Each can be the zero view.
@@ -29,18 +31,22 @@ func (s *Story) IsEmpty() bool { return len(s.Faults)+len(s.Elections) == 0 }
 
 // Limits, for requests that were stuck for hours.
 const (
-	attemptsMax   = 8 // whose operations are searched, besides the last one
+	attemptsMax   = 8 // whose entries are searched, besides the last one
 	electionsMax  = 3
 	electionsRead = 256
 )
 
 // Of returns the story of a request with all its attempts.
-func Of(v replay.View, call facts.Call) (s Story) {
+func Of(v replay.View, call facts.Call, reason *blame.Reason, faults *injected.Tracker) (s Story) {
+	if reason.IsZero() {
+		return s
+	}
+
 	last := call.Last()
 	attempts := append(slices.Clone(call.Attempts[:min(len(call.Attempts)-1, attemptsMax)]), last)
 	decided := decisionOf(v, call)
 
-	s.Faults = faultsOn(v, decided, attempts)
+	s.Faults = faults.Among(v, reason.Faults())
 	if hasLostItsLeader(decided, call) {
 		s.findElections(v, decided, call)
 		s.followWinner(v, attempts)
@@ -60,11 +66,8 @@ func decisionOf(v replay.View, call facts.Call) replay.View {
 		if o.Fate == replay.FateUndecided {
 			return v
 		}
-		if o.IsGone() && v.CommittedInstead(o.Entry) != nil { // its removal can come many terms later
-			o.Fate = replay.FateLost
-		}
-		if at, ok := v.Decided(o); ok {
-			event = max(event, at)
+		if o.Entry != nil && o.Fate != replay.FateNeverStored {
+			event = max(event, facts.Decision(v, o.Entry).Events()-1)
 		}
 	}
 	return facts.AfterInstant(v, event)

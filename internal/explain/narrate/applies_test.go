@@ -15,7 +15,8 @@ write n2 set x 1 wait ; advance 1s
 	wantSentence(t, run, "n2's FSM has failed to apply entry 3 (set x=1), because of an injected fault (rule 1). Raft takes no notice")
 	wantSentence(t, run, "n1's FSM has applied entry 3 (set x=1) with a wrong result, because of an injected fault (rule 2)")
 	const why = " Raft ignores what an apply returns, so equal logs can lead to different data."
-	wantFinding(t, run.View(), catalog.Exec, "", "set x 1 is committed, but n2 has failed to apply it. That was an injected fault (rule 1) on n2."+why)
+	wantFinding(t, run.View(), catalog.Exec, "", "set x 1 is committed, but n2 has failed to apply it. That was an injected fault (rule 1) on n2."+why+
+		" n2 failed to apply entry 3 (input/output error), so its data is wrong. n1 applied entry 3 with a wrong result, so its data is wrong.")
 	wantFinding(t, run.View(), catalog.Entry, "n1", "n1 has applied entry 3 with a wrong result. That was an injected fault (rule 2) on n1."+why)
 }
 

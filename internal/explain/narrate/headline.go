@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -44,10 +45,13 @@ const sentenceMax = 300 // characters of a text from elsewhere, within a sentenc
 type finding struct {
 	Headline
 	Why      string
-	Broken   *rules.Violation // that the headline states, or nil
-	Shutdown bool             // it begins with a shutdown that hangs
-	Absent   bool             // it names the voters without which there is no majority
-	Located  bool             // it names the message or the disk that a majority waits for
+	Lead     string             // stands before the reason, and Why after it
+	Call     replay.MachineView // whose reason explains it, or the zero view
+	Entry    *replay.Machine    // the same
+	Broken   *rules.Violation   // that the headline states, or nil
+	Shutdown bool               // it begins with a shutdown that hangs
+	Absent   bool               // it names the voters without which there is no majority
+	Located  bool               // it names the message or the disk that a majority waits for
 }
 
 // found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
@@ -58,13 +62,30 @@ func found(text string, why ...string) finding {
 // HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,
 // or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
 func HeadlineOf(v replay.View, m *replay.Machine) Headline {
-	h, _ := Describe(v, m, nil)
+	h, _ := findingOf(v, m, nil).cleaned()
 	return h
 }
 
 // Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
 func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
-	return findingOf(v, m, path).cleaned()
+	return findingOf(v, m, path).withReason(v, path).cleaned()
+}
+
+// DescribeWrite is Describe for a caller that has the reason.
+func DescribeWrite(v replay.View, write *replay.Machine, path []latency.Stretch, r Reason) (h Headline, why string) {
+	f := findingOf(v, write, path)
+	f.Why = JoinSentences(f.Lead, r.Full, f.Why)
+	return f.cleaned()
+}
+
+// withReason completes the explanation. That costs more than all the rest, so a headline does without it.
+func (f finding) withReason(v replay.View, path []latency.Stretch) finding {
+	r := blame.Explain(v, f.Call, path)
+	if f.Entry != nil {
+		r = blame.ExplainEntry(v, f.Entry)
+	}
+	f.Why = JoinSentences(f.Lead, ReasonOf(v, &r).Full, strings.TrimSpace(f.Why))
+	return f
 }
 
 // cleaned returns the texts of a finding, safe to print to a terminal.
@@ -72,10 +93,11 @@ func (f finding) cleaned() (h Headline, why string) {
 	return Headline{Text: human.Clean(f.Text), More: human.Clean(f.More), Side: human.Clean(f.Side), Value: human.Clean(f.Value)}, human.Clean(f.Why)
 }
 
-// Explain says why a machine is where it is and what must happen next, in one to three short
+// Explain says why a machine is where it is and what must happen next, in a few short
 // sentences. It is empty if there is nothing to add to the headline.
 func Explain(v replay.View, m *replay.Machine) string {
-	return human.Clean(findingOf(v, m, nil).Why)
+	_, why := Describe(v, m, nil)
+	return why
 }
 
 func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {

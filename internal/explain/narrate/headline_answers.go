@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
@@ -90,20 +91,20 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 	case o.Fate == "" && facts.ErrorOf(v, m).Cause == facts.TransferFailed:
 		return transferFailed(v, m, what, o.Told)
 	case o.Fate == "":
-		return found(what+" failed", whyError(v, m, o.Told))
+		return found(what+" failed", JoinSentences(whyError(v, m, o.Told)))
 	case o.Fate == replay.FateNeverStored:
-		return found(what+" failed. Nothing was stored", whyError(v, m, o.Told))
+		cause, next := whyError(v, m, o.Told)
+		if blame.Explains(v, m) { // the reason has it
+			cause = ""
+		}
+		return found(what+" failed. Nothing was stored", cause, next)
 	}
 	f := fateFinding(v, what, o)
 	if o.Stored == catalog.StoredYes { // the error is the state machine's
 		return f
 	}
-	// Usually, what kept the leader from committing the entry also explains the error.
-	if explained := o.Entry != nil && whyUncommitted(v, o.Entry) != "" && replay.Refusal(o.Told) == ""; !explained {
-		f.Why = JoinSentences(f.Why, whyError(v, m, o.Told))
-	}
 	if o.Fate == replay.FateApplied && facts.Is(m, catalog.Exec) && !facts.IsRetried(m) {
-		f.Why += " A client that tries again may apply its write twice."
+		f.Why = JoinSentences(f.Why, "A client that tries again may apply its write twice.")
 	}
 	return f
 }
@@ -122,35 +123,36 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	if e := v.Entry(node, term, at); e.Known() { // a restart makes a new machine for the entry
 		state = e.StateName()
 	}
-	cause := whyUncommitted(v, o.Entry)
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
 			if e := v.Of(o.Entry); whyWrong(e) != "" {
-				return found(what+" is committed, but "+node+" "+hasApplied(e, "it"), afterWrongApply(e))
+				f := found(what + " is committed, but " + node + " " + hasApplied(e, "it"))
+				f.Lead = afterWrongApply(e)
+				return f
 			}
 			return found(what + " was applied, and the FSM returned an error" + stuck.ByUser(v.Of(o.Entry)))
 		}
-		return found(what+" was applied"+but, cause, whyApplied(v, o))
+		return found(what + " was applied" + but)
 	case replay.FateCommitted:
-		return found(what+" is committed"+but, cause, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost."))
+		return found(what+" is committed"+but, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost."))
 	case replay.FateTruncated:
-		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
-			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
+		if state == catalog.Truncated {
+			return found(what + " is lost. " + node + " removed its " + index)
 		}
 	case replay.FateUnknown:
-		return found(what+" may have taken effect"+but, cause, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
+		return found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
-		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.", cause)
+		f := found(what+" may still take effect"+but, "The request takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
 		if risk := facts.SafetyOf(v, o.Entry).Risk; risk == facts.Safe {
-			f = found(what+" will take effect"+but, human.Capital(index)+" is "+election.Undecided(risk)+".", cause)
+			f = found(what+" will take effect"+but, human.Capital(index)+" is "+election.Undecided(risk)+".")
 		}
 		f.More = whereStored(v, o.Entry)
 		return f
 	}
-	return found(what+" is lost. No log has its "+index+" anymore", cause)
+	return found(what + " is lost. No log has its " + index + " anymore")
 }
 
 // lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.
@@ -160,8 +162,8 @@ func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 	if other := v.CommittedInstead(entry); other != nil {
 		_, instead, _ = other.Position()
 	}
-	f := found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
-	nodes := nodesWith(v, entry, catalog.Stored)
+	f := found(what + " is lost. Another entry " + itoa(instead) + " is committed")
+	_, nodes := facts.AccountOf(v, entry).Holders()
 	n, old := len(nodes), "the old entry "+itoa(instead)
 	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."
 	switch {

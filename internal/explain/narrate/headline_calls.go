@@ -17,7 +17,9 @@ func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	if facts.Is(m, catalog.Transfer) {
 		what = "The leadership transfer"
 	}
-	return withRetries(v, attemptOutcome(v, m, what, path), m, what)
+	f := withRetries(v, attemptOutcome(v, m, what, path), m, what)
+	f.Call = m
+	return f
 }
 
 // attemptOutcome describes one attempt of a call.
@@ -46,6 +48,8 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 		f = fateFinding(v, what, o)
 	case !o.Answered:
 		f = callWaits(v, m, what, path)
+	case o.Told == catalog.ToldOK && o.IsGone():
+		f = found(what + " is lost, although the client was told ok")
 	case o.Told == catalog.ToldOK:
 		f = succeeded(v, m, what, o, path)
 	default:

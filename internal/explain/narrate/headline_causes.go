@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -41,6 +42,7 @@ func blocker(path []latency.Stretch) (most latency.Total, ok bool) {
 // tookFinding says how long a write took, and why.
 func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
+	path = blame.WithoutMinorDelays(v, path)
 	how, late := "", latency.Culprits{}
 	if slices.ContainsFunc(path, latency.Stretch.Faulted) {
 		late = latency.CulpritsOf(v, m.Machine, path)
@@ -48,7 +50,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	if s, ok := blocker(path); ok {
 		how, f.Why = "it "+s.Sentence(), othersDown(v, s.Detail())
 		if f.Why == "" && len(late.Causes) > 1 {
-			f.Why = "It was slow " + late.Because() + "."
+			f.Why = "The write was slow " + late.Because() + "."
 		}
 	} else if late.Needs > 0 {
 		how = "that was " + late.Because()
@@ -104,7 +106,7 @@ func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
 	case f.More == "":
 		f.More = sentence
 	default:
-		f.Why = strings.TrimSpace(sentence + " " + f.Why)
+		f.Lead = sentence
 	}
 	return f
 }

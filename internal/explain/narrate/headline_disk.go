@@ -88,7 +88,8 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Done:
 		f.Text = strings.TrimSpace(Removal(m) + ". " + lossOf(v, m))
 		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
-			f.Why = whyRemoved(v, entry, m.BornEvent())
+			f.Why = ""
+			f.Entry = entry
 		}
 		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
 			f.Why += " This restored the configuration " + clipLabel(r.To.Members) + "."

@@ -62,7 +62,9 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Applied:
 		return found(node+" "+hasApplied(m, entry), afterWrongApply(m))
 	case catalog.Truncated:
-		return found(node+" removed its "+entry, whyRemoved(v, m.Machine, facts.LastMove(m)))
+		f := found(node + " removed its " + entry)
+		f.Entry = m.Machine
+		return f
 	case catalog.Compacted:
 		f := found(node + " removed " + entry + " from its log")
 		if v.Node(node).Snapshot >= facts.IndexOf(m.Machine) {

@@ -12,44 +12,44 @@ import (
 )
 
 // whyError gives the cause of an error that left no entry behind, and says what happened afterwards.
-func whyError(v replay.View, m replay.MachineView, told string) string {
+func whyError(v replay.View, m replay.MachineView, told string) (cause, next string) {
 	node, e := m.Node(), facts.ErrorOf(v, m)
 	switch e.Cause {
 	case facts.NotLeader:
 		return notLeader(v, m, e.StepDown)
 	case facts.LostLeadership:
 		if entry := v.Of(v.Outcome(m.Machine).Entry); e.StepDown.Cause == facts.StoreError && entry.Known() {
-			return node + " could not write entry " + indexOf(entry) + " to its own disk" + stuck.ByUser(e.StepDown.By) + ", so it stepped down. That does not keep it from running for leader again."
+			return node + " could not write entry " + indexOf(entry) + " to its own disk" + stuck.ByUser(e.StepDown.By) + ", so it stepped down.", "That does not keep it from running for leader again."
 		}
-		return JoinSentences(node+" stepped down before it answered"+becauseOf(e.StepDown)+".", leaderNow(v, m))
+		return node + " stepped down before it answered" + becauseOf(e.StepDown) + ".", leaderNow(v, m)
 	case facts.NodeDown:
-		return JoinSentences(wasDown(v, e.By, m), leaderNow(v, m))
+		return wasDown(v, e.By, m), leaderNow(v, m)
 	case facts.Transferring:
-		return JoinSentences(node+" takes no requests while it hands over its leadership.", transferResult(v, e.By, m))
+		return node + " takes no requests while it hands over its leadership.", transferResult(v, e.By, m)
 	case facts.QueueTimeout:
-		return JoinSentences(itsTimeout(m)+" ended before raft took it, so the client can safely try again.", fullBuffer(v))
+		return itsTimeout(m) + " ended before raft took it, so the client can safely try again.", fullBuffer(v)
 	case facts.Rejected:
 		what := "The application refused the command before it reached raft: "
 		if facts.IsServed(m) {
 			what = "The handler returned an error: "
 		}
-		return what + human.Sentence(clipReason(told))
+		return what + human.Sentence(clipReason(told)), ""
 	}
-	return human.Sentence(human.Capital(replay.Refusal(told)))
+	return human.Sentence(human.Capital(replay.Refusal(told))), ""
 }
 
-func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) string {
+func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) (cause, next string) {
 	text, since := m.Node()+" was not the leader", ""
 	if down.Led {
 		since = "It had stepped down " + human.Duration(m.Since()-down.At) + " earlier" + becauseOf(down) + "."
 	}
 	switch leader := v.Leader(); {
 	case leader == "":
-		return JoinSentences(text+", and only the leader accepts requests.", since, unelectableSince(v, m))
+		return JoinSentences(text+", and only the leader accepts requests.", since), unelectableSince(v, m)
 	case facts.AtEnd(v, m).Node(m.Node()).Leader == "":
 		text += ", and knew of none"
 	}
-	return JoinSentences(text+".", since, leaderNow(v, m))
+	return JoinSentences(text+".", since), leaderNow(v, m)
 }
 
 // becauseOf returns ", because its lease expired", or "".

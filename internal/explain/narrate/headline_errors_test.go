@@ -21,7 +21,7 @@ func TestCausesOfAnswers(t *testing.T) {
 		nth               int
 		want              string
 	}{
-		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by attempts 1 and |n2 was cut off and crashed"},
+		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by attempts 1 and |answers were lost. n1, n2 and n3 stored entry 3. n2 crashed."},
 		"applied by its retry": {"", "cut n2 | n1 n3; write n2 add a retry; advance 9s", write, 1, "add a took|; it waited|It was applied once, by attempt |The client made"},
 		"quick retry":          {"", "write n1 add a retry; advance 1s", write, 1, "add a was applied once, by attempt |The client waited"},
 		"newer term in a read": {"", "drop vote-rpc n1>n2; drop append-rpc n1>n2; drop heartbeat n1>n2; transfer n1; advance 20ms; read n2 get a wait", read, 1, "answer showed term 3"},
@@ -36,7 +36,7 @@ func TestCausesOfAnswers(t *testing.T) {
 		"down":                 {"", "crash n3; advance 2s; write n3 set a 1 wait", write, 1, "n3 crashed 2.00 s before the request|n2 is the leader now"},
 		"crash":                {"", "read n2 get a; advance 1ms; crash n2; advance 1ms", read, 1, "n2 crashed before it answered|no leader now"},
 		"removed":              {"", "remove n2 wait; advance 10ms; write n2 set a 1 wait", write, 1, "n2 shut down"},
-		"store error":          {"", "fail append n2 count=1; write n2 set a 1 wait", write, 1, "its own disk (rule 1)"},
+		"store error":          {"", "fail append n2 count=1; write n2 set a 1 wait", write, 1, "A disk write on n2 failed (input/output error). n2 stepped down"},
 		"application":          {"", "write n2 set a x wait; write n2 incr a wait", write, 2, "The application refused"},
 		"during a transfer":    {"", "transfer n1; advance 1ms; write n2 set a 1 wait; advance 1s", write, 1, "hands over|n1 won the election"},
 		"late transfer":        {"ElectionTimeout=1200ms", "delay meta n1 by=1300ms count=1; transfer n1 wait; advance 1s", transfer, 1, "took effect|its term took 1.30 s (delayed by rule 1)|ElectionTimeout=1.2s|n1 won"},

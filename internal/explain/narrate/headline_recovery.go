@@ -14,7 +14,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Done:
 		return found("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
 	case catalog.Failed:
-		f := found("Restoring the backup failed", whyError(v, m, told))
+		f := found("Restoring the backup failed", JoinSentences(whyError(v, m, told)))
 		if snapshot := newestEffect(v, m, catalog.Snapshot, ""); snapshot.Known() && (snapshot.StateName() == catalog.Done || snapshot.DoneAnyway()) {
 			f.More, f.Why = "But "+node+" has it on its disk.", "If another node leads next, it knows nothing of the backup, and "+node+"'s data can differ from then on."
 		}

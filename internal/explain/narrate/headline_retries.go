@@ -45,7 +45,8 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 		m = c.Attempts[0]
 	}
 	f = attemptOutcome(v, m, "Attempt "+attemptNumber(m), nil)
-	call.Why = JoinSentences(f.Text, f.More, f.Why)
+	call.Lead = JoinSentences(f.Text, f.More, f.Lead)
+	call.Why = f.Why
 	return call
 }
 

@@ -100,7 +100,7 @@ func (q *quorum) next(v replay.View, entry *replay.Machine) string {
 
 // whereStored names all disks that have an entry. It is empty if none does.
 func whereStored(v replay.View, entry *replay.Machine) string {
-	_, nodes := facts.Holders(v, v.Of(entry))
+	_, nodes := facts.AccountOf(v, entry).Holders()
 	if len(nodes) == 0 {
 		return ""
 	}

@@ -65,7 +65,8 @@ write n4 set x 1 wait
 	v := run.View()
 	wantSentence(t, run, "n4 has heard nothing from its leader n2 for its HeartbeatTimeout. It is not a voter, so it starts no election")
 	wantFinding(t, v, catalog.Election, "", "n2 won the election of term 2 in 20.5 ms, with 2 of 3 votes. No leader can be elected: no voter is running. An election takes a majority of the voters. n1, n2 and n3 are down, but they count until a leader removes them. n4 and n5 have no vote, and only a leader can change that.")
-	wantFinding(t, v, catalog.Exec, "", "set x 1 failed. Nothing was stored. n4 was not the leader, and only the leader accepts requests. No leader can be elected: no voter is running.")
+	wantFinding(t, v, catalog.Exec, "", "set x 1 failed. Nothing was stored. n1, n2 and n3 crashed. n4 was not the leader, "+
+		"and only the leader accepts requests. No leader can be elected: no voter is running.")
 	wantFinding(t, v, catalog.Node, "n4", "n4 is waiting for a leader. No leader can be elected: no voter is running. It is not a voter, so it does not start an election.")
 	if got := v.Saw(cond.Leader{}); !strings.HasPrefix(got, "no voter is running: ") {
 		t.Errorf("instead of a leader, it saw %q", got)
@@ -81,29 +82,33 @@ elect n3 ; run until leader n3
 read n3 get x ; write n3 set y 1 ; advance 900ms
 `
 	v := scenariotest.Lines(t, restarted).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's FSM, which is applying entries 1 to 3, delayed by rule 1. It is replaying its log after a restart. A majority has entry 8, so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's FSM, which is applying entries 1 to 3, delayed by rule 1. "+
+		"It is replaying its log after a restart. Applies on all nodes were delayed by 500 ms. A majority has entry 8, "+
+		"so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
 	wantFinding(t, v, catalog.Read, "", "The barrier of get x is committed, but is waiting for n3's FSM, which is applying entry 3, delayed by rule 1. It is replaying its log after a restart. Once n3 has applied the barrier, it has applied all earlier writes too. Then get x sees them.")
 	wantFinding(t, v, catalog.Node, "n3", "n3 is the leader of term 3. It is applying entry 3 of 9, which you delay.")
 	wantDoing(t, v, "n3", "applying 3 of 9")
 	v = scenariotest.Lines(t, restarted+"run until answered").View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's FSM, which was applying entries 1 to 6, delayed by rule 1.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's FSM, which was applying entries 1 to 6, delayed by rule 1. "+
+		"Applies on all nodes were delayed by 500 ms.")
 }
 
 // A configuration change has no path, but gets the same cause as a write.
 func TestBlockedChange(t *testing.T) {
 	const start = "cluster\n" + settled + "advance 300ms ; run until idle ; crash n3 ; drop append-rpc n2>n1 count=1\n"
 	v := scenariotest.Lines(t, start+"demote n3 ; advance 20ms").View()
-	wantFinding(t, v, catalog.ConfigChange, "", "demote n3 is waiting for the timeout (rpc-timeout=500ms) of the request with entry 3, dropped by rule 1. 1 voter has stored it; 2 are needed. "+
-		"Entry 3 is on n2's disk. Once n1 stores it too, 2 of 2 voters have it. That is a majority, so n2 commits it and tells the client ok.")
+	wantFinding(t, v, catalog.ConfigChange, "", "demote n3 is waiting for the timeout (rpc-timeout=500ms) of the request with entry 3, dropped by rule 1. "+
+		"1 voter has stored it; 2 are needed. An AppendEntries from n2 to n1 was dropped. Entry 3 is on n2's disk. "+
+		"Once n1 stores it too, 2 of 2 voters have it. That is a majority, so n2 commits it and tells the client ok.")
 }
 
 func TestSlowApply(t *testing.T) {
 	tier.Slow(t)
 	const start = "cluster\n" + settled + "advance 1ms\n"
 	v := scenariotest.Lines(t, start+"delay fsm n2 by=1s ; write n2 set x 1 wait").View()
-	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 1.00 s in n2's FSM.Apply, delayed by rule 1.")
+	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 1.00 s in n2's FSM.Apply, delayed by rule 1. Applies on n2 were delayed by 1.00 s.")
 	v = scenariotest.Lines(t, start+"hold fsm n2 ; write n2 set x 1 ; advance 1s ; clear all ; run until answered").View()
-	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 990 ms in n2's FSM.Apply, held by rule 1.")
+	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 990 ms in n2's FSM.Apply, held by rule 1. Applies on n2 were held.")
 
 	v = scenariotest.Lines(t, start+"hold fsm n2 ; write n2 set x 1 x2 ; advance 1s").View()
 	wantDoing(t, v, "n2", "apply 3 held")
@@ -118,16 +123,23 @@ func TestFullApplyQueue(t *testing.T) {
 	const start = "cluster net=100us disk=100us start=off\ntimeouts n2 x0.5 ; start all\n" + settled + "advance 1ms\n"
 	const fill = "client rate=500 set=1 calls=170 ; advance 500ms ; write n2 set y 1 ; advance 100ms"
 	v := scenariotest.Lines(t, start+"hold fsm n2\n"+fill).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n2's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 3, held by rule 1. n2 has committed up to entry 132. Its raft continues when the FSM takes the next batch.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n2's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), "+
+		"behind n2's FSM.Apply of entry 3, held by rule 1. Applies on n2 were held. n2 has committed up to entry 132. "+
+		"Its raft continues when the FSM takes the next batch.")
 	v = scenariotest.Lines(t, start+"crash n3 ; hold fsm n1\n"+fill).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for the full pipeline to n1 (MaxRPCsInFlight, 2 requests), behind n1's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Apply of entry 3, held by rule 1, or for the offline node n3. 1 node has stored it; 2 are needed. Entry 173 is on n2's disk. Once n1 stores it too, 2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for the full pipeline to n1 (MaxRPCsInFlight, 2 requests), behind n1's main goroutine, "+
+		"which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Apply of entry 3, "+
+		"held by rule 1, or for the offline node n3. 1 node has stored it; 2 are needed. n3 crashed, "+
+		"500 ms before the request. Applies on n1 were held. Entry 173 is on n2's disk. Once n1 stores it too, "+
+		"2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
 	wantDoing(t, v, "n1", "apply 3 held")
 }
 
 func TestFullLeader(t *testing.T) {
 	const full = "cluster\n" + settled + "disk n2 full\n"
 	wantFinding(t, scenariotest.Lines(t, full).View(), catalog.Node, "n2", "n2 is the leader of term 2. Its disk is full. Heartbeats need no disk, so it only steps down when a write fails.")
-	wantFinding(t, scenariotest.Lines(t, full+"write n2 set x 1 wait").View(), catalog.Exec, "", "set x 1 failed. Nothing was stored. n2 could not write entry 3 to its own disk, so it stepped down. That does not keep it from running for leader again.")
+	wantFinding(t, scenariotest.Lines(t, full+"write n2 set x 1 wait").View(), catalog.Exec, "", "set x 1 failed. Nothing was stored. The disk became full on n2. n2 stepped down, "+
+		"because it could not store entries on its own disk. That does not keep it from running for leader again.")
 }
 
 func TestTrailingLogs(t *testing.T) {

@@ -53,6 +53,8 @@ func whyStepsDown(s facts.StepDown, tense tense) string {
 		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + tense(") has expired", ") expired")
 	case facts.VerifyRefused:
 		return "a peer's answer " + tense("shows", "showed") + " a newer term during VerifyLeader"
+	case facts.ToldToCampaign:
+		return tense("it has got", "it got") + " a TimeoutNow request"
 	case facts.RemovedItself:
 		return tense("it has", "it had") + " committed a configuration in which it has no vote"
 	}

@@ -54,7 +54,7 @@ func WithoutAssignments(b rules.Violation) rules.Violation {
 
 // DescribeSpelledOut is Describe for those readers.
 func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
-	f := findingOf(v, m, path)
+	f := findingOf(v, m, path).withReason(v, path)
 	if f.Broken != nil {
 		f.Text, f.More = violationSeenFrom(v, SpelledOut(*f.Broken))
 	}

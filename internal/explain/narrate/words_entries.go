@@ -142,7 +142,7 @@ func absentWords(why facts.Absence, leader string, who []string) string {
 	case facts.Frozen:
 		return are + "frozen"
 	case facts.CutOff:
-		return are + "cut off"
+		return leader + " is cut off from " + List(who)
 	case facts.Unreachable:
 		return leader + " cannot reach " + List(who)
 	case facts.Misplaced:

@@ -130,7 +130,7 @@ func (all *examples) addWrite(v replay.View, e latency.Completion) {
 		all.firsts = append(slices.Clip(all.firsts), x.call)
 	}
 	if slices.Contains(all.firsts, x.call) || all.wants(c, x.Span) {
-		x.causes = blame.Write(v, e.Attempt)
+		x.causes = blame.Answer(v, e.Attempt)
 		all.pick(c, x)
 	}
 

@@ -42,16 +42,22 @@ func (o *Outcome) Texts() (all []string) {
 	return all
 }
 
-// Lead returns the first of the Lines. Among a handful of writes, it also says why one has failed, even if something else is worse.
+// Lead returns the first of the Lines. Even if something else is worse, it also says whose data is wrong, and why one of a handful of
+// writes has failed.
 func (o *Outcome) Lead() string {
-	first := o.Lines(1)[0]
-	failed := slices.IndexFunc(o.Items, func(x Item) bool { return x.Kind == Failed && len(x.Writes) > 0 })
-	if failed <= 0 || o.Failure != nil {
-		return first
+	if len(o.Items) == 0 || o.Failure != nil {
+		return o.Lines(1)[0]
 	}
 
 	var earlier told
-	return narrate.JoinSentences(o.Items[0].text(&earlier), o.Items[failed].text(&earlier))
+	var all []string
+	failed := slices.IndexFunc(o.Items, func(x Item) bool { return x.Kind == Failed && len(x.Writes) > 0 })
+	for i := range o.Items {
+		if i == 0 || i == failed || o.Items[i].Kind == WrongData {
+			all = append(all, o.Items[i].text(&earlier))
+		}
+	}
+	return narrate.JoinSentences(all...)
 }
 
 // Headline returns the Harm of the worst item, or else the Totals.

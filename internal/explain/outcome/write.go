@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
@@ -32,7 +33,8 @@ type Write struct {
 
 	Waits []latency.Wait // the longest first; nil after a retry
 
-	first sm.ID // of its attempts
+	first  sm.ID        // of its attempts
+	causes blame.Causes // of its Error and its Fate
 }
 
 func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write, err error) {
@@ -61,8 +63,11 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 		w.IsSafe = w.Fate == facts.Undecided && entry != nil && facts.SafetyOf(v, entry).Risk == facts.Safe
 	}
 
-	if len(call.Attempts) > 1 {
-		return w, nil
+	if w.Error != "" {
+		w.causes, err = causesOfFailure(ctx, v, last)
+	}
+	if len(call.Attempts) > 1 || err != nil {
+		return w, err
 	}
 
 	// In a long run, v only has the tree of an old write, and not what it waited for.
@@ -71,6 +76,25 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 	}
 	w.Waits = latency.Waits(v, v.Machine(first.ID()).Machine)
 	return w, err
+}
+
+// causesOfFailure loads the events up to the decision of an attempt's fate, and returns the faults behind it. If these are too many,
+// it returns none. The examples still explain the error then.
+func causesOfFailure(ctx context.Context, v replay.View, attempt replay.MachineView) (blame.Causes, error) {
+	entry := v.Outcome(attempt.Machine).Entry
+	if entry == nil || !facts.RecordsOf(v.Timeline()).Raft {
+		return nil, nil
+	}
+	end := max(facts.Decision(v, entry).Events(), facts.AfterInstant(v, facts.LastMove(attempt)).Events())
+	if end-attempt.BornEvent() > window.StoryMax {
+		return nil, nil
+	}
+
+	v, err := window.LoadBetween(ctx, v, attempt.BornEvent(), min(end, v.Events()))
+	if err != nil {
+		return nil, err
+	}
+	return blame.Write(v, v.Machine(attempt.ID())), nil
 }
 
 // mainCause returns what a write waited for during most of its time. ok is false if nothing took that long.
@@ -111,6 +135,7 @@ func (r *Run) named() (all []Item) {
 			all = append(all, x)
 		}
 		all[i].Writes = append(all[i].Writes, w)
+		all[i].Causes = blame.Join(all[i].Causes, w.causes)
 		all[i].Count++
 		all[i].To = max(all[i].To, w.To)
 	}

@@ -85,7 +85,7 @@ func TestStandardErrorsKeepTheirText(t *testing.T) {
 	_, _, port := net.SplitHostPort("nohost")
 	_, duration := time.ParseDuration("soon")
 	_, date := time.Parse(time.DateOnly, "today")
-	_, link := url.Parse("%zz")
+	_, link := url.ParseRequestURI("%zz")
 	for _, err := range []error{
 		port, duration, date, link, hex.InvalidByteError('z'), os.ErrDeadlineExceeded, errors.Join(port),
 		json.Unmarshal([]byte("1"), new(string)),

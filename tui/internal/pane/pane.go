@@ -118,6 +118,7 @@ type Mover interface {
 // Move is that of a Mover, for what the scene remembers.
 func (s *Scene) Move() {
 	s.paths, s.described = [2]Path{}, description{}
+	s.reason = Reason{}
 	clear(s.disks[:])
 	s.Touch()
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -83,7 +84,11 @@ func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
 		d.of, d.last = of, s.Last.Events()
-		d.headline, d.why = narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		if path := s.Path(s.View.Of(m)).Stretches; blame.Explains(s.View, s.View.Of(m)) {
+			d.headline, d.why = narrate.DescribeWrite(s.View, m, path, s.Reason().Words)
+		} else {
+			d.headline, d.why = narrate.Describe(s.View, m, path)
+		}
 	}
 	return d.headline, d.why
 }

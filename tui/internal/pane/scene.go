@@ -85,6 +85,7 @@ type Scene struct {
 	paths     [2]Path                  // see Path
 	disks     [2]latency.DiskOperation // see Disk
 	described description
+	reason    Reason
 }
 
 // Machine returns the selected machine at the scene's moment.

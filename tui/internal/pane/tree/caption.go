@@ -36,6 +36,7 @@ type caption struct {
 	hasMoved   bool // to another state, at the moment on the screen. A birth counts too
 	ending     latency.Ending
 	isFound    bool // by a search
+	isCommand  bool // its name gives way to the axis
 	isDeciding bool // this disk write made the majority
 }
 
@@ -87,6 +88,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	case r.Answer() != "" && (r.Answer() != reasons.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
 		answer := s.Shown(human.Clip(r.Answer(), copyWidth))
 		c.remark = remark{long: "returned " + answer, brief: "= " + answer, matters: true, mayBeCut: true}
+	case facts.Is(r.MachineView, catalog.Entry) && t.applyRemark(r) != remark{}:
+		c.remark = t.applyRemark(r)
+		c.ending = latency.BarFailed
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
 	case c.isDeciding:
@@ -190,7 +194,12 @@ type widths struct {
 
 // add makes room for a caption. The sign of a move always gets room, or the axis would move at every step.
 func (w *widths) add(c *caption) {
-	names := c.indent() + min(grid.Width(c.name), nameWidth) + grid.Width(c.marks) + len(c.foldSign(true))
+	most := nameWidth
+	if c.isCommand {
+		most = briefWidth
+	}
+
+	names := c.indent() + min(grid.Width(c.name), most) + grid.Width(c.marks) + len(c.foldSign(true))
 	if c.state != "" {
 		names += 1 + max(stateWidth, 2+grid.Width(c.state))
 	}

@@ -7,9 +7,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -23,13 +23,14 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 		r.MachineView = l.machine
 		c := t.captionOf(s, &r, before)
 		t.relate(s, l, &c)
+		t.countTries(l, &c)
 		return c
 	case callLine:
 		return t.callCaption(s, before)
 	case waitLine:
 		return waitCaption(s, l.wait)
 	case faultLine:
-		return caption{name: s.Shown(human.Clip(l.fault.Command.String(), faultWidth)), state: faultState(l.fault)}
+		return caption{name: s.Shown(faultsName(l.faults)), state: l.faults[0].State.String(), isCommand: true}
 	case blankLine, headingLine:
 		return caption{}
 	}
@@ -41,7 +42,14 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 	return c
 }
 
-const faultWidth = 30
+// faultsName returns the command of some faults that are alike: "crash n1, n3".
+func faultsName(alike injected.List) string {
+	name := alike[0].Command.String()
+	for _, f := range alike[1:] {
+		name += ", " + f.Node()
+	}
+	return human.Clip(name, nameWidth)
+}
 
 // relate adds what a row has to do with the other lines of a request.
 func (t *Tree) relate(s *pane.Scene, l *line, c *caption) {
@@ -133,20 +141,4 @@ func (t *Tree) callCaption(s *pane.Scene, before replay.View) caption {
 		c.ending = latency.BarRunning
 	}
 	return c
-}
-
-func faultState(f *meanwhile.Fault) string {
-	switch f.End.(type) {
-	case nil:
-		return "active"
-	case grammar.Heal:
-		return "healed"
-	case grammar.Restart, grammar.Start:
-		return "restarted"
-	case grammar.Thaw:
-		return "thawed"
-	case grammar.Clear:
-		return "cleared"
-	}
-	return "ended"
 }

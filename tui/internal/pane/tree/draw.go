@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
@@ -48,6 +49,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 	node := ""
 	for line, y := top, t.head(height); line < t.lines() && y < h; line, y = line+1, y+1 {
 		switch {
+		case y == h-1 && line < t.treeLines() && t.body[line].kind == headingLine: // it would stand alone
 		case line >= t.tableEnd():
 			t.drawDiskLine(c, s, cols, y, t.diskLineAt(line))
 		case line >= t.firstLost():
@@ -136,7 +138,7 @@ func (t *Tree) drawLine(c grid.Canvas, s *pane.Scene, cols columns, y, at int) {
 	case waitLine:
 		t.drawWait(c, cols, y, l.wait)
 	case faultLine:
-		t.drawFault(c, cols, y, l.fault)
+		t.drawFault(c, cols, y, &l.faults[0])
 	case callLine:
 		t.drawCall(c, cols, y, t.captions[at].ending)
 	default:
@@ -227,7 +229,7 @@ func (t *Tree) drawCall(c grid.Canvas, cols columns, y int, ending latency.Endin
 }
 
 // drawFault draws how long a fault has lasted.
-func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *meanwhile.Fault) {
+func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) {
 	end := min(f.To, t.v.Now())
 	b := newBar(c, cols, &t.axis, y)
 	b.piece(f.From, end, latency.Waiting)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
@@ -26,7 +27,7 @@ type line struct {
 	alike    []replay.MachineView // all machines of a rowLine that stands for several
 	wait     *latency.WaitRow
 	neighbor *meanwhile.Neighbor
-	fault    *meanwhile.Fault
+	faults   injected.List // of a faultLine. They are alike
 }
 
 type lineKind uint8
@@ -83,7 +84,8 @@ func (g *grower) sharesLine(a, b *row) bool {
 
 	isLost := func(r *row) bool { return facts.IsMessage(r.MachineView) && latency.Unanswered(g.v, r.MachineView) }
 	sameReason := a.Fault() == b.Fault() && (a.Open() || b.Open() || a.Reason() == b.Reason())
-	return isLost(a) && isLost(b) && sameReason && a.Subject() != b.Subject() && b.Born()-a.Born() < together
+	tries := g.request.setbacks.tries
+	return isLost(a) && isLost(b) && sameReason && tries[a.Machine] == tries[b.Machine] && a.Subject() != b.Subject() && b.Born()-a.Born() < together
 }
 
 // treeLines returns the number of lines above the table.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane/tree"
 )
@@ -39,7 +39,7 @@ func TestTreesAcrossLives(t *testing.T) {
 					tall := scene(then, write)
 					tall.Tall = true // or a comparison with another write can take the line
 					line, _, _ := strings.Cut(draw(tree.New(), tall, 160, 14), "\n")
-					if why, _ := narrate.WhyLost(then, then.Outcome(write)); why != "" && !strings.Contains(line, "✓") {
+					if then.Outcome(write).Fate == replay.FateTruncated && tall.Reason().Words.Full != "" && !strings.Contains(line, "✓") {
 						continue // the reason takes the place of the progress
 					}
 					if !strings.Contains(line, "client") || disorder.MatchString(line) {

@@ -63,7 +63,7 @@ func lostRowOf(s *pane.Scene, w facts.RemovedWrite) lostRow {
 
 // holdersOf names the nodes that have had an entry: "n2 only", "n2 and n3", "n2; still on n3".
 func holdersOf(v replay.View, entry replay.MachineView) string {
-	ever, now := facts.Holders(v, entry)
+	ever, now := facts.AccountOf(v, entry.Machine).Holders()
 	switch {
 	case len(now) > 0:
 		return entry.Node() + "; still on " + human.JoinAnd(now)

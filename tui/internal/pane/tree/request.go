@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
+	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -32,6 +34,9 @@ type request struct {
 	neighbors []meanwhile.Neighbor
 	crowded   bool // more writes overlap than those
 
+	setbacks setbacks
+
+	faults injected.Tracker
 	joined []row // memory for the rows of all attempts
 }
 
@@ -46,7 +51,7 @@ func (q *request) isRetried() bool { return len(q.Attempts) > 1 }
 
 // read gathers the facts about a root.
 func (q *request) read(s *pane.Scene, root replay.MachineView) {
-	*q = request{joined: q.joined}
+	*q = request{joined: q.joined, faults: q.faults}
 	if !pane.IsWrite(root) && !facts.Is(root, catalog.ConfigChange) {
 		return
 	}
@@ -58,29 +63,12 @@ func (q *request) read(s *pane.Scene, root replay.MachineView) {
 		return
 	}
 
-	if q.isHarmed(s, root) {
-		q.story = meanwhile.Of(v, q.Call)
-	}
+	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason, &q.faults)
+	q.setbacks.read(v, q.Attempts, &s.Reason().Reason)
 	if !q.isRetried() && pane.IsWrite(root) {
 		q.waits = s.Path(root).Waits
 		q.neighbors, q.crowded = meanwhile.Neighbors(v, root, neighborsMax)
 	}
-}
-
-// isHarmed reports whether a request has failed, or has waited for a fault. One that a majority serves in time needs no story,
-// even if a fault has hit the minority.
-func (q *request) isHarmed(s *pane.Scene, root replay.MachineView) bool {
-	isForPeer := func(w latency.WaitRow) bool { return w.Operation() == nil || facts.IsMessage(s.View.Of(w.Operation())) }
-	path := s.Path(root)
-	if q.isRetried() || root.Failed() || slices.ContainsFunc(path.Stretches, latency.Stretch.Faulted) || slices.ContainsFunc(path.Waits, isForPeer) {
-		return true
-	}
-
-	if !root.Open() || len(s.View.Faults()) == 0 {
-		return false
-	}
-	quorum := s.View.Quorum(root.Node())
-	return !quorum.Majority(quorum.Reaches)
 }
 
 // room says what a request's tree can afford.
@@ -115,6 +103,7 @@ var rooms = [...]room{
 	{focused, wholeStory, listed, nil},
 	{focused, tightStory, listed, nil},
 	{focused, flatStory, listed, nil},
+	{focused, flatStory, listed, []*sm.Kind{catalog.Apply}},
 	{focused, briefStory, listed, nil},
 	{brief, briefStory, listed, nil},
 	{brief, briefStory, listed, []*sm.Kind{catalog.AppendFollower}},
@@ -131,6 +120,10 @@ func (g *grower) growRequest(height int, root replay.MachineView, selected sm.ID
 		if room.neighbors == displacing && len(g.request.neighbors) == 0 {
 			continue
 		}
+		tradesForElection := room.story == flatStory && room.leftOut != nil
+		if tradesForElection && (len(g.request.story.Elections) == 0 || g.screen.hasProgress) {
+			continue
+		}
 
 		if needsWalk || room.detail != g.detail {
 			g.walkAttempts(root, room.detail)
@@ -138,38 +131,29 @@ func (g *grower) growRequest(height int, root replay.MachineView, selected sm.ID
 		if height > 1 { // else the pane has not been drawn yet
 			g.thinOut(room, selected)
 		}
-		needsWalk = room.neighbors == displacing
+		needsWalk = room.neighbors == displacing || tradesForElection
 
 		g.listRequest(room, selected)
 		if g.lines() <= height {
 			return
 		}
 	}
+
+	// What the user holds or has spoiled matters more than the disk writes that are done.
+	if len(g.request.setbacks.needed) > 0 && height > 1 {
+		g.leaveOutIf(selected, func(r *row) bool { return facts.Is(r.MachineView, catalog.Append) && r.StateName() == catalog.Done })
+		g.listRequest(rooms[len(rooms)-1], selected)
+	}
 }
 
 // thinOut removes the rows that a room cannot afford.
 func (g *grower) thinOut(room room, selected sm.ID) {
-	if room.detail != full && !g.request.story.IsEmpty() {
-		g.leaveOutResends(selected)
-	}
 	if room.neighbors == displacing && g.waited != nil {
 		g.leaveOutIf(selected, func(r *row) bool { return facts.IsMessage(r.MachineView) && r.Shown == 0 && !g.staysOpen(r) })
 	}
 	for _, kind := range room.leftOut {
 		g.leaveOut(kind, selected)
 	}
-}
-
-// leaveOutResends keeps only the first lost message to each peer, because the story says why they were lost. Unfolding the
-// entry brings the others back.
-func (g *grower) leaveOutResends(selected sm.ID) {
-	isLost := func(r *row) bool {
-		return facts.IsMessage(r.MachineView) && r.Shown+hidden(r) == 0 && latency.Unanswered(g.v, r.MachineView)
-	}
-	g.leaveOutIf(selected, func(r *row) bool {
-		isEarlierTry := func(kept row) bool { return kept.Parent == r.Parent && kept.Subject() == r.Subject() && isLost(&kept) }
-		return isLost(r) && r.Failed() && slices.ContainsFunc(g.rows, isEarlierTry)
-	})
 }
 
 // walkAttempts sets the rows. If there are several attempts, the first row stands for all, and each has its tree below that.
@@ -234,7 +218,8 @@ func (g *grower) listRequest(room room, selected sm.ID) {
 
 	// How a write was committed matters more than what has delayed it.
 	isSelected := func(election replay.MachineView) bool { return election.ID() == selected }
-	if room.detail != brief || !facts.IsCommitted(q.progress.Fate) || slices.ContainsFunc(q.story.Elections, isSelected) {
+	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed()
+	if room.detail != brief || !isOnlyDelayed || slices.ContainsFunc(q.story.Elections, isSelected) {
 		g.listStory(room.story, selected)
 	}
 }
@@ -247,7 +232,7 @@ func (g *grower) explains(wait *latency.WaitRow) bool {
 	return len(g.request.story.Faults) > 0
 }
 
-// listStory adds the lines under "meanwhile". A brief story is its last election, or else its faults.
+// listStory adds the lines under "meanwhile". A brief story is its faults, or else its last election.
 func (g *grower) listStory(room storyRoom, selected sm.ID) {
 	story := &g.request.story
 	if story.IsEmpty() {
@@ -258,13 +243,16 @@ func (g *grower) listStory(room storyRoom, selected sm.ID) {
 	}
 	g.body = append(g.body, line{kind: headingLine})
 
-	for i := range story.Faults {
-		if room > briefStory || len(story.Elections) == 0 {
-			g.body = append(g.body, line{kind: faultLine, fault: &story.Faults[i]})
+	for _, f := range story.Faults {
+		if last := &g.body[len(g.body)-1]; last.kind == faultLine && wentDownTogether(last.faults[0], f) {
+			last.faults = append(last.faults, f)
+		} else {
+			g.body = append(g.body, line{kind: faultLine, faults: injected.List{f}})
 		}
 	}
 	for i, election := range story.Elections {
-		if room > briefStory || i == len(story.Elections)-1 || election.ID() == selected {
+		isAll := len(story.Faults) == 0 && i == len(story.Elections)-1
+		if room > briefStory || isAll || election.ID() == selected {
 			g.body = append(g.body, line{kind: storyLine, machine: election})
 		}
 	}
@@ -276,4 +264,10 @@ func (g *grower) listStory(room storyRoom, selected sm.ID) {
 			depth++
 		}
 	}
+}
+
+// wentDownTogether reports whether two faults have taken nodes down in the same way, and for the same time.
+func wentDownTogether(a, b injected.Fault) bool {
+	isSameVerb := grammar.VerbOf(a.Command).Name == grammar.VerbOf(b.Command).Name
+	return a.Kind == injected.Down && b.Kind == injected.Down && isSameVerb && a.From == b.From && a.To == b.To
 }

@@ -67,7 +67,7 @@ func (g *grower) grow(s *pane.Scene, height int) {
 	g.v, g.filter = s.View, s.Filter
 	root := g.v.Machine(s.Subject)
 	g.request.read(s, root)
-	g.screen = screen{isTall: s.Tall, hasProgress: s.Truncating, hasNames: s.Names}
+	g.screen = screen{isTall: s.Tall, hasProgress: s.Truncating, hasReason: s.Reason().Words.Full != "", hasNames: s.Names}
 	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
 	g.disk.lines = g.disk.lines[:0]
 	g.disk.isDisk = facts.UsesDisk(root)
@@ -137,7 +137,10 @@ func (g *grower) isRemoval(r *row) bool {
 // brings them back.
 func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
 	g.leaveOutIf(selected, func(r *row) bool {
-		return r.Kind().Ordinary() == kind && r.Shown > 0 && !r.InferredLink && !r.Failed()
+		// The reason says why a proposal has failed. But while a truncation is stepped, the rows keep their places.
+		isExplained := kind == catalog.Apply && g.screen.hasReason && !g.screen.hasProgress
+		hasOwnError := r.Failed() && !isExplained
+		return r.Kind().Ordinary() == kind && r.Shown > 0 && !r.InferredLink && !hasOwnError
 	})
 }
 
@@ -195,6 +198,10 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 	limit, asked := g.folds[r.Machine]
 	switch {
 	case asked:
+	case g.request.setbacks.needsRow(m.Machine):
+		limit = newer + 1
+	case g.request.setbacks.isRepeat(m.Machine) && !g.screen.hasNames:
+		return replay.PlaceOmit
 	case at == 0 && r.Kind().Ordinary() == catalog.AppendFollower && catalog.IsDisk(m.Kind().Ordinary()):
 		limit = newer + 1 // however many entries follow it
 	case len(g.walk.Rows) < rowsMax && facts.SpreadsEntry(r.MachineView, m):
@@ -209,7 +216,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.isSpareCopy(r, m):
+	case !asked && g.isSpareCopy(r, m) && !g.request.setbacks.needsRow(m.Machine):
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow

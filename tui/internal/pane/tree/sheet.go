@@ -20,7 +20,6 @@ type sheet struct {
 	guides     guides
 	need       widths
 	milestones progressLine
-	loss       lossReason
 	lag        lagLine
 	paths      map[*replay.Machine][]latency.Stretch // of the other writes that have ended
 }
@@ -54,10 +53,8 @@ func (t *Tree) prepare(s *pane.Scene) {
 	} else {
 		t.axis = t.storyAxis()
 	}
-	t.loss = lossReason{}
 	if q := &t.request; q.hasProgress {
 		t.milestones = progressLineOf(t.milestones, s, &q.progress, q.Attempts[0].Born())
-		t.loss = lossReasonOf(s, q)
 		if _, fails := testfail.At(s.View); fails && q.progress.Told == catalog.ToldOK {
 			t.milestones = t.milestones[:0] // below a test's failure, a row of check marks would look like an all-clear
 		}

@@ -3,19 +3,20 @@ package tree
 import (
 	"fmt"
 
-	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
-// On a tall screen, a write's milestones or the reason for its loss stand above the tree, and the strip below it. A low one has a
-// single line for all of them, and none while the progress of a truncation stands above the pane.
+// On a tall screen, a write's milestones stand above the tree, and the strip below it. A low one has a
+// single line for both, and none while the progress of a truncation stands above the pane.
 
 // screen is what the tree knows about the rest of the screen.
 type screen struct {
 	isTall      bool
 	hasProgress bool // of a truncation
+	hasReason   bool // it stands above the pane
 	hasNames    bool // of machines, which commands can use
 }
 
@@ -37,6 +38,14 @@ func (g *grower) topRows(height int) int {
 		return 0
 	}
 
+	if g.screen.hasReason { // it takes the blank row, and says more about a removed entry than the milestones do
+		isRemoved := g.request.progress.Fate == replay.FateTruncated && !g.request.isRetried()
+		if isRemoved || g.screen.hasProgress {
+			return 0
+		}
+		return 1
+	}
+
 	rows := 1
 	if g.screen.isTall && height > writeRows {
 		rows = 2
@@ -45,17 +54,6 @@ func (g *grower) topRows(height int) int {
 		rows--
 	}
 	return rows
-}
-
-// lossReason says why the root's entry was removed. It is zero if it was not.
-type lossReason struct{ long, brief string }
-
-func lossReasonOf(s *pane.Scene, q *request) lossReason {
-	if q.isRetried() {
-		return lossReason{}
-	}
-	long, brief := narrate.WhyLost(s.View, q.progress.Outcome)
-	return lossReason{s.Shown(long), s.Shown(brief)}
 }
 
 // drawTop draws the rows above the axis.
@@ -68,12 +66,6 @@ func (t *Tree) drawTop(c grid.Canvas, s *pane.Scene, height int) {
 	case !q.hasProgress, !isAboutRoot && t.stripRows(height) == 0:
 		t.drawStrip(c, s)
 	case t.screen.hasProgress:
-	case t.loss.long != "":
-		lines := grid.Wrap(t.loss.long, w-2, rows+1)
-		if len(lines) > rows {
-			lines = grid.Wrap(t.loss.brief, w-2, rows)
-		}
-		c.Lines(1, 0, theme.Ink, lines)
 	case q.isRetried():
 		x := c.Text(1, 0, theme.Soft, fmt.Sprintf("attempt %d ", q.furthest))
 		t.milestones.draw(c.Sub(grid.Rect{X: x, W: w - x, H: 1}), t.v.Now())

@@ -1,0 +1,166 @@
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Once its leader is gone, an election decides about an entry. Say that only the frozen leader n2 has entry 3:
+//
+//   - If n1 wins, the entry is lost. So whatever has kept it from n1 and n3 is to blame, and so is whatever keeps n2 from winning.
+//   - If n1's disk is full, nobody wins until n2 is back, and n2 commits the entry. So the full disk has decided that fate.
+
+// askFate adds what has decided the fate of an entry that its own leader could not commit, or that was lost after its commit.
+func (q *inquiry) askFate() {
+	if q.entry == nil {
+		return
+	}
+	if q.attempt.Known() && q.v.Outcome(q.attempt.Machine).Told == catalog.ToldOK {
+		if isTakenBack(q.v, q.attempt) {
+			q.askLoss()
+		}
+		return
+	}
+
+	decided := facts.Decision(q.v, q.entry)
+	down, hasEnded := facts.StepDownAfter(decided, q.entry.Node(), q.entry.BornEvent())
+	successor, isReplaced := facts.SuccessorOf(decided, q.entry)
+	hasEnded = hasEnded && down.Led
+	if hasEnded {
+		q.add(Causes{down.Event})
+	}
+
+	fate := q.v.Fate(q.entry)
+	switch {
+	case fate == replay.FateNeverStored:
+		return
+	case isReplaced:
+		q.askElection(successor)
+	case fate == replay.FateUndecided && facts.IsLeaderless(decided):
+		q.add(unelectable(decided))
+	case fate == replay.FateUndecided && isAway(decided, q.entry.Node()):
+		q.askCampaigns(decided, decided.Voters(q.entry.Node()))
+	}
+
+	if isOrphaned := hasEnded || isReplaced; isOrphaned && !facts.IsCommitted(fate) {
+		q.askMissingCopies(decided)
+	}
+	q.askRace()
+	q.add(earlyCommit(q.v, q.entry, raftvar.CommitIndex)) // it changes the fate, but raft answers by the match indexes
+	q.add(departures(q.v, q.accountAt(q.v)))
+}
+
+// isAway reports whether a leader cannot do its job, although it has not stepped down.
+func isAway(v replay.View, leader string) bool { return v.Node(leader).Frozen || v.CutOff(leader) }
+
+func isTakenBack(v replay.View, write replay.MachineView) bool {
+	return facts.MayUnsettle(v) && facts.IsTakenBack(v, v, write.Machine) || v.Outcome(write.Machine).IsGone()
+}
+
+// askMissingCopies adds what has kept the entry from the voters that lack it. Any of them could have saved it, by winning an election.
+func (q *inquiry) askMissingCopies(then replay.View) {
+	voters := then.Voters(q.entry.Node())
+	q.addStops(q.stopsAt(then, func(c *facts.Copy, _ facts.SetbackKind) bool {
+		return !c.Stored.Reached && slices.Contains(voters, c.Node)
+	}))
+}
+
+// askRace adds the setbacks of a minority, if the leader went within the usual time of a write. The fastest follower could have
+// confirmed the entry before that.
+func (q *inquiry) askRace() {
+	if !facts.IsIn(q.attempt, catalog.Failed) || q.attempt.Since()-q.attempt.Born() > q.v.Overdue() {
+		return
+	}
+	if cause := facts.ErrorOf(q.v, q.attempt).Cause; cause != facts.LostLeadership && cause != facts.NodeDown {
+		return
+	}
+
+	failed := beforeNextCommand(facts.At(q.v, q.attempt.Since()), facts.LastMove(q.attempt)) // its requests end in the same instant
+	q.addStops(q.stopsAt(failed, func(c *facts.Copy, kind facts.SetbackKind) bool {
+		return !c.Confirmed.Reached && facts.NotSent < kind && kind <= facts.AnswerLost
+	}))
+}
+
+// askElection adds what has kept the other side from winning the election that decided the fate: the nodes with the entry if the
+// winner lacked it, and else those without it.
+func (q *inquiry) askElection(winner facts.Successor) {
+	won := q.v.Timeline().At(winner.Event)
+	if winner.HadEntry && facts.SafetyOf(won, q.entry).Risk == facts.Safe { // any winner would have committed it
+		return
+	}
+
+	account := q.accountAt(won)
+	others := slices.DeleteFunc(slices.Clone(won.Voters(winner.Node)), func(voter string) bool {
+		return voter == winner.Node || account.On(voter).Holds() == winner.HadEntry
+	})
+	for _, node := range others {
+		if away := absence(won, winner.Node, node); len(away) > 0 {
+			q.add(q.unlessExplained(away))
+		} else {
+			q.add(laterTimer(won, node, winner.Node), slowVotes(won, node, q.entry.Born()))
+		}
+	}
+	q.askCampaigns(won, others)
+
+	// The winner may have needed several elections since it became a candidate.
+	life := won.Newest(catalog.Node, winner.Node)
+	for election := range won.Recent(catalog.Election, winner.Node, campaignsMax) {
+		if facts.IsIn(life, catalog.Candidate) && facts.EndOf(won, election.Machine) > life.Since() {
+			q.add(forcedCampaign(won, election))
+		}
+	}
+}
+
+// campaignsMax is how many elections of each node askCampaigns reads.
+const campaignsMax = 3
+
+// askCampaigns adds what has cost some nodes their first elections since the entry was created.
+func (q *inquiry) askCampaigns(v replay.View, nodes []string) {
+	for _, node := range nodes {
+		all := facts.BornSince(v.ByKindOn(catalog.Election, node), q.entry.Born())
+		for _, election := range all[:min(len(all), campaignsMax)] {
+			q.add(defeat(v, v.Of(election)))
+		}
+	}
+}
+
+// defeat returns the faults that have kept a candidate from its majority, so far.
+func defeat(v replay.View, election replay.MachineView) Causes {
+	switch {
+	case election.State() == catalog.ElectionWon:
+		return nil
+	case election.Abandoned():
+		return endOf(v, lifeOf(v, election))
+	case !election.Open():
+		v = v.Timeline().At(facts.LastMove(election)).Later(election.Since())
+	}
+
+	node := election.Node()
+	w := wait{View: v, node: node, messages: votes, since: election.Born(), took: max(v.Now()-election.Born(), noticeable)}
+	return Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.BlockerOf(v, node).Root, w.took))
+}
+
+// slowVotes returns the faults of a node's first writes of its term and vote since a time. It cannot campaign during these.
+func slowVotes(v replay.View, node string, since sm.Time) (all Causes) {
+	writes := facts.BornSince(v.ByKindOn(catalog.Meta, node), since)
+	for _, write := range writes[:min(len(writes), campaignsMax)] {
+		all = Join(all, Operation(v, v.Of(write)))
+	}
+	return all
+}
+
+// laterTimer returns the command that makes a node campaign later than its rival, if there is one.
+func laterTimer(v replay.View, node, rival string) Causes {
+	if facts.TimeoutsOf(v, node).Heartbeat <= facts.TimeoutsOf(v, rival).Heartbeat {
+		return nil
+	}
+	return newest(v, func(c grammar.Timeouts) bool {
+		return c.Node == node && c.Factor > 1 || c.Node == rival && c.Factor < 1
+	})
+}

@@ -1,0 +1,69 @@
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+)
+
+// inquiry collects the causes for one attempt, or for an entry that no client has written.
+type inquiry struct {
+	v       replay.View
+	attempt replay.MachineView // may be the zero view
+	entry   *replay.Machine    // may be nil
+
+	causes Causes
+	stops  []Stop
+
+	// Several questions need the same of these.
+	accounts map[replay.View]facts.Account
+	roots    map[int]Causes
+}
+
+func inquiryOf(v replay.View, attempt replay.MachineView) *inquiry {
+	return &inquiry{v: v, attempt: attempt, entry: v.Outcome(attempt.Machine).Entry}
+}
+
+func (q *inquiry) add(more ...Causes) { q.causes = Join(append(more, q.causes)...) }
+
+// accountAt returns the account of the entry at a moment.
+func (q *inquiry) accountAt(v replay.View) facts.Account {
+	if q.accounts == nil {
+		q.accounts = map[replay.View]facts.Account{}
+	}
+	if q.accounts[v] == nil {
+		q.accounts[v] = facts.AccountOf(v, q.entry)
+	}
+	return q.accounts[v]
+}
+
+// addStops adds the causes of some setbacks.
+func (q *inquiry) addStops(stops []Stop) {
+	if len(stops) == 0 {
+		return
+	}
+
+	known := q.withRoots(q.causes)
+	for _, s := range stops {
+		s.Causes = preferring(known, s.Causes)
+		q.add(s.Causes)
+		q.stops = append(q.stops, s)
+	}
+}
+
+func (q *inquiry) unlessExplained(found Causes) Causes {
+	if len(found) < 2 {
+		return found
+	}
+	return preferring(q.withRoots(q.causes), found)
+}
+
+// preferring chooses among faults that have each been enough for one setback. If the leader is known to be cut off, it makes no
+// difference that a follower is also down.
+func preferring(known, found Causes) Causes {
+	if both := slices.DeleteFunc(slices.Clone(found), func(position int) bool { return !known.Has(position) }); len(both) > 0 {
+		return both
+	}
+	return found
+}

@@ -1,0 +1,92 @@
+package blame
+
+import (
+	"cmp"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Loss is the part of Write that says why an acknowledged write is gone at the end of a run.
+func Loss(v replay.View, write replay.MachineView) Causes {
+	q := inquiryOf(v, write)
+	if q.entry != nil {
+		q.askLoss()
+	}
+	return q.causes
+}
+
+// askLoss adds what has kept an acknowledged entry from some voters, and what has taken it from the others.
+func (q *inquiry) askLoss() {
+	v, entry := q.v, q.entry
+	if v.UndoneByBackup(entry) {
+		undone := facts.First(v, entry.BornEvent()+1, func(then replay.View) bool { return then.UndoneByBackup(entry) })
+		q.add(newest[grammar.Restore](undone, nil))
+		return
+	}
+
+	told := facts.AtEnd(v, q.attempt)
+	gone := v
+	if event, ok := v.Decided(v.Outcome(q.attempt.Machine)); ok && event > told.Events() {
+		gone = v.Timeline().At(event)
+	}
+	if s, ok := facts.StepDownAfter(gone, entry.Node(), entry.BornEvent()); ok {
+		q.add(Causes{s.Event})
+	}
+
+	q.askMissingCopies(gone)
+	if winner, ok := facts.SuccessorOf(facts.Decision(v, entry), entry); ok && !winner.HadEntry {
+		q.askElection(winner)
+	}
+	q.add(departures(v, q.accountAt(v)), edits(gone, entry.BornEvent(), told.Voters(entry.Node())...), corruptions(told, entry.Node()))
+}
+
+// departures returns the faults that have taken an entry from disks. A truncation for a leader's log needs none.
+func departures(v replay.View, account facts.Account) (all Causes) {
+	for _, c := range account {
+		switch d := c.Departure; d.Way {
+		case reasons.LeftByForge:
+			all = Join(all, Causes{d.Command})
+		case reasons.LeftByBackup:
+			all = Join(all, newest[grammar.Restore](v.Timeline().At(d.Event), nil))
+		}
+	}
+	return Join(all, removals(v, account))
+}
+
+// removals returns the faults behind the truncations of some copies.
+func removals(v replay.View, account facts.Account) (all Causes) {
+	for _, c := range account {
+		if c.Departure.Way == reasons.LeftByTruncation {
+			all = Join(all, removal(v, v.Machine(c.Departure.Machine).RemovedBy()))
+		}
+	}
+	return all
+}
+
+// removal returns the command that has asked for a disk operation, or the fault that has repeated the request behind it. op may be the
+// zero view.
+func removal(v replay.View, op replay.MachineView) (all Causes) {
+	if !op.Known() {
+		return nil
+	}
+	if before := facts.Before(v, op); facts.IsIn(before.Newest(catalog.Node, op.Node()), catalog.Alone) {
+		return newest(before, func(c grammar.DiskQueue) bool { return c.Node == op.Node() && c.Op == grammar.QueueTruncate })
+	}
+
+	handler := cmp.Or(facts.CauseAs(v, op, catalog.TruncatesBy), facts.CauseAs(v, op, catalog.CompactsBy))
+	request := facts.CauseAs(v, handler, catalog.ArrivesAs)
+	if !request.Known() || request.Fault().Verb != catalog.FaultDuplicated {
+		return nil
+	}
+	isEarlier := func(other replay.MachineView, role string) bool {
+		return role == catalog.ArrivesAs && other.ID() < handler.ID()
+	}
+	if !facts.Effect(v, request, isEarlier).Known() {
+		return nil
+	}
+	return commandOf(v.Timeline().At(facts.SetAt(request, catalog.AttrFault)), request, facts.FaultOn(request).By)
+}

@@ -1,0 +1,161 @@
+package blame
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Reason is all that a view needs to say why a request has taken its course. It is zero for one that nothing has harmed.
+type Reason struct {
+	Attempt replay.MachineView // the zero view for an entry without a client
+	Entry   *replay.Machine    // may be nil
+	Nodes   facts.Account
+
+	// Causes are those of Write, with their roots. A crash or a shutdown that a user has asked for is its command.
+	Causes Causes
+	Stops  []Stop
+
+	// Aftermath has the faults of applies and truncations, which have changed neither the answer nor the fate.
+	Aftermath Causes
+}
+
+// IsZero reports whether there is nothing to explain.
+func (r *Reason) IsZero() bool { return !r.Attempt.Known() && r.Entry == nil }
+
+// Faults returns the positions of all that is to blame.
+func (r *Reason) Faults() Causes { return Join(r.Causes, r.Aftermath) }
+
+// FirstHit returns when a fault first acted on the request. A rule can wait for a long time before it does.
+func (r *Reason) FirstHit(v replay.View, fault int) int {
+	rule, isRule := commandAt[grammar.Fault](v, fault)
+	if !isRule {
+		return fault
+	}
+
+	var hits []int
+	isByFault := func(h hit) bool { return h.by.Has(fault) }
+	for _, c := range r.Nodes {
+		for _, s := range c.Setbacks {
+			if slices.ContainsFunc(hitsOn(v, s.First.Op), isByFault) {
+				hits = append(hits, max(s.First.Event, facts.SetAt(s.First.Op, catalog.AttrFault)))
+			}
+		}
+	}
+
+	// An error of another operation counts through the step-down or the crash that it causes, in the same instant.
+	for _, position := range r.Causes {
+		if rule.Verb == grammar.Fail && position > fault && rootsOf(v, position).Has(fault) {
+			hits = append(hits, position-1)
+		}
+	}
+	if len(hits) == 0 {
+		return fault
+	}
+	return max(fault, slices.Min(hits))
+}
+
+// attemptsMax is how many attempts of a call are searched, besides the last one.
+const attemptsMax = 8
+
+// Explain returns the reason for an attempt of a write or a change of members. path is its critical path, or nil if the caller has none.
+//
+// A retry that has not failed is explained by the first attempt. The causes are those of the whole call.
+func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) Reason {
+	if !Explains(v, attempt) {
+		return Reason{}
+	}
+
+	call := facts.CallOf(v, attempt.Machine)
+	explained := attempt
+	if !hasGoneWrong(v, attempt) {
+		explained = call.Attempts[0]
+	}
+	if len(v.Faults()) == 0 && !hasGoneWrong(v, explained) {
+		return Reason{}
+	}
+	if path == nil || explained != attempt {
+		path = latency.Path(v, explained.Machine)
+	}
+
+	q := inquiryOf(v, explained)
+	if isHarmed(v, explained, path) {
+		q.askAnswer(path)
+		q.askFate()
+	}
+	for i, other := range call.Attempts {
+		if other != explained && (i < attemptsMax || other == call.Last()) {
+			q.add(Write(v, other))
+		}
+	}
+
+	r := q.reason()
+	if len(r.Causes)+len(r.Aftermath) == 0 && !hasGoneWrong(v, explained) {
+		return Reason{}
+	}
+	return r
+}
+
+// Explains reports whether a machine can have a reason. It may be the zero view.
+func Explains(v replay.View, m replay.MachineView) bool {
+	isWrite := facts.Is(m, catalog.Exec) || facts.Is(m, catalog.ConfigChange)
+	if !isWrite || !facts.RecordsOf(v.Timeline()).Raft {
+		return false
+	}
+
+	// A long run keeps the copies of an undecided entry. Of other entries, a row without its events would deny a copy that exists.
+	o := v.Outcome(m.Machine)
+	isDecided := o.IsGone() || facts.IsCommitted(o.Fate)
+	mayLackRows := isDecided && !m.Open() && v.Timeline().Internal().LacksTree(m.ID())
+	return o.Fate != "" && !mayLackRows
+}
+
+// ExplainEntry is Explain for any node's copy of an entry, which may have no client.
+func ExplainEntry(v replay.View, entry *replay.Machine) Reason {
+	if write := facts.Requester(v, entry); write.Known() && hasGoneWrong(v, write) {
+		return Explain(v, write, nil)
+	}
+
+	q := inquiry{v: v, entry: facts.FirstCopy(v, entry)}
+	q.askFate()
+	return q.reason()
+}
+
+func hasGoneWrong(v replay.View, attempt replay.MachineView) bool {
+	return attempt.Failed() && !attempt.Interrupted() || isTakenBack(v, attempt)
+}
+
+// isHarmed reports whether an attempt has failed, or may have waited for a fault. One that a majority has served in time needs no
+// reason, even if a fault has hit the minority.
+func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch) bool {
+	isUnusual := func(s latency.Stretch) bool {
+		return s.Faulted() || s.Payload != nil || !s.Own && s.Took > noticeable/minorPart
+	}
+	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || slices.ContainsFunc(path, isUnusual)
+	mayBeEarly := !facts.TrustsCommits(v)
+	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || mayBeEarly
+}
+
+func (q *inquiry) reason() Reason {
+	r := Reason{Attempt: q.attempt, Entry: q.entry, Nodes: q.accountAt(q.v)}
+	r.Causes = asCommands(q.v, q.withRoots(q.causes))
+	r.Causes = slices.DeleteFunc(r.Causes, Request(q.v, q.attempt).Has) // a change of members is not its own cause
+	for _, s := range q.stops {
+		s.Causes = asCommands(q.v, s.Causes)
+		r.Stops = append(r.Stops, s)
+	}
+
+	for _, c := range r.Nodes {
+		for _, s := range c.Setbacks {
+			if s.Kind >= facts.FailedApply {
+				r.Aftermath = Join(r.Aftermath, behind(q.v, c.Node, s.Kind, s.First, noticeable))
+			}
+		}
+	}
+	r.Aftermath = asCommands(q.v, q.withRoots(Join(r.Aftermath, removals(q.v, r.Nodes))))
+	return r
+}

@@ -1,0 +1,121 @@
+package blame_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/injected"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+const (
+	write    = " ; write n1 set x 1 ; "
+	storing  = write + "run until last n2 >= 3 and last n3 >= 3 ; " // both followers are writing
+	cutOff   = "cut n1 | n2 n3 until=commit-term > 2"
+	harmless = "delay append n1 by=1us"
+)
+
+// Each run also has a harmless fault on the path of its last write.
+var courses = []struct{ name, options, commands, faults string }{
+	{"no harm", "", write + "advance 1s", ""},
+	{"minority", "", "; crash n3" + write + "advance 1s", ""},
+	{"cut", "", ";" + cutOff + write + "advance 5s", "cut n1"},
+	{"cut and two crashes", "", storing + cutOff + "; crash n2 ; crash n3 ; restart n2 ; restart n3 ; advance 6s", "cut n1, crash n2, crash n3"},
+	{"lost answers", "", storing + cutOff + "; advance 5s", "cut n1"},
+	{"redundant crash", "nodes=5", "; crash n5 ; cut n1 for=4s" + write + "advance 6s", "cut n1"},
+	{"frozen leader", "", write + "step 2 ; freeze n1 fully for=5s ; advance 8s", "freeze n1"},
+	{"crashes and a frozen leader", "", storing + "crash n2 for=300ms ; crash n3 for=300ms ; advance 2ms ; freeze n1 fully for=5s ; advance 8s", "crash n2, crash n3, freeze n1"},
+	{"full disk saves it", "", write + "step 2 ; freeze n1 for=5s ; disk n2 full ; advance 12s", "freeze n1, disk n2 full"},
+	{"lost race", "", "; cut n2 > n1" + write + "advance 9ms ; crash n1 ; heal ; advance 5s", "cut n2 > n1, crash n1"},
+	{"frozen leader survives", "seed=2", storing + "drop prevote-rpc all>all ; freeze n1 fully for=4s ; advance 6s", "drop prevote-rpc, freeze n1"},
+	{"two timers", "", write + "timeout n2 ; timeout n3 ; advance 3s", "timeout n2, timeout n3"},
+	{"early commit", "", "; corrupt raft n1 matchIndex[n2]=9" + write + "advance 1s", "corrupt raft"},
+	{"stopped followers", "", "; stop n2 ; stop n3" + write + "advance 3s ; restart n2 ; restart n3 ; advance 5s", "stop n2, stop n3"},
+	{"restarted followers", "", write + "step 2 ; restart n2 ; restart n3 ; advance 2s", "stop n2, stop n3"},
+	{"leader campaigns", "", write + "step 4 ; elect n1 ; advance 2s", "elect n1"},
+	{"full disks", "", "; disk n2 full for=300ms ; disk n3 full" + write + "advance 2s", "disk n2 full, disk n3 full"},
+	{"thin links", "", "; bandwidth n1>n2 1kbit ; bandwidth n1>n3 1kbit" + write + "advance 8s", "bandwidth n1 > n2, bandwidth n1 > n3"},
+	{"backoff", "", "; cut n3 for=8s ; advance 8100ms ; crash n2" + write + "advance 300ms", "cut n3, crash n2"},
+	{"three ways to wait", "nodes=5", "; cut n1 > n2 ; cut n3 > n1 ; hold append-rpc n1>n5" + write + "advance 12ms", "cut n1 > n2, cut n3 > n1, hold"},
+	{"failed truncation", "", ";" + cutOff + "; fail truncate n1 count=1" + write + "advance 6s", "cut n1, fail truncate"},
+	{"spoiled applies", "", "; fail fsm n2 count=1 ; corrupt fsm n3 count=1" + write + "advance 1s", "fail fsm n2, corrupt fsm n3"},
+	{"crash by a rule", "", "; crash append n1 after count=1" + write + "advance 5s", "crash append n1"},
+	{"start index", "", "; corrupt raft n1 commitment.startIndex=9" + write + "advance 1s", "corrupt raft"},
+	{"retry", "", ";" + cutOff + "; write n1 set x 1 retry ; advance 8s", "cut n1"},
+	{"backup", "", "; write n1 set a 1 wait ; snapshot n1 wait" + write + "advance 1s ; restore from=n1 wait ; advance 1s", "restore"},
+	{"wipe", "", write + "advance 1s ; crash all ; forge n1 n2 n3 terms=1,2 ; start all ; advance 5s", "crash n1, forge"},
+	{
+		"truncation by hand", "disk-mode=pipelined",
+		"; cut n3" + write + "advance 1s ; crash n1 ; crash n2 ; disk-queue n1 truncate from=3 ; advance 50ms ; disk-queue n1 close ; " +
+			"heal ; restart n1 ; advance 5s ; restart n2 ; advance 12s ; expect violation",
+		"cut n3, crash n1, crash n2, disk-queue n1 truncate",
+	},
+}
+
+func faultsOf(v replay.View, r blame.Reason) (commands []string) {
+	for _, f := range new(injected.Tracker).Among(v, r.Faults()) {
+		commands = append(commands, f.Command.String())
+	}
+	return commands
+}
+
+func TestReasonHasExactlyTheFaultsBehindAWrite(t *testing.T) {
+	for _, c := range courses {
+		t.Run(c.name, func(t *testing.T) {
+			v := run(t, c.options, harmless+c.commands)
+			r := blame.Explain(v, v.LastExec(), nil)
+			t.Log(narrate.ReasonOf(v, &r).Full)
+
+			want := slices.DeleteFunc(strings.Split(c.faults, ", "), func(fault string) bool { return fault == "" })
+			if got := faultsOf(v, r); !slices.EqualFunc(got, want, strings.HasPrefix) {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
+	}
+}
+
+func TestLongRunGivesTheSameReasons(t *testing.T) {
+	compare := func(t *testing.T, whole replay.View, writes []*replay.Machine) {
+		newest := windowtest.Roll(t, whole.Timeline(), 300, nil).Newest().View().Later(whole.Now())
+		for _, write := range writes {
+			loaded, _, err := window.WithWaits(t.Context(), newest, write.Ref())
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			want := blame.Explain(whole, whole.Of(write), nil)
+			got := blame.Explain(loaded, loaded.Machine(write.ID()), nil)
+			if a, b := narrate.ReasonOf(loaded, &got), narrate.ReasonOf(whole, &want); a != b {
+				t.Errorf("%s:\n got %s\nwant %s", write.Name(), a.Full, b.Full)
+			}
+		}
+	}
+
+	for i, c := range courses {
+		t.Run(c.name, func(t *testing.T) {
+			tier.SlowIf(t, i > 6)
+			v := run(t, c.options, harmless+c.commands+"; client rate=100 set=1 for=500ms ; advance 1s")
+			compare(t, v, v.ByKind(catalog.Exec)[:2])
+		})
+	}
+}
+
+func BenchmarkExplain(b *testing.B) {
+	for _, c := range courses[:4] {
+		b.Run(c.name, func(b *testing.B) {
+			v := run(b, c.options, harmless+c.commands)
+			path := latency.Path(v, v.LastExec().Machine)
+			for b.Loop() {
+				blame.Explain(v, v.LastExec(), path)
+			}
+		})
+	}
+}

@@ -1,0 +1,118 @@
+package blame
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/raftvar"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Two questions lead to the faults behind a write, and each finds faults that the other one misses. Say that the leader n2 is cut
+// off, and n1 and n3 crash while they write its entry 3:
+//
+//   - Why did the client get an error? n2 stepped down, because the cut let its lease expire.
+//   - Why is the entry lost? The rows of its account show that the crashes kept it from the other disks.
+//
+// Without the cut, n2 would send the entry again. Without the crashes, the next leader would commit it. So all three are to blame.
+
+// Write returns why an attempt has got its answer, and why its entry has got its fate.
+func Write(v replay.View, attempt replay.MachineView) Causes {
+	q := inquiryOf(v, attempt)
+	q.askAnswer(latency.Path(v, attempt.Machine))
+	q.askFate()
+	return q.causes
+}
+
+// Answer is the part of Write that is known when the client has its answer. It says why an attempt has taken its time, and why it
+// has failed if it has.
+func Answer(v replay.View, attempt replay.MachineView) Causes {
+	q := inquiryOf(v, attempt)
+	q.askAnswer(latency.Path(v, attempt.Machine))
+	return q.causes
+}
+
+// askAnswer adds what has delayed the answer, or made it an error.
+func (q *inquiry) askAnswer(path []latency.Stretch) {
+	v, attempt := q.v, q.attempt
+	answered := v
+	if attempt.Abandoned() {
+		answered = v.Timeline().At(facts.LastEvent(attempt) + 1)
+	} else if !attempt.Open() {
+		answered = facts.AtEnd(v, attempt)
+	}
+
+	switch {
+	case attempt.Abandoned():
+		q.add(waits(v, attempt, path, 0), endOf(v, lifeOf(v, attempt)))
+	case attempt.Failed():
+		// A delay that is large for a refusal is still far too small to make a write fail.
+		lease := facts.TimeoutsOf(facts.Before(v, attempt), attempt.Node()).Lease
+		patience := cmp.Or(sm.Time(attempt.Number(catalog.AttrTimeout)), lease, v.Overdue())
+		q.add(waits(v, attempt, path, patience), Error(v, attempt))
+	case attempt.Open():
+		q.add(waits(v, attempt, path, 0), q.standstill())
+	default:
+		q.add(waits(v, attempt, path, 0))
+	}
+
+	if answered.Of(q.entry).Known() && len(v.Faults()) > 0 {
+		q.askMajority(answered)
+		q.askSurvival(answered)
+		q.add(earlyCommit(answered, q.entry, raftvar.MatchIndex))
+	}
+	if len(q.causes) == 0 && !attempt.Failed() {
+		q.add(Request(v, attempt)) // it may be large, or one of many
+	}
+}
+
+// standstill returns the faults that keep an open attempt from its answer, even if they have cost it no time yet.
+func (q *inquiry) standstill() Causes {
+	v, node := q.v, q.attempt.Node()
+	all := Join(absence(v, node, node), Operation(v, facts.BlockerOf(v, node).Root))
+	if !facts.IsIn(v.Of(q.entry), catalog.Created) && !facts.IsIn(v.Of(q.entry), catalog.Stored) {
+		return all
+	}
+
+	if m := facts.MajorityOf(v, v.Of(q.entry)); m.Known+len(m.Open) < m.Needs {
+		all = Join(all, uncommitted(v, q.entry, v.Now(), v.Overdue()))
+	}
+	return Join(all, blockedBy(v, facts.CommitBlockage(v, q.entry.Node(), facts.IndexOf(q.entry))))
+}
+
+// askMajority adds the setbacks that have kept the leader from answering ok. Raft tolerates those of a minority.
+func (q *inquiry) askMajority(answered replay.View) {
+	leader := q.entry.Node()
+	stops := q.stopsAt(answered, func(c *facts.Copy, kind facts.SetbackKind) bool {
+		return kind <= facts.AnswerLost || c.Node == leader && kind <= facts.FailedApply
+	})
+
+	blocked := map[string]Causes{}
+	for _, s := range stops {
+		if s.Node != leader {
+			blocked[s.Node] = Join(blocked[s.Node], s.Causes)
+		}
+	}
+	decisive := wait{View: answered, node: leader}.decisive(blocked)
+
+	var needed []Stop
+	for _, s := range stops {
+		if s.Node == leader || slices.ContainsFunc(s.Causes, decisive.Has) {
+			s.Causes = preferring(decisive, s.Causes)
+			needed = append(needed, s)
+		}
+	}
+	q.addStops(needed)
+}
+
+// askSurvival adds why nobody has replaced a frozen leader that has answered ok in the end. A successor would have made the write fail.
+func (q *inquiry) askSurvival(answered replay.View) {
+	leader := q.entry.Node()
+	if facts.IsIn(q.attempt, catalog.Done) && slices.ContainsFunc(freeze(answered, leader), q.causes.Has) {
+		q.askCampaigns(answered, answered.Voters(leader))
+	}
+}

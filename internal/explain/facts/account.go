@@ -1,0 +1,135 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// An account has a row for each node. Say that n2 stores entry 3 and is cut off, n1 crashes while it writes the entry, and n3's
+// request is lost. Once n1 has won and replaced the entry, the rows are:
+//
+//	node   arrived   stored    removed   setbacks
+//	n1     5.3 ms                        CrashedWriting
+//	n2     0.1 ms    3.9 ms    1742 ms
+//	n3                                   Undelivered, 3 times
+//
+// It only says what happened. Package blame finds the faults behind it.
+
+// Account says what has become of an entry on each node, in the order of the roster. Progress has what holds for the whole cluster.
+type Account []Copy
+
+// Copy is one node's part, over all its lives. A milestone has the first time at which it was reached, so a restart changes nothing.
+type Copy struct {
+	Node string
+
+	Arrived, Stored, Committed, Applied Milestone
+	Confirmed                           Milestone // its sender has the answer
+	Removed                             Milestone // and it has not come back. A compaction is no removal
+
+	Departure reasons.Departure    // how it was Removed
+	Install   replay.MachineView   // the snapshot that has brought it, or the zero view
+	Removals  []replay.MachineView // every truncation, also the failed ones
+	Tries     []replay.MachineView // the requests with the entry that have failed, the newest first
+	Setbacks  []Setback            // one of each kind, the furthest last
+
+	sent Milestone // in the first request
+}
+
+// Holds reports whether the node has the entry on its disk, in its log or in a snapshot.
+func (c *Copy) Holds() bool { return c.Stored.Reached && !c.Removed.Reached }
+
+// AccountOf returns the account of an entry, which may be any node's copy or nil. In a long run, load the entry's tree first.
+func AccountOf(v replay.View, entry *replay.Machine) Account {
+	if !v.Of(entry).Known() {
+		return nil
+	}
+
+	all := make(Account, len(v.Roster()))
+	for i, node := range v.Roster() {
+		all[i].Node = node
+	}
+
+	var first replay.MachineView
+	for m := range copiesOf(v, v.Of(entry)) {
+		all.On(m.Node()).addLife(v, m)
+		all.addRequests(v, m)
+		first = m
+	}
+	for _, install := range v.InstallsOf(entry) {
+		all.On(install.Node()).addInstall(v.Of(install))
+	}
+	if first.Known() {
+		all.addUnsent(v, first)
+	}
+	return all
+}
+
+// On returns the row of a node. That of an unknown node is empty.
+func (all Account) On(node string) *Copy {
+	for i := range all {
+		if all[i].Node == node {
+			return &all[i]
+		}
+	}
+	return &Copy{Node: node}
+}
+
+// Where returns the nodes whose rows pass a test.
+func (all Account) Where(test func(*Copy) bool) (nodes []string) {
+	for i := range all {
+		if test(&all[i]) {
+			nodes = append(nodes, all[i].Node)
+		}
+	}
+	return nodes
+}
+
+// Holders returns the nodes that have ever stored the entry, and those that have it now.
+func (all Account) Holders() (ever, now []string) {
+	return all.Where(func(c *Copy) bool { return c.Stored.Reached }), all.Where((*Copy).Holds)
+}
+
+// addLife adds the entry as one life of the node had it. Older copies come later, and overwrite the times.
+func (c *Copy) addLife(v replay.View, m replay.MachineView) {
+	if stored := entered(m, catalog.Stored); stored.Reached {
+		if isNewest := !c.Stored.Reached; isNewest {
+			c.addDeparture(v, m)
+		}
+		c.Stored = stored
+	}
+	c.Arrived = Milestone{true, m.Born()}
+	c.Committed = cmp.Or(entered(m, catalog.Committed), c.Committed)
+	c.Applied = cmp.Or(entered(m, catalog.Applied), c.Applied)
+
+	c.addWrite(v, m)
+	c.addApply(m)
+	for _, l := range slices.Backward(m.Causes()) {
+		if op := v.Of(l.Machine); l.Role == catalog.Removes && Is(op, catalog.Truncate) {
+			c.addRemoval(op)
+		}
+	}
+}
+
+func (c *Copy) addDeparture(v replay.View, m replay.MachineView) {
+	c.Departure = v.Timeline().Internal().Departure(v.Events(), m.ID())
+	if c.Departure.Way != reasons.NotLeft {
+		c.Removed = Milestone{true, v.Timeline().Event(c.Departure.Event).At}
+	}
+}
+
+func (c *Copy) addInstall(install replay.MachineView) {
+	if c.Holds() || !IsIn(install, catalog.Done) {
+		return
+	}
+
+	done := Milestone{true, install.Since()}
+	c.Install = install
+	c.Stored = cmp.Or(c.Stored, done)
+	c.Applied = cmp.Or(c.Applied, done)
+	c.Removed = Milestone{}
+	c.Departure = reasons.Departure{}
+}

@@ -1,0 +1,64 @@
+package facts
+
+import (
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Successor is the leader of a later term that has decided the fate of an entry, or that leads while the fate is open.
+type Successor struct {
+	Node  string
+	Term  uint64
+	Event int // at which it won
+
+	HadEntry  bool   // when it won
+	RivalTerm uint64 // of the other entry that it has at that index, or 0
+}
+
+// Decision returns the first moment at which the fate of an entry was decided. It is v if that is still open, or if no event shows it.
+func Decision(v replay.View, entry *replay.Machine) replay.View {
+	o := replay.Outcome{Entry: entry, Fate: v.Fate(entry)}
+	if IsCommitted(o.Fate) && isOverruled(v, entry) {
+		return v
+	}
+	if o.IsGone() && v.CommittedInstead(entry) != nil { // its removal can come many terms later
+		o.Fate = replay.FateLost
+	}
+
+	event, ok := v.Decided(o)
+	if !ok || event < entry.BornEvent() {
+		return v
+	}
+	return v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
+}
+
+// isOverruled reports whether a later leader lacks an entry. If that was committed, one of raft's rules is broken, and the commit has
+// decided nothing.
+func isOverruled(v replay.View, entry *replay.Machine) bool {
+	s, ok := SuccessorOf(v, entry)
+	return ok && !s.HadEntry && (s.RivalTerm != 0 || Stored(v, s.Node) < IndexOf(entry))
+}
+
+// SuccessorOf returns the successor for an entry, at its Decision. ok is false if nobody leads in a later term.
+func SuccessorOf(decided replay.View, entry *replay.Machine) (s Successor, ok bool) {
+	term, index, _ := entry.Position()
+	leader := decided.Node(decided.NewestLeader())
+	if leader.Name == "" || leader.Term <= term {
+		return s, false
+	}
+	life := decided.Newest(catalog.Node, leader.Name)
+	if !life.Known() {
+		return s, false
+	}
+
+	s = Successor{Node: leader.Name, Term: leader.Term}
+	s.Event, _, ok = life.Entered(catalog.NodeLeader)
+
+	// A leader only appends to its log, so an entry of an earlier term was there when it won.
+	has, _ := TermAt(decided, leader.Name, index)
+	s.HadEntry = has == term
+	if !s.HadEntry && decided.LogSpan(leader.Name).Stored >= index {
+		s.RivalTerm = has
+	}
+	return s, ok
+}

@@ -1,0 +1,229 @@
+package narrate
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A reason tells the course of a write in the order of its events, with a sentence for each fault and each turn:
+//
+//	Only n2 stored entry 3.                          from the rows of its account
+//	n2 was cut off.                                  a fault
+//	n1 and n3 crashed while writing it.              two faults, with the setback that they caused
+//	n2 stepped down.
+//	n1 became leader and stored another entry 3.     the successor
+//	When n2 heard from n1, it removed its own.
+//
+// Package blame has chosen the faults. This file only words them.
+
+// Reason says why a write has failed, is lost, waits or was slow. Its forms are safe to print, and each one names all faults.
+type Reason struct {
+	Full  string
+	Plain string // without raft's rules
+	Brief string // also without the steps that follow from the others
+}
+
+// teller collects the statements of a reason.
+type teller struct {
+	*blame.Reason
+	v          replay.View
+	entry      string // "entry 3"
+	statements []statement
+	lastTime   sm.Time // that withTime has told
+}
+
+// ReasonOf words a reason.
+func ReasonOf(v replay.View, r *blame.Reason) Reason {
+	if r.IsZero() {
+		return Reason{}
+	}
+
+	t := teller{Reason: r, v: v}
+	if r.Entry != nil {
+		t.entry = "entry " + itoa(facts.IndexOf(r.Entry))
+	}
+	t.tellCauses()
+	if r.Entry != nil {
+		t.tellFate()
+		t.tellApplies()
+		t.tellRemovals()
+	}
+	t.tellRetry()
+	return formsOf(t.statements)
+}
+
+func (t *teller) add(c ...statement) { t.statements = append(t.statements, c...) }
+
+// tellCauses tells the faults, the step-downs and the crashes.
+func (t *teller) tellCauses() {
+	run := t.v.Timeline()
+	told := t.tellError()
+	for _, position := range t.Faults() {
+		if told.Has(position) {
+			continue
+		}
+
+		var c statement
+		if command := recorded.At(run, position).Done(); command != nil {
+			c = faultStatement(run.At(position), command)
+		} else {
+			c = t.endStatement(position)
+		}
+		if c.words != (words{}) {
+			c = t.withTime(t.withEffect(c))
+			c.event = t.FirstHit(t.v, position)
+			t.add(c)
+		}
+	}
+}
+
+// tellError tells why a write has failed, unless the end of its entry's leadership says that. It returns the causes that it has told.
+func (t *teller) tellError() (told blame.Causes) {
+	m := t.Attempt
+	if !facts.IsIn(m, catalog.Failed) {
+		return nil
+	}
+
+	o := t.v.Outcome(m.Machine)
+	e := facts.ErrorOf(t.v, m)
+	endsLeadership := e.Cause == facts.LostLeadership || e.Cause == facts.NodeDown
+	if isFromFSM := o.Stored == catalog.StoredYes; isFromFSM || endsLeadership && t.Entry != nil {
+		return nil
+	}
+
+	if t.Entry != nil && t.v.UndoneByBackup(t.Entry) { // the restore is among the faults
+		return nil
+	}
+
+	cause, _ := whyError(t.v, m, o.Told)
+	if cause == "" {
+		return nil
+	}
+	c := says(facts.LastMove(m), cause)
+	told = blame.Causes{e.StepDown.Event}
+	if e.Cause == facts.NodeDown && e.By.Known() {
+		told = blame.End(t.v, e.By)
+		c.event = slices.Min(append(slices.Clone(told), c.event))
+	}
+	t.add(c)
+	return told
+}
+
+// endStatement tells a step-down, or an end of a node's life for which no command has asked.
+func (t *teller) endStatement(position int) statement {
+	e := t.v.Timeline().Event(position)
+	life := t.v.Machine(e.Machine)
+	switch then := t.v.Timeline().At(position + 1).Of(life.Machine); {
+	case !facts.Is(then, catalog.Node):
+		return statement{}
+	case facts.IsIn(then, catalog.Crashed):
+		how := " crashed"
+		if crash := catalog.ParseCrash(life.Text(catalog.AttrReason)); crash.Cause == catalog.CrashInjected {
+			how += crashPoint(t.v, life)
+		} else if crash.IsPanic() {
+			how += " in a panic"
+		}
+		return does(position, e.Node, how, how)
+	case facts.IsIn(then, catalog.Stopped):
+		return does(position, e.Node, " shut down", " shut down")
+	}
+
+	down, _ := facts.StepDownAfter(t.v, e.Node, position)
+	c := says(position, e.Node+" stepped down")
+	if down.Cause == facts.ToldToCampaign {
+		c.before = e.Node + " gave up its leadership"
+	}
+	c.rule = becauseOf(down)
+	c.isMinor = true
+	if isOnlyCause := len(t.Causes) == 1; isOnlyCause {
+		c = says(position, c.before+c.rule)
+	}
+	return c
+}
+
+// crashPoint says at which point of a disk operation a rule has crashed a node.
+func crashPoint(v replay.View, life replay.MachineView) string {
+	then := facts.AfterInstant(v, facts.LastMove(life))
+	for _, kind := range catalog.DiskKinds() {
+		op := then.Newest(kind, life.Node())
+		if !op.Known() || op.Life() != life.Life() || !op.CrashedAt() {
+			continue
+		}
+		if op.DoneAnyway() {
+			return " right after " + operationNouns[kind.Name()].one
+		}
+		return " right before " + operationNouns[kind.Name()].one
+	}
+	return ""
+}
+
+// withEffect adds what a cut or a crash has done to the copies. The words for the other faults name the operations themselves.
+func (t *teller) withEffect(c statement) statement {
+	stopped := func(kinds ...facts.SetbackKind) []string {
+		return t.Nodes.Where(func(row *facts.Copy) bool {
+			return slices.ContainsFunc(t.Stops, func(s blame.Stop) bool {
+				return s.Node == row.Node && slices.Contains(kinds, s.Kind) && s.Causes.Has(c.event)
+			})
+		})
+	}
+
+	switch recorded.At(t.v.Timeline(), c.event).Done().(type) {
+	case grammar.Crash:
+		run := t.v.Timeline()
+		isByThisCrash := func(s facts.Setback) bool {
+			return s.Kind == facts.CrashedWriting && run.Event(s.First.Event).At == run.Event(c.event).At
+		}
+		if len(stopped(facts.CrashedWriting)) > 0 || slices.ContainsFunc(t.Nodes.On(c.nodes[0]).Setbacks, isByThisCrash) {
+			c.one += " while writing " + t.entry
+			c.many = c.one
+		}
+	case grammar.Cut:
+		// A resend fails too, but that is no news about a node that the entry had reached before.
+		unreached := slices.DeleteFunc(stopped(facts.NotSent, facts.Undelivered), func(node string) bool { return t.Nodes.On(node).Arrived.Reached })
+		if unheard := stopped(facts.AnswerLost); len(unheard) > 0 {
+			c.effect = ", so " + possessive(unheard) + human.Pick(len(unheard), " answer was lost", " answers were lost")
+		} else if c.before == "" && slices.Equal(unreached, c.nodes) {
+			c.effect = ", and did not get " + t.entry
+		} else if len(unreached) > 1 && slices.Equal(unreached, c.nodes) {
+			c.effect = ", so " + t.entry + " did not reach them"
+		} else if len(unreached) > 0 {
+			c.effect = ", so " + t.entry + " did not reach " + listWith(unreached, " or ")
+		}
+	}
+	return c
+}
+
+// withTime says when a fault of a node or a link began, for a write that it only delays. The headline has the fault itself then.
+func (t *teller) withTime(c statement) statement {
+	command := recorded.At(t.v.Timeline(), c.event).Done()
+	_, isOfOperations := command.(grammar.Fault)
+	isDelayed := t.Attempt.Known() && !t.Attempt.Failed() && !facts.IsTakenBack(t.v, t.v, t.Attempt.Machine)
+	if command == nil || isOfOperations || !isDelayed || c.effect != "" {
+		return c
+	}
+
+	// Shutdowns of several nodes take a microsecond each, and should still share a sentence.
+	const together = sm.Time(10 * time.Microsecond)
+	if at := t.v.Timeline().Event(c.event).At; at-t.lastTime > together {
+		t.lastTime = at
+	}
+
+	switch since := t.lastTime - t.Attempt.Born(); {
+	case since > together:
+		c.effect = ", " + human.Duration(since) + " into the request"
+	case since < -together:
+		c.effect = ", " + human.Duration(-since) + " before the request"
+	default:
+		c.effect = " as the request began"
+	}
+	return c
+}

@@ -1,0 +1,189 @@
+package narrate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// faultStatement says in plain words what a command has done. The view ends before it. The statement is zero if the reason tells the
+// command's effect instead: a crash at a disk operation, or a spoiled apply.
+func faultStatement(before replay.View, command grammar.Command) statement {
+	event := before.Events()
+	was := func(node, what string) statement { return does(event, node, " was "+what, " were "+what) }
+	of := func(thing, node, what string) statement {
+		return statement{event, []string{nodeWord(node)}, words{before: thing + " of ", one: what, many: what}}
+	}
+
+	switch c := command.(type) {
+	case grammar.Fault:
+		return operationStatement(before, c)
+	case grammar.Cut:
+		return cutStatement(before, c)
+	case grammar.Bandwidth:
+		limited := " was limited to " + c.Rate.String()
+		if !c.OneWay {
+			limited = " and back" + limited
+		}
+		return statement{event, c.Right, words{before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}}
+	case grammar.Crash:
+		return does(event, c.Node, " crashed", " crashed")
+	case grammar.Stop:
+		return was(c.Node, "shut down")
+	case grammar.Freeze:
+		return was(c.Node, "frozen")
+	case grammar.Disk:
+		if c.State == grammar.DiskFull {
+			return statement{event, []string{c.Node}, words{before: "The disk became full on "}}
+		}
+		return statement{event, []string{c.Node}, words{before: "Entry " + itoa(c.Index) + " became unreadable on "}}
+	case grammar.CorruptRaft:
+		return says(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+" was set to "+itoa(c.Value))
+	case grammar.Timeout:
+		return statement{event, []string{c.Node}, words{before: "A command made the timer expire on "}}
+	case grammar.Timeouts:
+		return of("The timeouts", c.Node, " were multiplied by "+strconv.FormatFloat(c.Factor, 'f', -1, 64))
+	case grammar.Elect:
+		return was(c.Node, "told to campaign")
+	case grammar.Transfer:
+		return says(event, "A leadership transfer"+Around(" to ", c.Node, "")+" began")
+	case grammar.Change:
+		return says(event, "The leader was asked to "+string(c.Verb)+" "+c.Node)
+	case grammar.Address:
+		return does(event, c.Node, " got another address", " got other addresses")
+	case grammar.Restore:
+		return says(event, "A backup from "+c.From+" was restored")
+	case grammar.Recover:
+		return says(event, listDoes(c.Nodes, " was recovered", " were recovered"))
+	case grammar.Forge:
+		if c.Empty {
+			return says(event, "The files of "+List(c.Nodes)+" were wiped")
+		}
+		return says(event, "The files of "+List(c.Nodes)+" were forged")
+	case grammar.DiskQueue:
+		if c.Op == grammar.QueueTruncate {
+			return of("The log", c.Node, " was truncated by hand from entry "+itoa(c.Index))
+		}
+		return of("The log", c.Node, " was edited by hand")
+	}
+	return says(event, "The command "+strconv.Quote(clipLabel(command.String()))+" ran")
+}
+
+func nodeWord(node string) string {
+	if node == cond.AllNodes {
+		return "all nodes"
+	}
+	return node
+}
+
+func cutStatement(before replay.View, c grammar.Cut) statement {
+	event := before.Events()
+	if c.OneWay {
+		links := human.Pick(len(c.Left)*len(c.Right), "The link from %s to %s was cut", "The links from %s to %s were cut")
+		return says(event, fmt.Sprintf(links, List(c.Left), List(c.Right)))
+	}
+
+	few, others := c.Left, c.Right
+	if len(others) < len(few) {
+		few, others = others, few
+	}
+	if isAlone := len(few) == 1 && len(others) == len(before.Roster())-1; isAlone {
+		return does(event, few[0], " was cut off", " were each cut off")
+	}
+	return statement{event, others, words{before: listDoes(slices.Sorted(slices.Values(few)), " was", " were") + " cut off from "}}
+}
+
+// operationNouns has the words for all that a rule can select.
+var operationNouns = map[string]struct{ one, many string }{
+	grammar.AnyMessage:        {"a message", "messages"},
+	catalog.AppendRPC.Name():  {"an AppendEntries", "AppendEntries"},
+	catalog.Heartbeat.Name():  {"a heartbeat", "heartbeats"},
+	catalog.VoteRPC.Name():    {"a request for a vote", "requests for votes"},
+	catalog.PreVoteRPC.Name(): {"a request for a pre-vote", "requests for pre-votes"},
+	catalog.InstallRPC.Name(): {"a snapshot", "snapshots"},
+	catalog.TimeoutNow.Name(): {"a TimeoutNow", "TimeoutNow requests"},
+	grammar.AnyDisk:           {"a disk operation", "disk operations"},
+	catalog.Append.Name():     {"a disk write", "disk writes"},
+	catalog.Meta.Name():       {"a write of the term or vote", "writes of the term or vote"},
+	catalog.Truncate.Name():   {"a truncation", "truncations"},
+	catalog.Compact.Name():    {"a compaction", "compactions"},
+	catalog.Snapshot.Name():   {"a snapshot", "snapshots"},
+	catalog.Restore.Name():    {"a restore", "restores"},
+	grammar.FSM:               {"an apply", "applies"},
+}
+
+// operationStatement words a rule, or a fault of one operation: "Disk writes on n1 were delayed by 2 s".
+func operationStatement(before replay.View, c grammar.Fault) statement {
+	ops := facts.OpsOf(before, c)
+	spoilsApply := ops.Kind == grammar.FSM && (c.Verb == grammar.Fail || c.Verb == grammar.Corrupt)
+	if spoilsApply || c.Verb == grammar.CrashAt {
+		return statement{}
+	}
+
+	nouns := operationNouns[ops.Kind]
+	noun := cmp.Or(nouns.many, "operations")
+	be := " were "
+	answer := "The answers to "
+	isSingle := c.Machine.Form != 0 || c.Count == 1
+	if isSingle {
+		noun = cmp.Or(nouns.one, "an operation")
+		be = " was "
+		answer = "The answer to "
+	} else if c.Chance < 1 {
+		noun = "some " + noun
+	}
+	if ops.Answers {
+		noun = answer + noun
+	}
+
+	what := faultPredicate(c, be)
+	all := statement{event: before.Events(), words: words{before: human.Capital(noun), one: what, many: what, isEach: isSingle}}
+	switch {
+	case ops.From != "":
+		all.before += " from " + nodeWord(ops.From) + " to "
+		all.nodes = []string{nodeWord(ops.To)}
+	case ops.Node != "":
+		all.before += " on "
+		all.nodes = []string{nodeWord(ops.Node)}
+	}
+	return all
+}
+
+// faultPredicate says what a fault does to operations. be is " was " or " were ".
+func faultPredicate(c grammar.Fault, be string) string {
+	switch c.Verb {
+	case grammar.Hold:
+		return be + "held"
+	case grammar.Drop:
+		return be + "dropped"
+	case grammar.Duplicate:
+		return be + "duplicated"
+	case grammar.Reorder:
+		return be + "reordered"
+	case grammar.Delay:
+		if c.By.Lo < c.By.Hi {
+			return be + "delayed by up to " + human.Duration(sm.Time(c.By.Hi))
+		}
+		return be + "delayed by " + human.Duration(sm.Time(c.By.Hi))
+	}
+
+	failed := " failed"
+	if c.After {
+		failed = be + "done, but reported as failed"
+	}
+	for _, err := range grammar.Errors() {
+		if err.Name == c.With {
+			return failed + " (" + err.Text + ")"
+		}
+	}
+	return failed
+}

@@ -1,0 +1,72 @@
+package narrate
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+)
+
+// statement is a sentence about some nodes, without its period. Neighbors that differ only in their nodes become one.
+type statement struct {
+	event int
+	nodes []string
+	words
+}
+
+// words stand around the nodes of a statement.
+type words struct {
+	before    string
+	one, many string // after one node, and after several
+	effect    string // what followed for the entry
+	rule      string // why raft did that
+	isEach    bool   // the subject is one operation for each node
+	isMinor   bool
+}
+
+// says returns a statement that is not joined with others.
+func says(event int, text string) statement {
+	return statement{event: event, words: words{before: text}}
+}
+
+// does returns a statement that begins with a node.
+func does(event int, node, one, many string) statement {
+	return statement{event, []string{node}, words{one: one, many: many}}
+}
+
+// formsOf puts statements in order, and words them at each length.
+func formsOf(all []statement) Reason {
+	slices.SortStableFunc(all, func(a, b statement) int { return cmp.Compare(a.event, b.event) })
+	full := paragraph(all)
+
+	for i := range all {
+		all[i].rule = ""
+	}
+	plain := paragraph(all)
+
+	all = slices.DeleteFunc(all, func(s statement) bool { return s.isMinor })
+	for i := range all {
+		all[i].effect = ""
+	}
+	return Reason{full, plain, cmp.Or(paragraph(all), plain)}
+}
+
+func paragraph(all []statement) string {
+	var sentences []string
+	for len(all) > 0 {
+		w := all[0].words
+		var nodes []string
+		for ; len(all) > 0 && all[0].words == w; all = all[1:] {
+			nodes = append(nodes, all[0].nodes...)
+		}
+		slices.Sort(nodes)
+		nodes = slices.Compact(nodes)
+
+		if w.isEach && len(nodes) > 1 {
+			w.before += "each of "
+		}
+		sentences = append(sentences, human.Sentence(w.before+listDoes(nodes, w.one, w.many)+w.effect+w.rule))
+	}
+	return human.Clean(strings.Join(sentences, " "))
+}

@@ -1,0 +1,44 @@
+package narrate_test
+
+import (
+	"testing"
+
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
+)
+
+func reasonAfter(t *testing.T, commands string) narrate.Reason {
+	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands).View()
+	r := blame.Explain(v, v.LastExec(), nil)
+	return narrate.ReasonOf(v, &r)
+}
+
+func TestReasonIsInTheOrderOfTheEvents(t *testing.T) {
+	for commands, want := range map[string]string{
+		// The old leader only learns of the new one when it continues.
+		"write n1 set x 1 ; step 2 ; freeze n1 fully for=5s ; advance 8s": "Only n1 stored entry 3. n1 was frozen. " +
+			"n3 became leader and stored another entry 3. n1 stepped down. When n1 heard from n3, it removed its own.",
+
+		// The rule is older than the write, but hits last.
+		"fail truncate n1 count=1 ; cut n1 until=commit-term > 2 ; write n1 set x 1 ; advance 6s": "n1 was cut off, so entry 3 did not reach n2 or n3. " +
+			"Only n1 stored entry 3. n1 stepped down. n3 became leader and stored another entry 3. " +
+			"A truncation on n1 failed (input/output error). When n1 heard from n3, it removed its own.",
+
+		"write n2 set x 1 retry ; advance 1s":                                 "n2 was not the leader. n1 committed the client's retry as entry 3.",
+		"write n1 set x 1 ; step ; crash n1 ; advance 1s":                     "n1 crashed while writing entry 3.",
+		"crash n2 ; crash n3 ; advance 20ms ; write n1 set x 1 ; advance 9ms": "n2 and n3 crashed, 20.0 ms before the request.",
+	} {
+		if got := reasonAfter(t, commands).Plain; got != want {
+			t.Errorf("%s:\n got %q\nwant %q", commands, got, want)
+		}
+	}
+}
+
+func TestBriefReasonKeepsAllFaults(t *testing.T) {
+	got := reasonAfter(t, "write n1 set x 1 ; run until last n2 >= 3 and last n3 >= 3 ; cut n1 ; crash n2 n3 ; restart n2 n3 ; advance 6s").Brief
+	const want = "n1 was cut off. n2 and n3 crashed while writing entry 3. n2 became leader and stored another entry 3."
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
