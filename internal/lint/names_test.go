@@ -72,6 +72,8 @@ func eachReader(t *testing.T, visit func(*token.FileSet, *ast.File)) {
 			return err
 		case d.IsDir() && (d.Name() == "testdata" || path == "bench" || path == filepath.Join("sm", "catalog") || path == filepath.Join("internal", "grammar")):
 			return filepath.SkipDir
+		case path == filepath.Join("internal", "testing", "oracle"): // it must share nothing with the product
+			return filepath.SkipDir
 		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil
 		}

@@ -1,0 +1,206 @@
+package oracle
+
+import (
+	"go/build"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestImportsNothingOfRaftscope(t *testing.T) {
+	pkg, err := build.ImportDir(".", 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range pkg.Imports {
+		if strings.Contains(path, "raftscope") {
+			t.Errorf("the oracle imports %s, so it could share a mistake with the product", path)
+		}
+	}
+}
+
+const lostView = ` n1   t1 config  ~t2 x=1
+ n2   t1 config   t2 x=1
+────────────────────────────────────────────────────────────
+ set x 1 is lost.             client  error: leadership
+                                      lost
+ Only n2 stored it. n1's disk write was held. n2 was cut
+ off. n2 stepped down. n3 became leader.
+                            state    0 ms
+›n2  set x 1                failed
+     ├ AppendEntries to n3  failed
+ meanwhile
+     cut n2 | n3            active
+────────────────────────────────────────────────────────────
+`
+
+const lostOutcome = `header
+timeline
+ set x 1 failed and was lost, after "hold append n1" and "cut n2 | n3".
+────────────────────────────────────────────────────────────
+ ◆ hold append n1
+ ◆ cut n2 | n3
+`
+
+const fineView = `────────────────────────────────────────────────────────────
+ set x 1 took 9.00 ms.        client  ok
+                            state    0 ms
+›n2  set x 1                done
+ n1  └ disk write           held
+`
+
+var success = Control{{{applied, answerOK, 9 * time.Millisecond}}}
+
+func command(line string) Event { return Event{Type: "command", Text: line} }
+
+// trialWith returns a trial in which n2 has stored a write, and n1's disk write is held.
+func trialWith(view, outcome string, then ...Event) *Trial {
+	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
+	t.add(
+		Event{Type: "born", Node: "n2", Kind: "exec", Machine: "exec#1", Label: "set x 1"},
+		Event{Type: "born", Node: "n2", Kind: "entry", Machine: "entry#2", Subject: "2/3", Label: "set x=1", To: "stored"},
+		command("hold append n1"),
+		Event{Type: "born", Node: "n1", Kind: "entry", Machine: "entry#3", Subject: "2/3", Label: "set x=1", To: "created"},
+		Event{Type: "born", Node: "n1", Kind: "append", Machine: "append#4", Subject: "3..3"},
+		Event{Machine: "append#4", Key: "fault", Value: "held by rule 1"},
+		Event{Machine: "append#4", Key: "held-by", Value: "rule 1"},
+	)
+	return t.add(then...)
+}
+
+func fineTrial() *Trial {
+	return trialWith(fineView, "\n\n set x 1 took 9.00 ms.",
+		Event{Type: "moved", Node: "n2", Kind: "entry", Machine: "entry#2", To: "APPLIED"},
+		Event{Type: "moved", Kind: "exec", Machine: "exec#1", To: "DONE", At: 9 * time.Millisecond},
+	)
+}
+
+// lostTrial needs both of its faults.
+func lostTrial() *Trial {
+	t := trialWith(lostView, lostOutcome,
+		command("cut n2 | n3"),
+		Event{Type: "moved", Node: "n2", Kind: "node", From: "leader", To: "follower", At: time.Second},
+		Event{Type: "failed", Kind: "exec", Machine: "exec#1", To: "FAILED", Reason: "leadership lost", At: time.Second},
+		Event{Type: "moved", Node: "n3", Kind: "node", From: "candidate", To: "leader", At: 2 * time.Second},
+		Event{Type: "born", Node: "n3", Kind: "entry", Machine: "entry#5", Subject: "3/3", To: "committed"},
+	)
+	t.Faults = []Fault{{"hold append n1", success}, {"cut n2 | n3", success}}
+	return t
+}
+
+// spoiledTrial has wrong data on n3 and n4, and says so.
+func spoiledTrial() *Trial {
+	t := fineTrial().replace("ms.", "ms. n3 and n4 have wrong data.")
+	for _, node := range []string{"n3", "n4"} {
+		t.add(
+			Event{Type: "born", Node: node, Kind: "entry", Machine: node, Subject: "2/3", Label: "set x=1"},
+			Event{Machine: node, Key: "fault", Value: "corrupted"},
+			Event{Type: "moved", Node: node, Kind: "entry", Machine: node, To: "APPLIED"},
+		)
+	}
+	return t
+}
+
+func (t *Trial) add(events ...Event) *Trial {
+	t.Events = append(t.Events, events...)
+	t.Looks[0].Events = len(t.Events)
+	return t
+}
+
+// replace changes both screens.
+func (t *Trial) replace(oldNew ...string) *Trial {
+	r := strings.NewReplacer(oldNew...)
+	t.Looks[0].Screen = r.Replace(t.Looks[0].Screen)
+	t.Outcome = r.Replace(t.Outcome)
+	return t
+}
+
+func TestTrueScreensPass(t *testing.T) {
+	for trial, isMaterial := range map[*Trial]bool{fineTrial(): false, lostTrial(): true, spoiledTrial(): true} {
+		if score := Judge(trial); len(score.Findings) > 0 || score.Material != isMaterial {
+			t.Errorf("got %+v for\n%s", score, trial.Looks[0].Screen)
+		}
+	}
+}
+
+// Each check rejects a true screen after one change.
+func TestChecks(t *testing.T) {
+	const resend = "     ├ AppendEntries to n3  failed\n"
+	replaced := lostTrial()
+	replaced.Looks[0].Subject = "election#9"
+	rewound := lostTrial().add(command("note plan: cut n2 | n3 ; crash n1 ; restart n1"))
+	rewound.IsRewound = true
+
+	rejected := map[string]*Trial{
+		"no cursor":                         lostTrial().replace("›", " "),
+		"empty heading":                     lostTrial().replace("cut n2 | n3            active", ""),
+		"raw syntax in prose":               lostTrial().replace("n1's disk write", "append#4"),
+		"wrong holders on the board":        lostTrial().replace("~", " "),
+		"failed write is not the subject":   replaced,
+		"reason after the cluster's report": lostTrial().replace("Only n2", "Stuck: n2 is behind. Only n2"),
+		"sentence for each node":            lostTrial().replace("n2 stepped down.", "n1 was frozen. n3 was frozen."),
+		"wrong side is cut off":             lostTrial().replace("n2 was cut", "n1 was cut"),
+		"wrong fate":                        lostTrial().replace("is lost", "was applied"),
+		"broken promise":                    lostTrial().replace("is lost", "will take effect"),
+		"wrong answer":                      fineTrial().replace("client  ok", "client  no answer yet"),
+		"wrong time":                        fineTrial().replace("9.00", "9.50"),
+		"wrong copies":                      lostTrial().replace("Only n2", "Only n1 and n2"),
+		"wrong data not said":               spoiledTrial().replace(" and n4", ""),
+		"reason in the wrong order":         lostTrial().replace("n2 stepped down. n3 became leader.", "n3 became leader. n2 stepped down."),
+		"cause not in prose":                lostTrial().replace("was held", "was…", "was cut", "was…"),
+		"cause nowhere on the screen":       lostTrial().replace("held", "", "cut", ""),
+		"fault of a pair not in prose":      lostTrial().replace("was held", "was…"),
+		"crash of a plan not in prose":      rewound,
+		"rewind needs more than a cut":      rewound,
+		"harmless fault blamed":             fineTrial().replace("ms.", "ms, because n1 was held."),
+		"resends fill the tree":             lostTrial().replace(resend, resend+resend+"     └ AppendEntries to n3 refused failed\n"),
+		"held operation has no row":         fineTrial().replace(" n1  └", "     └"),
+		"wrong state of a fault":            lostTrial().add(command("heal")),
+
+		"outcome: wrong fate":                lostTrial().replace("was lost", "was never stored"),
+		"outcome: cause not named":           lostTrial().replace(`, after "hold append n1" and "cut n2 | n3"`, ""),
+		"outcome: fault of a pair not named": lostTrial().replace(` and "cut n2 | n3"`, ""),
+		"outcome: harmless fault blamed":     fineTrial().replace("ms.", `ms, after "hold append n1".`),
+		"outcome: wrong data not said":       spoiledTrial().replace(" and n4", ""),
+	}
+
+	for _, c := range slices.Concat(screenChecks, writeChecks, rowChecks, outcomeChecks) {
+		t.Run(c.name, func(t *testing.T) {
+			trial, ok := rejected[c.name]
+			if !ok {
+				t.Fatal("the check has no case")
+			}
+			if found := Judge(trial).Findings; !slices.ContainsFunc(found, func(f Finding) bool { return f.Check == c.name }) {
+				t.Errorf("the findings are %v", found)
+			}
+		})
+	}
+}
+
+func TestOnlyAShiftInTimingIsExempt(t *testing.T) {
+	for _, test := range []struct {
+		fault, node, kind string // the last two describe an operation that follows the fault
+		isHit, isExempt   bool
+	}{
+		{"delay disk n3 by=1us", "n3", "meta", true, true},
+		{"delay disk n3 by=20ms", "n3", "meta", true, false},
+		{"delay disk n3 by=20ms", "n1", "meta", false, true},
+		{"delay fsm n3 by=20ms", "n3", "entry", true, true},
+		{"delay fsm n2 by=20ms", "n2", "entry", true, false},
+		{"timeout n3", "n3", "prevote-rpc", false, true},
+		{"timeout n3", "n3", "vote-rpc", false, false},
+		{"crash n3", "n1", "meta", false, false},
+	} {
+		trial := lostTrial().add(command(test.fault), Event{Type: "born", Node: test.node, Kind: test.kind, Machine: "op#9"})
+		trial.Faults[0].Line = test.fault
+		if test.isHit {
+			trial.add(Event{Machine: "op#9", Key: "fault", Value: "delayed by rule 2"})
+		}
+
+		score := Judge(trial)
+		if slices.Contains(score.Shifts, test.fault) != test.isExempt || (len(score.Findings) == 0) != test.isExempt {
+			t.Errorf("%+v: got %+v", test, score)
+		}
+	}
+}
