@@ -142,7 +142,8 @@ func (m *Model) showFocus() {
 	m.look()
 
 	m.whenLoaded(func() {
-		if focus.Node != "" || m.scene.View.Machine(focus.Selected).Known() {
+		exists := m.scene.View.Machine(focus.Selected).Known() || m.dbg.Window().Lacks(focus.Selected)
+		if focus.Node != "" || exists {
 			m.scene.Choose(pane.Select{Machine: focus.Selected, Node: focus.Node})
 		}
 	})

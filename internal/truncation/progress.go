@@ -93,7 +93,12 @@ func (in Injection) Progress(v replay.View) Progress {
 	if entry := in.entry(v); entry.Known() {
 		if call := facts.Requester(v, entry.Machine); call.Known() {
 			p.Call = call.ID()
-			p.Label = strings.Clone(call.Label())
+
+			// A long run soon forgets such a write, and the result should not depend on that.
+			isRoutine := facts.IsCommitted(p.Fate) && v.Client(call.Machine) > 0
+			if !isRoutine {
+				p.Label = strings.Clone(call.Label())
+			}
 		}
 	}
 	p.Holders = in.holders(v)

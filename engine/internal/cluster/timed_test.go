@@ -64,7 +64,7 @@ func TestFaultOfOneApply(t *testing.T) {
 			w.fails(ErrRefused, verb+" entry n1:1/1", "it is a configuration")
 			w.do("run until entry n1:2/3 applying", verb+" entry n1:2/3", "advance 1s", "read n1 get x stale wait")
 			w.expect("attr read@last result = "+result, "violations 0")
-			w.diverged("(a command)", "n1")
+			w.diverged("an injected fault made n1", "n1")
 		})
 	}
 }

@@ -43,13 +43,18 @@ func notLeader(v replay.View, m replay.MachineView, down facts.StepDown) (cause,
 	if down.Led {
 		since = "It had stepped down " + human.Duration(m.Since()-down.At) + " earlier" + becauseOf(down) + "."
 	}
-	switch leader := v.Leader(); {
-	case leader == "":
-		return JoinSentences(text+", and only the leader accepts requests.", since), unelectableSince(v, m)
-	case facts.AtEnd(v, m).Node(m.Node()).Leader == "":
+	switch then := facts.AtEnd(v, m); {
+	case then.Leader() == "":
+		text += ", and only the leader accepts requests"
+	case then.Node(m.Node()).Leader == "":
 		text += ", and knew of none"
 	}
-	return JoinSentences(text+".", since), leaderNow(v, m)
+
+	cause = JoinSentences(text+".", since)
+	if v.Leader() == "" {
+		return cause, unelectableSince(v, m)
+	}
+	return cause, leaderNow(v, m)
 }
 
 // becauseOf returns ", because its lease expired", or "".

@@ -273,6 +273,9 @@ func TestRowsHaveNamesAndStates(t *testing.T) {
 			}
 
 			words := strings.TrimSpace(d.text(y, 0, d.X-1))
+			if facts.IsMessage(m) && !m.Open() { // it may stand for several tries
+				words = regexp.MustCompile(` \d+x$`).ReplaceAllString(words, "")
+			}
 			name := narrate.LabelOf(s.View, m.Machine).What
 			if verb, peer, ok := strings.Cut(name, " to "); ok && (strings.Contains(words, ", "+peer) || strings.Contains(words, " more")) {
 				name = verb // it shares its row
