@@ -7,7 +7,7 @@ import (
 
 // The controls decide which faults a screen must name. Suppose that both followers crash, the leader freezes, and the write is lost:
 //
-//   - Without any fault, it succeeds. So it is harmed, and at least one fault must be named. This covers two faults of which either is enough.
+//   - Without any fault, it succeeds. So it is harmed, and at least one fault must be named. This covers two faults that are each enough.
 //   - Without the crashes, it is applied. So the crashes decide, and must be named. The same test applies to the freeze.
 
 func differsInKind(a, b Result) bool { return a.Fate != b.Fate || a.Answer != b.Answer }

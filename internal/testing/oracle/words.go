@@ -77,7 +77,7 @@ func saysOf(text, node string, words *regexp.Regexp) bool {
 
 var wrongDataWords = regexp.MustCompile(`diverge|wrong|fail(ed)? to apply|differ`)
 
-// fateClaims has the words for a write's fate, and the fates of which they are true.
+// fateClaims has the words for a write's fate, and the fates that make them true.
 var fateClaims = []struct {
 	words *regexp.Regexp
 	fates []string
