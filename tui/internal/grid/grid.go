@@ -14,10 +14,11 @@ const (
 	Underline                         // an error
 	Strong                            // bold
 	Struck                            // removed from a log
+	Shaded                            // an area that stands apart: a table, or a pause on an axis
 	marksEnd
 
 	// Marks combines all marks.
-	Marks = Selected | Underline | Strong | Struck
+	Marks = Selected | Underline | Strong | Struck | Shaded
 )
 
 // StylesMax is the number of styles, including marks.

@@ -11,6 +11,12 @@ const (
 	lightPick = "#e8f0fa"
 )
 
+// The background of a shaded area.
+const (
+	darkShade  = "#272d37"
+	lightShade = "#f1f3f6"
+)
+
 var darkLooks = [stylesEnd]lipgloss.Style{
 	Soft: ink("#9ca7b6"), Line: ink("#454f5d"), Pale: ink("#3b4654"),
 	Disk: ink("#5aa2ea"), CPU: ink("#ffcf7d"), Net: ink("#6fcf97"), Chart: ink("#4fb3bf"), Spike: ink("#ff9e64"),

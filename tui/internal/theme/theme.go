@@ -71,24 +71,30 @@ func Names() []string { return []string{Auto, Dark, Light, None} }
 func New(name string) *Theme {
 	t := &Theme{}
 	looks, pick := &darkLooks, plain.Background(lipgloss.Color(darkPick))
+	shade := plain.Background(lipgloss.Color(darkShade))
 	switch name {
 	case Light:
 		looks, pick = &lightLooks, plain.Background(lipgloss.Color(lightPick))
+		shade = plain.Background(lipgloss.Color(lightShade))
 	case None:
 		looks, pick = &plainLooks, plain.Bold(true)
+		shade = plain
 	}
 	for s := range stylesEnd {
 		for marks := grid.Style(0); marks <= grid.Marks>>8; marks++ {
-			t.Palette[s|marks<<8] = begin(looks[s], marks<<8, pick)
+			t.Palette[s|marks<<8] = begin(looks[s], marks<<8, pick, shade)
 		}
 	}
 	return t
 }
 
-// begin returns the escape sequence that starts a style. pick is the style of selected text.
-func begin(s lipgloss.Style, marks grid.Style, pick lipgloss.Style) string {
+// begin returns the escape sequence that starts a style. pick is the style of selected text, and wins over the shade.
+func begin(s lipgloss.Style, marks grid.Style, pick, shade lipgloss.Style) string {
 	if marks&grid.Selected != 0 {
 		s = s.Inherit(pick)
+	}
+	if marks&grid.Shaded != 0 {
+		s = s.Inherit(shade)
 	}
 	if marks&grid.Strong != 0 {
 		s = s.Bold(true)
