@@ -4,7 +4,6 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/cluster"
 	"raftscope/tui/internal/pane/code"
@@ -264,13 +263,6 @@ func (d *display) selectCursor() {
 
 // focused returns the pane that gets the keys.
 func (d *display) focused() pane.Pane { return d.paneIn(d.focus) }
-
-// pagesExplanation reports whether a verb scrolls the explanation next to the tree. The tree itself is
-// rarely longer than a page.
-func (d *display) pagesExplanation(v keys.Verb) bool {
-	return (v == pane.PageUp || v == pane.PageDown) && d.focus == regionSubject && d.view == viewTree &&
-		d.scene.Subject != 0 && !d.layout.explain.Empty()
-}
 
 // busyPane returns a visible pane with background work, or nil.
 func (d *display) busyPane() pane.Worker {

@@ -72,7 +72,7 @@ func (d *display) withInspector(all []hint, st *status, end int) []hint {
 		inspect.does = "back"
 		return slices.Insert(all, 0, hint{"j k", "scroll"}, inspect)
 	}
-	if !d.layout.explain.Empty() || d.size.W < widthOffer || d.scene.Selected == 0 || d.onFiles() || d.derived() || d.page().has(timeless) || st.pace.on || st.stage.Walk.IsLesson() {
+	if d.size.W < widthOffer || d.scene.Selected == 0 || d.onFiles() || d.derived() || d.page().has(timeless) || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
 	gap := hintGap(all, end)

@@ -24,7 +24,6 @@ type frame struct {
 	screen   grid.Grid
 	text     string
 	regions  [regionsEnd]drawn
-	messages drawn // next to the tree
 	tree     drawn // next to the source
 	headline headline
 	crumbs   breadcrumbs
@@ -120,6 +119,10 @@ func (d *display) draw(st *status) {
 			d.enter(regionSubject) // the selection follows the cursor
 			d.layout = arrange(d.shape(st, sheet))
 		}
+		if beside := d.layout.explainsBeside(); beside != d.scene.Inspected {
+			d.scene.Inspected = beside
+			d.scene.Touch()
+		}
 		d.drawAll(c, st, sheet)
 	}
 	f.text = f.screen.String(&d.scene.Theme.Palette)
@@ -155,7 +158,11 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 	if d.focus == regionExplain && !st.stage.Answering() {
 		c.Rune(l.explain.X-1, l.explain.Y, theme.Strong, theme.Cursor)
 	}
-	d.drawPane(&d.frame.messages, d.panes.views[viewMessages], l.messages, false)
+	if l.explainsBeside() {
+		for y := range l.explain.H {
+			c.Rune(l.explain.X-widthBetween, l.explain.Y+y, theme.Line, theme.Guide)
+		}
+	}
 	d.drawPane(&d.frame.tree, d.subjectPane(), l.tree, false)
 }
 

@@ -16,7 +16,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 	for _, size := range []struct {
 		w, h int
 		hint string
-	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 30, "i inspect"}, {140, 36, "more lines, press i"}} {
+	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 30, "i inspect"}, {200, 36, "i inspect"}} {
 		c := seven(t, size.w, size.h).lookIntoRaft()
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.selected()
@@ -47,7 +47,7 @@ func BenchmarkNode200x60(b *testing.B) {
 }
 
 func TestZoomSelectsWhatTheCursorIsOn(t *testing.T) {
-	c := seven(t, 140, 36)
+	c := seven(t, 200, 36)
 	c.keys("w", "x 1", "enter", "f", "tab").shows("voted for")
 	c.keys("z").hides("voted for")
 	if s := c.scene(); s.Node != "" || s.Selected != s.Subject {
@@ -100,7 +100,7 @@ func TestFieldsOfANodeInTheLiveView(t *testing.T) {
 func TestNoOpIsNoLag(t *testing.T) {
 	t.Parallel()
 	const remark = "no-ops are never applied"
-	c := liveCockpit(t, "cluster seed=7", 140, 36, "run until commit all >= 2 ; advance 10ms").keys("tab")
+	c := liveCockpit(t, "cluster seed=7", 200, 36, "run until commit all >= 2 ; advance 10ms").keys("tab")
 	c.shows("commit 2  applied 1", remark)
 	c.keys("w", "enter", "f", "tab").shows("commit 3  applied 3")
 	c.hides(remark)

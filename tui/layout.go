@@ -41,7 +41,6 @@ type layout struct {
 	page                    grid.Rect // the text of a scenario, above the words
 	headline, explain       grid.Rect
 	crumbs                  grid.Rect // the path to the subject: on the hairline below the cluster, if there is one
-	messages                grid.Rect // next to the tree
 	tree                    grid.Rect // next to the source
 	rules                   []int     // the rows of the hairlines
 }
@@ -66,7 +65,7 @@ type shape struct {
 	presents bool // the words only have the present
 	figure   bool // the subject is the figure, and the words are only those of the page
 	files    bool // the subject is the files of servers
-	noRoles  bool // the recording says nothing about the cluster, and has no messages
+	noRoles  bool // the recording says nothing about the cluster
 	derived  bool // it comes from server logs: the servers take the place of the cluster
 }
 
@@ -217,11 +216,11 @@ func (l *layout) takeFromWords(rows int) {
 	l.words.H -= rows
 }
 
-// Widths of what stands next to a view.
+// Widths of a view and of what stands next to it.
 const (
-	widthExplain  = 36
-	widthMessages = 60
-	widthBetween  = 2
+	widthTree    = 160 // its bars get this much before anything stands next to it
+	widthExplain = 36
+	widthBetween = 2
 )
 
 // divideSubject makes room for what stands next to the view. A pane only appears when those to its left have all the room
@@ -236,34 +235,27 @@ func (l *layout) divideSubject(s shape) {
 		return
 	}
 
-	l.subject.W = min(s.w, max(s.full, widthUsual))
-	spare := s.w - l.subject.W - widthBetween - widthExplain
-	if spare < 0 {
-		if s.view == viewTree { // its bars can use any width
-			l.subject.W = s.w
-		}
-		if s.explain {
-			l.explain = grid.Rect{X: 1, Y: l.subject.Y, W: s.w - 1, H: l.subject.H}
-			l.subject.H = 0
-		}
-		return
+	needed := max(s.full, widthUsual)
+	if s.view == viewTree {
+		needed = max(needed, widthTree)
 	}
 
-	hasMessages := s.view == viewTree && !s.noRoles
-	if hasMessages {
-		spare -= widthBetween + widthMessages
-	}
-	share := max(0, spare) / 3
-	l.subject.W += share
-	l.explain = beside(l.subject.W, widthExplain+share)
-	if end := l.explain.X + l.explain.W; hasMessages && spare >= 0 {
-		l.messages = beside(end, widthMessages+share)
-	}
-	if s.quiet {
-		l.subject.W = l.explain.X + l.explain.W
-		l.explain = grid.Rect{}
+	spare := s.w - needed - widthBetween - widthExplain
+	switch {
+	case s.quiet:
+	case spare >= 0:
+		l.subject.W = needed + spare/2
+		l.explain = beside(l.subject.W, s.w-l.subject.W-widthBetween)
+	case s.explain:
+		l.explain = grid.Rect{X: 1, Y: l.subject.Y, W: s.w - 1, H: l.subject.H}
+		l.subject.H = 0
+	default:
+		l.subject.W = min(s.w, needed)
 	}
 }
+
+// explainsBeside reports whether the explanation stands next to the view.
+func (l *layout) explainsBeside() bool { return !l.explain.Empty() && !l.subject.Empty() }
 
 // region returns where a region is.
 func (l *layout) region(r region) grid.Rect {

@@ -33,7 +33,7 @@ func checkLayout(t *testing.T, s shape) {
 	}
 	all := []part{
 		{"header", l.header}, {"timeline", l.timeline}, {"cluster", l.cluster}, {"headline", l.headline}, {"subject", l.subject},
-		{"explanation", l.explain}, {"messages", l.messages}, {"page", l.page}, {"words", l.words}, {"keys", l.keys},
+		{"explanation", l.explain}, {"page", l.page}, {"words", l.words}, {"keys", l.keys},
 	}
 	for _, y := range l.rules {
 		all = append(all, part{"rule", grid.Rect{Y: y, W: s.w, H: 1}})
@@ -62,10 +62,10 @@ func checkLayout(t *testing.T, s shape) {
 
 // While a lesson hides the explanation, the tree has its columns.
 func TestLessonUsesTheWidth(t *testing.T) {
-	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 138, 36).played()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 200, 36).played()
 	c.hides("exec#")
-	if w := c.layout().subject.W; w != 138 {
-		t.Errorf("the tree has %d of 138 columns", w)
+	if w := c.layout().subject.W; w != 200 {
+		t.Errorf("the tree has %d of 200 columns", w)
 	}
 	c.keys("down").shows("apply#")
 }
@@ -76,7 +76,7 @@ func TestHeadlineStaysInOneRow(t *testing.T) {
 	c.shows("set x new may still take effect, although the client got an error.", "client  error: leadership lost")
 }
 
-// The explanation and the messages only take columns that the view cannot use, so no pane is narrower in a wider window.
+// The explanation only takes columns that the view cannot use, so no pane is narrower in a wider window.
 func TestWiderWindowNarrowsNoPane(t *testing.T) {
 	for _, view := range []view{viewTree, viewEvents} {
 		for _, full := range []int{0, 100, 117, 150} {
@@ -86,10 +86,7 @@ func TestWiderWindowNarrowsNoPane(t *testing.T) {
 					s := shape{w: w, h: 36, view: view, nodes: 3, headline: 1, full: full, quiet: quiet}
 					checkLayout(t, s)
 					wide := arrange(s)
-					if narrow.subject.W == w-1 { // the tree's bars only borrow the room of a pane that does not fit yet
-						narrow.subject.W = min(w-1, max(full, widthUsual))
-					}
-					if wide.subject.W < narrow.subject.W || wide.explain.W < narrow.explain.W || wide.messages.W < narrow.messages.W {
+					if wide.subject.W < narrow.subject.W || wide.explain.W < narrow.explain.W {
 						t.Fatalf("%+v: %+v after %+v", s, wide, narrow)
 					}
 					if wide.subject.W < min(w, full) {
@@ -100,4 +97,18 @@ func TestWiderWindowNarrowsNoPane(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestWideScreenBelongsToTheTree(t *testing.T) {
+	for w, want := range map[int]int{120: 120, 140: 140, 160: 160, 200: 161} {
+		l := arrange(shape{w: w, h: 50, view: viewTree, nodes: 5, headline: 1})
+		if l.subject.W != want || l.cluster.W != w {
+			t.Errorf("of %d columns, the tree has %d and the board %d, want %d and all", w, l.subject.W, l.cluster.W, want)
+		}
+	}
+
+	c := seven(t, 200, 50).keys("w", "enter", "f", "j", "j")
+	c.shows("states (ms)", "i inspect")
+	c.hides("more lines", "allowed moves", "created ─▶")
+	c.keys("i").shows("allowed moves")
 }

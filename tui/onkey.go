@@ -32,10 +32,6 @@ func (m *Model) onKey(name, text string) {
 		return
 	}
 	if v := cmp.Or(d.focused().Keys().Verb(name), pane.Motion.Verb(name)); v != "" {
-		if d.pagesExplanation(v) {
-			m.act(d.panes.regions[regionExplain].Do(v, &m.scene))
-			return
-		}
 		m.act(d.focused().Do(v, &m.scene))
 		return
 	}

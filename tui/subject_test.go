@@ -36,7 +36,7 @@ func TestNewestSubject(t *testing.T) {
 
 // The explanation is about the selected node as it is at the moment on the screen.
 func TestSelectedNodeRestarts(t *testing.T) {
-	c := seven(t, 140, 36)
+	c := seven(t, 200, 36)
 	c.command("crash n1")
 	c.keys("tab").shows("›n1", "n1 crashed.")
 	c.command("restart n1")

@@ -10,7 +10,7 @@ func TestExplanationScrolls(t *testing.T) {
 	for _, screen := range []struct {
 		w, h int
 		keys []string
-	}{{160, 36, nil}, {80, 24, []string{"i"}}} {
+	}{{200, 36, []string{"i"}}, {80, 24, []string{"i"}}} {
 		c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), screen.w, screen.h)
 		c.keys("end")
 		c.keys(screen.keys...)

@@ -43,6 +43,7 @@ type Scene struct {
 
 	Notes notes.List // of this branch; they do not change Version
 
+	Inspected  bool // the states of the selection stand next to the view
 	Tall       bool // the screen has rows to spare
 	Truncating bool // the progress of a truncation stands above the view
 

@@ -1,5 +1,5 @@
 // Package inspector shows the fields of the selected machine or node, and lists its states.
-// With the focus, it also says what they mean.
+// Without the focus, it only has a summary that fits its pane.
 package inspector
 
 import (
@@ -47,25 +47,24 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		e.of, e.node, e.top, e.atEnd = s.Selected, s.Node, 0, false
 	}
 	_, e.height = c.Size()
-	p := drawPage(c, s, -e.top, focused)
+	if !focused {
+		drawSummary(c, s)
+		return
+	}
+
+	p := drawPage(c, s, -e.top)
 	if end := max(0, p.y+e.top-e.height); e.top > end || e.atEnd && e.top < end { // its length has changed
 		e.top = end
 		c.Clear()
-		p = drawPage(c, s, -e.top, focused)
+		p = drawPage(c, s, -e.top)
 	}
 	if more := p.y - e.height; more > 0 && e.height > 1 {
 		last := c.Rows(e.height-1, 1)
 		last.Clear()
 		x := last.Number(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, uint64(more+1))
-		key := "i"
-		if focused {
-			key = "j"
-		}
-		last.Text(last.Text(x, 0, theme.Soft, " more lines, press "), 0, theme.Strong, key)
+		last.Text(last.Text(x, 0, theme.Soft, " more lines, press "), 0, theme.Strong, "j")
 	}
-	if focused {
-		c.Mark(0, 0, p.w, grid.Selected)
-	}
+	c.Mark(0, 0, p.w, grid.Selected)
 }
 
 // copyWidth is the width of copied text, with the free columns. It has no room for a second column.
@@ -74,17 +73,14 @@ const copyWidth = 78
 // Copy implements pane.Pane. It returns the whole text.
 func (e *Explain) Copy(s *pane.Scene) string {
 	g := grid.New(copyWidth, linesMax)
-	p := drawPage(g.All(), s, 0, true)
+	p := drawPage(g.All(), s, 0)
 	g.Resize(copyWidth, min(p.y, linesMax))
-	drawPage(g.All(), s, 0, true)
+	drawPage(g.All(), s, 0)
 	return g.Plain()
 }
 
 // write writes everything about the selection.
 func (p *page) write() {
-	if p.s.Node != "" && p.s.Traffic != nil && p.s.Hurried { // the same moment as the node's row
-		p.v = p.s.Traffic.View
-	}
 	m := p.v.Machine(p.s.Selected)
 	if m.Known() {
 		p.statesColumn(m)

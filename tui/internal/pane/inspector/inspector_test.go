@@ -80,6 +80,36 @@ func TestGeneralParagraphsNeedTheFocus(t *testing.T) {
 	}
 }
 
+// At any height, the summary has all of a table or a list, or nothing of it.
+func TestSummaryIsNeverClipped(t *testing.T) {
+	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
+	s := scene(v)
+	summary := func(h int) string {
+		g := grid.New(37, h)
+		new(inspector.Explain).Draw(g.All(), s, false)
+		return strings.TrimSpace(g.Plain())
+	}
+
+	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Entry, catalog.AppendRPC, catalog.Truncate} {
+		s.Selected = v.Newest(kind, "").ID()
+		all := summary(200)
+		if !strings.Contains(all, "states (ms)") || strings.Contains(all, "allowed moves") {
+			t.Fatalf("want the states without their moves:\n%s", all)
+		}
+
+		const fields = 2 // each of their lines stands for itself
+		for h := 3; h < 40; h++ {
+			got := summary(h)
+			for i, part := range strings.Split(all, "\n\n") {
+				first, _, _ := strings.Cut(part, "\n")
+				if i != fields && strings.Contains(got, first+"\n") && !strings.Contains(got, part) {
+					t.Fatalf("%d rows clip %q:\n%s", h, first, got)
+				}
+			}
+		}
+	}
+}
+
 // You can scroll to the end and not further. Another machine is shown from its beginning.
 func TestScroll(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()

@@ -147,7 +147,7 @@ func (p *page) why(m replay.MachineView) {
 	if m.ID() != p.s.Subject {
 		add(strings.TrimSpace(h.Text + " " + h.More))
 	}
-	if !p.general {
+	if p.isSummary {
 		return
 	}
 	add(why)
@@ -176,7 +176,12 @@ func (p *page) states(m replay.MachineView) {
 	if table.isExact {
 		reason, _, _ := m.Failure()
 		p.reason(reason)
-	} else {
+	}
+	if p.isSummary {
+		return
+	}
+
+	if !table.isExact {
 		p.heading("moves", "at ("+unit.Name+")")
 		p.moves(m, zero.Born(), unit)
 	}

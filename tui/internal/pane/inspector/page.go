@@ -21,16 +21,25 @@ type page struct {
 
 	statesEnd int // the line after the column of the states, or noColumn
 
-	general bool // it also has the paragraphs on how raft works
+	isSummary bool // it leaves out how raft works, and which moves it allows
 }
 
 // noColumn lies above every line.
 const noColumn = math.MinInt
 
-// drawPage writes everything about the selection, from line y on.
-func drawPage(c grid.Canvas, s *pane.Scene, y int, general bool) page {
+func newPage(c grid.Canvas, s *pane.Scene) page {
 	w, _ := c.Size()
-	p := page{c: c, s: s, v: s.View, w: w - 2, y: y, blank: true, general: general, statesEnd: noColumn}
+	p := page{c: c, s: s, v: s.View, w: w - 2, blank: true, statesEnd: noColumn}
+	if s.Node != "" && s.Traffic != nil && s.Hurried { // the same moment as the node's row
+		p.v = s.Traffic.View
+	}
+	return p
+}
+
+// drawPage writes everything about the selection, from line y on.
+func drawPage(c grid.Canvas, s *pane.Scene, y int) page {
+	p := newPage(c, s)
+	p.y = y
 	p.write()
 	return p
 }

@@ -40,10 +40,12 @@ func (p *page) stateTable(t stateTable, zero sm.Time, unit human.Unit) {
 	p.gap()
 	p.c.Text(0, p.y, theme.Strong, head.name)
 	p.stateTimes(at, theme.Soft, head)
-	if at.isStacked {
-		p.line()
+	if !p.isSummary {
+		if at.isStacked {
+			p.line()
+		}
+		p.c.Text(at.main, p.y, theme.Soft, "allowed moves")
 	}
-	p.c.Text(at.main, p.y, theme.Soft, "allowed moves")
 	p.line()
 
 	for i, r := range t.rows {
@@ -119,7 +121,7 @@ func (r stateRow) look() (sign rune, ofSign, ofName grid.Style) {
 
 // allowedMoves writes the moves out of a state, the main one first. It does not end the last line.
 func (p *page) allowedMoves(at stateColumns, r stateRow, lines []stateLine) {
-	if len(r.allowed) == 0 {
+	if len(r.allowed) == 0 || p.isSummary {
 		return
 	}
 	if at.isStacked {
