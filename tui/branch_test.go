@@ -48,7 +48,7 @@ func TestKeysActInThePast(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for keys, want := range map[string]string{
-		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
+		"w enter": "write leader set x 3", "H": "hold append#52", "x H": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
 		": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)
@@ -308,7 +308,7 @@ func TestCommandsStayOnTheirBranch(t *testing.T) {
 
 // Whatever a user presses, and however fast, the branches stay a tree.
 func TestImpatientTraveler(t *testing.T) {
-	keys := strings.Fields("u u U U | enter esc esc d D D 1 2 up [ [ { end s f w x c l H m enter space <")
+	keys := strings.Fields("u u U U | enter esc esc d D D 1 2 up [ [ { end s f w x c D H m enter space <")
 	lines := []string{"crash n1", "restart n1", "write leader set x 1 wait", "branch 2 drop", "undo 2 ; heal", "break kind:append", "diff ; step"}
 	seeds := 3
 	if *long {

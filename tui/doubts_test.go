@@ -32,7 +32,7 @@ func TestTallDialogSaysWhichNodesItCovers(t *testing.T) {
 func TestFaultsMenuKeepsColumnsApart(t *testing.T) {
 	c := small(t)
 	c.command("cut n1 | n2 n3")
-	c.keys("x").shows("expire its timer     l", "hold next disk write")
+	c.keys("x").shows("expire its timer     D", "hold next disk write")
 }
 
 func TestHelpHasOneColumnOfKeys(t *testing.T) {
@@ -67,7 +67,7 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 	}
 	c.keys(":", "crash ").says("n1 leader n2 follower n3 follower")
 
-	c.keys("esc", "w", "enter", "s", "s", "s", "3", "x", "h")
+	c.keys("esc", "w", "enter", "s", "s", "s", "3", "x", "H")
 	c.keys(":", "release app", "enter").says("something that is held, like " + c.at().Held()[0].Machine.Name())
 }
 

@@ -19,18 +19,18 @@ func sending(t *testing.T) *cockpit {
 func TestSelectedMessageStaysSelected(t *testing.T) {
 	t.Parallel()
 	c := sending(t)
-	c.keys("x", "h", "x").shows("faults on n2's request to n3", "h  release")
-	if c.keys("h"); len(c.at().Held()) > 0 {
-		t.Errorf("the second x h has not released the message:\n%s", c.screen())
+	c.keys("x", "H", "x").shows("faults on n2's request to n3", "H  release")
+	if c.keys("H"); len(c.at().Held()) > 0 {
+		t.Errorf("the second x H has not released the message:\n%s", c.screen())
 	}
-	c.keys("x", "h", "left").shows("›entry 3─║─entry 3─")
-	c.keys("x", "h", "x").shows("faults on n2's request to n1", "h  release")
+	c.keys("x", "H", "left").shows("›entry 3─║─entry 3─")
+	c.keys("x", "H", "x").shows("faults on n2's request to n1", "H  release")
 	c.keys("esc", "right", "x").shows("faults on n2's request to n3")
 }
 
 func TestMenuOffersTheLateMessage(t *testing.T) {
 	t.Parallel()
-	c := sending(t).keys("x", "h", "x", "N", "c")
+	c := sending(t).keys("x", "H", "x", "N", "c")
 	c.command("advance 3s")
 	c.keys("x").says("› 1 release append-rpc#49 from n2 to n3")
 	c.shows("It continues to n3")

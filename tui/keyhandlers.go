@@ -161,7 +161,7 @@ func holdKey(m *Model) {
 	}
 	w = holdTarget(m.scene.View, w)
 	if !w.Known() {
-		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")
+		m.message.say("no message, disk write or truncation of this is in flight, so there is nothing to hold")
 		return
 	}
 	if !m.agrees("H") {

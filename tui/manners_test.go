@@ -27,7 +27,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 	c.command("write leader set mine 1")
 	c.keys("s", "s", "s", "x")
 	c.shows("set mine 1 is waiting for it", "hold append#")
-	c.keys("h")
+	c.keys("H")
 	if held := c.at().Held(); len(held) != 1 || held[0].Machine.Kind().Model() != catalog.Append {
 		t.Errorf("held is %v", held)
 	}

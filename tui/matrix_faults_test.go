@@ -127,13 +127,15 @@ func (s *matrixStep) readMenu(scene pane.Scene) (possible []string) {
 // visitChoices visits the commands of a menu and of those below it. It uses reflection, because a menu does not export its pages.
 func visitChoices(menu reflect.Value, visit func(line string, isPossible bool)) {
 	for _, page := range menu.Elem().FieldByName("pages").Seq2() {
-		for _, column := range page.FieldByName("Columns").Seq2() {
+		for i, column := range page.FieldByName("Columns").Seq2() {
+			if repeatsNodeMenu := page.FieldByName("Scope").String() != "" && i.Int() == 1; repeatsNodeMenu {
+				continue
+			}
 			for _, item := range column.FieldByName("Items").Seq2() {
 				below := item.FieldByName("Menu")
-				leadsToNodeMenu := item.FieldByName("Key").String() == "N"
 				if below.IsNil() {
 					visit(item.FieldByName("Command").String(), item.FieldByName("Refused").String() == "")
-				} else if !leadsToNodeMenu {
+				} else {
 					visitChoices(below, visit)
 				}
 			}

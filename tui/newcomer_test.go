@@ -26,7 +26,7 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 	holding := func() *cockpit {
 		c := settled(t).keys("w", "enter", "s", "s", "s", "3", "x")
 		c.shows("faults on n1's request to")
-		return c.keys("h", "tab")
+		return c.keys("H", "tab")
 	}
 	c := holding().keys("x", "left")
 	c.keys("c").says("stays held until it is released")

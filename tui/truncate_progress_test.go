@@ -112,7 +112,7 @@ func TestSurvivorCanBeLostAgain(t *testing.T) {
 func TestLostChangeOfMembers(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := settled(t).keys("x", "N", "s", "s", "X", "enter", "f")
+	c := settled(t).keys("x", "+", "s", "s", "X", "enter", "f")
 	c.says("add voter n4 is lost")
 	c.says("The old configuration is back, with the voters n1, n2 and n3.")
 	c.keys("enter").shows("its client was told")

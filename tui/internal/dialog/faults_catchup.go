@@ -22,7 +22,7 @@ func (b *builder) addNode() []Item {
 	}
 	name := grammar.NextNode(b.Roster())
 	add := grammar.Change{Verb: grammar.AddVoter, Node: name, New: true}
-	it := item("N", "add a node", add, name+" starts with an empty disk, gets the log, and votes.")
+	it := item("+", "add a node", add, name+" starts with an empty disk, gets the log, and votes.")
 	return []Item{refuse(it, b.NewestLeader() == "", noLeaderForMembers), b.addNodeWithSnapshot(add)}
 }
 
@@ -61,7 +61,7 @@ func (b *builder) reachedVoters(leader string, voters []string, except string) i
 }
 
 // needSnapshotKey is the key of needSnapshot.
-const needSnapshotKey = "G"
+const needSnapshotKey = "Z"
 
 // needSnapshot offers to leave a follower so far behind that it needs a snapshot. For the leader, it picks a follower.
 func (b *builder) needSnapshot(name string) Item {

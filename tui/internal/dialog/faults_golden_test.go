@@ -32,7 +32,7 @@ func TestGolden(t *testing.T) {
 		{"write", "cluster seed=7", writing, onNewest(catalog.Exec), ""},
 		{"write-every", "cluster seed=7", writing, onNewest(catalog.Exec), "tab tab down"},
 		{"request", "cluster seed=7", writing + " ; run until kind:append-rpc state:sent", onNewest(catalog.AppendRPC), "down"},
-		{"answer", "cluster seed=7", writing + " ; run until kind:append-rpc state:answered", onNewest(catalog.AppendRPC), "t"},
+		{"answer", "cluster seed=7", writing + " ; run until kind:append-rpc state:answered", onNewest(catalog.AppendRPC), "T"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := startCluster(t, c.cluster)

@@ -1,8 +1,11 @@
 package dialog
 
 import (
+	"cmp"
+
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -15,20 +18,20 @@ import (
 func (b *builder) operation(m, selected replay.MachineView) []Page {
 	title, about := b.called(m)
 	if catalog.IsCall(selected.Kind().Model()) {
-		about = grid.Clean(human.Clip(selected.Label(), 40)) + " is waiting for it"
+		call := grid.Clean(human.Clip(selected.Label(), 40))
+		about = call + " is waiting for it"
+		if facts.Is(m, catalog.Truncate) && m.Machine == removalInFlight(b.View, selected).Machine {
+			about = "it removes " + call
+		}
 	}
 	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
 		about = "the message has arrived, and is waiting for this"
 	}
-	var entry uint64
-	if _, index, ok := selected.Position(); ok && selected.Node() == m.Node() {
-		entry = index
-	}
-	node := Item{Key: "N", Label: "crash or partition " + b.name(m.Node()) + "…", Effect: "Lists all faults on " + b.name(m.Node()) + ".", Menu: NewMenu(b.node(m.Node(), entry))}
+	node := b.nodeColumn(selected, cmp.Or(selected.Node(), m.Node()))
 	page := func(scope string, items []Item) Page {
 		return b.withActive(Page{
-			Title: "faults on " + title, About: about, Scope: scope, First: "h",
-			Columns: []Column{{Items: append(items, node)}},
+			Title: "faults on " + title, About: about, Scope: scope, First: "H",
+			Columns: []Column{{Items: items}, node},
 		})
 	}
 	pages := []Page{page("this one", b.onThis(m))}
@@ -36,6 +39,24 @@ func (b *builder) operation(m, selected replay.MachineView) []Page {
 		pages = append(pages, page("the next one", b.onFuture(ops, 1)), page("every one "+scope, b.onFuture(ops, 0)))
 	}
 	return pages
+}
+
+// nodeColumn returns the common faults of the selected row's node, and the way to the others. They are those of the node's own menu, so
+// a letter does the same whether or not something is in flight.
+func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column) {
+	_, entry, _ := selected.Position()
+	all := NewMenu(b.node(node, entry))
+	name := b.name(node)
+
+	for _, common := range [...]struct{ key, verb string }{{"c", "crash"}, {"p", "partition"}, {"r", "restart"}, {"s", "shut down"}, {"z", "freeze"}} {
+		if i := all.find(common.key); i >= 0 {
+			it := all.items()[i]
+			it.Label = common.verb + " " + name
+			c.Items = append(c.Items, it)
+		}
+	}
+	c.Items = append(c.Items, Item{Key: "N", Label: "all faults on " + name + "…", Effect: "Lists the faults of the node, its network and its disk.", Menu: all})
+	return c
 }
 
 // called returns what an operation is called, and its name with what it is about.
@@ -93,25 +114,25 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 	all := faultsOn(kind, "It", from, to, func(f grammar.Fault) grammar.Fault { f.Machine = m.Ref(); return f })
 	for i := range all {
 		switch it := &all[i]; it.Key {
-		case "l", "b":
+		case "D", "b":
 			if !m.Open() {
 				it.Effect = "It never arrives. " + from + " has already given up waiting for an answer."
 			}
-		case "h":
+		case "H":
 			if m.IsHeld() {
-				*it = item("h", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
+				*it = item("H", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
 			}
-		case "t":
+		case "T":
 			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
 			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be delivered twice.")
-		case "v":
+		case "Y":
 			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
 			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
 			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
 			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")
 		case "f", "x":
 			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
-		case "a", "j":
+		case "a", "J":
 			*it = refuse(*it, isQueued(b.View, m), "It has not begun, because the disk is still busy with an earlier operation.")
 		}
 	}
@@ -131,7 +152,7 @@ func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []Item) {
 		f.Ops, f.Count, f.Chance = ops, count, 1
 		return f
 	}) {
-		if !ops.Answers || item.Key != "t" && item.Key != "v" { // only requests can be resent
+		if !ops.Answers || item.Key != "T" && item.Key != "Y" { // only requests can be resent
 			all = append(all, item)
 		}
 	}
@@ -153,11 +174,11 @@ func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (
 	case catalog.Meta.Name(): // usually it waits for these too
 		meanwhile = "."
 	}
-	add("h", "hold", grammar.Fault{Verb: grammar.Hold}, it+" waits until you release it"+meanwhile)
-	add("l", "drop", grammar.Fault{Verb: grammar.Drop}, it+" never arrives. "+from+" only notices after its RPC timeout.")
+	add("H", "hold", grammar.Fault{Verb: grammar.Hold}, it+" waits until you release it"+meanwhile)
+	add("D", "drop", grammar.Fault{Verb: grammar.Drop}, it+" never arrives. "+from+" only notices after its RPC timeout.")
 	all = append(all, editItem("d", "delay", on(grammar.Fault{Verb: grammar.Delay, By: slower}), it+" takes 20 ms longer."))
-	add("t", "deliver twice", grammar.Fault{Verb: grammar.Duplicate}, it+" reaches "+to+" twice.")
-	add("v", "let the next one overtake it", grammar.Fault{Verb: grammar.Reorder}, it+" waits until a later one has overtaken it.")
+	add("T", "deliver twice", grammar.Fault{Verb: grammar.Duplicate}, it+" reaches "+to+" twice.")
+	add("Y", "let the next one overtake it", grammar.Fault{Verb: grammar.Reorder}, it+" waits until a later one has overtaken it.")
 	switch {
 	case kind == grammar.FSM:
 		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" returns an error and changes nothing. Raft on "+from+" continues.")
@@ -165,7 +186,7 @@ func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (
 	case grammar.CrashAt.Meets(kind):
 		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" is not done, and raft on "+from+" gets an I/O error.")
 		add("a", "crash after it", grammar.Fault{Verb: grammar.CrashAt, After: true}, it+" is done. Then "+from+" crashes, before it can tell anybody.")
-		add("j", "do it, but report an error", grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true}, it+" is done, but raft on "+from+" gets an I/O error.")
+		add("J", "do it, but report an error", grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true}, it+" is done, but raft on "+from+" gets an I/O error.")
 	default:
 		add("b", "break its connection", grammar.Fault{Verb: grammar.Fail, With: "ECONNRESET"}, from+` gets the error "connection reset by peer".`)
 	}

@@ -4,12 +4,10 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -33,55 +31,6 @@ func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
 		name = nodes[0]
 	}
 	return NewMenu(b.node(name, entry))
-}
-
-// FaultTarget returns the operation in flight that a machine stands for: the machine itself, or
-// else the first one that it is waiting for. It is the zero view if there is none.
-func FaultTarget(v replay.View, m replay.MachineView) replay.MachineView {
-	switch {
-	case operationOf(v, m) != noOperation:
-		return m
-	case !m.Known() || !m.Open() || m.Kind().Model() == catalog.Node:
-		return replay.MachineView{}
-	case m.Kind().Model() == catalog.Apply: // it waits for the same as its call
-		for _, l := range m.Causes() {
-			if call := v.Of(l.Machine); call.Known() && catalog.IsCall(call.Kind().Model()) {
-				return FaultTarget(v, call)
-			}
-		}
-	case catalog.IsCall(m.Kind().Model()):
-		for _, o := range narrate.Awaited(v, m.Machine) {
-			if operationOf(v, o) != noOperation {
-				return o
-			}
-		}
-		return replay.MachineView{}
-	}
-	left := effectsMax
-	return caused(v, m, &left)
-}
-
-// effectsMax is how many effects caused looks at.
-const effectsMax = 64
-
-// caused returns the newest operation in flight that a machine has caused, directly or not. It
-// looks at no more than left effects.
-func caused(v replay.View, m replay.MachineView, left *int) replay.MachineView {
-	for l := range m.EffectsBack {
-		if *left--; *left < 0 {
-			break
-		}
-		e := v.Of(l.Machine)
-		if operationOf(v, e) != noOperation {
-			return e
-		}
-		if e.Known() && e.Open() {
-			if o := caused(v, e, left); o.Known() {
-				return o
-			}
-		}
-	}
-	return replay.MachineView{}
 }
 
 // builder makes the items of one moment.

@@ -40,7 +40,7 @@ func (b *builder) members(name string) Page {
 			of("A", "add it as a voter", change(grammar.AddVoter), n+" gets the log, and votes."),
 			of("O", "add it as a non-voter", change(grammar.AddNonvoter), n+" gets the log, but does not vote."),
 			of("P", "give it a vote", change(grammar.Promote), n+" votes from then on."),
-			of("D", "take its vote away", change(grammar.Demote), n+" still gets the log, but does not vote."),
+			of("U", "take its vote away", change(grammar.Demote), n+" still gets the log, but does not vote."),
 			of("R", "remove it", change(grammar.Remove), n+" gets no more entries, and does not vote."),
 			refuse(transfer, is.Suffrage != replay.Voter, n+" has no vote, so it cannot lead."),
 		}}},
@@ -58,14 +58,14 @@ func (b *builder) more(name string) Page {
 	failed := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"})
 	wrong := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Corrupt})
 	node := []Item{
-		editItem("k", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
+		editItem("K", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
 		editItem("y", "slow FSM", rule, n+" needs 20 ms longer to apply an entry."),
-		item("e", "fail next apply", failed, "The data of "+n+" lacks the next command. Raft ignores the error, and continues."),
+		item("f", "fail next apply", failed, "The data of "+n+" lacks the next command. Raft ignores the error, and continues."),
 		item("x", "corrupt next apply", wrong, n+" stores a wrong value for the next command. Raft does not notice."),
-		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
+		item("J", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(editItem("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is),
-		able(editItem("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is),
+		able(editItem("@", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is),
 		b.recover(name),
 		{Key: "v", Label: "set a variable of raft…", Effect: "Break one of raft's rules on " + n + ", and see what it is for.", Menu: NewMenu(b.variables(name))},
 	}

@@ -72,7 +72,7 @@ func (b *builder) nodeItems(name string) []Item {
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
 		b.timeout(name, is),
 		b.elect(name, is),
-		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its FSM to disk."),
+		of("C", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its FSM to disk."),
 		{Key: "m", Label: "membership…", Effect: "Add or remove " + n + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))},
 		b.truncate(name),
 		{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + n + ", and faults on all nodes.", Menu: NewMenu(b.more(name))},
@@ -95,7 +95,7 @@ func (b *builder) networkItems(name string) []Item {
 		refuse(item("i", "block what it hears", grammar.Cut{Left: others, Right: one, OneWay: true}, "The others still hear "+n+", but "+n+" hears nobody."),
 			from, n+" hears nobody already."),
 		editItem("d", "delay its messages", grammar.Fault{Verb: grammar.Delay, Ops: messages, By: slower, Chance: 1}, "Every request that "+n+" sends takes 20 ms longer."),
-		editItem("l", "drop some messages", grammar.Fault{Verb: grammar.Drop, Ops: messages, Chance: 0.5}, "Half of the requests that "+n+" sends never arrive."),
+		editItem("D", "drop some messages", grammar.Fault{Verb: grammar.Drop, Ops: messages, Chance: 0.5}, "Half of the requests that "+n+" sends never arrive."),
 	}
 }
 
@@ -103,7 +103,7 @@ func (b *builder) diskItems(name string, entry uint64) []Item {
 	is, n := b.state(name), b.name(name)
 	write := catalog.Append.Name()
 	all := []Item{
-		item("h", "hold next disk write", once(write, name, grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
+		item("H", "hold next disk write", once(write, name, grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
 		item("f", "fail next disk write", once(write, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
 		item("a", "crash after disk write", once(write, name, grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
 		editItem("w", "slow disk", slowed(grammar.AnyDisk, name), "Every disk operation of "+n+" takes 20 ms longer."),

@@ -128,7 +128,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 			}
 		}
 	}
-	for _, want := range strings.Fields("c r s z e g p o i d l h f a w n u A O P D R L k y j F E S H W 0 1 # d# h# l# t# v# b# f# a# j#") {
+	for _, want := range strings.Fields("c r s z e C p o i d D H f a w n u A O P U R L K y J F E S W 0 1 # d# H# D# T# Y# b# f# a# J#") {
 		if want != "#" && done[want] == 0 && tier.Full() {
 			t.Errorf("%s was never offered", want)
 		}
@@ -211,13 +211,13 @@ func TestAnswerIsNoRequest(t *testing.T) {
 		}
 		return keys
 	}
-	if got := offered(); got != "hldtvb" {
+	if got := offered(); got != "HDdTYb" {
 		t.Errorf("of a request: %s", got)
 	}
 	release := grammar.Release{Machine: request.Ref()}.String()
 	for _, line := range []string{release + " ; step", release} { // first held, then released
 		carryOut(t, s, line)
-		if got := offered(); got != "hldb" {
+		if got := offered(); got != "HDdb" {
 			t.Errorf("of its answer: %s", got)
 		}
 	}

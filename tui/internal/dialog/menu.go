@@ -14,7 +14,7 @@ import (
 // Item is a choice in a menu. It shows its command, so that you learn the commands while
 // you use the menu. All texts must be clean.
 type Item struct {
-	Key     string // one character, which means the same in every menu
+	Key     string // one character, which means the same in every menu, and is not in pane.Motion
 	Label   string
 	Command string      // a line of the grammar
 	Effect  string      // what it will do, in a sentence or two
@@ -61,7 +61,7 @@ type Menu struct {
 	drawn menuDrawn
 }
 
-// menuKeys are the keys of Menu. Its items have their own.
+// menuKeys are the keys of Menu, besides pane.Motion. Its items have their own.
 var menuKeys = keyMap("menu", nil,
 	bind("choose", "choose", "letter"),
 	bind("do", "do the marked one", "enter"),
@@ -69,10 +69,6 @@ var menuKeys = keyMap("menu", nil,
 	bind("edit", "edit the command", ":"),
 	bind("scope", "this one, the next one, every one", "tab"),
 	bind("scope back", "", "shift+tab"),
-	bind(pane.Down, "", "down"),
-	bind(pane.Up, "", "up"),
-	bind(pane.Fold, "", "left"),
-	bind(pane.Unfold, "", "right"),
 )
 
 // widthAtFirst is the width of a menu until it is drawn.
@@ -124,11 +120,7 @@ func (d *Menu) Key(key, _ string) Result {
 	if n, err := strconv.Atoi(key); err == nil && n > 0 && d.takesCount() {
 		return d.count(n)
 	}
-	v := menuKeys.Verb(key)
-	if v == "" && d.openMenuWith(key) {
-		return Result{}
-	}
-	switch v {
+	switch v := cmp.Or(menuKeys.Verb(key), pane.Motion.Verb(key)); v {
 	case "do":
 		if len(d.items()) > 0 {
 			return d.press(d.at)
@@ -146,6 +138,10 @@ func (d *Menu) Key(key, _ string) Result {
 		d.turn(1)
 	case "scope back":
 		d.turn(-1)
+	case pane.Top, pane.PageUp:
+		d.at = 0
+	case pane.Bottom, pane.PageDown:
+		d.at = max(0, len(d.items())-1)
 	default:
 		d.at = d.laid.move(d.at, v)
 	}
@@ -160,22 +156,6 @@ func (d *Menu) count(n int) Result {
 		return Result{Close: true, Action: it.Action}
 	}
 	return Result{}
-}
-
-// openMenuWith opens the first menu below this one that has a letter, and marks its item. It does not
-// choose the item, because the letter may be meant for something else. It returns false if there is none.
-func (d *Menu) openMenuWith(key string) bool {
-	for _, it := range d.items() {
-		if it.Menu == nil {
-			continue
-		}
-		if i := it.Menu.find(key); i >= 0 {
-			d.open(it.Menu)
-			d.at = i
-			return true
-		}
-	}
-	return false
 }
 
 // open shows another menu. Closing that returns to this one.

@@ -1,0 +1,100 @@
+package dialog
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// FaultTarget returns the operation in flight that a machine stands for: the machine itself, a truncation of its entry, or the first one
+// that it is waiting for. It is the zero view if there is none.
+func FaultTarget(v replay.View, m replay.MachineView) replay.MachineView {
+	if operationOf(v, m) != noOperation {
+		return m
+	}
+
+	awaited := awaitedBy(v, m)
+	if awaited.Known() && awaited.IsHeld() { // the key that has held it must release it
+		return awaited
+	}
+	if removal := removalInFlight(v, m); removal.Known() {
+		return removal
+	}
+	return awaited
+}
+
+// removalInFlight returns a truncation that is removing some copy of a write or an entry, or the zero view. Of several, an entry
+// stands for the one on its own node, and a write for one that is held.
+func removalInFlight(v replay.View, m replay.MachineView) replay.MachineView {
+	if len(v.Unfinished(catalog.Truncate)) == 0 { // each frame asks, and an account is not cheap
+		return replay.MachineView{}
+	}
+
+	var all []replay.MachineView
+	stake, _ := facts.StakeOf(v, m)
+	for _, node := range facts.AccountOf(v, stake.Entry) {
+		for _, removal := range node.Removals {
+			if !removal.Open() {
+				continue
+			}
+			if facts.Is(m, catalog.Entry) && node.Node == m.Node() {
+				return removal
+			}
+			all = append(all, removal)
+		}
+	}
+
+	if len(all) == 0 {
+		return replay.MachineView{}
+	}
+	return all[max(0, slices.IndexFunc(all, replay.MachineView.IsHeld))]
+}
+
+// awaitedBy returns the first operation in flight that a machine is waiting for, or the zero view.
+func awaitedBy(v replay.View, m replay.MachineView) replay.MachineView {
+	switch {
+	case !m.Known() || !m.Open() || m.Kind().Model() == catalog.Node:
+		return replay.MachineView{}
+	case m.Kind().Model() == catalog.Apply: // it waits for the same as its call
+		for _, l := range m.Causes() {
+			if call := v.Of(l.Machine); call.Known() && catalog.IsCall(call.Kind().Model()) {
+				return awaitedBy(v, call)
+			}
+		}
+	case catalog.IsCall(m.Kind().Model()):
+		for _, o := range narrate.Awaited(v, m.Machine) {
+			if operationOf(v, o) != noOperation {
+				return o
+			}
+		}
+		return replay.MachineView{}
+	}
+	left := effectsMax
+	return caused(v, m, &left)
+}
+
+// effectsMax is how many effects caused looks at.
+const effectsMax = 64
+
+// caused returns the newest operation in flight that a machine has caused, directly or not. It
+// looks at no more than left effects.
+func caused(v replay.View, m replay.MachineView, left *int) replay.MachineView {
+	for l := range m.EffectsBack {
+		if *left--; *left < 0 {
+			break
+		}
+		e := v.Of(l.Machine)
+		if operationOf(v, e) != noOperation {
+			return e
+		}
+		if e.Known() && e.Open() {
+			if o := caused(v, e, left); o.Known() {
+				return o
+			}
+		}
+	}
+	return replay.MachineView{}
+}
