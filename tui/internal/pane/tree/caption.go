@@ -64,7 +64,7 @@ const majorityRemark = string(theme.Back) + " majority"
 // captionOf returns the caption of a row. before is the view before the moment on the screen.
 func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	label := t.labels.of(s, r.MachineView)
-	c := caption{depth: r.Depth, name: label.What, folded: hidden(r), state: stateOf(r.MachineView)}
+	c := caption{depth: r.Depth, name: label.What, folded: hidden(r), state: stateOf(t.v, r.MachineView)}
 	if r.Fault().Verb != "" || r.IsHeld() {
 		c.marks = " " + string(theme.Fault)
 	}
@@ -74,9 +74,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	c.isFound = !s.Found.Empty() && s.Found.Machine(r.MachineView)
 	c.isDeciding = r.Machine == t.request.progress.Decider
 
-	if r.Since() == t.v.Now() {
+	if r.Since() == t.v.Now() || r.Abandoned() {
 		was := before.Of(r.Machine)
-		c.hasMoved = !was.Known() || stateOf(was) != c.state
+		c.hasMoved = !was.Known() || stateOf(before, was) != c.state
 	}
 
 	var why string
@@ -117,12 +117,23 @@ func isNeverStored(v replay.View, m replay.MachineView) bool {
 	return facts.Is(m, catalog.Exec) && v.Outcome(m.Machine).Fate == replay.FateNeverStored
 }
 
-// stateOf names a machine's state. An operation that a user holds makes no progress in it.
-func stateOf(m replay.MachineView) string {
+// stateOf names a machine's state. An operation that a user holds makes no progress in it, and one whose node went down has left it.
+func stateOf(v replay.View, m replay.MachineView) string {
 	if m.IsHeld() && m.Open() {
 		return catalog.AttrHeld
 	}
+	if wasCutShort(v, m) {
+		return "abandoned"
+	}
 	return stateName(m, m.State())
+}
+
+// wasCutShort reports whether a machine ended with its node. A stored entry survives that, and a trace may only lack the end.
+func wasCutShort(v replay.View, m replay.MachineView) bool {
+	if !m.Abandoned() || m.Interrupted() || v.Timeline().Traced() || m.Kind().Is(m.State(), sm.Final) {
+		return false
+	}
+	return !facts.Is(m, catalog.Entry) || m.StateName() == catalog.Created
 }
 
 func stateName(m replay.MachineView, s sm.State) string {

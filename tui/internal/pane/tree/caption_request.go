@@ -7,11 +7,11 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
 
@@ -24,13 +24,17 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 		c := t.captionOf(s, &r, before)
 		t.relate(s, l, &c)
 		t.countTries(l, &c)
+		if t.skips[r.Machine] {
+			c.name = string(grid.Ellipsis) + " " + c.name
+		}
 		return c
 	case callLine:
 		return t.callCaption(s, before)
 	case waitLine:
 		return waitCaption(s, l.wait)
 	case faultLine:
-		return caption{name: s.Shown(faultsName(l.faults)), state: l.faults[0].State.String(), isCommand: true}
+		name, _ := faultsName(l.faults)
+		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].State.String(), isCommand: true}
 	case blankLine, headingLine:
 		return caption{}
 	}
@@ -42,25 +46,19 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 	return c
 }
 
-// faultsName returns the command of some faults that are alike: "crash n1, n3".
-func faultsName(alike injected.List) string {
-	name := alike[0].Command.String()
-	for _, f := range alike[1:] {
-		name += ", " + f.Node()
-	}
-	return human.Clip(name, nameWidth)
-}
-
 // relate adds what a row has to do with the other lines of a request.
 func (t *Tree) relate(s *pane.Scene, l *line, c *caption) {
 	switch r := &t.rows[l.row]; {
 	case t.request.isRetried() && r.Depth == 1:
 		t.nameAttempts(s, l, c)
-	case len(l.alike) > 0:
-		c.name = t.labels.of(s, l.alike[0]).What + otherPeers(s, l.alike[1:])
-		c.remark.mayBeCut = false
+	case t.isRemoval(r) && len(l.alike) > 0:
+		c.state += fmt.Sprintf(" %dx", len(l.alike))
 	case t.isRemoval(r):
 		c.remark = cmp.Or(c.remark, removalRemark(s, r.MachineView))
+	case len(l.alike) > 0:
+		c.name = t.sharedName(s, l.alike)
+		c.folded = 0 // unfolding first gives each its line
+		c.remark.mayBeCut = false
 	case r.Kind().Ordinary() == catalog.Append && r.Node() == t.rows[0].Node() && !c.remark.matters:
 		c.remark = cmp.Or(t.sharedRemark(s, r), c.remark)
 	}
@@ -79,26 +77,18 @@ func (t *Tree) nameAttempts(s *pane.Scene, l *line, c *caption) {
 	}
 }
 
-// otherPeers continues the name of a message with the receivers of some more.
-func otherPeers(s *pane.Scene, messages []replay.MachineView) string {
-	if len(messages) > 1 {
-		return fmt.Sprintf(", %d more", len(messages))
-	}
-	_, to, _ := messages[0].Ends()
-	return ", " + s.NodeName(to, nameMax)
-}
-
 func removalRemark(s *pane.Scene, removal replay.MachineView) remark {
 	request := facts.CauseAs(s.View, removal, catalog.TruncatesBy)
-	first, _, ok := removal.Range()
-	if !request.Known() || !ok {
+	if !request.Known() {
 		return remark{}
 	}
 	leader, _, ok := request.Ends()
 	if !ok {
 		return remark{}
 	}
-	return remark{long: s.Shown(fmt.Sprintf("for %s's entry %d", leader, first)), brief: s.Shown("for " + leader)}
+
+	purpose := s.Shown("to match " + leader)
+	return remark{long: purpose + "'s log", brief: purpose}
 }
 
 // sharedRemark says who else is in the leader's disk write.

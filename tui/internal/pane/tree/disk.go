@@ -102,7 +102,7 @@ func entryLines(v replay.View, op replay.MachineView, disk *latency.DiskOperatio
 func (t *Tree) diskCaption(s *pane.Scene, l *diskLine) caption {
 	m := t.v.Of(l.machine)
 	label := t.labels.of(s, m)
-	c := caption{name: label.What, state: stateOf(m), isFound: !s.Found.Empty() && s.Found.Machine(m)}
+	c := caption{name: label.What, state: stateOf(t.v, m), isFound: !s.Found.Empty() && s.Found.Machine(m)}
 
 	why := l.text
 	switch {

@@ -49,7 +49,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 	node := ""
 	for line, y := top, t.head(height); line < t.lines() && y < h; line, y = line+1, y+1 {
 		switch {
-		case y == h-1 && line < t.treeLines() && t.body[line].kind == headingLine: // it would stand alone
+		case y == h-1 && t.isTitle(line): // it would stand alone
 		case line >= t.tableEnd():
 			t.drawDiskLine(c, s, cols, y, t.diskLineAt(line))
 		case line >= t.firstLost():

@@ -264,6 +264,12 @@ func TestRowsHaveNamesAndStates(t *testing.T) {
 					before = strings.ToLower(m.Kind().StateName(move.State))
 				}
 			}
+			if isOnDisk := facts.Is(m, catalog.Entry) && want != catalog.Created; m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) && !isOnDisk {
+				want = "abandoned"
+				if facts.EndOf(s.View, m.Machine) < s.View.Now() {
+					before = want
+				}
+			}
 			if before != want {
 				want = "→ " + want
 			}
@@ -277,7 +283,7 @@ func TestRowsHaveNamesAndStates(t *testing.T) {
 				words = regexp.MustCompile(` \d+x$`).ReplaceAllString(words, "")
 			}
 			name := narrate.LabelOf(s.View, m.Machine).What
-			if verb, peer, ok := strings.Cut(name, " to "); ok && (strings.Contains(words, ", "+peer) || strings.Contains(words, " more")) {
+			if verb, peer, ok := strings.Cut(name, " to "); ok && (strings.Contains(words, ", "+peer) || strings.Contains(words, " nodes")) {
 				name = verb // it shares its row
 			}
 			if !strings.Contains(words, name) || !strings.HasSuffix(words, " "+want) || strings.Contains(words, "→") != strings.Contains(want, "→") {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
@@ -44,17 +43,16 @@ const (
 )
 
 // listRows makes a line of each row. Rows that failed alike share one.
-func (g *grower) listRows(selected sm.ID) {
+func (g *grower) listRows() {
 	g.body = g.body[:0]
 	for i := range g.rows {
 		r := &g.rows[i]
-		needsCursor := r.ID() == selected && r.Machine != g.rows[0].Machine
-		if i == 0 || needsCursor || !g.sharesLine(&g.rows[i-1], r) {
+		shared := g.lineToShare(r)
+		if shared == nil {
 			g.body = append(g.body, line{depth: r.Depth, machine: r.MachineView, row: i})
 			continue
 		}
 
-		shared := &g.body[len(g.body)-1]
 		if shared.alike == nil {
 			shared.alike = append(shared.alike, shared.machine)
 		}
@@ -71,21 +69,39 @@ func (g *grower) listRows(selected sm.ID) {
 // together is how close the messages are that a leader sends to its followers at once.
 const together = sm.Time(time.Millisecond)
 
-// sharesLine reports whether two rows of a request have failed in the same way, and have caused nothing.
-func (g *grower) sharesLine(a, b *row) bool {
-	areLeaves := a.Shown+b.Shown+hidden(a)+hidden(b) == 0
-	mayShare := g.request.exists() && !g.apart && !g.screen.hasNames
-	if !mayShare || a.Parent != b.Parent || a.Kind() != b.Kind() || !areLeaves {
-		return false
-	}
-	if pane.IsWrite(a.MachineView) {
-		return a.Failed() && a.Node() == b.Node() && a.Reason() == b.Reason()
+// lineToShare returns the line of an earlier row that has failed like this one, or nil.
+func (g *grower) lineToShare(r *row) *line {
+	if g.apart || g.screen.hasNames || r.Shown > 0 || r.Machine == g.pins.selection {
+		return nil
 	}
 
-	isLost := func(r *row) bool { return facts.IsMessage(r.MachineView) && latency.Unanswered(g.v, r.MachineView) }
-	sameReason := a.Fault() == b.Fault() && (a.Open() || b.Open() || a.Reason() == b.Reason())
+	for at := len(g.body) - 1; at > 0 && g.body[at].row > r.Parent; at-- {
+		other := &g.rows[g.body[at].row]
+		if other.Parent == r.Parent && other.Kind() == r.Kind() && other.Shown == 0 && g.failedAlike(other, r) {
+			return &g.body[at]
+		}
+		if pane.IsWrite(r.MachineView) { // attempts keep their order
+			break
+		}
+	}
+	return nil
+}
+
+// failedAlike reports whether two effects of one row have failed in the same way.
+func (g *grower) failedAlike(a, b *row) bool {
+	isRetry := a.Failed() && b.Failed() && a.Node() == b.Node() && a.Reason() == b.Reason()
+	switch {
+	case g.isRemoval(a):
+		return isRetry
+	case !g.request.exists():
+		return false
+	case pane.IsWrite(a.MachineView):
+		return isRetry && hidden(a)+hidden(b) == 0
+	}
+
 	tries := g.request.setbacks.tries
-	return isLost(a) && isLost(b) && sameReason && tries[a.Machine] == tries[b.Machine] && a.Subject() != b.Subject() && b.Born()-a.Born() < together
+	isBroadcast := a.Subject() != b.Subject() && b.Born()-a.Born() < together && tries[a.Machine] == tries[b.Machine]
+	return isBroadcast && g.lostAlike(a.MachineView, b.MachineView)
 }
 
 // treeLines returns the number of lines above the table.
@@ -132,6 +148,14 @@ func (g *grower) isHeading(line int) bool {
 		return l.kind == blankLine || l.kind == headingLine || l.kind == faultLine
 	}
 	return line < g.firstLost()
+}
+
+// isTitle reports whether a line only names the lines below it.
+func (g *grower) isTitle(line int) bool {
+	if l := g.lineAt(line); l != nil {
+		return l.kind == headingLine
+	}
+	return g.isHeading(line) && line+1 < g.lines() && !g.isHeading(line+1)
 }
 
 // skipHeadings returns the first line from one on at which the cursor stops. It looks down if dir is 1, and up if it is -1.
@@ -187,10 +211,10 @@ func (g *grower) machineAt(line int) *replay.Machine {
 	return g.rows[g.rowAt(line)].Machine
 }
 
-// findLine returns the line of a machine, or -1. Its own row comes before a wait for it.
+// findLine returns the line of a machine, or -1. Its own row comes before a wait for it. A shared line stands for its first row.
 func (g *grower) findLine(m *replay.Machine) int {
-	if at := g.find(m); at >= 0 {
-		return g.lineOf(at)
+	if at := slices.IndexFunc(g.body, func(l line) bool { return l.kind <= callLine && g.rows[l.row].Machine == m }); at >= 0 {
+		return at
 	}
 	for line := range g.lines() {
 		if !g.isRow(line) && g.machineAt(line) == m {

@@ -43,13 +43,20 @@ func (g *grower) ofLife(kinds []*sm.Kind) merged {
 }
 
 // addWork adds a row for the newest work of the root, as far as it fits into a height.
-func (g *grower) addWork(height int, selected sm.ID) {
+func (g *grower) addWork(height int) {
 	n, asked := g.folds[g.rows[0].Machine]
 	if !asked {
 		n = max(1, height-2) // the root and the lane take a row each
 	}
 	all := g.ofLife(work)
 	g.newest = all.slice(g.newest[:0], 0, n)
+	for _, m := range slices.Backward(g.pins.all) {
+		if all.find(m.Machine) >= n && (n > 0 || m.Machine == g.pins.selection) {
+			g.newest = append(g.newest, m.Machine)
+		}
+	}
+
+	clear(g.skips)
 	g.rows = g.rows[:1]
 	for _, m := range slices.Backward(g.newest) {
 		if g.wanted(m, 1) {
@@ -60,7 +67,9 @@ func (g *grower) addWork(height int, selected sm.ID) {
 	omitted := all.size() - len(g.newest)
 	if !asked { // what has ended before the axis begins would have no bar
 		from, before := workAxis(g.v, g.rows).from, len(g.rows)
-		g.rows = slices.DeleteFunc(g.rows, func(r row) bool { return r.Depth > 0 && r.ID() != selected && facts.EndOf(g.v, r.Machine) < from })
+		g.rows = slices.DeleteFunc(g.rows, func(r row) bool {
+			return r.Depth > 0 && !g.pins.has(r.MachineView) && facts.EndOf(g.v, r.Machine) < from
+		})
 		omitted += before - len(g.rows)
 	}
 	g.rows[0].Shown, g.rows[0].Omitted, g.rows[0].Outside = len(g.rows)-1, omitted, 0

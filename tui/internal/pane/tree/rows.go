@@ -18,7 +18,6 @@ const (
 	rowsMax     = 200  // from then on, nothing unfolds by itself
 	depthMax    = 256  // of rows that the user unfolds
 	filterMax   = 2000 // machines that a filter checks at a time
-	causesMax   = 64   // causes that are followed up to a row
 )
 
 // row is a machine in the tree.
@@ -44,6 +43,9 @@ type grower struct {
 	body    []line // the lines above the table
 	moved   []int  // see leaveOut: where each row is now, or else its parent
 	checked map[*replay.Machine]bool
+	skips   map[*replay.Machine]bool // the rows whose direct cause has none
+	pins    pins
+	isDrawn bool // so the height is known
 
 	v      replay.View
 	filter replay.Filter
@@ -66,18 +68,44 @@ type grower struct {
 func (g *grower) grow(s *pane.Scene, height int) {
 	g.v, g.filter = s.View, s.Filter
 	root := g.v.Machine(s.Subject)
-	g.request.read(s, root)
+	g.read(s, root)
+	g.isDrawn = height > 0
+	height = max(1, height-g.topRows(height)-axisRows(height)-g.stripRows(height))
+	g.fill(s, root, height)
+
+	// The selection only counts if it has no line, so moving the cursor moves no row.
+	if selected := s.Machine(); root.Known() && selected.Known() && s.Node == "" && g.findLine(selected.Machine) < 0 {
+		g.pins.selection = selected.Machine
+		g.pins.add(selected)
+		g.fill(s, root, height)
+	}
+}
+
+// read gathers the facts that do not depend on the height.
+func (g *grower) read(s *pane.Scene, root replay.MachineView) {
+	g.pins = pins{all: g.pins.all[:0], entries: g.pins.entries[:0]}
+	g.request.read(s, root, &g.pins)
 	g.screen = screen{isTall: s.Tall, hasProgress: s.Truncating, hasReason: s.Reason().Words.Full != "", hasNames: s.Names}
 	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
-	g.disk.lines = g.disk.lines[:0]
 	g.disk.isDisk = facts.UsesDisk(root)
-	height = max(1, height-g.topRows(height)-axisRows(height)-g.stripRows(height))
+	if !root.Known() || !s.Filter.Empty() {
+		return
+	}
 
+	if facts.Is(root, catalog.Entry) {
+		g.pins.addAccount(g.v, root.Machine, facts.AccountOf(g.v, root.Machine))
+	}
+	g.pins.addHeld(g.v, root)
+}
+
+// fill makes the lines for a height.
+func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
+	g.disk.lines = g.disk.lines[:0]
 	g.tableGap = 0
 	if g.request.exists() {
-		g.growRequest(height, root, s.Selected)
+		g.growRequest(height, root)
 	} else {
-		g.growInto(height, root, s.Selected)
+		g.growInto(height, root)
 	}
 	if g.lines() < height {
 		g.tableGap = 1
@@ -88,26 +116,28 @@ func (g *grower) grow(s *pane.Scene, height int) {
 }
 
 // growInto makes the rows of the root, with as much detail as fits into a number of lines.
-func (g *grower) growInto(height int, root replay.MachineView, selected sm.ID) {
+func (g *grower) growInto(height int, root replay.MachineView) {
 	for _, detail := range [...]detail{full, compact, brief} {
 		g.walkFrom(root, detail)
 		if g.showsNode() {
-			g.addWork(height, selected)
-			g.listRows(selected)
+			g.addWork(height)
+			g.listRows()
 			return
 		}
 
-		g.listRows(selected)
+		g.addPinned()
+		g.listRows()
 		for _, kind := range [...]*sm.Kind{catalog.Apply, catalog.AppendFollower} {
 			if detail == compact && g.lines() > height {
-				g.leaveOut(kind, selected)
-				g.listRows(selected)
+				g.leaveOut(kind)
+				g.listRows()
 			}
 		}
 		if g.lines() <= height {
 			return
 		}
 	}
+	g.squeeze(height)
 }
 
 // walkFrom sets the rows to the tree of a machine.
@@ -128,39 +158,46 @@ func (g *grower) isBeaten(root replay.MachineView) bool {
 	return g.request.exists() && root.Failed() && !facts.IsCommitted(g.v.Outcome(root.Machine).Fate)
 }
 
-// isRemoval reports whether a row is the truncation of the entry above it.
-func (g *grower) isRemoval(r *row) bool {
-	return r.Parent >= 0 && catalog.IsDisk(r.Kind().Ordinary()) && g.rows[r.Parent].RemovedBy().Machine == r.Machine
-}
-
 // leaveOut removes the rows of a kind that only pass work on. Their effects move up, and unfolding the row above
 // brings them back.
-func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
-	g.leaveOutIf(selected, func(r *row) bool {
-		// The reason says why a proposal has failed. But while a truncation is stepped, the rows keep their places.
-		isExplained := kind == catalog.Apply && g.screen.hasReason && !g.screen.hasProgress
+func (g *grower) leaveOut(kind *sm.Kind) {
+	g.leaveOutIf(func(r *row) bool {
+		// The reason says why a proposal has failed.
+		isExplained := kind == catalog.Apply && g.screen.hasReason
 		hasOwnError := r.Failed() && !isExplained
 		return r.Kind().Ordinary() == kind && r.Shown > 0 && !r.InferredLink && !hasOwnError
 	})
 }
 
-// leaveOutIf removes rows, unless the user has selected or unfolded them. When it asks isMinor, g.rows has the rows kept so far.
-func (g *grower) leaveOutIf(selected sm.ID, isMinor func(*row) bool) {
-	all := g.rows
-	g.rows, g.moved = all[:1], append(g.moved[:0], 0)
+// leaveOutIf removes rows, unless they must stay. When it asks isMinor, g.rows has the rows kept so far.
+func (g *grower) leaveOutIf(isMinor func(*row) bool) {
+	all := slices.Clone(g.rows)
+	g.rows, g.moved = g.rows[:1], append(g.moved[:0], 0)
 	for i := 1; i < len(all); i++ {
 		r := &all[i]
+		cause := &all[r.Parent]
 		r.Parent = g.moved[r.Parent]
 		parent := &g.rows[r.Parent]
-		_, asked := g.folds[parent.Machine]
-		if _, own := g.folds[r.Machine]; isMinor(r) && r.ID() != selected && !asked && !own {
+		if isMinor(r) && !g.mustStay(r) {
 			parent.Omitted++
+			parent.Shown += r.Shown - 1
 			g.moved = append(g.moved, r.Parent)
 			continue
+		}
+
+		if parent.Machine != cause.Machine && cause.Kind().Ordinary() != catalog.Apply { // a write's entry needs no mark
+			g.skips[r.Machine] = true
 		}
 		r.Depth = parent.Depth + 1
 		g.moved, g.rows = append(g.moved, len(g.rows)), append(g.rows, *r)
 	}
+}
+
+// mustStay reports whether a row is pinned, or the user has folded or unfolded it or the row above.
+func (g *grower) mustStay(r *row) bool {
+	_, isAsked := g.folds[r.Machine]
+	_, isShown := g.folds[g.rows[r.Parent].Machine]
+	return isAsked || isShown || g.pins.has(r.MachineView)
 }
 
 // waitedFor returns the message that completes the majority for a write, or is closest to that. It
@@ -198,7 +235,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 	limit, asked := g.folds[r.Machine]
 	switch {
 	case asked:
-	case g.request.setbacks.needsRow(m.Machine):
+	case g.pins.has(m), g.request.setbacks.tries[m.Machine] > 1:
 		limit = newer + 1
 	case g.request.setbacks.isRepeat(m.Machine) && !g.screen.hasNames:
 		return replay.PlaceOmit
@@ -216,7 +253,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.isSpareCopy(r, m) && !g.request.setbacks.needsRow(m.Machine):
+	case !asked && g.isSpareCopy(r, m) && !g.pins.has(m):
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow
@@ -286,34 +323,6 @@ func (g *grower) wanted(m *replay.Machine, depth int) bool {
 	}
 	g.checked[m] = yes
 	return yes
-}
-
-// reveal unfolds what is above a machine, so that it gets a row. It reports whether there is anything
-// to unfold.
-func (g *grower) reveal(m *replay.Machine) bool {
-	type step struct {
-		m    *replay.Machine
-		from int // the step that led here
-	}
-	steps := []step{{m, -1}}
-	for i := 0; i < len(steps) && len(steps) < causesMax; i++ {
-		if i > 0 && g.find(steps[i].m) >= 0 {
-			for ; i > 0; i = steps[i].from {
-				g.folds[steps[i].m] = childrenMax
-			}
-			return true
-		}
-		w := g.v.Of(steps[i].m)
-		if !w.Known() {
-			continue
-		}
-		for _, l := range w.AllCauses(nil) {
-			if l.Machine != nil {
-				steps = append(steps, step{l.Machine, i})
-			}
-		}
-	}
-	return false
 }
 
 // find returns the row of a machine, or -1.

@@ -1,70 +1,32 @@
 package tree
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
 
-	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // setbacks is what the accounts of a request mean for its rows. A node's failed tries to send an entry to a peer share the row of the
-// try that got furthest. Unfolding the entry brings the others back. What a user holds or has spoiled always has a row.
+// try that got furthest. Unfolding the entry brings the others back.
 type setbacks struct {
-	tries   map[*replay.Machine]int // how many tries the row of a request stands for; 0 if another row stands for it
-	needed  []*replay.Machine
+	tries   map[*replay.Machine]int               // how many tries the row of a request stands for; 0 if another row stands for it
 	applies map[*replay.Machine]facts.SetbackKind // the spoiled ones
 }
 
-// accountsMax is for how many of the newest attempts a tree reads the accounts.
-const accountsMax = 16
-
-func (s *setbacks) read(v replay.View, attempts []replay.MachineView, reason *blame.Reason) {
-	left := accountsMax
-	for _, attempt := range slices.Backward(attempts) {
-		entry := v.Outcome(attempt.Machine).Entry
-		if entry == nil || left == 0 {
+func (s *setbacks) add(v replay.View, c *facts.Copy) {
+	s.addTries(v, c.Tries)
+	for _, setback := range c.Setbacks {
+		if !setback.SpoilsData() {
 			continue
 		}
-		left--
-
-		account := reason.Nodes
-		if entry != reason.Entry {
-			account = facts.AccountOf(v, entry)
+		if s.applies == nil {
+			s.applies = map[*replay.Machine]facts.SetbackKind{}
 		}
-		for _, c := range account {
-			for _, setback := range c.Setbacks {
-				s.addSetback(v, setback)
-			}
-			s.addTries(v, c.Tries)
-		}
+		s.applies[setback.First.Op.Machine] = setback.Kind
+		s.applies[setback.Last.Op.Machine] = setback.Kind
 	}
-}
-
-func (s *setbacks) addSetback(v replay.View, setback facts.Setback) {
-	for _, op := range [...]replay.MachineView{setback.First.Op, setback.Last.Op} {
-		if setback.SpoilsData() {
-			if s.applies == nil {
-				s.applies = map[*replay.Machine]facts.SetbackKind{}
-			}
-			s.applies[op.Machine] = setback.Kind
-		}
-
-		isHeld := op.Open() && op.IsHeld() && !resolve.FrozenOnly(op.Text(catalog.AttrHeldBy))
-		if setback.SpoilsData() || isHeld {
-			s.need(v, op)
-		}
-	}
-}
-
-// need gives a row to an operation, and to the request that has brought it to a follower.
-func (s *setbacks) need(v replay.View, op replay.MachineView) {
-	handler := cmp.Or(facts.CauseAs(v, op, catalog.Brings), facts.CauseAs(v, op, catalog.StoresBy))
-	s.needed = append(s.needed, op.Machine, handler.Machine, facts.CauseAs(v, handler, catalog.ArrivesAs).Machine)
 }
 
 // addTries chooses the rows for the failed requests to one peer, one for each life of each sender. They come the newest first.
@@ -81,7 +43,7 @@ func (s *setbacks) addTries(v replay.View, tries []replay.MachineView) {
 		furthest := tries[0]
 		for ; n < len(tries) && tries[n].Node() == furthest.Node() && tries[n].Life() == furthest.Life(); n++ {
 			s.tries[tries[n].Machine] = 0
-			if s.reach(v, tries[n]) >= s.reach(v, furthest) {
+			if s.reach(v, tries[n]) >= s.reach(v, furthest) && !isHeldByUser(furthest) { // that one is pinned
 				furthest = tries[n]
 			}
 		}
@@ -95,8 +57,6 @@ func (s *setbacks) reach(v replay.View, request replay.MachineView) int {
 	handler := facts.EffectAs(v, request, catalog.ArrivesAs)
 	write := facts.EffectAs(v, handler, catalog.StoresBy)
 	switch {
-	case slices.Contains(s.needed, request.Machine):
-		return 4
 	case write.Known() && !write.Failed():
 		return 3
 	case write.Known():
@@ -105,11 +65,6 @@ func (s *setbacks) reach(v replay.View, request replay.MachineView) int {
 		return 1
 	}
 	return 0
-}
-
-// needsRow reports whether a machine has a row however small the pane is.
-func (s *setbacks) needsRow(m *replay.Machine) bool {
-	return s.tries[m] > 1 || slices.Contains(s.needed, m)
 }
 
 // isRepeat reports whether another row stands for a request.

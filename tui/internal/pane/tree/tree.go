@@ -5,6 +5,7 @@
 // strip lists those of the selected row (strip.go). The axis folds long pauses (axis_fold.go).
 //
 // A write has its progress above the tree (progress.go), and shares the screen with what has decided its course (request.go).
+// In a low pane, its rows give way (height.go), except for those that matter most (pins.go).
 // A truncation has the lost writes below it (lost.go), and a disk operation its waiters and entries (disk.go).
 package tree
 
@@ -51,7 +52,7 @@ func (t *Tree) Move(to *replay.Timeline) {
 		folds[pane.Same(m, to)] = shown
 	}
 	unfolded, apart := t.disk.unfolded, t.apart
-	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
+	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, skips: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
 	t.disk.unfolded = unfolded
 	t.apart = apart
 	t.walk.Place, t.walk.All = t.place, t.asked
@@ -102,14 +103,23 @@ func (t *Tree) sync(s *pane.Scene) {
 		return // another line can stand for the same machine
 	}
 	at := t.findLine(selected)
-	if at < 0 && t.reveal(selected) {
-		t.grow(s, t.size.H)
-		at = t.findLine(selected)
-	}
 	if at < 0 {
 		at = t.lineOf(0)
 	}
 	t.list.At = at
+}
+
+// Cursor returns what the cursor is on, or nil. That is the scene's selection, unless that has not begun or is no part of the tree.
+func (t *Tree) Cursor(s *pane.Scene) pane.Action {
+	if s.Subject == 0 {
+		return t.roots.enter(s)
+	}
+
+	t.prepare(s)
+	if len(t.rows) == 0 {
+		return nil
+	}
+	return pane.Select{Machine: t.machineAt(t.list.At).ID()}
 }
 
 // Enter implements pane.Pane.
@@ -179,6 +189,9 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 	default:
 		t.list.Do(v, t.lines(), t.window())
+		if t.list.At > at && t.skipHeadings(t.list.At, 1) < t.list.At { // only faults follow, so they scroll into view
+			t.list.Top = t.lines()
+		}
 		if t.list.At < at {
 			t.list.At = t.skipHeadings(t.list.At, -1)
 		}
