@@ -259,3 +259,8 @@ func (c *cockpit) undoWithoutResult() (finish func()) {
 		}
 	}
 }
+
+// isInTree reports whether a tree gets the next key.
+func (c *cockpit) isInTree() bool {
+	return c.m.display.page() == pageTree && c.focus() == regionSubject && c.dialog() == nil
+}

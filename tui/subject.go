@@ -211,6 +211,21 @@ func (m *Model) follow() {
 	m.subjects().follow(&m.scene, m.display.logged.story)
 }
 
+// followCursor selects what the tree's cursor is on. The tree gives any part of its story a row. But the user can go back to before
+// the selection began, or the subject can change. Then keys must not act on something that the screen does not show.
+func (m *Model) followCursor() {
+	d, s := &m.display, &m.scene
+	hasCursor := d.focus == regionSubject && d.page().has(listsMachines) && !d.onFiles()
+	isLoading := m.paging.waiting() || m.queue.forking() || m.dbg.Window().Lacks(s.Subject)
+	if !hasCursor || isLoading || s.Selected == s.Subject {
+		return
+	}
+
+	if at, ok := d.panes.tree.Cursor(s).(pane.Select); ok && at.Machine != s.Selected {
+		s.Choose(at)
+	}
+}
+
 // hasLoad reports whether clients write all the time. Real servers do not record their clients, so only their writes can tell.
 func (m *Model) hasLoad() bool {
 	if m.branch().clients.Demand(m.scene.View).Exists() {

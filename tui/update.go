@@ -89,6 +89,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.restore()
 	m.look()
 	m.page()
+	m.followCursor()
 	fillsIn := m.followRecap()
 	m.awaitsFile = m.awaitsFile && (m.dbg.Reading() || fillsIn)
 	if !m.queue.busy { // a plan may have hidden the task until now
