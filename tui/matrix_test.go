@@ -146,6 +146,13 @@ func TestMatrixOracleRejects(t *testing.T) {
 		erase := strings.NewReplacer("cut", "   ", "reach", "     ", "hear", "    ").Replace
 		rejects(t, lost, erase(lost.Looks[2].Screen), erase(lost.Outcome), "cause not in prose", "cause nowhere on the screen", "outcome: cause not named")
 	})
+	t.Run("without the truncation", func(t *testing.T) {
+		rejects(t, lost, strings.ReplaceAll(lost.Looks[2].Screen, "removes", "       "), lost.Outcome, "truncation has no row")
+	})
+	t.Run("the cursor on another row", func(t *testing.T) {
+		move := strings.NewReplacer("\n›", "\n ", "\n     └", "\n›    └").Replace
+		rejects(t, lost, move(lost.Looks[2].Screen), lost.Outcome, "cursor is not on the selection")
+	})
 	t.Run("a healed cut is active", func(t *testing.T) {
 		rejects(t, lost, strings.ReplaceAll(lost.Looks[2].Screen, "healed", "active"), lost.Outcome, "wrong state of a fault")
 	})

@@ -137,6 +137,9 @@ func (u *matrixUser) look() {
 	if subject := u.subject(); subject.Known() {
 		look.Subject = subject.Name()
 	}
+	if selected := u.selected(); selected.Known() {
+		look.Selected = selected.Name()
+	}
 	u.seen.Looks = append(u.seen.Looks, look)
 }
 

@@ -34,6 +34,8 @@ type Look struct {
 	Screen  string
 	Events  int    // how many of the run's events had happened
 	Subject string // the machine that the view is about
+
+	Selected string // the machine that the keys act on
 }
 
 // Event has the fields of "raftscope events --json".

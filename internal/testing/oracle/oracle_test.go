@@ -56,7 +56,7 @@ func command(line string) Event { return Event{Type: "command", Text: line} }
 
 // trialWith returns a trial in which n2 has stored a write, and n1's disk write is held.
 func trialWith(view, outcome string, then ...Event) *Trial {
-	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
+	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1", Selected: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
 	t.add(
 		Event{Type: "born", Node: "n2", Kind: "exec", Machine: "exec#1", Label: "set x 1"},
 		Event{Type: "born", Node: "n2", Kind: "entry", Machine: "entry#2", Subject: "2/3", Label: "set x=1", To: "stored"},
@@ -89,6 +89,16 @@ func lostTrial() *Trial {
 	return t
 }
 
+// truncatedTrial has two failed truncations on n2, and the cursor on their row.
+func truncatedTrial() *Trial {
+	t := lostTrial().replace("›", " ", " meanwhile", "›    └ removes entry 3      failed 2x\n meanwhile")
+	t.Looks[0].Selected = "truncate#6"
+	return t.add(
+		Event{Type: "born", Node: "n2", Kind: "truncate", Machine: "truncate#6", Subject: "3..4"},
+		Event{Type: "born", Node: "n2", Kind: "truncate", Machine: "truncate#7", Subject: "3..4"},
+	)
+}
+
 // spoiledTrial has wrong data on n3 and n4, and says so.
 func spoiledTrial() *Trial {
 	t := fineTrial().replace("ms.", "ms. n3 and n4 have wrong data.")
@@ -117,7 +127,7 @@ func (t *Trial) replace(oldNew ...string) *Trial {
 }
 
 func TestTrueScreensPass(t *testing.T) {
-	for trial, isMaterial := range map[*Trial]bool{fineTrial(): false, lostTrial(): true, spoiledTrial(): true} {
+	for trial, isMaterial := range map[*Trial]bool{fineTrial(): false, lostTrial(): true, spoiledTrial(): true, truncatedTrial(): true} {
 		if score := Judge(trial); len(score.Findings) > 0 || score.Material != isMaterial {
 			t.Errorf("got %+v for\n%s", score, trial.Looks[0].Screen)
 		}
@@ -156,6 +166,8 @@ func TestChecks(t *testing.T) {
 		"harmless fault blamed":             fineTrial().replace("ms.", "ms, because n1 was held."),
 		"resends fill the tree":             lostTrial().replace(resend, resend+resend+"     └ AppendEntries to n3 refused failed\n"),
 		"held operation has no row":         fineTrial().replace(" n1  └", "     └"),
+		"truncation has no row":             truncatedTrial().replace("failed 2x", "failed"),
+		"cursor is not on the selection":    truncatedTrial().replace("›    └", "     └", " n2  set", "›n2  set"),
 		"wrong state of a fault":            lostTrial().add(command("heal")),
 
 		"outcome: wrong fate":                lostTrial().replace("was lost", "was never stored"),

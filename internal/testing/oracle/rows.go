@@ -10,6 +10,8 @@ import (
 var rowChecks = []check{
 	{"resends fill the tree", resendsFillTree},
 	{"held operation has no row", heldWithoutRow},
+	{"truncation has no row", truncationWithoutRow},
+	{"cursor is not on the selection", cursorBesideSelection},
 	{"wrong state of a fault", wrongFaultState},
 }
 
@@ -63,6 +65,10 @@ func (t *truth) carries(op *operation, w *write) bool {
 func (op *operation) isShownBy(r row) bool {
 	isOnNode := r.node == op.Node || strings.Contains(r.label, op.Node) // several nodes can share a row
 	switch op.Kind {
+	case "exec":
+		return strings.HasPrefix(r.label, op.Label)
+	case "truncate":
+		return r.node == op.Node && strings.HasPrefix(r.label, "removes")
 	case "append":
 		return isOnNode && strings.Contains(r.label, "write")
 	case "entry":

@@ -34,7 +34,7 @@ type Screen struct {
 }
 
 // row is a line of the tree. Its state is empty unless a check asks for it: see judgedState.
-type row struct{ node, label, state string }
+type row struct{ node, label, state, text string }
 
 var (
 	hairline     = regexp.MustCompile(`(?m)^(─| all › ).*$`) // the first may have the path to the subject
@@ -126,7 +126,7 @@ func (s *Screen) readRows(lines []string, stateColumn int) {
 		}
 
 		state := strings.TrimSpace(judgedState.FindString(right)) // a long label pushes it to the right
-		*section = append(*section, row{node, strings.Trim(label, " │├└→…"), state})
+		*section = append(*section, row{node, strings.Trim(label, " │├└→…"), state, line})
 	}
 }
 
