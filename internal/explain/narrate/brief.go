@@ -94,6 +94,9 @@ func briefNetwork(command grammar.Command) string {
 		if len(c.Left) == 0 {
 			return "no link is cut anymore"
 		}
+		if c.OneWay {
+			return "messages from " + List(c.Left) + " reach " + List(c.Right) + " again"
+		}
 		return listDoes(c.Left, " is", " are") + " no longer cut off from " + List(c.Right)
 	case grammar.Bandwidth:
 		link := "the link between " + List(c.Left) + " and " + List(c.Right)

@@ -8,7 +8,7 @@
 //   - What comes next if nobody does anything? [Coming] says so, with forecast_*.go.
 //
 // words*.go have the phrases that these share. For less room, [LabelOf] names a machine in two or three words, [Doing] says what a
-// node is doing, and [Line] and [Brief] tell a single event.
+// node is doing, and [Line] and [Brief] tell a single event. [TellCommand] words a command.
 //
 //	from, to := narrate.Bounds(t, i)
 //	fmt.Println(narrate.TellInstant(t, from, to))

@@ -28,6 +28,9 @@ func Coming(v replay.View, n int) []Next {
 	}
 	c := coming{v: v, most: n}
 	pending := v.Pending()
+	if isAboutToSend(v) {
+		c.sends(pending)
+	}
 	for _, p := range pending {
 		if len(c.out) == c.most && p.Due != c.out[c.most-1].At {
 			break // under load, thousands of operations are pending
@@ -44,6 +47,21 @@ func Coming(v replay.View, n int) []Next {
 		c.held(held)
 	}
 	return c.out
+}
+
+// FirstDue returns the result of the soonest pending operation that matters.
+func FirstDue(v replay.View, matters func(replay.View, replay.MachineView) bool) (_ Next, ok bool) {
+	c := coming{v: v, most: 1}
+	for _, p := range v.Pending() {
+		if !matters(v, v.Of(p.Machine)) {
+			continue
+		}
+		if r := c.result(p); r.what != "" {
+			c.add(p.Due, p.Machine, r)
+			return c.out[0], true
+		}
+	}
+	return Next{}, false
 }
 
 // coming collects what comes next.

@@ -3,6 +3,7 @@ package narrate
 import (
 	"fmt"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -32,9 +33,9 @@ func (c *coming) done(m replay.MachineView) result {
 	first, last, _ := m.Range()
 	switch kind := m.Kind().Model(); kind {
 	case catalog.Append:
-		return result{EntriesAre(first, last, "is", "are") + " on", node, true}
+		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " on", node, true}
 	case catalog.Truncate, catalog.Compact:
-		return result{EntriesAre(first, last, "is", "are") + " removed from", node, true}
+		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " removed from", node, true}
 	case catalog.Meta:
 		return stored(m)
 	case catalog.Snapshot:
@@ -42,7 +43,7 @@ func (c *coming) done(m replay.MachineView) result {
 	case catalog.Restore:
 		return result{what: m.Node() + " finishes " + workOf(m).Doing + " its " + covering(m)}
 	case catalog.Entry:
-		return result{"entry " + indexOf(m) + " is applied on", node, false}
+		return result{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, false}
 	}
 	return result{what: Named(m) + " continues"}
 }
@@ -74,7 +75,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if facts.Is(m, catalog.AppendRPC) {
 		first, last, ok := carried(m)
 		if ok {
-			return result{EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
+			return result{Entries(first, last) + sentOfTerm(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, false}
 		}
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
 			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
@@ -125,9 +126,9 @@ func (c *coming) answer(m replay.MachineView) result {
 	learns := from + " learns that " + to
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.AppendRPC && ok && state == catalog.Done:
-		return result{what: learns + " has " + Entries(first, last)}
+		return result{what: learns + " has " + Entries(first, last) + sentOfTerm(c.v, m)}
 	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
-		return result{what: learns + " rejected " + Entries(first, last)}
+		return result{what: learns + " rejected " + Entries(first, last) + sentOfTerm(c.v, m)}
 	case kind == catalog.InstallRPC && state == catalog.Done:
 		return result{what: learns + " has installed its snapshot"}
 	case kind == catalog.VoteRPC && state == catalog.Done:

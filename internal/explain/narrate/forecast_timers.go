@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -49,6 +51,22 @@ func (c *coming) executing() {
 // news says what a leader will tell its followers: its newest entries, or what is committed. For the
 // latter, it waits one to two CommitTimeouts.
 func (c *coming) news(pending []replay.Pending) {
+	if untold := c.sends(pending); len(untold) > 0 {
+		name := c.v.Leader()
+		c.say(nil, name, " tells ", List(untold), " that entries up to ", fmt.Sprint(c.v.Node(name).Commit), " are committed")
+	}
+}
+
+// isAboutToSend reports whether the leader has just stored entries. Its replications wake one by one, before any message can arrive.
+func isAboutToSend(v replay.View) bool {
+	const wakeMax = sm.Time(50 * time.Microsecond)
+	leader := v.Leader()
+	write := v.Newest(catalog.Append, leader)
+	return leader != "" && facts.IsIn(write, catalog.Done) && v.Now()-write.Since() < wakeMax
+}
+
+// sends says which followers get the leader's newest entries next. It returns those that only lack its commit index.
+func (c *coming) sends(pending []replay.Pending) (untold []string) {
 	name := c.v.Leader()
 	leader := c.v.Node(name)
 	waits := map[string]bool{} // for an answer of the peer, or for the next try
@@ -61,7 +79,7 @@ func (c *coming) news(pending []replay.Pending) {
 	if log := c.v.LogSpan(name); log.Stored < log.Last { // a leader only sends what is on its disk
 		last = log.Stored
 	}
-	var behind, untold []string
+	var behind []string
 	next := last + 1
 	for _, peer := range c.v.Nodes() {
 		p := c.v.Progress(name, peer)
@@ -75,11 +93,9 @@ func (c *coming) news(pending []replay.Pending) {
 		}
 	}
 	if len(behind) > 0 {
-		c.say(nil, name, " sends ", Entries(next, last), " to ", List(behind))
+		c.say(nil, name, " sends ", entriesOn(c.v, name, next, last), " to ", List(behind))
 	}
-	if len(untold) > 0 {
-		c.say(nil, name, " tells ", List(untold), " that entries up to ", fmt.Sprint(leader.Commit), " are committed")
-	}
+	return untold
 }
 
 // unknownDisks names disk operations that take an unknown time, as in recordings of real nodes.

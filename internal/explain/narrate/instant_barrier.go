@@ -21,7 +21,7 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 	text := "; the barrier is released"
 	if w := s.first(catalog.Append, removal.Node(), catalog.Writing); w != nil && !w.born {
 		w.described = true
-		text += ", and the write of " + spanWords(w.m) + " begins"
+		text += ", and the write of " + spanOn(s.after, w.m) + " begins"
 	}
 	return text
 }

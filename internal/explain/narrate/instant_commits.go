@@ -72,7 +72,7 @@ func (s *scene) applies(node string) string {
 }
 
 func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
-	news := entryListDoes(indexes, " is committed", " are committed")
+	news := listOn(s.after, node, indexes) + human.Pick(len(indexes), " is committed", " are committed")
 	f := s.first(catalog.AppendFollower, node, catalog.Done)
 	if f == nil {
 		s.say(rankCommit, node, " knows that ", news, applies)
@@ -83,7 +83,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		stored := spanWords(a.m)
+		stored := spanOn(s.after, a.m)
 		if facts.Truncation(s.after, f.m).Known() { // the removed entries had the same indexes
 			stored = f.from + "'s " + stored
 		}
@@ -100,7 +100,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 
 // describeLeaderCommits says whose answers gave the leader a majority.
 func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
-	last, what, n := slices.Max(indexes), entryList(indexes), len(s.after.Voters(node))
+	last, what, n := slices.Max(indexes), listOn(s.after, node, indexes), len(s.after.Voters(node))
 	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
 	andApplies := Around(" and", applies, "")
 	acks := s.acks(node, last)
@@ -251,7 +251,7 @@ func (s *scene) describeAppliedOn(node string) {
 	if len(indexes) != 1 {
 		what = ""
 	}
-	text := node + "'s FSM " + hasApplied(last, entryList(indexes)+what)
+	text := node + "'s FSM " + hasApplied(last, listOn(s.after, node, indexes)+what)
 	if why := whyWrong(last); why != "" {
 		s.important = true
 		text += ", because of " + why + ". Raft takes no notice"

@@ -23,11 +23,11 @@ func (s *scene) describeDisk() {
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Stored)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanWords(c.m)+" to its disk"), because(c), kept(c.m))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.before, c.m)+" to its disk"), because(c), kept(c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
-			s.say(rankDiskBegun, s.diskBegins(c), "write ", spanWords(c.m))
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", spanOn(s.after, c.m))
 		}
 	})
 	s.cover(catalog.Compact, "", "", func(c *change) {
@@ -81,13 +81,13 @@ func (s *scene) describeStored(c *change) {
 			counts = ", which does not count: " + c.node + " is no longer a voter (" + outOf(majority.Of(n), n) + " others are needed to commit)"
 		}
 	}
-	s.say(rankDiskDone, onDisk(c.m), counts, s.sends(c))
+	s.say(rankDiskDone, onDisk(s.after, c.m), counts, s.sends(c))
 }
 
 // onDisk says that a write of entries is done: "entries 4–6 are on n1's disk".
-func onDisk(append replay.MachineView) string {
+func onDisk(v replay.View, append replay.MachineView) string {
 	first, last, _ := append.Range()
-	return EntriesAre(first, last, "is", "are") + " on " + append.Node() + "'s disk"
+	return entriesOnAre(v, append.Node(), first, last, "is", "are") + " on " + append.Node() + "'s disk"
 }
 
 // nodesOrVoters is " nodes" if every node votes, else " voters".
@@ -138,7 +138,7 @@ func (s *scene) describeDispatch(c *change) {
 	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
 	switch leads := s.leads(c.node); {
 	case !leads || len(labels) == 0:
-		s.say(rankDiskBegun, c.node, " ", begins, what, " to disk", due)
+		s.say(rankDiskBegun, c.node, " ", begins, spanOn(s.after, c.m), " to disk", due)
 	case len(labels) == 1:
 		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it to disk", due)
 	default:

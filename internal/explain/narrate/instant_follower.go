@@ -40,13 +40,13 @@ func (s *scene) describeAccepted(c *change, back string) {
 	switch first, last, ok := carried(c.m); {
 	case a != nil:
 		a.described = true
-		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
+		s.say(rankDiskDone, onDisk(s.after, a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
 	case ok:
 		says := ", and says so to " + from
 		if isCopy(c.m) {
 			says = " and says yes again"
 		}
-		s.say(rankArrived, to, " has ", Entries(first, last), " already", byTerm(s.after, from, first, last, to), says, back)
+		s.say(rankArrived, to, " has ", entriesOn(s.after, to, first, last), " already", byTerm(s.after, from, first, last, to), says, back)
 	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", messageWords(c.m), back)
 	case c.m.Label() == catalog.LabelHeartbeat:
@@ -54,7 +54,7 @@ func (s *scene) describeAccepted(c *change, back string) {
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat", cmp.Or(follows, ", and accepts "+from+" as its leader"), back)
 	default:
 		s.mark(catalog.Meta, to, catalog.Done)
-		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to ", listOn(s.after, to, []uint64{c.num(catalog.AttrPrevIndex)}), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
 	}
 }
 
@@ -82,7 +82,7 @@ func (s *scene) describeStores(c *change) {
 	}
 	a.described = true
 	s.mark(catalog.Entry, to, catalog.Created)
-	what := spanWords(a.m)
+	what := spanOn(s.after, a.m)
 	begins := " will write "
 	if a.entered(catalog.Writing) {
 		begins = " starts writing "
@@ -101,7 +101,7 @@ func matchWords(v replay.View, c *change, from string) string {
 	if prev == 0 {
 		return " takes " + messageWords(c.m) + ", which begins with the first entry"
 	}
-	return "'s log matches " + from + "'s up to entry " + itoa(prev) + byTerm(v, from, 1, prev, c.node)
+	return "'s log matches " + from + "'s up to entry " + itoa(prev) + ofTerm(v, c.node, prev, prev) + byTerm(v, from, 1, prev, c.node)
 }
 
 // partlyWords says which entries of a request the follower lacks, and so writes.

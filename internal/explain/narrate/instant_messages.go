@@ -71,10 +71,10 @@ func (s *scene) describeConfirmed(c *change) {
 	}
 	first, last, ok := carried(c.m)
 	if !ok {
-		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", c.digits(catalog.AttrPrevIndex), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to ", listOn(s.after, from, []uint64{c.num(catalog.AttrPrevIndex)}), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
-	text := to + " confirms to " + from + " that it has " + Entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
+	text := to + " confirms to " + from + " that it has " + Entries(first, last) + sentOfTerm(s.after, c.m) + byTerm(s.after, from, first, last, to) + " on its disk"
 	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, last)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
@@ -133,10 +133,10 @@ func (s *scene) describeFailed(c *change) {
 	var with []string
 	for _, o := range all {
 		if o != c {
-			with = addName(with, payload(o.m))
+			with = addName(with, payload(s.after, o.m))
 		}
 	}
-	text := s.unanswered(c, payload(c.m))
+	text := s.unanswered(c, payload(s.after, c.m))
 	if len(with) > 0 {
 		text += "; this ends the pipeline, which also carried " + List(with)
 	}
@@ -223,7 +223,7 @@ func (s *scene) describeSent(c *change) {
 		if p := c.num(catalog.AttrPrevIndex); p > 0 {
 			prev = " (after " + entryOf(c.num(catalog.AttrPrevTerm), p) + ")"
 		}
-		s.say(rankSent, from, " sends ", Entries(first, last), prev, " to ", List(peers), how, cut)
+		s.say(rankSent, from, " sends ", entriesOn(s.after, from, first, last), prev, " to ", List(peers), how, cut)
 	}
 }
 
@@ -239,9 +239,9 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 		s.say(rankSent, c.node, ", as leader of term ", c.digits(catalog.AttrTerm), ", asks ", List(peers), " without sending entries whether ",
 			human.Pick(len(peers), "it has", "they have"), " entry ", c.digits(catalog.AttrPrevIndex), " of term ", c.digits(catalog.AttrPrevTerm), " too", cut)
 	case news:
-		s.say(rankSent, c.node, " tells ", List(peers), " that it has committed up to entry ", itoa(commit), cut)
+		s.say(rankSent, c.node, " tells ", List(peers), " that it has committed up to entry ", itoa(commit), ofTerm(s.after, c.node, commit, commit), cut)
 	default:
-		s.say(rankSent, c.node, " tells ", List(peers), " again, without entries, that it has committed up to entry ", itoa(commit), cut)
+		s.say(rankSent, c.node, " tells ", List(peers), " again, without entries, that it has committed up to entry ", itoa(commit), ofTerm(s.after, c.node, commit, commit), cut)
 	}
 }
 

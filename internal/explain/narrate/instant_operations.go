@@ -90,9 +90,9 @@ func messageOrCopy(m replay.MachineView) string {
 }
 
 // payload names the entries of an AppendEntries.
-func payload(m replay.MachineView) string {
+func payload(v replay.View, m replay.MachineView) string {
 	if first, last, ok := carried(m); ok {
-		return Entries(first, last)
+		return Entries(first, last) + sentOfTerm(v, m)
 	}
 	return "a message without entries"
 }

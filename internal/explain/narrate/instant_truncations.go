@@ -20,10 +20,10 @@ func (s *scene) describeTruncations() {
 		what := spanWords(c.m)
 		switch {
 		case c.done:
-			s.say(rankTruncation, truncated(c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
+			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.before, c.m), " from its log, to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
 		case c.failed && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.failed:
-			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", what+" from its log"), because(c))
+			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", spanOn(s.before, c.m)+" from its log"), because(c))
 		case c.born:
 			s.cover(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				s.markRequest(f)
@@ -40,7 +40,7 @@ func (s *scene) describeTruncations() {
 			}
 			s.say(rankTruncation, c.node, why, begins, what, then, s.heldOrQueued(c))
 		case c.entered(catalog.Deleting):
-			s.say(rankTruncation, s.diskBegins(c), "truncate ", what)
+			s.say(rankTruncation, s.diskBegins(c), "truncate ", spanOn(s.before, c.m))
 		}
 	})
 }

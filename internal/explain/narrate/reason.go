@@ -73,10 +73,10 @@ func (t *teller) tellCauses() {
 		}
 
 		var c statement
-		if command := recorded.At(run, position).Done(); command != nil {
-			c = faultStatement(run.At(position), command)
-		} else {
+		if command := recorded.At(run, position).Done(); command == nil {
 			c = t.endStatement(position)
+		} else if !isToldByEffect(run.At(position), command) {
+			c = faultStatement(run.At(position), command, inPast)
 		}
 		if c.words != (words{}) {
 			c = t.withTime(t.withEffect(c))

@@ -15,67 +15,74 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// faultStatement says in plain words what a command has done. The view ends before it. The statement is zero if the reason tells the
-// command's effect instead: a crash at a disk operation, or a spoiled apply.
-func faultStatement(before replay.View, command grammar.Command) statement {
+// faultStatement says in plain words what a command does or has done. The view ends before it.
+func faultStatement(before replay.View, command grammar.Command, tense tense) statement {
 	event := before.Events()
-	was := func(node, what string) statement { return does(event, node, " was "+what, " were "+what) }
+	is, are := tense(" is ", " was "), tense(" are ", " were ")
+	was := func(node, what string) statement { return does(event, node, is+what, are+what) }
 	of := func(thing, node, what string) statement {
 		return statement{event, []string{nodeWord(node)}, words{before: thing + " of ", one: what, many: what}}
 	}
 
 	switch c := command.(type) {
 	case grammar.Fault:
-		return operationStatement(before, c)
+		return operationStatement(before, c, tense)
 	case grammar.Cut:
 		return cutStatement(before, c)
 	case grammar.Bandwidth:
-		limited := " was limited to " + c.Rate.String()
+		limited := is + "limited to " + c.Rate.String()
 		if !c.OneWay {
 			limited = " and back" + limited
 		}
 		return statement{event, c.Right, words{before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}}
 	case grammar.Crash:
-		return does(event, c.Node, " crashed", " crashed")
+		return does(event, c.Node, tense(" crashes", " crashed"), tense(" crash", " crashed"))
 	case grammar.Stop:
 		return was(c.Node, "shut down")
 	case grammar.Freeze:
 		return was(c.Node, "frozen")
 	case grammar.Disk:
 		if c.State == grammar.DiskFull {
-			return statement{event, []string{c.Node}, words{before: "The disk became full on "}}
+			return statement{event, []string{c.Node}, words{before: tense("The disk becomes", "The disk became") + " full on "}}
 		}
-		return statement{event, []string{c.Node}, words{before: "Entry " + itoa(c.Index) + " became unreadable on "}}
+		return statement{event, []string{c.Node}, words{before: "Entry " + itoa(c.Index) + tense(" becomes", " became") + " unreadable on "}}
 	case grammar.CorruptRaft:
-		return says(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+" was set to "+itoa(c.Value))
+		return says(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+is+"set to "+itoa(c.Value))
 	case grammar.Timeout:
-		return statement{event, []string{c.Node}, words{before: "A command made the timer expire on "}}
+		return statement{event, []string{c.Node}, words{before: "A command " + tense("makes", "made") + " the timer expire on "}}
 	case grammar.Timeouts:
-		return of("The timeouts", c.Node, " were multiplied by "+strconv.FormatFloat(c.Factor, 'f', -1, 64))
+		return of("The timeouts", c.Node, are+"multiplied by "+strconv.FormatFloat(c.Factor, 'f', -1, 64))
 	case grammar.Elect:
 		return was(c.Node, "told to campaign")
 	case grammar.Transfer:
-		return says(event, "A leadership transfer"+Around(" to ", c.Node, "")+" began")
+		return says(event, "A leadership transfer"+Around(" to ", c.Node, "")+tense(" begins", " began"))
 	case grammar.Change:
-		return says(event, "The leader was asked to "+string(c.Verb)+" "+c.Node)
+		return says(event, "The leader"+is+"asked to "+string(c.Verb)+" "+c.Node)
 	case grammar.Address:
-		return does(event, c.Node, " got another address", " got other addresses")
+		return does(event, c.Node, tense(" gets", " got")+" another address", tense(" get", " got")+" other addresses")
 	case grammar.Restore:
-		return says(event, "A backup from "+c.From+" was restored")
+		return says(event, "A backup from "+c.From+is+"restored")
 	case grammar.Recover:
-		return says(event, listDoes(c.Nodes, " was recovered", " were recovered"))
+		return says(event, listDoes(c.Nodes, is+"recovered", are+"recovered"))
 	case grammar.Forge:
 		if c.Empty {
-			return says(event, "The files of "+List(c.Nodes)+" were wiped")
+			return says(event, "The files of "+List(c.Nodes)+are+"wiped")
 		}
-		return says(event, "The files of "+List(c.Nodes)+" were forged")
+		return says(event, "The files of "+List(c.Nodes)+are+"forged")
 	case grammar.DiskQueue:
 		if c.Op == grammar.QueueTruncate {
-			return of("The log", c.Node, " was truncated by hand from entry "+itoa(c.Index))
+			return of("The log", c.Node, is+"truncated by hand from entry "+itoa(c.Index))
 		}
-		return of("The log", c.Node, " was edited by hand")
+		return of("The log", c.Node, is+"edited by hand")
 	}
-	return says(event, "The command "+strconv.Quote(clipLabel(command.String()))+" ran")
+	return says(event, "The command "+strconv.Quote(clipLabel(command.String()))+tense(" runs", " ran"))
+}
+
+// isToldByEffect reports whether a reason tells a command's effect instead: a crash at a disk operation, or a spoiled apply.
+func isToldByEffect(before replay.View, command grammar.Command) bool {
+	c, _ := command.(grammar.Fault)
+	spoilsApply := facts.OpsOf(before, c).Kind == grammar.FSM && (c.Verb == grammar.Fail || c.Verb == grammar.Corrupt)
+	return spoilsApply || c.Verb == grammar.CrashAt
 }
 
 func nodeWord(node string) string {
@@ -122,21 +129,16 @@ var operationNouns = map[string]struct{ one, many string }{
 }
 
 // operationStatement words a rule, or a fault of one operation: "Disk writes on n1 were delayed by 2 s".
-func operationStatement(before replay.View, c grammar.Fault) statement {
+func operationStatement(before replay.View, c grammar.Fault, tense tense) statement {
 	ops := facts.OpsOf(before, c)
-	spoilsApply := ops.Kind == grammar.FSM && (c.Verb == grammar.Fail || c.Verb == grammar.Corrupt)
-	if spoilsApply || c.Verb == grammar.CrashAt {
-		return statement{}
-	}
-
 	nouns := operationNouns[ops.Kind]
 	noun := cmp.Or(nouns.many, "operations")
-	be := " were "
+	be := tense(" will be ", " were ")
 	answer := "The answers to "
 	isSingle := c.Machine.Form != 0 || c.Count == 1
 	if isSingle {
 		noun = cmp.Or(nouns.one, "an operation")
-		be = " was "
+		be = tense(" will be ", " was ")
 		answer = "The answer to "
 	} else if c.Chance < 1 {
 		noun = "some " + noun
@@ -145,7 +147,7 @@ func operationStatement(before replay.View, c grammar.Fault) statement {
 		noun = answer + noun
 	}
 
-	what := faultPredicate(c, be)
+	what := faultPredicate(c, be, tense)
 	all := statement{event: before.Events(), words: words{before: human.Capital(noun), one: what, many: what, isEach: isSingle}}
 	switch {
 	case ops.From != "":
@@ -158,8 +160,8 @@ func operationStatement(before replay.View, c grammar.Fault) statement {
 	return all
 }
 
-// faultPredicate says what a fault does to operations. be is " was " or " were ".
-func faultPredicate(c grammar.Fault, be string) string {
+// faultPredicate says what a fault does to operations. be is " was ", " were " or " will be ".
+func faultPredicate(c grammar.Fault, be string, tense tense) string {
 	switch c.Verb {
 	case grammar.Hold:
 		return be + "held"
@@ -167,6 +169,13 @@ func faultPredicate(c grammar.Fault, be string) string {
 		return be + "dropped"
 	case grammar.Duplicate:
 		return be + "duplicated"
+	case grammar.Corrupt:
+		return be + "given a wrong result"
+	case grammar.CrashAt:
+		if c.After {
+			return be + "followed by a crash"
+		}
+		return be + "cut short by a crash"
 	case grammar.Reorder:
 		return be + "reordered"
 	case grammar.Delay:
@@ -176,7 +185,7 @@ func faultPredicate(c grammar.Fault, be string) string {
 		return be + "delayed by " + human.Duration(sm.Time(c.By.Hi))
 	}
 
-	failed := " failed"
+	failed := tense(" will fail", " failed")
 	if c.After {
 		failed = be + "done, but reported as failed"
 	}
