@@ -4,8 +4,8 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/rundiff"
+	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
@@ -19,7 +19,7 @@ type branch struct {
 	subjects subjects
 	clients  health.Clients
 
-	truncations truncation.Tracker
+	stops stops.Finder
 
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 	pageAtHit    bool           // a breakpoint has stopped the playback of a page, and the screen has stayed in the past

@@ -67,10 +67,6 @@ func stepKey(m *Model) {
 		m.take(m.cursor().ToTime(m.bug.After.Now()))
 		return
 	}
-	if m.stepsTruncation() {
-		m.afterCommands(stepKey, func() { m.take(m.cursor().StepTruncation(m.display.truncation.Injection)) })
-		return
-	}
 	m.take(m.cursor().Step())
 }
 

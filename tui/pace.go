@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -59,7 +60,7 @@ type pace struct {
 // hurry is how fast a page of a scenario is played, so that it does not take too long.
 type hurry struct {
 	rate   int // steps per second, if this is faster than the pace
-	events int // events per step; up to 1: a visible instant
+	events int // events per step; up to 1: from stop to stop
 }
 
 // paceMsg says that the next instant is due.
@@ -126,7 +127,7 @@ func (p *pace) about() string {
 	case p.speed.Factor > 0:
 		return prompt.FormatFactor(p.speed.Factor) + " of real time"
 	}
-	return human.Count(p.speed.PerSecond, "visible instant") + " per second"
+	return human.Count(p.speed.PerSecond, "step") + " per second"
 }
 
 // slowMotion reports whether the speed is below real time, so that a person can follow heartbeats.
@@ -224,8 +225,9 @@ func (m *Model) playFrom(events int, recaps bool) {
 func hurryFrom(t *replay.Timeline, events, end int) hurry {
 	const steps = pageSeconds * pageRate
 	n := 0
-	for at, ok := t.NextVisible(events, 1); ok && n <= steps; n++ {
-		at, ok = t.NextVisible(at, 1)
+	var finder stops.Finder
+	for at, ok := finder.Next(t.At(events)); ok && n <= steps; n++ {
+		at, ok = finder.Next(at.In(t))
 	}
 	if n > steps || t.Events() < end {
 		return hurry{rate: pageRate, events: (end-events)/steps + 1}
@@ -265,7 +267,7 @@ func (m *Model) changePace(by int) {
 	}
 }
 
-// onPace advances by one visible instant, or by a slice of time.
+// onPace advances by one step, or by a slice of time.
 func (m *Model) onPace(msg paceMsg) {
 	if !m.pace.on || msg.gen != m.pace.gen {
 		return
@@ -299,16 +301,24 @@ func (m *Model) onPace(msg paceMsg) {
 			m.sendAfter(min(wait, sliceEvery), msg)
 			return
 		}
-		var cmd grammar.Command = grammar.Step{N: 1}
+		step := jobOf(m.cursor().Step())
+		step.pace = true
 		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
-			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
+			step.Request = debugger.Request{Command: grammar.Advance{Duration: slice}}
+			wait = sliceEvery
 		}
-		m.command(cmd, job{pace: true})
+		m.do(step)
 		m.sendAfter(wait, msg)
 		return
 	}
 	to := m.cursor().AfterEvents(m.pace.page.events)
-	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
+	if m.pace.page.events <= 1 {
+		to = m.cursor().NextStop()
+	}
+	if isBorder := to.Events == m.scene.Last.Events() && to.Events < m.scene.End.Events(); isBorder { // the stop is not loaded yet
+		wait = frameEvery
+	}
+	if slice := m.pace.countdown.inPast(&m.scene, rate, to); watches && slice > 0 {
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	}
 	if m.onward(to) {

@@ -89,6 +89,7 @@ func TestSlowWriteOfRecording(t *testing.T) {
 		t.Errorf("backspace leads to event %d, want %d", now, opened)
 	}
 	c.keys("enter", "4").shows("3 writes: ", "the whole recording")
+	c.keys("[").shows("2 writes: all ok") // the third one began in the same instant
 	c.keys("[").shows("2 writes: 1 ok, 1 pending")
 	c.keys("home").shows("No write has finished yet.", "Press end to cover the whole run.")
 	c.keys("end", "enter", "backspace").shows("3 writes: all ok")

@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/source"
 	"raftscope/replay"
@@ -99,6 +100,9 @@ const (
 
 // slice returns how much time passes in a frame at a number of steps per second. It is zero if no timer is worth watching.
 func (c *countdown) slice(s *pane.Scene, rate int) (d sm.Time) {
+	if s.Truncating { // slices would show what its steps skip, and a cluster would run past its stops
+		return 0
+	}
 	for t := range s.Timers {
 		futile := t.Candidate && s.View.NewestLeader() != "" // it can try forever
 		if !futile && !s.Loaded && t.Campaigns.Hi > s.View.Now() && (d == 0 || t.Timeout < d) {
@@ -111,10 +115,10 @@ func (c *countdown) slice(s *pane.Scene, rate int) (d sm.Time) {
 	return max(c.least, d*sm.Time(rate)/timeoutSteps/sm.Time(time.Second/sliceEvery))
 }
 
-// inPast returns the next slice, or zero if a step is next.
-func (c *countdown) inPast(s *pane.Scene, rate int) time.Duration {
-	run, d := s.View.Timeline(), c.slice(s, rate)
-	if next, ok := run.NextVisible(s.View.Events(), 1); !ok || run.At(next).Now() <= s.View.Now()+d {
+// inPast returns the next slice, or zero if the next stop comes first.
+func (c *countdown) inPast(s *pane.Scene, rate int, stop debugger.Moment) time.Duration {
+	d := c.slice(s, rate)
+	if stop.In(s.View.Timeline()).Now() <= s.View.Now()+d {
 		return 0
 	}
 	return time.Duration(d)

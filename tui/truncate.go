@@ -127,12 +127,6 @@ func (m *Model) truncate(goal grammar.Truncate, then sequel) {
 	}
 }
 
-// stepsTruncation reports whether s skips what does not matter for a truncation. In an election that the user has opened, all does.
-func (m *Model) stepsTruncation() bool {
-	subject := m.scene.View.Machine(m.scene.Subject)
-	return m.display.truncation.InProgress() && !(facts.Is(subject, catalog.Election) && subject.Open())
-}
-
 // finishesTruncation reports whether f means a truncation, and not a selected message or disk operation in flight.
 func (m *Model) finishesTruncation() bool {
 	selected := m.scene.Machine()
@@ -151,7 +145,7 @@ func (m *Model) afterCommands(key handler, do func()) {
 
 // awaitTruncation runs the cluster to the end of the truncation in progress, and calls then. The lost write becomes the subject.
 func (m *Model) awaitTruncation(then sequel) {
-	p, _ := m.branch().truncations.At(m.scene.End)
+	p, _ := m.branch().stops.Truncations.At(m.scene.End)
 	script := p.Finish(m.scene.End)
 	first := script(m.scene.End)
 	if first == nil {

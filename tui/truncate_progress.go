@@ -32,7 +32,7 @@ const resultShown = sm.Time(30 * time.Second)
 
 // followTruncation keeps the shown truncation up to date.
 func (m *Model) followTruncation() {
-	v, tracker := m.scene.View, &m.branch().truncations
+	v, tracker := m.scene.View, &m.branch().stops.Truncations
 	if m.display.truncation.at == v {
 		return
 	}

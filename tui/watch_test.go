@@ -34,7 +34,7 @@ func (c *cockpit) figuresAsWords() string {
 
 func TestStoryWatchLoad(t *testing.T) {
 	c := underLoad(t, 80, 24)
-	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ load of 40 writes a second", "enter open")
+	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ The cluster gets a load of 40 writes a second", "enter open")
 	c.hides("Nothing new.")
 	c.says(c.figuresAsWords())
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
@@ -20,6 +21,8 @@ type Cursor struct {
 	Run    *replay.Timeline // has the end of the run. It only differs from Part if that is long
 
 	Subject, Selected sm.ID
+
+	Stops *stops.Finder // saves reading all commands again for each step; may be nil
 
 	Cluster bool // the run is no recording
 	Live    bool // Cluster, and it has not died
@@ -121,37 +124,6 @@ func (c Cursor) ToDayTime(d replay.DayTime) Trip {
 		return Trip{Err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.End.Now()))}
 	}
 	return c.ToTime(at)
-}
-
-// Hop moves the cursor by a visible instant. If only invisible events are left, it goes to
-// the end. If time has passed since the last instant, that is in the past too.
-func (c Cursor) Hop(dir int) Trip {
-	t, here := c.Part, c.At.Events()
-	to, ok := t.NextVisible(here, dir)
-	isPast := func(events int) bool { return (c.Live || !c.Cluster) && t.At(events).Now() < c.End.Now() }
-	timePassed := c.Present || c.Moment.Later > 0 || c.Moment.End && isPast(here)
-	switch first := t.FirstEvent(); {
-	case dir > 0 && !ok && !c.hasEnd():
-		return c.beyond(1, nil, func(c Cursor) Trip { return c.Hop(1) })
-	case dir < 0 && first > 0 && (!ok || to <= first):
-		last, found := lastVisible(t, here)
-		return c.hopFarBack(!timePassed || found && t.At(last).Now() >= c.At.Now())
-	}
-	if dir < 0 && timePassed {
-		if last, found := t.NextVisible(to, 1); found && t.At(last).Now() < c.At.Now() {
-			to, ok = last, true
-		}
-	}
-	switch {
-	case ok && to == c.Run.Events() && isPast(to):
-		return Trip{Moves: true, To: Moment{Events: to}}
-	case ok:
-		return c.Jump(to)
-	case dir > 0 && (here < t.Events() || (c.Live || isPast(here)) && !c.Moment.End):
-		return c.Jump(c.Run.Events())
-	default:
-		return c.Edge(dir > 0)
-	}
 }
 
 // Edge returns the trip that stays at the beginning or the end of the run.

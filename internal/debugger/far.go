@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -38,6 +37,7 @@ func (c Cursor) HasSeq(seq uint64) bool {
 func (c Cursor) via(load Load, ask func(Cursor) Trip) Trip {
 	near := c.At.Now()
 	c.Part, c.At, c.Last = nil, replay.View{}, replay.View{} // the old part need not stay in memory
+	c.Stops = nil                                            // it belongs to the caller's goroutine
 	return Trip{Near: near, Far: func(ctx context.Context) Trip {
 		v, err := load(ctx)
 		if err != nil {
@@ -145,30 +145,6 @@ func lacks(t *replay.Timeline, id sm.ID) bool {
 	}
 	m := t.Machine(id)
 	return m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication
-}
-
-// lastVisible returns the end of the last visible instant up to a number of events, if that is loaded.
-func lastVisible(t *replay.Timeline, events int) (end int, ok bool) {
-	before, _ := t.NextVisible(events, -1)
-	end, ok = t.NextVisible(max(before, t.FirstEvent()), 1)
-	return end, ok && events > t.FirstEvent() && end <= t.EndOfInstant(events-1)
-}
-
-// hopFarBack goes to the last visible instant, or with skip to the one before it.
-func (c Cursor) hopFarBack(skip bool) Trip {
-	to, ok := lastVisible(c.Part, c.At.Events())
-	if ok && skip {
-		from, _ := narrate.Bounds(c.Part, to-1)
-		to, ok = lastVisible(c.Part, from)
-		skip = false
-	}
-	switch {
-	case ok:
-		return c.Jump(to)
-	case c.Part.FirstEvent() == 0:
-		return c.Edge(false)
-	}
-	return c.beyond(-1, nil, func(c Cursor) Trip { return c.hopFarBack(skip) })
 }
 
 // ToMachine finds a machine anywhere in the run, and then calls show. If the machine is born later, it goes to when it had ended.

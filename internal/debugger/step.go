@@ -12,14 +12,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Step advances by a visible instant.
-func (c Cursor) Step() Trip {
-	if c.Present {
-		return Trip{Command: grammar.Step{N: 1}}
-	}
-	return c.Hop(1)
-}
-
 // StepSelected advances until the selected machine changes its state.
 func (c Cursor) StepSelected() Trip {
 	w := c.At.Machine(c.Selected)
@@ -173,16 +165,9 @@ func (c Cursor) toMove(cmd grammar.Command, which cond.Ref) Trip {
 	return c.Jump(events)
 }
 
-// AfterEvents returns the moment that is a number of events later. Up to 1, it is the next visible instant.
+// AfterEvents returns the end of the instant that is a number of events later.
 func (c Cursor) AfterEvents(n int) Moment {
-	t, here := c.Part, c.At.Events()
-	if n > 1 {
-		return Moment{Events: instantEnd(t, min(here+n, t.Events()))}
-	}
-	if to, ok := t.NextVisible(here, 1); ok {
-		return Moment{Events: to}
-	}
-	return Moment{Events: t.Events()}
+	return Moment{Events: instantEnd(c.Part, min(c.At.Events()+n, c.Part.Events()))}
 }
 
 // AfterTime returns the moment that is some time later, or that of the last loaded event if that comes first.

@@ -2,33 +2,9 @@ package debugger
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
 )
-
-// StepTruncation advances until something changes for the entry of a truncation.
-func (c Cursor) StepTruncation(in truncation.Injection) Trip {
-	return c.stepWhile(in.Step(c.At))
-}
-
-// stepWhile goes to the first visible instant at which a script of steps ends.
-func (c Cursor) stepWhile(script Script) Trip {
-	step := Trip{Command: grammar.Step{N: 1}, More: script}
-	if c.Present {
-		return step
-	}
-
-	for to, ok := c.Part.NextVisible(c.At.Events(), 1); ok; to, ok = c.Part.NextVisible(to, 1) {
-		if script(c.Part.At(to)) == nil {
-			return c.Jump(to)
-		}
-	}
-	if !c.hasEnd() {
-		return c.beyond(1, nil, func(c Cursor) Trip { return c.stepWhile(script) })
-	}
-	return c.fromEnd(step)
-}
 
 // LateTruncation is what it means if the wait for a truncation times out.
 const LateTruncation = "the truncation has not finished for a long time"

@@ -2,209 +2,184 @@ package truncation
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Situation is what a step through a truncation watches: it stops where this changes. It only has the first of like events on
-// several peers, and nothing that each write of a load changes. So neither more nodes nor more clients add many steps.
-type Situation struct {
+// A step through a truncation only stops at what decides the entry's fate. If n2 is cut off with entry 3:
+//
+//	n2 sends it in vain, and steps down              the situation changes
+//	n3 campaigns, and wins                           the same. Its pre-votes, votes and terms are skipped
+//	n3's own entry 3 reaches a majority              a watched operation moves
+//	n3 reaches n2, which removes its entry 3         the same
+//
+// Of like events on several peers, only the first counts. So neither more nodes nor more clients add many steps.
+
+// StopsAfter reports whether a step stops after what happens between two moments.
+func (in Injection) StopsAfter(before, after replay.View) bool {
+	if in.situation(before) != in.situation(after) {
+		return true
+	}
+
+	for i := before.Events(); i < after.Events(); i++ {
+		switch e := after.Timeline().Event(i); e.Type {
+		case sm.Born:
+			if in.isRepair(after, after.Machine(e.Machine)) {
+				return true
+			}
+		case sm.Moved, sm.Failed:
+			if in.Watches(before, before.Machine(e.Machine)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// situation has nothing that each write of a load changes.
+type situation struct {
 	fate     string
 	healer   Healer
-	answered bool   // the client
-	copy     string // the state of the entry on the goal's node
-	sent     bool   // that node has tried to send it
+	answered bool // the client
+	sent     bool // the goal's node has tried to send the entry
 	holders  int
 
-	leader     string
-	term       uint64 // the highest one
-	termSpread bool   // a second node has that term
-	campaign   campaign
+	running  int // nodes
+	leader   string
+	deposed  bool // the entry's term has no leader any more
+	campaign sm.ID
 
-	rival  rival
-	repair repair
+	overdue sm.Time // how many times. A step must end even if nothing else changes
 }
 
-// campaign is the newest election.
-type campaign struct {
-	id              sm.ID
-	state           string
-	granted, denied bool // by some voter, in its present round
-}
-
-// rival is how far the first entry of the new leader has come.
-type rival struct{ stored, sent, received, copied, learned bool }
-
-// repair is what happens between the new leader and the goal's node.
-type repair struct {
-	role  string
-	term  uint64
-	sent  sm.ID  // the newest request
-	state string // of that request
-}
-
-// Situation returns the situation at a moment after the injection.
-func (in Injection) Situation(v replay.View) Situation {
-	s := Situation{
+func (in Injection) situation(v replay.View) situation {
+	s := situation{
 		fate:    in.fate(v),
 		healer:  in.healer(v),
-		copy:    stateOf(v.Find(in.Ref())),
+		sent:    in.isSent(v),
 		holders: len(in.holders(v)),
 		leader:  v.NewestLeader(),
+		deposed: in.oldLeader(v) == "",
+		overdue: (v.Now() - in.At) / sm.Time(overdueRounds*electionRound(v)),
 	}
 	if entry := in.entry(v); entry.Known() {
 		s.answered = !facts.IsOpen(facts.Requester(v, entry.Machine))
 	}
-	if own := v.Find(in.Ref()); own.Known() {
-		s.sent = facts.Effect(v, own, func(effect replay.MachineView, _ string) bool { return facts.IsMessage(effect) }).Known()
+	if e := in.campaign(v); e.Known() && in.newLeader(v) == "" {
+		s.campaign = e.ID()
 	}
 
 	for _, node := range v.Roster() {
-		switch n := v.Node(node); {
-		case n.Term > s.term:
-			s.term = n.Term
-			s.termSpread = false
-		case n.Term == s.term:
-			s.termSpread = true
+		if v.Node(node).Up {
+			s.running++
 		}
-	}
-
-	s.repair = in.repair(v)
-	if leader := in.newLeader(v); leader != "" {
-		s.rival = rivalOf(v, leader)
-	} else {
-		s.campaign = in.campaign(v)
 	}
 	return s
 }
 
-func stateOf(m replay.MachineView) string {
-	if !m.Known() {
-		return ""
-	}
-	return m.StateName()
+func (in Injection) isSent(v replay.View) bool {
+	own := v.Find(in.Ref())
+	return own.Known() && facts.Effect(v, own, func(effect replay.MachineView, _ string) bool { return facts.IsMessage(effect) }).Known()
 }
 
-// campaign leaves out the elections of the nodes that are cut off. They cannot win.
-func (in Injection) campaign(v replay.View) (c campaign) {
-	var newest replay.MachineView
+// oldLeader returns the node that still leads in the entry's term, or "".
+func (g Goal) oldLeader(v replay.View) string {
+	for _, node := range v.Roster() {
+		if n := v.Node(node); n.Up && n.Role == catalog.Leader && n.Term == g.Term {
+			return node
+		}
+	}
+	return ""
+}
+
+// campaign returns the newest election, or the zero view. It leaves out the nodes that are cut off, which cannot win.
+func (in Injection) campaign(v replay.View) (newest replay.MachineView) {
 	for _, node := range v.Roster() {
 		e := v.Newest(catalog.Election, node)
-		if e.Known() && e.ID() > c.id && !slices.Contains(in.CutOff, node) {
+		if e.Known() && !slices.Contains(in.CutOff, node) && (!newest.Known() || e.ID() > newest.ID()) {
 			newest = e
-			c.id = e.ID()
 		}
 	}
-	if !newest.Known() {
-		return c
-	}
-
-	c.state = newest.StateName()
-	ballot := facts.BallotOf(v, newest)
-	for _, vote := range ballot.Votes {
-		if vote.Request.Known() {
-			c.granted = c.granted || facts.IsIn(ballot.Handler(vote), catalog.Done)
-			c.denied = c.denied || facts.IsIn(ballot.Handler(vote), catalog.Rejected)
-		}
-	}
-	return c
+	return newest
 }
 
-func rivalOf(v replay.View, leader string) (r rival) {
+// Watches reports whether a step stops at the next move of an operation.
+func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
+	switch {
+	case facts.Is(op, catalog.Append):
+		first, last, _ := op.Range()
+		storesEntry := first <= in.Index && in.Index <= last && in.isOn(v, op.Node())
+		return storesEntry || in.storesRival(v, op)
+	case facts.Is(op, catalog.AppendRPC) && (in.carriesRival(v, op) || in.reachesHolder(v, op)):
+		return true
+	}
+	return in.isRepair(v, op)
+}
+
+// isRepair reports whether an operation removes a copy of the entry, or is a request of the new leader to the goal's node.
+func (in Injection) isRepair(v replay.View, op replay.MachineView) bool {
+	if !facts.Is(op, catalog.AppendRPC) {
+		return facts.Is(op, catalog.Truncate) && in.isOn(v, op.Node())
+	}
+	from, to, _ := op.Ends()
+	return to == in.Node && in.canRepair(v, from, to)
+}
+
+// reachesHolder reports whether a request is about to arrive at a node where it can start the removal.
+func (in Injection) reachesHolder(v replay.View, request replay.MachineView) bool {
+	from, to, _ := request.Ends()
+	return facts.IsIn(request, catalog.Sent) && request.Due() != 0 && in.canRepair(v, from, to)
+}
+
+// canRepair reports whether a link leads from the new leader to a node that has the entry, and is not removing it yet.
+func (in Injection) canRepair(v replay.View, from, to string) bool {
+	return !v.IsCut(from, to) && in.isOn(v, to) && from == in.newLeader(v) && !facts.IsOpen(v.Newest(catalog.Truncate, to))
+}
+
+// rivalLeader returns the new leader until it has decided the entry's fate, or else "".
+func (in Injection) rivalLeader(v replay.View) string {
+	if leader := in.newLeader(v); leader != "" && in.fate(v) == replay.FateUndecided {
+		return leader
+	}
+	return ""
+}
+
+// storesRival reports whether a disk write brings the new term's first entry to the leader's disk, or to that of its first follower.
+func (in Injection) storesRival(v replay.View, write replay.MachineView) bool {
+	leader := in.rivalLeader(v)
+	if leader == "" {
+		return false
+	}
+
 	term := v.Node(leader).Term
-	for _, node := range v.Roster() {
+	hasStored := func(node string) bool {
 		stored, _ := facts.TermAt(v, node, facts.Stored(v, node))
-		if node == leader {
-			request := v.Newest(catalog.AppendRPC, node)
-			r.stored = stored == term
-			r.sent = request.Known() && request.Number(catalog.AttrTerm) == term
-			continue
-		}
-
-		committed, _ := facts.TermAt(v, node, v.Node(node).Commit)
-		r.learned = r.learned || committed == term
-		r.received = r.received || v.Node(node).LastTerm == term
-		r.copied = r.copied || stored == term
+		return stored == term
 	}
-	return r
+	if write.Node() == leader {
+		return !hasStored(leader)
+	}
+	return v.Node(write.Node()).LastTerm == term && !anyFollower(v, leader, hasStored)
 }
 
-func (in Injection) repair(v replay.View) repair {
-	r := repair{role: v.Node(in.Node).Role, term: v.Node(in.Node).Term}
-	leader := in.newLeader(v)
-	if leader == "" || v.IsCut(leader, in.Node) || !in.isOn(v, in.Node) {
-		return r
+// carriesRival reports whether a request may bring the new leader's entries to its first follower, or whether the answer to such
+// entries is on its way. Each answer may complete the majority.
+func (in Injection) carriesRival(v replay.View, request replay.MachineView) bool {
+	from, to, _ := request.Ends()
+	if request.Number(catalog.AttrEntries) == 0 || v.IsCut(from, to) || from != in.rivalLeader(v) {
+		return false
 	}
-
-	if all := v.Requests(leader, in.Node); len(all) > 0 {
-		request := v.Of(all[len(all)-1])
-		r.sent = request.ID()
-		r.state = request.StateName()
-	}
-	return r
+	return facts.IsIn(request, catalog.Answered) || facts.IsIn(request, catalog.Sent) && !hasSpread(v, from)
 }
 
-// Step returns a script that steps a cluster from a moment until the situation changes, or until that is overdue. It is called
-// after each of its commands, and returns the next one, or nil.
-func (in Injection) Step(from replay.View) func(replay.View) grammar.Command {
-	before := in.Situation(from)
-	end := from.Now() + sm.Time(overdueRounds*electionRound(from))
-	return func(v replay.View) grammar.Command {
-		if v.Now() >= end || in.Situation(v) != before {
-			return nil
-		}
-		return grammar.Step{N: 1}
-	}
+// hasSpread reports whether a follower has got an entry of a leader's term.
+func hasSpread(v replay.View, leader string) bool {
+	return anyFollower(v, leader, func(node string) bool { return v.Node(node).LastTerm == v.Node(leader).Term })
 }
 
-// Finish is Step up to the end of the truncation.
-func (in Injection) Finish(from replay.View) func(replay.View) grammar.Command {
-	end := from.Now() + sm.Time(finishRounds*electionRound(from))
-	return func(v replay.View) grammar.Command {
-		awaited := in.Awaited(v)
-		left := time.Duration(end - v.Now())
-		if awaited == nil || left < grammar.DurationMin {
-			return nil
-		}
-		return grammar.RunUntil{Cond: awaited, Timeout: left}
-	}
-}
-
-// Awaited returns what must happen next for the truncation to end. After the removal, that is the write of the entries that
-// take the place of the old ones. It is nil if nothing is left.
-func (in Injection) Awaited(v replay.View) (next cond.Cond) {
-	switch p := in.Progress(v); {
-	case p.Fate == replay.FateUndecided:
-		next = cond.CommitTerm{Op: cond.Greater, N: in.Term}
-		for _, node := range slices.Compact(slices.Sorted(slices.Values(append(p.Holders, in.Node)))) {
-			next = either(next, cond.Index{What: cond.Commit, Node: node, Op: cond.GreaterEqual, N: in.Index})
-		}
-	case p.InProgress():
-		next = removed(v, in.entry(v).Machine, p.removers(v))
-	default:
-		next = replacement(v, v.Machine(p.Removal.Request))
-	}
-
-	if next == nil || v.Holds(next) { // a bug of raft can keep the fate open
-		return nil
-	}
-	return next
-}
-
-// replacement waits for the next move of a request, or else of its disk write, which a pipelined disk ends later.
-func replacement(v replay.View, request replay.MachineView) cond.Cond {
-	op := request
-	if op.Known() && !op.Open() {
-		op = facts.EffectAs(v, request, catalog.StoresBy)
-	}
-	if !facts.IsOpen(op) {
-		return nil
-	}
-	return cond.Not{C: cond.MachineIs{Machine: op.Ref(), State: op.StateName()}}
+func anyFollower(v replay.View, leader string, has func(node string) bool) bool {
+	return slices.ContainsFunc(v.Roster(), func(node string) bool { return node != leader && has(node) })
 }

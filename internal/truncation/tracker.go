@@ -1,6 +1,7 @@
 package truncation
 
 import (
+	"slices"
 	"sort"
 
 	"raftscope/internal/grammar"
@@ -37,24 +38,56 @@ type Tracker struct {
 // At returns the progress of the newest truncation up to a moment. ok is false if there is none, or if the part of a long run
 // that is loaded does not show what came of it.
 func (t *Tracker) At(v replay.View) (p Progress, ok bool) {
-	if len(v.CutCommands())+len(v.Faults()) == 0 {
-		return p, false
-	}
-	t.follow(v)
-
-	n := sort.Search(len(t.all), func(i int) bool { return t.all[i].Event >= v.Events() })
+	in, ok := t.newest(v)
 	switch {
-	case n == 0:
+	case !ok:
 		return p, false
-	case t.ended.Event == t.all[n-1].Event && t.ended.End < v.Events():
+	case t.hasEnded(in, v):
 		return t.ended, true
 	}
 
-	p = t.all[n-1].Progress(v)
+	p = in.Progress(v)
 	if p.isFinal() && v.Timeline().IsSettled(v.Events()) {
 		t.ended = p
 	}
 	return p, p.Fate != ""
+}
+
+// OnCourse returns the truncation that is in progress at a moment, unless its cut has healed too early. It is much cheaper than At.
+func (t *Tracker) OnCourse(v replay.View) (in Injection, ok bool) {
+	in, ok = t.newest(v)
+	if !ok || t.hasEnded(in, v) {
+		return in, false
+	}
+
+	p := Progress{Injection: in, Fate: in.fate(v), Holders: in.holders(v), Healer: in.healer(v)}
+	return in, p.stage(v) != Ended && !p.needsNewPlan()
+}
+
+// newest returns the last injection up to a moment.
+func (t *Tracker) newest(v replay.View) (_ Injection, ok bool) {
+	if len(v.CutCommands())+len(v.Faults()) == 0 {
+		return Injection{}, false
+	}
+	t.follow(v)
+
+	n := sort.Search(len(t.all), func(i int) bool { return t.all[i].Event >= v.Events() })
+	if n == 0 {
+		return Injection{}, false
+	}
+	return t.all[n-1], true
+}
+
+func (t *Tracker) hasEnded(in Injection, v replay.View) bool {
+	return t.ended.Event == in.Event && t.ended.End < v.Events()
+}
+
+// Clone returns a tracker for another goroutine.
+func (t *Tracker) Clone() Tracker {
+	clone := *t
+	clone.all = slices.Clip(t.all)
+	clone.actions = slices.Clip(t.actions)
+	return clone
 }
 
 // ActedSince reports whether the user has changed the cluster between a position and the view that At was last called with.

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
@@ -69,6 +70,18 @@ func (c *cluster) run(script func(replay.View) grammar.Command) {
 	}
 }
 
+// step runs to the next stop.
+func (c *cluster) step() {
+	var finder stops.Finder
+	from := c.view()
+	c.run(func(v replay.View) grammar.Command {
+		if v == from || finder.IsSkipped(v) {
+			return grammar.Step{N: 1}
+		}
+		return nil
+	})
+}
+
 func (c *cluster) finish() truncation.Progress {
 	c.run(c.progress().Finish(c.view()))
 	return c.progress()
@@ -79,21 +92,21 @@ func TestStepsPassEachStage(t *testing.T) {
 		options, first string
 		most           int
 	}{
-		{"seed=1", "step", 30}, {"seed=2", "step", 30}, {"seed=3 nodes=5", "step", 40}, {"seed=4", "client rate=200 ; step", 40},
+		{"seed=1", "step", 18}, {"seed=2", "step", 18}, {"seed=3 nodes=5", "step", 22}, {"seed=4", "client rate=200 ; step", 22},
 	} {
 		c := start(t, k.options)
 		c.must("write n1 set x 1 ; " + k.first + " ; truncate exec@1 wait=off")
 
 		var stages []truncation.Stage
 		for c.progress().InProgress() && len(stages) <= k.most {
-			c.run(c.progress().Step(c.view()))
+			c.step()
 			stages = append(stages, c.progress().Stage)
 		}
 
 		steps := len(stages)
 		t.Logf("%v: %d steps", k, steps)
 		want := []truncation.Stage{truncation.Electing, truncation.Committing, truncation.Removing, truncation.Ended}
-		if got := slices.Compact(stages); !slices.Equal(got, want) || steps < 15 || steps > k.most {
+		if got := slices.Compact(stages); !slices.Equal(got, want) || steps < 12 || steps > k.most {
 			t.Errorf("%v: %d steps pass the stages %v", k, steps, got)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 // Pace is the speed of a run. At most one field is set. With none, the run is as fast as possible.
 type Pace struct {
-	PerSecond int     // visible instants per second of real time, up to paceMax
+	PerSecond int     // steps per second of real time, up to paceMax
 	Factor    float64 // of real time, from FactorMin to paceMax
 }
 

@@ -1,0 +1,60 @@
+package truncation
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Finish returns a script that runs a cluster from a moment to the end of the truncation, or until that is overdue. It is called
+// after each of its commands, and returns the next one, or nil.
+func (in Injection) Finish(from replay.View) func(replay.View) grammar.Command {
+	end := from.Now() + sm.Time(finishRounds*electionRound(from))
+	return func(v replay.View) grammar.Command {
+		awaited := in.Awaited(v)
+		left := time.Duration(end - v.Now())
+		if awaited == nil || left < grammar.DurationMin {
+			return nil
+		}
+		return grammar.RunUntil{Cond: awaited, Timeout: left}
+	}
+}
+
+// Awaited returns what must happen next for the truncation to end. After the removal, that is the write of the entries that
+// take the place of the old ones. It is nil if nothing is left.
+func (in Injection) Awaited(v replay.View) (next cond.Cond) {
+	switch p := in.Progress(v); {
+	case p.Fate == replay.FateUndecided:
+		next = cond.CommitTerm{Op: cond.Greater, N: in.Term}
+		for _, node := range slices.Compact(slices.Sorted(slices.Values(append(p.Holders, in.Node)))) {
+			next = either(next, cond.Index{What: cond.Commit, Node: node, Op: cond.GreaterEqual, N: in.Index})
+		}
+	case p.InProgress():
+		next = removed(v, in.entry(v).Machine, p.removers(v))
+	default:
+		next = replacement(v, v.Machine(p.Removal.Request))
+	}
+
+	if next == nil || v.Holds(next) { // a bug of raft can keep the fate open
+		return nil
+	}
+	return next
+}
+
+// replacement waits for the next move of a request, or else of its disk write, which a pipelined disk ends later.
+func replacement(v replay.View, request replay.MachineView) cond.Cond {
+	op := request
+	if op.Known() && !op.Open() {
+		op = facts.EffectAs(v, request, catalog.StoresBy)
+	}
+	if !facts.IsOpen(op) {
+		return nil
+	}
+	return cond.Not{C: cond.MachineIs{Machine: op.Ref(), State: op.StateName()}}
+}
