@@ -36,7 +36,7 @@ func (d *digest) read(v replay.View) {
 	}
 	commands := v.Commands()
 	for _, i := range commands[sort.Search(len(commands), func(k int) bool { return int(commands[k]) >= d.next }):] {
-		if _, starts := recorded.At(t, int(i)).Typed.(grammar.Cluster); !starts && command(t, int(i)) != "" {
+		if _, starts := recorded.At(t, int(i)).Typed.(grammar.Cluster); !starts && needsLine(recorded.At(t, int(i))) {
 			d.events = append(d.events, int(i))
 		}
 	}
@@ -75,7 +75,7 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 		case e.Type != sm.Command:
 			l.text = s.Alias.In(narrate.SentenceAbout(v, i, i+1, narrate.Notable(t, i)))
 		case !slices.Contains(s.Refused, i):
-			l.text = command(t, i)
+			l.text = s.Alias.In(command(t, i))
 		}
 		if l.text == "" {
 			continue

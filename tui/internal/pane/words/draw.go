@@ -20,7 +20,8 @@ type shown struct {
 	timeline *replay.Timeline
 	alias    *pane.Aliases
 	events   int
-	refused  int // number of refused commands
+	isLast   bool // no later event is known
+	refused  int  // number of refused commands
 	now      sm.Time
 	w, h     int
 	hurried  bool
@@ -86,7 +87,7 @@ func (p *Pane) update(s *pane.Scene, w, h int) {
 	if s.Hurried && s.Traffic != nil {
 		v = s.Traffic.View
 	}
-	from := shown{v.Timeline(), s.Alias, v.Events(), len(s.Refused), v.Now(), w, h, s.Hurried}
+	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried}
 	if p.shown == from {
 		return
 	}
@@ -101,7 +102,7 @@ func (p *Pane) update(s *pane.Scene, w, h int) {
 		p.lines = p.digest.lines(s, v, h, p.lines)
 		p.now = max(0, len(p.lines)-1)
 	} else {
-		p.lines, p.now = story(s, w, h, p.lines)
+		p.lines, p.now = p.story(s, w, h)
 	}
 	p.cursor = max(-p.now, min(p.cursor, len(p.lines)-1-p.now))
 }

@@ -31,8 +31,11 @@ const (
 	instantsBack = 64
 	// eventsBack is how many events of one instant are searched.
 	eventsBack = 4096
-	// commandMax is how many characters of a command are shown.
+	// commandMax is how many characters a command's sentence may have.
 	commandMax = 200
+
+	commandSign = string(theme.Fault) + " "
+	nothingNew  = "Nothing new."
 )
 
 // past returns the newest sentences, at most n, the newest first. It takes those that are among the old
@@ -41,37 +44,54 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 	v, t := s.View, s.View.Timeline()
 	for to, tries := wholeInstant(v), 0; to > t.FirstEvent() && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
-		told := false // a command needs no line if its effects have one
-		for _, part := range slices.Backward(slices.Collect(narrate.InstantParts(t, max(from, to-eventsBack), to))) {
-			l := line{part: part, at: t.At(part.To).Now()}
-			known := slices.IndexFunc(old, func(l line) bool { return l.part == part })
-			switch {
-			case part.Command && (told || slices.Contains(s.Refused, part.From)):
-			case known >= 0:
-				l.text, l.machine = old[known].text, old[known].machine
-			case part.Command:
-				l.text = command(t, part.From)
-			default:
-				l.machine = subject(t, part)
-				l.text = s.Alias.In(narrate.SentenceAbout(v, part.From, part.To, narrate.TellInstant(t, part.From, part.To)))
-			}
-			if told = l.text != "" && !part.Command; l.text != "" {
-				lines = append(lines, l)
-			}
-		}
+		lines = append(lines, tell(s, from, to, old)...)
 		to = from
 	}
 	return lines[:min(n, len(lines))]
 }
 
-// wholeInstant returns the number of events at the end of the view's last instant, or before its next
+// tell is past for some events of one instant. A fault that ends by itself joins the sentence before it, which may be its cause.
+func tell(s *pane.Scene, from, to int, old []line) (lines []line) {
+	t := s.View.Timeline()
+	told := false  // a command needs no line if its effects have one
+	joins := false // the last line so far is about the end of a fault
+	for _, part := range slices.Backward(slices.Collect(narrate.InstantParts(t, max(from, to-eventsBack), to))) {
+		l := line{part: part, at: t.At(part.To).Now()}
+		known := slices.IndexFunc(old, func(l line) bool { return l.part == part })
+		switch {
+		case part.Command && (told || slices.Contains(s.Refused, part.From)):
+		case known >= 0:
+			l.text, l.machine = old[known].text, old[known].machine
+		case part.Command:
+			l.text = s.Alias.In(command(t, part.From))
+		default:
+			l.machine = subject(t, part)
+			l.text = s.Alias.In(narrate.SentenceAbout(t.At(to), part.From, part.To, narrate.TellInstant(t, part.From, part.To)))
+		}
+
+		switch last := len(lines) - 1; {
+		case l.text == "":
+		case joins:
+			l.text += " " + strings.TrimPrefix(lines[last].text, commandSign)
+			l.part.To = lines[last].part.To
+			lines[last] = l
+		default:
+			lines = append(lines, l)
+		}
+		joins = part.Command && !recorded.IsGiven(t, part.From) && (told || l.text != "")
+		told = l.text != "" && !part.Command
+	}
+	return lines
+}
+
+// wholeInstant returns the number of events at the end of the view's last instant, or before the user's next
 // command. In the middle of it, a sentence could miss what made it true.
 func wholeInstant(v replay.View) int {
 	t, n := v.Timeline(), v.Events()
 	if n == 0 {
 		return 0
 	}
-	for end := min(t.EndOfInstant(n-1), n+eventsBack); n < end && t.Event(n).Type != sm.Command; n++ {
+	for end := min(t.EndOfInstant(n-1), n+eventsBack); n < end && !recorded.IsGiven(t, n); n++ {
 	}
 	return n
 }
@@ -87,57 +107,31 @@ func subject(t *replay.Timeline, part narrate.InstantPart) *replay.Machine {
 	return nil
 }
 
-// command returns the line for a command whose effects have none. It is empty for commands that
-// only let time pass, for plans, which the cockpit shows by itself, and for refused commands.
+// command returns the line for a command whose effects have none, or "".
 func command(t *replay.Timeline, event int) string {
-	c := recorded.At(t, event)
-	if _, isPlan := c.Plan(); isPlan || c.Refused || c.Class == grammar.WaitClass {
+	if !needsLine(recorded.At(t, event)) {
 		return ""
 	}
-	switch typed := c.Typed.(type) {
-	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
-		return ""
-	case grammar.Client:
-		return string(theme.Fault) + " " + grid.Clean(load(typed))
-	}
-	return string(theme.Fault) + " " + grid.Clean(human.Clip(t.Event(event).Text, commandMax))
+	return commandSign + grid.Clean(narrate.Sentence(t.At(event+1), human.Clip(narrate.TellCommand(t, event), commandMax)))
 }
 
-// load describes a client in the background.
-func load(c grammar.Client) string {
-	call := "request"
-	switch c.Mix.Get {
-	case 0:
-		call = "write"
-	case c.Mix.Sum():
-		call = "read"
+// needsLine is false for commands that only let time pass, for plans, which the cockpit shows by itself, and for refused commands.
+func needsLine(c recorded.Command) bool {
+	switch c.Typed.(type) {
+	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
+		return false
 	}
-	text := "load of " + human.Count(c.Rate, call) + " a second"
-	if c.Concurrency > 0 {
-		text = "load of " + call + "s from " + human.Count(c.Concurrency, "caller")
-	}
-	if c.Concurrency > 0 && c.Rate > 0 {
-		text += ", at most " + human.Thousands(c.Rate) + " a second"
-	}
-	if c.Node != grammar.LeaderNode {
-		text += " on " + c.Node
-	}
-	if c.Calls > 0 {
-		text += ", " + human.Thousands(c.Calls) + " in all"
-	}
-	if c.Retry {
-		text += ", with retries"
-	}
-	return text
+	_, isPlan := c.Plan()
+	return !isPlan && !c.Refused && c.Class != grammar.WaitClass
 }
 
 // story returns the lines for a number of rows, and which one is the present. The present may take
 // several rows. Two earlier lines and one that comes next have room next to it, more if the band is
 // high.
-func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
+func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 	v := s.View
-	earlier := past(s, max(2, h/2)+1, old)
-	present := line{when: "now", text: "Nothing new.", at: v.Now()}
+	earlier := past(s, max(2, h/2)+1, p.lines)
+	present := line{when: "now", text: nothingNew, at: v.Now()}
 	switch {
 	case v.Events() == 0:
 		present.text = "Nothing has happened yet."
@@ -165,13 +159,13 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 	}
 	lines = append(lines, present)
 	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
-	for _, n := range narrate.Coming(after, room-len(earlier)) {
+	for _, n := range p.coming(s, after, w, room-len(earlier)) {
 		text := s.Alias.In(n.Text)
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
-		switch held := n.Machine != nil && after.Of(n.Machine).IsHeld(); {
-		case n.At != 0:
-			l.when = "+" + human.Duration(max(0, n.At-v.Now()))
-		case len(lines) == len(earlier)+1 && !held:
+		switch {
+		case n.At > v.Now():
+			l.when = "+" + human.Duration(n.At-v.Now())
+		case len(lines) == len(earlier)+1 && !isHeld(after, n):
 			l.when = "next"
 		}
 		lines = append(lines, l)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/stops"
 	"raftscope/replay"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -17,6 +18,7 @@ type Pane struct {
 	pane.Base
 	shown  shown
 	digest digest
+	stops  stops.Finder
 	lines  []line
 	now    int // the line of the present; in a hurry, the newest one
 	cursor int // relative to the present
@@ -26,6 +28,7 @@ type Pane struct {
 // Move implements pane.Mover.
 func (p *Pane) Move(to *replay.Timeline) {
 	p.shown.timeline, p.digest = nil, digest{}
+	p.stops = stops.Finder{}
 	p.lines = slices.Clone(p.lines)
 	for i := range p.lines {
 		p.lines[i].machine = pane.Same(p.lines[i].machine, to)

@@ -188,7 +188,7 @@ func TestRefused(t *testing.T) {
 	for _, listed := range []bool{true, false} {
 		g.Clear()
 		p.Draw(g.All(), s, true)
-		if strings.Contains(g.Plain(), "elect n1") != listed {
+		if strings.Contains(g.Plain(), "n1 is told to campaign") != listed {
 			t.Errorf("refused %v:\n%s", s.Refused, g.Plain())
 		}
 		s.Refused = []int{tl.Events() - 1}

@@ -1,0 +1,71 @@
+package words
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stops"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+)
+
+const (
+	// instantsAhead is how far a frame searches for the next stop. An election of seven nodes fits in.
+	instantsAhead = 200
+	// dueSlack is how much later than announced an operation can end, because each gets an instant of its own.
+	dueSlack = sm.Time(100 * time.Nanosecond)
+)
+
+// coming returns up to n things that come after a moment. The first one is the next step: as it is recorded, or else as it is expected.
+func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.Next {
+	if n <= 0 {
+		return nil
+	}
+	expected := p.expected(v, n)
+	stop, ok := p.stops.NextWithin(v, instantsAhead)
+	if !ok {
+		return expected
+	}
+
+	// A forecast that came true stays, so that a step back shows the lines that the user has seen.
+	if len(expected) > 0 && expected[0].At != 0 && expected[0].At <= stop.At && stop.At <= expected[0].At+dueSlack {
+		return expected
+	}
+
+	later := slices.DeleteFunc(expected, func(next narrate.Next) bool { return next.At <= stop.At && !isHeld(v, next) })
+	return slices.Insert(later[:min(len(later), n-1)], 0, announce(s, stop, w))
+}
+
+// expected returns what comes next, as far as the events up to a moment tell. It leaves out what the steps of a truncation skip.
+func (p *Pane) expected(v replay.View, n int) []narrate.Next {
+	in, ok := p.stops.Truncations.OnCourse(v)
+	if !ok {
+		return narrate.Coming(v, n)
+	}
+
+	if next, ok := narrate.FirstDue(v, in.Watches); ok {
+		return []narrate.Next{next}
+	}
+	if clause := in.Progress(v).NextStep(v); clause != "" {
+		return []narrate.Next{{Text: narrate.Sentence(v, clause)}}
+	}
+	return slices.DeleteFunc(narrate.Coming(v, n), func(next narrate.Next) bool { return !isHeld(v, next) })
+}
+
+// announce returns the beginning of what the band will say at a stop.
+func announce(s *pane.Scene, stop stops.Stop, w int) narrate.Next {
+	next := narrate.Next{At: stop.At, Text: nothingNew}
+	if lines := tell(s, stop.From, stop.To, nil); len(lines) > 0 {
+		next.Text = fit(lines[0].text, w, 1)[0]
+		if s.View.Of(lines[0].machine).Known() {
+			next.Machine = lines[0].machine
+		}
+	}
+	return next
+}
+
+func isHeld(v replay.View, next narrate.Next) bool {
+	return next.Machine != nil && v.Of(next.Machine).IsHeld()
+}
