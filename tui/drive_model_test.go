@@ -264,3 +264,10 @@ func (c *cockpit) undoWithoutResult() (finish func()) {
 func (c *cockpit) isInTree() bool {
 	return c.m.display.page() == pageTree && c.focus() == regionSubject && c.dialog() == nil
 }
+
+// stallFigures keeps the live view from getting new figures, as on a computer that is overloaded.
+func (c *cockpit) stallFigures() (resume func()) {
+	c.until(func() bool { return !c.m.watch.busy })
+	c.m.watch.busy = true
+	return c.m.watch.release
+}

@@ -24,7 +24,7 @@ func TestStoryFailedWrites(t *testing.T) {
 		c := liveCockpit(t, "cluster leader=n1", size[0], size[1], "run until leader")
 		c.command("client rate=20 set=1; advance 2s; run until idle and logs equal; cut n2 n3 > n1; write n1 set lucky 1; advance 10ms; crash n1; advance 4s")
 		c.keys("backspace").shows(liveTitle)
-		c.keys("pgdown", "enter").matches(`writes failed: \d+ (was|were) applied anyway`)
+		c.downTo("› never stored").keys("enter").matches(`writes failed: \d+ (was|were) applied anyway`)
 		c.keys("g", "enter").shows("was applied, although the client got an error", "lucky=1")
 		c.keys("backspace").shows("client was told", "never stored")
 		c.keys("backspace").shows("1 live", "› never stored")

@@ -127,6 +127,9 @@ func (st *status) headerParts() []headerPart {
 	default:
 		parts = append(parts, headerPart{wallClock, theme.Ink})
 	}
+	if lag := st.scene.Lag; lag > 0 && st.scene.Hurried {
+		parts = slices.Insert(parts, 1, headerPart{" view is " + human.Rounded(lag, 1) + " old ", theme.Past})
+	}
 	if st.unkept {
 		parts = slices.Insert(parts, 1, headerPart{autosaveFails, theme.Strong})
 	}

@@ -304,8 +304,8 @@ func TestLongRunPlaysAcrossParts(t *testing.T) {
 func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	tier.Slow(t)
 	c := slowCockpit(t).keys(":", "goto 14s", "enter")
-	c.hides("the last 30 s")
-	c.shows("slowest of the last 2 s")
+	c.hides("in 30 s")
+	c.shows("slowest in 2 s")
 	c.keys("4").hides("too high")
 	c.keys("2", "g").screen()
 	c.keys("j", "j", "j", "j", "j").shows("t2 no-op", "=c1-1")

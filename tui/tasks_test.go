@@ -38,7 +38,7 @@ func TestStoryStartLoadAndWatchIt(t *testing.T) {
 		c.shows("L load")
 		c.keys("L", "1").runFor(50 * time.Millisecond)
 		c.shows("running 1x", "load 20/s", "1 live")
-		c.keys("space").types("advance 2s").shows("In the last 2", "writes a second succeeded", "writes/s", "p50", "p99", "disk busy")
+		c.keys("space").types("advance 2s").shows("In the last 2", "writes a second succeeded", "ok/s", "p50", "p99", "disk busy")
 	})
 }
 
@@ -62,7 +62,7 @@ func TestStoryNameTheCauseOfTheSlowestWrite(t *testing.T) {
 	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().types("delay append n1 by=80ms count=1 ; advance 1s")
-		write := c.keys("g").matches(`› +(set k\d+ c1-\d+)`)
+		write := c.keys("g").matches(markedWrite)
 		c.keys("enter").shows(write + " took")
 		c.says("n1's disk, delayed by rule 1")
 	})

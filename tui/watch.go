@@ -16,6 +16,9 @@ import (
 // figuresEvery is the shortest real time between two changes of the figures while the clock runs.
 const figuresEvery = 250 * time.Millisecond
 
+// oldFigures is how far the figures may be behind before the header says so.
+const oldFigures = time.Second
+
 // readableRate is how many steps per second a person can follow in words.
 const readableRate = 8
 
@@ -23,6 +26,7 @@ const readableRate = 8
 type watch struct {
 	window health.TrafficWindow
 	read   time.Time        // when the figures were taken
+	fresh  time.Time        // when their moment was last on the screen
 	due    bool             // newer ones are wanted
 	busy   bool             // a goroutine takes them
 	next   *replay.Timeline // to which the window moves after that; may be nil
@@ -60,6 +64,7 @@ func (w *watch) follow(d *display, runs, races bool) bool {
 		s.Touch()
 	}
 	was := s.Traffic
+	s.Lag = 0
 	if !on {
 		w.movePane(s.View.Timeline())
 		if was != nil {
@@ -102,6 +107,15 @@ func (w *watch) update(s *pane.Scene, runs bool) {
 	isUrgent := s.Traffic.Unread || s.Traffic.View.Timeline() != s.View.Timeline()
 	hasRested := !runs || s.RealTime().Sub(w.read) >= figuresEvery
 	w.due = isUrgent || s.Traffic.View != s.View && hasRested
+
+	if s.Traffic.View == s.View {
+		w.fresh = s.RealTime()
+	}
+
+	// At a high pace, even figures that are on time are seconds of the run behind.
+	if lag := s.View.Now() - s.Traffic.View.Now(); time.Duration(lag) > oldFigures && s.RealTime().Sub(w.fresh) > oldFigures {
+		s.Lag = lag
+	}
 }
 
 // standsIn reports whether the figures of one moment may stay until those of another are ready. Otherwise each step would flicker.
@@ -124,12 +138,14 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 		return nil
 	}
 	w.busy = true
+	began := s.RealTime()
 	return offload(func() func() {
 		f := w.window.At(v)
 		return func() {
 			w.release()
 			if s.Traffic == old { // else the user has moved on, or the view has gone
 				w.showFigures(s, f)
+				w.fresh = began
 				w.moved = w.moved || v.Timeline() != s.View.Timeline()
 			}
 		}

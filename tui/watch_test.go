@@ -13,7 +13,10 @@ import (
 	"raftscope/sm"
 )
 
-const liveTitle = "slowest of the last 30 s"
+// markedWrite finds the command in the row of the cursor.
+const markedWrite = `›.* (set k\d+ c1-\d+)`
+
+const liveTitle = "slowest in 30 s"
 
 // underLoad returns a cockpit that has watched n1 lead under load for two seconds.
 func underLoad(t *testing.T, w, h int) *cockpit {
@@ -28,7 +31,7 @@ func underLoad(t *testing.T, w, h int) *cockpit {
 // figuresAsWords returns what the headline must say about the figures next to the charts.
 func (c *cockpit) figuresAsWords() string {
 	c.t.Helper()
-	rate, median, inFlight := c.matches(`writes/s +(\d+)`), c.matches(`p50 +([\d.]+ ms)`), c.matches(`\n in flight +([\d.]+)`)
+	rate, median, inFlight := c.matches(`ok/s +(\d+)`), c.matches(`p50 +([\d.]+ ms)`), c.matches(`\n in flight +([\d.]+)`)
 	return rate + " writes a second succeeded (median " + median + ", " + inFlight + " in flight)."
 }
 
@@ -38,13 +41,14 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.hides("Nothing new.")
 	c.says(c.figuresAsWords())
 
-	newest := c.matches(`› +(set k\d+ c1-\d+)`)
+	newest := c.matches(markedWrite)
 	c.command("advance 200ms")
-	stopped := c.keys("k").matches(`› +(set k\d+ c1-\d+)`)
+	stopped := c.keys("k").matches(markedWrite)
 	c.command("advance 500ms")
-	c.shows("› "+stopped, "slowest (frozen)", "G follows again")
+	c.matches(`›.* ` + stopped)
+	c.shows("slowest (frozen)", "G follows again")
 	c.hides(liveTitle)
-	if now := c.keys("G").matches(`› +(set k\d+ c1-\d+)`); now == stopped || now == newest {
+	if now := c.keys("G").matches(markedWrite); now == stopped || now == newest {
 		t.Errorf("the cursor has stayed on %s", now)
 	}
 
@@ -73,7 +77,7 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
 	c.says("In the last 3 s, " + c.figuresAsWords() + " Writes waited for n1's disk (")
-	c.shows("█ disk", "most: n1's disk")
+	c.shows("main wait: n1's")
 	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
 }
 
@@ -84,7 +88,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.command("client rate=160 set=1 ; delay disk n3 by=20ms ; advance 2500ms")
 	c.matches(`n3 +follower +term \d( +\d+){4} `)
 	c.command("crash n2 ; advance 1s")
-	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
+	c.keys("g").matches(`›.* set .*n3's disk, delayed by rule 1`)
 	c.keys("enter").matches(`it spent [\d.]+ ms on n3's disk`)
 	c.keys("i").shows("more lines, press j")
 	c.keys("G").says("mostly because of the offline node n2 and n3's disk")
@@ -105,8 +109,8 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.matches(`In the last 700 ms, \d+ writes failed while there was no leader\.`)
-	c.matches(`writes/s +0 `)
+	c.matches(`No write has succeeded for 7\d\d ms\.\s+There is no leader\.`)
+	c.matches(`ok/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
 	c.says(c.figuresAsWords())
@@ -122,14 +126,15 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	c.command("delay append n1 by=80ms count=1 ; advance 3s")
-	took := c.matches(liveTitle + `.*\n +set k\d+ c1-\d+ +(\d\d\.\d ms)`)
-	write := c.keys("g").matches(`› +(set k\d+ c1-\d+) +` + took + ".*n1's disk")
+	took := c.matches(liveTitle + ` +(\d\d\.\d ms)`)
+	write := c.keys("g").matches(`›.* ` + took + ` +(set k\d+ c1-\d+) .*n1's disk`)
 	present := c.at().Now()
 	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live view")
 	if w := c.selected(); w.Since() != c.at().Now() {
 		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.at().Now())
 	}
-	c.keys("backspace").shows("1 live", "› "+write)
+	c.keys("backspace").shows("1 live")
+	c.matches(`›.* ` + write)
 	if now := c.at().Now(); now != present {
 		t.Errorf("backspace returned to %v instead of %v", now, present)
 	}
@@ -167,20 +172,19 @@ func TestJumpTracesInTheBackground(t *testing.T) {
 	c := newCockpit(t, runSource(loadedRun(t, 200, "advance 3s")), 120, 36).keys("home")
 	work := c.pressWithoutWork("end")
 	c.shows("Adding up the writes.")
-	c.hides("writes/s", " %")
+	c.hides("ok/s", " %")
 	c.resume(work).says("In the last 3 s, " + c.figuresAsWords())
 }
 
-// What is stuck comes first, and the newest period still has room.
-func TestStuckComesBeforeThePresent(t *testing.T) {
+func TestStuckFollowsTheOutage(t *testing.T) {
 	tier.Slow(t)
 	c := underLoad(t, 80, 24)
 	c.command("hold append n1 ; advance 3s")
 	wrong := c.scene().Traffic.Wrong
-	if len(wrong) == 0 || !strings.HasPrefix(wrong[0].Text, strings.TrimSpace(c.line(c.layout().headline.Y))) {
+	if len(wrong) == 0 {
 		t.Fatalf("%q is wrong:\n%s", wrong.Texts(), c.screen())
 	}
-	c.says(wrong[0].Text + " In the last 3 s, no write succeeded")
+	c.says("✗ No write has succeeded for 3 s. " + wrong[0].Text)
 }
 
 func TestSnapshotInTransitFollowsThePresent(t *testing.T) {
@@ -217,10 +221,54 @@ func TestWatchRealServers(t *testing.T) {
 	c.keys("end", "4").shows("shuts down")
 }
 
-func TestLegendKeepsItsSigns(t *testing.T) {
+func TestChartNamesTheMainWait(t *testing.T) {
 	tier.Slow(t)
-	const legend = "waits:  █ disk  ░ network  ▒ code  · other   most: "
-	c := liveCockpit(t, "cluster seed=1 leader=n2", 80, 24, "run until leader")
+	const legend = "main wait: "
+	c := liveCockpit(t, "cluster seed=1 leader=n2", 160, 24, "run until leader")
 	c.types("client rate=20 set=1 ; delay append-rpc n2>all by=30ms ; advance 1s").shows(legend + "the network to ")
 	c.types("clear all ; delay disk n2 by=50ms ; advance 3s").shows(legend + "n2's disk")
+}
+
+func TestOutageLeadsTheLiveView(t *testing.T) {
+	tier.Slow(t)
+	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 50}} {
+		c := underLoad(t, size[0], size[1])
+		c.shows("−15 s")
+		c.hides("▒")
+
+		c.types("cut n1 ; advance 1200ms").shows("✗ No write has succeeded for 1.2 s.", "▒ outage")
+		c.matches(`ok/s +0 .*▒▒`)
+		c.matches(`p50 +– .*▒▒`)
+		c.matches(`› undecided +\d+ +set k\d+ c1-\d+ +n1 was cut off`)
+
+		c.types("advance 3s ; heal ; advance 10s").shows("› lost", "▒ outage", "−30 s")
+		c.hides("No write has succeeded")
+	}
+}
+
+func TestFrozenCursorStaysOnItsWrite(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	write := c.keys("g").matches(markedWrite)
+	c.types("cut n1 ; advance 1200ms").shows("undecided")
+	if got := c.matches(markedWrite); got != write {
+		t.Errorf("the cursor has moved from %s to %s", write, got)
+	}
+}
+
+func TestLiveViewShowsItsAge(t *testing.T) {
+	tier.Slow(t)
+	c := newCockpit(t, runSource(loadedRun(t, 20, "advance 6s")), 80, 24).types("goto 3s").keys("space")
+	resume := c.stallFigures()
+
+	figures := c.scene().Traffic.View.Now()
+	c.until(func() bool { return c.at().Now() > figures+800e6 })
+	c.hides("view is")
+	c.until(func() bool { return c.at().Now() > figures+1500e6 })
+	c.matches(`view is 1\.[56] s old`)
+
+	resume()
+	c.until(func() bool { return !strings.Contains(c.screen(), "view is") })
+	if lag := c.at().Now() - c.scene().Traffic.View.Now(); lag > 1e9 {
+		t.Errorf("the figures are still %v old", lag)
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay"
@@ -24,7 +25,8 @@ type Traffic struct {
 	Failed int     // writes, within the TrafficSpan
 	Never  int     // the same for those that are never answered
 
-	ByFate  facts.FailedWrites // those of Failed and Never
+	ByFate  facts.FailedWrites                // those of Failed and Never
+	Reasons [len(facts.FailedWrites{})]string // how the reason of the newest write of each fate begins; empty if it has none
 	Nodes   []NodeTraffic
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
@@ -37,7 +39,9 @@ type Traffic struct {
 	Sentence string           // restates it
 	Parts    []periods.Period // the time of the table, in its shortest periods
 	MainWait periods.Share    // of the whole table; zero if nothing stands out
+	Outage   *Outage          // nil unless there is one now
 
+	stalls []periods.Period
 	series []Series
 }
 
@@ -83,12 +87,15 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.Newest = w.newest(v, open)
 	if f.Failed+f.Never > 0 {
 		f.ByFate = w.failures.Since(v, min(max(w.t.FirstEvent(), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
+		w.addReasons(f)
 	}
 	f.Wrong = StateAt(v).Wrong(v)
 	f.Shipments = narrate.Shipments(v, "")
 	f.Present = presentOf(&f.Table)
 	f.Sentence = f.sentence()
 	f.MainWait = mainWaitOf(&f.Table)
+	f.stalls = periods.StallsOf(parts, &w.log)
+	f.Outage = f.outage()
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))
 	for i, name := range v.Roster() {
@@ -168,6 +175,25 @@ type Series struct {
 	Points []Point
 	End    sm.Time // of the last one, shortly before now
 	Stacks []Stack // one for each point, and one more from the End until now
+
+	Rest    Point  // from the End until now
+	Outages []bool // one for each of the Stacks
+}
+
+// At returns the point that belongs to one of the Stacks.
+func (s *Series) At(i int) Point {
+	if i == len(s.Points) {
+		return s.Rest
+	}
+	return s.Points[i]
+}
+
+// DropOlderHalf shortens the series to half the TrafficSpan.
+func (s *Series) DropOlderHalf() {
+	older := len(s.Points) / 2
+	s.Points = s.Points[older:]
+	s.Stacks = s.Stacks[older:]
+	s.Outages = s.Outages[older:]
 }
 
 // Series returns the longest series with up to n points, or else the shortest. They have TrafficSlots, or a half or a quarter of it.
@@ -189,7 +215,16 @@ func (w *TrafficWindow) series(f *Traffic, n int) Series {
 			s.Points[i] = cachedPointOf(w.all[from : from+each])
 		}
 	}
-	s.Stacks = f.stacks(s.End-TrafficSpan, sm.Time(each)*slotTime, n+1)
+	s.Rest = pointOf(w.all[to:])
+
+	length := sm.Time(each) * slotTime
+	s.Stacks = f.stacks(s.End-TrafficSpan, length, n+1)
+	s.Outages = make([]bool, n+1)
+	for i := range s.Outages {
+		from := s.End - TrafficSpan + sm.Time(i)*length
+		hasWrites := s.Stacks[i].Total() > 0 || s.At(i).Failed > 0
+		s.Outages[i] = hasWrites && f.isOutage(latency.Span{From: from, To: min(from+length, f.View.Now())})
+	}
 	return s
 }
 

@@ -1,6 +1,8 @@
 package health
 
 import (
+	"slices"
+
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/sm"
@@ -16,6 +18,9 @@ func (s Stack) Total() (sum float64) {
 	}
 	return sum
 }
+
+// Main returns what most of the writes wait for.
+func (s Stack) Main() latency.Class { return latency.Class(slices.Index(s[:], slices.Max(s[:]))) }
 
 // mainWaitOf returns what writes waited for most in a table. It is the zero Share if nothing stands out.
 func mainWaitOf(t *periods.Table) periods.Share {

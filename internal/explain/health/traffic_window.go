@@ -59,6 +59,7 @@ type slotWindow struct {
 	log      periods.Log
 	logged   struct{ from, to int } // the events that it has read
 	failures facts.FailureTracker
+	examples [len(facts.FailedWrites{})]example
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write

@@ -2,20 +2,20 @@ package health
 
 import (
 	"raftscope/internal/base/calls"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Write is a write with its critical path.
+// Write is a write with the main cause of its duration.
 type Write struct {
 	replay.MachineView // its newest attempt
 
 	Status calls.Status
-	Took   sm.Time           // so far, if it is pending
-	Path   []latency.Stretch // without causes, if it is pending
-	Why    latency.Stretch   // what it waits for now, if it is pending
+	Took   sm.Time // so far, if it is pending
 
 	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is pending.
 	Brief, Full string
@@ -53,22 +53,15 @@ func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
 	return x
 }
 
-// openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
+// openWrite only says what a write waits for now. It may have waited behind thousands of others, and its path would be traced again each time.
 func openWrite(v replay.View, m replay.MachineView) Write {
 	first := facts.FirstAttempt(v, m.Machine)
-	parts := latency.CallInOrder(v, first)
-	x := Write{MachineView: m, Path: make([]latency.Stretch, len(parts)), Why: latency.PendingCall(v, m)}
-	for i, p := range parts {
-		x.Path[i] = latency.Stretch{Part: p, Own: true}
-	}
-	x.Took = v.Now() - first.Born()
-	x.Brief = x.Why.Name()
-	return x
+	return Write{MachineView: m, Took: v.Now() - first.Born(), Brief: latency.PendingCall(v, m).Name()}
 }
 
 func endedWrite(v replay.View, m replay.MachineView) Write {
-	x := Write{MachineView: m, Path: latency.CallPath(v, m.Machine), Took: facts.CallOf(v, m.Machine).Took}
-	main := latency.MainCause(x.Path)
+	x := Write{MachineView: m, Took: facts.CallOf(v, m.Machine).Took}
+	main := latency.MainCause(latency.CallPath(v, m.Machine))
 	if main.Took == 0 {
 		return x
 	}
@@ -81,4 +74,27 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 		x.Delayed = main.Cause.Name() + ", delayed by " + fault.Noun()
 	}
 	return x
+}
+
+// example is the newest write of a fate, with the start of its reason.
+type example struct {
+	write  *replay.Machine
+	reason string
+}
+
+// addReasons sets Traffic.Reasons. A reason takes milliseconds, so it is only found anew while the fate can still change.
+func (w *TrafficWindow) addReasons(f *Traffic) {
+	for i, writes := range f.ByFate {
+		fate := facts.Fate(i)
+		if len(writes) == 0 || fate == facts.NeverStored { // the error says why
+			continue
+		}
+
+		newest := writes[len(writes)-1].Machine
+		if w.examples[fate].write != newest || !fate.Decided() {
+			reason := blame.Explain(f.View, f.View.Of(newest), nil)
+			w.examples[fate] = example{newest, narrate.ReasonOf(f.View, &reason).First}
+		}
+		f.Reasons[fate] = w.examples[fate].reason
+	}
 }

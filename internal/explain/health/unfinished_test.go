@@ -84,12 +84,8 @@ func TestWritesInFlightAreAmongTheSlowest(t *testing.T) {
 		slices.Sort(want)
 		slices.Reverse(want)
 		for i, w := range live.Slowest {
-			var bar sm.Time
-			for _, s := range w.Path {
-				bar += s.Took
-			}
-			if w.Took != want[i] || bar != want[i] {
-				t.Errorf("%s: live write %d took %d with a bar of %d, want %d", fault, i, w.Took, bar, want[i])
+			if w.Took != want[i] {
+				t.Errorf("%s: live write %d took %d, want %d", fault, i, w.Took, want[i])
 			}
 		}
 

@@ -16,7 +16,7 @@ type Part struct {
 	From    sm.Time // 0 in averages
 	Took    sm.Time
 	Machine *replay.Machine // what to look at for details; nil in averages
-	Held    bool            // a user holds it; only InOrder says so
+	Held    bool            // a user holds it; only a Stretch says so
 }
 
 func (p Part) end() sm.Time { return p.From + p.Took }
@@ -72,37 +72,7 @@ func byStage(all []Part) []Part {
 	return parts
 }
 
-// InOrder is Parts without adding anything, so each part begins where the last one ended. The time in
-// which a user held an operation is a part of its own. InOrder returns nil for machines that are no
-// writes.
-func InOrder(v replay.View, exec *replay.Machine) (parts []Part) {
-	for _, p := range inOrder(v, exec) {
-		holdsOf(v, p).Split(p.From, p.end(), func(from, to sm.Time, held bool) {
-			p.From, p.Took, p.Held = from, to-from, held
-			parts = append(parts, p)
-		})
-	}
-	return parts
-}
-
-// holdsOf returns when a user held what a write waits for.
-func holdsOf(v replay.View, p Part) replay.Holds {
-	m := v.Of(p.Machine)
-	switch {
-	case p.Stage.Class() == Waiting:
-		return nil
-	case p.Stage != FollowerDisk:
-		return m.Holds()
-	}
-	var all replay.Holds
-	for _, link := range m.Effects() {
-		if catalog.IsDisk(link.Machine.Kind().Model()) { // it removes entries before it stores others
-			all = append(all, v.Of(link.Machine).Holds()...)
-		}
-	}
-	return all
-}
-
+// inOrder is Parts without adding anything, so each part begins where the last one ended.
 func inOrder(v replay.View, exec *replay.Machine) []Part { return appendInOrder(nil, v, exec) }
 
 // appendInOrder puts the parts into an empty slice.

@@ -160,8 +160,8 @@ func TestHeld(t *testing.T) {
 	tl := scenariotest.Run(t, "hold-quorum")
 	for _, v := range []replay.View{tl.AtTime(1.4e9), tl.View()} {
 		var parts []string
-		for _, p := range latency.InOrder(v, v.Exec(2).Machine) {
-			if strings.HasPrefix(p.Name(), "n2's disk") {
+		for _, s := range latency.Path(v, v.Exec(2).Machine) {
+			if p := s.Part; strings.HasPrefix(p.Name(), "n2's disk") {
 				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+latency.Stretch{Part: p, Own: true}.Class().Bar(1))
 			}
 		}

@@ -30,6 +30,8 @@ type Reason struct {
 	Full  string
 	Plain string // without raft's rules
 	Brief string // also without the steps that follow from the others
+
+	First string // no form, but only the first clause, for a row of a list
 }
 
 // teller collects the statements of a reason.

@@ -45,11 +45,21 @@ func formsOf(all []statement) Reason {
 	}
 	plain := paragraph(all)
 
-	all = slices.DeleteFunc(all, func(s statement) bool { return s.isMinor })
 	for i := range all {
 		all[i].effect = ""
 	}
-	return Reason{full, plain, cmp.Or(paragraph(all), plain)}
+	first := paragraph(firstSentence(all))
+
+	all = slices.DeleteFunc(all, func(s statement) bool { return s.isMinor })
+	return Reason{full, plain, cmp.Or(paragraph(all), plain), first}
+}
+
+// firstSentence returns the statements that share the first sentence.
+func firstSentence(all []statement) []statement {
+	if end := slices.IndexFunc(all, func(s statement) bool { return s.words != all[0].words }); end >= 0 {
+		return all[:end]
+	}
+	return all
 }
 
 func paragraph(all []statement) string {

@@ -29,18 +29,23 @@ func (s *Sheet) Episodes(log *Log, span latency.Span) (all Episodes) {
 		return all
 	}
 	parts := s.Parts(log, span)
-
-	succeeds := func(p *Period) bool { return p.OK > 0 }
-	isTroubled := func(p *Period) bool { return len(p.Waits) > 0 || p.Failed+p.Retried > 0 || p.Leaderless > 0 }
-	for _, r := range clusters(parts, isTroubled, succeeds) {
-		if stall, ok := stallOf(parts, r, log); ok {
-			all.Stalls = append(all.Stalls, stall)
-		}
-	}
+	all.Stalls = StallsOf(parts, log)
 
 	fails := func(p *Period) bool { return p.Failed > 0 }
 	for _, r := range clusters(parts, fails, func(*Period) bool { return false }) {
 		all.addFailures(Join(parts[r.first:r.end]...))
+	}
+	return all
+}
+
+// StallsOf returns Episodes.Stalls for the result of Sheet.Parts.
+func StallsOf(parts []Period, log *Log) (all []Period) {
+	succeeds := func(p *Period) bool { return p.OK > 0 }
+	isTroubled := func(p *Period) bool { return len(p.Waits) > 0 || p.Failed+p.Retried > 0 || p.Leaderless > 0 }
+	for _, r := range clusters(parts, isTroubled, succeeds) {
+		if stall, ok := stallOf(parts, r, log); ok {
+			all = append(all, stall)
+		}
 	}
 	return all
 }

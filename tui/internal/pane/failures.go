@@ -111,9 +111,12 @@ func (f *Failures) Len() (n int) {
 // FateRow counts the failed writes of one fate, and shows the newest of them.
 type FateRow struct {
 	Newest Visit
+	Fate   facts.Fate // of that write
 
-	fate, count, about string
-	writes             int
+	Name, Count  string
+	Command, Why string // of that write; Why is its error
+
+	writes int
 }
 
 // FateRows returns at most n rows. If there are more fates, the last row stands for the rest.
@@ -125,14 +128,16 @@ func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
 		}
 		if len(rows) < n {
 			w := all.newest[fate][len(all.newest[fate])-1]
-			about := grid.Clean(human.Clip(w.Label, commandMax)) + "  " + grid.CleanFor(alias.In(w.Told), errorMax)
-			rows = append(rows, FateRow{Newest: w.Visit, fate: latency.FateNames[fate], about: about})
+			rows = append(rows, FateRow{
+				Newest: w.Visit, Fate: facts.Fate(fate), Name: latency.FateNames[fate],
+				Command: grid.Clean(human.Clip(w.Label, commandMax)), Why: grid.CleanFor(alias.In(w.Told), errorMax),
+			})
 		} else {
-			rows[n-1].fate = human.Pick(n, "all fates", "other fates")
+			rows[n-1].Name = human.Pick(n, "all fates", "other fates")
 		}
 		last := &rows[len(rows)-1]
 		last.writes += writes
-		last.count = human.Thousands(last.writes)
+		last.Count = human.Thousands(last.writes)
 	}
 	return rows
 }
@@ -146,7 +151,7 @@ func (r FateRow) Open() Action {
 }
 
 // String returns the row as text.
-func (r FateRow) String() string { return r.fate + "  " + r.count + "  " + r.about }
+func (r FateRow) String() string { return r.Name + "  " + r.Count + "  " + r.Command + "  " + r.Why }
 
 // DrawFates draws a header in row y, and the rows below it. Their names begin in column x, and their writes in column at.
 func DrawFates(c grid.Canvas, x, at, y int, rows []FateRow) {
@@ -157,7 +162,7 @@ func DrawFates(c grid.Canvas, x, at, y int, rows []FateRow) {
 	c.Right(at-2, y, theme.Soft, "writes")
 	c.Text(at, y, theme.Soft, "for example")
 	for i, r := range rows {
-		c.Cut(x, y+1+i, c.Right(at-2, y+1+i, theme.Strong, r.count)-x-1, theme.Ink, r.fate)
-		c.Line(at, y+1+i, theme.Ink, r.about)
+		c.Cut(x, y+1+i, c.Right(at-2, y+1+i, theme.Strong, r.Count)-x-1, theme.Ink, r.Name)
+		c.Line(at, y+1+i, theme.Ink, r.Command+"  "+r.Why)
 	}
 }

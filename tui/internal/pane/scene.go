@@ -50,6 +50,7 @@ type Scene struct {
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
+	Lag     sm.Time         // how much older, once a person would notice; else 0. It does not change Version
 	Loaded  bool            // requests keep arriving
 	Hurried bool            // more happens than a person can read
 

@@ -66,8 +66,11 @@ const (
 // Levels are the heights of a cell in a chart, in eighths. CPUBar is not among them, because in ASCII it does not look low.
 var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
 
-// Layers fill the cells of a stacked chart, from the bottom up. The last one is for the rest.
-var Layers = [...]rune{DiskLane, Perhaps, '▒', Waiting}
+// Signs of the charts over time.
+const (
+	Hanging = '▀' // half a cell of a column that hangs down
+	Outage  = '▒' // writes wait or fail, and none succeeds
+)
 
 // TimerEnds are the last cell of a TimerBar, from one to seven eighths.
 var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
@@ -81,6 +84,6 @@ var ASCII = map[rune]byte{
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
 	Sibling: '+', Untaken: ')', Moves: '}', Pause: 'S', NotYet: 'o',
 	TimerBar: '=', Perhaps: ':', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
-	'▃': '-', '▄': '=', '▅': '=', '▇': '#', '▒': '%',
+	'▃': '-', '▄': '=', '▅': '=', '▇': '#', Outage: '%', Hanging: '"',
 	'…': '$', MovedTo: '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }

@@ -1,183 +1,243 @@
 package live
 
 import (
-	"math"
 	"slices"
-	"time"
+	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
-// labels are the words next to the charts. The figures are those of the headline's period, so the two always agree.
-type labels struct {
-	inFlight, writes, p50, p99 string
-	reads                      string    // empty without any
-	failed                     [2]string // with their own time: in full, and for a narrow screen
-	mainWait                   string    // empty if nothing stands out
+// charts share the axis of time. Successes grow up from a line and failures hang down from it, and an outage is a band through all:
+//
+//	ok/s           0  ▆▇▆▆▇▆▆▇▆▒▒▒▒  peak 280
+//	failed/s     216           ▒▒█▀  263 failed in 30 s
+//	in flight     24  ▁▁▁▁▁▁▁▁▁▃▇▒▒  peak 72
+//	p50            –  ▃▃▃▃▃▃▃▃▃▒▒▒▒  peak 12.0 ms
+//	                  −15 s    ◆ now
+type charts struct {
+	*Pane
+	c      grid.Canvas
+	series health.Series
+	span   sm.Time // of the series
 }
 
-func labelsOf(s *pane.Scene) labels {
-	f := s.Traffic
-	now := &f.Present
-	l := labels{inFlight: f.Table.CellsOf(now).InFlight, writes: human.Thousands(perSecond(now.PerSecond(now.OK))), p50: "–", p99: "–"}
-	if now.OK > 0 {
-		l.p50 = human.Duration(now.Median())
-		l.p99 = human.Duration(now.P99())
-	}
-	if now.Reads > 0 {
-		l.reads = human.Thousands(perSecond(now.PerSecond(now.Reads)))
-	}
-
-	failed, within := human.Thousands(f.Failed+f.Never), " in "+human.Lasting(time.Duration(f.Counted))
-	l.failed = [2]string{failed + " failed" + within, failed + " " + string(theme.Failed) + within}
-	if f.Never > 0 {
-		l.failed[0] = failed + " failed or unanswered" + within
-	}
-	if f.MainWait.Percent > 0 {
-		l.mainWait = "most: " + s.Shown(f.MainWait.Name())
-	}
-	return l
-}
-
-// perSecond rounds a rate. It is only 0 if nothing has happened.
-func perSecond(rate float64) int { return int(max(math.Round(rate), min(1, math.Ceil(rate)))) }
-
-// drawCharts draws the charts above each other, so that they share the axis of time.
 func (p *Pane) drawCharts(c grid.Canvas) {
-	f, l := p.figures, &p.layout
-	p.series = f.Series(l.points)
-	chart := func(i int) grid.Canvas { return c.Rows(l.stackH+i*l.chartH, l.chartH) }
-
-	p.drawInFlight(c.Rows(0, l.stackH))
-	p.drawFailed(c.Rows(l.stackH-1, 1))
-
-	drawFigure(chart(0), "writes/s", p.labels.writes)
-	ok := func(x health.Point) float64 { return float64(x.OK) }
-	if peak := p.drawChart(chart(0), ok, 0, math.Inf(1)); peak > 0 {
-		charted := peak * float64(l.points) * 1e9 / float64(health.TrafficSpan)
-		p.drawPeak(chart(0), human.Thousands(perSecond(max(charted, f.Present.PerSecond(f.Present.OK)))))
-	}
-	if p.labels.reads != "" {
-		p.drawSide(chart(0), "reads/s", p.labels.reads)
+	f := p.figures
+	all := charts{p, c, f.Series(p.layout.chartW), health.TrafficSpan}
+	if isYoung := f.View.Now() < all.span/2; isYoung {
+		all.span /= 2
+		all.series = f.Series(2 * p.layout.chartW)
+		all.series.DropOlderHalf()
 	}
 
-	drawFigure(chart(1), "p50", p.labels.p50)
-	p.drawLatency(chart(1), f.Present.Median(), func(x health.Point) float64 { return float64(x.P50) })
-	if l.charts > 2 {
-		drawFigure(chart(2), "p99", p.labels.p99)
-		p.drawLatency(chart(2), f.Present.P99(), func(x health.Point) float64 { return float64(x.P99) })
-	} else {
-		p.drawSide(chart(1), "p99", p.labels.p99)
-	}
-
-	if l.axis {
-		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: l.stackH + l.charts*l.chartH, W: l.points * l.pointW, H: 1}))
-	}
+	all.drawOutages()
+	all.drawSuccesses()
+	all.drawFailures()
+	all.drawInFlight()
+	all.drawLatencies()
+	all.drawTimes()
 }
 
-func (p *Pane) drawLatency(c grid.Canvas, now sm.Time, value func(health.Point) float64) {
-	slow := float64(p.figures.Slow())
-	if peak := p.drawChart(c, value, slow, slow); peak > 0 {
-		p.drawPeak(c, human.Duration(max(now, sm.Time(peak)))) // the chart ends a little earlier
-	}
+// area returns the rows of a part, and the last one of them, which usually has its words.
+func (all *charts) area(of part) (rows, last grid.Canvas) {
+	h := all.layout.rows[of]
+	rows = all.c.Rows(all.layout.top(of), h)
+	return rows, rows.Rows(max(0, h-1), min(h, 1))
 }
 
-// lastRow returns the row of a chart that has its words.
-func lastRow(c grid.Canvas) int {
-	_, h := c.Size()
-	return h - 1
+// column returns the cells of a point in some rows.
+func (all *charts) column(rows grid.Canvas, i int) grid.Canvas {
+	_, h := rows.Size()
+	w := all.layout.chartW / len(all.series.Points)
+	return rows.Sub(grid.Rect{X: pictureAt + i*w, W: min(w, all.layout.chartW+1-i*w), H: h})
 }
 
-func drawFigure(c grid.Canvas, name, figure string) {
-	c.Text(labelAt, lastRow(c), theme.Soft, name)
-	c.Right(figureEnd, lastRow(c), theme.Strong, figure)
-}
-
-func (p *Pane) drawPeak(c grid.Canvas, figure string) {
-	if l := &p.layout; l.peakAt > 0 {
-		c.Text(c.Text(l.peakAt, lastRow(c), theme.Soft, "peak "), lastRow(c), theme.Soft, figure)
-	}
-}
-
-func (p *Pane) drawSide(c grid.Canvas, name, figure string) {
-	const width = 15
-	l := &p.layout
-	x := c.Text(l.sideAt, lastRow(c), theme.Soft, name)
-	c.Text(max(x+1, min(l.sideAt+width, l.w)-grid.Width(figure)), lastRow(c), theme.Strong, figure)
-}
-
-// drawFailed counts the failed writes next to the writes in flight. Their peak is short, so the count may use some of its room.
-func (p *Pane) drawFailed(c grid.Canvas) {
-	l := &p.layout
-	least := l.sideAt
-	if l.peakAt > 0 {
-		least = l.peakAt + len("peak 1,000 ")
-	}
-	text, style := p.labels.failed[0], theme.Soft
-	if !grid.Fits(text, l.w-least) {
-		text = p.labels.failed[1]
-	}
-	if p.figures.Failed+p.figures.Never > 0 {
-		style = theme.Strong
-	}
-	x := max(least, min(l.sideAt, l.w-1-grid.Width(text)))
-	c.Cut(x, 0, l.w-x, style, text)
-}
-
-// drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least
-// to least, so that what is normal looks low. Values from high on stand out.
-func (p *Pane) drawChart(c grid.Canvas, value func(health.Point) float64, least, high float64) (peak float64) {
-	l := &p.layout
-	for _, x := range p.series.Points {
+// peak returns the highest value of the complete points.
+func (all *charts) peak(value func(health.Point) float64) (peak float64) {
+	for _, x := range all.series.Points {
 		peak = max(peak, value(x))
-	}
-	steps := len(theme.Levels)
-	levels := float64(l.chartH*steps - l.chartH - 1) // a little room to the chart above
-	for i, x := range p.series.Points {
-		if x.Unknown {
-			continue
-		}
-		if x.OK == 0 {
-			c.Fill(pictureAt+i*l.pointW, l.chartH-1, l.pointW, theme.Line, theme.Waiting)
-			continue
-		}
-		style := theme.Chart
-		if value(x) >= high {
-			style = theme.Spike
-		}
-		level := max(1, int(math.Round(value(x)/max(peak, least, 1)*levels)))
-		for y := l.chartH - 1; y >= 0 && level > 0; y, level = y-1, level-steps {
-			c.Fill(pictureAt+i*l.pointW, y, l.pointW, style, theme.Levels[min(level, steps)-1])
-		}
 	}
 	return peak
 }
 
-// drawTimes draws the axis below the charts, with the failures and the user's faults.
-func (p *Pane) drawTimes(c grid.Canvas) {
-	w, _ := c.Size()
-	for i, x := range p.series.Points {
-		if x.Failed > 0 {
-			c.Rune(i*p.layout.pointW, 0, theme.Bad, theme.Failed)
+func (all *charts) drawOutages() {
+	rows := all.c.Rows(0, all.layout.top(timeAxis))
+	for i, isOutage := range all.series.Outages {
+		if isOutage {
+			drawBand(all.column(rows, i))
 		}
 	}
-	v := p.figures.View
+}
+
+func (all *charts) drawSuccesses() {
+	rows, words := all.area(okChart)
+	most := all.peak(func(x health.Point) float64 { return float64(x.OK) })
+	for i, x := range all.series.Points {
+		if all.showsSuccesses(i) {
+			drawRising(all.column(rows, i), theme.Chart, float64(x.OK)/most)
+		}
+	}
+
+	drawFigure(words, "ok/s", theme.Strong, all.labels.ok)
+	now := &all.figures.Present
+	charted := most * float64(len(all.series.Points)) * 1e9 / float64(all.span)
+	peak := "peak " + rate(max(charted, now.PerSecond(now.OK)))
+	all.drawSide(words, theme.Soft, peak+"   "+all.labels.reads, all.labels.reads)
+}
+
+// showsSuccesses reports whether a point has any to draw. Those at the edge of an outage would hide a short one.
+func (all *charts) showsSuccesses(i int) bool {
+	x := all.series.Points[i]
+	return x.OK > 0 && !x.Unknown && !all.series.Outages[i]
+}
+
+// drawFailures has at least the scale of the successes, so that a few failures look like few.
+func (all *charts) drawFailures() {
+	rows, _ := all.area(failedChart)
+	most := all.peak(func(x health.Point) float64 { return float64(max(x.OK, x.Failed, all.series.Rest.Failed)) })
+	for i := range all.series.Stacks {
+		if x := all.series.At(i); x.Failed > 0 {
+			drawHanging(all.column(rows, i), float64(x.Failed)/most)
+		}
+	}
+
+	style := theme.Soft
+	if all.figures.Failed+all.figures.Never > 0 {
+		style = theme.Strong
+	}
+	drawFigure(rows, "failed/s", style, all.labels.failed)
+	all.drawSide(rows, style, all.labels.allFailed[:]...)
+}
+
+// drawInFlight gives each column the color of what most of its writes wait for.
+func (all *charts) drawInFlight() {
+	rows, words := all.area(inFlightChart)
+	most := 0.0
+	for _, s := range all.series.Stacks {
+		most = max(most, s.Total())
+	}
+
+	for i, s := range all.series.Stacks {
+		share := s.Total() / max(most, 1) // so that an idle cluster looks low
+		onlyDentsBand := all.series.Outages[i] && share < 0.1
+		if share == 0 || onlyDentsBand || all.series.At(i).Unknown {
+			continue
+		}
+		style := pane.BarStyles[s.Main()]
+		if s.Main() == latency.Waiting { // the gray of the bars would hide the worst stalls
+			style = theme.Spike
+		}
+		drawRising(all.column(rows, i), style, share)
+	}
+
+	drawFigure(words, "in flight", theme.Strong, all.labels.inFlight)
+	all.drawMainWait(rows, max(most, all.figures.Present.InFlight()))
+}
+
+// drawMainWait writes the peak of the writes in flight and what they waited for most, as far as these fit.
+func (all *charts) drawMainWait(rows grid.Canvas, most float64) {
+	l := &all.layout
+	peak := "peak " + strconv.FormatFloat(most, 'f', 1, 64)
+	if most >= 100 {
+		peak = "peak " + rate(most)
+	}
+
+	texts := []string{peak}
+	if wait := all.labels.mainWait; wait != "" {
+		texts = []string{peak + ", main wait: " + wait, "main wait: " + wait, peak}
+	}
+	for _, text := range texts {
+		lines := grid.Wrap(text, l.w-l.sideAt-1, 0)
+		if spare := l.rows[inFlightChart] - len(lines); spare >= 0 {
+			rows.Lines(l.sideAt, spare, theme.Soft, lines)
+			return
+		}
+	}
+}
+
+func (all *charts) drawLatencies() {
+	now := &all.figures.Present
+	_, words := all.area(p50Chart)
+	peak := all.drawLatency(p50Chart, now.Median(), func(x health.Point) float64 { return float64(x.P50) })
+	drawFigure(words, "p50", theme.Strong, all.labels.p50)
+	if all.layout.rows[p99Chart] == 0 {
+		all.drawSide(words, theme.Soft, "p99 "+all.labels.p99)
+		return
+	}
+	all.drawSide(words, theme.Soft, peak)
+
+	_, words = all.area(p99Chart)
+	peak = all.drawLatency(p99Chart, now.P99(), func(x health.Point) float64 { return float64(x.P99) })
+	drawFigure(words, "p99", theme.Strong, all.labels.p99)
+	all.drawSide(words, theme.Soft, peak)
+}
+
+// drawLatency returns the words for its peak, if it has one. The scale reaches at least to a slow write, so that what is normal looks low.
+func (all *charts) drawLatency(chart part, now sm.Time, value func(health.Point) float64) string {
+	rows, _ := all.area(chart)
+	slow := float64(all.figures.Slow())
+	most := all.peak(value)
+	if most == 0 {
+		return ""
+	}
+
+	for i, x := range all.series.Points {
+		style := theme.Down
+		if value(x) >= slow {
+			style = theme.Spike
+		}
+		if all.showsSuccesses(i) {
+			drawRising(all.column(rows, i), style, value(x)/max(most, slow))
+		}
+	}
+	return "peak " + human.Duration(max(now, sm.Time(most))) // the chart ends a little earlier
+}
+
+func drawFigure(row grid.Canvas, name string, style grid.Style, figure string) {
+	row.Text(labelAt, 0, theme.Soft, name)
+	row.Right(figureEnd, 0, style, figure)
+}
+
+// drawSide writes the first text that fits to the right of a chart, or else a part of the last one.
+func (all *charts) drawSide(row grid.Canvas, style grid.Style, texts ...string) {
+	room := all.layout.w - all.layout.sideAt
+	for len(texts) > 1 && !grid.Fits(texts[0], room) {
+		texts = texts[1:]
+	}
+	row.Cut(all.layout.sideAt, 0, room, style, texts[0])
+}
+
+// drawTimes draws the axis, with the user's faults, and names the band.
+func (all *charts) drawTimes() {
+	row, _ := all.area(timeAxis)
+	w := all.layout.chartW
+	v := all.figures.View
 	for _, event := range slices.Backward(v.Faults()) {
-		since := v.Timeline().Event(int(event)).At - (p.series.End - health.TrafficSpan)
+		since := v.Timeline().Event(int(event)).At - (all.series.End - all.span)
 		if since < 0 {
 			break
 		}
-		c.Rune(min(int(since/(health.TrafficSpan/sm.Time(w))), w-1), 0, theme.Strong, theme.Fault)
+		row.Rune(pictureAt+min(int(since/(all.span/sm.Time(w))), w), 0, theme.Strong, theme.Fault)
 	}
-	for i, text := range [...]string{"−30 s", "−20 s", "−10 s", "now"} {
-		x := min(i*w/3, w-grid.Width(text))
-		if c.HasOnly(x-1, 0, grid.Width(text)+2, ' ', 0) && (i%3 == 0 || w >= health.TrafficSlots/2) {
-			c.Text(x, 0, theme.Soft, text)
+
+	ticks := [...]string{"−30 s", "−20 s", "−10 s", "now"}
+	if all.span < health.TrafficSpan {
+		ticks = [...]string{"−15 s", "−10 s", "−5 s", "now"}
+	}
+	for i, text := range ticks {
+		x := pictureAt + min(i*w/3, w+1-grid.Width(text))
+		if row.HasOnly(x-1, 0, grid.Width(text)+2, ' ', 0) && (i%3 == 0 || w >= health.TrafficSlots/2) {
+			row.Text(x, 0, theme.Soft, text)
 		}
+	}
+
+	if slices.Contains(all.series.Outages, true) {
+		row.Text(row.Rune(all.layout.sideAt, 0, theme.Bad, theme.Outage)+1, 0, theme.Strong, "outage")
 	}
 }

@@ -1,106 +1,88 @@
 package live
 
 import (
-	"time"
-
-	"raftscope/internal/base/calls"
-	"raftscope/internal/base/human"
-	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
-// drawLists gives each list its own scale, or one slow write would squeeze all others into a cell.
+// Widths of the column of commands. Those of a load fit into the narrowest, so that it does not change with each write.
+const (
+	commandMin = len("set k10 c1-1000")
+	commandMax = 24
+)
+
 func (p *Pane) drawLists(c grid.Canvas, focused bool) {
-	l, slowest, newest := &p.layout, p.rows[:p.slowest], p.rows[p.slowest:]
-	step := human.Step(longest(slowest) / 10)
-	slow := (longest(slowest) + step - 1) / step * step
-	usual := human.Step(max(longest(newest), p.figures.Usual*3/2)) // so that the usual spread does not change it
-	if l.slowest > 0 {
-		first, second := "slowest of the last "+human.Lasting(time.Duration(p.figures.Listed)), "newest"
-		if p.pinned {
-			first, second = "slowest (frozen)", "newest (frozen)"
-			c.Text(c.Text(l.whyAt, l.slowestY, theme.Strong, "G"), l.slowestY, theme.Soft, " follows again")
-		}
-		p.drawHeader(c, l.slowestY, first, slow, step)
-		if l.newest > 0 {
-			p.drawHeader(c, l.newestY, second, usual, usual)
-		}
+	l := &p.layout
+	commandW := commandMin
+	for i := range p.fates {
+		commandW = max(commandW, grid.Width(p.fates[i].Command))
 	}
-	p.drawRows(c, l.slowestY+1, slowest, slow)
-	p.drawRows(c, l.newestY+1, newest, usual)
-	pane.DrawFates(c, labelAt+1, pictureAt, l.fatesY, p.fates)
-	if focused && len(p.rows) > 0 {
+	for i := range p.rows {
+		commandW = max(commandW, grid.Width(p.rows[i].label))
+	}
+	whyAt := pictureAt + min(commandW, commandMax) + 2
+
+	p.drawFates(c, whyAt)
+	for i := range p.rows {
+		p.drawRow(c.Rows(p.rowAt(len(p.fates)+i), 1), i, whyAt)
+	}
+
+	if p.pinned {
+		row := c.Rows(l.top(timeAxis), l.rows[timeAxis])
+		row.Text(row.Text(labelAt, 0, theme.Strong, "G"), 0, theme.Soft, " follows again")
+	}
+	if focused && p.lines() > 0 {
 		pane.MarkRow(c, p.rowAt(p.cursor))
 	}
 }
 
-// longest returns how much time the bars of some rows need.
-func longest(rows []row) sm.Time {
-	const least, most = 1e6, 1e18 // times in a damaged recording can be anything
-	took := sm.Time(least)
-	for i := range rows {
-		took = max(took, min(rows[i].Took, most))
-	}
-	return took
-}
-
-// drawHeader draws the title and the scale of a list. length is a multiple of step.
-func (p *Pane) drawHeader(c grid.Canvas, y int, title string, length, step sm.Time) {
-	c.Text(labelAt, y, theme.Soft, title)
-	if len(p.rows) > 0 {
-		c.Text(pictureAt, y, theme.Soft, "0")
-		end := c.Right(pictureAt+p.layout.barW, y, theme.Soft, human.UnitOf(length).Tick(length, step))
-		c.Fill(pictureAt+2, y, end-pictureAt-3, theme.Line, theme.Shaft)
-	}
-}
-
-func (p *Pane) drawRows(c grid.Canvas, y int, rows []row, length sm.Time) {
+func (p *Pane) drawFates(c grid.Canvas, whyAt int) {
 	l := &p.layout
-	for i := range rows {
-		r, y := &rows[i], y+i
-		c.Cut(labelAt+1, y, c.Right(figureEnd, y, theme.Ink, r.took)-labelAt-2, theme.Ink, r.label)
-		r.drawBar(c.Sub(grid.Rect{X: pictureAt, Y: y, W: l.barW + 1, H: 1}), length)
-		why, room, style := r.why, l.w-l.whyAt-1, theme.Ink
-		switch {
-		case r.sentence != "" && grid.Fits(r.sentence, room):
-			why = r.sentence
-		case r.delayed != "" && grid.Fits(r.delayed, room):
-			why = r.delayed
-		}
-		if r.Status.IsPending() && !p.figures.IsSlow(r.Took) {
-			style = theme.Soft
-		}
-		c.Cut(l.whyAt, y, room, style, why)
+	header := c.Rows(l.top(fatesHeader), l.rows[fatesHeader])
+	drawFigure(header, p.labels.fates, theme.Soft, "writes")
+	header.Text(pictureAt, 0, theme.Soft, "for example")
+
+	for i, r := range p.fates {
+		y := p.rowAt(i)
+		c.Cut(labelAt+1, y, c.Right(figureEnd, y, theme.Strong, r.Count)-labelAt-2, theme.Ink, r.Name)
+		c.Cut(pictureAt, y, whyAt-pictureAt-2, theme.Ink, r.Command)
+		c.Cut(whyAt, y, l.w-whyAt-1, theme.Ink, r.Why)
 	}
 }
 
-// drawBar draws the path of a write. The last column is for the mark at its end.
-func (r *row) drawBar(c grid.Canvas, length sm.Time) {
-	w, _ := c.Size()
-	x, at := 0, sm.Time(0)
-	for i := range r.Path {
-		s := &r.Path[i]
-		at += s.Took
-		end := int(min(1, float64(at)/float64(length))*float64(w-1) + 0.5)
-		switch {
-		case end <= x:
-			continue
-		case s.Own:
-			pane.DrawBar(c, x, 0, end-x, s.Class())
-		default: // the color says what it waits for
-			c.Fill(x, 0, end-x, pane.BarStyles[s.Class()], theme.Waiting)
-		}
-		x = end
-	}
+func (p *Pane) drawRow(c grid.Canvas, i, whyAt int) {
+	r := &p.rows[i]
+	drawFigure(c, p.titleAt(i), theme.Ink, r.took)
+	c.Cut(pictureAt, 0, whyAt-pictureAt-2, theme.Ink, r.label)
+
+	room := p.layout.w - whyAt - 1
+	why := r.why
 	switch {
-	case r.Status.IsPending():
-	case r.Status == calls.Unseen:
-		c.Rune(x, 0, theme.Soft, theme.Unknown)
-	case r.Status != calls.OK:
-		c.Rune(x, 0, theme.Bad, theme.Failed)
-	default:
-		c.Rune(x, 0, theme.Good, theme.Done)
+	case r.sentence != "" && grid.Fits(r.sentence, room):
+		why = r.sentence
+	case r.delayed != "" && grid.Fits(r.delayed, room):
+		why = r.delayed
 	}
+
+	style := theme.Ink
+	if r.Status.IsPending() && !p.figures.IsSlow(r.Took) {
+		style = theme.Soft
+	}
+	c.Cut(whyAt, 0, room, style, why)
+}
+
+// titleAt returns the title of the list that begins with one of the rows, or "".
+func (p *Pane) titleAt(i int) string {
+	switch {
+	case i == p.slowest && p.pinned:
+		return "newest (frozen)"
+	case i == p.slowest:
+		return "newest"
+	case i == 0 && p.pinned:
+		return "slowest (frozen)"
+	case i == 0:
+		return p.labels.slowest
+	}
+	return ""
 }

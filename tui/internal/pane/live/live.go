@@ -1,5 +1,5 @@
-// Package live shows a cluster under load: what the writes in flight wait for, their rate and their latency over time, and the
-// slowest, the newest and the failed writes.
+// Package live shows a cluster under load: the rate, the latency and the outages of its writes over time, and the failed, the slowest
+// and the newest writes.
 package live
 
 import (
@@ -17,10 +17,11 @@ import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
-// Pane draws the Traffic of a scene, which must not be nil. The lists follow the run, with the cursor on the newest write, until the
-// user moves the cursor. The zero value is ready.
+// Pane draws the Traffic of a scene, which must not be nil. The lists follow the run, until the user moves the cursor. Until then it
+// is on the failed writes, or else on the newest one. The zero value is ready.
 type Pane struct {
 	pane.Base
 	figures *health.Traffic // that the rows are for
@@ -28,12 +29,11 @@ type Pane struct {
 
 	rows    []row          // the slowest writes, then the newest
 	slowest int            // how many of the rows
-	fates   []pane.FateRow // below the rows
-	cursor  int
-	pinned  bool // the lists keep their writes
+	fates   []pane.FateRow // above the rows
+	cursor  int            // counts the fates, and then the rows
+	pinned  bool           // the lists keep their writes
 
-	series health.Series // of the last drawing
-	labels labels        // of the figures
+	labels labels // of the figures
 }
 
 // row is a write in a list.
@@ -63,7 +63,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 	if !p.pinned {
 		rows, p.slowest = nil, 0
 	}
-	p.rows, p.fates, p.figures = rows, nil, nil
+	p.rows, p.figures = rows, nil
 }
 
 // update brings the rows up to date.
@@ -87,18 +87,45 @@ func (p *Pane) update(s *pane.Scene) {
 		}
 		return
 	}
-	slowest := f.Slowest[:min(len(f.Slowest), p.layout.slowest)]
-	newest := f.Newest[max(0, len(f.Newest)-max(1-len(slowest), p.layout.newest)):]
+	slowest := f.Slowest[:min(len(f.Slowest), p.layout.rows[slowestList])]
+	newest := f.Newest[max(0, len(f.Newest)-max(1-len(slowest)-len(p.fates), p.layout.rows[newestList])):]
 	p.rows = p.rows[:0]
 	for i, w := range slices.Concat(slowest, newest) {
 		p.rows = append(p.rows, p.rowOf(w, i < len(slowest), s))
 	}
-	p.slowest, p.cursor = len(slowest), max(0, len(p.rows)-1)
+	p.slowest = len(slowest)
+	p.cursor = p.home()
 }
 
-// readFates makes the rows of the failed writes. Their counts follow the run even while the other lists are pinned.
+// home returns the place of a cursor that follows the run. Of the failed writes, the lost ones matter most.
+func (p *Pane) home() int {
+	if len(p.fates) > 0 {
+		return p.placeOf(facts.Lost)
+	}
+	return max(0, p.lines()-1)
+}
+
+// placeOf returns the place of a fate's row, or else the first place.
+func (p *Pane) placeOf(fate facts.Fate) int {
+	return max(0, slices.IndexFunc(p.fates, func(r pane.FateRow) bool { return r.Fate == fate }))
+}
+
+// readFates makes the rows of the failed writes. They follow the run even while the other lists are pinned, and the cursor keeps its row.
 func (p *Pane) readFates(s *pane.Scene) {
-	p.fates = pane.FateRows(new(pane.FailuresIn(s.Traffic.View, s.Traffic.ByFate)), p.layout.fates, s.Alias)
+	f := s.Traffic
+	old := p.fates
+	p.fates = pane.FateRows(new(pane.FailuresIn(f.View, f.ByFate)), p.layout.rows[fatesList], s.Alias)
+	for i, r := range p.fates {
+		if reason := f.Reasons[r.Fate]; reason != "" {
+			p.fates[i].Why = s.Shown(strings.TrimSuffix(reason, "."))
+		}
+	}
+
+	if p.cursor < len(old) {
+		p.cursor = p.placeOf(old[p.cursor].Fate)
+	} else {
+		p.cursor += len(p.fates) - len(old)
+	}
 	p.cursor = min(p.cursor, max(0, p.lines()-1))
 }
 
@@ -107,11 +134,14 @@ func (p *Pane) lines() int { return len(p.rows) + len(p.fates) }
 
 // fate returns the row of failed writes under the cursor, or nil.
 func (p *Pane) fate() *pane.FateRow {
-	if i := p.cursor - len(p.rows); i >= 0 && i < len(p.fates) {
-		return &p.fates[i]
+	if p.cursor < len(p.fates) {
+		return &p.fates[p.cursor]
 	}
 	return nil
 }
+
+// write returns the row under a cursor that is on no fate.
+func (p *Pane) write() *row { return &p.rows[p.cursor-len(p.fates)] }
 
 // textMax is how many characters of a command or an error a row keeps.
 const textMax = 200
@@ -127,6 +157,9 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 		r.why, r.sentence = shown(w.Brief), shown("in flight: "+w.Brief)
 	case w.Status != calls.OK:
 		r.why = shown(w.Reason())
+		if w.Status != calls.Unseen {
+			r.why = string(theme.Failed) + " " + r.why
+		}
 	case slowest || p.figures.IsSlow(w.Took):
 		r.why, r.sentence = shown(w.Brief), shown(w.Full)
 		r.delayed = shown(w.Delayed)
@@ -134,21 +167,33 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	return r
 }
 
-// Headline implements pane.View. It is the newest period, after the worst thing that is wrong.
+// Headline implements pane.View. It is the outage or the newest period, with the worst thing that is wrong.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	f := s.Traffic
 	if f.Unread {
 		return narrate.Headline{Text: "Adding up the writes."}
 	}
 
-	all := []string{f.Sentence}
-	if len(f.Wrong) > 0 {
-		all = slices.Insert(all, 0, f.Wrong[0].Text)
-	}
+	all := newsOf(f)
 	for _, shipment := range f.Shipments {
 		all = append(all, shipment+".")
 	}
-	return narrate.Headline{Text: all[0], More: strings.Join(all[1:], " ")}
+	return narrate.Headline{Text: all[0], More: narrate.JoinSentences(all[1:]...)}
+}
+
+// newsOf returns the parts of the headline, the worst first.
+func newsOf(f *health.Traffic) []string {
+	worst := f.Wrong[:min(1, len(f.Wrong))]
+	if f.Outage == nil {
+		return append(worst.Texts(), f.Sentence)
+	}
+
+	length, obstacle := f.OutageWords()
+	length = string(theme.Failed) + " " + length
+	if stuck := worst.Of(health.Stuck, health.Overdue); len(stuck) > 0 { // it says more about the obstacle
+		return []string{length, stuck[0].Text}
+	}
+	return append(worst.Texts(), narrate.JoinSentences(length, obstacle))
 }
 
 // Do implements pane.Pane.
@@ -167,14 +212,14 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 			return r.Open()
 		}
 		if len(p.rows) > 0 {
-			return pane.Visit{Machine: p.rows[p.cursor].ID()}
+			return pane.Visit{Machine: p.write().ID()}
 		}
 	}
 	return p.Enter(s)
 }
 
 func (p *Pane) move(to int) {
-	if len(p.rows) > 0 && p.figures != nil {
+	if p.lines() > 0 && p.figures != nil {
 		p.cursor, p.pinned = max(0, min(to, p.lines()-1)), true
 		p.Touch()
 	}
@@ -182,13 +227,13 @@ func (p *Pane) move(to int) {
 
 // Enter implements pane.Pane. A write that only passes under the cursor is not selected, so that keys for faults act on the leader.
 func (p *Pane) Enter(s *pane.Scene) pane.Action {
-	if p.update(s); !p.pinned || s.Traffic.Unread {
+	if p.update(s); !p.pinned || s.Traffic.Unread || p.lines() == 0 {
 		return pane.Select{}
 	}
 	if r := p.fate(); r != nil {
 		return pane.Select{Machine: r.Newest.Machine}
 	}
-	return pane.Select{Machine: p.rows[p.cursor].ID()}
+	return pane.Select{Machine: p.write().ID()}
 }
 
 // Click implements pane.Pane.
@@ -209,13 +254,13 @@ func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
 
 // Copy implements pane.Pane.
 func (p *Pane) Copy(s *pane.Scene) string {
-	if len(p.rows) == 0 || s.Traffic.Unread {
+	if p.lines() == 0 || s.Traffic.Unread {
 		return ""
 	}
 	if r := p.fate(); r != nil {
 		return r.String()
 	}
-	r := &p.rows[p.cursor]
+	r := p.write()
 	return fmt.Sprintf("%s  %s  %s  %s", r.Name(), r.label, r.took, cmp.Or(r.sentence, r.why))
 }
 
@@ -238,13 +283,16 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 
 // trim drops the pinned rows that the layout has no room for. It reports false if the cursor was on one of them.
 func (p *Pane) trim() bool {
-	slowest, newest := min(p.slowest, p.layout.slowest), max(p.slowest, len(p.rows)-p.layout.newest)
-	if p.cursor >= slowest && p.cursor < newest {
+	from := min(p.slowest, p.layout.rows[slowestList])
+	to := max(p.slowest, len(p.rows)-p.layout.rows[newestList])
+	switch i := p.cursor - len(p.fates); {
+	case i >= to:
+		p.cursor -= to - from
+	case i >= from:
 		return false
 	}
-	if p.cursor >= newest {
-		p.cursor -= newest - slowest
-	}
-	p.rows, p.slowest = slices.Delete(p.rows, slowest, newest), slowest
-	return len(p.rows) > 0
+
+	p.rows = slices.Delete(p.rows, from, to)
+	p.slowest = from
+	return len(p.rows)+p.layout.rows[fatesList] > 0
 }
