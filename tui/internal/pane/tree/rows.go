@@ -85,7 +85,7 @@ func (g *grower) grow(s *pane.Scene, height int) {
 func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 	g.pins = pins{all: g.pins.all[:0], entries: g.pins.entries[:0]}
 	g.request.read(s, root, &g.pins)
-	g.screen = screen{isTall: s.Tall, hasProgress: s.Truncating, hasReason: s.Reason().Words.Full != "", hasNames: s.Names}
+	g.screen = screen{isTall: s.Tall, hasStates: s.Inspected, hasProgress: s.Truncating, hasReason: s.Reason().Words.Full != "", hasNames: s.Names}
 	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
 	g.disk.isDisk = facts.UsesDisk(root)
 	if !root.Known() || !s.Filter.Empty() {

@@ -47,10 +47,6 @@ func (t *Tree) drawStrip(c grid.Canvas, s *pane.Scene) {
 		return
 	}
 
-	if s.Inspected { // it would say the same
-		return
-	}
-
 	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
 	st.zero = t.axis.from
 	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero

@@ -15,6 +15,7 @@ import (
 // screen is what the tree knows about the rest of the screen.
 type screen struct {
 	isTall      bool
+	hasStates   bool // of the selection, next to the pane. A strip would repeat them
 	hasProgress bool // of a truncation
 	hasReason   bool // it stands above the pane
 	hasNames    bool // of machines, which commands can use
@@ -23,7 +24,7 @@ type screen struct {
 // stripRows returns how many rows the strip takes below the tree, with the blank one above it.
 func (g *grower) stripRows(height int) int {
 	switch {
-	case !g.screen.isTall || height < writeRows:
+	case !g.screen.isTall || g.screen.hasStates || height < writeRows:
 		return 0
 	case height < tallRows-1:
 		return 1
@@ -31,9 +32,14 @@ func (g *grower) stripRows(height int) int {
 	return 2
 }
 
+// hasStripOnTop reports whether the states of the selection have no other place than the line of the milestones.
+func (g *grower) hasStripOnTop(height int) bool {
+	return g.stripRows(height) == 0 && !g.screen.hasStates
+}
+
 // topRows returns how many rows stand above the axis in a pane of that height.
 func (g *grower) topRows(height int) int {
-	isEmpty := !g.request.hasProgress && g.stripRows(height) > 0
+	isEmpty := !g.request.hasProgress && !g.hasStripOnTop(height)
 	if isEmpty || height < 5 {
 		return 0
 	}
@@ -63,7 +69,7 @@ func (t *Tree) drawTop(c grid.Canvas, s *pane.Scene, height int) {
 	isAboutRoot := t.list.At == t.lineOf(0) || t.IsOnRemoval()
 	switch {
 	case rows == 0:
-	case !q.hasProgress, !isAboutRoot && t.stripRows(height) == 0:
+	case !q.hasProgress, !isAboutRoot && t.hasStripOnTop(height):
 		t.drawStrip(c, s)
 	case t.screen.hasProgress:
 	case q.isRetried():
