@@ -23,7 +23,7 @@ func TestStoryTruncate(t *testing.T) {
 		c.keys("s")
 		c.wholeFrame()
 	}
-	c.tell(tea.WindowSizeMsg{Width: 140, Height: 36})
+	c.tell(tea.WindowSizeMsg{Width: 200, Height: 36})
 	c.command("find kind:truncate type:born")
 	c.keys("N").shows("PAST")
 	w := c.selected()
