@@ -106,6 +106,9 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 		}
 	case kind == catalog.AppendFollower && state == catalog.Rejected:
 		b.refused(e, m)
+		b.droppedAnswer(e, m)
+	case kind == catalog.AppendFollower && state == catalog.Done:
+		b.droppedAnswer(e, m)
 	case catalog.IsDisk(kind) && state == catalog.Failed:
 		w, _ := catalog.DiskWorkOf(kind)
 		b.note(e, m, Does, about(w.Noun+" ", m)+" fails")

@@ -139,7 +139,7 @@ func trafficOf(v replay.View, w replay.MachineView) traffic {
 	if facts.Is(w, catalog.AppendRPC) && w.Number(catalog.AttrEntries) == 0 {
 		is.rank, is.text = 1, "a request without entries"
 	}
-	switch h := handling(v, w); {
+	switch h := facts.HandlerOf(v, w); {
 	case !h.Known():
 	case h.StateName() == catalog.Truncating:
 		is.work = "making room for"

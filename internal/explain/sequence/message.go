@@ -29,7 +29,7 @@ const (
 	Flying
 	Held   // by the user
 	Lost   // also if its receiver was down
-	Unseen // a real server did not record its arrival, although it may have arrived
+	Unseen // no event shows its arrival, although it may arrive or have arrived
 )
 
 // request adds the way of a request to its receiver.
@@ -41,13 +41,7 @@ func (b *builder) request(m *replay.Machine) {
 	w := b.v.Of(m)
 	msg := Message{From: from, To: to, Text: requestWords(w, b.length), Machine: m,
 		Sent: m.Born() - sm.Time(w.Number(catalog.AttrSentBefore))}
-	if msg.Arrives = facts.Entered(b.v, m, catalog.Delivered); msg.Arrives == facts.Forever {
-		if h := handling(b.v, w); h.Known() { // the sender is gone, so its machine does not show it
-			msg.Arrives = h.Born()
-		} else {
-			msg.Fate, msg.Arrives = b.fate(w, catalog.Sent)
-		}
-	}
+	msg.Fate, msg.Arrives = b.fate(w, facts.TripOf(b.v, w).Request, to)
 	switch d, _ := w.Detour(); d.Reaches {
 	case "":
 	case from:
@@ -73,38 +67,42 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 		to = d.Reaches
 	}
 	msg := Message{From: to, To: from, Text: answerWords(b.v, w, b.length), Machine: m, Answer: true, Refused: rejects(b.v, w), Sent: sent}
-	if state := w.StateName(); state == catalog.Done || state == catalog.Rejected {
-		msg.Arrives = w.Since()
-	} else {
-		msg.Fate, msg.Arrives = b.fate(w, catalog.Answered)
-	}
+	msg.Fate, msg.Arrives = b.fate(w, facts.TripOf(b.v, w).Answer, from)
 	b.Messages = append(b.Messages, msg)
 }
 
-// fate returns what became of a message that has not arrived, and when it will arrive. While it is in flight,
-// its machine is in the state under.
-func (b *builder) fate(w replay.MachineView, under string) (Fate, sm.Time) {
-	if _, to, _ := w.Ends(); w.Interrupted() || isAnsweredUnseen(w) || under == catalog.Sent && b.v.Unseen(to) {
+// droppedAnswer adds the answer of a handler that has just finished, if a cut link has kept it from leaving. The request has no
+// move for that.
+func (b *builder) droppedAnswer(e *sm.Event, handler *replay.Machine) {
+	request := facts.CauseAs(b.v, b.v.Of(handler), catalog.ArrivesAs)
+	if !facts.IsMessage(request) || facts.Entered(b.v, request.Machine, catalog.Answered) != facts.Forever {
+		return
+	}
+	if answer := facts.TripOf(b.v, request).Answer; answer.Fate == facts.LegDropped && answer.From == e.At {
+		b.answer(request.Machine, e.At)
+	}
+}
+
+// fate returns what became of one leg of a request, and when it has arrived or will arrive.
+func (b *builder) fate(w replay.MachineView, leg facts.Leg, receiver string) (Fate, sm.Time) {
+	switch leg.Fate {
+	case facts.LegArrived:
+		return Arrived, leg.To
+	case facts.LegUnrecorded:
 		return Unseen, 0
-	}
-	p, ok := b.v.PendingOf(w.Machine)
-	if !ok {
-		p, ok = b.v.Late(w.Machine)
-	}
-	if _, lost := b.v.Lost(w.Machine); !ok || lost || p.What != under {
-		return Lost, 0
-	}
-	receiver, to, _ := w.Ends()
-	if under == catalog.Sent {
-		receiver = to
-	}
-	switch {
-	case p.Held:
+	case facts.LegMissing:
+		if _, to, _ := w.Ends(); to == receiver && facts.Simulated(b.v) { // it may still wait behind another request
+			return Unseen, 0
+		}
+	case facts.LegHeld:
 		return Held, 0
-	case p.Due > b.v.Now() && b.v.Node(receiver).Up && !b.waitsInLine(w):
-		return Flying, p.Due
+	case facts.LegInFlight:
+		if leg.Due > b.v.Now() && b.v.Node(receiver).Up && !b.waitsInLine(w) {
+			return Flying, leg.Due
+		}
+		return Flying, 0
 	}
-	return Flying, 0
+	return Lost, 0
 }
 
 // isAnsweredUnseen reports whether a request has its answer, but only its sender recorded it.
@@ -171,11 +169,4 @@ func (b *builder) copy(handling *replay.Machine) {
 	}
 	msg.Text += ", copy"
 	b.note(&sm.Event{At: handling.Born(), Node: handling.Node()}, handling, Does, text)
-}
-
-// handling returns what a request became at its receiver, or the zero view.
-func handling(v replay.View, request replay.MachineView) replay.MachineView {
-	return facts.Effect(v, request, func(m replay.MachineView, role string) bool {
-		return role == catalog.ArrivesAs && m.Number(catalog.AttrCopy) == 0
-	})
 }

@@ -126,7 +126,7 @@ func rejects(v replay.View, w replay.MachineView) bool {
 	case catalog.Done:
 		return false
 	}
-	h := handling(v, w) // the sender does not know it, or not yet
+	h := facts.HandlerOf(v, w) // the sender does not know it, or not yet
 	return h.Known() && h.OrdinaryState() == catalog.Rejected
 }
 

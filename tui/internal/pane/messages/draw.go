@@ -166,7 +166,7 @@ func (d *drawing) drawEnds(l *line) {
 		d.c.Rune(l.track, d.y(l.sent), theme.Soft, theme.Unknown)
 	case l.Fate == sequence.Held:
 		d.c.Rune(l.track, d.y(l.sent), theme.Strong, theme.Fault)
-	case l.arrives >= len(d.rows):
+	case l.Fate == sequence.Flying, l.arrives >= len(d.rows):
 	case l.right():
 		d.c.Rune(d.lanes[l.to].x-1, d.y(l.arrives), d.style(l.arrives, theme.Net), theme.Head)
 	default:
