@@ -32,7 +32,8 @@ func (c *cockpit) treeRow(text string) (y int, row string) {
 func TestLostWriteHasItsWholeLife(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		write := c.keys("w", "enter", "s", "s").subject().ID()
-		c.keys("X", "enter", "f").shows("n1 was cut off", "n2 became leader", "meanwhile", "election of term 3", "≈")
+		c.keys("X", "enter", "f").shows("n1 was cut off", "n2 became leader", "meanwhile", "election of term 3")
+		c.matches(`state +0 ms.*… +\d{3}`)
 		removal := c.selected()
 		if c.subject().ID() != write || !facts.Is(removal, catalog.Truncate) {
 			t.Fatalf("the cursor is not on the write's removal:\n%s", c.screen())
@@ -53,14 +54,23 @@ func TestRowsAndBarsStayWhileATruncationIsStepped(t *testing.T) {
 		c := liveCockpit(t, fmt.Sprint("cluster nodes=", size[2]), size[0], size[1], "run until leader", "advance 200ms")
 		c.keys("w", "enter", "s", "s", "X", "enter", "s", "s")
 
-		var places []string
+		var rows []int
+		var before, during []string // the bars may change their scale once, when the removal begins
 		for ; c.truncation().InProgress(); c.keys("s") {
 			y, row := c.treeRow("├ disk write")
 			bar, _, _ := strings.Cut(row, "✓")
-			places = append(places, fmt.Sprint(y-c.layout().subject.Y, bar))
+			rows = append(rows, y-c.layout().subject.Y)
+			if strings.Contains(c.screen(), "└ removes entry") {
+				during = append(during, bar)
+			} else {
+				before = append(before, bar)
+			}
 		}
-		if places = slices.Compact(places); len(places) != 1 {
-			t.Errorf("%v: the row has moved:\n%s", size, strings.Join(places, "\n"))
+
+		before = slices.Compact(before)
+		during = slices.Compact(during)
+		if rows = slices.Compact(rows); len(rows) != 1 || len(before) != 1 || len(during) > 1 {
+			t.Errorf("%v: the row has moved, in the lines %v:\n%s", size, rows, strings.Join(append(before, during...), "\n"))
 		}
 	}
 }

@@ -47,7 +47,8 @@ type treePicture struct {
 	top         float64 // of the first row
 	axis        latency.Axis
 	used        [latency.Network + 1]bool // what the legend explains
-	unanswered  bool                      // it explains messages without an answer
+	hasFlight   bool                      // it explains messages without a head
+	hasLoss     bool                      // it explains lost messages
 	continues   bool                      // it explains what continues after the picture
 	words       strings.Builder           // the picture in words
 }
@@ -175,23 +176,18 @@ func (t *treePicture) ticks() {
 	}
 }
 
-// sections draws a folded axis. It is a zigzag in the pauses.
+// sections draws a folded axis. Only the heading of a pause is shaded, because a shade in the rows means another node.
 func (t *treePicture) sections(bottom float64) {
-	const tooth = 6
 	for _, s := range t.axis.Sections {
 		left := t.x(s.From)
 		right := t.x(s.To)
+		if s.Pause {
+			t.Fill(rect(left, t.top-22, right-left, 21), 0, Band, "")
+			t.Text((left+right)/2, t.top-11, t.axis.Label(s), softCenter)
+		} else {
+			t.Text(left+3, t.top-11, t.axis.Label(s), Style{Size: 10.5, Role: Soft})
+		}
 		t.Upright(Rule, 1, left, t.top-22, bottom)
-		t.Text(left+4, t.top-11, softStyle.Cut(t.axis.Label(s), right-left-6), softStyle)
-		if !s.Pause {
-			continue
-		}
-
-		var points []Point
-		for x := left; x <= right; x += tooth {
-			points = append(points, Pt(x, t.top-4*float64(len(points)%2)))
-		}
-		t.Line(Edge, 1, points...)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -92,12 +93,19 @@ func (b *bar) machine(m replay.MachineView) {
 	if _, b.stop = b.life(m); b.isLate(m) {
 		return
 	}
-	latency.BarSpans(m, b.stop, nil, func(s latency.BarSpan) {
+	latency.SpansOf(b.v, m, b.stop, func(s latency.BarSpan) {
 		means := ""
 		if !s.Held {
 			means = meaning(m, s.State)
 		}
-		b.piece(s.Class, clean(s.Word(m)), means, s.From, s.To)
+		if s.Class == latency.Network {
+			b.message(s, means)
+		} else {
+			b.piece(s.Class, clean(s.Word(m)), means, s.From, s.To)
+		}
+		if s.Tip.IsLost() && b.x(s.To) <= b.right {
+			b.loss()
+		}
 	})
 }
 
@@ -116,9 +124,6 @@ func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
 	tip := name + " " + took + means
 	isNamed := false
 	switch {
-	case class == latency.Network:
-		b.message(x, end, to, took, tip)
-		isNamed = true // by the legend
 	case class != latency.Waiting:
 		isNamed = b.work(x, end, class, name, took, tip)
 	case from < b.rows[0].Born():
@@ -185,21 +190,45 @@ func (b *bar) inside(x, end float64, role Role, name, took string) bool {
 	return true
 }
 
-// message draws an arrow for a message on its way. It is dashed if no answer arrived.
-func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
-	b.Fill(b.box(x, end), 0, None, tip)
-	left, right := Pt(x, b.y), Pt(end, b.y)
-	if to == b.stop && latency.Unanswered(b.v, b.m) {
-		b.unanswered = b.unanswered || end-x > explained
-		b.Dashed(Bad, 1.6, left, right)
+// message draws the way of a request or an answer. It only has a head if it has arrived.
+func (b *bar) message(s latency.BarSpan, means string) {
+	x := max(b.free, b.x(s.From))
+	if x > b.right || s.To < b.rows[0].Born() {
 		return
 	}
-	b.used[latency.Network] = b.used[latency.Network] || end-x > explained
-	b.Arrow(Network, 2, left, right)
+
+	end := max(min(b.x(s.To), b.right), x+workMin)
+	if s.Tip.IsLost() {
+		end = max(end, x+pad)
+	}
+	b.free = end
+	b.named = s.To // by the legend
+	took := human.Duration(s.To - s.From)
+	b.Fill(b.box(x, end), 0, None, clean(s.Word(b.m))+" "+took+means)
+
+	switch left, right := Pt(x, b.y), Pt(end, b.y); {
+	case s.Tip.IsLost():
+		b.Line(Bad, 1.6, left, right)
+	case s.Tip == facts.LegArrived && b.x(s.To) <= b.right+1:
+		b.used[latency.Network] = b.used[latency.Network] || end-x > explained
+		b.Arrow(Network, 2, left, right)
+	default:
+		b.hasFlight = b.hasFlight || end-x > explained
+		b.Line(Network, 2, left, right)
+	}
+
 	style := b.remarkStyle(Center)
 	if style.Width(took)+4*pad < end-x {
 		b.Text((x+end-pad)/2, b.y+style.Size*0.35, took, style)
 	}
+}
+
+// loss draws a cross where a message was lost.
+func (b *bar) loss() {
+	const size = 3.5
+	b.hasLoss = true
+	b.Cross(Bad, Pt(b.free+size, b.y), size)
+	b.free += 3 * size
 }
 
 // finish draws how the machine ended, and says why it failed.
@@ -225,7 +254,8 @@ func (b *bar) finish(motion replay.Motion) {
 	switch {
 	case later:
 		b.continues = true
-		b.Arrow(Edge, 1, Pt(b.free+2, b.y), Pt(b.free+11, b.y))
+		b.ellipsis(b.free+3, b.y)
+	case ending == latency.BarLost: // its bar has the cross
 	case ending == latency.BarInterrupted, ending == latency.BarStored: // neither done nor failed
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
@@ -233,6 +263,13 @@ func (b *bar) finish(motion replay.Motion) {
 	style := b.remarkStyle(Left)
 	if room > wordsMin {
 		b.Text(b.free+besideBar, b.y+style.Size*0.35, style.Cut(clean(text), room), style)
+	}
+}
+
+// ellipsis draws three dots after a bar that continues. An arrow would look like the head of a message.
+func (t *treePicture) ellipsis(x, y float64) {
+	for dot := range 3 {
+		t.Fill(rect(x+4*float64(dot), y-1, 2, 2), 1, Edge, "")
 	}
 }
 

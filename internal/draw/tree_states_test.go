@@ -41,7 +41,7 @@ func TestTreeNamesStates(t *testing.T) {
 	v := scenariotest.Run(t, "truncation").View()
 	for write, want := range map[int][]string{
 		5: {"created", "stored", "committed", "applying", "applied", "writing"},
-		2: {"≈", "created", "stored", "truncated", "writing", "removes", "deleting"},
+		2: {"…", "created", "stored", "truncated", "writing", "removes", "deleting"},
 	} {
 		var words []string
 		for text := range draw.Tree(v, v.Exec(write).Machine, draw.Options{Title: "title"}).Texts() {
@@ -53,6 +53,30 @@ func TestTreeNamesStates(t *testing.T) {
 				t.Fatalf("write %d lacks %q in %q", write, word, words)
 			}
 			words = words[at+1:]
+		}
+	}
+}
+
+// The legend only explains the marks that a picture has.
+func TestOnlyAMessageThatArrivedHasAHead(t *testing.T) {
+	marks := []string{"message that arrived", "on its way", "lost"}
+	for commands, want := range map[string][]string{
+		"advance 500us":              {"on its way"},
+		"advance 20ms":               {"message that arrived"},
+		"cut n1 > n2 ; advance 10ms": {"lost"},
+		"cut n2 > n1 ; advance 10ms": {"message that arrived", "lost"},
+	} {
+		v := scenariotest.Lines(t, "cluster nodes=2 leader=n1\nrun until leader ; advance 200ms ; run until idle\n"+
+			"write n1 set x 1 ; run until kind:append-rpc state:sent ; "+commands).View()
+
+		var got []string
+		for text := range draw.Tree(v, v.Exec(1).Machine, draw.Options{}).Texts() {
+			if slices.Contains(marks, text.Text) {
+				got = append(got, text.Text)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: the legend has %q, want %q", commands, got, want)
 		}
 	}
 }

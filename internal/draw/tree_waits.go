@@ -39,7 +39,11 @@ func (t *treePicture) waits(y float64) float64 {
 			t.Outline(b, 0, Paper, Edge, tip)
 		case latency.Network:
 			t.Fill(b, 0, None, tip)
-			t.Arrow(Network, 3, Pt(b.X, y+height/2), Pt(b.X+b.W, y+height/2))
+			if left, right := Pt(b.X, y+height/2), Pt(b.X+b.W, y+height/2); p.EndsWithArrival(t.v) {
+				t.Arrow(Network, 3, left, right)
+			} else {
+				t.Line(Network, 3, left, right)
+			}
 		default:
 			t.Fill(b, 0, fills[class], tip)
 		}

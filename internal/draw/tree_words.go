@@ -132,15 +132,15 @@ func (t *treePicture) legend(y float64) float64 {
 	box := func(x, y float64) Box { return rect(x, y-10, 26, 12) }
 	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, Disk, "") })
 	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, Compute, "") })
-	l.add(t.used[latency.Network], 26, "message in flight", func(x, y float64) {
+	l.add(t.used[latency.Network], 26, "message that arrived", func(x, y float64) {
 		t.Arrow(Network, 2, Pt(x, y-4), Pt(x+26, y-4))
 	})
-	l.add(t.unanswered, 26, "no answer", func(x, y float64) {
-		t.Dashed(Bad, 1.6, Pt(x, y-4), Pt(x+26, y-4))
+	l.add(t.hasFlight, 26, "on its way", func(x, y float64) { t.Line(Network, 2, Pt(x, y-4), Pt(x+26, y-4)) })
+	l.add(t.hasLoss, 18, "lost", func(x, y float64) {
+		t.Line(Bad, 1.6, Pt(x, y-4), Pt(x+10, y-4))
+		t.Cross(Bad, Pt(x+14, y-4), 3.5)
 	})
-	l.add(t.continues, 9, "continues", func(x, y float64) {
-		t.Arrow(Edge, 1, Pt(x, y-4), Pt(x+9, y-4))
-	})
+	l.add(t.continues, 9, "continues", func(x, y float64) { t.ellipsis(x, y-4) })
 	waiting := "waiting"
 	if len(t.rows) > 1 {
 		waiting = "waiting for the steps below, or for others"

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/states"
 	"raftscope/internal/explain/timefold"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,14 +17,15 @@ type Axis struct {
 	Sections     []AxisSection // of equal width; nil if the axis is linear
 }
 
-// AxisSection is a burst or a pause of a folded axis. Time is linear within it.
+// AxisSection is a part of a folded axis. Time is linear within it. All sections but the pauses are equally long.
 type AxisSection struct {
 	From, To sm.Time
 	Pause    bool
+	Offset   sm.Time // since the last pause, if there is one before it
 }
 
 // FoldNote explains a folded axis.
-const FoldNote = "≈ marks a long pause. Each section of the axis has its own scale."
+const FoldNote = "… marks a long pause. All other sections of the axis have one scale."
 
 // The shortest and the longest axis. Times in a damaged recording can be anything.
 const (
@@ -35,10 +35,10 @@ const (
 
 // How an axis folds.
 const (
-	foldFrom   = sm.Time(100e6) // a shorter tree has waited for no timer, and only has a fast disk
-	pauseFrom  = sm.Time(20e6)  // longer than the usual message or fsync
-	burstsMax  = 4
-	momentsMax = 16 // of one machine
+	foldFrom    = sm.Time(100e6) // a shorter tree has waited for no timer, and only has a fast disk
+	pauseFrom   = sm.Time(20e6)  // longer than the usual message or fsync
+	sectionsMax = 7
+	momentsMax  = 16 // of one machine
 )
 
 // AxisOf returns the axis for the machines of a tree, the root first. It lasts until the root has ended, a little longer if other
@@ -64,54 +64,67 @@ func AxisOf(v replay.View, rows []replay.MachineView) Axis {
 		return changesLog && a.has(m.Born()) && took > 0 && took < a.Length/100
 	}
 	if mayFold := hasRemoval || a.Length >= foldFrom; mayFold && slices.ContainsFunc(rows, vanishes) {
-		a.fold(a.moments(v, rows))
+		a.fold(a.activity(v, rows))
 	}
 	return a
 }
 
 func (a Axis) has(at sm.Time) bool { return at >= a.From && at-a.From <= a.Length }
 
-// moments returns both ends of the axis, and the moves between them.
-func (a Axis) moments(v replay.View, rows []replay.MachineView) []sm.Time {
-	all := []sm.Time{a.From, a.From + a.Length}
+// activity returns the moves and the disk work on the axis.
+func (a Axis) activity(v replay.View, rows []replay.MachineView) (all []timefold.Burst) {
 	for _, m := range rows {
 		if facts.IsMessage(m) && Unanswered(v, m) {
 			continue // retries would fill every pause
 		}
 
 		limit := len(all) + momentsMax
-		for visit := range states.Visits(v, m) {
-			if a.has(visit.From) {
-				all = append(all, visit.From)
+		_, end := BarEnd(v, m, a.From)
+		BarSpans(m, end, nil, func(s BarSpan) {
+			switch {
+			case len(all) >= limit:
+			case s.Class == Disk && (a.has(s.From) || a.has(s.To)):
+				all = append(all, timefold.DiskWork(max(s.From, a.From), min(s.To, a.From+a.Length)))
+			case a.has(s.To):
+				all = append(all, timefold.Instant(s.To))
 			}
-			if len(all) == limit {
-				break
-			}
-		}
+		})
 	}
-	return all
+	return append(all, timefold.Instant(a.From))
 }
 
-// fold sets the sections, if there is a pause. A burst that is only an instant becomes the border between two pauses.
-func (a *Axis) fold(moments []sm.Time) {
-	quiet := min(a.Length/10, pauseFrom)
-	bursts := timefold.Bursts(moments, quiet, burstsMax)
-	if len(bursts) < 2 {
+// fold sets the sections, if there is a pause. It takes the largest scale at which all bursts with disk work fit.
+func (a *Axis) fold(activity []timefold.Burst) {
+	bursts := timefold.Join(activity, min(a.Length/10, pauseFrom))
+	bursts = slices.DeleteFunc(bursts, func(b timefold.Burst) bool { return b.Disk == 0 })
+	if len(bursts) == 0 {
 		return
 	}
 
-	from := a.From
-	for i, b := range bursts {
-		if i > 0 {
-			a.Sections = append(a.Sections, AxisSection{From: from, To: b.From, Pause: true})
-			from = b.From
-		}
-		if isInstant := b.To-b.From <= quiet/1000; !isInstant {
-			a.Sections = append(a.Sections, AxisSection{From: from, To: b.To})
-			from = b.To
+	for length := lengthMin; length < a.Length/sectionsMax; length += human.Step(length / 10) {
+		if sections := a.cover(bursts, length); len(sections) <= sectionsMax {
+			a.Sections = sections
+			a.Length = sections[len(sections)-1].To - a.From
+			return
 		}
 	}
-	a.Sections[len(a.Sections)-1].To = a.From + a.Length
+}
+
+// cover covers the bursts with sections of a length, and longer gaps with pauses. It gives up once there are too many.
+func (a Axis) cover(bursts []timefold.Burst, length sm.Time) (all []AxisSection) {
+	at := a.From
+	resumed := facts.Forever
+	for _, b := range append(slices.Clip(bursts), timefold.Instant(a.From+a.Length)) {
+		if b.From-at > length {
+			all = append(all, AxisSection{From: at, To: b.From, Pause: true})
+			at = b.From
+			resumed = at
+		}
+		for ; at < b.To && len(all) <= sectionsMax; at += length {
+			all = append(all, AxisSection{From: at, To: at + length, Offset: max(0, at-resumed)})
+		}
+	}
+	return all
 }
 
 // Place returns where a time is: 0 at the start of the axis and 1 at its end. It can be outside.
@@ -125,14 +138,16 @@ func (a Axis) Place(at sm.Time) float64 {
 	return float64(at-a.From) / float64(a.Length)
 }
 
-// Label returns when a section begins, with a mark if it is a pause: "5.08 ms ≈".
+// Label returns when a section begins, or "…" for a pause. Seconds after the start, two sections would have the same digits. So
+// only the first one after a pause has its time, and the others count from there: "2.26 s", "+2.00 ms".
 func (a Axis) Label(s AxisSection) string {
-	text := "0"
-	if s.From > a.From {
-		text = human.Duration(s.From - a.From)
+	switch {
+	case s.Pause:
+		return "…"
+	case s.Offset > 0:
+		return "+" + human.Duration(s.Offset)
+	case s.From > a.From:
+		return human.Duration(s.From - a.From)
 	}
-	if s.Pause {
-		text += " ≈"
-	}
-	return text
+	return "0"
 }

@@ -1,6 +1,7 @@
 package latency_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -54,7 +56,14 @@ func checkAxis(t *testing.T, v replay.View, write *replay.Machine) {
 
 	a := latency.AxisOf(v, rows)
 	end := a.From
+	var length sm.Time
 	for _, s := range a.Sections {
+		if !s.Pause {
+			length = cmp.Or(length, s.To-s.From)
+			if s.To-s.From != length {
+				t.Errorf("%s has several scales: %+v", write.Name(), a)
+			}
+		}
 		if s.From != end || s.To <= s.From {
 			t.Errorf("%s has the axis %+v", write.Name(), a)
 		}

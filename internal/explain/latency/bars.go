@@ -17,6 +17,7 @@ type BarSpan struct {
 	Held     bool
 	Name     string // of the state, or "held". It is not cleaned
 	Class    Class
+	Tip      facts.LegFate // of a message whose way ends with this span, or has got this far
 }
 
 // Word returns what a bar calls a span of m. It is not cleaned.
@@ -32,7 +33,7 @@ func (s BarSpan) Word(m replay.MachineView) string {
 func BarSpans(m replay.MachineView, end sm.Time, visible func(from, to sm.Time) bool, do func(BarSpan)) {
 	holds, state, since := m.Holds(), m.State(), m.Born()
 	emit := func(from, to sm.Time, held bool) {
-		s := BarSpan{from, to, state, held, catalog.AttrHeld, Waiting}
+		s := BarSpan{From: from, To: to, State: state, Held: held, Name: catalog.AttrHeld, Class: Waiting}
 		if !held {
 			s.Name = m.Kind().StateName(state)
 			s.Class = StateClass(m.Kind().Model(), s.Name)
@@ -84,9 +85,14 @@ func (e Ending) IsBad() bool { return e == BarFailed || e == BarRemoved || e == 
 
 // EndingOf returns how a machine ended, and the reason if there is one. The reason is not cleaned.
 func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
-	switch why, lost := v.Lost(m.Machine); {
-	case lost:
-		return BarLost, why
+	if facts.IsMessage(m) && m.Open() {
+		if trip := facts.TripOf(v, m); trip.IsLost() {
+			why, _ = LossWords(trip)
+			return BarLost, why
+		}
+	}
+
+	switch {
 	case m.Interrupted():
 		return BarInterrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up
@@ -120,6 +126,8 @@ func FailureOf(v replay.View, m replay.MachineView) string {
 
 // Unanswered reports whether a message got no answer, or will get none.
 func Unanswered(v replay.View, m replay.MachineView) bool {
-	_, lost := v.Lost(m.Machine)
-	return lost || m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
+	if m.Open() {
+		return facts.TripOf(v, m).IsLost()
+	}
+	return m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
 }

@@ -94,7 +94,7 @@ func (c Class) Bar(cells int) string {
 	case Computing:
 		return strings.Repeat("▂", cells)
 	case Network:
-		return strings.Repeat("─", cells-1) + "▶"
+		return strings.Repeat("─", cells)
 	}
 	return strings.Repeat("·", cells)
 }

@@ -10,38 +10,32 @@ import (
 )
 
 // Burst is a time without a pause. It can be a single instant.
-type Burst struct{ From, To sm.Time }
+type Burst struct {
+	From, To sm.Time
+	Disk     sm.Time // the longest disk work in it
+	Election bool    // one begins in it
+}
 
-// Bursts groups the moments at which something happens, and sorts them in place. A pause is a gap of more than quiet, so a new
-// moment changes no earlier burst. If there would be more than most bursts, the shortest pauses give way. The first and the last
-// pause do so last, because a story's disk operations are at its ends.
-func Bursts(moments []sm.Time, quiet sm.Time, most int) (all []Burst) {
-	if len(moments) == 0 {
-		return nil
-	}
-	slices.Sort(moments)
+// Instant returns the burst of a single move.
+func Instant(at sm.Time) Burst { return Burst{From: at, To: at} }
 
-	var starts []int // the moments that follow a pause
-	gap := func(i int) sm.Time { return moments[i] - moments[i-1] }
-	for i := 1; i < len(moments); i++ {
-		if gap(i) > quiet {
-			starts = append(starts, i)
+// DiskWork returns the burst of a disk at work. It counts as work from its first instant on.
+func DiskWork(from, to sm.Time) Burst { return Burst{From: from, To: to, Disk: max(1, to-from)} }
+
+// Join returns the bursts that some parts form, and sorts the parts in place. A pause is a gap of more than quiet. So no pause
+// divides a part, and a later part changes no burst that is over.
+func Join(parts []Burst, quiet sm.Time) (all []Burst) {
+	slices.SortFunc(parts, func(a, b Burst) int { return cmp.Compare(a.From, b.From) })
+	for _, part := range parts {
+		if len(all) == 0 || part.From-all[len(all)-1].To > quiet {
+			all = append(all, part)
+			continue
 		}
-	}
 
-	if last, pauses := len(starts)-1, max(0, most-1); last >= pauses {
-		if last > 0 {
-			starts[1], starts[last] = starts[last], starts[1]
-			slices.SortStableFunc(starts[2:], func(a, b int) int { return cmp.Compare(gap(b), gap(a)) })
-		}
-		starts = starts[:pauses]
-		slices.Sort(starts)
-	}
-
-	first := 0
-	for _, next := range append(starts, len(moments)) {
-		all = append(all, Burst{moments[first], moments[next-1]})
-		first = next
+		last := &all[len(all)-1]
+		last.To = max(last.To, part.To)
+		last.Disk = max(last.Disk, part.Disk)
+		last.Election = last.Election || part.Election
 	}
 	return all
 }

@@ -7,17 +7,16 @@ import (
 	"raftscope/sm"
 )
 
-func TestBursts(t *testing.T) {
-	for most, want := range map[int][]Burst{
-		9: {{0, 4}, {100, 100}, {1400, 1420}, {1900, 1900}, {2000, 2002}},
-		4: {{0, 4}, {100, 100}, {1400, 1900}, {2000, 2002}},
-		3: {{0, 4}, {100, 1900}, {2000, 2002}},
-		2: {{0, 4}, {100, 2002}},
-		1: {{0, 2002}},
+func TestJoin(t *testing.T) {
+	election := Burst{From: 1400, To: 1400, Election: true}
+	for quiet, want := range map[sm.Time][]Burst{
+		50:   {{0, 4, 3, false}, {100, 100, 0, false}, {1400, 1420, 0, true}, {1700, 2002, 300, false}},
+		96:   {{0, 100, 3, false}, {1400, 1420, 0, true}, {1700, 2002, 300, false}},
+		1300: {{0, 2002, 300, true}},
 	} {
-		moments := []sm.Time{2002, 0, 4, 100, 1400, 1420, 1420, 1900, 2000}
-		if got := Bursts(moments, 50, most); !slices.Equal(got, want) {
-			t.Errorf("at most %d: got %v, want %v", most, got, want)
+		parts := []Burst{Instant(2002), Instant(0), DiskWork(1, 4), Instant(100), election, Instant(1420), DiskWork(1700, 2000), Instant(1800)}
+		if got := Join(parts, quiet); !slices.Equal(got, want) {
+			t.Errorf("with gaps up to %d: got %v, want %v", quiet, got, want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/states"
 	"raftscope/replay"
@@ -71,7 +72,7 @@ func (p piece) IsWide() bool { return fitting(p.State, p.Width, 2.3) != "" }
 
 // IsLine reports whether the piece is a message on its way, with room for an arrow.
 func (p piece) IsLine() bool {
-	return p.Class == classes[latency.Network] && p.Width >= arrowMin || p.Class == classLost
+	return p.Class == classes[latency.Network] && p.Width >= arrowMin || p.Class == classLost || p.Class == classFlying
 }
 
 // The classes of a bar that reaches beyond the axis.
@@ -80,8 +81,11 @@ const (
 	endsLater   = "continues"
 )
 
-// classLost is the class of a message that got no answer.
-const classLost = "lost"
+// The classes of a message without a head.
+const (
+	classFlying = "flying"
+	classLost   = "lost"
+)
 
 // classBrief is the class of a state that is too short for a box.
 const classBrief = "tally"
@@ -99,19 +103,29 @@ func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond st
 	if m.Born()-a.From > a.Length {
 		return nil, beginsLater
 	}
-	latency.BarSpans(m, end, nil, func(s latency.BarSpan) {
+
+	var losses []piece // they come last, so that the sender's wait does not cover them
+	latency.SpansOf(b.v, m, end, func(s latency.BarSpan) {
 		p := piece{a.at(s.From), a.at(s.To) - a.at(s.From), classes[s.Class], short(s.Word(m)), human.Duration(s.To - s.From)}
+		endsOnAxis := s.To-a.From <= a.Length
+		if s.Tip.IsLost() && endsOnAxis {
+			losses = append(losses, piece{p.End() - workMin, workMin, classLost, "lost after", p.Took})
+		}
 		if p.Width <= 0 || len(all) == listMax {
 			return
 		}
-		if s.Class == latency.Waiting && p.Width < waitMin {
+
+		switch hasHead := s.Tip == facts.LegArrived && endsOnAxis; {
+		case s.Class == latency.Waiting && p.Width < waitMin:
 			p.Class = classBrief
+		case s.Class == latency.Network && !hasHead:
+			p.Class = classFlying
 		}
-		if p.Width = max(p.Width, workMin); s.Class == latency.Network && s.To == end && latency.Unanswered(b.v, m) {
-			p.Class = classLost
-		}
+		p.Width = max(p.Width, workMin)
 		all = append(all, p)
 	})
+	all = append(all, losses...)
+
 	if len(all) == 0 { // it was over too soon to be seen
 		all = []piece{{a.at(m.Born()), workMin, classBrief, short(states.Name(m.Kind(), m.State())), human.Duration(end - m.Born())}}
 	}

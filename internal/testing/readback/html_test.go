@@ -138,7 +138,10 @@ func checkRow(t *testing.T, r pageRow, v replay.View, m replay.MachineView) {
 // checkFoldedEnd checks that the bar of a root reaches the sections that begin before its end, and no others.
 func checkFoldedEnd(t *testing.T, r pageRow, took float64) {
 	for i, tick := range r.Folded {
-		start := shownTime(t, strings.TrimSuffix(tick, "≈"))
+		if tick == "…" || strings.HasPrefix(tick, "+") { // they do not count from the start
+			continue
+		}
+		start := shownTime(t, tick)
 		beyond := r.End - 100*float64(i)/r.Ticks
 		isShort := took > 1.01*start && beyond < -1
 		isLong := took < 0.99*start && beyond > 1

@@ -26,12 +26,12 @@ const (
 	CPUBar  = '▂' // executing or applying
 	NextBar = '▁' // still to come
 	Waiting = '·' // waiting in a state; also nobody leads
-	Shaft   = '─' // a message in flight, up to its head; also hairlines
-	Head    = '▶'
+	Shaft   = '─' // a message in flight; also hairlines
+	Head    = '▶' // it has arrived
 	Back    = '◀' // the head of a message to the left
 	Move    = '|' // a machine goes to another state
 	Moves   = '»' // several times within one column
-	Pause   = '≈' // the axis skips a time without moves
+	Pause   = '…' // above a band: the axis skips a time without disk work
 	Edge    = '│' // the moment on the screen, in the rows below it
 
 	// Election timers.
@@ -82,7 +82,7 @@ var ASCII = map[rune]byte{
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
-	Sibling: '+', Untaken: ')', Moves: '}', Pause: 'S', NotYet: 'o',
+	Sibling: '+', Untaken: ')', Moves: '}', NotYet: 'o',
 	TimerBar: '=', Perhaps: ':', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#', Outage: '%', Hanging: '"',
 	'…': '$', MovedTo: '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',

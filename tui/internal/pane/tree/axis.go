@@ -1,14 +1,11 @@
 package tree
 
 import (
-	"strconv"
-
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/pane"
 )
 
 // axisRows returns how many rows the axis takes in a view of that height.
@@ -55,6 +52,9 @@ func newAxis(v replay.View, rows []row) axis {
 		most = from + max(2*took, axisMin*10)
 	}
 	for i := range rows {
+		if pane.IsWrite(root.MachineView) && rows[i].Kind().Model() == catalog.Entry {
+			continue // a follower learns of the commit much later
+		}
 		if p, ok := v.PendingOf(rows[i].Machine); ok && p.Known() {
 			end = max(end, min(p.Due, most))
 		} else if _, took := v.Motion(rows[i].MachineView); rows[i].Born() < most {
@@ -86,7 +86,9 @@ func axisOf(from, length sm.Time) axis {
 // fit spreads the axis over w columns.
 func (a *axis) fit(v replay.View, w int) {
 	a.w = max(1, w-1)
-	a.folding.fit(a.w)
+	if a.folding.bursts != nil {
+		a.fold(w)
+	}
 	a.now = -1
 	if v.Now() <= a.to {
 		a.now = a.column(v.Now())
@@ -114,7 +116,7 @@ func (a *axis) offset(v replay.View, m replay.MachineView) string {
 // round returns the shortest round time that is not shorter than d. So the bars do not move at every step.
 func round(d sm.Time, tenths []sm.Time) sm.Time {
 	ten := sm.Time(1)
-	for ten < d/10 {
+	for ten*10 < min(d, axisMax) {
 		ten *= 10
 	}
 	best := ten * 10
@@ -133,36 +135,4 @@ func (a *axis) column(at sm.Time) int {
 		return a.folding.column(at)
 	}
 	return int(float64(at-a.from) / float64(a.to-a.from) * float64(a.w))
-}
-
-// tickSpace is the smallest distance between two ticks.
-const tickSpace = 5
-
-// draw draws the ticks and the moment on the screen, in the first row.
-func (a *axis) draw(c grid.Canvas, x int) {
-	if a.w < tickSpace {
-		return
-	}
-	if a.folding.isFolded() {
-		a.drawFolded(c, x)
-		return
-	}
-	step := human.Step(max(a.one/100, (a.to-a.from)/sm.Time(a.w)*tickSpace))
-	var b [24]byte
-	free := x
-	for at := sm.Time(0); at <= a.to-a.from; at += step {
-		text := append(strconv.AppendFloat(b[:0], float64(at)/float64(a.one), 'f', -1, 64), ' ')
-		if at == 0 {
-			text = append(append(text, a.unit.Name...), ' ')
-		}
-		col := x + a.column(a.from+at)
-		clash := a.now >= 0 && col <= x+a.now+1 && col+len(text) > x+a.now
-		if clash || col < free || col+len(text) > x+a.w+2 {
-			continue
-		}
-		free = c.Text(col, 0, theme.Soft, string(text))
-	}
-	if a.now >= 0 {
-		c.Rune(x+a.now, 0, theme.Strong, theme.Now)
-	}
 }

@@ -20,18 +20,21 @@ type bar struct {
 
 // newBar returns the bar of a row. It has the line for the moment on the screen, which everything else covers.
 func newBar(c grid.Canvas, cols columns, a *axis, y int) bar {
-	b := bar{c: c.Sub(grid.Rect{X: cols.bar, Y: y, W: cols.barW, H: 1}), a: a}
+	area := grid.Rect{X: cols.bar, Y: y, H: 1}
+	if cols.barW > 0 {
+		area.W = cols.barW + overhang
+	}
+
+	b := bar{c: c.Sub(area), a: a}
 	if a.now >= 0 {
 		b.c.Rune(a.now, 0, theme.Line, theme.Edge)
 	}
 	return b
 }
 
-// states draws a machine's states up to a time. Only the last one in a column is visible. A wait has the name of its state,
-// except in a message, whose arrows say enough.
+// states draws a machine's states up to a time. Only the last one in a column is visible. A wait has the name of its state.
 func (b *bar) states(m replay.MachineView, end sm.Time) {
-	isMessage := catalog.IsMessage(m.Kind().Ordinary())
-	hasMarks := !isMessage && !catalog.IsDisk(m.Kind().Ordinary())
+	hasMarks := !catalog.IsDisk(m.Kind().Ordinary())
 	first := b.a.column(m.Born())
 
 	visible := func(from, to sm.Time) bool { return b.a.column(to) > b.a.column(from) }
@@ -41,7 +44,7 @@ func (b *bar) states(m replay.MachineView, end sm.Time) {
 		if hasMarks && x > first {
 			x++
 		}
-		if s.Class == latency.Waiting && (!isMessage || s.Held) {
+		if s.Class == latency.Waiting {
 			b.name(x, b.free, m, s)
 		}
 	})
@@ -95,9 +98,14 @@ func (b *bar) moves(m replay.MachineView, first int, end sm.Time) {
 }
 
 // path draws the critical path of a write.
-func (b *bar) path(all []latency.Stretch) {
+func (b *bar) path(v replay.View, all []latency.Stretch) {
 	for _, s := range all {
-		b.piece(s.From, s.From+s.Took, meanwhile.OwnClass(s))
+		x, end := b.free, s.From+s.Took
+		b.piece(s.From, end, meanwhile.OwnClass(s))
+		hasHead := !s.Own && x > 0 && b.c.At(x-1, 0) == theme.Head // from the stretch before
+		if b.free > x && !hasHead && b.a.has(end) && s.EndsWithArrival(v) {
+			arrivalSign.draw(b.c, b.free-1, 0)
+		}
 	}
 }
 
@@ -121,10 +129,8 @@ func (b *bar) piece(from, to sm.Time, class latency.Class) {
 	} else {
 		pane.DrawBar(b.c, x, 0, end-x, class)
 	}
-	for pause := range b.a.folding.pauses {
-		if x <= pause && pause < end {
-			b.c.Rune(pause, 0, theme.Line, theme.Pause)
-		}
+	if isCutShort := class != latency.Waiting && to > b.a.to; isCutShort {
+		b.c.Rune(b.a.column(to), 0, theme.Soft, grid.Ellipsis)
 	}
 }
 

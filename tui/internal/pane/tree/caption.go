@@ -142,11 +142,14 @@ func stateName(m replay.MachineView, s sm.State) string {
 
 // reasonRemark says why a machine has failed, or will.
 func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
-	long := s.Shown(errtext.Clip(why, copyWidth))
-	if loss := facts.LossOf(s.View, m); loss.Cause != reasons.NotLost {
-		return remark{long: long, brief: loss.Brief(), matters: true, mayBeCut: true}
+	if facts.IsMessage(m) {
+		if trip := facts.TripOf(s.View, m); trip.IsLost() {
+			long, brief := latency.LossWords(trip)
+			return remark{long: s.Shown(errtext.Clip(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+		}
 	}
 
+	long := s.Shown(errtext.Clip(why, copyWidth))
 	brief := long
 	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
 		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation
@@ -321,8 +324,8 @@ func (c *caption) fit(room, spare int) (is extras) {
 	return is
 }
 
-// remarkLead returns what stands before the remark. A sender does not know yet that its message is lost, so the axis has no
-// sign for that.
+// remarkLead returns what stands before the remark. A sender does not know yet that its message is lost, so its state does not
+// say that.
 func (c *caption) remarkLead() string {
 	switch {
 	case c.remark.long == "":

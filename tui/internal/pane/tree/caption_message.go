@@ -14,7 +14,8 @@ import (
 // lostAlike reports whether two messages get no answer, for the same reason.
 func (g *grower) lostAlike(a, b replay.MachineView) bool {
 	isLost := func(m replay.MachineView) bool { return facts.IsMessage(m) && latency.Unanswered(g.v, m) }
-	return isLost(a) && isLost(b) && a.Fault() == b.Fault() && (a.Open() || b.Open() || a.Reason() == b.Reason())
+	haveOneBar := isLost(a) && isLost(b) && facts.TripOf(g.v, a).IsLike(facts.TripOf(g.v, b))
+	return haveOneBar && a.Fault() == b.Fault() && (a.Open() || b.Open() || a.Reason() == b.Reason())
 }
 
 // peersNamed is how many receivers a line names. It counts more than that.

@@ -23,7 +23,7 @@ const (
 	barMin   = 10 // without this room, there are only numbers
 	barUsual = 28 // only what matters may take room from it
 	barWords = 20 // the bars of a request keep this, for the names of their states
-	barMax   = 96
+	barMax   = 160
 
 	// The captions of an ordinary write have these widths at 80 columns and from usualWidth on.
 	labelNarrow = 45

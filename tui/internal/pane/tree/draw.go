@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
@@ -60,6 +61,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 			}
 		default:
 			t.drawLine(c, s, cols, y, line)
+			t.axis.shade(c, cols.bar, y)
 			if here := t.nodeAt(line); here != node || t.body[line].depth == 0 {
 				node = here
 				c.Cut(1, y, cols.label-2, theme.Strong, s.NodeName(node, cols.label))
@@ -91,6 +93,7 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	}
 	c.Text(cols.label+cols.labelW-stateWidth, y, theme.Soft, "state")
 	t.axis.draw(c.Rows(y, 1), cols.bar)
+	t.axis.shade(c, cols.bar, y)
 	c.Right(cols.took, y, theme.Soft, t.axis.unit.Name)
 	if t.showsNode() {
 		t.drawLane(c, cols, &t.axis, y+1)
@@ -140,7 +143,7 @@ func (t *Tree) drawLine(c grid.Canvas, s *pane.Scene, cols columns, y, at int) {
 	case faultLine:
 		t.drawFault(c, cols, y, &l.faults[0])
 	case callLine:
-		t.drawCall(c, cols, y, t.captions[at].ending)
+		t.drawCall(c, cols, y, t.pathAt(s, at), t.captions[at].ending)
 	default:
 		t.drawTime(c, s, cols, y, at)
 	}
@@ -167,27 +170,33 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 	m, a := t.body[line].machine, &t.axis
 	motion, took := t.v.Motion(m)
 	end := m.Born() + took
-	path := t.pathOf(s, m)
+	path := t.pathAt(s, line)
+	ended := endSign(m, t.captions[line].ending)
 
 	b := newBar(c, cols, a, y)
-	if pane.IsWrite(m) {
-		b.path(path)
-	} else {
-		b.states(m, end)
-	}
 	if due := t.next(m, path); due > t.v.Now() && t.captions[line].ending != latency.BarLost {
 		b.ahead(due, classNow(m, path))
+	}
+	switch {
+	case pane.IsWrite(m):
+		b.path(t.v, path)
+	case facts.IsMessage(m):
+		b.message(t.v, m, end, ended)
+	default:
+		b.states(m, end)
 	}
 
 	if t.body[line].kind == neighborLine && m.Born() < a.from && cols.barW > 0 {
 		c.Rune(cols.bar-1, y, theme.Soft, grid.Ellipsis)
 	}
 
-	ended := endSign(m, t.captions[line].ending)
 	switch {
 	case motion == replay.NeverMoved && ended == reached: // it was born in a final state, so it has finished nothing
 	case cols.barW > 0 && a.has(end):
-		ended.draw(b.c, a.column(end), 0)
+		if !facts.IsMessage(m) {
+			ended.draw(b.c, a.column(end), 0)
+		}
+	case cols.barW > 0 && ended.mark == theme.Done: // the state says it. Only a failure needs a sign beyond the axis
 	default:
 		ended.draw(c, cols.took+1, y)
 	}
@@ -200,6 +209,18 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 	if hasDuration := motion != replay.NeverMoved && took > 0 && !isAged(m, a.from); hasDuration {
 		c.Right(cols.took, y, theme.Ink, a.unit.Text(took))
 	}
+}
+
+// pathAt returns the critical path that a line draws, if any. The axis and the bar both need it.
+func (t *Tree) pathAt(s *pane.Scene, at int) []latency.Stretch {
+	switch l := &t.body[at]; {
+	case t.linePaths[at] != nil:
+	case l.kind == callLine:
+		t.linePaths[at] = latency.CallPath(t.v, t.request.Last().Machine)
+	default:
+		t.linePaths[at] = t.pathOf(s, l.machine)
+	}
+	return t.linePaths[at]
 }
 
 // pathOf returns the critical path of a write. The scene only remembers two, and a tree can have many.
@@ -218,10 +239,10 @@ func (t *Tree) pathOf(s *pane.Scene, m replay.MachineView) []latency.Stretch {
 }
 
 // drawCall draws the time of a request from its first attempt to its last.
-func (t *Tree) drawCall(c grid.Canvas, cols columns, y int, ending latency.Ending) {
+func (t *Tree) drawCall(c grid.Canvas, cols columns, y int, path []latency.Stretch, ending latency.Ending) {
 	q := &t.request
 	b := newBar(c, cols, &t.axis, y)
-	b.path(latency.CallPath(t.v, q.Last().Machine))
+	b.path(t.v, path)
 	if !q.Pending {
 		endSign(q.Last(), ending).draw(b.c, t.axis.column(q.Last().Since()), 0)
 	}

@@ -12,6 +12,7 @@ type Geometry struct {
 	From, To sm.Time
 	Column   func(sm.Time) int
 	Folded   bool
+	Alike    map[int][]replay.MachineView // all machines of a shared row
 	AxisRow  int
 	Rows     map[int]replay.MachineView // by y
 }
@@ -19,11 +20,13 @@ type Geometry struct {
 func (t *Tree) Geometry(s *pane.Scene) Geometry {
 	cols := layOut(s, t.size.W, t.need)
 	g := Geometry{X: cols.bar, W: cols.barW, From: t.axis.from, To: t.axis.to, AxisRow: t.topRows(t.size.H), Rows: map[int]replay.MachineView{}}
+	g.Alike = map[int][]replay.MachineView{}
 	g.Column = t.axis.column
 	g.Folded = t.axis.folding.isFolded()
 	for line := t.list.Top; line < min(t.treeLines(), t.list.Top+t.window()); line++ {
 		if l := t.body[line]; l.machine.Known() && l.kind != callLine && !(t.request.isRetried() && l.depth == 1) {
 			g.Rows[t.head(t.size.H)+line-t.list.Top] = l.machine
+			g.Alike[t.head(t.size.H)+line-t.list.Top] = l.alike
 		}
 	}
 	return g

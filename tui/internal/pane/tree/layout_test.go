@@ -118,6 +118,10 @@ var classOfBar = map[rune]latency.Class{
 // checkRow returns what is wrong with the axis in a row, or "".
 func (d drawing) checkRow(y int, m replay.MachineView) string {
 	v := d.s.View
+	if facts.IsMessage(m) {
+		return d.checkMessage(y, m)
+	}
+
 	_, took := v.Motion(m)
 	end := m.Born() + took
 	works := map[latency.Class][]latency.Span{}
@@ -139,8 +143,8 @@ func (d drawing) checkRow(y int, m replay.MachineView) string {
 			isTrue = !covers(latency.Span{From: m.Born(), To: end})
 		case theme.Waiting:
 			isTrue = touches(latency.Span{From: m.Born(), To: end})
-		case theme.Pause:
-			isTrue = d.Folded && touches(latency.Span{From: m.Born(), To: end})
+		case grid.Ellipsis:
+			isTrue = cell == d.W-1 && end > d.To || stateWord.MatchString(d.text(y, d.X+cell-1, d.X+cell))
 		case theme.Move:
 			isTrue = d.movesIn(m, cell) == 1
 		case theme.Moves: // the sign for the end takes the cell of its moves
@@ -159,7 +163,7 @@ func (d drawing) checkRow(y int, m replay.MachineView) string {
 			return fmt.Sprintf("%q in cell %d is not what happened then", r, cell)
 		}
 		for other, spans := range works {
-			if slices.ContainsFunc(spans, covers) && (!isWork || class != other) && r != theme.Pause {
+			if slices.ContainsFunc(spans, covers) && (!isWork || class != other) && r != grid.Ellipsis {
 				return fmt.Sprintf("%q in cell %d covers a bar", r, cell)
 			}
 		}
@@ -182,7 +186,7 @@ func (d drawing) movesIn(m replay.MachineView, cell int) (n int) {
 	return n
 }
 
-var stateWord = regexp.MustCompile(`[a-z_…-]+`)
+var stateWord = regexp.MustCompile(`[a-z_-]+…?`)
 
 // checkWords returns a word in a bar that is not the machine's state in all its cells, or "".
 func (d drawing) checkWords(y int, m replay.MachineView) string {

@@ -22,6 +22,7 @@ type sheet struct {
 	milestones progressLine
 	lag        lagLine
 	paths      map[*replay.Machine][]latency.Stretch // of the other writes that have ended
+	linePaths  [][]latency.Stretch                   // see pathAt
 }
 
 // sheetOf is what a sheet depends on.
@@ -48,10 +49,11 @@ func (t *Tree) prepare(s *pane.Scene) {
 		return
 	}
 
+	t.linePaths = append(t.linePaths[:0], make([][]latency.Stretch, len(t.body))...)
 	if t.showsNode() {
 		t.axis = workAxis(t.v, t.rows)
 	} else {
-		t.axis = t.storyAxis()
+		t.axis = t.storyAxis(s)
 	}
 	if q := &t.request; q.hasProgress {
 		t.milestones = progressLineOf(t.milestones, s, &q.progress, q.Attempts[0].Born())
