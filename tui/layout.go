@@ -60,6 +60,7 @@ type shape struct {
 	reading  bool // there are no words below it
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
+	lost     bool // the view is the tree of a write that a truncation has removed
 	crumbs   bool // the subject has a path
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
@@ -198,15 +199,20 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
-	l.takeFromWords(s.good - l.subject.H)
+	l.takeFromWords(s.good-l.subject.H, wordsMin)
+	if s.lost {
+		l.takeFromWords(lostRows-l.subject.H, wordsMin-1)
+	}
 	l.divideSubject(s)
 	return l
 }
 
-// takeFromWords gives the view some rows of the words. These keep enough for the present and what follows it.
-func (l *layout) takeFromWords(rows int) {
-	const wordsMin = 3
-	rows = min(rows, l.words.H-wordsMin)
+// lostRows is the height of a lost write's tree with two truncations, two faults and an election. The next event gives way to these.
+const lostRows = 9
+
+// takeFromWords gives the view some rows of the words, but leaves them a least number.
+func (l *layout) takeFromWords(rows, least int) {
+	rows = min(rows, l.words.H-least)
 	if rows <= 0 || !l.page.Empty() {
 		return
 	}

@@ -177,3 +177,10 @@ func TestOvertakenWriteIsCalledThat(t *testing.T) {
 	c.shows("entry 3 x=3", "set x 1 overtaken by set x 3")
 	c.keys("G", "enter").shows("set x 3 overtook set x ")
 }
+
+func TestSmallScreenHasEachTruncationAndTheCut(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=1 nodes=5", 80, 24, "run until leader", "advance 200ms")
+	c.keys("w", "enter").keys(slices.Repeat([]string{"s"}, 9)...).keys("X", "enter", "f")
+	c.matches(`n5 .*removes entry 3.*\n›n2 .*removes entry 3.*\n meanwhile.*\n +cut n2 n5 `)
+}

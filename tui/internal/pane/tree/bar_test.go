@@ -200,13 +200,13 @@ func TestEachFateHasItsBar(t *testing.T) {
 	for commands, want := range map[string]string{
 		send:                     `─+│▁+`,
 		send + " ; advance 20ms": `─+▶·+─+▶✓`,
-		"cut n1 > n2 ; " + send + " ; advance 9ms":                           `─✗·+`,
-		"cut n1 > n2 ; " + send + " ; advance 505ms":                         `─✗·+✗`,
-		"cut n2 > n1 ; " + send + " ; advance 9ms":                           `─+▶·+─✗·+`,
-		"hold append-rpc n1>n2 ; " + send + " ; advance 9ms":                 `◆·+`,
-		send + " ; crash n2 ; advance 9ms":                                   `─+✗·+✗`,
+		"cut n1 > n2 ; " + send + " ; advance 9ms":                                      `─✗·+`,
+		"cut n1 > n2 ; " + send + " ; advance 505ms":                                    `─✗·+✗`,
+		"cut n2 > n1 ; " + send + " ; advance 9ms":                                      `─+▶·+─✗·+`,
+		"hold append-rpc n1>n2 ; " + send + " ; advance 9ms":                            `◆·+`,
+		send + " ; crash n2 ; advance 9ms":                                              `─+✗·+✗`,
 		send + " ; run until kind:append state:writing ; advance 1ms ; crash n2 ; step": `─+▶·+✗·*✗?`,
-		send + " ; crash n1 ; advance 9ms":                                   `─+✗─*▶`,
+		send + " ; crash n1 ; advance 9ms":                                              `─+✗─*▶`,
 	} {
 		v := scenariotest.Lines(t, "cluster nodes=2 leader=n1 retransmit=off\nrun until leader ; advance 200ms ; run until idle\n"+commands).View()
 		request := facts.BornSince(v.Requests("n1", "n2"), v.LastExec().Born())[0]

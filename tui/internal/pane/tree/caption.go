@@ -23,7 +23,7 @@ import (
 
 // caption has all words of a line of the tree. They stand to the left of the axis:
 //
-//	│ └ AppendEntries to n2 ◆ cut link [+1]   → failed
+//	│ └ AppendEntries to n2 ◆ dropped  [+1]   → failed
 //	    name                  remark   folded   state
 type caption struct {
 	depth  int
@@ -37,6 +37,7 @@ type caption struct {
 	ending     latency.Ending
 	isFound    bool // by a search
 	isCommand  bool // its name gives way to the axis
+	isMishap   bool // the remark says what went wrong with a message
 	isDeciding bool // this disk write made the majority
 }
 
@@ -98,6 +99,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	case t.repeatsError(r):
 	case why != "" && c.ending != latency.BarHeld:
 		c.remark = reasonRemark(s, r.MachineView, why)
+		c.isMishap = facts.IsMessage(r.MachineView)
 	case !t.axis.shows(t.v, r.MachineView):
 		when := t.axis.offset(t.v, r.MachineView)
 		c.remark = remark{long: strings.TrimPrefix(t.detailOf(s, r).long+", "+when, ", "), brief: when, matters: true}
@@ -144,8 +146,7 @@ func stateName(m replay.MachineView, s sm.State) string {
 func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 	if facts.IsMessage(m) {
 		if trip := facts.TripOf(s.View, m); trip.IsLost() {
-			long, brief := latency.LossWords(trip)
-			return remark{long: s.Shown(errtext.Clip(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+			return lossRemark(s, trip)
 		}
 	}
 
@@ -324,14 +325,13 @@ func (c *caption) fit(room, spare int) (is extras) {
 	return is
 }
 
-// remarkLead returns what stands before the remark. A sender does not know yet that its message is lost, so its state does not
-// say that.
+// remarkLead returns what stands before the remark. Without a colon, "to n1: n2 went down" would seem to name two receivers.
 func (c *caption) remarkLead() string {
 	switch {
 	case c.remark.long == "":
 		return ""
-	case c.ending == latency.BarLost:
-		return " " + string(theme.Failed) + " "
+	case c.isMishap && c.marks == "":
+		return ": "
 	}
 	return " "
 }
@@ -345,10 +345,12 @@ func (c *caption) drawRemark(in grid.Canvas, x int, text string, w int) int {
 	switch {
 	case c.isDeciding:
 		style = theme.Strong
+	case c.isMishap:
+		style = theme.Bad
 	case c.state == "": // the remark of a wait is a part of its name
 		style = theme.Ink
 	}
-	x = in.Text(x, 0, theme.Bad, c.remarkLead())
+	x = in.Text(x, 0, theme.Ink, c.remarkLead())
 	return in.Cut(x, 0, w, style, text)
 }
 

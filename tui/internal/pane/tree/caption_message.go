@@ -4,18 +4,34 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
 
-// lostAlike reports whether two messages get no answer, for the same reason.
+// lossRemark says what became of a lost message. Its state only says what the sender knows.
+func lossRemark(s *pane.Scene, trip facts.Trip) remark {
+	long, brief := latency.LossWords(trip)
+	if trip.Request.Loss.Cause == reasons.CutLink { // the cut has a line of its own
+		brief = catalog.FaultDropped
+	}
+	return remark{long: s.Shown(errtext.Clip(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+}
+
+// lostAlike reports whether two messages get no answer, and one remark and one bar are true of both.
 func (g *grower) lostAlike(a, b replay.MachineView) bool {
-	isLost := func(m replay.MachineView) bool { return facts.IsMessage(m) && latency.Unanswered(g.v, m) }
-	haveOneBar := isLost(a) && isLost(b) && facts.TripOf(g.v, a).IsLike(facts.TripOf(g.v, b))
-	return haveOneBar && a.Fault() == b.Fault() && (a.Open() || b.Open() || a.Reason() == b.Reason())
+	if !facts.IsMessage(a) || a.Fault() != b.Fault() || !latency.Unanswered(g.v, a) || !latency.Unanswered(g.v, b) {
+		return false
+	}
+
+	one, other := facts.TripOf(g.v, a), facts.TripOf(g.v, b)
+	isSameLoss := one.Request.Loss == other.Request.Loss && one.Answer.Loss == other.Answer.Loss
+	return one.IsLike(other) && isSameLoss && (one.IsLost() || a.Reason() == b.Reason())
 }
 
 // peersNamed is how many receivers a line names. It counts more than that.

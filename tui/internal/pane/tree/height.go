@@ -124,8 +124,8 @@ type worth uint8
 
 const (
 	worthInner  worth = iota // a wait, or a step between the entry and a follower's disk
-	worthLost                // a message without an answer
-	worthDone                // a message with one
+	worthDone                // a message that has its answer
+	worthLost                // a message that gets none
 	worthDisk                // a disk write that is done
 	worthActive              // a message or a disk write in flight, or a disk write that has failed
 	worthEntry               // it outranks the story, like those that follow

@@ -197,7 +197,7 @@ func TestLongNames(t *testing.T) {
 func TestCutReason(t *testing.T) {
 	tl := timelinetest.Recorded(t, "../testdata/truncation.rsc")
 	lost := tl.View().Exec(2).Machine
-	if got := draw(tree.New(), scene(tl.AtTime(lost.Born()+30e6), lost), 80, 20); !strings.Contains(got, "✗ cut link") {
+	if got := draw(tree.New(), scene(tl.AtTime(lost.Born()+30e6), lost), 80, 20); !strings.Contains(got, ": dropped") {
 		t.Errorf("expected the gist of the reason in\n%s", got)
 	}
 }

@@ -82,7 +82,7 @@ func TestOneThingHasOneNumber(t *testing.T) {
 }
 
 func TestReasonsAreNotCut(t *testing.T) {
-	cut, failed := regexp.MustCompile(`✗.*…`), 0
+	cut, failed := regexp.MustCompile(`✗.*…|[:◆]( \w+)+ ?…`), 0
 	eachMoment(t, func(v replay.View, write *replay.Machine) {
 		for _, w := range []int{80, 137} {
 			got := draw(tree.New(), scene(v, write), w, 30)
