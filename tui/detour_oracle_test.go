@@ -104,7 +104,8 @@ var (
 	otherPane = excuse{
 		name: "other pane",
 		holds: func(f *follower) bool {
-			return f.subject().Known() && f.sees(`backspace live view`) || f.focus() == regionExplain && f.sees(`i back`)
+			hasOpenedRow := f.subject().Known() || f.sees(`client was told|Adding up the writes`) // a count of failed writes opens their list
+			return hasOpenedRow && f.sees(`backspace live view`) || f.focus() == regionExplain && f.sees(`i back`)
 		},
 		cure: func(f *follower) {
 			if f.sees(`backspace live view`) {
