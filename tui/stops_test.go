@@ -182,7 +182,11 @@ func TestAllWaysShareTheirStops(t *testing.T) {
 				live.retraces(frames)
 				path := t.TempDir() + "/run.rsc"
 				live.command("save " + path)
-				replayCockpit(t, path, 120, 50).keys("esc", "end").retraces(frames)
+				replayed := replayCockpit(t, path, 120, 50).keys("esc", "end")
+				if write := live.subject(); facts.Is(write, catalog.Exec) { // else it shows the newest one
+					replayed.command("root " + write.Name())
+				}
+				replayed.retraces(frames)
 
 				if inTruncation > 0 {
 					played := beforeStops(t, cluster, k.input)

@@ -20,9 +20,12 @@ import (
 var errWallRace = errtext.Advise(errors.New("the wall clock cannot stop, so this entry would spread before the faults are in place"),
 	"To lose the next entries, type: truncate wait=off")
 
+// roundMin is raft's default. Disks and backoffs are no faster if the timeouts are shorter.
+const roundMin = 2 * time.Second
+
 // electionRound returns the time in which each node has campaigned about once.
 func electionRound(v replay.View) time.Duration {
-	round := 2 * time.Second // raft's default. Disks and backoffs are no faster if the timeouts are shorter
+	round := roundMin
 	for _, node := range v.Roster() {
 		t := facts.TimeoutsOf(v, node)
 		round = max(round, time.Duration(t.Heartbeat+t.Election))

@@ -193,6 +193,10 @@ func (in Injection) healer(v replay.View) Healer {
 	t := v.Timeline()
 	all := v.CutCommands()
 	first, _ := slices.BinarySearch(all, uint32(in.Event))
+	if hasOnlyItsCut := len(all)-first <= 1 && !t.WallClock(); hasOnlyItsCut {
+		return NotHealed
+	}
+
 	wasCut := in.isCut(t.At(in.Event)) && t.WallClock() // there, the cut comes before the note
 	for _, event := range all[first:] {
 		isCut := in.isCut(t.At(int(event) + 1))

@@ -2,6 +2,7 @@ package truncation
 
 import (
 	"slices"
+	"time"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -20,12 +21,11 @@ import (
 
 // StopsAfter reports whether a step stops after what happens between two moments.
 func (in Injection) StopsAfter(before, after replay.View) bool {
-	if in.situation(before) != in.situation(after) {
-		return true
-	}
-
+	mayDiffer := false
 	for i := before.Events(); i < after.Events(); i++ {
-		switch e := after.Timeline().Event(i); e.Type {
+		e := after.Timeline().Event(i)
+		mayDiffer = mayDiffer || in.touchesSituation(after, &e)
+		switch e.Type {
 		case sm.Born:
 			if in.isRepair(after, after.Machine(e.Machine)) {
 				return true
@@ -36,7 +36,32 @@ func (in Injection) StopsAfter(before, after replay.View) bool {
 			}
 		}
 	}
-	return false
+	return in.timesOverdue(before) != in.timesOverdue(after) || mayDiffer && in.situation(before) != in.situation(after)
+}
+
+// touchesSituation reports whether an event can change the situation. Most events of an election cannot, and comparing is slow.
+func (in Injection) touchesSituation(v replay.View, e *sm.Event) bool {
+	if e.Type == sm.Log || e.Type == sm.Attributed || e.Type == sm.Linked {
+		return false
+	}
+
+	switch m := v.Machine(e.Machine); {
+	case !m.Known(): // a command, or a machine that a long run has forgotten
+		return true
+	case facts.IsMessage(m):
+		return e.Type == sm.Born && e.Node == in.Node
+	default:
+		return facts.Is(m, catalog.Node) || facts.Is(m, catalog.Entry) || facts.Is(m, catalog.Election) || catalog.IsCall(m.Kind().Model())
+	}
+}
+
+// timesOverdue grows while the truncation is stuck, so that a step ends even if nothing else changes.
+func (in Injection) timesOverdue(v replay.View) int {
+	waited := time.Duration(v.Now() - in.At)
+	if waited < overdueRounds*roundMin {
+		return 0
+	}
+	return int(waited / (overdueRounds * electionRound(v)))
 }
 
 // situation has nothing that each write of a load changes.
@@ -51,8 +76,6 @@ type situation struct {
 	leader   string
 	deposed  bool // the entry's term has no leader any more
 	campaign sm.ID
-
-	overdue sm.Time // how many times. A step must end even if nothing else changes
 }
 
 func (in Injection) situation(v replay.View) situation {
@@ -63,7 +86,6 @@ func (in Injection) situation(v replay.View) situation {
 		holders: len(in.holders(v)),
 		leader:  v.NewestLeader(),
 		deposed: in.oldLeader(v) == "",
-		overdue: (v.Now() - in.At) / sm.Time(overdueRounds*electionRound(v)),
 	}
 	if entry := in.entry(v); entry.Known() {
 		s.answered = !facts.IsOpen(facts.Requester(v, entry.Machine))
