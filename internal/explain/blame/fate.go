@@ -28,6 +28,10 @@ func (q *inquiry) askFate() {
 		return
 	}
 
+	if q.v.UndoneByBackup(q.entry) {
+		q.askLoss()
+	}
+
 	decided := facts.Decision(q.v, q.entry)
 	down, hasEnded := facts.StepDownAfter(decided, q.entry.Node(), q.entry.BornEvent())
 	successor, isReplaced := facts.SuccessorOf(decided, q.entry)

@@ -1,6 +1,7 @@
 package narrate_test
 
 import (
+	"strings"
 	"testing"
 
 	"raftscope/internal/explain/blame"
@@ -40,5 +41,17 @@ func TestBriefReasonKeepsAllFaults(t *testing.T) {
 	const want = "n1 was cut off. n2 and n3 crashed while writing entry 3. n2 became leader and stored another entry 3."
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReasonNamesTheRestoreThatUndoesAFailedWrite(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster nodes=1
+run until leader ; write n1 set x 1 wait ; snapshot n1 wait
+hold fsm n1 ; write n1 set x 2 ; advance 20ms
+restore from=n1 ; advance 20ms ; crash n1
+clear all ; restart n1 ; run until leader`).View()
+	r := blame.Explain(v, v.LastExec(), nil)
+	if got := narrate.ReasonOf(v, &r).Brief; !strings.Contains(got, "backup") {
+		t.Errorf("got %q", got)
 	}
 }
