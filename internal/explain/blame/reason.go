@@ -106,12 +106,7 @@ func Explains(v replay.View, m replay.MachineView) bool {
 	if !isWrite || !facts.RecordsOf(v.Timeline()).Raft {
 		return false
 	}
-
-	// A long run keeps the copies of an undecided entry. Of other entries, a row without its events would deny a copy that exists.
-	o := v.Outcome(m.Machine)
-	isDecided := o.IsGone() || facts.IsCommitted(o.Fate)
-	mayLackRows := isDecided && !m.Open() && v.Timeline().Internal().LacksTree(m.ID())
-	return o.Fate != "" && !mayLackRows
+	return v.Outcome(m.Machine).Fate != "" && !facts.MayLackCopies(v, m)
 }
 
 // ExplainEntry is Explain for any node's copy of an entry, which may have no client.

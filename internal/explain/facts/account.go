@@ -26,6 +26,7 @@ type Account []Copy
 type Copy struct {
 	Node string
 
+	Sent                                Milestone // in the first request
 	Arrived, Stored, Committed, Applied Milestone
 	Confirmed                           Milestone // its sender has the answer
 	Removed                             Milestone // and it has not come back. A compaction is no removal
@@ -36,7 +37,10 @@ type Copy struct {
 	Tries     []replay.MachineView // the requests with the entry that have failed, the newest first
 	Setbacks  []Setback            // one of each kind, the furthest last
 
-	sent Milestone // in the first request
+	Newest   replay.MachineView   // the node's newest machine for the entry, or the zero view
+	Write    replay.MachineView   // its disk write, or the zero view
+	Requests []replay.MachineView // those with the entry that have not ended, the newest first
+	IsFound  bool                 // a start has found it on the disk, and no event has stored it. So Stored is only the latest possible time
 }
 
 // Holds reports whether the node has the entry on its disk, in its log or in a snapshot.
@@ -53,6 +57,11 @@ func AccountOf(v replay.View, entry *replay.Machine) Account {
 		all[i].Node = node
 	}
 
+	if v.Timeline().Traced() {
+		all.addTraced(v, v.Of(entry))
+		return all
+	}
+
 	var first replay.MachineView
 	for m := range copiesOf(v, v.Of(entry)) {
 		all.On(m.Node()).addLife(v, m)
@@ -66,6 +75,14 @@ func AccountOf(v replay.View, entry *replay.Machine) Account {
 		all.addUnsent(v, first)
 	}
 	return all
+}
+
+// MayLackCopies reports whether a long run may have forgotten some copies of a request's entry. Its account would then deny a copy
+// that exists. A long run keeps all copies of an undecided entry.
+func MayLackCopies(v replay.View, request replay.MachineView) bool {
+	o := v.Outcome(request.Machine)
+	isDecided := o.IsGone() || IsCommitted(o.Fate)
+	return isDecided && !request.Open() && v.Timeline().Internal().LacksTree(request.ID())
 }
 
 // On returns the row of a node. That of an unknown node is empty.
@@ -95,22 +112,40 @@ func (all Account) Holders() (ever, now []string) {
 
 // addLife adds the entry as one life of the node had it. Older copies come later, and overwrite the times.
 func (c *Copy) addLife(v replay.View, m replay.MachineView) {
+	handler := CauseAs(v, m, catalog.Brings)
+	write := v.Of(diskWriteOf(v, m))
+	c.addArrival(m, handler, CauseAs(v, handler, catalog.ArrivesAs))
+	if !c.Newest.Known() {
+		c.Newest = m
+		c.Write = write
+	}
+
 	if stored := entered(m, catalog.Stored); stored.Reached {
 		if isNewest := !c.Stored.Reached; isNewest {
 			c.addDeparture(v, m)
 		}
 		c.Stored = stored
+		c.IsFound = isLoaded(m)
 	}
-	c.Arrived = Milestone{true, m.Born()}
 	c.Committed = cmp.Or(entered(m, catalog.Committed), c.Committed)
 	c.Applied = cmp.Or(entered(m, catalog.Applied), c.Applied)
 
-	c.addWrite(v, m)
+	c.addWrite(write)
 	c.addApply(m)
 	for _, l := range slices.Backward(m.Causes()) {
 		if op := v.Of(l.Machine); l.Role == catalog.Removes && Is(op, catalog.Truncate) {
 			c.addRemoval(op)
 		}
+	}
+}
+
+func isLoaded(entry replay.MachineView) bool { return entry.Number(catalog.AttrLoaded) != 0 }
+
+// addArrival adds the request that has brought a copy, and its handling. Both may be the zero view.
+func (c *Copy) addArrival(m, handler, request replay.MachineView) {
+	c.Arrived = Milestone{true, cmp.Or(handler, m).Born()}
+	if IsIn(request, catalog.Done) {
+		c.Confirmed = Milestone{true, request.Since()}
 	}
 }
 

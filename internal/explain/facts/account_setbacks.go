@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -51,6 +50,14 @@ func (s Setback) SpoilsData() bool { return s.Kind == FailedApply || s.Kind == W
 // IsSpoiled reports whether an apply of the entry has failed on the node, or had a wrong result.
 func (c *Copy) IsSpoiled() bool { return slices.ContainsFunc(c.Setbacks, Setback.SpoilsData) }
 
+// Setback returns the copy's setback of a kind, if it has had one.
+func (c *Copy) Setback(kind SetbackKind) (_ Setback, ok bool) {
+	if at, found := c.search(kind); found {
+		return c.Setbacks[at], true
+	}
+	return Setback{}, false
+}
+
 func (c *Copy) search(kind SetbackKind) (at int, found bool) {
 	return slices.BinarySearchFunc(c.Setbacks, kind, func(s Setback, k SetbackKind) int { return cmp.Compare(s.Kind, k) })
 }
@@ -78,8 +85,7 @@ func wasSlowed(op replay.MachineView) bool {
 }
 
 // addWrite adds what has happened to the disk write of a copy.
-func (c *Copy) addWrite(v replay.View, m replay.MachineView) {
-	write := v.Of(diskWriteOf(v, m))
+func (c *Copy) addWrite(write replay.MachineView) {
 	if !write.Known() {
 		return
 	}
@@ -141,7 +147,10 @@ func (all Account) addRequests(v replay.View, m replay.MachineView) {
 }
 
 func (c *Copy) addRequest(v replay.View, request replay.MachineView) {
-	c.sent = Milestone{true, request.Born()}
+	c.Sent = Milestone{true, request.Born()}
+	if request.Open() {
+		c.Requests = append(c.Requests, request)
+	}
 	if wasSlowed(request) {
 		c.add(SlowRequest, request, request.BornEvent())
 	}
@@ -155,15 +164,14 @@ func (c *Copy) addRequest(v replay.View, request replay.MachineView) {
 		c.Tries = append(c.Tries, request)
 	}
 
-	isLost := hasFailed || LossOf(v, request).Cause != reasons.NotLost
+	isLost := hasFailed || TripOf(v, request).IsLost()
 	switch handler := EffectAs(v, request, catalog.ArrivesAs); {
 	case !handler.Known():
 		if isLost && RecordsOf(v.Timeline()).Arrivals {
 			c.add(Undelivered, request, request.BornEvent())
 		}
 	case IsIn(handler, catalog.Done):
-		// On a cut link, the request stays delivered until its timeout, and no event says that its answer is lost.
-		isUnheard := AtEnd(v, handler).IsCut(c.Node, request.Node())
+		isUnheard := AtEnd(v, handler).IsCut(c.Node, request.Node()) // even if TCP keeps trying
 		if isLost || isUnheard {
 			c.add(AnswerLost, request, LastMove(handler))
 		}
@@ -192,7 +200,7 @@ func (all Account) addUnsent(v replay.View, first replay.MachineView) {
 	for i := range all {
 		c := &all[i]
 		isPeer := c.Node != first.Node() && members != nil && members.Of(c.Node) != replay.Outside
-		if sent := cmp.Or(c.sent.At, c.Arrived.At, v.Now()); isPeer && sent-stored > sendsWithin {
+		if sent := cmp.Or(c.Sent.At, c.Arrived.At, v.Now()); isPeer && sent-stored > sendsWithin {
 			c.add(NotSent, first, event)
 		}
 	}

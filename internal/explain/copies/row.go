@@ -1,0 +1,214 @@
+package copies
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// reader derives the cells of one copy.
+type reader struct {
+	*facts.Copy
+	v     replay.View
+	entry replay.MachineView // the leader's; the zero view until raft has made it
+
+	isLost, isCommitted bool // in the whole cluster
+}
+
+func (r *reader) row() Row {
+	row := Row{Node: r.Node}
+	if !r.entry.Known() {
+		for s := range Removed {
+			row.Cells[s].Status = Pending
+		}
+		return row
+	}
+
+	row.Cells = [...]Cell{r.arrived(), r.stored(), r.confirmed(), r.committed(), r.applied(), r.removed()}
+	return row
+}
+
+func reached(m facts.Milestone) Cell { return Cell{Status: Reached, At: m.At} }
+
+// atWork returns the cell of an operation that has not ended.
+func (r *reader) atWork(op replay.MachineView, doing Detail) Cell {
+	switch {
+	case op.IsHeld() && r.v.Node(op.Node()).Frozen:
+		return Cell{Status: Held, Detail: Frozen, Op: op}
+	case op.IsHeld():
+		return Cell{Status: Held, Detail: doing, Op: op}
+	}
+	return Cell{Status: Working, Detail: doing, Op: op}
+}
+
+// stoppedBy returns the cell of a setback.
+func stoppedBy(s facts.Setback, d Detail) Cell {
+	return Cell{Status: Stopped, Detail: d, Op: s.Last.Op, Tries: s.Count}
+}
+
+// unreached returns the cell of a stage on the way to the apply, for which the copy has no event.
+func (r *reader) unreached() Cell {
+	switch {
+	case r.isLost:
+		return Cell{}
+	case r.hasGap():
+		return Cell{Status: Unknown}
+	}
+	return Cell{Status: Pending}
+}
+
+// hasGap reports whether the node was not recorded at some time since the entry was made. A server's last moments never are.
+func (r *reader) hasGap() bool {
+	if !r.v.Timeline().Partial() {
+		return false
+	}
+	life := r.v.Newest(catalog.Node, r.Node)
+	return !facts.IsOpen(life) || life.Born() > r.entry.Born()
+}
+
+// isInSnapshot reports whether the node's snapshot has the entry. The index alone proves that only while raft's rules hold.
+func (r *reader) isInSnapshot() bool {
+	if r.Install.Known() {
+		return true
+	}
+
+	index := facts.IndexOf(r.entry.Machine)
+	isCovered := r.isCommitted && !r.Removed.Reached && index > 0 && r.v.Node(r.Node).Snapshot >= index
+	return isCovered && (r.Holds() || !facts.MayUnsettle(r.v))
+}
+
+func (r *reader) arrived() Cell {
+	switch {
+	case r.Node == r.entry.Node(): // it has made the entry
+		return Cell{}
+	case r.Arrived.Reached && !r.IsFound:
+		return reached(r.Arrived)
+	case r.Stored.Reached, r.isInSnapshot():
+		return Cell{}
+	}
+	return r.unreached()
+}
+
+func (r *reader) stored() Cell {
+	switch {
+	case r.Install.Known() && r.Stored.At == r.Install.Since():
+		return Cell{Status: Reached, Detail: InSnapshot, At: r.Stored.At}
+	case r.IsFound:
+		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Stored.At}
+	case r.Stored.Reached:
+		return reached(r.Stored)
+	case facts.IsOpen(r.Write):
+		return r.atWork(r.Write, Writing)
+	case r.Confirmed.Reached && r.hasGap(): // a follower only answers once it has stored the entries
+		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Confirmed.At}
+	case !r.Applied.Reached && r.isInSnapshot():
+		return Cell{Status: Reached, Detail: InSnapshot}
+	}
+	return r.missing()
+}
+
+func (r *reader) confirmed() Cell {
+	switch {
+	case r.Node == r.entry.Node():
+		return Cell{}
+	case r.Confirmed.Reached:
+		return reached(r.Confirmed)
+	case r.Stored.Reached && len(r.Requests) == 0: // a later answer may cover it, which is not linked to the entry
+		return Cell{}
+	}
+	return r.unreached()
+}
+
+func (r *reader) committed() Cell {
+	if r.Committed.Reached {
+		return reached(r.Committed)
+	}
+	if r.Applied.Reached || r.isInSnapshot() {
+		return Cell{Status: Reached}
+	}
+
+	// dqlite only moves an entry when it applies it.
+	index := facts.IndexOf(r.entry.Machine)
+	if r.v.Timeline().Traced() && r.isCommitted && r.Holds() && index > 0 && r.v.Node(r.Node).Commit >= index {
+		return Cell{Status: Reached}
+	}
+
+	if isUnheard := r.Holds() && !r.Confirmed.Reached && !r.isLost; isUnheard {
+		return r.unanswered()
+	}
+	return r.unreached()
+}
+
+// unanswered returns what keeps the news of a stored copy from its sender.
+func (r *reader) unanswered() Cell {
+	for _, request := range r.Requests {
+		if request.IsHeld() && request.StateName() == catalog.Answered {
+			return Cell{Status: Held, Detail: Answering, Op: request}
+		}
+	}
+	if s, ok := r.Setback(facts.AnswerLost); ok {
+		return stoppedBy(s, AnswerLost)
+	}
+	return r.unreached()
+}
+
+func (r *reader) applied() Cell {
+	if r.IsSpoiled() {
+		return r.spoiled()
+	}
+
+	switch {
+	case r.Applied.Reached:
+		return reached(r.Applied)
+	case facts.IsIn(r.Newest, catalog.Applying) && r.Newest.Open():
+		return r.atWork(r.Newest, Applying)
+	case r.isInSnapshot():
+		return Cell{Status: Reached, Detail: InSnapshot}
+	case r.entry.Text(catalog.AttrType) == catalog.TypeConfiguration && r.v.Timeline().Partial(): // not every FSM gets these
+		return Cell{}
+	}
+	return r.unreached()
+}
+
+// spoiled returns the cell of an apply that has gone wrong. A later life of the node may have applied the entry correctly.
+func (r *reader) spoiled() Cell {
+	failed, _ := r.Setback(facts.FailedApply)
+	wrong, _ := r.Setback(facts.WrongApply)
+	cell := stoppedBy(failed, ApplyError)
+	if wrong.Last.Event > failed.Last.Event {
+		cell = stoppedBy(wrong, WrongResult)
+	}
+
+	if _, at, ok := r.Newest.Entered(catalog.EntryApplied); ok && r.Newest != cell.Op {
+		return Cell{Status: Reached, At: at}
+	}
+	return cell
+}
+
+func (r *reader) removed() Cell {
+	if r.Removed.Reached {
+		return reached(r.Removed)
+	}
+
+	if n := len(r.Removals); n > 0 {
+		last := r.Removals[n-1]
+		failure, hasFailed := r.Setback(facts.FailedRemoval)
+		switch {
+		case last.Open():
+			return r.atWork(last, Removing)
+		case !hasFailed || failure.Last.Op != last:
+		case last.Abandoned():
+			return stoppedBy(failure, CrashedRemoving)
+		default:
+			return stoppedBy(failure, RemovalError)
+		}
+	}
+
+	switch {
+	case !r.isLost || !r.Holds():
+		return Cell{}
+	case r.hasGap():
+		return Cell{Status: Unknown}
+	}
+	return Cell{Status: Pending, Detail: Kept}
+}

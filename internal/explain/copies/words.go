@@ -1,0 +1,212 @@
+package copies
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/logdiff"
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Detail says what is behind a Status.
+type Detail uint8
+
+// The details, in the order of the write path.
+const (
+	NoDetail Detail = iota
+	NotRecorded
+	NoMember
+	NotSent
+	InFlight
+	NotArrived
+	RequestFailed // the source does not record whether it has arrived
+	Queued        // a request has arrived, and the node has not got to its entries
+	NotTaken      // and it never did
+	Rejected
+	Frozen
+	Writing
+	WriteError
+	WrittenAnyway // the store has reported an error, so raft does not count the copy
+	CrashedWriting
+	AtTheLatest // the disk write is not recorded. A start has found the entry, or the node has confirmed it
+	Installing
+	InSnapshot
+	Answering
+	AnswerLost
+	Applying
+	ApplyError
+	WrongResult
+	Kept // a lost entry is still in the log
+	Removing
+	RemovalError
+	CrashedRemoving
+	detailsEnd
+)
+
+// Cause says what has kept a request from a node.
+type Cause uint8
+
+// The causes.
+const (
+	NoCause Cause = iota
+	CutLink
+	Dropped
+	Delayed
+	HeldUp
+	TimedOut
+	BrokenConnection
+	WrongAddress
+	NodeDown
+	NodeFrozen
+	SenderDown
+	SenderFrozen
+	Backoff
+	EarlierRequest // the sender still waits for its answer
+)
+
+var (
+	stageNames = [...]string{"arrived", "stored", "confirmed", "committed", "applied", "removed"}
+
+	causeWords = [...]string{
+		CutLink: "cut link", Dropped: "dropped", Delayed: "delayed", HeldUp: "message held", BrokenConnection: "connection broke",
+		WrongAddress: "wrong address", NodeDown: "it was down", NodeFrozen: "it was frozen", SenderDown: "sender went down",
+		SenderFrozen: "sender frozen", Backoff: "leader backs off", EarlierRequest: "it owes an answer", TimedOut: "timed out",
+	}
+
+	detailWords = [detailsEnd][]string{
+		NotRecorded:     {"not recorded"},
+		NoMember:        {"not a member"},
+		InFlight:        {"on its way"},
+		Queued:          {"arrived, waits its turn", "waits its turn"},
+		Rejected:        {"rejected the request", "rejected it"},
+		Frozen:          {"frozen"},
+		Writing:         {"writing"},
+		WrittenAnyway:   {"written, but with an error", "written, error"},
+		CrashedWriting:  {"crashed while writing it", "crashed writing"},
+		Installing:      {"gets a snapshot"},
+		AnswerLost:      {"its answer was lost", "answer lost"},
+		Applying:        {"applying"},
+		WrongResult:     {"wrong result", "wrong"},
+		Kept:            {"still has it", "not yet"},
+		Removing:        {"removing"},
+		CrashedRemoving: {"crashed while removing it", "crashed removing", "crashed"},
+	}
+
+	heldWords = [detailsEnd]string{Writing: "disk write held", Answering: "answer held", Applying: "apply held", Removing: "removal held"}
+
+	errorWords = map[string]string{"EIO": "I/O error", "ENOSPC": "disk full", "EROFS": "disk read-only"}
+)
+
+func (s Stage) String() string { return stageNames[s] }
+
+// Name returns what the logs call the entry, which may be nothing. It is the user's text.
+func (t *Table) Name() string {
+	switch {
+	case t.Number > 0:
+		return "attempt " + strconv.Itoa(t.Number)
+	case t.Entry == nil:
+		return ""
+	}
+	return logdiff.Contents(t.Entry)
+}
+
+// Words returns the wordings of a cell, the longest first. It has none if the status says it all.
+func (t *Table) Words(c Cell) []string {
+	not := "not "
+	if t.IsLost && c.Status != Held {
+		not = "never "
+	}
+
+	switch {
+	case c.Status == Reached:
+		return t.timeWords(c)
+	case c.Status == Held && heldWords[c.Detail] != "":
+		return []string{heldWords[c.Detail], "held"}
+	}
+
+	switch c.Detail {
+	case NotSent:
+		return withCause(not+"sent", c.Cause)
+	case NotArrived:
+		return withCause(not+"arrived", c.Cause)
+	case NotTaken:
+		return withCause(not+"handled", c.Cause)
+	case RequestFailed:
+		return withTries("request failed", c.Tries)
+	case WriteError, RemovalError:
+		return withTries(cmp.Or(errorWords[errnoOf(c)], errnoOf(c), "disk error"), c.Tries)
+	case ApplyError:
+		return []string{"apply failed", "failed"}
+	}
+	return detailWords[c.Detail]
+}
+
+// WordsAlone is Words for a cell that has no title above it.
+func (t *Table) WordsAlone(s Stage, c Cell) []string {
+	switch {
+	case c.Detail == RemovalError:
+		return []string{"removal failed"}
+	case c.Status != Reached:
+		return t.Words(c)
+	}
+
+	var all []string
+	for _, when := range t.timeWords(c) {
+		all = append(all, s.String()+" "+when)
+	}
+	return append(all, s.String())
+}
+
+func (t *Table) timeWords(c Cell) []string {
+	switch when := since(c.At - t.Began); {
+	case c.Detail == InSnapshot && c.At > 0:
+		return []string{when + ", in a snapshot", when}
+	case c.Detail == InSnapshot:
+		return []string{"in a snapshot", "snapshot"}
+	case c.At == 0:
+		return nil
+	case c.Detail == AtTheLatest:
+		return []string{"by " + when, "<" + when}
+	default:
+		return []string{when}
+	}
+}
+
+// since keeps milliseconds while they fit, as the tree does. The removals of one entry are often only one apart.
+func since(d sm.Time) string {
+	const second = sm.Time(time.Second)
+	if second <= d && d < 10*second {
+		return strconv.FormatInt(time.Duration(d).Milliseconds(), 10) + " ms"
+	}
+	return human.Duration(d)
+}
+
+func withCause(what string, c Cause) []string {
+	if c == NoCause {
+		return []string{what}
+	}
+	return []string{what + ": " + causeWords[c], causeWords[c]}
+}
+
+func withTries(what string, tries int) []string {
+	if tries > 1 {
+		return []string{what + ", " + strconv.Itoa(tries) + " tries", what, "failed"}
+	}
+	return []string{what, "failed"}
+}
+
+// errnoOf returns the name of the system's error with which an operation has failed, or "".
+func errnoOf(c Cell) string {
+	reason, _, _ := c.Op.Failure()
+	for _, e := range grammar.Errors() {
+		if strings.Contains(cmp.Or(reason, c.Op.Text(catalog.AttrFault)), e.Text) {
+			return e.Name
+		}
+	}
+	return ""
+}
