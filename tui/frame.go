@@ -66,11 +66,11 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}
-	if !s.derived && s.hasCluster() {
-		s.extra = d.panes.cluster.ExtraRows(d.scene, s.w)
-	}
 	if !d.tooSmall() {
 		s.headline = d.headline(st.bug).height()
+		if !s.derived && s.hasCluster() { // after the headline, whose account it reuses
+			s.extra = d.panes.cluster.ExtraRows(d.scene, s.w, s.h)
+		}
 		if d.view == viewSource && s.w < widthUsual && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
 			s.headline = max(2, s.headline)
 		}

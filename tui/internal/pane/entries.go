@@ -33,8 +33,10 @@ func (l *Logs) Read(s *Scene) {
 		l.Nodes[i].Role = grid.Clean(l.Nodes[i].Role)
 	}
 	l.TermW = grid.Digits(l.Term)
-	if m := TruncationOf(s); l.Recalls && m.Known() {
-		l.Recall(m)
+	if l.Recalls {
+		for _, m := range TruncationsOf(s) {
+			l.Recall(m)
+		}
 	}
 }
 
@@ -49,23 +51,30 @@ func (l *Logs) cleanFaults() {
 	}
 }
 
-// TruncationOf returns the finished truncation that the subject is, has caused, or has lost its entry to. Otherwise, it is the zero view.
-func TruncationOf(s *Scene) (none replay.MachineView) {
+// TruncationsOf returns the finished truncations that the subject is, has caused, or has lost its copies to. A node has at most one.
+func TruncationsOf(s *Scene) (all []replay.MachineView) {
 	isTruncation := func(m replay.MachineView, _ string) bool {
-		return m.Kind().Model() == catalog.Truncate && m.StateName() == catalog.Done
+		return facts.Is(m, catalog.Truncate) && m.StateName() == catalog.Done
 	}
-	switch subject := s.View.Machine(s.Subject); {
-	case !subject.Known():
-	case subject.Kind().Model() == catalog.AppendFollower:
-		return facts.Effect(s.View, subject, isTruncation)
-	case isTruncation(subject, ""):
-		return subject
-	case subject.Failed() && !s.Loaded:
-		if removal := s.View.Of(s.View.Outcome(subject.Machine).Entry).RemovedBy(); removal.Known() && isTruncation(removal, "") {
-			return removal
+	add := func(m replay.MachineView) {
+		if isTruncation(m, "") {
+			all = append(all, m)
 		}
 	}
-	return none
+
+	switch subject := s.View.Machine(s.Subject); {
+	case facts.Is(subject, catalog.AppendFollower):
+		add(facts.Effect(s.View, subject, isTruncation))
+	case facts.Is(subject, catalog.Truncate):
+		add(subject)
+	case !s.Loaded:
+		for _, c := range s.Copies().Account {
+			if c.Removed.Reached {
+				add(c.Newest.RemovedBy())
+			}
+		}
+	}
+	return all
 }
 
 // IndexOfSubject returns the index that matters more than the newest ones, or 0: that of a write that has failed, or was picked under load.

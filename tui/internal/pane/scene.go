@@ -88,6 +88,7 @@ type Scene struct {
 	disks     [2]latency.DiskOperation // see Disk
 	described description
 	reason    Reason
+	copies    Copies
 }
 
 // Machine returns the selected machine at the scene's moment.

@@ -45,8 +45,8 @@ func TestContrast(t *testing.T) {
 		looks       *[stylesEnd]lipgloss.Style
 		backgrounds []string
 	}{
-		{Dark, &darkLooks, []string{"#000000", "#0d1117", "#1e1e1e", "#282a36", darkPick}},
-		{Light, &lightLooks, []string{"#ffffff", "#fafafa", "#fdf6e3", lightPick}},
+		{Dark, &darkLooks, []string{"#000000", "#0d1117", "#1e1e1e", "#282a36", darkPick, darkShade}},
+		{Light, &lightLooks, []string{"#ffffff", "#fafafa", "#fdf6e3", lightPick, lightShade}},
 	} {
 		for s := Soft; s < stylesEnd; s++ {
 			least := 4.5

@@ -23,6 +23,10 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	if at := n.Committed; at > 0 && at+1 >= lay.first && at <= lay.last {
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
 	}
+	if lay.hasTable() {
+		lay.table.drawRow(c, y, n.Name)
+		n.leaveOut(lay.table.On(n.Name))
+	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
 	if lay.timers {
 		p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
@@ -50,6 +54,7 @@ func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node) {
 	for i := max(lay.first, r.First); i <= min(lay.last, r.Last); i++ {
 		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.Node, i)
 	}
+	lay.table.shade(c, y)
 	if r.First < lay.first || r.Last > lay.last { // some have no cell
 		x := c.Rune(lay.doing, y, theme.Bad, theme.Removed)
 		c.Text(x+1, y, theme.Ink, r.Text())
@@ -107,6 +112,9 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *pane.EntrySigns) {
 	}
 	if lay.last < p.logs.Last && lay.last > 0 {
 		c.Rune(lay.x(lay.last+1), 0, theme.Soft, grid.Ellipsis)
+	}
+	if lay.hasTable() {
+		lay.table.drawHeader(c)
 	}
 	x, end := lay.doing, lay.doing+lay.doingW
 	timers := p.axis.drawn && !signs.Conflict && !signs.Removed // these need the room more

@@ -14,6 +14,7 @@ type layout struct {
 	sameW  int // 0: there is none
 	cells  int // the cell of the entry first
 	cellW  int
+	table  table
 	doing  int
 	doingW int
 	timers bool // they may stand after what a node is doing
@@ -75,11 +76,23 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 			lay, n = tight, min(most, need)
 		}
 	}
+
+	// The table takes no cell from entries that differ. Under load, some node always lags, and the table would flicker.
+	keeps := min(n, need)
+	if onlyLags && (n < need || s.Loaded) {
+		keeps = 0
+	}
+	if narrow, most, fits := p.addTable(w, s, &lay, keeps, least); fits {
+		lay, n = narrow, most
+	}
 	p.window(&lay, n, least, p.anchor(s, selected, unequal, least))
 
 	noneFolded := need == 0 || n > 0 && lay.first <= unequal && lay.last == l.Last
 	lay.timers = noneFolded || onlyLags && s.Heartbeats
 	lay.doing += 2
+	if lay.hasTable() {
+		lay.doing = lay.table.x + lay.table.w + 1
+	}
 	lay.doingW = w - lay.doing
 	for _, i := range p.shown {
 		l.Load(p.nodes[i].Node, lay.first, lay.last)
@@ -164,15 +177,21 @@ func (p *Pane) cellW(contents int) int {
 	return max(l.CellW(max(contents, p.contentsW)), grid.Digits(l.Last)+2)
 }
 
-// sameW returns the width of the cell for all earlier entries. Followers are often further behind than the cells reach.
-func (p *Pane) sameW() int { return max(len(" snapshot "), len(" up to  ")+grid.Digits(p.logs.Last)) }
+// sameW returns the width of the cell for all earlier entries. Followers are often further behind than the cells reach. Next to a
+// table, a screen without roles only has room for its short words.
+func (p *Pane) sameW(lay *layout) int {
+	if lay.hasTable() && lay.role == 0 {
+		return len(" to  ") + grid.Digits(p.logs.Last)
+	}
+	return max(len(" snapshot "), len(" up to  ")+grid.Digits(p.logs.Last))
+}
 
 // fit returns how many entries can have a cell before column end. least is the first one that needs one.
 func (p *Pane) fit(lay *layout, end int, least uint64) uint64 {
 	room := end - lay.cells
 	n := uint64(max(0, room/lay.cellW))
 	if n > 0 && (p.logs.Last > n || least > 1) {
-		n = uint64(max(0, (room-p.sameW())/lay.cellW))
+		n = uint64(max(0, (room-p.sameW(lay))/lay.cellW))
 	}
 	return n
 }
@@ -208,7 +227,7 @@ func (p *Pane) window(lay *layout, n, least, anchor uint64) {
 	}
 	used := int(lay.last - lay.first + 1)
 	if lay.first > 1 {
-		lay.sameW = p.sameW()
+		lay.sameW = p.sameW(lay)
 		lay.cells += lay.sameW
 	} else {
 		used = min(int(n), (used+cellsStep-1)/cellsStep*cellsStep)
@@ -236,6 +255,8 @@ func (p *Pane) replaced() uint64 {
 	}
 	return min(max(edge, l.First-min(l.First, 1)), committed)
 }
+
+func (lay *layout) hasTable() bool { return lay.table.Table != nil }
 
 // x returns the column of an entry's cell.
 func (lay *layout) x(index uint64) int { return lay.cells + int(index-lay.first)*lay.cellW }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/copies"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
@@ -18,11 +19,13 @@ import (
 // node is a node with what its row says next to the log.
 type node struct {
 	*logdiff.Node
-	doing string // empty: nothing
-	y     int    // its row; 0: none
-	below bool   // the next row has the entries that it has removed
+	doing string          // empty: nothing
+	op    *replay.Machine // that doing is about; may be nil
+	y     int             // its row; 0: none
+	below bool            // the next row has the entries that it has removed
 
-	upgraded bool
+	upgraded      bool
+	isRemovalTold bool // by the table
 
 	tally   tally
 	timer   pane.Timer // zero: none
@@ -63,6 +66,7 @@ func (n *node) read(s *pane.Scene) {
 		return
 	}
 	n.doing = grid.CleanFor(s.Alias.In(is.Text), 60)
+	n.op = is.Machine
 	if !m.Known() {
 		return
 	}
@@ -81,13 +85,20 @@ func (n *node) blame(op replay.MachineView) {
 	n.doing = ""
 }
 
+// leaveOut drops the words for what the node's row of the table says. That may be nil.
+func (n *node) leaveOut(row *copies.Row) {
+	if row == nil {
+		return
+	}
+	if row.Tells(n.op) {
+		n.doing = ""
+	}
+	n.isRemovalTold = n.Recalled != nil && n.Truncated.First == n.Truncated.Last
+}
+
 // divideRows divides the rows below the header among the nodes, their removed entries and the notes about faults. A note
 // matters more than a node's row, but one node always has one.
-func (p *Pane) divideRows(w, rows int, at string) {
-	removed := 0
-	if rows > 1 && slices.ContainsFunc(p.nodes, func(n node) bool { return n.Recalled != nil }) {
-		removed = 1
-	}
+func (p *Pane) divideRows(w, rows int, at string, removed int) {
 	for notes := 0; ; notes++ {
 		p.choose(rows-removed-notes, at)
 		p.notes = p.faultNotes(w, p.shown)
@@ -106,6 +117,24 @@ func (p *Pane) divideRows(w, rows int, at string) {
 			y++
 		}
 	}
+}
+
+// removedRows returns how many of some rows have removed entries. The subject's own truncation always gets one. The removals of a
+// write get a row each or none, because a single one would look like the only removal.
+func (p *Pane) removedRows(s *pane.Scene, w, rows int) int {
+	all := len(pane.TruncationsOf(s))
+	if all == 0 || underLoad(s) {
+		return 0
+	}
+
+	others := 1
+	if s.Copies().Entry != nil {
+		others = len(p.nodes) + len(p.faultNotes(w, nil))
+	}
+	if others+all > rows {
+		return 0
+	}
+	return all
 }
 
 // choose decides which nodes have a row if there is only room for some: the one at the cursor, the one whose truncation is
@@ -166,7 +195,7 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 	}
 	draw(theme.Conflict, theme.Bad, n.StateDiffers(), theme.Strong)
 	x = n.drawFaults(c, x, y)
-	if r := n.Truncated; r.First > 0 && !n.below {
+	if r := n.Truncated; r.First > 0 && !n.below && !n.isRemovalTold {
 		draw(theme.Removed, theme.Bad, "removed "+r.Text(), theme.Ink)
 	}
 	if after := n.tally.draw(c, x, y, end, n.Name); after > x {

@@ -38,11 +38,17 @@ func (p *Pane) Move(*replay.Timeline) {
 	p.measured = measured{}
 }
 
-// ExtraRows returns how many rows the pane needs in w columns, besides its header and a row for each node.
-func (p *Pane) ExtraRows(s *pane.Scene, w int) int {
-	rows := 0
-	if !underLoad(s) && pane.TruncationOf(s).Known() {
-		rows++
+// othersH is how many rows of the screen a lost write needs besides those of the nodes.
+const othersH = 19
+
+// ExtraRows returns how many rows the pane needs on a screen of some size, besides its header and a row for each node.
+func (p *Pane) ExtraRows(s *pane.Scene, w, h int) int {
+	rows := len(pane.TruncationsOf(s))
+
+	// Each removal of a write also takes a row of its tree, and the table has them all.
+	isCrowded := rows > 0 && s.Copies().Entry != nil && othersH+len(s.Copies().Rows)+2*rows > h
+	if isCrowded || underLoad(s) {
+		rows = 0
 	}
 	if len(s.View.Faults()) == 0 {
 		return rows
@@ -62,7 +68,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	p.read(s)
 	at := p.at(s)
-	p.divideRows(w, h-1, at.node)
+	p.divideRows(w, h-1, at.node, p.removedRows(s, w, h-1))
 	if underLoad(s) {
 		p.drawLoad(c, s, focused, at.node)
 		return

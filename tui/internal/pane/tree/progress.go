@@ -24,7 +24,6 @@ type stop struct {
 	sign        sign
 	who, name   string
 	count, when string
-	moment      string  // like when, but only in a wide line
 	at          sm.Time // when it was reached; 0 if that is unknown
 }
 
@@ -33,7 +32,6 @@ const (
 	withWhen = iota
 	withClient
 	withCount
-	withMoments
 	withLinks
 )
 
@@ -56,17 +54,10 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 		return added
 	}
 
-	addTimed := func(name string, m facts.Milestone) {
-		added := add(name, m)
-		if p.Answered && m.Reached && m.At > 0 { // any earlier, it would move the other stops while the user steps
-			added.moment = " at " + human.Duration(m.At-began)
-		}
-	}
-
 	if p.Fate == replay.FateNeverStored {
 		add("never stored", facts.Milestone{})
 	} else {
-		addTimed(s.NodeName(p.Leader, nameMax)+"'s disk", p.Stored)
+		add(s.NodeName(p.Leader, nameMax)+"'s disk", p.Stored)
 		if !p.Alone {
 			add("sent", p.Sent)
 		}
@@ -77,7 +68,7 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 			add("lost", facts.Milestone{}).sign = removed
 		} else {
 			line = line.withSafe(p, began)
-			addTimed("committed", p.Committed)
+			add("committed", p.Committed)
 			add("applied", p.Applied)
 		}
 	}
@@ -147,8 +138,6 @@ func (s stop) title(level int) string {
 // words returns what follows the name of a stop.
 func (s stop) words(level int) string {
 	switch {
-	case s.moment != "" && level >= withMoments:
-		return s.moment
 	case s.when == "":
 		return s.count
 	case level >= withCount:

@@ -3,7 +3,6 @@ package tree
 import (
 	"slices"
 
-	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
@@ -67,14 +66,15 @@ func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
 
 	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason, &q.faults)
 	q.storyLines = linesOfStory(&q.story)
-	q.readAccounts(v, &s.Reason().Reason, pinned)
+	q.readAccounts(s, pinned)
 	if !q.isRetried() && pane.IsWrite(root) {
 		q.waits = s.Path(root).Waits
 		q.neighbors, q.crowded = meanwhile.Neighbors(v, root, neighborsMax)
 	}
 }
 
-func (q *request) readAccounts(v replay.View, reason *blame.Reason, pinned *pins) {
+func (q *request) readAccounts(s *pane.Scene, pinned *pins) {
+	v := s.View
 	left := accountsMax
 	for _, attempt := range slices.Backward(q.Attempts) {
 		entry := v.Outcome(attempt.Machine).Entry
@@ -83,10 +83,7 @@ func (q *request) readAccounts(v replay.View, reason *blame.Reason, pinned *pins
 		}
 		left--
 
-		account := reason.Nodes
-		if entry != reason.Entry {
-			account = facts.AccountOf(v, entry)
-		}
+		account := s.AccountOf(entry)
 		pinned.addAccount(v, entry, account)
 		for i := range account {
 			c := &account[i]

@@ -20,6 +20,7 @@ type sheet struct {
 	guides     guides
 	need       widths
 	milestones progressLine
+	finished   finishedLine
 	lag        lagLine
 	paths      map[*replay.Machine][]latency.Stretch // of the other writes that have ended
 	linePaths  [][]latency.Stretch                   // see pathAt
@@ -45,6 +46,7 @@ func (t *Tree) prepare(s *pane.Scene) {
 	t.need = widths{}
 	t.captions = t.captions[:0]
 	t.milestones = t.milestones[:0]
+	t.finished = nil
 	if len(t.rows) == 0 {
 		return
 	}
@@ -59,6 +61,8 @@ func (t *Tree) prepare(s *pane.Scene) {
 		t.milestones = progressLineOf(t.milestones, s, &q.progress, q.Attempts[0].Born())
 		if _, fails := testfail.At(s.View); fails && q.progress.Told == catalog.ToldOK {
 			t.milestones = t.milestones[:0] // below a test's failure, a row of check marks would look like an all-clear
+		} else {
+			t.finished = finishedLineOf(s, q)
 		}
 	}
 	t.lag = t.lagLineOf(s)

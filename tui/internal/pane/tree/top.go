@@ -77,6 +77,9 @@ func (t *Tree) drawTop(c grid.Canvas, s *pane.Scene, height int) {
 		t.milestones.draw(c.Sub(grid.Rect{X: x, W: w - x, H: 1}), t.v.Now())
 	case t.lag != nil && rows == 1: // the write has reached all milestones
 		t.lag.draw(c)
+	case t.finished != nil:
+		t.finished.draw(c)
+		t.lag.draw(c.Rows(1, rows-1))
 	default:
 		t.milestones.draw(c, t.v.Now())
 		t.lag.draw(c.Rows(1, rows-1))

@@ -1,0 +1,52 @@
+package tree
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// finishedLine takes the place of the check marks once a write has them all. It only says what the board's table cannot. Its
+// forms are ordered by length, the longest first:
+//
+//	It was safe at 7.51 ms, when n1 and n2 had stored it: 2 of 3. Followers learn of a commit from a later message.
+type finishedLine []string
+
+// finishedLineOf returns nil while a check mark is missing, or if the events do not say when the write was safe.
+func finishedLineOf(s *pane.Scene, q *request) finishedLine {
+	p := &q.progress
+	copies := s.Copies()
+	isFinished := p.Told == catalog.ToldOK && p.Applied.Reached && p.Majority.Reached && p.Safe.At > 0
+	if !isFinished || q.isRetried() || copies.Entry == nil {
+		return nil
+	}
+
+	voters := facts.At(s.View, p.Safe.At).Voters(p.Leader)
+	holders := copies.Account.Where(func(c *facts.Copy) bool {
+		return c.Stored.Reached && c.Stored.At <= p.Safe.At && slices.Contains(voters, c.Node)
+	})
+	safe := "It was safe at " + human.Duration(p.Safe.At-copies.Began)
+	count := fmt.Sprintf("%d of %d", len(holders), len(voters))
+	named := safe + ", when " + s.Shown(human.JoinAnd(holders)) + " had stored it: " + count + "."
+	line := finishedLine{named, safe + ", when " + count + " had stored it."}
+
+	isUninformed := func(c facts.Copy) bool { return c.Holds() && !c.Committed.Reached && !c.Applied.Reached }
+	if slices.ContainsFunc(copies.Account, isUninformed) {
+		line = slices.Insert(line, 0, named+" Followers learn of a commit from a later message.")
+	}
+	return line
+}
+
+func (line finishedLine) draw(c grid.Canvas) {
+	w, _ := c.Size()
+	for len(line) > 1 && !grid.Fits(line[0], w-2) {
+		line = line[1:]
+	}
+	c.Line(1, 0, theme.Ink, line[0])
+}
