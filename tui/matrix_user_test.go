@@ -125,7 +125,7 @@ func (u *matrixUser) look() {
 		e := u.run().EventJSON(i, false)
 		raw := oracle.Event{
 			At: time.Duration(e.At), Type: e.Type, Node: e.Node, Machine: e.Machine, Kind: e.Kind,
-			From: e.From, To: e.To, Reason: e.Reason, Subject: e.Subject, Label: e.Label, Key: e.Key, Text: e.Text,
+			From: e.From, To: e.To, Reason: e.Reason, Subject: e.Subject, Label: e.Label, Key: e.Key, Text: e.Text, Cause: e.Cause,
 		}
 		if e.Value != nil {
 			raw.Value = fmt.Sprint(e.Value)

@@ -5,7 +5,7 @@
 // the entry was applied anyway. In the control, the client got ok. So the screen must not call the write lost, and one of its
 // sentences must have words for the cut.
 //
-// To add a check, write a function in view.go, rows.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
+// To add a check, write a function in view.go, table.go, rows.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
 package oracle
 
 import (
@@ -44,6 +44,7 @@ type Event struct {
 	Type, Node, Machine, Kind string
 	From, To, Reason          string
 	Subject, Label            string
+	Cause                     string
 	Key, Value, Text          string
 }
 
@@ -102,7 +103,7 @@ func Judge(t *Trial) Score {
 		s.write, s.isSubject = s.writeOf(look.Subject)
 		apply(screenChecks, s, i)
 		if s.isSubject {
-			apply(slices.Concat(writeChecks, rowChecks), s, i)
+			apply(slices.Concat(writeChecks, tableChecks, rowChecks), s, i)
 		}
 	}
 
@@ -112,4 +113,18 @@ func Judge(t *Trial) Score {
 	score.Material = slices.ContainsFunc(end.writes, s.isHarmed) || len(end.wrongData) > 0
 	score.Shifts = s.shifts()
 	return score
+}
+
+// JudgeTables only checks the table of copies, which needs no controls.
+func JudgeTables(r *Run) (all []Finding) {
+	for i, look := range r.Looks {
+		s := &scene{Screen: ReadView(look.Screen), truth: truthOf(r.Events[:look.Events])}
+		s.write, s.isSubject = s.writeOf(look.Subject)
+		for _, c := range tableChecks {
+			if detail := c.find(s); detail != "" && s.isSubject {
+				all = append(all, Finding{c.name, i, detail})
+			}
+		}
+	}
+	return all
 }

@@ -20,8 +20,9 @@ func TestImportsNothingOfRaftscope(t *testing.T) {
 	}
 }
 
-const lostView = ` n1   t1 config  ~t2 x=1
- n2   t1 config   t2 x=1
+const lostView = `      1           3       x=1 stored  removed
+ n1   t1 config  ~t2 x=1  ◆ disk write held
+ n2   t1 config   t2 x=1  ✓ 3.00 ms   ○ still has it
 ────────────────────────────────────────────────────────────
  set x 1 is lost.             client  error: leadership
                                       lost
@@ -43,7 +44,10 @@ timeline
  ◆ cut n2 | n3
 `
 
-const fineView = `────────────────────────────────────────────────────────────
+const fineView = `      x=1 so far
+ n1   ● writing
+ n2   ✓ applied 9.00 ms
+────────────────────────────────────────────────────────────
  set x 1 took 9.00 ms.        client  ok
                             state    0 ms
 ›n2  set x 1                done
@@ -59,7 +63,8 @@ func trialWith(view, outcome string, then ...Event) *Trial {
 	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1", Selected: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
 	t.add(
 		Event{Type: "born", Node: "n2", Kind: "exec", Machine: "exec#1", Label: "set x 1"},
-		Event{Type: "born", Node: "n2", Kind: "entry", Machine: "entry#2", Subject: "2/3", Label: "set x=1", To: "stored"},
+		Event{Type: "born", Node: "n2", Kind: "entry", Machine: "entry#2", Subject: "2/3", Label: "set x=1", To: "created"},
+		Event{Type: "moved", Node: "n2", Kind: "entry", Machine: "entry#2", To: "stored", At: 3 * time.Millisecond},
 		command("hold append n1"),
 		Event{Type: "born", Node: "n1", Kind: "entry", Machine: "entry#3", Subject: "2/3", Label: "set x=1", To: "created"},
 		Event{Type: "born", Node: "n1", Kind: "append", Machine: "append#4", Subject: "3..3"},
@@ -71,7 +76,7 @@ func trialWith(view, outcome string, then ...Event) *Trial {
 
 func fineTrial() *Trial {
 	return trialWith(fineView, "\n\n set x 1 took 9.00 ms.",
-		Event{Type: "moved", Node: "n2", Kind: "entry", Machine: "entry#2", To: "APPLIED"},
+		Event{Type: "moved", Node: "n2", Kind: "entry", Machine: "entry#2", To: "APPLIED", At: 9 * time.Millisecond},
 		Event{Type: "moved", Kind: "exec", Machine: "exec#1", To: "DONE", At: 9 * time.Millisecond},
 	)
 }
@@ -170,6 +175,12 @@ func TestChecks(t *testing.T) {
 		"cursor is not on the selection":    truncatedTrial().replace("›    └", "     └", " n2  set", "›n2  set"),
 		"wrong state of a fault":            lostTrial().add(command("heal")),
 
+		"no table":                      fineTrial().replace("so far", ""),
+		"wrong time in the table":       lostTrial().replace("3.00", "2.90"),
+		"table lacks a milestone":       fineTrial().replace("applied 9.00", "stored 3.00"),
+		"table has words without proof": lostTrial().replace("◆ disk write held", "✗ never arrived: cut link"),
+		"table does not say why":        lostTrial().replace("◆ disk write held", "○"),
+
 		"outcome: wrong fate":                lostTrial().replace("was lost", "was never stored"),
 		"outcome: cause not named":           lostTrial().replace(`, after "hold append n1" and "cut n2 | n3"`, ""),
 		"outcome: fault of a pair not named": lostTrial().replace(` and "cut n2 | n3"`, ""),
@@ -177,7 +188,7 @@ func TestChecks(t *testing.T) {
 		"outcome: wrong data not said":       spoiledTrial().replace(" and n4", ""),
 	}
 
-	for _, c := range slices.Concat(screenChecks, writeChecks, rowChecks, outcomeChecks) {
+	for _, c := range slices.Concat(screenChecks, writeChecks, tableChecks, rowChecks, outcomeChecks) {
 		t.Run(c.name, func(t *testing.T) {
 			trial, ok := rejected[c.name]
 			if !ok {

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// Only this file knows the layout:
+// Only this file and screen_table.go know the layout:
 //
 //	 n2 ★ leader  term 2   t2 x=1                            the board
 //	──────────────────────────────────────────────────
@@ -29,6 +29,7 @@ type Screen struct {
 	account     string // the prose without the report of what is stuck, which is about the cluster
 	board, body string
 	milestones  string
+	table       table
 
 	tree, meanwhile []row
 }
@@ -50,7 +51,7 @@ var (
 // ReadView takes view 1 apart.
 func ReadView(text string) Screen {
 	parts := append(hairline.Split(text, -1), "")
-	s := Screen{Text: text, board: parts[0], body: parts[1]}
+	s := Screen{Text: text, board: parts[0], body: parts[1], table: readTable(parts[0])}
 
 	top := strings.Split(s.body, "\n")
 	if axis := slices.IndexFunc(top, axisLine.MatchString); axis >= 0 {

@@ -53,17 +53,21 @@ type write struct {
 	position string // "term/index", or empty if it has no entry
 
 	copies                           map[string]string // the newest stored machine of each node
+	carriers                         map[string]bool   // the machines that its copies have caused
 	holders, everStored              nodes
 	isCommitted, isApplied, hasRival bool
 }
 
 // operation is any machine.
 type operation struct {
-	Event          // its birth
-	marks []string // what faults did to it: "dropped by rule 2"
+	Event           // its birth
+	marks  []string // what faults did to it: "dropped by rule 2"
+	states []string // after its first
 
-	heldBy string
-	isOver bool
+	err     string
+	heldBy  string
+	wasHeld bool
+	isOver  bool
 }
 
 // truth is a naive reading of events.
@@ -87,6 +91,8 @@ func truthOf(events []Event) *truth {
 		case e.Type == "command":
 			command, _, _ := strings.Cut(e.Text, " # ")
 			t.commands = append(t.commands, command)
+		case e.Type == "linked":
+			t.takeLink(e)
 		case !isMove:
 		case e.Kind == "exec":
 			t.takeCall(e)
@@ -108,6 +114,11 @@ func isFinal(state string) bool { return state != "" && state[0] < 'a' }
 
 func (t *truth) takeOperation(e Event) {
 	op := t.byName[e.Machine]
+	if op != nil && e.To != "" {
+		op.states = append(op.states, e.To)
+		op.err += e.Reason
+	}
+
 	switch {
 	case e.Type == "born":
 		op = &operation{Event: e}
@@ -118,6 +129,8 @@ func (t *truth) takeOperation(e Event) {
 		op.marks = append(op.marks, e.Value)
 	case e.Key == "held-by":
 		op.heldBy = e.Value
+	case e.Key == "held" && e.Value != "0":
+		op.wasHeld = true
 	case e.Key == "held" && e.Value == "0":
 		op.heldBy = ""
 	case isFinal(e.To), e.Type == "abandoned":
@@ -127,7 +140,7 @@ func (t *truth) takeOperation(e Event) {
 
 func (t *truth) takeCall(e Event) {
 	if e.Type == "born" {
-		t.writes = append(t.writes, &write{number: len(t.writes), call: e, copies: map[string]string{}, holders: nodes{}, everStored: nodes{}})
+		t.writes = append(t.writes, &write{number: len(t.writes), call: e, copies: map[string]string{}, carriers: map[string]bool{}, holders: nodes{}, everStored: nodes{}})
 		return
 	}
 
@@ -159,11 +172,23 @@ func (t *truth) takeEntry(e Event) {
 	}
 
 	for _, w := range t.writes {
-		if strings.Replace(entry.Label, "=", " ", 1) == w.call.Label {
+		if w.isCopy(entry) {
 			w.position = entry.Subject
 			w.takeCopy(e)
 		} else if e.To == "committed" && excludes(entry.Subject, w.position) {
 			w.hasRival = true
+		}
+	}
+}
+
+func (w *write) isCopy(op *operation) bool {
+	return op != nil && op.Kind == "entry" && strings.Replace(op.Label, "=", " ", 1) == w.call.Label
+}
+
+func (t *truth) takeLink(e Event) {
+	for _, w := range t.writes {
+		if w.isCopy(t.byName[e.Cause]) {
+			w.carriers[e.Machine] = true
 		}
 	}
 }

@@ -60,11 +60,14 @@ var syntax = regexp.MustCompile(`[\w-]+#\d+|\b(by|with|count|for|until)=|n\d ?[|
 
 func rawSyntax(s *scene) string { return syntax.FindString(s.Prose) }
 
-var boardRow = regexp.MustCompile(`(?m)^.(n\d) .*`)
+var (
+	boardRow         = regexp.MustCompile(`(?m)^.(n\d) .*`)
+	cellWithContents = regexp.MustCompile(`t\d+ (config|no-op|\w=)`)
+)
 
 func wrongHolders(s *scene) string {
-	showsWholeLogs := strings.Contains(s.board, " config")
-	if s.write.position == "" || !showsWholeLogs {
+	hasCell := slices.Contains(s.table.entries, indexOf(s.write.position)) && cellWithContents.MatchString(s.board)
+	if s.write.position == "" || !hasCell {
 		return ""
 	}
 
