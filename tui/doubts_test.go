@@ -17,7 +17,7 @@ func small(t *testing.T) *cockpit {
 
 func TestTallDialogSaysWhichNodesItCovers(t *testing.T) {
 	c := settled(t)
-	for h, want := range map[int]string{27: "1 more", 28: "2 more"} {
+	for h, want := range map[int]string{27: "+1 node", 28: "+2 nodes"} {
 		c.showText("tall", strings.Repeat("line\n", h-1)+"last")
 		if c.keys("g"); !strings.Contains(c.line(3), want) || strings.TrimSpace(c.line(-2)) != "" {
 			t.Errorf("expected %q above the nodes, and a blank row above the keys:\n%s", want, c.screen())

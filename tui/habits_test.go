@@ -8,7 +8,7 @@ func TestHabitsAtThePrompt(t *testing.T) {
 	c.command("transfer n3 wait ; sleep 100ms ; isolate leader 1s")
 	c.shows("cut n3 | n1 n2 for=1s")
 	c.command("run 1s")
-	c.shows("heal n3 | n1 n2 # time is up")
+	c.shows("n3 is no longer cut off from n1 and n2, because the time is up")
 	c.keys("u").shows("undid isolate leader 1s")
 
 	c.command("goto -150ms ; restart leader")

@@ -29,7 +29,7 @@ func TestLoseTheWriteAtEveryStep(t *testing.T) {
 			tier.SlowIf(t, steps != 2)
 			c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "advance 100ms").keys("w", "enter", strings.Repeat("s", steps))
 			write, before := c.subject().ID(), c.run().Events()
-			isSafe := strings.Contains(c.screen(), "✓ safe")
+			isSafe := strings.Contains(c.screen(), "✓ safe") || strings.Contains(c.screen(), "It was safe at")
 
 			c.keys("X").shows("this write", "set x 1", "new entries on…")
 			if offersFork := strings.Contains(c.screen(), "too late"); offersFork != isSafe {

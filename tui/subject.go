@@ -211,17 +211,24 @@ func (m *Model) follow() {
 	m.subjects().follow(&m.scene, m.display.logged.story)
 }
 
-// followCursor selects what the tree's cursor is on. The tree gives any part of its story a row. But the user can go back to before
+// followCursor selects what the cursor of view 1 is on. The tree gives any part of its story a row. But the user can go back to before
 // the selection began, or the subject can change. Then keys must not act on something that the screen does not show.
 func (m *Model) followCursor() {
 	d, s := &m.display, &m.scene
-	hasCursor := d.focus == regionSubject && d.page().has(listsMachines) && !d.onFiles()
+	hasCursor := d.focus == regionSubject && !d.onFiles()
 	isLoading := m.paging.waiting() || m.queue.forking() || m.dbg.Window().Lacks(s.Subject)
 	if !hasCursor || isLoading || s.Selected == s.Subject {
 		return
 	}
 
-	if at, ok := d.panes.tree.Cursor(s).(pane.Select); ok && at.Machine != s.Selected {
+	var cursor pane.Action
+	switch {
+	case d.page().has(listsMachines):
+		cursor = d.panes.tree.Cursor(s)
+	case d.page() == pageVoters && s.Node == "":
+		cursor = d.panes.voters.Enter(s)
+	}
+	if at, ok := cursor.(pane.Select); ok && at.Machine != s.Selected {
 		s.Choose(at)
 	}
 }

@@ -25,6 +25,8 @@ func (r *reader) missing() Cell {
 	}
 
 	switch {
+	case !isUnderWay && r.isOutside():
+		return Cell{Status: Pending, Detail: NoMember}
 	case r.v.Unseen(r.Node), r.hasGap(), r.v.Timeline().Traced():
 		return Cell{Status: Unknown, Detail: NotRecorded}
 	case isUnderWay:
@@ -33,6 +35,18 @@ func (r *reader) missing() Cell {
 		return Cell{Status: Stopped, Detail: RequestFailed, Op: r.Tries[0], Tries: len(r.Tries)}
 	}
 	return r.unsent()
+}
+
+// isOutside reports whether the node was no member when the entry was made, and is none now if that matters.
+func (r *reader) isOutside() bool {
+	isOutsideFor := func(v replay.View, leader string) bool {
+		members, _ := v.Members(leader)
+		return members != nil && members.Of(r.Node) == replay.Outside
+	}
+
+	origin := r.entry.Node()
+	isOutsideNow := isOutsideFor(r.v, cmp.Or(r.v.NewestLeader(), origin))
+	return !r.Arrived.Reached && isOutsideFor(facts.Before(r.v, r.entry), origin) && (r.isLost || isOutsideNow)
 }
 
 // underWay returns the cell of the oldest request that can still bring the entry, or else of a snapshot.
@@ -52,6 +66,8 @@ func (r *reader) underWay() (_ Cell, ok bool) {
 		case fate != facts.LegInFlight:
 		case facts.OptionsOf(r.v).Retransmits() && r.v.IsCut(request.Node(), r.Node): // TCP keeps trying
 			return Cell{Status: Stopped, Detail: NotArrived, Cause: CutLink, Op: request}, true
+		case request.Fault().Verb == catalog.FaultDelayed:
+			return Cell{Status: Working, Detail: InFlight, Cause: Delayed, Op: request}, true
 		default:
 			return Cell{Status: Working, Detail: InFlight, Op: request}, true
 		}
@@ -183,10 +199,7 @@ func (r *reader) unsent() Cell {
 		sender = cmp.Or(r.v.NewestLeader(), sender)
 	}
 
-	members, _ := then.Members(sender)
 	switch {
-	case members != nil && members.Of(r.Node) == replay.Outside:
-		return Cell{Status: Pending, Detail: NoMember}
 	case isOverdue:
 		return r.overdue(then, sender)
 	case r.isLost:

@@ -139,14 +139,24 @@ func (r *reader) committed() Cell {
 	return r.unreached()
 }
 
-// unanswered returns what keeps the news of a stored copy from its sender.
+// unanswered returns what keeps the news of a stored copy from the leader. It is overcome once that knows, or another node leads.
 func (r *reader) unanswered() Cell {
 	for _, request := range r.Requests {
 		if request.IsHeld() && request.StateName() == catalog.Answered {
 			return Cell{Status: Held, Detail: Answering, Op: request}
 		}
 	}
-	if s, ok := r.Setback(facts.AnswerLost); ok {
+
+	leader := r.v.NewestLeader()
+	if leader != "" && r.v.Progress(leader, r.Node).Match >= facts.IndexOf(r.entry.Machine) {
+		return r.unreached()
+	}
+
+	// Raft only learns of such a copy when it writes the entry again, or restarts.
+	if s, ok := r.Setback(facts.DiskError); ok && s.Last.Op == r.Write {
+		return stoppedBy(s, WrittenAnyway)
+	}
+	if s, ok := r.Setback(facts.AnswerLost); ok && (leader == "" || leader == s.Last.Op.Node()) {
 		return stoppedBy(s, AnswerLost)
 	}
 	return r.unreached()

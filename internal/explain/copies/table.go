@@ -53,7 +53,7 @@ const (
 type Cell struct {
 	Status Status
 	Detail Detail
-	Cause  Cause // of NotSent, NotArrived and NotTaken
+	Cause  Cause // of NotSent, InFlight, NotArrived and NotTaken
 
 	At    sm.Time            // when it was Reached; 0 if the events do not say
 	Op    replay.MachineView // that is at work, is held or has failed; may be the zero view
@@ -81,6 +81,8 @@ type Table struct {
 	Entry   *replay.Machine // nil until raft has made it
 	Began   sm.Time         // the call
 	IsLost  bool            // no leader will commit the entry
+
+	v replay.View
 }
 
 // CanShow reports whether a machine is a request that has an entry, or is about to get one. It may be the zero view.
@@ -99,7 +101,7 @@ func CanShow(v replay.View, m replay.MachineView) bool {
 // Of returns the table for an attempt of a call, from the account of its entry. CanShow must hold for the attempt.
 func Of(v replay.View, call facts.Call, attempt replay.MachineView, account facts.Account) Table {
 	o := v.Outcome(attempt.Machine)
-	t := Table{Attempt: attempt, Entry: o.Entry, Began: call.Attempts[0].Born()}
+	t := Table{v: v, Attempt: attempt, Entry: o.Entry, Began: call.Attempts[0].Born()}
 	t.IsLost = o.IsGone() || o.Fate == replay.FateNeverStored
 	if len(call.Attempts) > 1 {
 		t.Number = slices.Index(call.Attempts, attempt) + 1

@@ -54,7 +54,7 @@ func TestFurthestCell(t *testing.T) {
 		{"crash n3" + sent, "n3", Stored, Stopped, NotArrived, NodeDown},
 		{"hold append-rpc n1>n3" + sent, "n3", Stored, Held, NotArrived, HeldUp},
 		{"freeze n3" + sent, "n3", Stored, Held, NotArrived, NodeFrozen},
-		{"delay append-rpc n1>n3 by=300ms" + sent, "n3", Stored, Working, InFlight, NoCause},
+		{"delay append-rpc n1>n3 by=300ms" + sent, "n3", Stored, Working, InFlight, Delayed},
 		{"cut n3 ; advance 8100ms" + sent, "n3", Stored, Stopped, NotSent, CutLink},
 		{"cut n3 for=8s ; advance 8100ms" + sent, "n3", Stored, Pending, NotSent, Backoff},
 		{"remove n3 ; advance 1s" + sent, "n3", Stored, Pending, NoMember, NoCause},
@@ -65,6 +65,8 @@ func TestFurthestCell(t *testing.T) {
 		{"crash append n1 before count=1" + sent, "n3", Stored, Pending, NotSent, NoCause},
 		{"cut n3 > n1" + sent, "n3", Committed, Stopped, AnswerLost, NoCause},
 		{"cut n3 > n1 for=300ms" + sent + " ; advance 2s", "n3", Applied, Reached, NoDetail, NoCause},
+		{"write n1 set x 1 ; run until last n2 >= 3 and last n3 >= 3 ; crash n1 ; run until leader", "n3", Stored, Reached, NoDetail, NoCause},
+		{"fail append n3 after" + sent, "n3", Committed, Stopped, WrittenAnyway, NoCause},
 		{"hold fsm n3" + sent, "n3", Applied, Held, Applying, NoCause},
 		{"fail fsm n3 count=1" + sent, "n3", Applied, Stopped, ApplyError, NoCause},
 		{"fail fsm n3 count=1" + sent + " ; restart n3 ; advance 1s", "n3", Applied, Reached, NoDetail, NoCause},
@@ -74,7 +76,7 @@ func TestFurthestCell(t *testing.T) {
 		{"fail truncate n1" + lost, "n1", Removed, Stopped, RemovalError, NoCause},
 		{"crash truncate n1 before" + lost, "n1", Removed, Stopped, CrashedRemoving, NoCause},
 	} {
-		v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms ; run until idle\n"+c.commands).View()
+		v := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; advance 200ms ; run until idle\n"+c.commands).View()
 		table := tableOf(v, v.LastExec().Machine)
 		row := table.On(c.node)
 		got := row.Cells[row.Furthest()]

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/logdiff"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -81,12 +83,11 @@ var (
 	detailWords = [detailsEnd][]string{
 		NotRecorded:     {"not recorded"},
 		NoMember:        {"not a member"},
-		InFlight:        {"on its way"},
 		Queued:          {"arrived, waits its turn", "waits its turn"},
 		Rejected:        {"rejected the request", "rejected it"},
 		Frozen:          {"frozen"},
 		Writing:         {"writing"},
-		WrittenAnyway:   {"written, but with an error", "written, error"},
+		WrittenAnyway:   {"disk reported an error", "disk error"},
 		CrashedWriting:  {"crashed while writing it", "crashed writing"},
 		Installing:      {"gets a snapshot"},
 		AnswerLost:      {"its answer was lost", "answer lost"},
@@ -104,15 +105,25 @@ var (
 
 func (s Stage) String() string { return stageNames[s] }
 
-// Name returns what the logs call the entry, which may be nothing. It is the user's text.
-func (t *Table) Name() string {
+// Name returns what the logs call the entry, clipped to some characters. If its contents are not recorded, it is "write 89" or
+// "entry 6", whichever is shorter. The text can be the user's.
+func (t *Table) Name(most int) string {
 	switch {
 	case t.Number > 0:
 		return "attempt " + strconv.Itoa(t.Number)
 	case t.Entry == nil:
 		return ""
 	}
-	return logdiff.Contents(t.Entry)
+	if contents := logdiff.Contents(t.Entry); contents != "" {
+		return human.Clip(contents, most)
+	}
+
+	write := narrate.LabelOf(t.v, t.Attempt.Machine).What
+	index := facts.IndexOf(t.Entry)
+	if entry := "entry " + strconv.FormatUint(index, 10); index > 0 && len(entry) < len(write) {
+		return entry
+	}
+	return write
 }
 
 // Words returns the wordings of a cell, the longest first. It has none if the status says it all.
@@ -132,6 +143,8 @@ func (t *Table) Words(c Cell) []string {
 	switch c.Detail {
 	case NotSent:
 		return withCause(not+"sent", c.Cause)
+	case InFlight:
+		return withCause("on its way", c.Cause)
 	case NotArrived:
 		return withCause(not+"arrived", c.Cause)
 	case NotTaken:

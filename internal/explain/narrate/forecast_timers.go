@@ -93,7 +93,7 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 		}
 	}
 	if len(behind) > 0 {
-		c.say(nil, name, " sends ", entriesOn(c.v, name, next, last), " to ", List(behind))
+		c.say(nil, name, human.Pick(len(behind), " sends ", " starts to send "), entriesOn(c.v, name, next, last), " to ", List(behind))
 	}
 	return untold
 }

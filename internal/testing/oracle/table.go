@@ -274,7 +274,9 @@ func (s *scene) provesOfNode(words, node string, truth course) bool {
 		return hasFailed(failedWith("no space"))
 	case "I/O error":
 		return hasFailed(failedWith("input/output"))
-	case "written", "disk error", "removal failed":
+	case "disk reported an error", "disk error":
+		return s.hasSuch(node, "append", wasIn("FAILED"))
+	case "removal failed":
 		return hasFailed(wasIn("FAILED"))
 	case "applying":
 		return truth.state == "applying"

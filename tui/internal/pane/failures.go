@@ -133,7 +133,7 @@ func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
 				Command: grid.Clean(human.Clip(w.Label, commandMax)), Why: grid.CleanFor(alias.In(w.Told), errorMax),
 			})
 		} else {
-			rows[n-1].Name = human.Pick(n, "all fates", "other fates")
+			rows[n-1].Name = human.Pick(n, "all failed", "other fates")
 		}
 		last := &rows[len(rows)-1]
 		last.writes += writes

@@ -1,8 +1,7 @@
 package cluster
 
 import (
-	"strconv"
-
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -25,7 +24,7 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	}
 	if lay.hasTable() {
 		lay.table.drawRow(c, y, n.Name)
-		n.leaveOut(lay.table.On(n.Name))
+		n.leaveOut(lay.table.On(n.Name), lay.doingW)
 	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
 	if lay.timers {
@@ -93,7 +92,7 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 func (p *Pane) drawHidden(c grid.Canvas, end int) bool {
 	more := len(p.nodes) - len(p.shown)
 	if more > 0 {
-		c.Cut(1, 0, end-2, theme.Soft, strconv.Itoa(more)+" more")
+		c.Cut(1, 0, end-2, theme.Soft, "+"+human.Count(more, "node"))
 	}
 	return more > 0
 }

@@ -16,8 +16,15 @@ const (
 	between  = ", "
 )
 
-// reservedMax returns how many of w columns a node's faults may take from its log.
-func reservedMax(w int) int { return max(min(doingWMin, w/3)-2, w/4) }
+// reservedMax returns how many of w columns the node's faults may take from its log. On a narrow screen, a long fault would cost the
+// table its columns, so it becomes a note.
+func (n *node) reservedMax(w int) int {
+	most := max(min(doingWMin, w/3)-2, w/4)
+	if afterTable := w - narrowEnd; n.wantsTable && afterTable >= cutMin && n.WrongFrom == 0 {
+		return min(most, afterTable)
+	}
+	return most
+}
 
 // differsW returns the columns for the text that says that a node's state differs. It comes before the faults.
 func (n *node) differsW() int {
@@ -33,7 +40,7 @@ func (n *node) reserved(w int) int {
 	for _, words := range n.Faults { // the sign is as wide as what stands between two faults
 		need += signW + grid.Width(words)
 	}
-	return min(need, reservedMax(w))
+	return min(need, n.reservedMax(w))
 }
 
 // reserved returns the most that a node with a row keeps.
@@ -46,7 +53,7 @@ func (p *Pane) reserved(w int) (most int) {
 
 // faultsInRow returns how many of a node's faults stand in its row, on a screen of w columns.
 func (n *node) faultsInRow(w int) int {
-	room := reservedMax(w) - n.differsW()
+	room := n.reservedMax(w) - n.differsW()
 	for i, words := range n.Faults {
 		room -= signW + grid.Width(words)
 		if room < 0 {

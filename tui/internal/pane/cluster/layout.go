@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -79,7 +80,7 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 
 	// The table takes no cell from entries that differ. Under load, some node always lags, and the table would flicker.
 	keeps := min(n, need)
-	if onlyLags && (n < need || s.Loaded) {
+	if onlyLags && (n < need || hasTraffic(s)) {
 		keeps = 0
 	}
 	if narrow, most, fits := p.addTable(w, s, &lay, keeps, least); fits {
@@ -99,6 +100,9 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 	}
 	p.lay = lay
 }
+
+// hasTraffic reports whether other writes keep coming. Real servers do not wait for the user.
+func hasTraffic(s *pane.Scene) bool { return s.Loaded || s.View.Timeline().Partial() }
 
 // usual returns the layout with room for what the nodes are doing, and how many cells it has. That is never more than on a
 // wider screen, although the columns are wider there.
@@ -210,6 +214,9 @@ func (p *Pane) anchor(s *pane.Scene, selected, unequal, least uint64) uint64 {
 	// Under load, the newest entries always differ, so they would make the row scroll. The selected write does not move.
 	if subject := pane.IndexOfSubject(s); subject >= least && (subject >= unequal || s.Loaded) {
 		return subject
+	}
+	if hasTraffic(s) && wantsTable(s) && s.Copies().Entry != nil && p.logs.FirstConflict() == 0 {
+		return max(least, facts.IndexOf(s.Copies().Entry))
 	}
 	return 0
 }

@@ -25,6 +25,7 @@ type node struct {
 	below bool            // the next row has the entries that it has removed
 
 	upgraded      bool
+	wantsTable    bool // the subject has one, if there is room
 	isRemovalTold bool // by the table
 
 	tally   tally
@@ -42,7 +43,7 @@ func (p *Pane) read(s *pane.Scene) {
 	p.logs.Recalls, p.logs.Apart = true, true
 	p.logs.Read(s)
 	for i := range p.logs.Nodes {
-		n := node{Node: &p.logs.Nodes[i]}
+		n := node{Node: &p.logs.Nodes[i], wantsTable: wantsTable(s)}
 		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
 		if silence := s.SilenceOf(n.Name); silence > 0 {
 			n.doing = "silent for " + human.Lasting(silence)
@@ -85,12 +86,13 @@ func (n *node) blame(op replay.MachineView) {
 	n.doing = ""
 }
 
-// leaveOut drops the words for what the node's row of the table says. That may be nil.
-func (n *node) leaveOut(row *copies.Row) {
+// leaveOut drops the words for what the node's row of the table says. That may be nil. It also drops words that need more
+// than the w columns after the table, because "waiting for n1 or n3" is wrong without its end.
+func (n *node) leaveOut(row *copies.Row, w int) {
 	if row == nil {
 		return
 	}
-	if row.Tells(n.op) {
+	if row.Tells(n.op) || !grid.Fits(n.doing, w) {
 		n.doing = ""
 	}
 	n.isRemovalTold = n.Recalled != nil && n.Truncated.First == n.Truncated.Last

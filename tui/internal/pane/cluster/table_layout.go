@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -16,6 +15,7 @@ const (
 	wideTableW  = firstW + 4*stageW
 	afterTableW = 20 // for faults, votes and timers
 	wholeTimerW = 2*barMin + figureW + contactW + 1
+	narrowEnd   = 63 // of the usual table, after a short log without roles
 	usualCellW  = 12
 	placesStep  = 4 // entries, by which the table moves on a wide screen
 )
@@ -32,14 +32,16 @@ var tableForms = [...]struct {
 	{furthestW, false, 0},
 }
 
+func wantsTable(s *pane.Scene) bool { return s.Traffic == nil && len(s.Copies().Rows) > 0 }
+
 // addTable returns a layout with the subject's table in the place of one without, if there is room, and for how many cells. The
 // layout keeps some of its cells, with their contents.
 func (p *Pane) addTable(w int, s *pane.Scene, plain *layout, keeps, least uint64) (_ layout, n uint64, ok bool) {
-	if s.Traffic != nil || len(s.Copies().Rows) == 0 {
+	if !wantsTable(s) {
 		return layout{}, 0, false
 	}
 	t := table{Table: &s.Copies().Table}
-	t.name = human.Clip(grid.CleanFor(t.Name(), nameMax), nameMax)
+	t.name = grid.Clean(t.Name(nameMax))
 
 	cellW := p.cellW(len("config"))
 	if keeps > 0 {

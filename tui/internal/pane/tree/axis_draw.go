@@ -93,3 +93,11 @@ func (a *axis) shade(c grid.Canvas, x, y int) {
 		}
 	}
 }
+
+// took returns a duration for the last column. A disk write next to a wait of many seconds must not look like no time at all.
+func (a *axis) took(d sm.Time) string {
+	if least := a.one / 100; 0 < d && d < least {
+		return "<" + a.unit.Text(least)
+	}
+	return a.unit.Text(d)
+}

@@ -144,7 +144,7 @@ func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columns, y int, l
 		b := newBar(c, cols, &t.axis, y)
 		b.piece(w.From, w.To, latency.Waiting)
 		if w.To > w.From {
-			c.Right(cols.took, y, theme.Ink, t.axis.unit.Text(w.To-w.From))
+			c.Right(cols.took, y, theme.Ink, t.axis.took(w.To-w.From))
 		}
 	}
 }

@@ -207,7 +207,7 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 		return
 	}
 	if hasDuration := motion != replay.NeverMoved && took > 0 && !isAged(m, a.from); hasDuration {
-		c.Right(cols.took, y, theme.Ink, a.unit.Text(took))
+		c.Right(cols.took, y, theme.Ink, a.took(took))
 	}
 }
 
@@ -246,7 +246,7 @@ func (t *Tree) drawCall(c grid.Canvas, cols columns, y int, path []latency.Stret
 	if !q.Pending {
 		endSign(q.Last(), ending).draw(b.c, t.axis.column(q.Last().Since()), 0)
 	}
-	c.Right(cols.took, y, theme.Ink, t.axis.unit.Text(q.Took))
+	c.Right(cols.took, y, theme.Ink, t.axis.took(q.Took))
 }
 
 // drawFault draws how long a fault has lasted.
@@ -261,7 +261,7 @@ func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) 
 	if t.axis.has(f.From) {
 		b.c.Rune(t.axis.column(f.From), 0, theme.Spike, theme.Fault)
 	}
-	if text := t.axis.unit.Text(end - f.From); end > f.From && len(text) < tookWidth {
+	if text := t.axis.took(end - f.From); end > f.From && len(text) < tookWidth {
 		c.Right(cols.took, y, theme.Ink, text)
 	}
 }
@@ -281,7 +281,7 @@ func (t *Tree) drawWait(c grid.Canvas, cols columns, y int, w *latency.WaitRow) 
 		b.c.Rune(t.axis.column(span.From), 0, theme.Line, theme.Waiting) // even if it is shorter than a column
 		b.piece(span.From, span.To, latency.Waiting)
 	}
-	c.Right(cols.took, y, theme.Ink, t.axis.unit.Text(w.Took))
+	c.Right(cols.took, y, theme.Ink, t.axis.took(w.Took))
 }
 
 // next returns when a machine continues, 0 if that is unknown. A request continues after what it waits for

@@ -27,11 +27,21 @@ func finishedLineOf(s *pane.Scene, q *request) finishedLine {
 		return nil
 	}
 
+	safe := "It was safe at " + human.Duration(p.Safe.At-copies.Began)
+
+	// A copy whose write has reported an error counts later than it is on the disk, so the table's times would not add up.
+	countsLate := func(c facts.Copy) bool {
+		failure, hasFailed := c.Setback(facts.DiskError)
+		return hasFailed && failure.First.Op.DoneAnyway()
+	}
+	if slices.ContainsFunc(copies.Account, countsLate) {
+		return finishedLine{safe + ". A disk write that reports an error does not count."}
+	}
+
 	voters := facts.At(s.View, p.Safe.At).Voters(p.Leader)
 	holders := copies.Account.Where(func(c *facts.Copy) bool {
 		return c.Stored.Reached && c.Stored.At <= p.Safe.At && slices.Contains(voters, c.Node)
 	})
-	safe := "It was safe at " + human.Duration(p.Safe.At-copies.Began)
 	count := fmt.Sprintf("%d of %d", len(holders), len(voters))
 	named := safe + ", when " + s.Shown(human.JoinAnd(holders)) + " had stored it: " + count + "."
 	line := finishedLine{named, safe + ", when " + count + " had stored it."}

@@ -119,5 +119,5 @@ func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
 			}
 		})
 	}
-	c.Right(cols.took, y, theme.Ink, a.unit.Text(busy))
+	c.Right(cols.took, y, theme.Ink, a.took(busy))
 }

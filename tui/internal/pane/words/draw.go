@@ -25,6 +25,7 @@ type shown struct {
 	now      sm.Time
 	w, h     int
 	hurried  bool
+	focused  bool // the present then keeps its last clauses, even if the next step has no row
 }
 
 // Draw implements pane.Pane.
@@ -33,7 +34,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if h == 0 {
 		return
 	}
-	p.update(s, min(textMax, w-textAt-1), h)
+	p.update(s, min(textMax, w-textAt-1), h, focused)
 	p.unfold(focused)
 	y, cursor := -p.top, 0
 	for i := range p.lines {
@@ -82,12 +83,12 @@ func (p *Pane) unfold(focused bool) {
 
 // update asks for the lines of another moment or size. At another moment, the cursor returns to the
 // present.
-func (p *Pane) update(s *pane.Scene, w, h int) {
+func (p *Pane) update(s *pane.Scene, w, h int, focused bool) {
 	v := s.View
 	if s.Hurried && s.Traffic != nil {
 		v = s.Traffic.View
 	}
-	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried}
+	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried, focused}
 	if p.shown == from {
 		return
 	}

@@ -143,6 +143,11 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 		present.text = "Clients keep sending requests."
 	}
 	present.rows = fit(present.text, w, h)
+	if hidesNext := len(present.rows) == h && h > 2 && !p.shown.focused; hidesNext {
+		if shorter := fit(present.text, w, h-1); grid.Fits(shorter[len(shorter)-1], w) {
+			present.rows = shorter
+		}
+	}
 	room := h - len(present.rows)
 	lines, rows := make([]line, 0, h+1), make([]string, 0, h+1) // a frame must not allocate much
 	row := func(text string) []string {
