@@ -123,3 +123,28 @@ func TestTableFollowsTheAttemptAtTheCursor(t *testing.T) {
 	c.keys("down", "down")
 	c.matches(`attempt 1 stored +removed`)
 }
+
+func TestSevenCopiesFitASmallScreen(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster nodes=7", 80, 24, "run until leader", "advance 200ms")
+	c.keys("w", "enter", "X", "down", "enter", "enter", "f")
+	for _, node := range c.at().Roster() {
+		c.matches(node + ` .*(✗ never|× \d+ ms)`)
+	}
+}
+
+// copiesText returns all cells of the table, whatever the logs leave room for.
+func (c *cockpit) copiesText() (text string) {
+	if c.view() != viewTree {
+		return ""
+	}
+
+	table := c.scene().Copies()
+	for _, row := range table.Rows {
+		text += "\n" + row.Node
+		for _, cell := range row.Cells {
+			text += fmt.Sprint(" ", cell.Status, table.Words(cell))
+		}
+	}
+	return text
+}

@@ -169,7 +169,7 @@ func (p player) play(input string) string {
 	// Lists and charts only cover the loaded part, and say so.
 	showsWrite := p.view() == viewTree && p.subject().Known() && p.subject().Kind().Model() == catalog.Exec
 	if showsWrite || p.view() == viewTime {
-		facts += p.sums()
+		facts += p.sums() + p.copiesText()
 	}
 	return facts
 }

@@ -157,6 +157,9 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	if cluster && words > wordsMin { // so the subject keeps its rows
 		words = max(wordsMin, words-s.extra)
 	}
+	if cluster && s.shows == pageTree && words > wordsMin { // and every node has a row in the table of copies
+		words = max(wordsMin, min(words, s.h-others+clusterMin-s.clusterRows()))
+	}
 	if s.band > 0 {
 		words = min(words, s.band+gap)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"raftscope/replay/cond"
@@ -205,6 +206,16 @@ func Errors() []struct{ Name, Text string } {
 		{"ECONNRESET", "connection reset by peer"},
 		{"ETIMEDOUT", "connection timed out"},
 	}
+}
+
+// ErrorNameIn returns the name of the one of Errors that an operation's error has, like "EIO", or "".
+func ErrorNameIn(err string) string {
+	for _, e := range Errors() {
+		if strings.Contains(err, e.Text) {
+			return e.Name
+		}
+	}
+	return ""
 }
 
 // RuleState is the rule that a Fault has made, and what has become of it.

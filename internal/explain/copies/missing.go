@@ -13,18 +13,18 @@ import (
 // missing says why a node has not stored the entry, and is not writing it.
 //
 // The furthest setback counts. If a node crashed while writing the entry, and a cut has swallowed ten resends since, then the
-// crash is the news. Only a request that a user holds comes first, because one key lets it go on.
+// crash is the news. Among requests that have not arrived, a held one comes first, because one key lets it go on.
 func (r *reader) missing() Cell {
 	underWay, isUnderWay := r.underWay()
 	isOnlyRequest := isUnderWay && len(r.Requests) == 0 && len(r.Tries) == 1 // only its sender has given up
-	if underWay.Status == Held || isOnlyRequest {
-		return underWay
-	}
-	if cell, ok := r.furthestSetback(); ok {
-		return cell
-	}
+	setback, hasSetback := r.furthestSetback()
+	hasGotFurther := hasSetback && setback.Detail != NotArrived
 
 	switch {
+	case !hasGotFurther && (underWay.Status == Held || isOnlyRequest):
+		return underWay
+	case hasSetback:
+		return setback
 	case !isUnderWay && r.isOutside():
 		return Cell{Status: Pending, Detail: NoMember}
 	case r.v.Unseen(r.Node), r.hasGap(), r.v.Timeline().Traced():
@@ -154,6 +154,7 @@ func (r *reader) causeOfLoss(request replay.MachineView) Cause {
 	fault := request.Fault().Verb
 	reason, _, _ := request.Failure()
 	disconnect := catalog.ParseDisconnect(reason).Cause
+	failure := catalog.ParseFailure(reason)
 	_, isAstray := request.Detour()
 
 	switch {
@@ -175,7 +176,7 @@ func (r *reader) causeOfLoss(request replay.MachineView) Cause {
 		return CutLink
 	case request.Abandoned():
 		return SenderDown
-	case disconnect != 0:
+	case disconnect != 0, failure == catalog.FailPipelineClosed, failure == catalog.FailConnectionClosed:
 		return BrokenConnection
 	case catalog.IsTimeout(reason):
 		return TimedOut

@@ -51,7 +51,7 @@ func (r *reader) unreached() Cell {
 	switch {
 	case r.isLost:
 		return Cell{}
-	case r.hasGap():
+	case r.hasGap(), r.isCovered():
 		return Cell{Status: Unknown}
 	}
 	return Cell{Status: Pending}
@@ -66,15 +66,15 @@ func (r *reader) hasGap() bool {
 	return !facts.IsOpen(life) || life.Born() > r.entry.Born()
 }
 
+// isCovered reports whether the entry is committed, and the node has a snapshot with its index.
+func (r *reader) isCovered() bool {
+	index := facts.IndexOf(r.entry.Machine)
+	return r.isCommitted && !r.Removed.Reached && index > 0 && r.v.Node(r.Node).Snapshot >= index
+}
+
 // isInSnapshot reports whether the node's snapshot has the entry. The index alone proves that only while raft's rules hold.
 func (r *reader) isInSnapshot() bool {
-	if r.Install.Known() {
-		return true
-	}
-
-	index := facts.IndexOf(r.entry.Machine)
-	isCovered := r.isCommitted && !r.Removed.Reached && index > 0 && r.v.Node(r.Node).Snapshot >= index
-	return isCovered && (r.Holds() || !facts.MayUnsettle(r.v))
+	return r.Install.Known() || r.isCovered() && (r.Holds() || !facts.MayUnsettle(r.v))
 }
 
 func (r *reader) arrived() Cell {
@@ -103,6 +103,8 @@ func (r *reader) stored() Cell {
 		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Confirmed.At}
 	case !r.Applied.Reached && r.isInSnapshot():
 		return Cell{Status: Reached, Detail: InSnapshot}
+	case !r.Applied.Reached && r.isCovered():
+		return Cell{Status: Unknown, Detail: Covered}
 	}
 	return r.missing()
 }

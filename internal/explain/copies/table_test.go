@@ -152,3 +152,13 @@ func checkRows(t *testing.T, v replay.View, table Table, story string) {
 		}
 	}
 }
+
+func TestForgedSnapshotProvesNothing(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster leader=n1
+run until leader ; advance 200ms ; crash n3 ; write n1 set x 1 wait
+forge n3 terms=1,2,2 snapshot=3 ; start n3 ; advance 1ms`).View()
+	table := tableOf(v, v.LastExec().Machine)
+	if got := table.text("n3"); got != "? a snapshot covers its index | ? | ?" {
+		t.Errorf("n3 has %s", got)
+	}
+}

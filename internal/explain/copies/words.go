@@ -3,7 +3,6 @@ package copies
 import (
 	"cmp"
 	"strconv"
-	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -12,7 +11,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Detail says what is behind a Status.
@@ -38,6 +36,7 @@ const (
 	AtTheLatest // the disk write is not recorded. A start has found the entry, or the node has confirmed it
 	Installing
 	InSnapshot
+	Covered // a snapshot has its index. But a user has changed some files, so it may have another entry
 	Answering
 	AnswerLost
 	Applying
@@ -89,6 +88,7 @@ var (
 		Writing:         {"writing"},
 		WrittenAnyway:   {"disk reported an error", "disk error"},
 		CrashedWriting:  {"crashed while writing it", "crashed writing"},
+		Covered:         {"a snapshot covers its index", "maybe a snapshot"},
 		Installing:      {"gets a snapshot"},
 		AnswerLost:      {"its answer was lost", "answer lost"},
 		Applying:        {"applying"},
@@ -105,7 +105,7 @@ var (
 
 func (s Stage) String() string { return stageNames[s] }
 
-// Name returns what the logs call the entry, clipped to some characters. If its contents are not recorded, it is "write 89" or
+// Name returns what the logs call the entry, in at most some bytes. If that is too long or not recorded, it is "write 89" or
 // "entry 6", whichever is shorter. The text can be the user's.
 func (t *Table) Name(most int) string {
 	switch {
@@ -114,8 +114,8 @@ func (t *Table) Name(most int) string {
 	case t.Entry == nil:
 		return ""
 	}
-	if contents := logdiff.Contents(t.Entry); contents != "" {
-		return human.Clip(contents, most)
+	if contents := logdiff.Contents(t.Entry); contents != "" && len(contents) <= most {
+		return contents
 	}
 
 	write := narrate.LabelOf(t.v, t.Attempt.Machine).What
@@ -152,7 +152,9 @@ func (t *Table) Words(c Cell) []string {
 	case RequestFailed:
 		return withTries("request failed", c.Tries)
 	case WriteError, RemovalError:
-		return withTries(cmp.Or(errorWords[errnoOf(c)], errnoOf(c), "disk error"), c.Tries)
+		reason, _, _ := c.Op.Failure()
+		name := grammar.ErrorNameIn(reason)
+		return withTries(cmp.Or(errorWords[name], name, "disk error"), c.Tries)
 	case ApplyError:
 		return []string{"apply failed", "failed"}
 	}
@@ -213,13 +215,3 @@ func withTries(what string, tries int) []string {
 	return []string{what, "failed"}
 }
 
-// errnoOf returns the name of the system's error with which an operation has failed, or "".
-func errnoOf(c Cell) string {
-	reason, _, _ := c.Op.Failure()
-	for _, e := range grammar.Errors() {
-		if strings.Contains(cmp.Or(reason, c.Op.Text(catalog.AttrFault)), e.Text) {
-			return e.Name
-		}
-	}
-	return ""
-}

@@ -201,6 +201,15 @@ func TestChecks(t *testing.T) {
 	}
 }
 
+func TestNeverNeedsALostWrite(t *testing.T) {
+	for words, isTrue := range map[string]bool{"not sent": true, "never sent": false} {
+		trial := fineTrial().replace(" n1   ●", " n3   ○ "+words+"\n n1   ●")
+		if found := JudgeTables(&trial.Run); (len(found) == 0) != isTrue {
+			t.Errorf("%s: the findings are %v", words, found)
+		}
+	}
+}
+
 func TestOnlyAShiftInTimingIsExempt(t *testing.T) {
 	for _, test := range []struct {
 		fault, node, kind string // the last two describe an operation that follows the fault

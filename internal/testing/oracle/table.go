@@ -170,7 +170,7 @@ func unprovenWords(s *scene, c cell, truth course) string {
 	if c.sign == "✓" || c.sign == "×" || c.words == "" {
 		return failIf(c.sign == "?", "a simulated run records everything")
 	}
-	if isLost := s.write.Fate == lost || s.write.Fate == neverStored; strings.HasPrefix(c.words, "never") && !isLost {
+	if isLost := s.write.Fate == lost || s.write.Fate == neverStored || s.write.hasRival; strings.HasPrefix(c.words, "never") && !isLost {
 		return "the write is " + s.write.Fate
 	}
 
@@ -210,7 +210,7 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 	case "answer held":
 		return s.write.holders[node] && some(isHeld)
 	}
-	if truth.state != "" && !slices.ContainsFunc(truth.requests, isHeld) { // it has got further
+	if truth.state != "" { // it has got further
 		return false
 	}
 
@@ -222,7 +222,7 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 	case "not a member":
 		return len(truth.requests) == 0 && s.hasCommand("^(add|remove) ")
 	case "not arrived":
-		return len(truth.requests) > 0 && (!some(wasIn("delivered")) || some(isHeld))
+		return len(truth.requests) > 0 && !some(wasIn("delivered"))
 	case "on its way":
 		return some(isOpen) || len(truth.requests) == 1 && !some(wasIn("delivered")) && !s.hasCommand("^drop ")
 	case "arrived", "waits its turn":

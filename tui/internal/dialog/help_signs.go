@@ -35,6 +35,11 @@ var signs = []helpBlock{
 		{string(theme.Unknown), theme.Soft, "in server logs: no line shows the server's role"},
 		{string(theme.Led), theme.Term2, "who was the leader. In the logs: all entries above are committed"},
 	}},
+	{head: "the copies of a write", entries: []helpEntry{
+		{string(theme.Done), theme.Good, "the node got this far, so long after the request"},
+		{string(theme.Now), theme.Ink, "it is at work on this"},
+		{string(theme.Unknown), theme.Soft, "the recording does not say"},
+	}},
 	{head: "elections", entries: []helpEntry{
 		{bar(theme.TimerBar), theme.Chart, "a node's timer. When it fires, the node checks its last contact"},
 		{string(theme.TimerEnds[:6]), theme.Chart, "the end of that bar"},

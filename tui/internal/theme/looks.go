@@ -11,10 +11,12 @@ const (
 	lightPick = "#e8f0fa"
 )
 
-// The background of a shaded area.
+// The colors of a shaded area. It has its own ink, so it is readable even if the theme does not suit the terminal.
 const (
-	darkShade  = "#272d37"
-	lightShade = "#f1f3f6"
+	darkShadeInk  = "#e8ecf1"
+	lightShadeInk = "#1a1f26"
+	darkShade     = "#272d37"
+	lightShade    = "#f1f3f6"
 )
 
 var darkLooks = [stylesEnd]lipgloss.Style{

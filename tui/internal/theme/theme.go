@@ -71,11 +71,11 @@ func Names() []string { return []string{Auto, Dark, Light, None} }
 func New(name string) *Theme {
 	t := &Theme{}
 	looks, pick := &darkLooks, plain.Background(lipgloss.Color(darkPick))
-	shade := plain.Background(lipgloss.Color(darkShade))
+	shade := on(darkShadeInk, darkShade)
 	switch name {
 	case Light:
 		looks, pick = &lightLooks, plain.Background(lipgloss.Color(lightPick))
-		shade = plain.Background(lipgloss.Color(lightShade))
+		shade = on(lightShadeInk, lightShade)
 	case None:
 		looks, pick = &plainLooks, plain.Bold(true)
 		shade = plain

@@ -110,7 +110,11 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *pane.EntrySigns) {
 		c.Number(lay.x(i)+1, 0, theme.Soft, i)
 	}
 	if lay.last < p.logs.Last && lay.last > 0 {
-		c.Rune(lay.x(lay.last+1), 0, theme.Soft, grid.Ellipsis)
+		x := lay.x(lay.last + 1)
+		if lay.hasTable() {
+			x = min(x, lay.table.x-1)
+		}
+		c.Rune(x, 0, theme.Soft, grid.Ellipsis)
 	}
 	if lay.hasTable() {
 		lay.table.drawHeader(c)

@@ -37,7 +37,13 @@ func (n *node) differsW() int {
 // reserved returns how many columns a node keeps after its log, on a screen of w columns.
 func (n *node) reserved(w int) int {
 	need := n.differsW()
-	for _, words := range n.Faults { // the sign is as wide as what stands between two faults
+	faults := n.Faults
+	if inRow := n.faultsInRow(w); n.wantsTable && inRow < len(faults) { // the table does not move for what becomes a note
+		faults = faults[:inRow]
+		need += signW
+	}
+
+	for _, words := range faults { // the sign is as wide as what stands between two faults
 		need += signW + grid.Width(words)
 	}
 	return min(need, n.reservedMax(w))

@@ -30,7 +30,11 @@ type measured struct {
 	version uint64
 	w       int
 	rows    int
+
+	isFresh bool // the nodes are still as it has read them, so the drawing that follows can use them
 }
+
+func (m *measured) isOf(s *pane.Scene) bool { return m.view == s.View && m.version == s.Version }
 
 // Move implements pane.Mover.
 func (p *Pane) Move(*replay.Timeline) {
@@ -53,9 +57,9 @@ func (p *Pane) ExtraRows(s *pane.Scene, w, h int) int {
 	if len(s.View.Faults()) == 0 {
 		return rows
 	}
-	if m := p.measured; m.view != s.View || m.version != s.Version || m.w != w {
+	if !p.measured.isOf(s) || p.measured.w != w {
 		p.read(s)
-		p.measured = measured{s.View, s.Version, w, len(p.faultNotes(w, nil))}
+		p.measured = measured{s.View, s.Version, w, len(p.faultNotes(w, nil)), true}
 	}
 	return rows + p.measured.rows
 }
@@ -66,7 +70,11 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if w <= 0 || h <= 0 {
 		return
 	}
-	p.read(s)
+	if !p.measured.isFresh || !p.measured.isOf(s) {
+		p.read(s)
+	}
+	p.measured.isFresh = false
+
 	at := p.at(s)
 	p.divideRows(w, h-1, at.node, p.removedRows(s, w, h-1))
 	if underLoad(s) {
