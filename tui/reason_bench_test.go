@@ -28,3 +28,21 @@ func BenchmarkReason200x60(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkLosing120x36 draws the past of a truncation, from the write to its removal. Each frame looks ahead for the next stop.
+func BenchmarkLosing120x36(b *testing.B) {
+	t := scenariotest.Lines(b, "cluster nodes=5\nrun until leader ; advance 200ms\nwrite leader set x 1 ; step 2\ntruncate exec@last wait=off\nrun until fate exec@last truncated")
+	src := runSource(t)
+	src.OpenAt = new(t.Now())
+	c := newCockpit(b, src, 120, 36)
+	write := c.at().LastExec()
+	c.pick(write.ID())
+
+	const frames = 50
+	stride := (t.Events() - write.BornEvent() - 1) / frames
+	b.ReportAllocs()
+	for i := 0; b.Loop(); i++ {
+		c.place(t.EndOfInstant(t.Events() - 1 - i%frames*stride))
+		c.drawFrame()
+	}
+}

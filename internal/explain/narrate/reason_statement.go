@@ -48,22 +48,29 @@ func formsOf(all []statement) Reason {
 	for i := range all {
 		all[i].effect = ""
 	}
-	first := paragraph(firstSentence(all))
+	first := human.Clean(firstClauseOf(all))
 
 	all = slices.DeleteFunc(all, func(s statement) bool { return s.isMinor })
 	return Reason{full, plain, cmp.Or(paragraph(all), plain), first}
 }
 
-// firstSentence returns the statements that share the first sentence.
-func firstSentence(all []statement) []statement {
-	if end := slices.IndexFunc(all, func(s statement) bool { return s.words != all[0].words }); end >= 0 {
-		return all[:end]
+func firstClauseOf(all []statement) string {
+	if len(all) == 0 {
+		return ""
 	}
-	return all
+	return clauses(all)[0]
 }
 
 func paragraph(all []statement) string {
-	var sentences []string
+	sentences := clauses(all)
+	for i, clause := range sentences {
+		sentences[i] = human.Sentence(clause)
+	}
+	return human.Clean(strings.Join(sentences, " "))
+}
+
+// clauses joins the statements that follow each other with the same words.
+func clauses(all []statement) (texts []string) {
 	for len(all) > 0 {
 		w := all[0].words
 		var nodes []string
@@ -76,7 +83,7 @@ func paragraph(all []statement) string {
 		if w.isEach && len(nodes) > 1 {
 			w.before += "each of "
 		}
-		sentences = append(sentences, human.Sentence(w.before+listDoes(nodes, w.one, w.many)+w.effect+w.rule))
+		texts = append(texts, w.before+listDoes(nodes, w.one, w.many)+w.effect+w.rule)
 	}
-	return human.Clean(strings.Join(sentences, " "))
+	return texts
 }

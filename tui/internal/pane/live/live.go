@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
@@ -117,7 +116,7 @@ func (p *Pane) readFates(s *pane.Scene) {
 	p.fates = pane.FateRows(new(pane.FailuresIn(f.View, f.ByFate)), p.layout.rows[fatesList], s.Alias)
 	for i, r := range p.fates {
 		if reason := f.Reasons[r.Fate]; reason != "" {
-			p.fates[i].Why = s.Shown(strings.TrimSuffix(reason, "."))
+			p.fates[i].Why = s.Shown(reason)
 		}
 	}
 

@@ -102,8 +102,7 @@ func (b *bar) path(v replay.View, all []latency.Stretch) {
 	for _, s := range all {
 		x, end := b.free, s.From+s.Took
 		b.piece(s.From, end, meanwhile.OwnClass(s))
-		hasHead := !s.Own && x > 0 && b.c.At(x-1, 0) == theme.Head // from the stretch before
-		if b.free > x && !hasHead && b.a.has(end) && s.EndsWithArrival(v) {
+		if b.free > x && s.Own && b.a.has(end) && s.EndsWithArrival(v) {
 			arrivalSign.draw(b.c, b.free-1, 0)
 		}
 	}

@@ -42,6 +42,9 @@ func TestTreesAcrossLives(t *testing.T) {
 					if then.Outcome(write).Fate == replay.FateTruncated && tall.Reason().Words.Full != "" && !strings.Contains(line, "✓") {
 						continue // the reason takes the place of the progress
 					}
+					if o := then.Outcome(write); o.Told == catalog.ToldOK && o.Fate == replay.FateApplied && strings.Contains(line, "It was safe at") {
+						continue // it has all check marks
+					}
 					if !strings.Contains(line, "client") || disorder.MatchString(line) {
 						t.Fatalf("%s after %d events: %s", write.Name(), then.Events(), line)
 					}
