@@ -214,4 +214,3 @@ func withTries(what string, tries int) []string {
 	}
 	return []string{what, "failed"}
 }
-
