@@ -170,7 +170,10 @@ func unprovenWords(s *scene, c cell, truth course) string {
 	if c.sign == "✓" || c.sign == "×" || c.words == "" {
 		return failIf(c.sign == "?", "a simulated run records everything")
 	}
-	if isLost := s.write.Fate == lost || s.write.Fate == neverStored || s.write.hasRival; strings.HasPrefix(c.words, "never") && !isLost {
+
+	// A changed commitIndex can make an entry count as committed, although its rival wins.
+	isLost := s.write.Fate == lost || s.write.Fate == neverStored || s.write.hasRival
+	if strings.HasPrefix(c.words, "never") && !isLost {
 		return "the write is " + s.write.Fate
 	}
 
