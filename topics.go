@@ -68,6 +68,7 @@ var Topics = []Topic{
 		"hold-follower",
 		"slow-leader-disk",
 		"disk-errors",
+		"disk-cannot-grow",
 		"disk-full",
 		"overwritten",
 		"truncation-pipelined",

@@ -17,7 +17,7 @@ import (
 var (
 	typedNodeFaults = []string{
 		"stop NODE abruptly", "restart NODE", "freeze NODE fully", "crash NODE for=300ms", "crash append NODE before count=1",
-		"hold fsm NODE", "delay disk NODE by=2s", "delay disk NODE by=1us", "fail meta NODE with=EIO",
+		"hold fsm NODE", "delay disk NODE by=2s", "delay disk NODE by=1us", "fail meta NODE with=EIO", "disk NODE full",
 	}
 	typedLinkFaults = []string{
 		"cut LEADER | NODES", "cut LEADER > NODES", "cut NODES > LEADER", "cut LEADER | NODES for=300ms", "bandwidth LEADER > NODES 10Kbit",

@@ -10,7 +10,7 @@ type DiskState string
 
 // The states.
 const (
-	DiskFull       DiskState = "full"       // all writes fail
+	DiskFull       DiskState = "full"       // all writes fail, or only those that need more space
 	DiskUnreadable DiskState = "unreadable" // one entry cannot be read
 	DiskHeal       DiskState = "heal"       // the disk works again
 )
@@ -22,12 +22,18 @@ type Disk struct {
 	State DiskState
 	Only  DiskState // DiskHeal: the one fault that ends; "" for all
 	Index uint64    // of the unreadable entry
+
+	// OnlyGrowth narrows DiskFull to appends and snapshots. bbolt writes the rest into pages that its file already has.
+	OnlyGrowth bool
 }
+
+const onlyGrowthWord = "only=growth"
 
 // String returns the command as text.
 func (c Disk) String() string {
 	return "disk " + c.Node + " " + string(c.State) + nonempty("", string(c.Only)) +
-		optional(c.Fault() == DiskUnreadable, strconv.FormatUint(c.Index, 10))
+		optional(c.Fault() == DiskUnreadable, strconv.FormatUint(c.Index, 10)) +
+		optional(c.OnlyGrowth, onlyGrowthWord)
 }
 
 // Fault returns the fault that the command begins or ends. It is DiskHeal if all of them end.

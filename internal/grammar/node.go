@@ -88,7 +88,7 @@ func (n Node) Refuses(c Command) error {
 	case Truncate:
 		all = []reason{down, {n.Frozen, "NODE is frozen", "Thaw it first"}}
 	case Disk:
-		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full", ""},
+		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full", "To change which writes fail, first type: disk NODE heal full"},
 			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal", ""}}
 	case Transfer:
 		if c.Node != "" {

@@ -110,25 +110,37 @@ func (r *Reader) truncate() Command {
 	return c
 }
 
-// disk reads NODE full, NODE unreadable INDEX or NODE heal [full | unreadable INDEX].
+// disk reads NODE full [only=growth], NODE unreadable INDEX or NODE heal [full | unreadable INDEX].
 func (r *Reader) disk() Command {
 	c := Disk{Pos: r.At, Node: r.Node()}
 	c.State = DiskState(r.Choose("the state of the disk: ", []words.Choice{
-		{Text: string(DiskFull), Doc: "all writes fail"},
+		{Text: string(DiskFull), Doc: "all writes fail, the worst case. Add only=growth for ext4"},
 		{Text: string(DiskUnreadable), Doc: "INDEX: an entry becomes unreadable"},
 		{Text: string(DiskHeal), Doc: "the disk works again"},
 	}))
-	switch {
-	case c.State != DiskHeal:
-	case r.Word(string(DiskFull), "only make room"):
-		c.Only = DiskFull
-	case r.Word(string(DiskUnreadable), "INDEX: only make this entry readable"):
-		c.Only = DiskUnreadable
+
+	switch c.State {
+	case DiskFull:
+		c.OnlyGrowth = r.Word(onlyGrowthWord, "only appends and snapshots fail, as on ext4")
+	case DiskHeal:
+		c.Only = r.healedFault()
 	}
+
 	if c.Fault() == DiskUnreadable {
 		c.Index = r.Uint("the index of the unreadable entry,", 1, IndexMax)
 	}
 	return c
+}
+
+// healedFault reads the one fault of a disk that ends. It returns "" if none is named.
+func (r *Reader) healedFault() DiskState {
+	switch {
+	case r.Word(string(DiskFull), "only make room"):
+		return DiskFull
+	case r.Word(string(DiskUnreadable), "INDEX: only make this entry readable"):
+		return DiskUnreadable
+	}
+	return ""
 }
 
 // diskQueue reads NODE append N, NODE truncate from=INDEX, NODE compact to=INDEX

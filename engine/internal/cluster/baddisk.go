@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/tap"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -21,13 +22,13 @@ func (w *World) doDisk(c grammar.Disk) error {
 	if err != nil {
 		return err
 	}
-	full, unreadable := w.faults.Full(n.name), w.faults.Unreadable(n.name)
-	wasFull, wereUnreadable := full, len(unreadable)
+	space, unreadable := w.faults.Space(n.name), w.faults.Unreadable(n.name)
+	oldSpace, wereUnreadable := space, len(unreadable)
 	switch {
 	case c.Only != "" && !w.hasDiskFault(c):
 		return refuse("the disk of %s does not have this fault", n.name)
 	case c.Fault() == grammar.DiskFull:
-		full = c.State == grammar.DiskFull
+		space = spaceAfter(c)
 	case c.Only == grammar.DiskUnreadable:
 		unreadable = slices.DeleteFunc(unreadable, func(index uint64) bool { return index == c.Index })
 	case c.State == grammar.DiskUnreadable:
@@ -42,14 +43,25 @@ func (w *World) doDisk(c grammar.Disk) error {
 		}
 		unreadable = append(unreadable, c.Index)
 	default:
-		full, unreadable = false, nil
+		space, unreadable = fault.Room, nil
 	}
-	w.faults.SetFull(n.name, full)
+	w.faults.SetSpace(n.name, space)
 	w.faults.SetUnreadable(n.name, unreadable)
 	if l := n.up(); l != nil {
-		l.showDisk(full != wasFull, len(unreadable) != wereUnreadable)
+		l.showDisk(space != oldSpace, len(unreadable) != wereUnreadable)
 	}
 	return nil
+}
+
+// spaceAfter returns what a command leaves that fills a disk or makes room.
+func spaceAfter(c grammar.Disk) fault.Space {
+	switch {
+	case c.State == grammar.DiskHeal:
+		return fault.Room
+	case c.OnlyGrowth:
+		return fault.NoGrowth
+	}
+	return fault.NoWrites
 }
 
 // hasDiskFault reports whether a disk has the one fault that a command names.

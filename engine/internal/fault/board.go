@@ -35,7 +35,7 @@ type Board struct {
 	rules  []*rule // by number
 	made   int     // rules so far, including cleared ones
 	frozen map[string]bool
-	full   map[string]bool     // nodes whose disk is full
+	space  map[string]Space    // by node
 	unread map[string][]uint64 // by node: the entries that its disk cannot read
 	ops    map[uint64]*Op      // in flight, by number
 	newest uint64
@@ -44,7 +44,7 @@ type Board struct {
 
 // NewBoard returns a board without rules.
 func NewBoard(opt Options) *Board {
-	return &Board{opt: opt, closed: make(chan struct{}), frozen: map[string]bool{}, full: map[string]bool{}, unread: map[string][]uint64{}, ops: map[uint64]*Op{}}
+	return &Board{opt: opt, closed: make(chan struct{}), frozen: map[string]bool{}, space: map[string]Space{}, unread: map[string][]uint64{}, ops: map[uint64]*Op{}}
 }
 
 // Close ends all waits, now and in the future, as if the life of each node had ended.
@@ -259,7 +259,7 @@ func (b *Board) Begin(w What) *Op {
 			o.apply(r)
 		}
 	}
-	if w.Class == Disk && !w.Reads && b.full[w.Node] && o.outcome == 0 {
+	if w.Class == Disk && b.space[w.Node].fails(w) && o.outcome == 0 {
 		o.outcome, o.err = Failed, b.opt.Full
 		o.show(catalog.Fault{Verb: catalog.FaultFails, How: catalog.SinceFull})
 	}

@@ -56,19 +56,6 @@ func (o *Op) How() How {
 	return o.how
 }
 
-// SetFull fills a node's disk, or makes room. On a full disk all writes fail. Removing entries is a write, too.
-func (b *Board) SetFull(node string, full bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.full[node] = full
-}
-
-func (b *Board) Full(node string) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.full[node]
-}
-
 // SetUnreadable sets the entries that a node's disk fails to read.
 func (b *Board) SetUnreadable(node string, indexes []uint64) {
 	b.mu.Lock()

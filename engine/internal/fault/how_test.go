@@ -49,7 +49,7 @@ func TestFailHow(t *testing.T) {
 func TestBadDisk(t *testing.T) {
 	play(t, func(b *fault.Board, start time.Time) {
 		fate := func() fault.Outcome { return (<-carry(b.Begin(write), ms, nil, start)).fate }
-		if b.SetFull("n2", true); !b.Full("n2") || b.Full("n1") {
+		if b.SetSpace("n2", fault.NoWrites); !b.Full("n2") || b.Full("n1") {
 			t.Error("full is not kept")
 		}
 		if f := fate(); f != fault.Failed {
@@ -61,7 +61,7 @@ func TestBadDisk(t *testing.T) {
 		if got := b.Unreadable("n2"); len(got) != 2 || got[0] != 5 {
 			t.Errorf("unreadable are %v", got)
 		}
-		b.SetFull("n2", false)
+		b.SetSpace("n2", fault.Room)
 		if b.SetUnreadable("n2", nil); b.IsUnreadable("n2", 5) {
 			t.Error("it is not healed")
 		}
@@ -85,6 +85,21 @@ func TestWroteMoreThanThereIs(t *testing.T) {
 			}
 			if got := tell.said[0]; got != "fault=failed, with "+want+" written: input/output error" {
 				t.Errorf("of %d entries: %q", entries, got)
+			}
+		}
+	})
+}
+
+func TestOnlyGrowthFails(t *testing.T) {
+	play(t, func(b *fault.Board, start time.Time) {
+		b.SetSpace("n2", fault.NoGrowth)
+		for kind, want := range map[string]fault.Outcome{
+			"append": fault.Failed, "snapshot": fault.Failed,
+			"meta": fault.Arrived, "truncate": fault.Arrived, "compact": fault.Arrived,
+		} {
+			op := b.Begin(fault.What{Class: fault.Disk, Kind: kind, Node: "n2"})
+			if got := (<-carry(op, ms, nil, start)).fate; got != want {
+				t.Errorf("%s: got %v, want %v", kind, got, want)
 			}
 		}
 	})

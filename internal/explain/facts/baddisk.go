@@ -37,3 +37,18 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 	}
 	return full, strings.Join(indexes, ", ")
 }
+
+// FailsOnlyGrowth reports whether a node's disk is full, but still stores terms and votes, and removes entries.
+func FailsOnlyGrowth(v replay.View, node string) bool {
+	if isFull, _ := BadDisk(v, node); !isFull {
+		return false
+	}
+
+	for _, at := range slices.Backward(v.Commands()) {
+		c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Disk)
+		if ok && c.Node == node && c.State == grammar.DiskFull {
+			return c.OnlyGrowth
+		}
+	}
+	return false
+}

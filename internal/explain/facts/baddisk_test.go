@@ -23,3 +23,20 @@ func TestBadDiskOfANodeThatIsDown(t *testing.T) {
 		}
 	}
 }
+
+func TestFailsOnlyGrowth(t *testing.T) {
+	for lines, want := range map[string]bool{
+		"disk n1 full":                                              false,
+		"disk n1 full only=growth":                                  true,
+		"disk n1 full only=growth for=10ms":                         false,
+		"crash n1; disk n1 full only=growth":                        true,
+		"disk n1 full only=growth; restart n1":                      true,
+		"disk n1 full only=growth; disk n1 heal; disk n1 full":      false,
+		"disk n1 full; disk n1 heal full; disk n1 full only=growth": true,
+	} {
+		v := scenariotest.Lines(t, "cluster nodes=1\nrun until leader; advance 100ms; "+lines+"; advance 20ms").View()
+		if got := facts.FailsOnlyGrowth(v, "n1"); got != want {
+			t.Errorf("%s: got %v", lines, got)
+		}
+	}
+}

@@ -34,7 +34,7 @@ func (s *scene) describeDiskFaults() {
 			continue
 		}
 		if e, ok := c.attr(catalog.AttrDiskFull); ok && !e.IsText && e.Num != 0 {
-			s.say(rankUser, diskFull(c.node, true), ": every write to it fails until it is healed")
+			s.say(rankUser, diskFills(s.after, c.node))
 		} else if ok {
 			s.say(rankUser, diskFull(c.node, false))
 		}

@@ -100,6 +100,14 @@ func diskFull(node string, full bool) string {
 	return node + "'s disk has room again"
 }
 
+// diskFills says that a disk is full now, and which writes fail.
+func diskFills(v replay.View, node string) string {
+	if facts.FailsOnlyGrowth(v, node) {
+		return diskFull(node, true) + ": appends and snapshots fail, but it can still store a term or a vote"
+	}
+	return diskFull(node, true) + ": every write fails. That is the worst case. For ext4, add only=growth"
+}
+
 // unreadable names the entries that the disk cannot read. "" means that it has recovered.
 func unreadable(node, indexes string) string {
 	if indexes == "" {

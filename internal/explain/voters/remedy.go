@@ -40,6 +40,7 @@ func (t Table) Remedies(v replay.View) (all []Remedy) {
 func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 	remedy := func(label string, commands ...grammar.Command) Remedy { return Remedy{label, voter, commands} }
 	isFull, _ := facts.BadDisk(v, voter)
+	lacksRoomToVote := isFull && !facts.FailsOnlyGrowth(v, voter)
 
 	switch n := v.Node(r.Node); {
 	case r.Cause == facts.VoterDown && n.Life == 0:
@@ -56,7 +57,7 @@ func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 		return remedy("end fault rule "+strconv.Itoa(r.Fault.By.Rule), grammar.Clear{Rule: r.Fault.By.Rule})
 	case r.Cause == facts.MessageFault && r.Fault.Held():
 		return remedy("release the message of "+voter, releases(v.Of(r.Op.Machine))...)
-	case r.Cause == facts.StoreFailed && isFull, r.Cause == facts.Refusal && isFull:
+	case r.Cause == facts.StoreFailed && lacksRoomToVote, r.Cause == facts.Refusal && lacksRoomToVote:
 		return remedy("make room on "+voter+"'s disk", grammar.Disk{Node: voter, State: grammar.DiskHeal})
 	}
 	return Remedy{}

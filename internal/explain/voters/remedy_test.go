@@ -27,3 +27,18 @@ func TestNoRestartIntoTheSamePanic(t *testing.T) {
 		}
 	}
 }
+
+func TestNoRoomIsNeededToVoteIfOnlyGrowthFails(t *testing.T) {
+	const story = "cluster leader=n1\nrun until leader ; advance 200ms ; disk n2 full only=growth ; write n1 set x 1 wait ; " +
+		"fail last-vote-term n2 ; crash n1 ; advance 5s ; run until kind:vote-rpc state:REJECTED"
+	v := scenariotest.Breaking(t, story).View()
+
+	table := voters.Of(v, voters.Campaign(v))
+	var got []string
+	for _, r := range table.Remedies(v) {
+		got = append(got, r.Label)
+	}
+	if want := []string{"restart n1"}; !slices.Equal(got, want) {
+		t.Errorf("got the remedies %q, want %q", got, want)
+	}
+}

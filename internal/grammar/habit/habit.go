@@ -164,7 +164,7 @@ var rules = map[string]struct {
 	"crash":    {eachNode, "crash leader for=2s"},
 	"stop":     {eachNode, "stop leader for=2s"},
 	"freeze":   {eachNode, "freeze leader for=2s"},
-	"disk":     {eachNode, "disk leader full for=2s"},
+	"disk":     {eachNode, "disk leader full only=growth for=2s"},
 	"thaw":     {eachNode, "thaw all"},
 	"restart":  {eachNode, "restart follower"},
 	"start":    {eachNode, "start all"},

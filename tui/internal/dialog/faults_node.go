@@ -111,8 +111,8 @@ func (b *builder) diskItems(name string, entry uint64) []Item {
 	if !is.Up { // the events do not say what is wrong with its disk
 		return all
 	}
-	full := grammar.Disk{Node: name, State: grammar.DiskFull}
-	return append(all, able(item("n", "disk full", full, "All writes to the disk of "+n+" fail."), is), b.unreadable(name, entry))
+	full := grammar.Disk{Node: name, State: grammar.DiskFull, OnlyGrowth: true}
+	return append(all, able(item("n", "disk full", full, "Appends and snapshots fail on "+n+", but it can still vote."), is), b.unreadable(name, entry))
 }
 
 // unreadable offers to make an entry unreadable: the given one, or the last one that is not.
