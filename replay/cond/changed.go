@@ -22,7 +22,7 @@ func (c Changed) String() string { return join("changed", c.Node, c.Field) }
 var fields = []struct{ name, inRaft, doc string }{
 	{"role", "state", "follower, candidate, leader, or down"},
 	{"term", "currentTerm", "its current term"},
-	{"vote", "LastVoteCand", "the last vote that it wrote to its disk"},
+	{"vote", "LastVoteCand", "the last vote that it finished writing"},
 	{"leader", "leaderID", "who leads, as far as it knows"},
 	{"last", "lastLogIndex", "the index of its last entry"},
 	{"commit", "commitIndex", "its commit index"},

@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -42,7 +41,7 @@ func Node(v replay.View, name string) (s Sheet) {
 	if life.App() != "" {
 		in.states(v, glimpseFields)
 	}
-	in.add(vote(v, name))
+	in.vote(facts.StoredVoteOf(v, name))
 	if n.Up {
 		in.timers(n)
 	}
@@ -69,26 +68,6 @@ func absent(v replay.View, n replay.NodeState) string {
 		return "This server is not recorded: " + narrate.Doing(v, n.Name).Text + ". You only see its messages to and from the others."
 	}
 	return "This node has not started yet."
-}
-
-// vote returns the last vote on a node's disk.
-func vote(v replay.View, name string) Field {
-	change, voted := v.FieldChange(name, []replay.Field{replay.FieldVote})
-	for _, life := range slices.Backward(v.ByKindOn(catalog.Node, name)) {
-		if voted && life.BornEvent() < change.Event {
-			break
-		}
-		if v.Of(life).Text(catalog.AttrForged) != "" {
-			return textField("vote", "as in its forged files")
-		}
-	}
-	switch {
-	case voted:
-		return textField("voted for", v.Field(name, replay.FieldVote))
-	case v.Timeline().Partial():
-		return textField("vote", narrate.NotRecorded)
-	}
-	return textField("vote", "none")
 }
 
 func (in *inspector) log(n replay.NodeState) {
