@@ -50,7 +50,21 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 	}
 	in.hold()
 	in.others()
+	in.snapshotSteps()
 	return in.Sheet
+}
+
+// snapshotSteps adds the syncs and the rename of a snapshot, if they are known.
+func (in *inspector) snapshotSteps() {
+	heading, steps := narrate.SnapshotSteps(in.v, in.m)
+	if len(steps) == 0 {
+		return
+	}
+
+	in.remark(heading)
+	for _, step := range steps {
+		in.remark(step)
+	}
 }
 
 // inspector collects the fields of one machine.

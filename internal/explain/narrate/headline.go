@@ -27,11 +27,13 @@ func Violation(b rules.Violation) string {
 	}
 
 	sentence, postscript := splitViolation(b)
-	text := human.Clean(human.Clip(sentence, sentenceMax) + postscript)
+	sentence = human.Clip(sentence, sentenceMax)
 	if b.App {
-		return strings.TrimSuffix(text, ".") + " (" + human.Clean(clipLabel(b.Rule)) + ")."
+		sentence = strings.TrimSuffix(sentence, ".") + " (" + clipLabel(b.Rule) + ")"
+	} else {
+		sentence = "An invariant is broken: " + sentence
 	}
-	return "An invariant is broken: " + human.Sentence(text)
+	return human.Sentence(human.Clean(sentence + postscript))
 }
 
 // stateDoc is the first sentence about the machine's state in the run's own list of kinds.
@@ -44,6 +46,7 @@ const sentenceMax = 300 // characters of a text from elsewhere, within a sentenc
 // finding is a headline with its explanation.
 type finding struct {
 	Headline
+	Sequel   string // a sentence that findingOf adds to Text, once that has its suffix
 	Why      string
 	Lead     string             // stands before the reason, and Why after it
 	Call     replay.MachineView // whose reason explains it, or the zero view
@@ -109,7 +112,9 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 	if !w.Known() {
 		return withShutdown(v, f)
 	}
-	f = withData(v, withPayload(v, f, w), w)
+	f = withPayload(v, f, w)
+	f.Text = JoinSentences(f.Text, f.Sequel)
+	f = withData(v, f, w)
 	f = withAnswers(v, f, w)
 	f = withPanic(v, f, w)
 	if b, ok := brokenBy(v, w); ok {

@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"cmp"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -23,7 +22,9 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 	case m.Abandoned():
 		return found(wentDown(m) + " before it had " + a.Done + " " + a.What())
 	case state == catalog.Done:
-		return found(did + " in " + timeOf(m) + fileAfter(m))
+		f := found(did + " in " + timeOf(m))
+		f.Sequel = fileAfter(m)
+		return f
 	case state == catalog.Failed:
 		return found(node + " could not " + a.Do + " " + a.What() + colonReason(reason))
 	case state == catalog.Writing, state == catalog.Deleting:
@@ -54,7 +55,7 @@ func fileAfter(m replay.MachineView) string {
 	if size == 0 {
 		return ""
 	}
-	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + human.Plural(free, "free page")
+	return "Its raft.db is " + itoa(size>>10) + " KiB, with " + human.Plural(free, "free page") + "."
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".
@@ -86,7 +87,8 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	first, _, _ := m.Range()
 	switch m.StateName() {
 	case catalog.Done:
-		f.Text = strings.TrimSpace(Removal(m) + ". " + lossOf(v, m))
+		f.Text = human.Sentence(Removal(m))
+		f.Sequel = lossOf(v, m)
 		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
 			f.Why = ""
 			f.Entry = entry
@@ -125,6 +127,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
 	}
 	f := diskFinding(v, m)
+	f.More = snapshotCost(v, m)
 	switch why := m.Text(catalog.AttrWhy); {
 	case failed || m.Abandoned():
 	case why == catalog.WhyBackup:

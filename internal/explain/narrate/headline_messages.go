@@ -85,7 +85,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	}
 	if r := newestEffect(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)
-		f.Why = strings.TrimSpace(what.Text + " " + what.Why)
+		f.Why = JoinSentences(what.Text, what.Sequel, what.Why)
 	}
 	return f
 }
@@ -164,7 +164,7 @@ func storedFinding(v replay.View, m replay.MachineView, to, what string) finding
 		return found(to + " stored " + what + in)
 	}
 	f := found(to + " removed its " + spanWords(removal) + " and stored " + what + in)
-	f.Text = strings.TrimSpace(f.Text + " " + lossOf(v, removal))
+	f.Sequel = lossOf(v, removal)
 	return f
 }
 

@@ -1,0 +1,41 @@
+package narrate
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+)
+
+// SnapshotSteps returns the syncs and the rename that make a snapshot durable, with a sentence that stands above them. If there
+// are no steps, the sentence says why. They have no events, but their order is fixed (file_snapshot.go, Create and Close).
+func SnapshotSteps(v replay.View, snapshot replay.MachineView) (heading string, steps []string) {
+	switch facts.SnapshotFilesOf(v, snapshot) {
+	case facts.FilesUnknown:
+		return "The events do not say which snapshot store this node uses.", nil
+	case facts.FilesUnfinished:
+		return "This snapshot was not completed.", nil
+	case facts.FilesPending:
+		heading = "It is not durable yet. Raft's file store needs these steps"
+	case facts.FilesComplete:
+		heading = "Raft's file store has saved it in these steps"
+	}
+	if !v.Timeline().WallClock() {
+		heading += " (the syncs are simulated)"
+	}
+
+	return heading + ":", []string{
+		"1. write and sync meta.json, in a new directory ID.tmp",
+		"2. write and sync state.bin",
+		"3. write and sync meta.json again, with size and checksum",
+		"4. rename ID.tmp to ID, where a restart finds it",
+		"5. sync the parent directory, except on Windows",
+	}
+}
+
+// snapshotCost sums up SnapshotSteps in a sentence, or returns "".
+func snapshotCost(v replay.View, snapshot replay.MachineView) string {
+	switch facts.SnapshotFilesOf(v, snapshot) {
+	case facts.FilesPending, facts.FilesComplete:
+		return "A snapshot takes 4 syncs and a rename."
+	}
+	return ""
+}
