@@ -44,7 +44,7 @@ func serve(ctx context.Context, o options) error {
 	}
 	home := filepath.Join(o.dir, o.id)
 
-	bolt, err := raftboltdb.NewBoltStore(filepath.Join(home, "raft.db")) // it calls fsync for each write
+	bolt, err := raftboltdb.NewBoltStore(filepath.Join(home, "raft.db")) // each transaction syncs the file twice
 	if err != nil {
 		return err
 	}

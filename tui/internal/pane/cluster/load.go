@@ -27,7 +27,7 @@ var figures = [...]figure{
 	{"applied", 9, 70, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
 	{"behind", 9, 0, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Ink, n.Behind) }},
 	{"disk busy", 15, 0, drawBusy},
-	{"entries/fsync", 16, 64, drawBatch},
+	{"entries/write", 16, 64, drawBatch},
 }
 
 func drawIndex(c grid.Canvas, end, y int, style grid.Style, n uint64) {
