@@ -32,9 +32,8 @@ func (in *inspector) vote(s facts.StoredVote) {
 	term := Number(s.Term)
 	in.add(Field{catalog.KeyLastVoteTerm, term}, textField(catalog.KeyLastVoteCand, cmp.Or(s.Candidate, voteOrigins[s.Before])))
 
-	text := "Only the term of a newer vote is on its disk."
+	in.remark("Only the term of a newer vote is on its disk.")
 	if s.Candidate != "" {
-		text += " To raft, that is a vote for " + s.Candidate + " in term " + term.String() + "."
+		in.remark("To raft, that is a vote for " + s.Candidate + " in term " + term.String() + ".")
 	}
-	in.remark(text)
 }
