@@ -1,0 +1,162 @@
+package pages
+
+import (
+	"context"
+	"sync"
+
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Repeater finds the transactions of disk operations. For each node that it is asked about, it keeps the scratch file and all
+// transactions so far. So an earlier operation costs nothing, and a later one only the calls in between, also on a new branch.
+//
+// The zero value is ready, and any goroutine may use it. Close it.
+type Repeater struct {
+	// UsesBolt reports whether an app is known to keep raft-boltdb as its store. No event says that. It may be nil.
+	UsesBolt func(app string) bool
+
+	mu    sync.Mutex
+	nodes map[string]*node
+}
+
+// node is what a Repeater keeps about one node.
+type node struct {
+	run     *window.Run // of the ledger
+	ledger  ledger
+	scratch scratch
+}
+
+// Result is the answer about an operation, or the progress toward it.
+type Result struct {
+	Call        *Call
+	Transaction *Transaction // of an operation in flight: what it will write, if nothing interferes
+	Ahead       int          // operations in flight that the transaction assumes to end first
+
+	Obstacle Obstacle
+	Err      error // of ScratchFailed and ReadFailed
+
+	Percent int // until it is final
+}
+
+// IsFinal reports whether the work is over.
+func (r Result) IsFinal() bool { return r.Transaction != nil || r.Obstacle != 0 }
+
+// How much one call of Advance does. Each takes some tens of milliseconds.
+const (
+	sliceEvents = 200_000
+	slicePages  = 2_000 // written
+)
+
+// readingShare is about how many percent of the time go into reading events.
+const readingShare = 20
+
+// Result returns the final answer about a store call at a moment. It only fails if ctx ends.
+func (r *Repeater) Result(ctx context.Context, v replay.View, op replay.MachineView) (result Result, err error) {
+	for err == nil && !result.IsFinal() {
+		result, err = r.Advance(ctx, v, op)
+	}
+	return result, err
+}
+
+// Advance does a slice of the work of Result, and fails like that.
+func (r *Repeater) Advance(ctx context.Context, v replay.View, op replay.MachineView) (Result, error) {
+	if obstacle := r.Obstacle(v, op); obstacle != 0 {
+		return Result{Obstacle: obstacle}, nil
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if err := ctx.Err(); err != nil { // the owner may have closed the repeater
+		return Result{}, err
+	}
+
+	// All calls are read before one is repeated, so that an obstacle costs little.
+	n := r.node(v.Timeline(), op.Node())
+	if err := n.read(ctx, v, op); err != nil {
+		return Result{Obstacle: ReadFailed, Err: err}, ctx.Err()
+	}
+	if !n.ledger.knowsEnough(v, op) {
+		return Result{Percent: min(readingShare, readingShare*n.ledger.events/(op.BornEvent()+1))}, nil
+	}
+
+	p := n.ledger.planFor(v, op)
+	if p.obstacle != 0 {
+		return Result{Obstacle: p.obstacle}, nil
+	}
+	return n.repeat(p), nil
+}
+
+// node returns what is kept about a node. Another run needs its own ledger, but may share the calls in the scratch file.
+func (r *Repeater) node(t *replay.Timeline, name string) *node {
+	if r.nodes == nil {
+		r.nodes = map[string]*node{}
+	}
+	if r.nodes[name] == nil {
+		r.nodes[name] = new(node)
+	}
+
+	n := r.nodes[name]
+	if run := window.RunOf(t); n.run != run {
+		n.run = run
+		n.ledger = ledger{node: name, hasApp: t.App() != "", isWall: t.WallClock(), byID: map[sm.ID]*operation{}}
+	}
+	return n
+}
+
+// read gives the ledger a slice of the events that an operation needs.
+func (n *node) read(ctx context.Context, v replay.View, op replay.MachineView) error {
+	l := &n.ledger
+	if l.knowsEnough(v, op) {
+		return nil
+	}
+
+	from := l.events
+	err := window.Events(ctx, afterInstant(v), from, func(events []sm.Event) error {
+		isEnough := l.knowsEnough(v, op) || l.events >= from+sliceEvents
+		if isEnough {
+			return window.ErrEnough
+		}
+		l.read(events)
+		return nil
+	})
+	if err == nil && l.events == from {
+		return window.ErrStale
+	}
+	return window.IgnoreEnough(err)
+}
+
+// repeat makes a slice of a plan's calls.
+func (n *node) repeat(p plan) Result {
+	s := &n.scratch
+	if !s.agreesWith(p.calls) { // it is another branch, or an expected call has failed
+		s.reset()
+	}
+
+	for written := int64(0); len(s.calls) < len(p.calls); {
+		if written >= slicePages*PageSize {
+			return Result{Percent: readingShare + (100-readingShare)*len(s.calls)/len(p.calls)}
+		}
+
+		next := len(s.calls)
+		if err := s.repeat(p.calls[next]); err != nil {
+			s.reset()
+			return Result{Obstacle: ScratchFailed, Err: err}
+		}
+		written += s.transactions[next].Bytes()
+	}
+
+	last := len(p.calls) - 1
+	return Result{Call: p.calls[last], Transaction: s.transactions[last], Ahead: p.ahead}
+}
+
+// Close gives up the scratch files.
+func (r *Repeater) Close() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, n := range r.nodes {
+		n.scratch.reset()
+	}
+	r.nodes = nil
+}
