@@ -80,6 +80,7 @@ var Topics = []Topic{
 		"snapshot-errors",
 		"snapshot-twice",
 		"file-growth",
+		"free-list",
 	}},
 	{"Sizes and settings", []string{
 		"wide-network",

@@ -5,7 +5,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/app"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/pages"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/pane"
@@ -78,6 +80,8 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		message: message{clock: opt.clock},
 		stats:   stats{clock: opt.clock},
 	}
+	m.scene.Pages = &pane.Pages{Repeater: pages.Repeater{UsesBolt: app.UsesBolt}}
+	context.AfterFunc(ctx, m.scene.Pages.Close)
 	m.dbg, m.branches = debugger.New(src.Config), branches{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
 	m.shown = m.branch()

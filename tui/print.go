@@ -19,14 +19,14 @@ import (
 const printMax = 2000
 
 // printsOfWholeRun are the print commands that read a run from its start.
-var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest}
+var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest, grammar.PrintPages}
 
 // print runs a print command for a moment in the background, and then calls then with its output. narrow is that of
 // inspect.Printer.
 func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(text string)) {
 	var out strings.Builder
 	b := m.current()
-	p := inspect.Printer{Target: m.src.Target, Breaks: m.dbg.BreakpointStates(), Rules: b.Report().Rules, Narrow: narrow}
+	p := inspect.Printer{Target: m.src.Target, Pages: &m.scene.Pages.Repeater, Breaks: m.dbg.BreakpointStates(), Rules: b.Report().Rules, Narrow: narrow}
 	isPast := b.IsRecording() || v.Events() != b.Run().Events()
 	switch dead := b.Report().Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:

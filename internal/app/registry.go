@@ -91,3 +91,9 @@ func Default() *Registered {
 	defer registry.Unlock()
 	return registry.apps[registry.defaultName]
 }
+
+// UsesBolt reports whether this program has an app, and that app leaves its log to raft-boltdb.
+func UsesBolt(name string) bool {
+	r, err := Lookup(name)
+	return err == nil && r.Store == nil
+}

@@ -206,6 +206,7 @@ type What string
 // The subjects.
 const (
 	PrintTree     What = "tree"     // a machine and everything that it caused
+	PrintPages    What = "pages"    // the transaction of a disk operation
 	PrintLogs     What = "logs"     // the logs of all nodes
 	PrintWinners  What = "winners"  // who can win the next election
 	PrintNodes    What = "nodes"    // role, term and indexes of all nodes
@@ -234,7 +235,7 @@ func (w What) AboutSource() bool { return w == PrintGoroutines || w == PrintStac
 type Print struct {
 	Pos
 	What    What
-	Machine cond.Ref // PrintTree: the root; PrintMachine, PrintStack
+	Machine cond.Ref // PrintTree: the root; PrintPages, PrintMachine, PrintStack
 	Node    string   // PrintNode, PrintData, PrintGoroutines, PrintRaft: a node or LeaderNode
 	Options PrintOptions
 }

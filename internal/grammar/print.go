@@ -118,7 +118,7 @@ func (c Expect) String() string { return "expect " + c.Cond.String() }
 func (c Print) String() string {
 	subject := string(c.What)
 	switch {
-	case c.What == PrintTree || c.What == PrintStack:
+	case c.What == PrintTree || c.What == PrintPages || c.What == PrintStack:
 		subject += " " + c.Machine.String()
 	case c.What == PrintMachine:
 		subject = c.Machine.String()

@@ -21,6 +21,7 @@ type PrintChoice struct {
 func Prints() []PrintChoice {
 	return []PrintChoice{
 		{PrintTree, "OPERATION: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
+		{PrintPages, "OPERATION: the pages and syncs of a disk operation", nil},
 		{PrintNode, "NODE: its vote, timers, log and followers", nil},
 		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
@@ -46,17 +47,18 @@ func isPrintWord(word string) bool {
 }
 
 // print reads NODE, OPERATION, or WHAT with its argument and options. If a node has the name of a subject, the subject
-// wins, and print node NAME prints the node. The subjects about the source only win if their argument follows.
+// wins, and print node NAME prints the node. Pages and the subjects about the source only win if their argument follows.
 func (r *Reader) print() Command {
 	var known []words.Choice
 	for _, p := range Prints() {
 		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
 	c, w := Print{Pos: r.At}, r.Peek()
+	lacksArgument := (What(w.Text).AboutSource() || What(w.Text) == PrintPages) && r.PeekSecond().Text == ""
 	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
 		c.What = PrintMachine
-	case isNode && (!isPrintWord(w.Text) || What(w.Text).AboutSource() && r.PeekSecond().Text == ""):
+	case isNode && (!isPrintWord(w.Text) || lacksArgument):
 		c.What = PrintNode
 	case (w.Is(string(PrintSettings)) || w.Is(string(PrintWinners))) && slices.Contains(r.script.scope.Nodes, w.Text): // as in earlier releases
 		c.What = PrintNode
@@ -70,7 +72,7 @@ func (r *Reader) print() Command {
 		r.explainVariable(w)
 	}
 	switch c.What {
-	case PrintTree, PrintMachine, PrintStack:
+	case PrintTree, PrintPages, PrintMachine, PrintStack:
 		c.Machine = r.Machine()
 	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
 		if c.What == PrintData && r.script.hasApp() && r.Done() { // that prints all nodes

@@ -26,7 +26,7 @@ func (r *runner) print(c grammar.Print) error {
 	if !whole {
 		r.w.say("%s has caused more than %s operations, so the later ones are left out", c.Machine, human.Thousands(window.PinnedMax))
 	}
-	p := inspect.Printer{View: v, Target: r.target(), Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
+	p := inspect.Printer{View: v, Target: r.target(), Pages: &r.pages, Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
 	c.Options = c.Options.WithDefaults(r.opt.Print)
 	out := &indenter{to: r.w}
 	defer out.end()

@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
@@ -75,6 +76,8 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	files := filesOf(f)
 	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: &transcript{w: out}}
 	defer r.looker.Close()
+	r.pages.UsesBolt = app.UsesBolt
+	defer r.pages.Close()
 	s, err := engine.Start(f.Cluster, engine.SessionOptions{
 		Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads, Whole: opt.Whole, Retired: r.retire,
 		Warn: func(text string) { r.w.say("warning: %s", text) },
@@ -134,6 +137,7 @@ type runner struct {
 	ctx        context.Context
 	session    *engine.Session
 	looker     *engine.Looker
+	pages      pages.Repeater
 	file       *grammar.File
 	opt        Options
 	paper      paper.Seen // only with Options.Explain

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/winners"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
@@ -26,9 +27,10 @@ const logsWidth = 120
 
 // Printer has a moment, and what its events do not say. Printing changes nothing, so it can run in the background.
 type Printer struct {
-	View   replay.View   // required; it must have the PrintedMachines of a command
-	Target source.Target // required if a command NeedsTarget
-	Digest *sm.Digest    // of the events of View; nil: read them all
+	View   replay.View     // required; it must have the PrintedMachines of a command
+	Target source.Target   // required if a command NeedsTarget
+	Pages  *pages.Repeater // required for print pages
+	Digest *sm.Digest      // of the events of View; nil: read them all
 	Breaks []breaks.State
 	Rules  []grammar.RuleState
 
@@ -52,7 +54,7 @@ func NeedsTarget(c grammar.Print) bool {
 // PrintedMachines returns the machines that a command is about. Of a long run, the caller must load them first.
 func PrintedMachines(c grammar.Print) []cond.Ref {
 	switch c.What {
-	case grammar.PrintTree, grammar.PrintMachine, grammar.PrintStack:
+	case grammar.PrintTree, grammar.PrintPages, grammar.PrintMachine, grammar.PrintStack:
 		return []cond.Ref{c.Machine}
 	}
 	return nil
@@ -81,6 +83,8 @@ func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error 
 	switch v := p.View; c.What {
 	case grammar.PrintTree:
 		return p.tree(w, c.Machine, c.Options)
+	case grammar.PrintPages:
+		return p.pages(ctx, w, c.Machine)
 	case grammar.PrintMachine:
 		return printMachine(w, v, c.Machine)
 	case grammar.PrintNode:

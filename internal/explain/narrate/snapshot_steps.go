@@ -14,7 +14,7 @@ func SnapshotSteps(v replay.View, snapshot replay.MachineView) (heading string, 
 	case facts.FilesUnfinished:
 		return "This snapshot was not completed.", nil
 	case facts.FilesPending:
-		heading = "It is not durable yet. Raft's file store needs these steps"
+		heading = "Not durable yet. The file store's steps"
 	case facts.FilesComplete:
 		heading = "Raft's file store has saved it in these steps"
 	}

@@ -59,6 +59,8 @@ type Scene struct {
 	Diff    *source.Diff       // how raft differs from its release, or nil
 	Blames  bool               // the source view shows the Suspect, if there is one, instead of the selection
 
+	Pages *Pages // nil: an opened store call has no transaction
+
 	Heartbeats bool                     // followers that hear their leader show their timers too
 	Readings   map[string]facts.Reading // of the timers, by node; see Timer
 

@@ -171,7 +171,7 @@ func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 		return p.show
 	case slices.Contains(printedOnPage, c.What) || c.Node != "":
 		w.print = &c
-	case c.What == grammar.PrintTree && at.Known():
+	case (c.What == grammar.PrintTree || c.What == grammar.PrintPages) && at.Known():
 		p.show = Show{}
 		return Open{at.ID()}
 	case (c.What == grammar.PrintLogs || c.What == grammar.PrintNodes) && w.lesson:

@@ -1,0 +1,75 @@
+package pane
+
+import (
+	"context"
+
+	"raftscope/internal/explain/pages"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Pages finds the transaction of an opened store call in the background.
+type Pages struct {
+	pages.Repeater
+
+	of     pagesOf
+	result pages.Result // for that, final or not
+}
+
+// pagesOf is what a result depends on.
+type pagesOf struct {
+	run    *window.Run
+	op     sm.ID
+	events int // of the moment, while the operation is in flight
+}
+
+func pagesAt(v replay.View, op replay.MachineView) pagesOf {
+	of := pagesOf{run: window.RunOf(v.Timeline()), op: op.ID()}
+	if op.Open() {
+		of.events = v.Events()
+	}
+	return of
+}
+
+func (of pagesOf) isSameOperation(other pagesOf) bool {
+	return of.run == other.run && of.op == other.op
+}
+
+// Known returns what is known about a store call so far. It never waits.
+func (p *Pages) Known(v replay.View, op replay.MachineView) pages.Result {
+	if obstacle := p.Obstacle(v, op); obstacle != 0 {
+		return pages.Result{Obstacle: obstacle}
+	}
+
+	// A step rarely changes the result, so the rows stay until that is checked. But a failure can cut a write short.
+	of := pagesAt(v, op)
+	if of == p.of || of.isSameOperation(p.of) && !op.Failed() {
+		return p.result
+	}
+	return pages.Result{}
+}
+
+// Toward returns the next step to the transaction of a store call.
+func (p *Pages) Toward(v replay.View, op replay.MachineView) Step {
+	of := pagesAt(v, op)
+	if of == p.of && p.result.IsFinal() {
+		return Step{}
+	}
+
+	isFar := !of.isSameOperation(p.of) || !p.result.IsFinal()
+	return Step{Of: p, Loads: isFar, Run: func(ctx context.Context) func() error {
+		result, err := p.Advance(ctx, v, op)
+		return func() error {
+			p.of = of
+			p.result = result
+			return err
+		}
+	}}
+}
+
+// ShowsPages reports whether the subject is a store call that probably has a transaction.
+func (s *Scene) ShowsPages() bool {
+	op := s.View.Machine(s.Subject)
+	return s.Pages != nil && pages.IsStoreCall(op) && s.Pages.Obstacle(s.View, op) == 0
+}
