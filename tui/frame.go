@@ -82,6 +82,7 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
 		if view, ok := d.viewPane().(pane.Sized); ok {
 			s.lost = s.shows == pageTree && d.subjectIsRemoved()
+			s.pages = s.shows == pageTree && d.scene.ShowsPages()
 			s.good = view.GoodHeight(d.scene)
 			s.full = view.FullWidth(d.scene, s.viewHeight())
 		}

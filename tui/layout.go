@@ -61,6 +61,7 @@ type shape struct {
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	lost     bool // the view is the tree of a write that a truncation has removed
+	pages    bool // the view is the tree of a store call, with its transaction
 	crumbs   bool // the subject has a path
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
@@ -160,6 +161,9 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	if cluster && s.shows == pageTree && words > wordsMin { // and every node has a row in the table of copies
 		words = max(wordsMin, min(words, s.h-others+clusterMin-s.clusterRows()))
 	}
+	if s.pages && s.page == 0 && s.h < heightTall {
+		words = min(words, wordsMin-1)
+	}
 	if s.band > 0 {
 		words = min(words, s.band+gap)
 	}
@@ -187,6 +191,9 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	y := 2 + gap
 	if cluster {
 		room := end - y - 3*gap - 1 - s.headline - subjectMin
+		if s.pages && s.page == 0 { // the nodes scroll before the pages do
+			room -= pagesRows - subjectMin
+		}
 		l.cluster = rows(y, min(s.clusterRows(), max(clusterMin, room)))
 		y += l.cluster.H + gap
 		l.rules = append(l.rules, y)
@@ -212,6 +219,9 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 
 // lostRows is the height of a lost write's tree with two truncations, two faults and an election. The next event gives way to these.
 const lostRows = 9
+
+// pagesRows is the height of a store call with the smallest transaction.
+const pagesRows = 9
 
 // takeFromWords gives the view some rows of the words, but leaves them a least number.
 func (l *layout) takeFromWords(rows, least int) {

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -40,11 +41,11 @@ func (l *diskLine) canSelect() bool { return l.machine != nil || l.folded > 0 }
 // listRowsMin is how many rows each list keeps in a low pane.
 const listRowsMin = 3
 
-// read adds the lines for a disk operation. It folds long lists, so that all of them fit into a height if possible.
-func (d *diskLists) read(s *pane.Scene, root replay.MachineView, height int) {
-	disk := s.Disk(root)
+// diskListing has all rows of the lists. Each list begins with its heading.
+type diskListing [][]diskLine
 
-	var lists [][]diskLine // each begins with its heading
+func listingOf(s *pane.Scene, root replay.MachineView) (lists diskListing) {
+	disk := s.Disk(root)
 	for _, waits := range narrate.DiskWaits(disk) {
 		list := append(make([]diskLine, 0, 1+len(waits.Items)), diskLine{text: waits.Heading, note: waits.Missing})
 		for i, item := range waits.Items {
@@ -55,21 +56,27 @@ func (d *diskLists) read(s *pane.Scene, root replay.MachineView, height int) {
 	if len(disk.Entries) > 0 && root.Kind().Ordinary() != catalog.Truncate { // its tree has them
 		lists = append(lists, entryLines(s.View, root, disk))
 	}
+	return lists
+}
 
-	length := func(most int) (lines int) {
-		for _, list := range lists {
-			lines += min(len(list), most)
-		}
-		return lines
+// lines returns the length of the lists, if each is folded to a number of lines.
+func (lists diskListing) lines(most int) (lines int) {
+	for _, list := range lists {
+		lines += min(len(list), most)
 	}
+	return lines
+}
+
+// add adds the lines of some lists. It folds long ones, so that all of them fit into a height if possible.
+func (d *diskLists) add(lists diskListing, selected sm.ID, height int) {
 	most := 1 + listRowsMin
-	for most < height && length(most+1)+len(lists) <= height {
+	for most < height && lists.lines(most+1)+len(lists) <= height {
 		most++
 	}
 
-	isSelected := func(l diskLine) bool { return l.machine != nil && l.machine.ID() == s.Selected }
-	for _, list := range lists {
-		if length(most)+len(lists) <= height {
+	isSelected := func(l diskLine) bool { return l.machine != nil && l.machine.ID() == selected }
+	for i, list := range lists {
+		if hasBlank := lists.lines(most)+i < height; hasBlank {
 			d.lines = append(d.lines, diskLine{})
 		}
 		isLong := len(list) > most && !slices.Contains(d.unfolded, list[0].text)
@@ -149,10 +156,18 @@ func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columns, y int, l
 	}
 }
 
-// IsOnFold reports whether the cursor is on the count of a list's folded rows.
-func (t *Tree) IsOnFold() bool {
-	l := t.diskLineAt(t.list.At)
-	return l != nil && l.folded > 0
+// IsOnFold reports whether the cursor is on a line that stands for the folded rows of a list.
+func (t *Tree) IsOnFold() bool { return t.foldAt(t.list.At) != "" }
+
+// foldAt returns the name of the list whose folded rows a line stands for, or "".
+func (g *grower) foldAt(line int) string {
+	if l := g.diskLineAt(line); l != nil && l.folded > 0 {
+		return l.text
+	}
+	if g.transaction.isFold(line - g.treeLines()) {
+		return allPages
+	}
+	return ""
 }
 
 // ListDisk makes the list of all subjects show the disk operations of a node.

@@ -48,6 +48,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 	t.drawHead(c.Rows(0, h), cols, height, top)
 
 	node := ""
+	steps := t.transaction.columns(w)
 	for line, y := top, t.head(height); line < t.lines() && y < h; line, y = line+1, y+1 {
 		switch {
 		case y == h-1 && t.isTitle(line): // it would stand alone
@@ -55,10 +56,12 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 			t.drawDiskLine(c, s, cols, y, t.diskLineAt(line))
 		case line >= t.firstLost():
 			t.lost.drawRow(c, s, y, line-t.firstLost())
-		case line >= t.treeLines():
+		case line >= t.tableStart():
 			if line == t.firstLost()-1 {
 				t.lost.drawHead(c, y)
 			}
+		case line >= t.treeLines():
+			t.transaction.draw(c, s, steps, y, line-t.treeLines())
 		default:
 			t.drawLine(c, s, cols, y, line)
 			t.axis.shade(c, cols.bar, y)

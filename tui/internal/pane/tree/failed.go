@@ -29,14 +29,6 @@ func (l *failedList) read(v replay.View) {
 	}
 }
 
-// Scan implements pane.Scanner.
-func (t *Tree) Scan(s *pane.Scene) pane.Step {
-	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup {
-		return t.roots.failed.scan.Toward(v)
-	}
-	return pane.Step{}
-}
-
 // Inherit takes what the tree of another branch has added up of a run.
 func (t *Tree) Inherit(from *Tree, run *window.Run) {
 	t.roots.failed.scan = from.roots.failed.scan.In(run)

@@ -13,8 +13,8 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// The cursor moves over lines: the body, the table of lost writes, and the lists of a disk operation. It skips headings, faults and
-// blank lines.
+// The cursor moves over lines: the body, a transaction, the table of lost writes, and the lists of a disk operation. It skips
+// headings, faults and blank lines.
 
 // line is a line of the body.
 type line struct {
@@ -104,7 +104,7 @@ func (g *grower) failedAlike(a, b *row) bool {
 	return isBroadcast && g.lostAlike(a.MachineView, b.MachineView)
 }
 
-// treeLines returns the number of lines above the table.
+// treeLines returns the number of lines of the body.
 func (g *grower) treeLines() int { return len(g.body) }
 
 // lineAt returns a line of the body, or nil for other lines.
@@ -125,8 +125,11 @@ func (g *grower) tableLines() int {
 
 func (g *grower) lines() int { return g.tableEnd() + len(g.disk.lines) }
 
+// tableStart returns the line after the transaction.
+func (g *grower) tableStart() int { return g.treeLines() + g.transaction.lines() }
+
 // tableEnd returns the line after the table.
-func (g *grower) tableEnd() int { return g.treeLines() + g.tableLines() }
+func (g *grower) tableEnd() int { return g.tableStart() + g.tableLines() }
 
 // diskLineAt returns a line of a disk operation's lists, or nil for other lines.
 func (g *grower) diskLineAt(line int) *diskLine {
@@ -147,6 +150,9 @@ func (g *grower) isHeading(line int) bool {
 	if l := g.lineAt(line); l != nil {
 		return l.kind == blankLine || l.kind == headingLine || l.kind == faultLine
 	}
+	if line < g.tableStart() {
+		return !g.transaction.canSelect(line - g.treeLines())
+	}
 	return line < g.firstLost()
 }
 
@@ -155,7 +161,7 @@ func (g *grower) isTitle(line int) bool {
 	if l := g.lineAt(line); l != nil {
 		return l.kind == headingLine
 	}
-	return g.isHeading(line) && line+1 < g.lines() && !g.isHeading(line+1)
+	return line >= g.tableStart() && g.isHeading(line) && line+1 < g.lines() && !g.isHeading(line+1)
 }
 
 // skipHeadings returns the first line from one on at which the cursor stops. It looks down if dir is 1, and up if it is -1.

@@ -60,6 +60,8 @@ type grower struct {
 	tableGap int       // blank lines above that table
 	disk     diskLists
 
+	transaction transaction // if the root is a store call
+
 	lately merged            // memory for the tree of a node
 	newest []*replay.Machine // the same
 }
@@ -102,17 +104,23 @@ func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	g.disk.lines = g.disk.lines[:0]
 	g.tableGap = 0
+	g.transaction = transactionOf(s, root, height-1, slices.Contains(g.disk.unfolded, allPages))
 	if g.request.exists() {
 		g.growRequest(height, root)
 	} else {
 		g.growInto(height, root)
 	}
+
+	var lists diskListing
+	if g.disk.isDisk {
+		lists = listingOf(s, root)
+	}
+	g.transaction.widen(height - g.lines() - lists.lines(1+listRowsMin))
+	g.transaction.scrolls = g.tableStart() > height
 	if g.lines() < height {
 		g.tableGap = 1
 	}
-	if g.disk.isDisk {
-		g.disk.read(s, root, height-g.lines())
-	}
+	g.disk.add(lists, s.Selected, height-g.lines())
 }
 
 // growInto makes the rows of the root, with as much detail as fits into a number of lines.

@@ -103,7 +103,7 @@ const (
 // GoodHeight implements pane.Sized.
 func (t *Tree) GoodHeight(s *pane.Scene) int {
 	root := s.View.Machine(s.Subject)
-	if s.Tall && pane.IsWrite(root) {
+	if s.Tall && pane.IsWrite(root) || s.ShowsPages() {
 		return tallRows
 	}
 	if pane.IsWrite(root) || facts.UsesDisk(root) {

@@ -6,7 +6,8 @@
 //
 // A write has its progress above the tree (progress.go), and shares the screen with what has decided its course (request.go).
 // In a low pane, its rows give way (height.go), except for those that matter most (pins.go).
-// A truncation has the lost writes below it (lost.go), and a disk operation its waiters and entries (disk.go).
+// A truncation has the lost writes below it (lost.go), and a disk operation its transaction (transaction.go), its waiters and its
+// entries (disk.go).
 package tree
 
 import (
@@ -73,6 +74,17 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 		return narrate.WithWaiters(s.View, h, root, disk)
 	}
 	return h
+}
+
+// Scan implements pane.Scanner.
+func (t *Tree) Scan(s *pane.Scene) pane.Step {
+	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup {
+		return t.roots.failed.scan.Toward(v)
+	}
+	if !s.ShowsPages() {
+		return pane.Step{}
+	}
+	return s.Pages.Toward(s.View, s.View.Machine(s.Subject))
 }
 
 // head returns how many rows the progress, the axis and the lane of a disk take in a view of that height.
@@ -152,7 +164,7 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	}
 	at := t.list.At
 	if t.IsOnFold() && (v == pane.Open || v == pane.Unfold) {
-		t.disk.unfolded = append(t.disk.unfolded, t.diskLineAt(at).text)
+		t.disk.unfolded = append(t.disk.unfolded, t.foldAt(at))
 		t.grow(s, t.size.H)
 		return t.selected()
 	}
