@@ -115,7 +115,8 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	if g.disk.isDisk {
 		lists = listingOf(s, root)
 	}
-	g.transaction.widen(height - g.lines() - lists.lines(1+listRowsMin))
+	leastBelow := min(g.tableLines(), 1+listRowsMin) + lists.lines(1+listRowsMin)
+	g.transaction.widen(height - g.tableStart() - leastBelow)
 	g.transaction.scrolls = g.tableStart() > height
 	if g.lines() < height {
 		g.tableGap = 1
