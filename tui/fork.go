@@ -121,6 +121,7 @@ func (m *Model) followBranch() {
 		s.Alias = nil
 	}
 	*s = pane.Scene{
+		Pages:  s.Pages,
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 		RealTime: s.RealTime,
 	}

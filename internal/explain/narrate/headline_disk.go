@@ -55,7 +55,7 @@ func fileAfter(m replay.MachineView) string {
 	if size == 0 {
 		return ""
 	}
-	return "Its raft.db is " + itoa(size>>10) + " KiB, with " + human.Plural(free, "free page") + "."
+	return "Its raft.db is " + human.Bytes(int64(size)) + ", with " + human.Count(int(free), "free page") + "."
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".

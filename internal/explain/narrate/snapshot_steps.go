@@ -19,7 +19,7 @@ func SnapshotSteps(v replay.View, snapshot replay.MachineView) (heading string, 
 		heading = "Raft's file store has saved it in these steps"
 	}
 	if !v.Timeline().WallClock() {
-		heading += " (the syncs are simulated)"
+		heading += " (simulated syncs)"
 	}
 
 	return heading + ":", []string{

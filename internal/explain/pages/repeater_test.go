@@ -36,12 +36,12 @@ func printed(t *testing.T, v replay.View, op replay.MachineView) string {
 }
 
 func TestFirstWrite(t *testing.T) {
-	const want = `in raft.db: For these 11 B, bbolt writes 12 KiB and syncs twice. The file stays at 32 KiB.
-transaction 10, repeated on a scratch file
+	const want = `in raft.db: For these 11 B, bbolt writes 12 KiB and syncs twice.
+The file stays at 32 KiB. This is transaction 10, repeated on a scratch file.
 call          what                            size  a power cut here leaves
 write page 4  root: entries 1–3, term, vote  4 KiB  entries 1–2
 write page 5  list of 2 free pages           4 KiB  entries 1–2
-fdatasync     on disk, but not yet in use           entries 1–2
+fdatasync     the pages, not yet in use             entries 1–2
 write page 0  meta: the root is page 4       4 KiB  entries 1–2 or 1–3
 fdatasync     durable from here on                  entries 1–3
 `

@@ -18,7 +18,7 @@ type Section struct {
 	Summary string // "For these 11 B, bbolt writes 12 KiB and syncs twice."
 	File    string // "The file stays at 32 KiB."
 	Source  string // "transaction 10, repeated on a scratch file"
-	Brief   string // in place of these three: "12 KiB, repeated on a scratch file"
+	Brief   string // in place of these three: "writes 12 KiB (repeated from events)"
 	Rows    []Row
 	Notes   []string // sentences
 
@@ -52,10 +52,10 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 	bytes := human.Bytes(t.Bytes())
 	if w.isPending {
 		s.Summary = fmt.Sprintf("Not done yet: bbolt will write %s and sync %s.", bytes, human.Times(t.Syncs()))
-		s.Brief = "not done yet; repeated on a scratch file"
+		s.Brief = "not done yet (repeated from events)"
 	} else {
 		s.Summary = fmt.Sprintf("%s, bbolt writes %s and syncs %s.", w.purpose(), bytes, human.Times(t.Syncs()))
-		s.Brief = bytes + ", repeated on a scratch file"
+		s.Brief = "writes " + bytes + " (repeated from events)"
 	}
 	return s
 }
@@ -87,7 +87,14 @@ func (w wording) notes(op replay.MachineView) (notes []string) {
 	case op.Abandoned():
 		notes = append(notes, "This reached the file before the node went down.")
 	case op.Failed():
-		notes = append(notes, "This reached the file, although raft got an error.")
+		notes = append(notes, "The fault came after these steps: they are done, although raft got an error.")
+	}
+
+	switch w.Call.Key { // raft.go, persistVote
+	case catalog.KeyLastVoteTerm:
+		notes = append(notes, "This is half of a vote. The candidate follows in another transaction.")
+	case catalog.KeyLastVoteCand:
+		notes = append(notes, "This completes a vote. Its term came in an earlier transaction.")
 	}
 
 	if list, _ := t.Page(FreeList); list.Span > 1 {
@@ -162,13 +169,13 @@ func (all Indexes) String() string {
 // Print writes the section as text.
 func (s Section) Print(w io.Writer) error {
 	table := human.Table{Right: []bool{2: true}}
-	table.AddLine(strings.TrimSpace(s.Title + ": " + s.Summary + " " + s.File))
+	table.AddLine(s.Title + ": " + s.Summary)
 	if len(s.Rows) > 0 {
-		table.AddLine(s.Source)
+		table.AddLine(s.File + " This is " + s.Source + ".")
 		table.Add("call", "what", "size", CutHeading)
 	}
 	for _, r := range s.Rows {
-		table.Add(r.Call, r.What, r.Size, r.Leaves)
+		table.Add(r.Call(), r.What, r.Size, r.Leaves)
 	}
 	for _, note := range s.Notes {
 		table.AddLine(note)

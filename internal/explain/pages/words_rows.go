@@ -12,11 +12,24 @@ import (
 // Row is a step in words.
 type Row struct {
 	Step
-	Call   string // "write page 4"
+	Pages  string // of a write: "page 4"
 	What   string // "root: entries 1–3, term, vote"
 	Size   string // of a write
 	Leaves string // "entries 1–2"
 	Merged int    // how many writes it stands for, if more than one
+}
+
+// Call names the system call: "write page 4", "fdatasync".
+func (r Row) Call() string {
+	switch r.Action {
+	case Write:
+		return "write " + r.Pages
+	case Grow:
+		return "ftruncate"
+	case SyncSize:
+		return "fsync"
+	}
+	return "fdatasync"
 }
 
 // OldOrNew is the outcome Either in few words.
@@ -33,7 +46,7 @@ func (w wording) rows(merged bool) (rows []Row) {
 		var row Row
 		switch alike := byKind[step.Page.Kind]; {
 		case step.Action != Write:
-			row = w.syncRow(step.Action)
+			row.What = w.effect(step.Action)
 		case !merged || len(alike) == 1:
 			row = w.pageRow(step.Page)
 		case step.Page == alike[0]:
@@ -48,29 +61,29 @@ func (w wording) rows(merged bool) (rows []Row) {
 	return rows
 }
 
-// syncRow words a step that writes no page.
-func (w wording) syncRow(action Action) Row {
+// effect says what a step is for that writes no page.
+func (w wording) effect(action Action) string {
 	switch t := w.Transaction; {
 	case action == Grow:
-		return Row{Call: "ftruncate", What: "grow from " + human.Bytes(t.SizeBefore) + " to " + human.Bytes(t.SizeAfter)}
+		return "grow from " + human.Bytes(t.SizeBefore) + " to " + human.Bytes(t.SizeAfter)
 	case action == SyncSize:
-		return Row{Call: "fsync", What: "the new size"}
+		return "the new size"
 	case action == SyncPages:
-		return Row{Call: "fdatasync", What: "on disk, but not yet in use"}
+		return "the pages, not yet in use"
 	case w.isPending:
-		return Row{Call: "fdatasync", What: "will be durable here"}
+		return "will be durable here"
 	}
-	return Row{Call: "fdatasync", What: "durable from here on"}
+	return "durable from here on"
 }
 
 // hasNumbers reports whether the node's own file has the same page numbers. On the wall clock, a reader can hold on to freed pages.
 func (w wording) hasNumbers() bool { return !w.isWall }
 
 func (w wording) pageRow(p Page) Row {
-	row := Row{Call: "write " + human.Count(int(p.Span), "page"), What: w.holds(p), Size: human.Bytes(p.Bytes())}
+	row := Row{Pages: human.Count(int(p.Span), "page"), What: w.holds(p), Size: human.Bytes(p.Bytes())}
 	if w.hasNumbers() {
 		numbers := catalog.Range{First: uint64(p.Number), Last: uint64(p.Number + p.Span - 1)}
-		row.Call = numbers.After(human.Pick(int(p.Span), "write page ", "write pages "))
+		row.Pages = numbers.After(human.Pick(int(p.Span), "page ", "pages "))
 	}
 	return row
 }
@@ -86,7 +99,7 @@ func (w wording) mergedRow(alike []Page) Row {
 		}
 	}
 
-	row := Row{Call: "write " + human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * PageSize), Merged: len(alike)}
+	row := Row{Pages: human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * PageSize), Merged: len(alike)}
 	if alike[0].Kind == Branch {
 		row.What = "branches"
 	}
@@ -160,7 +173,7 @@ func (w wording) part(c Contents) string {
 	case c.Candidate != "":
 		return fmt.Sprintf("a vote for %s in term %d", human.Clean(c.Candidate), c.VoteTerm)
 	case c.VoteTerm > 0:
-		return fmt.Sprintf("no vote in term %d", c.VoteTerm)
+		return fmt.Sprintf("term %d, no candidate", c.VoteTerm)
 	}
 	return "no vote"
 }

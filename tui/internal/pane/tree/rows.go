@@ -116,7 +116,7 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 		lists = listingOf(s, root)
 	}
 	leastBelow := min(g.tableLines(), 1+listRowsMin) + lists.lines(1+listRowsMin)
-	g.transaction.widen(height - g.tableStart() - leastBelow)
+	g.transaction.widen(height-g.tableStart(), leastBelow)
 	g.transaction.scrolls = g.tableStart() > height
 	if g.lines() < height {
 		g.tableGap = 1

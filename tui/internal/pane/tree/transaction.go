@@ -18,7 +18,7 @@ import (
 //	transaction 10, repeated on a scratch file               a power cut here leaves
 //	├ write page 4  root: entries 1–3, term, vote   4 KiB    entries 1–2
 //	├ write page 5  list of 2 free pages            4 KiB    entries 1–2
-//	├ fdatasync     on disk, but not yet in use              entries 1–2
+//	├ fdatasync     the pages, not yet in use                entries 1–2
 //	├ write page 0  meta: the root is page 4        4 KiB    entries 1–2 or 1–3
 //	└ fdatasync     durable from here on                     entries 1–3
 type transaction struct {
@@ -55,16 +55,15 @@ func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bo
 	return x
 }
 
-// widen uses some spare lines.
-func (x *transaction) widen(spare int) {
-	if x.Title == "" {
-		return
-	}
-	if len(x.Rows) > 0 && spare > 0 {
+// widen uses some spare lines. The summary matters more than the lists below it, which need some lines, but a blank line does not.
+func (x *transaction) widen(spare, below int) {
+	if len(x.Rows) > 0 && spare+len(x.Notes) > 0 {
 		x.isTight = false
 		spare--
 	}
-	x.gap = min(max(spare, 0), 1)
+	if x.Title != "" && spare > below {
+		x.gap = 1
+	}
 }
 
 func (x *transaction) firstRow() int {
@@ -93,15 +92,32 @@ func (x *transaction) canSelect(line int) bool {
 type stepColumns struct {
 	call, what, sizeEnd, leaves int
 	whatW                       int
+	isNarrow                    bool // a write only names its pages
 }
 
-// columns lays the rows out. In a narrow pane, the longest outcome gets short words first, and then the contents are cut.
+// columns lays the rows out. In a narrow pane, the calls get short words before the contents are cut.
 func (x *transaction) columns(width int) stepColumns {
+	cols, fits := x.columnsOf(width, false)
+	if !fits {
+		cols, _ = x.columnsOf(width, true)
+	}
+	return cols
+}
+
+func (cols stepColumns) callOf(r *pages.Row) string {
+	if cols.isNarrow && r.Pages != "" {
+		return r.Pages
+	}
+	return r.Call()
+}
+
+func (x *transaction) columnsOf(width int, isNarrow bool) (cols stepColumns, fits bool) {
 	const between, whatMin = 2, 12
+	cols = stepColumns{call: 1 + indent, isNarrow: isNarrow}
 	var callW, whatW, sizeW int
 	leavesW := len(pages.CutHeading)
 	for _, r := range x.Rows {
-		callW = max(callW, grid.Width(r.Call))
+		callW = max(callW, grid.Width(cols.callOf(&r)))
 		whatW = max(whatW, grid.Width(r.What))
 		sizeW = max(sizeW, len(r.Size))
 		if r.Step.Leaves != pages.Either {
@@ -109,14 +125,14 @@ func (x *transaction) columns(width int) stepColumns {
 		}
 	}
 
-	cols := stepColumns{call: 1 + indent}
 	cols.what = cols.call + callW + between
 	others := cols.what + between + sizeW + between
 	belowTitle := 1 + len(x.Title) + between + len(x.Brief) + between - others
-	cols.whatW = max(whatMin, min(max(whatW, belowTitle), width-others-leavesW))
+	room := width - 1 - others - leavesW
+	cols.whatW = max(whatMin, min(max(whatW, belowTitle), room))
 	cols.sizeEnd = cols.what + cols.whatW + between + sizeW
 	cols.leaves = cols.sizeEnd + between
-	return cols
+	return cols, whatW <= room
 }
 
 // draw draws one of its lines in row y.
@@ -134,7 +150,7 @@ func (x *transaction) draw(c grid.Canvas, s *pane.Scene, cols stepColumns, y, li
 	default:
 		at := c.Text(1, y, theme.Strong, x.Title) + 2
 		text := strings.TrimSpace(x.Summary + " " + x.File)
-		if width, _ := c.Size(); !grid.Fits(text, width-at) {
+		if width, _ := c.Size(); !grid.Fits(text, width-1-at) {
 			text = x.Summary
 		}
 		c.Line(at, y, theme.Ink, text)
@@ -166,12 +182,12 @@ func (x *transaction) drawStep(c grid.Canvas, s *pane.Scene, cols stepColumns, y
 	}
 
 	leaves := s.Shown(r.Leaves)
-	if width, _ := c.Size(); r.Step.Leaves == pages.Either && !grid.Fits(leaves, width-cols.leaves) {
+	if width, _ := c.Size(); r.Step.Leaves == pages.Either && !grid.Fits(leaves, width-1-cols.leaves) {
 		leaves = pages.OldOrNew
 	}
 
 	c.Rune(1, y, theme.Soft, guide)
-	c.Text(cols.call, y, style, r.Call)
+	c.Text(cols.call, y, style, cols.callOf(r))
 	c.Cut(cols.what, y, cols.whatW, style, r.What)
 	c.Right(cols.sizeEnd, y, style, r.Size)
 	c.Line(cols.leaves, y, style, leaves)

@@ -59,7 +59,7 @@ func TestEveryStepCanBeSeen(t *testing.T) {
 			}
 			seen = strings.Join(strings.Fields(seen), " ")
 			for _, r := range pages.SectionOf(v, op, s.Pages.Known(v, op), false).Rows {
-				if want := r.Call + " " + r.What; !strings.Contains(seen, want) {
+				if want := r.Pages + " " + r.What; !strings.Contains(seen, want) {
 					t.Errorf("%s in %d rows never shows %q", op.Name(), height, want)
 				}
 			}

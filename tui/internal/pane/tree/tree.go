@@ -257,6 +257,9 @@ func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
 	if at < t.list.Top || at >= min(t.lines(), t.list.Top+t.window()) {
 		return nil
 	}
+	if isStep := t.treeLines() <= at && at < t.tableStart(); isStep && t.isHeading(at) {
+		at = t.lineOf(0)
+	}
 	t.list.At = at
 	return t.selected()
 }
