@@ -115,8 +115,8 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	if g.disk.isDisk {
 		lists = listingOf(s, root)
 	}
-	leastBelow := min(g.tableLines(), 1+listRowsMin) + lists.lines(1+listRowsMin)
-	g.transaction.widen(height-g.tableStart(), leastBelow)
+	firstLost := min(g.tableLines(), 2) // with its heading
+	g.transaction.widen(height-g.tableStart()-firstLost, lists.lines(1+listRowsMin))
 	g.transaction.scrolls = g.tableStart() > height
 	if g.lines() < height {
 		g.tableGap = 1
