@@ -183,7 +183,8 @@ type Stop struct {
 // Crash crashes a node. It loses everything that was not on its disk.
 type Crash struct {
 	Pos
-	Node string
+	Node  string
+	Power bool // it also loses the writes that its disk has not synced
 }
 
 // Restart starts a stopped or crashed node with its own files.

@@ -3,6 +3,7 @@ package grammar
 import (
 	"cmp"
 	"strconv"
+	"time"
 )
 
 // DiskState is a lasting state of a node's disk.
@@ -12,6 +13,7 @@ type DiskState string
 const (
 	DiskFull       DiskState = "full"       // all writes fail, or only those that need more space
 	DiskUnreadable DiskState = "unreadable" // one entry cannot be read
+	DiskNoSync     DiskState = "nosync"     // writes are confirmed before they are durable
 	DiskHeal       DiskState = "heal"       // the disk works again
 )
 
@@ -25,15 +27,24 @@ type Disk struct {
 
 	// OnlyGrowth narrows DiskFull to appends and snapshots. bbolt writes the rest into pages that its file already has.
 	OnlyGrowth bool
+
+	Flush time.Duration // of DiskNoSync: the age of the oldest cached write at which all become durable; zero means DefaultFlush
 }
 
-const onlyGrowthWord = "only=growth"
+// DefaultFlush is how long Linux lets a page stay dirty (vm.dirty_expire_centisecs).
+const DefaultFlush = 30 * time.Second
+
+const (
+	onlyGrowthWord = "only=growth"
+	flushPrefix    = "flush="
+	powerWord      = "power"
+)
 
 // String returns the command as text.
 func (c Disk) String() string {
 	return "disk " + c.Node + " " + string(c.State) + nonempty("", string(c.Only)) +
 		optional(c.Fault() == DiskUnreadable, strconv.FormatUint(c.Index, 10)) +
-		optional(c.OnlyGrowth, onlyGrowthWord)
+		optional(c.OnlyGrowth, onlyGrowthWord) + optional(c.Flush > 0, flushPrefix+FormatDuration(c.Flush))
 }
 
 // Fault returns the fault that the command begins or ends. It is DiskHeal if all of them end.

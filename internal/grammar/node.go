@@ -22,6 +22,7 @@ type Node struct {
 	Held     string // a held disk operation, unless it is held by a freeze
 	Snapshot bool   // it is taking a snapshot for a command
 	Full     bool   // its disk is full
+	NoSync   bool   // its disk does not sync
 	Lost     bool   // some entry is unreadable
 
 	// According to the leader's newest configuration.
@@ -63,7 +64,7 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop", "Release it first, or crash the node"},
 			{n.Up && n.Stopping, "NODE is already stopping", ""}, {!n.Up, "NODE is not running", "To start it, type: restart NODE"}}
 	case Crash:
-		all = []reason{{!n.Up && !n.Queue, "NODE is not running", "To start it, type: restart NODE"}}
+		all = []reason{{!n.Up && !n.Queue && !(c.Power && n.NoSync), "NODE is not running", "To start it, type: restart NODE"}}
 	case Restart, Start:
 		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running", ""}}
 	case Forge, Address:
@@ -89,7 +90,8 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{down, {n.Frozen, "NODE is frozen", "Thaw it first"}}
 	case Disk:
 		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full", "To change which writes fail, first type: disk NODE heal full"},
-			{c.State == DiskHeal && !n.Full && !n.Lost, "the disk of NODE has no faults to heal", ""}}
+			{c.State == DiskNoSync && n.NoSync, "the disk of NODE has already stopped syncing", ""},
+			{c.State == DiskHeal && !n.Full && !n.Lost && !n.NoSync, "the disk of NODE has no faults to heal", ""}}
 	case Transfer:
 		if c.Node != "" {
 			all = []reason{{n.Leads, "NODE is already the leader", ""}, outside}

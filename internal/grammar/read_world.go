@@ -61,7 +61,7 @@ func (r *Reader) crash() Command {
 	}
 	node := r.Node()
 	r.explain("; or a disk operation like append")
-	return Crash{Pos: r.At, Node: node}
+	return Crash{Pos: r.At, Node: node, Power: r.Word(powerWord, "it also loses what its disk has not synced")}
 }
 
 // prefixedIndex reads a prefix and an index, like from=7.
@@ -116,12 +116,17 @@ func (r *Reader) disk() Command {
 	c.State = DiskState(r.Choose("the state of the disk: ", []words.Choice{
 		{Text: string(DiskFull), Doc: "all writes fail, the worst case. Add only=growth for ext4"},
 		{Text: string(DiskUnreadable), Doc: "INDEX: an entry becomes unreadable"},
+		{Text: string(DiskNoSync), Doc: "writes are fast, but a power cut loses them"},
 		{Text: string(DiskHeal), Doc: "the disk works again"},
 	}))
 
 	switch c.State {
 	case DiskFull:
 		c.OnlyGrowth = r.Word(onlyGrowthWord, "only appends and snapshots fail, as on ext4")
+	case DiskNoSync:
+		if v, ok := r.prefixed(flushPrefix, "DURATION", "how long writes stay in the cache"); ok {
+			c.Flush = r.duration(v)
+		}
 	case DiskHeal:
 		c.Only = r.healedFault()
 	}
@@ -137,6 +142,8 @@ func (r *Reader) healedFault() DiskState {
 	switch {
 	case r.Word(string(DiskFull), "only make room"):
 		return DiskFull
+	case r.Word(string(DiskNoSync), "only flush the cache, and sync again"):
+		return DiskNoSync
 	case r.Word(string(DiskUnreadable), "INDEX: only make this entry readable"):
 		return DiskUnreadable
 	}

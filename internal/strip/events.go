@@ -220,12 +220,13 @@ var ruleName = clip.Lazy(`^[a-z][a-z0-9-]{0,39}$`)
 func isOwnReason(text string) bool {
 	rejected := catalog.ParseRejection(text).Cause
 	return rejected != 0 && rejected != catalog.RejectStoreFailed || catalog.ParseRefusal(text).Cause != 0 ||
-		catalog.ParseCrash(text).Cause == catalog.CrashInjected
+		catalog.ParseCrash(text).Cause == catalog.CrashInjected || catalog.ParseCrash(text).Cause == catalog.CrashPower
 }
 
 // remark strips a note. It is known if a user has written it, or if it has a form of raftscope. Other notes can quote an app.
 func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 	_, _, forged := catalog.ParseForged(e.Text)
+	_, isOfCache := reasons.ParseCacheNote(e)
 	_, planned := catalog.ParsePlan(e.Text)
 	switch {
 	case e.Key == catalog.NoteMark:
@@ -234,7 +235,7 @@ func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 		return reasons.SaysReturned + s.limit.Text(strings.TrimPrefix(e.Text, reasons.SaysReturned)), true
 	case e.Text == s.note, planned:
 		return commands{s.limit}.plan(e.Text), true
-	case forged, e.Key == catalog.NoteGap, notes().Has(e.Text):
+	case forged, isOfCache, e.Key == catalog.NoteGap, notes().Has(e.Text):
 		return e.Text, true
 	}
 	return s.limit.Text(e.Text), false

@@ -126,6 +126,7 @@ const (
 	PanicAtApply                        // the same when raft was to apply that entry
 	PanicOther                          // Text says where raft would panic, and why
 	CrashApp                            // Text says how the user's state machine or log store failed
+	CrashPower                          // a user has cut the power of a node whose disk does not sync
 )
 
 var crashes = wordings{
@@ -134,6 +135,7 @@ var crashes = wordings{
 	PanicAtStart:  {WouldPanic + StartFrom + " entry {index}: {text}"},
 	PanicAtApply:  {WouldPanic + "apply entry {index}: {text}"},
 	PanicOther:    {WouldPanic + "{text}"},
+	CrashPower:    {"power cut"},
 	CrashApp:      {"the app fails: {text}"},
 }
 

@@ -27,6 +27,10 @@ func (w *World) doDisk(c grammar.Disk) error {
 	switch {
 	case c.Only != "" && !w.hasDiskFault(c):
 		return refuse("the disk of %s does not have this fault", n.name)
+	case c.State == grammar.DiskNoSync:
+		w.stopSyncing(n, c)
+	case c.Only == grammar.DiskNoSync:
+		n.syncAgain()
 	case c.Fault() == grammar.DiskFull:
 		space = spaceAfter(c)
 	case c.Only == grammar.DiskUnreadable:
@@ -44,6 +48,7 @@ func (w *World) doDisk(c grammar.Disk) error {
 		unreadable = append(unreadable, c.Index)
 	default:
 		space, unreadable = fault.Room, nil
+		n.syncAgain()
 	}
 	w.faults.SetSpace(n.name, space)
 	w.faults.SetUnreadable(n.name, unreadable)
@@ -66,8 +71,11 @@ func spaceAfter(c grammar.Disk) fault.Space {
 
 // hasDiskFault reports whether a disk has the one fault that a command names.
 func (w *World) hasDiskFault(c grammar.Disk) bool {
-	if c.Fault() == grammar.DiskFull {
+	switch c.Fault() {
+	case grammar.DiskFull:
 		return w.faults.Full(c.Node)
+	case grammar.DiskNoSync:
+		return w.skipsSyncs(c.Node)
 	}
 	return w.faults.IsUnreadable(c.Node, c.Index)
 }

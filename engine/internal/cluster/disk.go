@@ -57,7 +57,8 @@ type disk struct {
 	snapshotSize quantity.Size // zero: the real one
 	readsFail    bool          // rules apply to the read of a snapshot that is sent
 
-	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
+	isCached func(probe.Op) bool  // nil for a disk-queue, which always syncs
+	measure  func(probe.Op) error // called after a successful real call; nil without file-size=on
 }
 
 // Do implements probe.Device. If the node dies first, the real call is never made, and Do ends the
@@ -135,7 +136,11 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 		return d.failed(o, op, call)
 	}
 	at.begin()
-	took := d.stream.Draw(d.time) + o.Extra() + d.rate.Time(quantity.Size(op.Bytes))
+	took := d.stream.Draw(d.time) + d.rate.Time(quantity.Size(op.Bytes))
+	if d.isCached != nil && d.isCached(op) {
+		took /= cacheSpeedup
+	}
+	took += o.Extra()
 	if d.wall {
 		began(0)
 	} else {

@@ -88,7 +88,7 @@ func (w *World) shorten(fault grammar.Command, undo []grammar.Command) []grammar
 			}
 		}
 	case grammar.Disk:
-		remaining := len(w.faults.Unreadable(c.Node)) + int(asNumber(w.faults.Full(c.Node))) - len(undo)
+		remaining := len(w.faults.Unreadable(c.Node)) + int(asNumber(w.faults.Full(c.Node))+asNumber(w.skipsSyncs(c.Node))) - len(undo)
 		for _, e := range w.expiries {
 			if other, ok := e.undo.(grammar.Disk); ok && other.Node == c.Node && w.isDue(e) {
 				remaining--

@@ -115,17 +115,24 @@ func (w *World) recordForged(n *node, f *forge.Files) error {
 		w.buffer.Note(text)
 		return nil
 	}
+	if !f.SameLog {
+		return w.recordLog(n, f.Term, text)
+	}
 	b := w.tracker.Buffer(n.name, n.lives)
 	defer b.End()
-	if f.SameLog {
-		b.NoteOf("", int64(f.Term), text)
-		return nil
-	}
+	b.NoteOf("", int64(f.Term), text)
+	return nil
+}
+
+// recordLog records a note that a stopped node has another log, and then its entries.
+func (w *World) recordLog(n *node, currentTerm uint64, text string) error {
+	b := w.tracker.Buffer(n.name, n.lives)
+	defer b.End()
 	index, term, err := nodedir.NewestSnapshot(n.dir)
 	if err != nil {
 		return err
 	}
-	b.NoteOf(fmt.Sprintf("%d/%d", term, index), int64(f.Term), text)
+	b.NoteOf(fmt.Sprintf("%d/%d", term, index), int64(currentTerm), text)
 	db, err := w.app.openStoppedLog(n)
 	if err != nil {
 		return err

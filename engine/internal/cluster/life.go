@@ -40,6 +40,8 @@ type node struct {
 	fileSize atomic.Int64            // as last measured, with file-size=on
 	tail     atomic.Pointer[tailLog] // of the raft.db that a life opened last; may be nil
 
+	cache *writeCache // nil while its disk syncs
+
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
 	life   *life         // the newest; nil before the first start
@@ -175,6 +177,7 @@ func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
 	d.rate, d.snapshotSize, d.readsFail = w.cfg.DiskRate, w.cfg.SnapshotSize, w.cfg.ReadsToSend()
+	d.isCached = l.node.isCached
 	d.queue.pipelined, d.queue.shared = w.cfg.Pipelined, w.cfg.SharedDisk
 	if w.cfg.FileSize {
 		d.measure = l.measureFile

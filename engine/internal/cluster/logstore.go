@@ -13,7 +13,8 @@ import (
 // stores returns the stores for raft. The cache is in front of the probe and the disk's faults, as
 // it is in front of a real disk. So a cached entry stays readable, and raft gets the cache's errors.
 func (l *life) stores() (logs raft.LogStore, stable raft.StableStore) {
-	logs, stable = badLog{l.log, l}, l.log
+	log := cachedLog{l.log, l.node}
+	logs, stable = badLog{log, l}, log
 	if l.probe == nil {
 		b := l.world.opt.bare(l)
 		logs, stable = b, b

@@ -9,9 +9,9 @@ type Departure struct {
 	Event int // the position of the event that shows it
 
 	// Machine is the copy that was truncated or overwritten, which is a newer one if the node has restarted. For a leader's
-	// snapshot it is the restore, and for a backup the snapshot. It is 0 for LeftByForge.
+	// snapshot it is the restore, and for a backup the snapshot. It is 0 for LeftByForge and LeftByPowerCut.
 	Machine sm.ID
-	Command int // only for LeftByForge: the position of that command
+	Command int // only for those two: the position of the command
 }
 
 // Way is how an entry has left a node's disk.
@@ -25,4 +25,5 @@ const (
 	LeftBySnapshot       // a leader sent a snapshot that covers its index, but lacks it
 	LeftByBackup         // a user restored an older backup on this node
 	LeftByForge          // a user replaced or deleted the node's files, as wipe does too
+	LeftByPowerCut       // it was only in the cache of a disk that does not sync
 )

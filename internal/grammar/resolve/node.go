@@ -18,6 +18,7 @@ func Node(v replay.View, name string) grammar.Node {
 		Held: heldOnDisk(v, name), Snapshot: isAskedForSnapshot(v, name), Paused: v.Node(name).Paused, Role: v.Node(name).Role,
 		Stopping: v.Node(name).Stopping || IsUp(v, name) && (isToldToStop(v, name) || isLeaving(v, name)), Full: full, Lost: unreadable != "",
 	}
+	n.NoSync = v.Timeline().Internal().Cache(v.Events(), name).NoSync
 	leader, members := Leader(v)
 	if is := members.Of(name); is != replay.Outside {
 		n.Suffrage = is
