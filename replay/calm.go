@@ -83,6 +83,7 @@ func (c *calm) setDisk(cmd grammar.Disk) {
 	switch {
 	case cmd.Fault() == grammar.DiskFull:
 		d.full = cmd.State == grammar.DiskFull
+	case cmd.Fault() == grammar.DiskNoSync: // it hinders no progress
 	case cmd.State == grammar.DiskUnreadable:
 		d.unreadable = append(d.unreadable, cmd.Index)
 	case cmd.Only == grammar.DiskUnreadable:

@@ -3,7 +3,6 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
@@ -46,21 +45,17 @@ func (v View) pipelineDiffers(replication MachineView, p Progress) bool {
 
 func (v View) hasCorruptions() bool { return len(recorded.Corruptions(v.t, v.Events())) > 0 }
 
-// allowForCorruptions takes away what the proof of safety cannot rely on after a user has set raft's variables.
-func (v View) allowForCorruptions(c *election.Cluster) {
+// hasCorruptedVoter reports whether a user has set a variable that a running node votes by.
+func (v View) hasCorruptedVoter() bool {
 	for _, x := range recorded.Corruptions(v.t, v.Events()) {
-		c.Committed = catalog.Position{}
 		switch x.Field.Variable {
 		case raftvar.CurrentTerm, raftvar.LastLogTerm, raftvar.LastLogIndex:
-			n := v.Node(x.Node)
-			c.Unsound = c.Unsound || n.Up && n.Life == x.Life
+			if n := v.Node(x.Node); n.Up && n.Life == x.Life {
+				return true
+			}
 		}
 	}
-}
-
-// isCommittedTooEarly reports whether a node can win without a committed entry, because a user has set raft's variables.
-func (v View) isCommittedTooEarly(entry *Machine) bool {
-	return v.hasCorruptions() && v.electorate(stakeOf(entry)).Safety().Risk == election.AtRisk
+	return false
 }
 
 // claimOf returns the change of commitIndex that has made an entry count as committed on its node. Raft itself does not act on such

@@ -21,11 +21,12 @@ import (
 //
 // So neither a copy's state nor the index of a snapshot proves that a node has an entry. This file finds when it has left.
 
-// rewrite is a note that a user has replaced a node's log or its snapshots. A keyframe carries all notes, so a long run knows
-// every rewrite.
+// rewrite is a note that a user or a power cut has replaced a node's log or its snapshots. A keyframe carries all notes, so a
+// long run knows every rewrite.
 type rewrite struct {
 	event    uint32
-	command  uint32 // the position of the forge
+	way      reasons.Way
+	command  uint32 // its position
 	life     uint32 // the number of the node's last life, in which the entries of the new log are born
 	snapshot uint64 // the last index in the newest snapshot afterwards
 }
@@ -34,7 +35,11 @@ type rewrite struct {
 func (t *Timeline) noteRewrite(e *sm.Event, event uint32, snapshot uint64) {
 	if n := t.node(e.Node); n != nil {
 		command, _ := lastItem(&t.commands)
-		push(&n.rewrites, rewrite{event: event, command: command, life: e.Life, snapshot: snapshot})
+		way := reasons.LeftByForge
+		if _, ok := t.powerCutAt(event); ok {
+			way = reasons.LeftByPowerCut
+		}
+		push(&n.rewrites, rewrite{event: event, way: way, command: command, life: e.Life, snapshot: snapshot})
 	}
 }
 
@@ -53,6 +58,10 @@ func (v View) erasure(entry, holder *Machine) (_ rewrite, ok bool) {
 	all := items(&n.rewrites)
 	for i, r := range all {
 		if r.event < holder.born || r.event >= v.n {
+			continue
+		}
+
+		if cut, ok := v.t.powerCutAt(r.event); ok && entry.key.Index < cut.Cache.From { // a window need not have its new machine
 			continue
 		}
 
@@ -79,7 +88,7 @@ func (v View) keepsInSnapshot(r rewrite, entry *Machine) bool {
 		return false
 	}
 	c, _ := recorded.At(v.t, int(r.command)).Typed.(grammar.Forge)
-	return c.NoLog
+	return c.NoLog || r.way == reasons.LeftByPowerCut
 }
 
 // keepsInLog reports whether an entry is in the log that a rewrite has left on a node.
@@ -128,7 +137,7 @@ func (v View) departure(own MachineView) (first reasons.Departure) {
 	}
 
 	if r, ok := v.erasure(own.Machine, own.Machine); ok {
-		consider(reasons.Departure{Way: reasons.LeftByForge, Event: int(r.event), Command: int(r.command)})
+		consider(reasons.Departure{Way: r.way, Event: int(r.event), Command: int(r.command)})
 	}
 	if backup := v.undoneOn(n, index, own.born); backup != nil {
 		consider(v.Of(backup).departs(reasons.LeftByBackup))

@@ -33,7 +33,7 @@ func (v View) electorate(entry stake) *election.Cluster {
 	var newestTerm uint64
 	for _, name := range withNodes(slices.Clip(roster), voters...) {
 		e := v.elector(name, entry)
-		c.Nodes = append(c.Nodes, e.node())
+		c.Nodes = append(c.Nodes, e.withPower(e.node()))
 		if slices.Contains(voters, name) && !e.isKnown() {
 			c.Incomplete = true
 		}
@@ -43,7 +43,10 @@ func (v View) electorate(entry stake) *election.Cluster {
 		newestTerm = max(newestTerm, e.Term)
 	}
 
-	v.allowForCorruptions(c)
+	if !v.trustsCommits() {
+		c.Committed = catalog.Position{}
+	}
+	c.Unsound = v.hasCorruptedVoter() || v.isInReusedTerm(c.Entry) || v.mayReuseTerm(c.Entry)
 
 	// Only a later term can replace the entry, so an ordinary write needs no search.
 	if entry.exists() && newestTerm > c.Entry.Term {

@@ -171,6 +171,7 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		}
 		set(&l.snapshots, event, snapshot)
 		set(&l.untrackeds, event, parseForged(e.Text).Untracked)
+		t.afterPowerCut(l, e, event)
 		l.log.ends(event) // the new log may be empty
 		old = l
 	}

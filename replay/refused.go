@@ -86,6 +86,7 @@ func (v View) refuses(c grammar.Command) bool {
 	is, disk := v.Node(name), v.t.live.calm.disks[name]
 	alone := is.Up && is.Role == catalog.Alone
 	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.full, Lost: len(disk.unreadable) > 0}
+	n.NoSync = v.cache(name).NoSync
 	if n.Refuses(c) == nil {
 		return false
 	}

@@ -294,7 +294,7 @@ func (v View) samples() []View {
 	for at := first + (v.Now()-first)/every*every; at > max(0, v.Now()-back) && len(all) < 8*(NodesMax+checksPerPatience); at -= every {
 		all = append(all, v.t.AtTime(at))
 	}
-	return append(all, v.aroundInstalls()...)
+	return slices.Concat(all, v.aroundInstalls(), v.durableMoments())
 }
 
 // aroundInstalls returns the moments at which the newest installs began and ended, if rates can make a loop of them last long.
@@ -351,6 +351,9 @@ func (s *selector) remembered() {
 	}
 	for _, c := range recorded.Corruptions(t, s.Events()) {
 		s.event(uint32(c.Event))
+	}
+	for _, r := range items(&t.caches.reelections) {
+		s.keep(r.machine, 0)
 	}
 	s.keep(s.SlowestWrite().Machine, 0)
 	s.keep(s.LastExec().Machine, toEffects|toCopies)

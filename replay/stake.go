@@ -37,7 +37,7 @@ func (t asWindow) Risk(events int, entry catalog.Position) election.Risk {
 func (v View) safety(entry stake) election.Safety {
 	all := v.electorate(entry)
 	safety := all.Safety()
-	if safety.Risk == election.UnknownRisk && (v.isCommitted(entry) && !v.hasCorruptions() || v.precedesSafe(entry, all)) {
+	if safety.Risk == election.UnknownRisk && (v.isCommitted(entry) && v.trustsCommits() || v.precedesSafe(entry, all)) {
 		safety.Risk = election.Safe
 	}
 	return safety
@@ -48,10 +48,19 @@ func (v View) isCommitted(entry stake) bool {
 	return fate == FateCommitted || fate == FateApplied
 }
 
+// isCommittedTooEarly reports whether a node can win without a committed entry, with no further power cut.
+func (v View) isCommittedTooEarly(entry *Machine) bool {
+	if !v.hasCorruptions() && len(v.powerCuts()) == 0 {
+		return false
+	}
+	safety := v.electorate(stakeOf(entry)).Safety()
+	return safety.Risk == election.AtRisk && !safety.NeedsPowerCut()
+}
+
 // precedesSafe reports whether a log has a safe entry after this one. Of each term, the first entry is the safest.
 func (v View) precedesSafe(entry stake, all *election.Cluster) bool {
 	for _, n := range all.Nodes {
-		if all.Incomplete || !n.Disk.Has {
+		if all.Incomplete || v.isInReusedTerm(entry.Position) || !n.Disk.Has {
 			continue
 		}
 		holder := v.elector(n.Name, stake{})

@@ -51,6 +51,12 @@ type Window interface {
 	Departure(events int, entry sm.ID) reasons.Departure
 	// Rewrites returns how often a user has replaced the log or the snapshots of a node that had run, within a number of events.
 	Rewrites(events int) int
+	// Cache returns the write cache of a node's disk after a number of events.
+	Cache(events int, node string) reasons.Cache
+	// PowerCuts returns those that have taken writes within a number of events, the oldest first.
+	PowerCuts(events int) []reasons.PowerCut
+	// TrustsCommits reports whether a commit proves that an entry is safe, after a number of events.
+	TrustsCommits(events int) bool
 	// Electorate returns the logs of all nodes after a number of events, and which of them have an entry. That may be 0.
 	Electorate(events int, entry sm.ID) *election.Cluster
 	// Risk says whether an entry can still be lost after a number of events. The entry needs no machine.

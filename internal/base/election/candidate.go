@@ -31,6 +31,7 @@ type Candidate struct {
 	Voters   []string // all that can vote for it, including itself. It needs Log.Config.Needs of them
 	Newer    []string // the voters that refuse it for its log
 	Obstacle Obstacle
+	Cuts     []string // the nodes that must lose power first
 }
 
 // Winner is a candidate without an obstacle.

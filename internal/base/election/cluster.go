@@ -12,6 +12,9 @@ type Node struct {
 
 	Fallback Config // what a truncation of its newest configuration returns it to
 	Leads    bool
+
+	Durable    *Node // what a power cut would leave of it; nil if all of its writes are synced
+	HasOldTerm bool  // it has forgotten the term of its own entries, so it follows a leader that is older than these
 }
 
 // AtRest returns a node that only has the log on its disk.
@@ -21,8 +24,10 @@ func AtRest(name string, log Log) Node {
 
 func (n *Node) logs() []Log { return []Log{n.Written, n.Cached, n.Disk} }
 
-// Keeps reports whether the node has the entry, whatever becomes of its write or its process.
-func (n *Node) Keeps() bool { return n.Written.Has && n.Cached.Has && n.Disk.Has }
+// Keeps reports whether the node has the entry, whatever becomes of its write, its process or its power.
+func (n *Node) Keeps() bool {
+	return n.Written.Has && n.Cached.Has && n.Disk.Has && (n.Durable == nil || n.Durable.Keeps())
+}
 
 // vote grants a vote if one of the node's logs does.
 func (n *Node) vote(candidate string, end catalog.Position) Answer {

@@ -38,12 +38,21 @@ type Safety struct {
 	Blockers []string // if Safe: the nodes that keep it, and refuse every log without it
 }
 
+// NeedsPowerCut reports whether all rivals need power cuts. Then the first one needs the fewest.
+func (s Safety) NeedsPowerCut() bool { return len(s.Rivals) > 0 && len(s.Rivals[0].Cuts) > 0 }
+
 // Safety returns the risk of the cluster's entry.
 func (c *Cluster) Safety() Safety {
 	if c.Incomplete {
 		return Safety{}
 	}
-	if rivals := c.winnersWith(func(l Log) bool { return !l.Has }); len(rivals) > 0 {
+	lacksEntry := func(l Log) bool { return !l.Has }
+	rivals := c.winnersWith(lacksEntry)
+	if len(rivals) == 0 {
+		rivals = c.powerWinnersWith(lacksEntry)
+		slices.SortStableFunc(rivals, func(a, b Winner) int { return len(a.Cuts) - len(b.Cuts) })
+	}
+	if len(rivals) > 0 {
 		return Safety{Risk: AtRisk, Rivals: rivals}
 	}
 
@@ -66,7 +75,7 @@ func (c *Cluster) Safety() Safety {
 // threats returns the logs without the entry that some node may campaign with. Replication can take them to any node.
 func (c *Cluster) threats() []Log {
 	all := slices.Grow(slices.Clone(c.InFlight), 3*len(c.Nodes))
-	for _, n := range c.Nodes {
+	for n := range c.states {
 		for _, log := range n.logs() {
 			all = c.appendThreat(all, log)
 			if log.Config.Index > c.Committed.Index {
@@ -103,7 +112,7 @@ func (c *Cluster) appendThreat(all []Log, log Log) []Log {
 // blockers returns the nodes that refuse all threats, now and under any leader that has the entry.
 func (c *Cluster) blockers(threats []Log) (names []string) {
 	var newestTerm uint64
-	for _, n := range c.Nodes {
+	for n := range c.states {
 		newestTerm = max(newestTerm, n.Written.End.Term, n.Disk.End.Term)
 	}
 
@@ -115,8 +124,9 @@ func (c *Cluster) blockers(threats []Log) (names []string) {
 		}
 		return slices.ContainsFunc(threats, func(threat Log) bool { return UpToDate(threat.End, lasting) })
 	}
+	refuses := func(n *Node) bool { return !n.HasOldTerm && !slices.ContainsFunc(n.logs(), mayYield) }
 	for _, n := range c.Nodes {
-		if n.Keeps() && !slices.ContainsFunc(n.logs(), mayYield) {
+		if n.Keeps() && refuses(&n) && (n.Durable == nil || refuses(n.Durable)) {
 			names = append(names, n.Name)
 		}
 	}

@@ -47,7 +47,7 @@ func blockedBy(v replay.View, b facts.Blockage) Causes {
 
 // earlyCommit returns the changes of a variable that have made a leader commit its entry before a majority had confirmed it.
 func earlyCommit(v replay.View, entry *replay.Machine, variable raftvar.Variable) Causes {
-	if facts.TrustsCommits(v) || !v.Of(entry).Known() {
+	if !facts.IsTampered(v) || !v.Of(entry).Known() {
 		return nil
 	}
 	event, _, isCommitted := v.Of(entry).Entered(catalog.EntryCommitted)

@@ -107,7 +107,7 @@ func matchOf(v replay.View, leader, voter string) uint64 {
 
 // SendBlockage returns what keeps a leader from sending its next entries to a peer.
 func SendBlockage(v replay.View, leader, peer string) Blockage {
-	if TrustsCommits(v) {
+	if !IsTampered(v) {
 		return Blockage{}
 	}
 
@@ -182,7 +182,7 @@ func ApplyBlockage(v replay.View, node string) (b Blockage, first replay.Machine
 // ClaimOf returns the change of commitIndex that alone has put an entry into the state committed. That proves no majority, and
 // passes nothing to the FSM. ok is false for an entry in any other state.
 func ClaimOf(v replay.View, entry replay.MachineView) (c recorded.Corruption, ok bool) {
-	if TrustsCommits(v) || !IsIn(entry, catalog.Committed) {
+	if !IsTampered(v) || !IsIn(entry, catalog.Committed) {
 		return c, false
 	}
 

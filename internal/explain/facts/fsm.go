@@ -14,7 +14,7 @@ const applyingMax = 256
 // Applying returns the entry that a running node's state machine is applying, or the zero view. It can be a catalog.FSMApply.
 func Applying(v replay.View, node string) replay.MachineView {
 	n := v.Node(node)
-	if !TrustsCommits(v) { // a lowered commit index takes nothing back from the FSM
+	if IsTampered(v) { // a lowered commit index takes nothing back from the FSM
 		n.Commit = n.Last
 	}
 	if !n.Up || n.Applied >= n.Commit {
@@ -104,7 +104,7 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 		if n.Commit <= n.Applied+FSMQueueSize {
 			continue
 		}
-		if virtual && !TrustsCommits(then) { // a raised commit index queues nothing
+		if virtual && IsTampered(then) { // a raised commit index queues nothing
 			return n.Last > n.Applied+FSMQueueSize && IsFSMBusy(then, node)
 		}
 		if virtual {

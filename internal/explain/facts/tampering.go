@@ -29,19 +29,8 @@ func TamperingBeforePanic(v replay.View, life replay.MachineView) reasons.Tamper
 	return TamperingAt(v.Timeline().At(SetAt(life, catalog.AttrReason)))
 }
 
-// TrustsCommits reports whether a commit proves that a majority has the entry, and that it is safe. That ends when a user sets one
-// of raft's variables.
-func TrustsCommits(v replay.View) bool {
-	return len(recorded.Corruptions(v.Timeline(), v.Events())) == 0
-}
-
-// RiskAfterCommit returns the risk of an entry that some node has committed.
-func RiskAfterCommit(v replay.View, entry *replay.Machine) Risk {
-	if TrustsCommits(v) {
-		return Safe
-	}
-	return SafetyOf(v, entry).Risk
-}
+// IsTampered reports whether a user has set one of raft's variables.
+func IsTampered(v replay.View) bool { return len(recorded.Corruptions(v.Timeline(), v.Events())) > 0 }
 
 // IsForcedTimeout reports whether an election began because a user made its node's timer expire.
 func IsForcedTimeout(v replay.View, election replay.MachineView) bool {

@@ -82,7 +82,7 @@ const batchMax = 1024
 func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	then := t.at(at)
 	n := then.Node(node)
-	if !facts.TrustsCommits(then) { // a lowered commit index takes nothing back from the FSM
+	if facts.IsTampered(then) { // a lowered commit index takes nothing back from the FSM
 		n.Commit = n.Last
 	}
 	var found []*replay.Machine

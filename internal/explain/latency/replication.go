@@ -129,7 +129,7 @@ func (t *tracer) commit(from, to sm.Time) {
 		}
 	}
 
-	if !facts.TrustsCommits(t.v) && t.entry() != nil {
+	if facts.IsTampered(t.v) && t.entry() != nil {
 		t.uncommitted(t.entry(), from, to)
 		return
 	}

@@ -44,7 +44,7 @@ func (b Variable) predicate() string {
 // uncommitted adds a time in which a leader needs no more answers for an entry, and has not committed it.
 func (t *tracer) uncommitted(entry *replay.Machine, from, to sm.Time) {
 	node := entry.Node()
-	if facts.TrustsCommits(t.v) {
+	if !facts.IsTampered(t.v) {
 		t.main(node, from, to, OnRaft)
 		return
 	}

@@ -101,7 +101,7 @@ func (s *scene) describeConfirmed(c *change) {
 // whyNoCommit continues a sentence about an entry that a majority has, but that the leader has not committed.
 func whyNoCommit(v replay.View, leader string, index uint64) string {
 	busy := busyWith(v, leader)
-	mayBreakRule := busy != "" && !facts.TrustsCommits(v)
+	mayBreakRule := busy != "" && facts.IsTampered(v)
 	if term, _ := facts.TermAt(v, leader, index); term > 0 && term < v.Node(leader).Term && !mayBreakRule {
 		return ". That does not commit entry " + itoa(index) + ", because it is of the older term " + itoa(term)
 	}

@@ -181,7 +181,7 @@ func lasting(d sm.Time) string { return human.Lasting(time.Duration(max(d, 0))) 
 
 // committed returns a node's commit index. One that a user has raised counts no entries beyond the log.
 func committed(v replay.View, node string) uint64 {
-	if facts.TrustsCommits(v) {
+	if !facts.IsTampered(v) {
 		return v.Node(node).Commit
 	}
 	return min(v.Node(node).Commit, facts.Stored(v, node))

@@ -1,0 +1,116 @@
+package replay
+
+import (
+	"slices"
+	"sort"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// caches is what the notes say about disks that do not sync. See reasons.NoteCache.
+type caches struct {
+	steps       list[step[[]nodeCache]] // of all nodes that have ever stopped syncing
+	cuts        list[reasons.PowerCut]
+	reelections list[reelection]
+}
+
+type nodeCache struct {
+	node string
+	reasons.Cache
+}
+
+// noteCache must precede forged, which replaces the node's log.
+func (t *Timeline) noteCache(e *sm.Event, event uint32) {
+	note, ok := reasons.ParseCacheNote(e)
+	if !ok {
+		return
+	}
+
+	before := View{t: t, n: event}
+	c := before.cache(note.Node)
+	command, _ := lastItem(&t.commands)
+	switch note.Change {
+	case reasons.CacheOn:
+		c = reasons.Cache{NoSync: true, Command: int(command)}
+	case reasons.CacheOff:
+		c = reasons.Cache{}
+	case reasons.CacheFlushes, reasons.CacheGone:
+		c = reasons.Cache{NoSync: c.NoSync, Command: c.Command}
+	case reasons.CacheFills:
+		if !c.IsDirty {
+			c.Since = int(event)
+		}
+		c.IsDirty = true
+		c.From = note.From
+		c.Durable = note.Stored
+	case reasons.CacheForgets:
+		snapshot, _ := catalog.ParsePosition(e.Key)
+		push(&t.caches.cuts, reasons.PowerCut{Node: note.Node, Event: int(event), Command: int(command), Cache: c, Had: note.Stored, Snapshot: snapshot})
+		return
+	}
+
+	others := slices.DeleteFunc(slices.Clone(before.allCaches()), func(other nodeCache) bool { return other.node == note.Node })
+	if len(others) < NodesMax {
+		set(&t.caches.steps, event, append(others, nodeCache{note.Node, c}))
+	}
+}
+
+// afterPowerCut gives the life that replaces a node's last one what the entries do not say, if the note e is that of a power cut.
+func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
+	cut, ok := t.powerCutAt(event)
+	if !ok {
+		return
+	}
+
+	note, _ := reasons.ParseCacheNote(e)
+	set(&l.untrackeds, event, note.Untracked)
+
+	newest, fallback := View{t: t, n: event}.durableMembers(cut.Node, cut.Cache, cut.Snapshot.Index)
+	set(&l.members.newest, event, newest)
+	set(&l.members.committed, event, fallback)
+}
+
+func (v View) allCaches() []nodeCache { return stepAt(&v.t.caches.steps, v.n) }
+
+func (v View) cache(node string) reasons.Cache {
+	for _, c := range v.allCaches() {
+		if c.node == node {
+			return c.Cache
+		}
+	}
+	return reasons.Cache{}
+}
+
+func (v View) powerCuts() []reasons.PowerCut {
+	all := items(&v.t.caches.cuts)
+	n := sort.Search(len(all), func(i int) bool { return all[i].Event >= int(v.n) })
+	return all[:n:n]
+}
+
+// powerCutAt returns the power cut whose note is at a position.
+func (t *Timeline) powerCutAt(event uint32) (_ reasons.PowerCut, ok bool) {
+	all := View{t: t, n: event + 1}.powerCuts()
+	if len(all) == 0 || all[len(all)-1].Event != int(event) {
+		return reasons.PowerCut{}, false
+	}
+	return all[len(all)-1], true
+}
+
+// durableMoments returns the moments to which a power cut would return each node, and those to which the last ones have.
+func (v View) durableMoments() (all []View) {
+	for _, c := range v.allCaches() {
+		if c.IsDirty {
+			all = append(all, v.t.At(c.Since))
+		}
+	}
+	for _, cut := range tail(v.powerCuts(), rareKept) {
+		all = append(all, v.t.At(cut.Cache.Since), v.t.At(cut.Event))
+	}
+	return all
+}
+
+func (t asWindow) Cache(events int, node string) reasons.Cache { return t.At(events).cache(node) }
+
+func (t asWindow) PowerCuts(events int) []reasons.PowerCut { return t.At(events).powerCuts() }
