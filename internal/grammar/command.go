@@ -185,6 +185,8 @@ type Crash struct {
 	Pos
 	Node  string
 	Power bool // it also loses the writes that its disk has not synced
+
+	spelledOut bool // as powerOffWord
 }
 
 // Restart starts a stopped or crashed node with its own files.

@@ -52,7 +52,9 @@ func supposedState(names []string, leader int) (s State) {
 }
 
 // DependsOnState reports whether State.Resolve can change a command.
-func DependsOnState(c Command) bool { return is[Deferred](c) || is[Restart](c) || is[Change](c) }
+func DependsOnState(c Command) bool {
+	return is[Deferred](c) || is[Restart](c) || is[Change](c) || cutsPower(c)
+}
 
 // Resolve returns the standard commands that do what a user means by a command, at least one. Recorded commands must not
 // be resolved again: what a cluster has refused, it must refuse when the run repeats.
@@ -78,7 +80,7 @@ func (s State) Resolve(c Command) (all []Command, err error) {
 			}
 			all = append(all, c)
 		default:
-			all = append(all, c)
+			all = append(all, PlainCrash(c, func(node string) bool { return s.node(node).NoSync }))
 		}
 	}
 	return all, nil

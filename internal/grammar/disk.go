@@ -31,14 +31,7 @@ type Disk struct {
 	Flush time.Duration // of DiskNoSync: the age of the oldest cached write at which all become durable; zero means DefaultFlush
 }
 
-// DefaultFlush is how long Linux lets a page stay dirty (vm.dirty_expire_centisecs).
-const DefaultFlush = 30 * time.Second
-
-const (
-	onlyGrowthWord = "only=growth"
-	flushPrefix    = "flush="
-	powerWord      = "power"
-)
+const onlyGrowthWord = "only=growth"
 
 // String returns the command as text.
 func (c Disk) String() string {

@@ -161,7 +161,7 @@ func TestBadFaults(t *testing.T) {
 		{"crash fsm n2 after", 7, `got "fsm", expected a node: one of n1, n2, n3, n4,`},
 		{"crash append@n2 after count=1", 23, "nothing more"},
 		{"disk", 5, "a node"},
-		{"disk n2", 8, "got nothing, expected the state of the disk: one of full, unreadable, heal"},
+		{"disk n2", 8, "got nothing, expected the state of the disk: one of full, unreadable, nosync, heal"},
 		{"disk n2 ful", 9, `unknown word "ful". Did you mean "full"?`},
 		{"disk n2 full 3", 14, `got "3", expected only=growth or nothing more`},
 		{"disk n2 full only=votes", 14, `got "only=votes", expected only=growth or nothing more`},

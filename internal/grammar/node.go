@@ -90,7 +90,8 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{down, {n.Frozen, "NODE is frozen", "Thaw it first"}}
 	case Disk:
 		all = []reason{{c.State == DiskFull && n.Full, "the disk of NODE is already full", "To change which writes fail, first type: disk NODE heal full"},
-			{c.State == DiskNoSync && n.NoSync, "the disk of NODE has already stopped syncing", ""},
+			{c.State == DiskNoSync && n.NoSync, "the disk of NODE has already stopped syncing", "To change flush=, first type: disk NODE heal nosync"},
+			{c.Only == DiskNoSync && !n.NoSync, "the disk of NODE already syncs", ""},
 			{c.State == DiskHeal && !n.Full && !n.Lost && !n.NoSync, "the disk of NODE has no faults to heal", ""}}
 	case Transfer:
 		if c.Node != "" {

@@ -106,7 +106,12 @@ func (c Cut) sides() string {
 func (c Stop) String() string { return "stop " + c.Node + optional(c.Abrupt, "abruptly") }
 
 // String returns the command as text.
-func (c Crash) String() string { return "crash " + c.Node + optional(c.Power, powerWord) }
+func (c Crash) String() string {
+	if c.Power && c.spelledOut {
+		return "crash " + c.Node + " " + powerOffWord
+	}
+	return "crash " + c.Node + optional(c.Power, powerWord)
+}
 
 // String returns the command as text.
 func (c Restart) String() string { return "restart " + c.Node + optional(c.Upgraded, upgradedWord) }

@@ -61,7 +61,7 @@ func (r *Reader) crash() Command {
 	}
 	node := r.Node()
 	r.explain("; or a disk operation like append")
-	return Crash{Pos: r.At, Node: node, Power: r.Word(powerWord, "it also loses what its disk has not synced")}
+	return r.crashOf(node)
 }
 
 // prefixedIndex reads a prefix and an index, like from=7.
@@ -110,7 +110,7 @@ func (r *Reader) truncate() Command {
 	return c
 }
 
-// disk reads NODE full [only=growth], NODE unreadable INDEX or NODE heal [full | unreadable INDEX].
+// disk reads NODE full [only=growth], NODE unreadable INDEX, NODE nosync [flush=DURATION] or NODE heal [FAULT].
 func (r *Reader) disk() Command {
 	c := Disk{Pos: r.At, Node: r.Node()}
 	c.State = DiskState(r.Choose("the state of the disk: ", []words.Choice{
@@ -124,9 +124,7 @@ func (r *Reader) disk() Command {
 	case DiskFull:
 		c.OnlyGrowth = r.Word(onlyGrowthWord, "only appends and snapshots fail, as on ext4")
 	case DiskNoSync:
-		if v, ok := r.prefixed(flushPrefix, "DURATION", "how long writes stay in the cache"); ok {
-			c.Flush = r.duration(v)
-		}
+		c.Flush = r.flush()
 	case DiskHeal:
 		c.Only = r.healedFault()
 	}
@@ -142,7 +140,7 @@ func (r *Reader) healedFault() DiskState {
 	switch {
 	case r.Word(string(DiskFull), "only make room"):
 		return DiskFull
-	case r.Word(string(DiskNoSync), "only flush the cache, and sync again"):
+	case !r.meansNode(string(DiskNoSync)) && r.Word(string(DiskNoSync), "only flush the cache, and sync again"):
 		return DiskNoSync
 	case r.Word(string(DiskUnreadable), "INDEX: only make this entry readable"):
 		return DiskUnreadable

@@ -232,10 +232,14 @@ func (r *Reader) number(v words.Word, what string, lo, hi uint64) (n uint64) {
 
 // duration parses a duration of virtual time.
 func (r *Reader) duration(w words.Word) time.Duration {
-	d, ok := parseDuration(w.Text, DurationMin, DurationMax)
+	return r.durationFrom(w, DurationMin, "500ms or 2s")
+}
+
+func (r *Reader) durationFrom(w words.Word, shortest time.Duration, examples string) time.Duration {
+	d, ok := parseDuration(w.Text, shortest, DurationMax)
 	if !ok || w.Quoted {
 		r.OfferFree(w, words.Times)
-		r.Fail(w, fmt.Sprintf("a duration from %s to %s, like 500ms or 2s", FormatDuration(DurationMin), FormatDuration(DurationMax)))
+		r.Fail(w, fmt.Sprintf("a duration from %s to %s, like %s", FormatDuration(shortest), FormatDuration(DurationMax), examples))
 	}
 	return d
 }

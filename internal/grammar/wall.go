@@ -14,6 +14,7 @@ var (
 
 	errWallTimeout = errors.New("timeout must stop raft to change its timer, and the wall clock cannot stop. To let the timer expire, type: cut NODE")
 	errWallCorrupt = errors.New("corrupt raft must stop raft to set a variable, and the wall clock cannot stop")
+	errWallNoSync  = errors.New("nosync needs a simulated disk, and the disks on the wall clock are real")
 )
 
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
@@ -34,6 +35,10 @@ func NotOnWallClock(c Command) error {
 		return errWallBreak
 	case CorruptRaft:
 		return errWallCorrupt
+	case Disk:
+		if c.State == DiskNoSync {
+			return errWallNoSync
+		}
 	case Truncate:
 		if !c.NoWait {
 			return errWallPlan

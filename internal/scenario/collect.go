@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 
 	"raftscope/engine"
@@ -28,7 +27,7 @@ func copyFiles(s *engine.Session, nodes []string, work string) error {
 			continue
 		}
 		dir := filepath.Join(work, node)
-		if err := cmp.Or(os.CopyFS(dir, s.Files(node)), nodedir.Pad(dir)); err != nil {
+		if err := cmp.Or(nodedir.Copy(dir, s.Files(node)), nodedir.Pad(dir)); err != nil {
 			return fmt.Errorf("copy the files of %s: %w", node, err)
 		}
 	}

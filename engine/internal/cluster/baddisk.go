@@ -22,6 +22,10 @@ func (w *World) doDisk(c grammar.Disk) error {
 	if err != nil {
 		return err
 	}
+	if err := w.awaitPowerCut(n); err != nil {
+		return err
+	}
+
 	space, unreadable := w.faults.Space(n.name), w.faults.Unreadable(n.name)
 	oldSpace, wereUnreadable := space, len(unreadable)
 	switch {

@@ -22,8 +22,8 @@ import (
 //	the timer                deletes the copy
 //	a power cut              puts the copy back
 //
-// So entries, removals, the term and the vote return together, to a state that the node once had. Only virtual time has caches,
-// where one goroutine runs at a time.
+// So entries, removals, the term and the vote return together, to a state that the node once had. Snapshots stay, and so
+// does node.replacedTo, which describes one. Only virtual time has caches, where one goroutine runs at a time.
 type writeCache struct {
 	world      *World
 	node       *node
@@ -114,6 +114,14 @@ func (c *writeCache) flush() {
 		c.world.fail(c.world.hostError(c.node, err))
 	}
 	c.empty(reasons.CacheFlushes)
+}
+
+// flushBeforeEdit precedes a user's change to the files of a node that is down. Call it once the command can no longer be refused.
+func (c *writeCache) flushBeforeEdit() {
+	if c.isDirty() {
+		c.flush()
+		c.world.flush() // so that the note precedes the events of the change
+	}
 }
 
 func (c *writeCache) empty(how reasons.CacheChange) {

@@ -42,6 +42,10 @@ func (w *World) doGiven(cmd grammar.Command) error {
 
 // isReady reports whether an effect can be undone. A node only restarts once it has stopped.
 func (w *World) isReady(e expiry) bool {
+	if len(w.unpowered) > 0 && w.isLosingPower(w.nodes[grammar.NodeOf(e.undo)]) {
+		return false
+	}
+
 	c, restarts := e.undo.(grammar.Restart)
 	if !restarts {
 		return true

@@ -25,6 +25,7 @@ func (w *World) forge(c grammar.Forge) error {
 		return err
 	}
 	for i, n := range nodes {
+		n.cache.flushBeforeEdit()
 		if err := n.install(all[i]); err != nil {
 			return err
 		}
@@ -168,7 +169,7 @@ func (w *World) start(c grammar.Start) error {
 		return err
 	}
 	for _, n := range all {
-		if err := w.awaitStop(n, func() bool { return n.up() == nil }); err != nil {
+		if err := w.awaitStop(n, func() bool { return n.up() == nil && !w.isLosingPower(n) }); err != nil {
 			return err
 		}
 		w.launch(n, w.starts.Draw(startTime))

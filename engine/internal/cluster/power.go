@@ -1,24 +1,17 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
 
-// plainCrash turns a power cut into a crash if the disk syncs. They do the same, and "power off" has always had a crash's digest.
-func (w *World) plainCrash(cmd grammar.Command) grammar.Command {
-	switch c := cmd.(type) {
-	case grammar.Timed:
-		c.Command = w.plainCrash(c.Command)
-		return c
-	case grammar.Crash:
-		c.Power = c.Power && w.skipsSyncs(c.Node)
-		return c
-	}
-	return cmd
-}
+// A power cut has two parts: the node crashes, and once it has closed its files, they return to their durable state. Both
+// usually happen at one instant. But a node that is starting or restoring needs a moment, and the command can be interrupted then.
+// So the cluster finishes the cut, whichever command runs. Until then, the node cannot start, and its cache cannot flush.
 
 // cutPower crashes a node unless it is down, and takes its cache.
 func (w *World) cutPower(cmd grammar.Crash) error {
@@ -27,26 +20,52 @@ func (w *World) cutPower(cmd grammar.Crash) error {
 		return err
 	}
 
-	if n.up() != nil || n.standaloneDisk() != nil {
-		reason := catalog.Crash{Cause: catalog.CrashPower}.String()
-		if err := w.endLife(n.name, cmd, func(l *life) { l.crash(reason) }); err != nil {
-			return err
-		}
+	reason := catalog.Crash{Cause: catalog.CrashPower}.String()
+	if queue := n.standaloneDisk(); queue != nil {
+		queue.crash(reason)
+	} else if l := n.up(); l != nil {
+		w.thaw(n.name)
+		go l.crash(reason)
+	}
+	w.settle()
+
+	if n.cache.isDirty() && !w.isLosingPower(n) {
+		n.cache.timer.Stop()
+		w.unpowered = append(w.unpowered, n)
+		go func(closed <-chan struct{}) {
+			<-closed
+			w.clock.Now() // wakes the root
+		}(n.gone)
 		w.settle()
 	}
+	return w.awaitPowerCut(n)
+}
 
-	c := n.cache
-	if !c.isDirty() {
+func (w *World) isLosingPower(n *node) bool { return slices.Contains(w.unpowered, n) }
+
+// awaitPowerCut waits until a node's power cut is finished, if it has one.
+func (w *World) awaitPowerCut(n *node) error {
+	if !w.isLosingPower(n) {
 		return nil
 	}
-	c.timer.Stop()
-	if err := w.awaitStop(n, n.hasClosedFiles); err != nil {
-		return err
+	return w.awaitStop(n, func() bool { return !w.isLosingPower(n) })
+}
+
+// finishPowerCuts takes the caches of the nodes that have closed their files by now.
+func (w *World) finishPowerCuts() {
+	var open []*node
+	for _, n := range w.unpowered {
+		if !n.hasClosedFiles() {
+			open = append(open, n)
+			continue
+		}
+
+		if err := n.cache.forget(); err != nil {
+			w.fail(w.hostError(n, err))
+		}
+		w.flush()
 	}
-	if err := c.forget(); err != nil {
-		return w.hostError(n, err)
-	}
-	return nil
+	w.unpowered = open
 }
 
 // forget returns the closed files of the node to their durable state, and records that.

@@ -107,6 +107,7 @@ func (r *recovery) rehearse() error {
 // run recovers the node. That is a life of its own, in which the probe sees what raft does.
 func (r *recovery) run() error {
 	w, n := r.world, r.node
+	n.cache.flushBeforeEdit()
 	replacedTo := n.replacedTo()
 	n.lives++
 	p := w.newProbe(n, probe.Options{Address: w.net.Address(n.name), Device: instantDisk{w}, Alone: true, ReplacedTo: replacedTo})

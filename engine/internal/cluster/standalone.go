@@ -126,7 +126,7 @@ func (b *standalone) begin() error {
 		return nil
 	}
 	w, n := b.world, b.node
-	n.cache.flush()
+	n.cache.flushBeforeEdit()
 	n.lives++
 	b.disk = backgroundDisk{&disk{clock: w.clock, faults: w.faults, node: n.name, stream: n.disk, time: w.cfg.Disk, dead: b.dead, crash: b.crash, seed: func() {}, host: w.fail}}
 	b.disk.queue.pipelined = true

@@ -216,7 +216,7 @@ func (f *Files) keepFiles(n Node) error {
 	if !n.Started {
 		return errtext.Advise(refuse("%s has no log yet", f.node), "Add terms=, from= or empty")
 	}
-	if err := os.CopyFS(f.Dir, os.DirFS(n.Dir)); err != nil {
+	if err := nodedir.Copy(f.Dir, os.DirFS(n.Dir)); err != nil {
 		return fmt.Errorf("copy the files of %s: %w", f.node, err)
 	}
 	return nil

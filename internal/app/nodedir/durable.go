@@ -3,6 +3,7 @@ package nodedir
 import (
 	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -32,8 +33,16 @@ func KeepDurable(dir string) error {
 	return errors.Join(err, to.Close())
 }
 
-// DropDurable deletes the copy.
-func DropDurable(dir string) error { return os.Remove(filepath.Join(dir, Durable)) }
+// DropDurable deletes the copy, if there is one.
+func DropDurable(dir string) error { return os.RemoveAll(filepath.Join(dir, Durable)) }
+
+// Copy copies a node's files into a directory as its process sees them, so with its unsynced writes.
+func Copy(dir string, files fs.FS) error {
+	if err := os.CopyFS(dir, files); err != nil {
+		return err
+	}
+	return DropDurable(dir)
+}
 
 // RestoreDurable replaces a closed database with its copy, and returns what it had.
 func RestoreDurable(dir string) (had reasons.Stored, err error) {

@@ -8,7 +8,7 @@ import (
 )
 
 var crashFamily = Family{
-	Name: "crash", Doc: "nodes that crash, stop, freeze, or lose power together",
+	Name: "crash", Doc: "nodes that crash, stop or freeze, alone or together",
 	chores: []func(*trial){(*trial).bounce},
 	actions: []action{
 		{weight: 3, do: onVictim("crash %s")}, // crash a node

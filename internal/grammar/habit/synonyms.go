@@ -35,7 +35,8 @@ var synonyms = newTable([]row{
 		stop|no|end|pause|kill load|workload|traffic|client|clients|writes|writing, stop all clients|load|writes`},
 	{"reload", "reload|reconfigure, config set, set|reload config"},
 
-	{"crash", "crash|kill|pkill|die|down|poweroff, kill|pkill -9|-kill|-sigkill, power off, bring down"},
+	{"crash", "crash|kill|pkill|die|down, kill|pkill -9|-kill|-sigkill, bring down"},
+	{"crash power=off", "poweroff, power off, power cut|loss|failure?, cut|lose power?"},
 	{"stop", "stop|shutdown|halt|terminate, shut down, turn off, kill -15|-term|-sigterm|-int, gracefully stop"},
 	{"restart", "restart|reboot|bounce"},
 	{"start", "start|revive|boot|up|resurrect, bring|start up|back, bring back up|online, power|turn on"},
@@ -45,6 +46,7 @@ var synonyms = newTable([]row{
 	{"wipe", "wipe|erase, wipe|erase|lose|format disk|data"},
 	{"disk", "disk"},
 	{"disk full", "fill|enospc|disk-full, fill|full disk, fill up disk, disk full, disk is full"},
+	{"disk nosync", "nosync?, stop syncing?"},
 	{"disk heal", "heal|fix|repair|free disk, disk heal|ok"},
 	{"timeout", "timeout, time out"},
 	{"timeouts", "timeouts"},

@@ -7,13 +7,15 @@ import (
 )
 
 // row gives several phrases one meaning. Commas separate the phrases, and a|b is either word. A phrase that ends with a
-// period only counts if no other word is left.
+// period only counts if no other word is left. One that ends with a question mark only counts if none of its words names a node,
+// so that a new phrase like "cut power" changes no valid line.
 type row struct{ meaning, phrases string }
 
 type phrase struct {
 	meaning string
 	words   []string
 	alone   bool
+	yields  bool // to the names of nodes
 }
 
 // table returns its phrases, the most specific ones first.
@@ -24,8 +26,9 @@ func newTable(rows []row) table {
 		for _, r := range rows {
 			for text := range strings.SplitSeq(r.phrases, ",") {
 				text, alone := strings.CutSuffix(text, ".")
+				text, yields := strings.CutSuffix(text, "?")
 				for _, words := range combinations(strings.Fields(text)) {
-					all = append(all, phrase{r.meaning, words, alone})
+					all = append(all, phrase{r.meaning, words, alone, yields})
 				}
 			}
 		}
@@ -63,7 +66,7 @@ func (t table) find(typed []string, c Cluster) (meaning string, rest []string, o
 	for _, p := range t() {
 		wanted, at := p.words, 0
 		for rest = rest[:0]; at < len(typed) && len(wanted) > 0; at++ {
-			if folded[at] == wanted[0] {
+			if folded[at] == wanted[0] && !(p.yields && isNode[at]) {
 				wanted = wanted[1:]
 			} else if isNode[at] || at > 0 && isAmount(typed[at]) {
 				rest = append(rest, typed[at])
