@@ -43,7 +43,7 @@ func (p Plan) Casualties(v replay.View, own replay.MachineView) (c Casualties) {
 		case !isListed(call):
 		case isCertain:
 			c.Certain = append(c.Certain, call)
-		case !facts.IsCommitted(v.Fate(entry)) && facts.SafetyOf(v, entry).Risk != facts.Safe:
+		case isExposed(v, entry):
 			c.Possible = append(c.Possible, call)
 		}
 	}
@@ -79,4 +79,14 @@ func (p Plan) loses(v replay.View, entry *replay.Machine) bool {
 		return true
 	}
 	return !p.Incomplete && len(p.takeover.Candidates) > 0 && !slices.ContainsFunc(p.takeover.Candidates, keeps)
+}
+
+// isExposed reports whether a plan may lose an entry. No plan cuts a node's power.
+func isExposed(v replay.View, entry *replay.Machine) bool {
+	if facts.IsCommitted(v.Fate(entry)) {
+		return false
+	}
+
+	safety := facts.SafetyOf(v, entry)
+	return safety.Risk != facts.Safe && !safety.NeedsPowerCut()
 }

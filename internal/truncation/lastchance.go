@@ -35,6 +35,9 @@ type Chance struct {
 func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chance, error) {
 	first := facts.FirstCopy(v, entry) // a follower's copy may not exist yet
 	from, to := facts.RiskSpan(v, entry)
+	if commit, ok := v.Decided(replay.Outcome{Entry: entry, Fate: replay.FateCommitted}); ok {
+		to = min(to, commit+1) // without syncs it stays at risk, but no plan loses a committed entry
+	}
 	loaded, err := window.LoadBetween(ctx, v, from-1, min(to, from+window.StoryMax))
 	if err != nil {
 		return Chance{}, err
@@ -46,7 +49,7 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 		return Chance{}, window.ErrStale
 	}
 	if point, _ := facts.PointOfNoReturn(loaded, entry); point.Timeline() != nil {
-		to = point.Events()
+		to = min(to, point.Events())
 	}
 
 	var faults injected.Tracker
@@ -56,7 +59,8 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 	tries := 0
 	for step, ok := t.NextVisible(to, -1); ok && step >= from && tries < triesMax; step, ok = t.NextVisible(step, -1) {
 		then := t.At(step)
-		if facts.SafetyOf(then, entry).Risk != facts.AtRisk { // during a change of members, it can be unknown for some steps
+		safety := facts.SafetyOf(then, entry)
+		if safety.Risk != facts.AtRisk || safety.NeedsPowerCut() { // during a change of members, it can be unknown for some steps
 			continue
 		}
 

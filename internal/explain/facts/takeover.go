@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -21,8 +22,9 @@ type Takeover struct {
 // Obstacle is why there is no takeover. Package obstacle words it.
 type Obstacle struct {
 	Kind   ObstacleKind
-	Safety Safety           // for EntryCommitted and EntrySafe
-	Node   replay.NodeState // for ElectorUnable and HolderUnable. It is down or frozen
+	Safety Safety            // for EntryCommitted and EntrySafe
+	Node   replay.NodeState  // for ElectorUnable and HolderUnable. It is down or frozen
+	Cuts   []grammar.Command // for OnlyPowerCut: the fewest that let a rival win
 }
 
 // ObstacleKind tells the obstacles apart.
@@ -39,6 +41,8 @@ const (
 	ElectorUnable // a majority needs this node
 	HolderUnable  // no other member has the entry
 	NoPlan        // the entry is not safe, but cuts and crashes alone do not lose it
+	OnlyPowerCut  // it is only at risk because disks have not synced it
+	CommitInDoubt // it is committed, but not known to be safe
 )
 
 // TakeoverOf returns the takeover with the fewest crashes. Where it has the choice, the node of the given copy keeps it, so that
@@ -47,6 +51,10 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 	safety := SafetyOf(v, entry)
 	c := electorateOf(v, entry)
 	switch {
+	case safety.NeedsPowerCut():
+		return Takeover{}, &Obstacle{Kind: OnlyPowerCut, Cuts: powerCutsFor(v, safety.Rivals[0])}
+	case IsCommitted(v.Fate(entry)) && safety.Risk == UnknownRisk && !TrustsCommits(v):
+		return Takeover{}, &Obstacle{Kind: CommitInDoubt}
 	case IsCommitted(v.Fate(entry)):
 		return Takeover{}, &Obstacle{Kind: EntryCommitted, Safety: safety}
 	case safety.Risk == Safe:
@@ -76,6 +84,13 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 		obstacle.Kind = NoPlan
 	}
 	return t, obstacle
+}
+
+func powerCutsFor(v replay.View, rival election.Winner) (all []grammar.Command) {
+	for _, node := range rival.Cuts {
+		all = append(all, grammar.PowerCut(node, v.Roster()))
+	}
+	return all
 }
 
 // takeoverBy plans for a rival that only wins by its own configuration, or because raft does not know what is on a disk.

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/resolve"
 )
 
 // Text words an obstacle to the truncation of the entry at an index, as an error does.
@@ -18,6 +19,10 @@ func Text(o *facts.Obstacle, index uint64) string {
 			return fmt.Sprintf("entry %d is committed, so there is no plan to lose it. But %s can win without it", index, o.Safety.Rivals[0].Name)
 		}
 		return fmt.Sprintf("entry %d is committed, and raft never truncates committed entries%s", index, blockers(o.Safety))
+	case facts.OnlyPowerCut:
+		return fmt.Sprintf("only a power cut can take entry %d now. For that, %s%s", index, human.TypeMark, resolve.Line(o.Cuts))
+	case facts.CommitInDoubt:
+		return fmt.Sprintf("entry %d is committed, so there is no plan to lose it. But it is not known to be safe", index)
 	case facts.EntrySafe:
 		return fmt.Sprintf("entry %d can no longer be lost%s", index, blockers(o.Safety))
 	case facts.MembersChanging:
