@@ -22,7 +22,7 @@ const (
 // withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
 func (b *builder) withActive(p Page) Page {
 	active := slices.DeleteFunc(injected.ActiveNow(b.View, b.rules), func(f injected.Fault) bool {
-		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node())
+		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node()) && !grammar.StopsSyncs(f.Command)
 	})
 
 	var all []Item
@@ -35,7 +35,7 @@ func (b *builder) withActive(p Page) Page {
 	addKinds := func(kinds ...injected.Kind) {
 		for _, f := range active.Of(kinds...) {
 			if label, effect := b.activeWords(f); label != "" {
-				add(label, f.End, effect)
+				add(label, b.endOf(f), effect)
 			}
 		}
 	}
@@ -64,6 +64,18 @@ func (b *builder) withActive(p Page) Page {
 	return p
 }
 
+// endOf returns the command that ends a fault. A disk's syncs and its other faults have separate choices.
+func (b *builder) endOf(f injected.Fault) grammar.Command {
+	c, isOfDisk := f.Command.(grammar.Disk)
+	switch {
+	case !isOfDisk || !facts.CacheOf(b.View, c.Node).NoSync:
+		return f.End
+	case c.State == grammar.DiskNoSync:
+		return grammar.SyncAgain(c.Node, b.Roster())
+	}
+	return grammar.Disk{Node: c.Node, State: grammar.DiskHeal, Only: c.State, Index: c.Index}
+}
+
 // activeWords returns the label of the choice that ends a fault, and its effect. A rule that is spent has none.
 func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 	node := b.name(f.Node())
@@ -71,6 +83,12 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 	case grammar.Freeze:
 		return node + " frozen", node + " continues."
 	case grammar.Disk:
+		if c.State == grammar.DiskNoSync {
+			return node + " does not sync", "The disk of " + node + " flushes its cache, and syncs again."
+		}
+		if c.State == grammar.DiskUnreadable && facts.CacheOf(b.View, c.Node).NoSync { // see endOf
+			return node + " cannot read " + strconv.FormatUint(c.Index, 10), node + " can read that entry again."
+		}
 		return b.diskFault(c.Node), "The disk of " + node + " works again."
 	case grammar.Bandwidth:
 		return "thin links from " + b.names(c.Left), "They get the cluster's bandwidth again."

@@ -97,7 +97,12 @@ func (b *builder) whereIs(entry *replay.Machine) string {
 	if entry == nil {
 		return "it has no entry yet"
 	}
-	if holders := facts.SafetyOf(b.View, entry).Holders; len(holders) > 0 {
+
+	safety := facts.SafetyOf(b.View, entry)
+	if safety.NeedsPowerCut() {
+		return "it takes a power cut"
+	}
+	if holders := safety.Holders; len(holders) > 0 {
 		return b.alias.In(fmt.Sprintf("entry %d is only on %s", facts.IndexOf(entry), human.JoinAnd(holders)))
 	}
 	return fmt.Sprintf("no voter has entry %d on disk", facts.IndexOf(entry))

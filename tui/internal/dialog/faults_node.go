@@ -65,18 +65,23 @@ func (b *builder) nodeItems(name string) []Item {
 	if b.Node(name).Life == 0 {
 		restart = of("r", "start", grammar.Start{Nodes: []string{name}}, n+" starts for the first time.")
 	}
-	return []Item{
-		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)),
+
+	crashes := []Item{of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down))}
+	if is.NoSync {
+		crashes[0].Effect = "The process of " + n + " ends, but its disk's cache survives. " + b.without(name, down)
+		crashes = append(crashes, b.cutPower(name, is))
+	}
+	return append(crashes,
 		restart,
 		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
 		b.timeout(name, is),
 		b.elect(name, is),
 		of("C", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its FSM to disk."),
-		{Key: "m", Label: "membership…", Effect: "Add or remove " + n + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))},
+		Item{Key: "m", Label: "membership…", Effect: "Add or remove " + n + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))},
 		b.truncate(name),
-		{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + n + ", and faults on all nodes.", Menu: NewMenu(b.more(name))},
-	}
+		Item{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + n + ", and faults on all nodes.", Menu: NewMenu(b.more(name))},
+	)
 }
 
 func (b *builder) networkItems(name string) []Item {
@@ -102,11 +107,17 @@ func (b *builder) networkItems(name string) []Item {
 func (b *builder) diskItems(name string, entry uint64) []Item {
 	is, n := b.state(name), b.name(name)
 	write := catalog.Append.Name()
+	stored := "on disk"
+	if is.NoSync {
+		stored = "in its disk's cache"
+	}
+
 	all := []Item{
 		item("H", "hold next disk write", once(write, name, grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
 		item("f", "fail next disk write", once(write, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
-		item("a", "crash after disk write", once(write, name, grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
+		item("a", "crash after disk write", once(write, name, grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are "+stored+", before it can tell anybody."),
 		editItem("w", "slow disk", slowed(grammar.AnyDisk, name), "Every disk operation of "+n+" takes 20 ms longer."),
+		b.stopSyncing(name, is),
 	}
 	if !is.Up { // the events do not say what is wrong with its disk
 		return all
