@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -29,14 +30,24 @@ type ledger struct {
 
 	operations []*operation // in the order of their births
 	byID       map[sm.ID]*operation
-	calls      []*Call // in the order in which they reached the file
-	reachedAt  []int   // the position of that event, for each call
-	contents   Contents
-	bytes      int64
+	history    []fileState // after each change
+	now        fileState
+	made       int       // calls, also those that a power cut has taken back
+	durable    fileState // what a power cut returns to
 
 	life   uint32
 	opened uint32     // the last life whose opening is among the calls
 	born   []newEntry // since the last operation
+}
+
+// fileState is the node's file from an event on.
+type fileState struct {
+	event   int
+	calls   []*Call // that have made it, in order
+	cached  int     // how many of the last ones are not synced
+	isDirty bool    // the next one joins them
+	log     Indexes
+	bytes   int64
 }
 
 // operation is the machine of a store call.
@@ -45,7 +56,7 @@ type operation struct {
 	call     *Call
 	obstacle Obstacle // if the call reaches the file
 	hasMoved bool
-	ordinal  int // among the ledger's calls, from 1; zero until it has reached the file
+	ordinal  int // of the state after it in the ledger's history, from 1; zero until it has reached the file
 }
 
 // newEntry is the machine of an entry.
@@ -69,13 +80,33 @@ func (l *ledger) read(events []sm.Event) {
 		case e.Seq != uint64(l.events)+1:
 			l.obstacle = Unrecorded
 		case e.Type == sm.Note:
-			if node, _, ok := catalog.ParseForged(e.Text); ok && node == l.node {
-				l.obstacle = Forged
-			}
+			l.takeNote(e)
 		case e.Node == l.node:
 			l.take(e)
 		}
 		l.events++
+	}
+}
+
+func (l *ledger) takeNote(e *sm.Event) {
+	if node, _, ok := catalog.ParseForged(e.Text); ok && node == l.node {
+		l.obstacle = Forged
+	}
+
+	switch note, ok := reasons.ParseCacheNote(e); {
+	case !ok || note.Node != l.node:
+	case note.Change == reasons.CacheFills && !l.now.isDirty:
+		l.durable = l.now
+		l.now.isDirty = true
+	case note.Change == reasons.CacheFlushes:
+		l.now.isDirty = false
+		l.now.cached = 0
+		l.add()
+	case note.Change == reasons.CacheForgets:
+		l.now = l.durable
+		l.now.calls = slices.Clone(l.now.calls) // earlier states keep the lost calls
+		l.opened = l.life
+		l.add(&Call{Method: Open}) // the cluster reads what is left
 	}
 }
 
@@ -162,7 +193,7 @@ func (l *ledger) open() {
 	}
 
 	l.born = slices.DeleteFunc(l.born, func(e newEntry) bool { return e.isLoaded })
-	if !slices.Equal(loaded, l.contents.Log) {
+	if !slices.Equal(loaded, l.now.log) {
 		l.obstacle = Unrecorded
 	}
 }
@@ -217,18 +248,26 @@ func (l *ledger) reach(op *operation, c *Call) {
 
 	l.add(c)
 	if l.obstacle == 0 {
-		op.ordinal = len(l.calls)
+		op.ordinal = len(l.history)
 	}
 }
 
+// add adds the state after some calls to the history.
 func (l *ledger) add(calls ...*Call) {
+	now := &l.now
 	for _, c := range calls {
-		l.calls = append(l.calls, c)
-		l.reachedAt = append(l.reachedAt, l.events)
-		l.contents = l.contents.after(c)
-		l.bytes += c.size()
+		now.calls = append(now.calls, c)
+		now.log = Contents{Log: now.log}.after(c).Log
+		now.bytes += c.size()
 	}
-	l.obstacle = pastLimit(len(l.calls), l.bytes)
+	if now.isDirty {
+		now.cached += len(calls)
+	}
+	now.event = l.events
+
+	l.history = append(l.history, *now)
+	l.made += len(calls)
+	l.obstacle = pastLimit(l.made, now.bytes)
 }
 
 func pastLimit(calls int, bytes int64) Obstacle {

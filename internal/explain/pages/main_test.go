@@ -66,7 +66,7 @@ func newest(t testing.TB, v replay.View, kind *sm.Kind, node string) (op replay.
 	return op
 }
 
-// diskTrouble returns a scenario under load, in which each way to fail can hit each kind of store call.
+// diskTrouble returns a scenario under load, in which each way to fail can hit each kind of store call. Odd seeds have power cuts.
 func diskTrouble(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 1))
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
@@ -75,6 +75,9 @@ func diskTrouble(seed uint64) string {
 	fmt.Fprintf(&b, "cluster seed=%d file-size=on TrailingLogs=%s SnapshotThreshold=40 SnapshotInterval=1s %s\n",
 		seed, pick("0", "5", "60"), pick("", "", "disk-mode=pipelined", "fsm=disk", "BatchApplyCh=true", "disk=5ms..40ms"))
 	b.WriteString("run until leader ; client rate=20\n")
+	if seed%2 == 1 {
+		b.WriteString("disk n2 nosync flush=2s\n")
+	}
 	for range 4 {
 		fault := pick("fail %s %s", "fail %s %s after", "crash %s %s before", "crash %s %s after", "delay %s %s by=80ms")
 		kind := pick("append", "truncate", "compact", "current-term", "last-vote-term", "last-vote-cand")
@@ -87,7 +90,11 @@ func diskTrouble(seed uint64) string {
 		}
 		fmt.Fprintf(&b, "write leader set big %s x3\n", strings.Repeat("v", 1+r.IntN(3000)))
 		b.WriteString("cut leader for=3s ; advance 5s\n")
-		b.WriteString(pick("crash all ; start all\n", "crash all ; start all ; crash n2 ; start all\n"))
+		b.WriteString("crash all\n")
+		if seed%2 == 1 {
+			b.WriteString(pick("", "crash n2 power\n"))
+		}
+		b.WriteString(pick("start all\n", "start all ; crash n2 ; start all\n"))
 		b.WriteString("run until leader timeout=1m\n")
 	}
 	return b.String()

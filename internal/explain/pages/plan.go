@@ -3,14 +3,19 @@ package pages
 import (
 	"cmp"
 	"slices"
+	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 // plan is what must be repeated to get the transaction of an operation.
 type plan struct {
 	calls    []*Call // from the empty file on; the operation's own comes last
 	ahead    int     // how many of the others are still in flight
+	cached   int     // how many of the last calls are not synced
+	reached  int     // the position of the event at which the last one has reached the file
 	obstacle Obstacle
 }
 
@@ -23,17 +28,19 @@ func (l *ledger) knowsEnough(v replay.View, m replay.MachineView) bool {
 // planFor returns the plan for an operation at a moment. It does not depend on what the ledger has read beyond that.
 func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 	op := l.byID[m.ID()]
-	done, _ := slices.BinarySearch(l.reachedAt, v.Events())
+	done := sort.Search(len(l.history), func(i int) bool { return l.history[i].event >= v.Events() })
 	isReached := op != nil && op.ordinal > 0 && (op.ordinal <= done || !m.Open())
 	hasStopped := l.obstacle != 0 && l.events <= v.Events()
 	switch {
 	case isReached:
-		return plan{calls: l.calls[:op.ordinal]}
-	case op == nil || !m.Open() || hasStopped:
+		after := l.history[op.ordinal-1]
+		return plan{calls: after.calls, cached: after.cached, reached: after.event}
+	case op == nil || done == 0 || !m.Open() || hasStopped:
 		return plan{obstacle: cmp.Or(l.obstacle, Unrecorded)}
 	}
 
-	p := plan{calls: slices.Clone(l.calls[:done])}
+	now := l.history[done-1]
+	p := plan{calls: slices.Clone(now.calls)}
 	for _, other := range l.operations {
 		isWritten := 0 < other.ordinal && other.ordinal <= done
 		if !isWritten && other != op && isAhead(v.Machine(other.id), m) {
@@ -42,6 +49,9 @@ func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 		}
 	}
 	p.expect(op)
+	if isQueue := v.Node(l.node).Role == catalog.Alone; facts.CacheOf(v, l.node).NoSync && !isQueue {
+		p.cached = now.cached + p.ahead + 1
+	}
 
 	var bytes int64
 	for _, c := range p.calls {

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"raftscope/internal/window"
@@ -34,6 +35,10 @@ type Result struct {
 	Transaction *Transaction // of an operation in flight: what it will write, if nothing interferes
 	Ahead       int          // operations in flight that the transaction assumes to end first
 
+	// Only if the disk does not sync.
+	Durable *Contents // what a power cut leaves until the next flush
+	Reached int       // the position of the event at which the cache got the transaction
+
 	Obstacle Obstacle
 	Err      error // of ScratchFailed and ReadFailed
 
@@ -42,6 +47,19 @@ type Result struct {
 
 // IsFinal reports whether the work is over.
 func (r Result) IsFinal() bool { return r.Transaction != nil || r.Obstacle != 0 }
+
+// Steps returns those of the transaction on this disk. Without syncs, no step changes what a power cut leaves.
+func (r Result) Steps() []Step {
+	steps := r.Transaction.Steps()
+	if r.Durable == nil {
+		return steps
+	}
+
+	for i := range steps {
+		steps[i].Leaves = Old
+	}
+	return slices.DeleteFunc(steps, func(s Step) bool { return s.Action.IsSync() })
+}
 
 // How much one call of Advance does. Each takes some tens of milliseconds.
 const (
@@ -148,7 +166,12 @@ func (n *node) repeat(p plan) Result {
 	}
 
 	last := len(p.calls) - 1
-	return Result{Call: p.calls[last], Transaction: s.transactions[last], Ahead: p.ahead}
+	result := Result{Call: p.calls[last], Transaction: s.transactions[last], Ahead: p.ahead}
+	if p.cached > 0 {
+		result.Durable = &s.transactions[len(p.calls)-p.cached].Before
+		result.Reached = p.reached
+	}
+	return result
 }
 
 // Close gives up the scratch files.

@@ -104,7 +104,7 @@ func (s *scratch) image(t *testing.T) []byte {
 func cutAfter(r *rand.Rand, steps []Step, before, after []byte, piece int64) []byte {
 	synced := 0
 	for i, step := range steps {
-		if step.Action >= SyncSize {
+		if step.Action.IsSync() {
 			synced = i
 		}
 	}

@@ -13,10 +13,13 @@ import (
 	"testing"
 
 	"raftscope"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 var (
@@ -100,7 +103,7 @@ func compare(t *testing.T, v replay.View, byNode map[string][]string, normal fun
 			}
 
 			const firstID = 2 // an empty file has two meta pages
-			at := int(result.Transaction.ID) - firstID
+			at := int(result.Transaction.ID) - firstID + takenBack(v, op)
 			if at >= len(real) {
 				t.Fatalf("%s is transaction %d, but %s has only made %d", op.Name(), at+1, node, len(real))
 			}
@@ -112,6 +115,28 @@ func compare(t *testing.T, v replay.View, byNode map[string][]string, normal fun
 		}
 	}
 	t.Logf("%d equal transactions", equal)
+}
+
+// takenBack counts the transactions that power cuts have undone before an operation. Their IDs are used again.
+func takenBack(v replay.View, op replay.MachineView) (n int) {
+	for _, cut := range facts.PowerCuts(v.Timeline().At(op.BornEvent())) {
+		if cut.Node != op.Node() {
+			continue
+		}
+
+		n++ // the cluster has opened the file to see what it loses
+		reached := map[sm.ID]bool{}
+		for i := cut.Cache.Since; i < cut.Event; i++ {
+			e := v.Timeline().Event(i)
+			opens := e.Type == sm.Born && e.Kind == catalog.Node.Name()
+			writes := (e.Key == catalog.AttrReal || e.Key == catalog.AttrWrote) && pages.IsStoreCall(v.Machine(e.Machine))
+			if e.Node == cut.Node && (opens || writes) {
+				reached[e.Machine] = true
+			}
+		}
+		n += len(reached)
+	}
+	return n
 }
 
 var clusterLine = regexp.MustCompile(`(?m)^cluster\b`)

@@ -118,6 +118,9 @@ const (
 	SyncMeta                // fdatasync. Now the transaction is durable
 )
 
+// IsSync reports whether the action waits for the disk.
+func (a Action) IsSync() bool { return a != Write && a != Grow }
+
 // Outcome says which contents bbolt finds after a power cut.
 type Outcome uint8
 
@@ -150,7 +153,7 @@ func (t *Transaction) Grows() bool { return t.SizeAfter > t.SizeBefore }
 // Syncs returns how often the transaction waits for the disk.
 func (t *Transaction) Syncs() (n int) {
 	for _, step := range t.Steps() {
-		if step.Action >= SyncSize {
+		if step.Action.IsSync() {
 			n++
 		}
 	}

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -50,11 +53,17 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 	}
 
 	bytes := human.Bytes(t.Bytes())
+	syncs, willSync := " and syncs "+human.Times(t.Syncs()), " and sync "+human.Times(t.Syncs())
+	if r.Durable != nil {
+		syncs = " and does not sync"
+		willSync = " and not sync"
+		s.Notes = append([]string{w.cacheNote(v, op.Node())}, s.Notes...)
+	}
 	if w.isPending {
-		s.Summary = fmt.Sprintf("Not done yet: bbolt will write %s and sync %s.", bytes, human.Times(t.Syncs()))
+		s.Summary = fmt.Sprintf("Not done yet: bbolt will write %s%s.", bytes, willSync)
 		s.Brief = "not done yet (repeated from events)"
 	} else {
-		s.Summary = fmt.Sprintf("%s, bbolt writes %s and syncs %s.", w.purpose(), bytes, human.Times(t.Syncs()))
+		s.Summary = fmt.Sprintf("%s, bbolt writes %s%s.", w.purpose(), bytes, syncs)
 		s.Brief = "writes " + bytes + " (repeated from events)"
 	}
 	return s
@@ -76,6 +85,22 @@ func (w wording) purpose() string {
 	default:
 		return "For these " + human.Bytes(c.Bytes)
 	}
+}
+
+// cacheNote says what has become of a transaction without syncs.
+func (w wording) cacheNote(v replay.View, node string) string {
+	hasTakenIt := func(cut reasons.PowerCut) bool {
+		return cut.Node == node && cut.Cache.Since < w.Reached && w.Reached < cut.Event
+	}
+	switch cache := facts.CacheOf(v, node); {
+	case w.isPending:
+		return "This will only be in the cache, until the disk flushes."
+	case slices.ContainsFunc(facts.PowerCuts(v), hasTakenIt):
+		return "A power cut has taken this back."
+	case cache.IsDirty && (cache.Since < w.Reached || w.Reached == 0):
+		return "This is only in the cache, until the disk flushes."
+	}
+	return "The disk has flushed since, so this is durable now."
 }
 
 // notes returns what the rows do not say, the most important first.

@@ -42,7 +42,7 @@ func (w wording) rows(merged bool) (rows []Row) {
 	}
 
 	leaves := w.outcomes()
-	for _, step := range w.Transaction.Steps() {
+	for _, step := range w.Steps() {
 		var row Row
 		switch alike := byKind[step.Page.Kind]; {
 		case step.Action != Write:
@@ -140,6 +140,10 @@ func (w wording) holds(p Page) string {
 
 // outcomes words what a power cut leaves of the part of the contents that the call is about.
 func (w wording) outcomes() map[Outcome]string {
+	if w.Durable != nil {
+		return map[Outcome]string{Old: w.durablePart()}
+	}
+
 	t := w.Transaction
 	before := w.part(t.Before)
 	after := w.part(t.After)
@@ -162,6 +166,14 @@ func (w wording) outcomes() map[Outcome]string {
 		either = t.After.Log[0].After(before + " or ")
 	}
 	return map[Outcome]string{Old: before, Either: either, New: after}
+}
+
+// durablePart is part for a disk that does not sync. Its durable log can have other entries at the indexes of the call.
+func (w wording) durablePart() string {
+	if w.Call.Method == StoreLogs && len(w.Durable.Log.within(w.Call.Range)) > 0 {
+		return "the old " + w.part(*w.Durable)
+	}
+	return w.part(*w.Durable)
 }
 
 func (w wording) part(c Contents) string {
