@@ -114,3 +114,15 @@ func (v View) durableMoments() (all []View) {
 func (t asWindow) Cache(events int, node string) reasons.Cache { return t.At(events).cache(node) }
 
 func (t asWindow) PowerCuts(events int) []reasons.PowerCut { return t.At(events).powerCuts() }
+
+// voteAfterPowerCuts is vote, unless the node has forgotten that one.
+func (v View) voteAfterPowerCuts(node string) (value string, event int) {
+	value, event = v.vote(node)
+	for _, cut := range v.powerCuts() {
+		if cut.Node == node && cut.Cache.Since < event && event < cut.Event {
+			value, _ = v.t.At(cut.Cache.Since).voteAfterPowerCuts(node)
+			return value, cut.Event
+		}
+	}
+	return value, event
+}

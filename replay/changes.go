@@ -110,7 +110,7 @@ func (v View) field(node string, f Field) (value string, event int) {
 		c, _ := l.machine().LastChange()
 		return strings.ToLower(l.role()), max(event, c.Event)
 	case FieldVote:
-		return v.vote(node)
+		return v.voteAfterPowerCuts(node)
 	case FieldLeader:
 		return l.leader(), max(event, lastStep(&l.leaders, l.n))
 	case FieldTerm:

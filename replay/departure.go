@@ -69,7 +69,7 @@ func (v View) erasure(entry, holder *Machine) (_ rewrite, ok bool) {
 		if i+1 < len(all) {
 			after.n = min(v.n, all[i+1].event)
 		}
-		if !v.keepsInSnapshot(r, entry) && !after.keepsInLog(r, n, entry) {
+		if !v.keepsInSnapshot(r, n, entry) && !after.keepsInLog(r, n, entry) {
 			return r, true
 		}
 	}
@@ -83,12 +83,15 @@ func (v View) isErased(entry, holder *Machine) bool {
 
 // keepsInSnapshot reports whether a rewrite has left the node its own snapshot, and that covers an entry. An invented or
 // copied snapshot only has the same indexes.
-func (v View) keepsInSnapshot(r rewrite, entry *Machine) bool {
+func (v View) keepsInSnapshot(r rewrite, n *node, entry *Machine) bool {
 	if r.snapshot < entry.key.Index {
 		return false
 	}
+	if r.way == reasons.LeftByPowerCut {
+		return !View{t: v.t, n: r.event + 1}.snapshotHasRival(n, entry)
+	}
 	c, _ := recorded.At(v.t, int(r.command)).Typed.(grammar.Forge)
-	return c.NoLog || r.way == reasons.LeftByPowerCut
+	return c.NoLog
 }
 
 // keepsInLog reports whether an entry is in the log that a rewrite has left on a node.

@@ -46,7 +46,7 @@ func (v View) electorate(entry stake) *election.Cluster {
 	if !v.trustsCommits() {
 		c.Committed = catalog.Position{}
 	}
-	c.Unsound = v.hasCorruptedVoter() || v.isInReusedTerm(c.Entry) || v.mayReuseTerm(c.Entry)
+	c.Unsound = v.hasCorruptedVoter() || v.isInDoubt(entry)
 
 	// Only a later term can replace the entry, so an ordinary write needs no search.
 	if entry.exists() && newestTerm > c.Entry.Term {

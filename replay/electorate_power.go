@@ -14,7 +14,8 @@ import (
 //	a term   it follows an older leader, and puts entry 2/9 after 3/8     election.Node.HasOldTerm
 //	a vote   term 2 gets a second leader, and two entries are called 2/3  election.Cluster.Unsound
 //
-// A forgotten term or vote does no harm to the names of entries until somebody wins such a term.
+// A forgotten term or vote does no harm to the names of entries until somebody wins such a term. contested.go has what a lost
+// commit does to the data.
 
 // trustsCommits reports whether a commit proves that a majority will keep the entry. A leader also counts a copy that is only in
 // a cache, and never takes back one that a follower has forgotten (commitment.go, match).
@@ -93,6 +94,11 @@ func (t *Timeline) noteWin(m *Machine, event uint32) {
 	}
 }
 
+// isInDoubt reports whether earlier power cuts can still take an entry, however many logs have it.
+func (v View) isInDoubt(entry stake) bool {
+	return len(v.powerCuts()) > 0 && (v.isInReusedTerm(entry.Position) || v.mayReuseTerm(entry.Position) || v.mayBeSkipped(entry.machine))
+}
+
 // isInReusedTerm reports whether an entry's term and index may also be those of another entry.
 func (v View) isInReusedTerm(entry catalog.Position) bool {
 	return slices.ContainsFunc(items(&v.t.caches.reelections), func(r reelection) bool { return r.event < v.n && r.terms.Has(entry.Term) })
@@ -100,9 +106,6 @@ func (v View) isInReusedTerm(entry catalog.Position) bool {
 
 // mayReuseTerm reports whether that can still come about by votes that are in flight.
 func (v View) mayReuseTerm(entry catalog.Position) bool {
-	if len(v.powerCuts()) == 0 {
-		return false
-	}
 	return slices.ContainsFunc(v.Unfinished(catalog.Election), func(campaign MachineView) bool {
 		terms, ok := v.reusedTerms(v.Node(campaign.Node()).Term)
 		return ok && campaign.StateName() == catalog.Voting && terms.Has(entry.Term)

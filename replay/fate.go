@@ -37,6 +37,11 @@ func (v View) fate(entry *Machine) string {
 		if v.LostInRecovery(entry) != nil {
 			return FateLost
 		}
+		if v.isContested(entry) {
+			if now := v.fateInSnapshots(entry); now != "" {
+				return now
+			}
+		}
 		if now := v.settled(entry); now != "" {
 			return now
 		}
@@ -265,6 +270,12 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 	l, index := v.life(n.name), entry.key.Index
 	if l.life == nil {
 		return false
+	}
+
+	if v.isContested(entry) {
+		if own := v.inSnapshot(n, index); own != nil {
+			return own.same(entry)
+		}
 	}
 
 	var inLog bool

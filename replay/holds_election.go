@@ -68,6 +68,9 @@ func (v View) sawSafe(c cond.Safe) string {
 		}
 		return name + " can no longer be lost"
 	case election.AtRisk:
+		if rival := safety.Rivals[0]; safety.NeedsPowerCut() {
+			return "after a power cut of " + human.JoinAnd(rival.Cuts) + ", " + rival.Name + " can win without " + name
+		}
 		return human.JoinOr(election.Names(safety.Rivals)) + " can win without " + name
 	}
 	return name + " is not known to be safe"

@@ -60,7 +60,7 @@ func (v View) isCommittedTooEarly(entry *Machine) bool {
 // precedesSafe reports whether a log has a safe entry after this one. Of each term, the first entry is the safest.
 func (v View) precedesSafe(entry stake, all *election.Cluster) bool {
 	for _, n := range all.Nodes {
-		if all.Incomplete || v.isInReusedTerm(entry.Position) || !n.Disk.Has {
+		if all.Incomplete || v.isInDoubt(entry) || !n.Disk.Has {
 			continue
 		}
 		holder := v.elector(n.Name, stake{})
