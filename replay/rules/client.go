@@ -46,10 +46,12 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	p := w.placeOf(x.entry.index)
-	if w.unedited(p.acked) != nil {
+	isReused := len(w.cuts) > 0 && p.acked != nil && p.acked.born != x.entry.born // the index of a lost write
+	if w.unedited(p.acked) != nil && !isReused {
 		return
 	}
 	p.acked, p.ackedBy, p.ackedSeq, p.lossReported = x.entry, x.id, e.Seq, false
+	x.checkCounted(w)
 	n := x.entry.node
 	if n.term == 0 || !n.up {
 		return
@@ -67,20 +69,8 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 	if p == nil || p.acked == nil || !p.acked.same(x) || p.lossReported {
 		return
 	}
-	var holders []string
-	others := 0
-	for _, n := range w.order {
-		if n.name == "" || n.life == 0 && !n.server {
-			continue
-		}
-		others++
-		if n != x.node && n.has(w, x) != no {
-			holders = append(holders, n.name)
-		}
-	}
-	// Nonvoters and former members need no copy. During a change, either configuration may have committed the entry.
-	votersKeepIt := w.committedConfig.hasQuorum(holders) || w.newestConfig.hasQuorum(holders)
-	if votersKeepIt || len(holders) >= majority.Of(others) {
+	holders, others := w.holders(x, x.node)
+	if w.isMajority(holders) || len(holders) >= majority.Of(others) {
 		return
 	}
 	p.lossReported = true
@@ -91,4 +81,24 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 	}
 	w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but %s %s, and %s", x, x.node.name, how, left).
 		event(p.ackedSeq, nil).event(seq, x.node).machine(p.ackedBy, x.id).report()
+}
+
+// holders returns the nodes that may have an entry, and counts all nodes. except may be nil.
+func (w *Watcher) holders(x *entry, except *node) (names []string, all int) {
+	for _, n := range w.order {
+		if n.name == "" || n.life == 0 && !n.server {
+			continue
+		}
+		all++
+		if n != except && n.has(w, x) != no {
+			names = append(names, n.name)
+		}
+	}
+	return names, all
+}
+
+// isMajority reports whether some nodes suffice to keep an entry. Nonvoters and former members need no copy. During a change,
+// either configuration may have committed the entry.
+func (w *Watcher) isMajority(holders []string) bool {
+	return w.committedConfig.hasQuorum(holders) || w.newestConfig.hasQuorum(holders)
 }

@@ -99,6 +99,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	n.stateKnown = true
 	if s.install {
 		n.baked = log{}
+		w.installedAfterCuts(n, s.index)
 	}
 	if s.index == 0 {
 		return

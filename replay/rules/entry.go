@@ -56,13 +56,17 @@ func (x *entry) same(y *entry) bool {
 func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	p, ok := catalog.ParsePosition(e.Key)
 	n := w.nodeOf(e.Node)
-	if !ok || p.Term == 0 || p.Index == 0 || e.Life != n.life || !n.up {
+	if !ok || p.Term == 0 || p.Index == 0 || e.Life != n.life || !n.up && !n.cache.relists {
 		return
 	}
 	label := strings.Clone(e.Text) // the text of an event keeps those of its whole frame in memory
 	x := &entry{node: n, index: p.Index, term: p.Term, label: label, born: e.Seq, id: e.Machine, life: e.Life, state: at}
 	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
+	if !n.up {
+		n.relist(x)
+		return
+	}
 	if at == stateCreated {
 		n.writing = x
 		n.adoptForged()
@@ -213,6 +217,9 @@ func (x *entry) addToLog(w *Watcher) {
 	n.maxIndex = max(n.maxIndex, x.index)
 	if n.alone {
 		return
+	}
+	if !x.loaded {
+		w.storedAfterCuts(x)
 	}
 	w.checkGap(x, last)
 	w.checkMatching(x)

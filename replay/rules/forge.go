@@ -102,6 +102,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	w.tampering.Election = reasons.StaleElection{}
 	w.newestConfig = configuration{}
 	w.committedConfig = configuration{}
+	w.cuts = nil
 	w.places, w.forgottenTerm = places{}, 0
 	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
 }

@@ -33,7 +33,7 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		w.leaders[n.term] = l
 	} else if other.n != n {
 		w.found(ElectionSafety, "%s and %s were both elected leader of term %d", other.n.name, n.name, n.term).
-			event(other.seq, other.n).event(seq, n).machine(other.machine, machine).report()
+			inTerm(n.term).event(other.seq, other.n).event(seq, n).machine(other.machine, machine).report()
 	}
 	// If logs match, a log with the highest entry has all entries below it. Where they do not
 	// match, check each entry.
@@ -86,7 +86,7 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 		if l.seq < m.seq {
 			f.event(l.seq, n)
 		}
-		f.event(m.seq, m.of.node).event(l.seq, n).machine(cmp.Or(m.exec, m.of.id), l.machine)
+		f.inTerm(l.term).event(m.seq, m.of.node).event(l.seq, n).machine(cmp.Or(m.exec, m.of.id), l.machine)
 		slices.Sort(f.v.Events)
 		f.report()
 	}

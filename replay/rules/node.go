@@ -36,6 +36,8 @@ type node struct {
 	beforeKnown bool   // before matches the disk
 	maxIndex    uint64 // highest index that it ever stored
 
+	cache cache
+
 	writing *entry // the newest entry that was on its way to the disk
 
 	snapshotIndex uint64 // last index that its snapshot is known to have
@@ -109,6 +111,7 @@ func (n *node) forget() {
 	n.baked, n.writing, n.untried, n.wholeLife = log{}, nil, false, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.volatile = volatile{}
+	n.cache.relists = false
 }
 
 // nodeLife is the machine of one life of a node.

@@ -38,6 +38,7 @@ func (w *Watcher) persist(c *persist.Codec) {
 	w.forgeCommand.persist(c)
 	persistTampering(&w.tampering, c)
 	persist.Array(c, w.overrides[:], (*override).persist)
+	persist.Slice(c, &w.cuts, persist.To((*powerCut).persist))
 	w.newestConfig.persist(c)
 	w.committedConfig.persist(c)
 	persist.Bools(c, &w.app.runs, &w.app.blamed, &w.app.twoReleases)
@@ -202,6 +203,7 @@ func (n *node) persist(c *persist.Codec) {
 	n.log.persist(c)
 	n.before.persist(c)
 	n.baked.persist(c)
+	n.cache.persist(c)
 	persistForgedLog(&n.invented, c)
 	persistEntry(&n.writing, c)
 	persist.Bools(c, &n.known, &n.loading, &n.beforeKnown, &n.gapReported, &n.allForged, &n.untried, &n.recovering)
@@ -286,6 +288,7 @@ func persistTampering(t *reasons.Tampering, c *persist.Codec) {
 	persist.Ints(c, &t.Election.Term, &t.Election.ForgedTerm, &t.Logs.Term, &t.Logs.Index)
 	persist.Slice(c, &t.Assignments, persistAssignment)
 	persist.Ints(c, &t.Older)
+	persist.Slice(c, &t.Outages, persistOutage)
 }
 
 func persistAssignment(a *reasons.Assignment, c *persist.Codec) {
@@ -298,6 +301,32 @@ func (o *override) persist(c *persist.Codec) {
 	persist.Ints(c, &o.seq)
 	persistNode(&o.node, c)
 	persist.Slice(c, &o.reported, persist.String)
+}
+
+// Power cuts.
+
+func (d *cache) persist(c *persist.Codec) {
+	persist.Ints(c, &d.from, &d.durable.Term, &d.durable.VoteTerm)
+	persistPosition(&d.durable.End, c)
+	persist.Strings(c, &d.durable.Candidate)
+	persist.Bools(c, &d.relists)
+}
+
+func (p *powerCut) persist(c *persist.Codec) {
+	persistOutage(&p.Outage, c)
+	persistNode(&p.node, c)
+	persist.Ints(c, &p.missingFrom, &p.revived.First, &p.revived.Last, &p.revivedTerm)
+	persist.Slice(c, &p.termEnds, persistPosition)
+	persistPosition(&p.end, c)
+	persist.Bools(c, &p.isBehind, &p.hasSplit)
+	persist.Slice(c, &p.relapses, persist.Int)
+	persist.Slice(c, &p.reported, persist.String)
+}
+
+func persistOutage(o *reasons.Outage, c *persist.Codec) {
+	persist.Strings(c, &o.Node)
+	persist.Ints(c, &o.At)
+	persist.Ints(c, &o.Seq, &o.Entries.First, &o.Entries.Last, &o.Removal.First, &o.Removal.Last, &o.Term, &o.VoteTerm)
 }
 
 // Diverged data.
@@ -365,7 +394,7 @@ func (v *Violation) persist(c *persist.Codec) {
 	persist.Slice(c, &v.Machines, persist.Int)
 	persist.Ints(c, &v.At)
 	persist.Ints(c, &v.Seq)
-	persist.Bools(c, &v.Overridden, &v.App)
+	persist.Bools(c, &v.Overridden, &v.App, &v.reason.SplitsHistory)
 	persist.Strings(c, (*string)(&v.reason.Cause), &v.reason.Move.From, &v.reason.Move.To, &v.reason.SpelledOut)
 	persistPosition(&v.reason.Entry, c)
 	persistTampering(&v.reason.Tampering, c)

@@ -108,7 +108,7 @@ var all = []Rule{
 	{
 		Name: AcknowledgedWrite,
 		Doc: "A write that was acknowledged to its client is never lost. " +
-			"Every later leader has its entry, and a majority keeps it on disk.",
+			"Every later leader has its entry, and a majority keeps it on disk. After a power cut, a majority must also have it at the ok.",
 		Source: "raft paper, section 8; every client relies on it",
 		Needs:  "writes and their entries; moves of entries; moves of nodes to leader",
 		Beyond: snapshotsUnknown,
@@ -116,7 +116,8 @@ var all = []Rule{
 	{
 		Name: DurableLog,
 		Doc: "A node can read back every entry that it stored, also after a restart, and its log has no gap above its snapshot. " +
-			"Entries that were being written, removed or compacted when the node went down may be there or not.",
+			"Entries that were being written, removed or compacted when the node went down may be there or not. " +
+			"After a power cut, a node only needs what it had synced.",
 		Source: "raft paper, section 5 (persistent state, figure 2); the contract of hashicorp/raft's LogStore",
 		Needs:  "the entries before a restart and those that the node loads after it; installs and restores; the reason for a crash",
 		Beyond: "Gaps, while it is unknown what the node's snapshot covers. Nodes with forged files. " +

@@ -52,13 +52,15 @@ var ownRules = []string{catalog.RuleStateVisible, catalog.RuleSnapshotFrozen, ca
 
 // withTampering adds to a violation what a user has broken before it.
 func (w *Watcher) withTampering(v Violation) Violation {
-	if w.tampering.IsZero() || slices.Contains(ownRules, v.Rule) {
+	tampering := w.tampering
+	tampering.Outages = v.reason.Tampering.Outages
+	if tampering.IsZero() || slices.Contains(ownRules, v.Rule) {
 		return v
 	}
 
-	postscript := w.tampering.Postscript()
+	postscript := tampering.Postscript()
 	reason := v.reason
-	reason.Tampering = w.tampering
+	reason.Tampering = tampering
 	if reason.SpelledOut != "" {
 		reason.SpelledOut += postscript
 	}

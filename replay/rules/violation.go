@@ -66,6 +66,10 @@ type finding struct {
 	w      *Watcher
 	v      Violation
 	reason reasons.Violation
+
+	// What it is about.
+	entries []catalog.Position
+	term    uint64 // of an election, or 0
 }
 
 // found starts a violation. Call report to add it.
@@ -84,6 +88,7 @@ func (f *finding) say(format string, args ...any) *finding {
 		if p, ok := arg.(catalog.Position); ok {
 			spelled[i] = fmt.Sprintf("%d (term %d)", p.Index, p.Term)
 			f.reason.Entry = cmp.Or(f.reason.Entry, p)
+			f.entries = append(f.entries, p)
 		}
 	}
 
@@ -98,6 +103,12 @@ func (f *finding) because(cause reasons.Cause) *finding {
 	return f
 }
 
+// inTerm says which election the violation is about.
+func (f *finding) inTerm(term uint64) *finding {
+	f.term = term
+	return f
+}
+
 // misbehaved reports an event of the type sm.Violation.
 func (w *Watcher) misbehaved(e *sm.Event) {
 	f := w.found(Catalogue, "%s", e.Text)
@@ -109,6 +120,7 @@ func (w *Watcher) misbehaved(e *sm.Event) {
 		}
 		if x, isEntry := w.subject(e.Machine).(*entry); isEntry {
 			f.reason.Entry = x.position()
+			f.entries = append(f.entries, x.position())
 			f.v.Sentence = fmt.Sprintf("%s's entry %s %s", e.Node, x.position(), e.Text)
 		}
 	}
@@ -148,7 +160,8 @@ func addNew[T comparable](list *[]T, v T) bool {
 // report adds the violation at the current event.
 func (f *finding) report() {
 	f.w.damaged = true
-	if !f.blame() || f.w.app.repeats(&f.v) {
+	isNews := f.blameCuts()
+	if !isNews || !f.blame() || f.w.app.repeats(&f.v) {
 		return
 	}
 	f.keep()
@@ -162,11 +175,19 @@ func (f *finding) keep() {
 	f.v.reason = f.reason
 
 	f.v.At, f.v.Seq = f.w.at, f.w.seq
-	f.w.Report(f.v)
+	f.w.add(f.v)
 }
 
 // Report adds a violation that was found elsewhere. It returns false if there are too many to keep it.
 func (w *Watcher) Report(v Violation) (kept bool) {
+	f := finding{w: w, v: v, reason: v.reason}
+	f.v.Events = slices.Clone(v.Events)
+	f.blameCuts() // the caller decides what is a repetition
+	f.v.reason = f.reason
+	return w.add(f.v)
+}
+
+func (w *Watcher) add(v Violation) (kept bool) {
 	w.count++
 	if kept = len(w.kept) < KeptMax; kept {
 		w.kept = append(w.kept, w.withTampering(v))

@@ -94,13 +94,14 @@ func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
 
 // recordVote records a vote, and checks that it is the only one in its term.
 func (n *node) recordVote(w *Watcher, who string, term uint64, e *sm.Event) {
+	w.votedAfterCuts(n, term)
 	for _, v := range n.votes {
 		if v.term != term {
 			continue
 		}
 		if v.who != who {
 			w.found(OneVote, "%s voted for %s in term %d, and then for %s in the same term", n.name, v.who, term, who).
-				event(v.seq, n).event(e.Seq, n).machine(v.machine, e.Machine).report()
+				inTerm(term).event(v.seq, n).event(e.Seq, n).machine(v.machine, e.Machine).report()
 		}
 		return
 	}

@@ -35,11 +35,12 @@ type Watcher struct {
 	forgeCommand  forgeCommand
 	overrides     [causes]override
 	tampering     reasons.Tampering
-	joined        bool // the run is joined from the recordings of real servers
-	damaged       bool // a safety rule is broken
-	gaps          bool // events were lost
-	snapshots     bool // a node may have a snapshot
-	installs      bool // the events show installed and restored snapshots
+	cuts          []*powerCut // in order
+	joined        bool        // the run is joined from the recordings of real servers
+	damaged       bool        // a safety rule is broken
+	gaps          bool        // events were lost
+	snapshots     bool        // a node may have a snapshot
+	installs      bool        // the events show installed and restored snapshots
 
 	newestConfig    configuration // that any node has used
 	committedConfig configuration // the newest that any node knows to be committed
@@ -176,6 +177,7 @@ func (w *Watcher) Take(e *sm.Event) int {
 		w.app.command(e.Text)
 	case sm.Note:
 		w.note(e.Text)
+		w.noteCache(e)
 	}
 	return w.count - before
 }

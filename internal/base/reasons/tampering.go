@@ -15,6 +15,9 @@ type Tampering struct {
 	Logs        Mismatch      `json:"logs,omitzero"`
 	Assignments []Assignment  `json:"assignments,omitempty"` // the newest ones, in order
 	Older       int           `json:"older,omitempty"`       // how many more there were
+
+	// Outages are only those power cuts that have led to the harm at hand. Unlike the others, they excuse nothing else.
+	Outages Outages `json:"outages,omitempty"`
 }
 
 // StaleElection is an election that was won in a term that a forged log had already reached.
@@ -36,7 +39,7 @@ const assignmentsMax = 3
 
 // IsZero reports whether raft's state is all its own.
 func (t Tampering) IsZero() bool {
-	return t.Election.Term == 0 && !t.Logs.Exists() && len(t.Assignments) == 0
+	return t.Election.Term == 0 && !t.Logs.Exists() && len(t.Assignments) == 0 && len(t.Outages) == 0
 }
 
 // With returns the tampering after one more change of a variable.
@@ -57,6 +60,9 @@ func (t Tampering) Postscript() (text string) {
 	}
 	if t.Logs.Exists() {
 		text += ". " + human.Capital(t.Logs.String())
+	}
+	if len(t.Outages) > 0 {
+		text += ". Raft cannot prevent that: " + t.Outages.String()
 	}
 
 	var set []string

@@ -13,6 +13,9 @@ type Violation struct {
 	SpelledOut string `json:"spelled_out,omitempty"`
 
 	Tampering Tampering `json:"tampering,omitzero"` // its Postscript ends both sentences
+
+	// SplitsHistory means that power cuts have left the nodes with different histories, so they also explain what follows.
+	SplitsHistory bool `json:"splits_history,omitempty"`
 }
 
 // Cause tells the ways to break one invariant apart. It is empty if the invariant says it all.
@@ -24,6 +27,10 @@ const (
 	LogHasGap     Cause = "log-has-gap"     // entries are neither in the log nor in the snapshot
 	LogShrank     Cause = "log-shrank"      // a real server has lost an entry while it was not recorded
 	LostAtRestart Cause = "lost-at-restart" // a node does not find what it had stored
+
+	// acknowledged-write
+	LostMajority    Cause = "lost-majority"     // by a power cut. The leader may still repair that
+	CountedLostCopy Cause = "counted-lost-copy" // the power cut came before the ok
 
 	// state-machine-safety
 	WrongApply Cause = "wrong-apply" // a real server's FSM has got another entry than the next committed one

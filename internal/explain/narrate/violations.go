@@ -47,7 +47,7 @@ func moverOf(b rules.Violation) string {
 func WithoutAssignments(b rules.Violation) rules.Violation {
 	sentence, _ := splitViolation(b)
 	tampering := &b.InternalReason().Tampering
-	*tampering = reasons.Tampering{Election: tampering.Election, Logs: tampering.Logs}
+	*tampering = reasons.Tampering{Election: tampering.Election, Logs: tampering.Logs, Outages: tampering.Outages}
 	b.Sentence = sentence + tampering.Postscript()
 	return b
 }

@@ -1,0 +1,157 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
+	"raftscope/internal/base/reasons"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A disk that does not sync has promised nothing, so what a power cut takes from it does not break durable-log. But raft has made
+// promises on its behalf. Say that a client was told ok for entry 3, and n2 forgets it:
+//
+//	n1 and n3 have it      no violation: the leader sends it again
+//	only n1 has it         acknowledged-write at the cut: n2 and n3 can elect a leader without it
+//	the ok is yet to come  acknowledged-write at the ok, if the leader has needed n2's copy for its majority
+//
+// See reasons.NoteCache for the events.
+
+// cache is what the rules know about a node's disk that does not sync.
+type cache struct {
+	from    uint64 // the entries from this index on are not synced; 0 if the cache is empty
+	durable reasons.Stored
+	relists bool // a power cut is in progress, and the entries that are left are born again
+}
+
+// noteCache handles any note.
+func (w *Watcher) noteCache(e *sm.Event) {
+	note, ok := reasons.ParseCacheNote(e)
+	if !ok || w.joined { // a real server's application can write anything
+		return
+	}
+	n := w.nodes[note.Node]
+	if n == nil {
+		return
+	}
+
+	switch note.Change {
+	case reasons.CacheFills:
+		n.cache = cache{from: note.From, durable: note.Stored}
+	case reasons.CacheForgets:
+		n.losesPower(w, e, note)
+	case reasons.CacheGone:
+		n.endPowerCut(w)
+	default:
+		n.cache = cache{}
+	}
+}
+
+// losesPower sets the node's log aside, until the events have listed what is left of it.
+func (n *node) losesPower(w *Watcher, e *sm.Event, note reasons.CacheNote) {
+	if n.up { // its crash is missing
+		return
+	}
+	snapshot, _ := catalog.ParsePosition(e.Key)
+	unsynced := reasons.Cache{From: note.From, Durable: n.cache.durable}
+	w.addCut(n, e, reasons.PowerCut{Node: n.name, Cache: unsynced, Had: note.Stored, Snapshot: snapshot})
+
+	w.drop(n)
+	n.before = n.log
+	n.log = log{}
+	n.known = false
+	n.snapshotIndex = snapshot.Index
+	n.untracked = note.Untracked
+	n.cache.relists = true
+}
+
+// relist adds an entry that a power cut has left. It was compared with other nodes when it was stored.
+func (n *node) relist(x *entry) {
+	if x.index <= n.snapshotIndex { // the snapshot counts, even if an older entry is back
+		x.state = stateReplaced
+	}
+	x.added = true
+	n.cache.relists = n.log.put(x)
+}
+
+func (n *node) endPowerCut(w *Watcher) {
+	isListed := n.cache.relists
+	n.cache = cache{}
+	if !isListed {
+		return
+	}
+
+	had := n.before
+	n.before = log{}
+	n.known = true
+	n.checkForgotten(w, &had)
+}
+
+// checkForgotten reports the acknowledged writes whose majority a power cut has taken. They can be thousands, so they share a violation.
+func (n *node) checkForgotten(w *Watcher, had *log) {
+	var first, last *entry
+	for x := range had.after(n.snapshotIndex) {
+		p := w.findPlace(x.index)
+		if p == nil || p.acked == nil || !p.acked.same(x) || n.has(w, x) != no {
+			continue
+		}
+
+		holders, _ := w.holders(x, n)
+		isOldNews := p.lossReported && !w.isMajority(append(holders, n.name))
+		if w.isMajority(holders) || isOldNews {
+			continue
+		}
+		p.lossReported = true
+		first = cmp.Or(first, x)
+		last = x
+	}
+	if first == nil {
+		return
+	}
+
+	// The next command may cut another node's power in the same instant. So the sentence only counts on copies that are synced.
+	f := w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but it has lost its majority, and %s synced it", first, w.whoHasSynced(first))
+	if last != first {
+		f = w.found(AcknowledgedWrite, "clients had been told ok for entries %s to %s, but these have lost their majority, and %s synced them all",
+			first, last, w.whoHasSynced(last))
+	}
+	p := w.placeOf(first.index)
+	f.because(reasons.LostMajority).event(p.ackedSeq, nil).event(w.seq, n).machine(p.ackedBy, first.id).report()
+}
+
+// checkCounted checks the copies behind an ok. A leader never lowers a follower's match index (commitment.go, match).
+func (x *exec) checkCounted(w *Watcher) {
+	if !slices.ContainsFunc(w.cuts, func(c *powerCut) bool { return c.took(x.entry.position()) }) {
+		return
+	}
+	holders, _ := w.holders(x.entry, nil)
+	if w.isMajority(holders) {
+		return
+	}
+
+	w.placeOf(x.entry.index).lossReported = true
+	leader := x.entry.node
+	w.found(AcknowledgedWrite, "a client is told ok for entry %s, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
+		because(reasons.CountedLostCopy).event(w.seq, leader).machine(x.id, x.entry.id).report()
+}
+
+// whoHasSynced is whoHas for the copies that no power cut can take.
+func (w *Watcher) whoHasSynced(x *entry) string {
+	holders, _ := w.holders(x, nil)
+	return whoHas(slices.DeleteFunc(holders, func(name string) bool {
+		n := w.nodes[name]
+		return n.cache.from > 0 && x.index >= n.cache.from && x.index > n.snapshotIndex
+	}))
+}
+
+// whoHas returns "no node has", or "only n1 and n3 have".
+func whoHas(nodes []string) string {
+	if len(nodes) == 0 {
+		return "no node has"
+	}
+	slices.SortFunc(nodes, nodename.Compare)
+	return "only " + human.JoinAnd(nodes) + human.Pick(len(nodes), " has", " have")
+}

@@ -1,0 +1,189 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Most power cuts are harmless, so one only explains a violation that is about something that its node has forgotten:
+//
+//	2 s  n3 forgets entries 3–5, and gets them again
+//	4 s  n2 forgets entries 3–6
+//	5 s  n5 forgets entry 7
+//	6 s  n3 wins without entry 6      names n2's cut, which took that entry
+//	9 s  the data of n1 differs       names it too: since that election, the cluster has two histories
+//
+// Without the cut at 4 s, neither would name a cut, and raft would be to blame.
+
+// powerCut follows a node that has lost its cache.
+type powerCut struct {
+	reasons.Outage
+	node *node
+
+	missingFrom uint64             // the first lost entry that the node has not got again
+	termEnds    []catalog.Position // the last lost entry of each term, in order
+	end         catalog.Position   // of what it had
+	isBehind    bool               // it has stored nothing since that is as new as that
+
+	revived     catalog.Range // the entries that it had removed or replaced, also below its snapshot
+	revivedTerm uint64        // of the last one
+
+	relapses []uint64 // the terms in which it has done what its forgotten term or vote would have prevented
+	hasSplit bool     // it has led to two histories
+	reported []string // the rules that it broke, with their causes
+}
+
+// cutsMax is how many power cuts the rules remember.
+const cutsMax = 128
+
+// addCut needs the log that the node had before.
+func (w *Watcher) addCut(n *node, note *sm.Event, cut reasons.PowerCut) {
+	c := &powerCut{Outage: cut.Outage(note), node: n, end: cut.Had.End}
+	if cut.Snapshot.Index > c.end.Index {
+		c.end = cut.Snapshot
+	}
+	c.isBehind = cut.Had.End != cut.Cache.Durable.End || cut.Snapshot.Term > cut.Cache.Durable.Term
+
+	c.revived = catalog.Range{First: min(cut.Cache.From, cut.Had.End.Index+1), Last: cut.Cache.Durable.End.Index}
+	c.revivedTerm = cut.Cache.Durable.End.Term
+
+	c.missingFrom = max(cut.Cache.From, cut.Snapshot.Index+1)
+	for x := range n.log.after(c.missingFrom - 1) {
+		if last := len(c.termEnds) - 1; last >= 0 && c.termEnds[last].Term == x.term {
+			c.termEnds = c.termEnds[:last]
+		}
+		c.termEnds = append(c.termEnds, x.position())
+	}
+
+	if len(w.cuts) == cutsMax {
+		oldest := max(0, slices.IndexFunc(w.cuts, func(c *powerCut) bool { return !c.hasSplit && !c.isBehind }))
+		w.cuts = slices.Delete(w.cuts, oldest, oldest+1)
+	}
+	w.cuts = append(w.cuts, c)
+}
+
+// took reports whether the node has lost an entry in this cut, and has not got it again.
+func (c *powerCut) took(p catalog.Position) bool {
+	i := slices.IndexFunc(c.termEnds, func(end catalog.Position) bool { return p.Index <= end.Index })
+	return p.Index >= c.missingFrom && i >= 0 && c.termEnds[i].Term == p.Term
+}
+
+// storedAfterCuts handles an entry that raft has just stored.
+func (w *Watcher) storedAfterCuts(x *entry) {
+	for _, c := range w.cuts {
+		if c.node != x.node {
+			continue
+		}
+		if c.took(x.position()) {
+			c.missingFrom = x.index + 1
+		}
+		if cmp.Or(cmp.Compare(x.term, c.end.Term), cmp.Compare(x.index, c.end.Index)) >= 0 {
+			c.isBehind = false
+		}
+		if x.node.term < c.Term { // it would have refused that leader
+			addNew(&c.relapses, x.node.term)
+		}
+	}
+}
+
+// installedAfterCuts handles a leader's snapshot. It brings back the lost entries, unless that leader lacks them too.
+func (w *Watcher) installedAfterCuts(n *node, index uint64) {
+	for _, c := range w.cuts {
+		if c.node == n && !c.hasSplit {
+			c.missingFrom = max(c.missingFrom, index+1)
+		}
+	}
+}
+
+// votedAfterCuts handles a vote. Even one for the same candidate counts, which may have forgotten that it has led this term.
+func (w *Watcher) votedAfterCuts(n *node, term uint64) {
+	for _, c := range w.cuts {
+		if c.node == n && (term < c.Term || term <= c.VoteTerm) {
+			addNew(&c.relapses, term)
+		}
+	}
+}
+
+// cutsBehind returns the power cuts with the closest link to a violation.
+func (f *finding) cutsBehind() []*powerCut {
+	if len(f.w.cuts) == 0 || slices.Contains(ownRules, f.v.Rule) {
+		return nil
+	}
+
+	for _, isLinked := range f.links() {
+		found := slices.DeleteFunc(slices.Clone(f.w.cuts), func(c *powerCut) bool { return !isLinked(c) })
+		if len(found) > 0 {
+			return found
+		}
+	}
+	return nil
+}
+
+// link is a way in which a power cut can lead to a violation.
+type link func(*powerCut) bool
+
+// links returns those that fit the broken rule, the closest first.
+func (f *finding) links() []link {
+	switch rule := f.v.Rule; {
+	case rule == OneVote:
+		return []link{f.tookVote}
+	case rule == ElectionSafety:
+		return []link{f.reopenedTerm, splitHistory, f.leftBehind}
+	case rule == LogMatching, rule == OneConfiguration:
+		return []link{f.reopenedTerm, f.revivedEntry, splitHistory}
+	case slices.Contains(quorumRules, rule), f.reason.Cause == reasons.ForbiddenMove:
+		return []link{f.tookEntry, f.reopenedTerm, f.revivedEntry, splitHistory}
+	case IsLiveness(rule):
+		return []link{splitHistory, f.leftBehind}
+	}
+	return []link{splitHistory}
+}
+
+func (f *finding) tookEntry(c *powerCut) bool { return slices.ContainsFunc(f.entries, c.took) }
+
+// tookVote is for one-vote, whose first event is the earlier vote.
+func (f *finding) tookVote(c *powerCut) bool {
+	return f.involves(c) && c.VoteTerm >= f.term && f.reopenedTerm(c) && len(f.v.Events) > 0 && c.Seq > f.v.Events[0]
+}
+
+func (f *finding) reopenedTerm(c *powerCut) bool {
+	isReopened := func(p catalog.Position) bool { return slices.Contains(c.relapses, p.Term) }
+	return slices.Contains(c.relapses, f.term) || slices.ContainsFunc(f.entries, isReopened)
+}
+
+func (f *finding) revivedEntry(c *powerCut) bool {
+	return slices.ContainsFunc(f.entries, func(p catalog.Position) bool { return c.revived.Has(p.Index) && p.Term <= c.revivedTerm })
+}
+
+func (f *finding) leftBehind(c *powerCut) bool { return c.isBehind && f.involves(c) }
+
+func (f *finding) involves(c *powerCut) bool { return slices.Contains(f.v.Nodes, c.Node) }
+
+func splitHistory(c *powerCut) bool { return c.hasSplit }
+
+// splittingRules leave two histories behind when they break. Raft never joins these again, so anything can follow.
+var splittingRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, OneConfiguration}
+
+// blameCuts adds to a violation the power cuts that explain it. It reports false if they have all broken its rule in this way before.
+func (f *finding) blameCuts() (isNews bool) {
+	cuts := f.cutsBehind()
+	if len(cuts) == 0 {
+		return true
+	}
+
+	f.v.App = false
+	f.reason.SplitsHistory = slices.Contains(splittingRules, f.v.Rule)
+	for _, c := range cuts {
+		isFirst := addNew(&c.reported, f.v.Rule+" "+string(f.reason.Cause))
+		isNews = isNews || isFirst
+		c.hasSplit = c.hasSplit || f.reason.SplitsHistory
+		f.reason.Tampering.Outages = append(f.reason.Tampering.Outages, c.Outage)
+		f.event(c.Seq, nil)
+	}
+	slices.Sort(f.v.Events)
+	return isNews
+}
