@@ -3,6 +3,7 @@ package blame
 import (
 	"slices"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -12,6 +13,7 @@ import (
 
 // Violation returns the faults of the operations that break an invariant, and the edits of their nodes. The view ends with it.
 func Violation(v replay.View, broken rules.Violation) (all Causes) {
+	all = Outages(v, broken.InternalReason().Tampering.Outages)
 	if rules.IsLiveness(broken.Rule) {
 		for _, node := range broken.Nodes {
 			all = Join(all, Follower(v, node), Operation(v, v.Hung(node)))
@@ -38,6 +40,17 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 		}
 	}
 	return Join(all, edits(v, 0, broken.Nodes...))
+}
+
+// Outages returns the commands that have cut the power of some nodes, and those that had stopped their syncs.
+func Outages(v replay.View, outages reasons.Outages) (all Causes) {
+	for _, cut := range facts.PowerCuts(v) {
+		seq := v.Timeline().Event(cut.Event).Seq
+		if slices.ContainsFunc(outages, func(o reasons.Outage) bool { return o.Seq == seq }) {
+			all = append(all, cut.Cache.Command, cut.Command)
+		}
+	}
+	return Join(all)
 }
 
 // edits returns the commands from a position on that have changed the files of some nodes, and those that have changed the

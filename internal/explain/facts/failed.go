@@ -243,11 +243,16 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 
 	leader := end.Node(end.NewestLeader())
 	alsoLeads := func(node string) bool { return node != leader.Name && end.Node(node).Role == catalog.Leader }
-	if !isPlaced || leader.Term <= term || end.Missing() > 0 || slices.ContainsFunc(end.Nodes(), alsoLeads) {
+	mayRepeat := hasForgottenTerms(end)
+	isLater := leader.Term > term || mayRepeat && leader.Name != "" && end.Newest(catalog.Node, leader.Name).Since() > o.Entry.Born()
+	if !isPlaced || !isLater || end.Missing() > 0 || slices.ContainsFunc(end.Nodes(), alsoLeads) {
 		return false
 	}
 
 	other, _ := TermAt(end, leader.Name, index)
+	if other == term && mayRepeat { // that term may have had two leaders
+		return !replay.SameEntry(o.Entry, end.LogBetween(leader.Name, index, index)[0])
+	}
 	other = cmp.Or(other, end.Timeline().Internal().Forgotten(end.Events(), leader.Name, index))
 	return other != 0 && other != term || index > max(leader.Last, leader.Snapshot)
 }

@@ -26,7 +26,13 @@ func TamperingBeforePanic(v replay.View, life replay.MachineView) reasons.Tamper
 	if !crash.IsPanic() && crash.Cause != catalog.CrashNoStart {
 		return reasons.Tampering{}
 	}
-	return TamperingAt(v.Timeline().At(SetAt(life, catalog.AttrReason)))
+
+	then := v.Timeline().At(SetAt(life, catalog.AttrReason))
+	t := TamperingAt(then)
+	if crash.LacksEntry() { // other panics take a disk error
+		t.Outages = SplittingOutages(then)
+	}
+	return t
 }
 
 // IsTampered reports whether a user has set one of raft's variables.

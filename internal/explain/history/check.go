@@ -59,6 +59,8 @@ type KeyVerdict struct {
 	Concurrent []*Call
 	// Diverged means that an answer came from a state machine that had diverged, see rules.Divergence.
 	Diverged bool
+	// ByPowerCut means that the Reason names one as the cause.
+	ByPowerCut bool
 }
 
 // findCause adds to a key that is not linearizable what a user did to make it so. After a restore, the key is not checked.
@@ -68,7 +70,11 @@ func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
 	} else if k.Result == NotLinearizable {
 		k.Reason += h.lostInRecovery(calls)
 		h.blameDivergence(k, calls)
-		k.Reason += h.tamperingBefore(k.Offending).Postscript()
+
+		tampering := h.tamperingBefore(k.Offending)
+		tampering.Outages = h.outagesBehind(k)
+		k.ByPowerCut = len(tampering.Outages) > 0
+		k.Reason += tampering.Postscript()
 	}
 }
 

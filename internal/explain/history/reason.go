@@ -141,6 +141,22 @@ func (h *setting) tamperingBefore(c *Call) reasons.Tampering {
 	return facts.TamperingAt(h.view.Timeline().At(c.to))
 }
 
+// outagesBehind returns the power cuts that explain why a key is not linearizable.
+func (h *setting) outagesBehind(k *KeyVerdict) reasons.Outages {
+	switch {
+	case h.view.Timeline() == nil:
+		return nil
+	case k.Offending == nil:
+		return facts.SplittingOutages(h.view)
+	}
+
+	since := k.Offending.Start
+	for _, c := range k.Against {
+		since = min(since, c.Start)
+	}
+	return facts.OutagesBehindAnswer(h.view.Timeline().At(k.Offending.to), k.Offending.Node, since)
+}
+
 // blameDivergence names the first diverged state machine that gave an answer up to the offending one.
 func (h *setting) blameDivergence(k *KeyVerdict, calls []*Call) {
 	if k.Offending == nil || h.view.Timeline() == nil {

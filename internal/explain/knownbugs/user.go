@@ -12,7 +12,8 @@ import (
 // byUser reports whether a user has taken away what raft relies on. Then the violation is real, but
 // it is no bug in raft.
 func (s *scene) byUser() bool {
-	return s.Overridden || !facts.TamperingAt(s.View).IsZero() || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
+	isTampered := !facts.TamperingAt(s.View).IsZero() || len(facts.SplittingOutages(s.View)) > 0 && !s.breaks(rules.OneVote)
+	return s.Overridden || isTampered || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
 }
 
 // filesChanged reports whether a user has changed the files of a node that had run before. Raft

@@ -82,7 +82,8 @@ func violationBy(m replay.MachineView, rule, sentence string, then replay.View) 
 
 // ofHistory returns the violation for a key that is not linearizable. The offending call comes first.
 func ofHistory(v replay.View, key history.KeyVerdict) rules.Violation {
-	out := rules.Violation{Rule: HistoryRule, Sentence: fmt.Sprintf("key %s: %s", key.Key, key.Reason), At: v.Now(), Seq: v.Seq(), Overridden: key.Diverged}
+	out := rules.Violation{Rule: HistoryRule, Sentence: fmt.Sprintf("key %s: %s", key.Key, key.Reason), At: v.Now(), Seq: v.Seq()}
+	out.Overridden = key.Diverged || key.ByPowerCut
 	if key.Offending == nil {
 		return out
 	}

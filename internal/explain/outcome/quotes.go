@@ -38,7 +38,8 @@ func (r *Run) quote(x *Item) {
 func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
 	causes = r.Calls.examples.withRoots(causes)
 	for _, e := range r.Table.Events {
-		if causes.Has(e.Position) && (e.Disturbs() || e.Effect == periods.Loads) {
+		isCause := causes.Has(e.Position) || e.CutBy > 0 && causes.Has(e.CutBy)
+		if isCause && (e.Disturbs() || e.Effect == periods.Loads) {
 			all = append(all, e)
 		}
 	}
@@ -152,7 +153,11 @@ func grouped(events []periods.Event) (all [][]periods.Event) {
 			if e.IsPlanned || other.IsPlanned {
 				return e.IsPlanned == other.IsPlanned
 			}
-			return e.Kind == other.Kind && e.Text == other.Text && e.Why.Cause == other.Why.Cause && e.Operation.Kind == other.Operation.Kind
+			if e.StopsSyncs() != "" && other.StopsSyncs() != "" {
+				return true
+			}
+			isSameKind := e.Kind == other.Kind && e.IsPowerCut == other.IsPowerCut
+			return isSameKind && e.Text == other.Text && e.Why.Cause == other.Why.Cause && e.Operation.Kind == other.Operation.Kind
 		})
 		if i < 0 {
 			all = append(all, []periods.Event{e})

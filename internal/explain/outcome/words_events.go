@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 )
@@ -15,8 +16,10 @@ func nounsOf(events []periods.Event) string {
 	groups := grouped(events)
 	older := 0
 	for len(groups) > nounsMax {
-		older += len(where(groups[0], periods.Event.IsFault))
-		groups = groups[1:]
+		// Raft survives all other faults, so these two must stay.
+		oldest := slices.IndexFunc(groups, func(alike []periods.Event) bool { return !alike[0].IsPowerCut && alike[0].StopsSyncs() == "" })
+		older += len(where(groups[oldest], periods.Event.IsFault))
+		groups = slices.Delete(groups, oldest, oldest+1)
 	}
 
 	var all []string
@@ -32,6 +35,12 @@ func nounsOf(events []periods.Event) string {
 func nounOf(alike []periods.Event) string {
 	if alike[0].IsPlanned {
 		return "an injected truncation"
+	}
+	if alike[0].IsPowerCut {
+		return "the power cut of " + nodesOf(alike)
+	}
+	if len(alike) > 1 && alike[0].StopsSyncs() != "" {
+		return `"nosync" on ` + unsyncedNodes(alike)
 	}
 
 	const commandMax = 60
@@ -95,6 +104,9 @@ func sentenceOf(alike []periods.Event) string {
 	switch e.Kind {
 	case periods.Crash:
 		clause = nodesOf(first) + " crashed" + narrate.Around(": ", e.Detail(), "")
+		if e.IsPowerCut {
+			clause = lostPower(first)
+		}
 	case periods.Stop:
 		clause = nodesOf(first) + " shut down"
 	case periods.StepDown:
@@ -109,9 +121,32 @@ func sentenceOf(alike []periods.Event) string {
 
 	text := human.Sentence("At " + moment(e.At) + ", " + clause)
 	if len(alike) > len(first) {
-		text += " That began a series of " + human.Thousands(len(alike)) + " such " + plurals[e.Kind] + "."
+		plural := plurals[e.Kind]
+		if e.IsPowerCut {
+			plural = "power cuts"
+		}
+		text += " That began a series of " + human.Thousands(len(alike)) + " such " + plural + "."
 	}
 	return text
+}
+
+// lostPower returns a clause for the power cuts of one instant.
+func lostPower(cuts []periods.Event) string {
+	var all reasons.Outages
+	for _, e := range cuts {
+		all = append(all, e.Outage)
+	}
+	return nodesOf(cuts) + " lost power" + narrate.Around(", and forgot ", all.Forgotten(), "")
+}
+
+// unsyncedNodes lists the nodes of some commands that stop syncs.
+func unsyncedNodes(commands []periods.Event) string {
+	var all []string
+	for _, e := range commands {
+		all = append(all, e.StopsSyncs())
+	}
+	slices.Sort(all)
+	return human.JoinAnd(slices.Compact(all))
 }
 
 // plurals has a noun for several events of a kind.

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
@@ -58,6 +59,11 @@ type Event struct {
 	Writes      int            // that were acknowledged, and are undone
 	AtLeast     bool           // a long run may have had more of them
 	Election    cond.Ref       // that a Leader has Won
+
+	// A Crash can be a power cut, also of a node that is down. The others are zero if its cache was empty.
+	IsPowerCut bool
+	Outage     reasons.Outage
+	CutBy      int // the position of the command
 
 	// Only Folded sets these.
 	Repeats int
@@ -124,6 +130,7 @@ func (l *Log) Read(p window.Part) {
 		found = l.appendNotable(found, t, i)
 	}
 	found = appendFailures(found, p.View, from)
+	found = appendPowerCuts(found, p.View, from)
 	l.markPlanned(t, commands[first:], found)
 
 	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position)) })
@@ -151,6 +158,11 @@ func (l *Log) begin(p window.Part) {
 
 func (l *Log) add(e Event) {
 	if e.Kind == Violation && l.hasViolation(e.Text, e.At) {
+		return
+	}
+	if crash := l.crashBy(e); crash != nil {
+		crash.Outage = e.Outage
+		crash.CutBy = e.CutBy
 		return
 	}
 	isTooOld := len(l.Events) > 0 && e.At < l.Events[len(l.Events)-1].At // times in a damaged recording can go back
@@ -284,7 +296,10 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	case isBirth:
 	case state == catalog.Crashed:
 		e.Kind = Crash
-		if reason := then.Of(life.Machine).Text(catalog.AttrReason); catalog.ParseCrash(reason).IsPanic() {
+		reason := then.Of(life.Machine).Text(catalog.AttrReason)
+		crash := catalog.ParseCrash(reason)
+		e.IsPowerCut = crash.Cause == catalog.CrashPower
+		if crash.IsPanic() {
 			e.Text = reason
 			e.postscript = facts.TamperingBeforePanic(then, then.Of(life.Machine)).Postscript()
 		}

@@ -297,6 +297,9 @@ func (e Event) words() string {
 	case Stop:
 		return who + " shuts down"
 	case Crash:
+		if e.IsPowerCut {
+			return who + " loses power" + narrate.Around(", and forgets ", e.Outage.Forgotten(), "")
+		}
 		return who + " crashes" + narrate.Around(": ", text, "")
 	case Unrecorded:
 		return e.Node + "'s recording ends"

@@ -1,0 +1,81 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// The invariants know which power cuts have broken them. This file carries that over to the harm that no invariant sees.
+
+// OutageOf sums up one of the PowerCuts.
+func OutageOf(v replay.View, cut reasons.PowerCut) reasons.Outage {
+	note := v.Timeline().Event(cut.Event)
+	return cut.Outage(&note)
+}
+
+// SplittingOutages returns the power cuts that have left the nodes with different histories. Anything can follow from that.
+func SplittingOutages(v replay.View) reasons.Outages {
+	return blamedOutages(v, func(r *reasons.Violation) bool { return r.SplitsHistory })
+}
+
+// OutagesBehindAnswer returns the power cuts that explain why a node's answer ignores a call. The view ends with the answer,
+// and that call began at since.
+func OutagesBehindAnswer(v replay.View, node string, since sm.Time) reasons.Outages {
+	if len(PowerCuts(v)) == 0 {
+		return nil
+	}
+
+	split := SplittingOutages(v)
+	isEarlier := func(o reasons.Outage) bool { return o.At < since }
+	losses := blamedOutages(v, func(r *reasons.Violation) bool {
+		hasLostWrite := r.Cause == reasons.LostMajority || r.Cause == reasons.CountedLostCopy
+		return hasLostWrite && !slices.ContainsFunc(r.Tampering.Outages, isEarlier) && lacks(v, node, r)
+	})
+	switch {
+	case len(losses) > 0:
+		return losses
+	case len(split) > 0:
+		return split
+	}
+
+	// A node that has forgotten a term confirms the leader of an older one, or lets it lead the same term afresh.
+	var all reasons.Outages
+	term := v.Node(node).Term
+	for _, cut := range PowerCuts(v) {
+		if o := OutageOf(v, cut); !isEarlier(o) && (o.Term > term || o.Term == term && o.Node == node) {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// lacks reports whether a node is known to lack the entry of a violation.
+func lacks(v replay.View, node string, r *reasons.Violation) bool {
+	term, isInLog := TermAt(v, node, r.Entry.Index)
+	n := v.Node(node)
+	return isInLog && term != r.Entry.Term || r.Entry.Index > max(n.Last, n.Snapshot)
+}
+
+// blamedOutages returns the power cuts that some violations name.
+func blamedOutages(v replay.View, counts func(*reasons.Violation) bool) (all reasons.Outages) {
+	if len(PowerCuts(v)) == 0 {
+		return nil
+	}
+
+	for _, broken := range v.BrokenRules() {
+		if r := broken.InternalReason(); counts(r) {
+			all = append(all, r.Tampering.Outages...)
+		}
+	}
+	slices.SortFunc(all, func(a, b reasons.Outage) int { return cmp.Compare(a.Seq, b.Seq) })
+	return slices.Compact(all)
+}
+
+// hasForgottenTerms reports whether a power cut has taken a term or a vote. Then a later leader need not have a later term.
+func hasForgottenTerms(v replay.View) bool {
+	return slices.ContainsFunc(PowerCuts(v), func(cut reasons.PowerCut) bool { return cut.ForgetsTerm() || cut.ForgetsVote() })
+}
