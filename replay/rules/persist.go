@@ -326,7 +326,7 @@ func (p *powerCut) persist(c *persist.Codec) {
 func persistOutage(o *reasons.Outage, c *persist.Codec) {
 	persist.Strings(c, &o.Node)
 	persist.Ints(c, &o.At)
-	persist.Ints(c, &o.Seq, &o.Entries.First, &o.Entries.Last, &o.Removal.First, &o.Removal.Last, &o.Term, &o.VoteTerm)
+	persist.Ints(c, &o.Seq, &o.Entries.First, &o.Entries.Last, &o.Removal.First, &o.Removal.Last, &o.Term, &o.FromTerm, &o.VoteTerm)
 }
 
 // Diverged data.

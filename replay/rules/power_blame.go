@@ -137,6 +137,8 @@ func (f *finding) links() []link {
 		return []link{f.reopenedTerm, f.revivedEntry, splitHistory}
 	case slices.Contains(quorumRules, rule), f.reason.Cause == reasons.ForbiddenMove:
 		return []link{f.tookEntry, f.reopenedTerm, f.revivedEntry, splitHistory}
+	case rule == WriteCommits && len(f.v.Machines) > 1: // the second one is a disk operation that hangs
+		return nil
 	case IsLiveness(rule):
 		return []link{splitHistory, f.leftBehind}
 	}

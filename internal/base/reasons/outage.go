@@ -19,6 +19,7 @@ type Outage struct {
 	Entries  catalog.Range `json:"entries,omitzero"`
 	Removal  catalog.Range `json:"removal,omitzero"`
 	Term     uint64        `json:"term,omitempty"`
+	FromTerm uint64        `json:"from_term,omitempty"` // the first forgotten one; Term is the last
 	VoteTerm uint64        `json:"vote_term,omitempty"`
 }
 
@@ -32,6 +33,7 @@ func (p PowerCut) Outage(note *sm.Event) Outage {
 		o.Removal = back
 	}
 	if p.ForgetsTerm() {
+		o.FromTerm = p.Cache.Durable.Term + 1
 		o.Term = p.Had.Term
 	}
 	if p.ForgetsVote() {
@@ -49,7 +51,9 @@ func (o Outage) Forgotten() string {
 	if o.Removal.Last > 0 {
 		all = append(all, "the removal of its old "+entriesIn(o.Removal))
 	}
-	if o.Term > o.VoteTerm {
+	if o.FromTerm < o.Term {
+		all = append(all, fmt.Sprintf("terms %d–%d", o.FromTerm, o.Term))
+	} else if o.Term > o.VoteTerm {
 		all = append(all, fmt.Sprintf("term %d", o.Term))
 	}
 	if o.VoteTerm > 0 {

@@ -12,8 +12,12 @@ import (
 // byUser reports whether a user has taken away what raft relies on. Then the violation is real, but
 // it is no bug in raft.
 func (s *scene) byUser() bool {
-	isTampered := !facts.TamperingAt(s.View).IsZero() || len(facts.SplittingOutages(s.View)) > 0 && !s.breaks(rules.OneVote)
-	return s.Overridden || isTampered || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
+	return s.Overridden || !facts.TamperingAt(s.View).IsZero() || s.followsSplit() || s.filesChanged() || s.forgedBroken() || s.snapshotUnreadable()
+}
+
+// followsSplit reports whether power cuts explain a violation that this package has found. Package rules decides that for its own.
+func (s *scene) followsSplit() bool {
+	return !rules.Known(s.Rule) && len(facts.SplittingOutages(s.View)) > 0
 }
 
 // filesChanged reports whether a user has changed the files of a node that had run before. Raft
