@@ -127,13 +127,27 @@ func (v View) field(node string, f Field) (value string, event int) {
 	return strconv.FormatUint(n, 10), event
 }
 
-// vote is field for the last vote that a node wrote to its disk. Raft writes the term of a vote
-// first, and then the candidate (persistVote). A changed raft may do it the other way around.
+// vote is field for the vote on a node's disk. A write has set it, or a power cut has brought it back.
 func (v View) vote(node string) (value string, event int) {
+	value, event = v.writtenVote(node)
+	for _, cut := range v.powerCuts() {
+		if cut.Node == node && cut.ForgetsVote() {
+			event = max(event, cut.Event)
+		}
+	}
+	return value, event
+}
+
+// writtenVote returns the last vote that a node wrote to its disk, and still has. Raft writes the term of a vote
+// first, and then the candidate (persistVote). A changed raft may do it the other way around.
+func (v View) writtenVote(node string) (value string, event int) {
 	event = -1
 	var later MachineView // the term that it has stored after its last candidate
 	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
 		write := MachineView{m, v.n}
+		if write.isUndone() {
+			continue
+		}
 		if label := catalog.ParseLabel(m.Label()); label.Form == catalog.LabelVoteFor && event < 0 && write.tookEffect() {
 			c, _ := write.LastChange()
 			if value, event = label.Text, c.Event; write.Abandoned() {

@@ -39,6 +39,7 @@ type logView struct {
 	hidden  uint64 // how many earlier indexes are not shown
 
 	snapshots bool // whether any node has one
+	cached    bool // whether any entry is only in a cache
 	cell      int  // width of a cell
 }
 
@@ -47,6 +48,7 @@ func (v *logView) choose(width int) {
 	var term uint64
 	for _, l := range v.lives {
 		v.snapshots = v.snapshots || l.snapshot().Index > 0
+		v.cached = v.cached || v.cacheMark(l, v.LogSpan(l.node.name).Stored) != ""
 		for c := l.entries(); c.next(); {
 			v.indexes = append(v.indexes, c.m.key.Index)
 			term = max(term, c.m.key.Term)
@@ -68,6 +70,9 @@ func (v *logView) choose(width int) {
 	slices.Sort(v.indexes)
 	v.indexes = withGaps(slices.Compact(v.indexes))
 	digits := len(strconv.FormatUint(term, 10)) + 2 // with its marks
+	if v.cached {
+		digits++
+	}
 	if n := len(v.indexes); n > 0 {
 		digits = max(digits, len(strconv.FormatUint(v.indexes[n-1], 10))+1)
 	}
@@ -156,6 +161,9 @@ func (v *logView) print() string {
 		text += fmt.Sprintf("(%d earlier indexes not shown)\n", v.hidden)
 	}
 	text += "[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted"
+	if v.cached {
+		text += "  °1 only cached"
+	}
 	if v.t.Partial() {
 		text += "  ? not recorded"
 	}
@@ -223,26 +231,33 @@ func (v *logView) cells(l lifeView) string {
 	for _, index := range v.indexes {
 		cell := ""
 		if m := l.slot(index); m != nil {
-			cell = mark(MachineView{m, l.n}, index >= conflict || v.leader.life != nil && v.leader.contradicts(m))
+			cell = mark(MachineView{m, l.n}, v.cacheMark(l, index), index >= conflict || v.leader.life != nil && v.leader.contradicts(m))
 		} else if term := l.forgottenTerm(index); term > 0 {
-			cell = "[" + TermText(term) + "]"
+			cell = "[" + v.cacheMark(l, index) + TermText(term) + "]"
 		} else if l.untracked().Has(index) {
 			cell = "? "
 		} else if index <= l.covered() {
 			cell = "-- "
 		}
-		b.WriteString(strings.Repeat(" ", v.cell-len(cell)) + cell)
+		fmt.Fprintf(&b, "%*s", v.cell, cell)
 	}
 	return b.String()
 }
 
-// mark returns an entry's term with the marks of its state: one character before it and one after
-// it.
-func mark(m MachineView, conflict bool) string {
-	before, after := "", " "
+// cacheMark returns what stands before the term of a stored entry that a power cut would take, or else "".
+func (v *logView) cacheMark(l lifeView, index uint64) string {
+	if v.cache(l.node.name).Holds(index, l.snapshot().Index) {
+		return "°"
+	}
+	return ""
+}
+
+// mark returns an entry's term between the marks of its state.
+func mark(m MachineView, cacheMark string, conflict bool) string {
+	before, after := cacheMark, " "
 	switch r := m.role(); {
 	case r >= roleCommitted && r != roleReplaced:
-		before, after = "[", "]"
+		before, after = "["+cacheMark, "]"
 	case r == roleCreated:
 		before = "~"
 	}

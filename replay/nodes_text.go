@@ -84,6 +84,9 @@ func (v View) roleText(n *NodeState) string {
 	if n.Frozen {
 		role += ", frozen"
 	}
+	if v.cache(n.Name).NoSync {
+		role += ", no sync"
+	}
 	if n.Up {
 		role += v.diskNote(n.Name) + v.waitNote(n.Name)
 	}

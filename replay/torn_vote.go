@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/election"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -32,7 +33,7 @@ func (v View) tornVote(n NodeState) string {
 	for write := range v.Recent(catalog.Meta, n.Name, writesBack) {
 		hasFailed = hasFailed || write.Failed()
 		switch label := catalog.ParseLabel(write.Label()); {
-		case write.StateName() != catalog.Done && !write.DoneAnyway():
+		case !write.tookEffect(), write.isUndone():
 		case label.Form == catalog.LabelVoteFor && isTorn:
 			return label.Text
 		case label.Form == catalog.LabelVoteFor:
@@ -42,4 +43,12 @@ func (v View) tornVote(n NodeState) string {
 		}
 	}
 	return ""
+}
+
+// isUndone reports whether a power cut has undone a disk operation.
+func (m MachineView) isUndone() bool {
+	return slices.ContainsFunc(m.view().powerCuts(), func(cut reasons.PowerCut) bool {
+		events := m.events()
+		return cut.Undoes(m.Node(), int(events[len(events)-1]))
+	})
 }

@@ -36,6 +36,11 @@ func (p PowerCut) Entries() (lost catalog.Range, ok bool) {
 	return lost, lost.First <= lost.Last
 }
 
+// Undoes reports whether the cut has undone a write that a node finished at a position.
+func (p PowerCut) Undoes(node string, event int) bool {
+	return node == p.Node && p.Cache.Since <= event && event < p.Event
+}
+
 // Revived returns the entries that are back, because the cut has undone their removal from the end of the log.
 func (p PowerCut) Revived() (back catalog.Range, ok bool) {
 	first := max(min(p.Cache.From, p.Had.End.Index+1), p.Snapshot.Index+1)

@@ -35,6 +35,13 @@ type Progress struct {
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
 	Decider *replay.Machine // the disk write that made the majority, or nil
+
+	SkipsSync bool       // the leader's write goes or went to its cache
+	Weak      WeakCopies // now
+	Synced    []string   // the voters with a durable copy at Safe, if there were weak copies until then
+	Flusher   string     // the node whose flush has made it safe, or ""
+
+	HasLostMajority bool // a power cut has taken a copy, and the others are no majority
 }
 
 // ProgressOf returns the progress of a write or a configuration change. ok is false for other machines.
@@ -53,6 +60,7 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 		p.Leader = p.Entry.Node() // a handler can forward a write
 	}
 	p.Voters = len(v.Voters(p.Leader))
+	p.SkipsSync = CacheOf(v, p.Leader).NoSync
 	if p.Answered {
 		p.Ended = Milestone{true, call.Since()}
 	}
@@ -71,6 +79,9 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 // followEntry sets the milestones of an entry, from its copies in all lives of all nodes.
 func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.Stored = entered(entry, catalog.Stored)
+	if event, _, ok := entry.Entered(catalog.EntryStored); ok {
+		p.SkipsSync = CacheOf(v.Timeline().At(event), p.Leader).NoSync
+	}
 	for c := range copiesOf(v, entry) {
 		if c.Node() != p.Leader || wasSent(v, c) {
 			p.Sent.Reached = true

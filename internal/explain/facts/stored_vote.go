@@ -38,7 +38,7 @@ const (
 	VoteNotLoaded // a long run keeps only the newest writes in memory
 )
 
-// StoredVoteOf returns what the finished writes have left on a node's disk.
+// StoredVoteOf returns what the finished writes have left on a node's disk, or in its cache.
 func StoredVoteOf(v replay.View, node string) StoredVote {
 	var s StoredVote
 	forgedAt := lastForge(v, node)
@@ -61,7 +61,7 @@ func StoredVoteOf(v replay.View, node string) StoredVote {
 		}
 
 		switch label := catalog.ParseLabel(write.Label()); {
-		case !tookEffect(write):
+		case !tookEffect(write), DurabilityOf(v, write) == Forgotten:
 		case label.Form == catalog.LabelVoteTerm && s.Candidate != "":
 			s.GivenIn = label.Term
 		case label.Form == catalog.LabelVoteTerm && s.Term == 0:
