@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -17,6 +18,9 @@ func Brief(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	if e.Type == sm.Command {
 		return briefNetwork(recorded.At(v.Timeline(), i).Done())
+	}
+	if note, ok := reasons.ParseCacheNote(&e); ok {
+		return cacheLine(v.Timeline(), i, note)
 	}
 	m, then := v.Machine(e.Machine), v.Timeline().At(i+1)
 	if !m.Known() {
@@ -47,7 +51,7 @@ func Brief(v replay.View, i int) string {
 		return m.Node() + " removes its " + spanWords(m)
 	case kind != catalog.Entry || then.Node(m.Node()).Role != catalog.Leader: // what a follower does decides nothing
 	case state == catalog.Stored:
-		return "entry " + indexOf(m) + " is on " + m.Node() + "'s disk"
+		return "entry " + indexOf(m) + " is" + nodeMedium(then, m.Node()).of(m.Node())
 	case state == catalog.Committed:
 		return m.Node() + " commits entry " + indexOf(m)
 	}
@@ -63,7 +67,7 @@ func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 	case state == catalog.Leader:
 		return m.Node() + " becomes leader"
 	case EndOf(state) != "":
-		return m.Node() + " " + EndOf(state)
+		return m.Node() + " " + endWords(m, state)
 	case m.Kind().StateName(e.From) == catalog.Leader:
 		return m.Node() + " steps down"
 	}

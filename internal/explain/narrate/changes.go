@@ -42,6 +42,10 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 		text = tracedMove(m)
 	case e.Machine != m.ID() && t.Partial():
 		text = m.Node() + "'s recording begins again, and does not show " + entry
+	case isEntry && facts.IsAmidPowerCut(v, m.Node()) && facts.IsForgotten(v, c.Of):
+		text = m.Node() + " lost " + entry + " in a power cut"
+	case isEntry && facts.IsAmidPowerCut(v, m.Node()):
+		text = "a power cut left " + entry + diskMedium.of(m.Node())
 	case e.Machine != m.ID(): // a new life began
 		text = m.Node() + " no longer has " + entry + " on its disk"
 	case e.Type == sm.Abandoned && t.Joined():
@@ -51,7 +55,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	case e.Type == sm.Closed:
 		text = name + " ended as " + state
 	case isEntry && e.Type == sm.Born && m.StateName() == catalog.Stored:
-		text = m.Node() + " found " + entry + " on its disk"
+		text = m.Node() + " found " + entry + entryMedium(v, m.Node(), index).inIts()
 	case isEntry && move != "":
 		text = fmt.Sprintf(move, m.Node(), entry)
 	case e.Type != sm.Born:
@@ -80,6 +84,9 @@ func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []repl
 		}
 	}
 	text := node + "'s " + strings.Join(parts, ", its ")
+	if facts.IsAmidPowerCut(after, node) {
+		text += " in a power cut"
+	}
 	if was := before.Node(node).Life; was != after.Node(node).Life {
 		switch {
 		case was == 0:

@@ -138,6 +138,8 @@ func diskHeals(c grammar.Disk) string {
 	switch c.Only {
 	case grammar.DiskFull:
 		return diskFull(c.Node, false)
+	case grammar.DiskNoSync:
+		return syncsAgain(c.Node)
 	case grammar.DiskUnreadable:
 		return unreadable(c.Node, "")
 	}

@@ -63,7 +63,7 @@ func doing(v replay.View, node string) Activity {
 	case snapshot.Leaving:
 		return Activity{"receiving " + snapshot.Amount(), snapshot.Step.Machine}
 	case disk.Known():
-		return Activity{diskText(disk), disk.Machine}
+		return Activity{diskText(v, disk), disk.Machine}
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
 	}
@@ -151,7 +151,7 @@ func newestOpen(v replay.View, n replay.NodeState, kind *sm.Kind) (m replay.Mach
 }
 
 // diskText says what the disk is doing, or that a user holds the operation.
-func diskText(m replay.MachineView) string {
+func diskText(v replay.View, m replay.MachineView) string {
 	work := workOf(m)
 	object := work.Object.String()
 	switch r, isRange := catalog.ParseRange(m.Subject()); {
@@ -166,7 +166,7 @@ func diskText(m replay.MachineView) string {
 	if m.IsHeld() {
 		return work.NounOf(object) + " held"
 	}
-	return work.Doing + " " + object + work.Place
+	return work.Doing + " " + object + destination(v, m)
 }
 
 // awaitsFollowers says whose answers the leader needs to commit its next entry. It names only

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,7 +27,7 @@ func Coming(v replay.View, n int) []Next {
 	if v.Timeline().Partial() {
 		return recordedNext(v, n)
 	}
-	c := coming{v: v, most: n}
+	c := coming{v: v, most: n, flushes: facts.Flushes(v)}
 	pending := v.Pending()
 	if isAboutToSend(v) {
 		c.sends(pending)
@@ -36,6 +37,9 @@ func Coming(v replay.View, n int) []Next {
 			break // under load, thousands of operations are pending
 		}
 		if r := c.result(p); r.what != "" {
+			if p.Known() {
+				c.flushesBy(p.Due)
+			}
 			c.add(p.Due, p.Machine, r)
 		}
 	}
@@ -70,19 +74,21 @@ type coming struct {
 	out  []Next
 	most int
 	last result // the newest of out
+
+	flushes []facts.Flush // that are not in out
 }
 
 // result says what happens, and where. Equal results on several nodes make one sentence.
 type result struct {
-	what   string
-	nodes  []string // may be empty
-	onDisk bool     // on the disks of the nodes
+	what  string
+	nodes []string // may be empty
+	place string   // "disk" or "cache", if it happens there
 }
 
 func (r result) text() string {
 	switch {
-	case r.onDisk:
-		return r.what + " " + possessive(r.nodes) + human.Pick(len(r.nodes), " disk", " disks")
+	case r.place != "":
+		return r.what + " " + possessive(r.nodes) + " " + human.Pick(len(r.nodes), r.place, r.place+"s")
 	case len(r.nodes) > 0:
 		return r.what + " " + List(r.nodes)
 	}
@@ -91,7 +97,7 @@ func (r result) text() string {
 
 func (c *coming) add(at sm.Time, m *replay.Machine, r result) {
 	newest := len(c.out) - 1
-	same := r.what == c.last.what && r.onDisk == c.last.onDisk && c.out[newest].At == at
+	same := r.what == c.last.what && r.place == c.last.place && c.out[newest].At == at
 	switch {
 	case same:
 		for _, node := range r.nodes {

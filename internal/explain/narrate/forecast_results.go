@@ -31,32 +31,33 @@ func (c *coming) result(p replay.Pending) result {
 func (c *coming) done(m replay.MachineView) result {
 	node := []string{m.Node()}
 	first, last, _ := m.Range()
+	to := writeMedium(c.v, m)
 	switch kind := m.Kind().Model(); kind {
 	case catalog.Append:
-		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " on", node, true}
+		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + to.in, node, to.noun}
 	case catalog.Truncate, catalog.Compact:
-		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " removed from", node, true}
+		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " removed from", node, to.noun}
 	case catalog.Meta:
-		return stored(m)
+		return stored(m, to)
 	case catalog.Snapshot:
 		return result{what: m.Node() + "'s " + covering(m) + " is on its disk"}
 	case catalog.Restore:
 		return result{what: m.Node() + " finishes " + workOf(m).Doing + " its " + covering(m)}
 	case catalog.Entry:
-		return result{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, false}
+		return result{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, ""}
 	}
 	return result{what: Named(m) + " continues"}
 }
 
 // stored returns the result of a write of the term or the vote.
-func stored(m replay.MachineView) result {
+func stored(m replay.MachineView, to medium) result {
 	switch label := metaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
-		return result{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is on its disk"}
+		return result{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is" + to.inIts()}
 	case catalog.LabelVoteTerm:
-		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
+		return result{what: "the term of " + m.Node() + "'s vote is" + to.inIts()}
 	}
-	return result{clipLabel(m.Label()) + " is on", []string{m.Node()}, true}
+	return result{clipLabel(m.Label()) + " is" + to.in, []string{m.Node()}, to.noun}
 }
 
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is
@@ -75,13 +76,13 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if facts.Is(m, catalog.AppendRPC) {
 		first, last, ok := carried(m)
 		if ok {
-			return result{Entries(first, last) + sentOfTerm(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, false}
+			return result{Entries(first, last) + sentOfTerm(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, ""}
 		}
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
 			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
 		}
 	}
-	return result{messageWords(m) + " reaches", []string{to}, false}
+	return result{messageWords(m) + " reaches", []string{to}, ""}
 }
 
 // isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
@@ -132,9 +133,9 @@ func (c *coming) answer(m replay.MachineView) result {
 	case kind == catalog.InstallRPC && state == catalog.Done:
 		return result{what: learns + " has installed its snapshot"}
 	case kind == catalog.VoteRPC && state == catalog.Done:
-		return result{to + "'s vote reaches", []string{from}, false}
+		return result{to + "'s vote reaches", []string{from}, ""}
 	case kind == catalog.VoteRPC && state == catalog.Rejected:
 		return result{what: learns + " does not vote for it"}
 	}
-	return result{to + "'s answer reaches", []string{from}, false}
+	return result{to + "'s answer reaches", []string{from}, ""}
 }

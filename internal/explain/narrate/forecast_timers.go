@@ -3,6 +3,7 @@ package narrate
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -30,6 +31,7 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	if n := c.v.RunningClients(); n > 0 {
 		c.say(nil, human.Pick(n, "the client", "one of the clients"), " in the background sends its next request")
 	}
+	c.flushesBy(math.MaxInt64)
 	if len(c.out) == before && !held {
 		c.heartbeats()
 	}
@@ -134,7 +136,7 @@ func (c *coming) retries(pending []replay.Pending) {
 		m := c.v.Of(p.Machine)
 		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
 			leader, peer := endsOf(m)
-			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, false})
+			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, ""})
 		}
 	}
 	for _, peer := range c.v.Nodes() {

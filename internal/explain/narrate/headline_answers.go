@@ -133,7 +133,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 			}
 			return found(what + " was applied, and the FSM returned an error" + stuck.ByUser(v.Of(o.Entry)))
 		}
-		return found(what + " was applied" + but)
+		return withRisk(v, found(what+" was applied"+but), o.Entry)
 	case replay.FateCommitted:
 		return found(what+" is committed"+but, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost."))
 	case replay.FateTruncated:

@@ -75,7 +75,7 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 		}
 		return text
 	case facts.IsIn(own, catalog.Stored):
-		text := node + " had " + index + " on its disk, but did not know that it was committed. " + whyUntold(v, node)
+		text := node + " had " + index + entryMedium(v, node, facts.IndexOf(own.Machine)).inIts() + ", but did not know that it was committed. " + whyUntold(v, node)
 		if _, backsOff := v.Paused(node); backsOff || v.CutOff(node) {
 			return JoinSentences(text, whyBehind(v, node))
 		}

@@ -51,7 +51,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case o.Told == catalog.ToldOK && o.IsGone():
 		f = found(what + " is lost, although the client was told ok")
 	case o.Told == catalog.ToldOK:
-		f = succeeded(v, m, what, o, path)
+		f = withRisk(v, succeeded(v, m, what, o, path), o.Entry)
 	default:
 		f = withBlocker(path, refused(v, m, what, o), o)
 	}
@@ -197,7 +197,7 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	switch entry.StateName() {
 	case catalog.Created:
 		disk := newestEffect(v, entry, catalog.Append, "")
-		return found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own disk. Then it sends it to the other nodes.")
+		return found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own "+nodeMedium(v, node).noun+". Then it sends it to the other nodes.")
 	case catalog.Stored:
 		return quorumFinding(v, entry, what)
 	case catalog.Committed, catalog.Applying:

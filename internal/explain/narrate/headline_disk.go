@@ -11,7 +11,13 @@ import (
 
 // diskFinding describes one operation of a disk.
 func diskFinding(v replay.View, m replay.MachineView) finding {
-	a, node := actionOf(m), m.Node()
+	f := diskStateFinding(v, m)
+	f.More = Durability(v, m)
+	return f
+}
+
+func diskStateFinding(v replay.View, m replay.MachineView) finding {
+	a, node := actionOf(v, m), m.Node()
 	did := node + " " + a.Did + " " + a.What()
 	reason, _, _ := m.Failure()
 	switch state := m.StateName(); {
@@ -35,7 +41,7 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		f = found("You hold " + node + "'s " + workOf(m).NounOf(heldObject(v, m)))
 	}
 	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
-		f.Why = "Its disk is still busy " + working(other) + "."
+		f.Why = "Its disk is still busy " + working(v, other) + "."
 	}
 	return f
 }
@@ -59,8 +65,8 @@ func fileAfter(m replay.MachineView) string {
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".
-func working(m replay.MachineView) string {
-	a := actionOf(m)
+func working(v replay.View, m replay.MachineView) string {
+	a := actionOf(v, m)
 	return a.Doing + " " + a.What()
 }
 

@@ -111,7 +111,7 @@ func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
 		f.Why = cmp.Or(f.Why, began+" If a majority would vote for it, it starts a real election, of "+term+".")
 		return f
 	case !slices.ContainsFunc(b.Votes, func(x facts.Vote) bool { return x.Request.Known() }):
-		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote"+nodeMedium(v, node).toShort()+". Then it asks the others for their votes.")
 	case b.IsLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
@@ -171,7 +171,11 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	case m.Open() && facts.IsPreVote(m):
 		return found(to + " is deciding whether it would vote for " + from + term)
 	case m.Open():
-		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
+		why := "It writes its vote to disk before it answers, so that it cannot vote twice in a term."
+		if nodeMedium(v, to) == cacheMedium {
+			why = "It only writes its vote to its cache, so after a power cut it can vote twice in a term."
+		}
+		return found(to+" is deciding whether to vote for "+from+term, why)
 	}
 	f := found(to + " " + voteWords(m, inPast) + term)
 	if m.StateName() == catalog.Rejected {

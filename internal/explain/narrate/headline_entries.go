@@ -44,12 +44,16 @@ func afterWrongApply(entry replay.MachineView) string {
 // entryFinding describes a log entry on one node.
 func entryFinding(v replay.View, m replay.MachineView) finding {
 	node, entry := m.Node(), "entry "+indexOf(m)
+	if facts.IsForgotten(v, m.Machine) {
+		return found(node+" lost "+entry+" in a power cut", "It had only cached it.")
+	}
+
 	switch m.StateName() {
 	case catalog.Created:
 		if m.Abandoned() {
 			return found(wentDown(m) + " before it had stored " + entry)
 		}
-		return found(node + " is writing " + entry + " to disk" + butUser(newestEffect(v, m, catalog.Append, "")))
+		return found(node + " is writing " + entry + nodeMedium(v, node).toShort() + butUser(newestEffect(v, m, catalog.Append, "")))
 	case catalog.Stored:
 		return uncommittedFinding(v, m, human.Capital(entry))
 	case catalog.Committed:
@@ -60,9 +64,10 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Applying:
 		return found(node + " is applying " + entry)
 	case catalog.Applied:
-		return found(node+" "+hasApplied(m, entry), afterWrongApply(m))
+		return withRisk(v, found(node+" "+hasApplied(m, entry), afterWrongApply(m)), m.Machine)
 	case catalog.Truncated:
 		f := found(node + " removed its " + entry)
+		f.More = Durability(v, m.RemovedBy())
 		f.Entry = m.Machine
 		return f
 	case catalog.Compacted:
@@ -82,6 +87,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 // uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
 func uncommittedFinding(v replay.View, m replay.MachineView, entry string) finding {
 	node := m.Node()
+	there := entryMedium(v, node, facts.IndexOf(m.Machine)).of(node)
 	switch v.Fate(m.Machine) {
 	case replay.FateCommitted, replay.FateApplied:
 		if m.Open() {
@@ -91,7 +97,7 @@ func uncommittedFinding(v replay.View, m replay.MachineView, entry string) findi
 	case replay.FateUnknown:
 		return found(entry+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
 	case replay.FateLost:
-		return found(entry+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+		return found(entry+" is"+there+", but it is lost", "An entry that conflicts with it is committed.")
 	}
-	return found(entry + " is on " + node + "'s disk. It is " + election.Undecided(facts.SafetyOf(v, m.Machine).Risk))
+	return found(entry + " is" + there + ". It is " + election.Undecided(facts.SafetyOf(v, m.Machine).Risk))
 }

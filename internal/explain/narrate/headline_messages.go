@@ -36,7 +36,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
-		return found(to+" has not read "+what+" yet", to+" is still "+working(facts.BlockerOf(v, to).Disk)+".")
+		return found(to+" has not read "+what+" yet", to+" is still "+working(v, facts.BlockerOf(v, to).Disk)+".")
 	case state == catalog.Sent:
 		return found(what + " " + is + " on the way to " + to + ByUser(m))
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
@@ -191,7 +191,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	case facts.Is(disk, catalog.Restore):
 		f.More = "It is loading the snapshot into its FSM" + butUser(disk) + "."
 	default:
-		f.More = "It is " + working(disk) + butUser(disk) + "."
+		f.More = "It is " + working(v, disk) + butUser(disk) + "."
 	}
 	return f
 }

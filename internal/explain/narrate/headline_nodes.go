@@ -19,6 +19,12 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		return recoveryFinding(v, m)
 	case state == catalog.Unseen:
 		return found(unseenWords(m), "It was "+roleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
+	case PowerLoss(v, m) != "":
+		f := found(node + " lost power")
+		f.More = PowerLoss(v, m)
+		return f
+	case state == catalog.Crashed && endsByPowerCut(m):
+		return found(node + " lost power" + cacheAtEnd(v, m))
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {
 			return found(node+" cannot start: "+cause+facts.TamperingBeforePanic(v, m).Postscript(), rule)
@@ -26,7 +32,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		if why := whyEnded(v, m); why != "" {
 			return found(node+" crashed", human.Sentence(human.Capital(why)))
 		}
-		return found(node+" crashed", "What is on its disk survives. Everything in its memory is gone.")
+		return found(node+" crashed"+cacheAtEnd(v, m), "What is on its disk survives. Everything in its memory is gone.")
 	case state == catalog.Stopped, m.Abandoned():
 		return found(node + " was shut down")
 	case state == catalog.Alone:
@@ -70,7 +76,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	case catchingUp(v, n) != "":
 		f.More = "It is " + catchingUp(v, n) + "."
 	case disk.Known():
-		f.More = "It is " + working(disk) + butUser(disk) + "."
+		f.More = "It is " + working(v, disk) + butUser(disk) + "."
 	case v.CutOff(node):
 		f.More = "It is cut off."
 	case state == catalog.Leader && full:
@@ -79,6 +85,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		f.More = "It is waiting for other nodes to store its entries."
 	case entry.Known():
 		f.More = "It is applying entry " + indexOf(entry) + " of " + itoa(n.Commit) + ByUser(entry) + "."
+	case f.More == "":
+		f.More = Around("It has not synced ", CacheContents(v, node), ".")
 	}
 	return f
 }

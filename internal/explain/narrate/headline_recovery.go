@@ -21,7 +21,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 		return f
 	case catalog.Start:
 		if disk := facts.BlockerOf(v, node).Root; disk.Known() {
-			return found("Restoring the backup is waiting for "+node+"'s disk"+ByUser(disk), node+" is "+working(disk)+". Meanwhile, it takes no writes.")
+			return found("Restoring the backup is waiting for "+node+"'s disk"+ByUser(disk), node+" is "+working(v, disk)+". Meanwhile, it takes no writes.")
 		}
 		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
 	}

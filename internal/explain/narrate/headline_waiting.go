@@ -104,7 +104,7 @@ func whereStored(v replay.View, entry *replay.Machine) string {
 	if len(nodes) == 0 {
 		return ""
 	}
-	return "Entry " + indexOf(v.Of(entry)) + " is on " + possessive(nodes) + human.Pick(len(nodes), " disk.", " disks.")
+	return "Entry " + indexOf(v.Of(entry)) + " is" + placesOf(v, nodes, facts.IndexOf(entry)) + "."
 }
 
 // owned is choice for something that each node has: "n2's disk", "n2's or n3's disk", "2 of 3 disks".

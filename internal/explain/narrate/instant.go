@@ -94,6 +94,7 @@ var passes = [...]func(*scene){
 	(*scene).describeRetransmissions,
 	(*scene).describeInterventions,
 	(*scene).describeDiskFaults,
+	(*scene).describeCaches,
 	(*scene).describeLives,
 	(*scene).describeShutdowns,
 	(*scene).describeRoles,

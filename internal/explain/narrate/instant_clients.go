@@ -44,7 +44,8 @@ func (s *scene) describeWriteOK(c *change) {
 		s.say(rankAnswer, "the client of ", called(c.m), " gets the FSM's error ", QuoteProgram(err))
 		return
 	}
-	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why)
+	unsafe, _ := whyUnsafe(s.after, o.Entry)
+	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why, Around(". ", unsafe, ""))
 }
 
 // readAnswer gives the result of a read, and what the node checked before it answered.
@@ -65,7 +66,7 @@ func (s *scene) readAnswer(c *change) string {
 		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
 			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + called(write)
 		}
-		if !facts.TrustsCommits(s.after) {
+		if facts.IsTampered(s.after) {
 			return text + ": VerifyLeader has succeeded"
 		}
 		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"

@@ -87,7 +87,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 		if facts.Truncation(s.after, f.m).Known() { // the removed entries had the same indexes
 			stored = f.from + "'s " + stored
 		}
-		s.say(rankCommit, node, " has ", stored, " on its disk and answers ", f.from, "; the same message told it that ", news,
+		s.say(rankCommit, node, " has ", stored, s.medium(a).inIts(), " and answers ", f.from, "; the same message told it that ", news,
 			", so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
@@ -107,10 +107,15 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	earlier := confirmed(s.before, node, last)
 	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
 	own := s.first(catalog.Append, node, catalog.Done)
+	weak := countedWeakly(s.after, node, last)
 	switch although := brokenCommit(s.after, node, last); {
 	case although != "":
 		s.important = true
 		s.say(rankCommit, node, " commits ", what, andApplies, ", although ", although, facts.TamperingAt(s.after).Postscript())
+	case weak != "" && n > 1:
+		s.important = true
+		s.say(rankCommit, node, " commits ", what, ": it counts a majority", quorumShare(s.after, node, confirmed(s.after, node, last)),
+			", but ", weak, older, s.afterCommit(node, applies))
 	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
@@ -123,7 +128,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	case own != nil && n == 1:
 		own.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, andApplies, older)
+		s.say(rankCommit, node, " has ", what, s.medium(own).inIts(), ", and is a majority by itself: it commits ", it, andApplies, older)
 	default:
 		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, andApplies, older)
 	}

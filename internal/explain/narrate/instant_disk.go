@@ -23,7 +23,7 @@ func (s *scene) describeDisk() {
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Stored)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.before, c.m)+" to its disk"), because(c), kept(c.m))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.before, c.m)+s.medium(c).toIts()), because(c), kept(s.after, c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
@@ -42,7 +42,7 @@ func (s *scene) describeDisk() {
 		}
 		switch {
 		case c.done:
-			s.say(rankDiskDone, c.node, " has dropped ", what, why)
+			s.say(rankDiskDone, c.node, " has dropped ", what, withoutSync(s.after, c.m), why)
 		case c.failed:
 			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
 		case c.born:
@@ -87,7 +87,7 @@ func (s *scene) describeStored(c *change) {
 // onDisk says that a write of entries is done: "entries 4–6 are on n1's disk".
 func onDisk(v replay.View, append replay.MachineView) string {
 	first, last, _ := append.Range()
-	return entriesOnAre(v, append.Node(), first, last, "is", "are") + " on " + append.Node() + "'s disk"
+	return entriesOnAre(v, append.Node(), first, last, "is", "are") + writeMedium(v, append).of(append.Node())
 }
 
 // nodesOrVoters is " nodes" if every node votes, else " voters".
@@ -138,9 +138,9 @@ func (s *scene) describeDispatch(c *change) {
 	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
 	switch leads := s.leads(c.node); {
 	case !leads || len(labels) == 0:
-		s.say(rankDiskBegun, c.node, " ", begins, spanOn(s.after, c.m), " to disk", due)
+		s.say(rankDiskBegun, c.node, " ", begins, spanOn(s.after, c.m), s.medium(c).toShort(), due)
 	case len(labels) == 1:
-		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it to disk", due)
+		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it", s.medium(c).toShort(), due)
 	default:
 		const listed = 3
 		which := ""
@@ -148,7 +148,7 @@ func (s *scene) describeDispatch(c *change) {
 			which = " (" + List(labels) + ")"
 		}
 		s.say(rankDiskBegun, c.node, " appends ", strconv.Itoa(len(labels)), " requests", which, " to its log together as ", what, " of term ", itoa(term),
-			" and ", begins, "them to disk", due)
+			" and ", begins, "them", s.medium(c).toShort(), due)
 	}
 }
 
@@ -166,16 +166,19 @@ func article(label string) string {
 }
 
 // kept names the entries of a failed write that are on the disk anyway.
-func kept(append replay.MachineView) string {
+func kept(v replay.View, append replay.MachineView) string {
 	n := append.Number(catalog.AttrWrote)
 	first, last, ok := append.Range()
 	if n == 0 || !ok {
 		return ""
 	}
+
+	m := writeMedium(v, append)
+	there := m.in + " the " + m.noun
 	if append.DoneAnyway() {
-		return "; raft does not know that " + EntriesAre(first, last, "is", "are") + " on the disk"
+		return "; raft does not know that " + EntriesAre(first, last, "is", "are") + there
 	}
-	return "; but " + Entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
+	return "; but " + Entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + there + ", which raft does not know"
 }
 
 // hasOtherWork reports whether the disk of an operation has another one. A snapshot can also wait for its bytes.

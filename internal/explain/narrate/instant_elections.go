@@ -40,7 +40,7 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 	text += s.asked(c.node)
 	if e := s.first(catalog.Election, c.node, ""); e != nil && e.born {
 		e.described = true
-		text += ". " + firstStep(e, s.after.Node(c.node).Term)
+		text += ". " + s.firstStep(e, s.after.Node(c.node).Term)
 		if e.entered(catalog.Voting) {
 			text += s.markTermWrite(c.node)
 		}
@@ -60,12 +60,12 @@ func (s *scene) asked(node string) (because string) {
 }
 
 // firstStep says what the candidate does first.
-func firstStep(e *change, term uint64) string {
+func (s *scene) firstStep(e *change, term uint64) string {
 	switch {
 	case e.entered(catalog.PreVoting) && e.entered(catalog.Voting):
-		return "Its own vote is a majority, so it writes that term to its disk immediately"
+		return "Its own vote is a majority, so it writes that term" + s.medium(e).toIts() + " immediately"
 	case e.entered(catalog.Voting):
-		return "It writes that term to its disk, then asks the others for their votes"
+		return "It writes that term" + s.medium(e).toIts() + ", then asks the others for their votes"
 	}
 	return "It asks the others whether they would vote for it, and stays in term " + itoa(term) + " until a majority would"
 }
@@ -102,7 +102,7 @@ func (s *scene) describeElections() {
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
 		b := facts.CountRound(s.after, c.m, catalog.PreVoteRPC)
 		s.say(rankRole, c.node, " would get ", voteShare(b), " votes, ", grantedBy(b), ", so it raises its term to ",
-			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
+			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that", s.medium(c).toIts(), " before it asks for real votes", s.markTermWrite(c.node))
 	})
 	s.cover(catalog.Election, "", catalog.Lost, func(c *change) {
 		s.say(rankRole, c.node, " gives up its election for ", c.m.Subject())

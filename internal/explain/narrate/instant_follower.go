@@ -92,7 +92,7 @@ func (s *scene) describeStores(c *change) {
 		s.say(rankDiskBegun, to, matchWords(s.after, c, from), partlyWords(s.after, c, what, begins), follows, s.withFault(a, false))
 		return
 	}
-	s.say(rankDiskBegun, to, begins, what, " from ", from, " to disk", follows, s.withFault(a, false))
+	s.say(rankDiskBegun, to, begins, what, " from ", from, s.medium(c).toShort(), follows, s.withFault(a, false))
 }
 
 // matchWords says that the logs are equal up to the new entries.
@@ -108,9 +108,9 @@ func matchWords(v replay.View, c *change, from string) string {
 func partlyWords(v replay.View, c *change, what, begins string) string {
 	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
 		first, _, _ := carried(c.m)
-		return " and has " + Entries(first, first+all-fresh-1) + " too" + byTerm(v, c.from, first, first+all-fresh-1, c.to) + ", so it writes only " + what + " to disk"
+		return " and has " + Entries(first, first+all-fresh-1) + " too" + byTerm(v, c.from, first, first+all-fresh-1, c.to) + ", so it writes only " + what + nodeMedium(v, c.node).toShort()
 	}
-	return ", so " + c.node + begins + what + " to disk"
+	return ", so " + c.node + begins + what + nodeMedium(v, c.node).toShort()
 }
 
 // describeNewTerm describes a request with a newer term. The follower writes the term first.
@@ -127,7 +127,7 @@ func (s *scene) describeNewTerm(c *change) {
 	if !slices.Contains(s.stepped, to) {
 		who += " hears from " + from + " as leader of term " + c.digits(catalog.AttrTerm) + ", newer than its own term " + itoa(s.before.Node(to).Term) + ": it"
 	}
-	s.say(rankArrived, who, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+	s.say(rankArrived, who, writesWords(meta), "that term", s.medium(meta).toIts(), " before it answers", s.withFault(meta, false))
 }
 
 // markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.

@@ -57,7 +57,7 @@ func (s *scene) describeLives() {
 func (c *change) ends() string {
 	for _, m := range c.moves {
 		if end := EndOf(m.state); end != "" {
-			return end
+			return endWords(c.m, m.state)
 		}
 	}
 	return ""
@@ -100,11 +100,11 @@ func (s *scene) describeEnd(c *change, how string) {
 	text := c.node + ", " + was + ", " + how
 	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && c.entered(catalog.Crashed) {
 		m.described = true
-		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+" to its disk") + inBrackets(because(m)) +
+		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+s.medium(c).toIts()) + inBrackets(because(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
 	} else if at := s.crashAt(c); at != "" {
 		text += at
-	} else if why := c.text(catalog.AttrReason); why != "" {
+	} else if why := c.text(catalog.AttrReason); why != "" && !endsByPowerCut(c.m) {
 		text += ", because " + clipReason(why)
 	}
 	var writing, lost []string
@@ -133,7 +133,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if len(lost) > 0 && s.failed(catalog.Meta, c.node) == nil {
 		text += ", and " + List(lost) + " ends with it"
 	}
-	s.say(rankLife, text, facts.TamperingBeforePanic(s.after, c.m).Postscript(), s.holdsEnd(c.node))
+	s.say(rankLife, text, facts.TamperingBeforePanic(s.after, c.m).Postscript(), cacheAtEnd(s.after, c.m), s.holdsEnd(c.node))
 }
 
 // holdsEnd says what becomes of the held messages of a life that has ended.
@@ -209,9 +209,9 @@ func (s *scene) describeStart(c *change) {
 		if single {
 			which = "whether that is committed"
 		}
-		text += ", as follower, and finds " + found + " on its disk; it must learn again " + which
+		text += ", as follower, and finds " + found + loadedFrom(s.after, c.node) + "; it must learn again " + which
 	} else {
-		text += ", as follower: all it still knows is what is on its disk"
+		text += ", as follower: all it still knows is what is" + loadedFrom(s.after, c.node)
 	}
 	s.firstTerm(c.node)
 	if at, ok := c.attr(catalog.AttrSnapshot); ok { // otherwise, its restore has a clause of its own
@@ -237,7 +237,7 @@ func (s *scene) describeLoaded() {
 		if found != "entry 1" {
 			label = ""
 		}
-		s.say(rankLife, c.node, " finds ", found, label, " on its disk", s.firstTerm(c.node))
+		s.say(rankLife, c.node, " finds ", found, label, loadedFrom(s.after, c.node), s.firstTerm(c.node))
 	})
 }
 
@@ -262,7 +262,7 @@ func (s *scene) crashAt(c *change) string {
 		if o.m.DoneAnyway() {
 			when = " right after"
 		}
-		return when + " its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o)
+		return when + " its disk is done with " + diskDoing(s.after, o.m) + withoutSync(s.after, o.m) + afterRestart(o)
 	}
 	return ""
 }

@@ -74,7 +74,7 @@ func (s *scene) describeConfirmed(c *change) {
 		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to ", listOn(s.after, from, []uint64{c.num(catalog.AttrPrevIndex)}), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
-	text := to + " confirms to " + from + " that it has " + Entries(first, last) + sentOfTerm(s.after, c.m) + byTerm(s.after, from, first, last, to) + " on its disk"
+	text := to + " confirms to " + from + " that it has " + Entries(first, last) + sentOfTerm(s.after, c.m) + byTerm(s.after, from, first, last, to) + confirmedIn(s.after, from, to, last)
 	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, last)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
@@ -86,6 +86,8 @@ func (s *scene) describeConfirmed(c *change) {
 		had := len(countedVoters(s.before, from, confirmed(s.before, from, last)))
 		if completes := had < have && have == majority.Of(n); completes {
 			text += ", which makes a majority, " + outOf(have, n)
+		} else if len(weakCopiesAt(s.after, from, last).Forgotten) > 0 {
+			text += ": " + from + " counts " + outOf(have, n) + " for entry " + itoa(last)
 		} else {
 			text += ": " + outOf(have, n) + " have entry " + itoa(last)
 		}

@@ -12,15 +12,15 @@ func (s *scene) describeMeta(c *change) {
 	if !c.done {
 		switch {
 		case c.failed:
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+" to its disk"), because(c), withoutVote(s.after, c))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+s.medium(c).toIts()), because(c), withoutVote(s.after, c))
 		case c.born:
-			s.say(rankDiskBegun, c.node, writesWords(c), what, " to its disk", s.withFault(c, false))
+			s.say(rankDiskBegun, c.node, writesWords(c), what, s.medium(c).toIts(), s.withFault(c, false))
 		default:
 			s.say(rankDiskBegun, s.diskBegins(c), "write ", what)
 		}
 		return
 	}
-	text := c.node + " has " + what + " on its disk"
+	text := c.node + " has " + what + s.medium(c).inIts()
 	cause := s.cause(c, catalog.Persists)
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
@@ -40,10 +40,10 @@ func (s *scene) describeMeta(c *change) {
 		}
 		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
 	case isOwnVote && !cause.Open():
-		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
+		s.say(rankVote, c.node, " has its vote for itself", s.medium(c).inIts(), ", but too late: that election is over")
 	case isOwnVote:
 		b := facts.CountRound(s.after, cause, catalog.VoteRPC)
-		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", voteShare(b), " votes and needs ", votesNeeded(b))
+		s.say(rankVote, c.node, " has its vote for itself", s.medium(c).inIts(), ": it has ", voteShare(b), " votes and needs ", votesNeeded(b))
 	default:
 		s.say(rankDiskDone, text)
 	}

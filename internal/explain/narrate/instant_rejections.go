@@ -90,7 +90,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(colonReason(facts.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
-		why += kept(a.m)
+		why += kept(s.after, a.m)
 	}
 	return why
 }

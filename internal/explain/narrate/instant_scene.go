@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -23,6 +24,8 @@ type scene struct {
 	clauses   []clause
 	stepped   []string // nodes whose clause already says which newer term they follow
 	important bool     // the next clause is important, see clause
+
+	cacheNotes []cacheNote // they are not among the events
 }
 
 // change is what happened to one machine.
@@ -60,7 +63,11 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 		e := t.Event(i)
 		switch e.Type {
 		case sm.Violation, sm.Log, sm.Note:
-			s.events = append(s.events, e)
+			if note, ok := reasons.ParseCacheNote(&e); ok {
+				s.cacheNotes = append(s.cacheNotes, cacheNote{note, i})
+			} else {
+				s.events = append(s.events, e)
+			}
 			continue
 		case sm.Born, sm.Moved, sm.Failed, sm.Attributed, sm.Abandoned:
 		default:

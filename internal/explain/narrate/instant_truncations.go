@@ -20,7 +20,7 @@ func (s *scene) describeTruncations() {
 		what := spanWords(c.m)
 		switch {
 		case c.done:
-			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.before, c.m), " from its log, to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
+			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.before, c.m), " from its log", withoutSync(s.after, c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
 		case c.failed && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.failed:
 			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", spanOn(s.before, c.m)+" from its log"), because(c))

@@ -94,7 +94,7 @@ func (s *scene) whyGranted(c *change) string {
 	if facts.IsPreVote(c.m) {
 		return to + " would vote for " + from + " in term " + term + ": it knows no other leader" + logs
 	}
-	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, otherVote(s.after, to, from, c.num(catalog.AttrTerm))) + logs
+	return to + " votes for " + from + " in term " + term + ", now that its vote is" + s.medium(c).inShort() + ". " + noLeader(c, otherVote(s.after, to, from, c.num(catalog.AttrTerm))) + logs
 }
 
 // noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
@@ -117,6 +117,9 @@ func otherVote(v replay.View, node, candidate string, term uint64) string {
 			who = label.Text
 		}
 		if label.Form == catalog.LabelVoteTerm && label.Term == term && who != "" && who != candidate {
+			if facts.DurabilityOf(v, m) == facts.Forgotten {
+				return "a power cut has taken its vote for " + clipLabel(who) + " in that term"
+			}
 			return "its disk no longer says that it voted for " + clipLabel(who) + " in that term"
 		}
 	}
@@ -135,11 +138,11 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 	was, term := s.before.Node(to).Term, c.num(catalog.AttrTerm)
 	switch isTerm, fault := meta.m.Subject() == catalog.KeyCurrentTerm, s.withFault(meta, false); {
 	case isTerm && slices.Contains(s.stepped, to):
-		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", fault)
+		s.say(rankArrived, to, writesWords(meta), "that term", s.medium(meta).toIts(), " before it answers", fault)
 	case isTerm && term > was:
 		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
-			", so it", writesWords(meta), "that term to its disk first", fault)
+			", so it", writesWords(meta), "that term", s.medium(meta).toIts(), " first", fault)
 	default:
-		s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", metaWords(s.after, meta.m), " to its disk", fault)
+		s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", metaWords(s.after, meta.m), s.medium(meta).toIts(), fault)
 	}
 }

@@ -42,6 +42,9 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 	} else if p.Known() { // the entry above it says which ones
 		l.Detail = p.String()
 	}
+	if writeMedium(v, w) == cacheMedium {
+		l = unsyncedLabel(l, w)
+	}
 	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 
@@ -173,6 +176,14 @@ func diskLabel(m replay.MachineView) Label {
 		return Label{work.Does + " a snapshot", upTo(m)}
 	}
 	return Label{"disk " + work.Noun, m.Label()}
+}
+
+// unsyncedLabel changes the label of a disk operation that only goes to the cache.
+func unsyncedLabel(l Label, m replay.MachineView) Label {
+	if work := workOf(m); work.Object != diskwork.OldEntries {
+		return Label{"cached " + work.Noun, l.Detail}
+	}
+	return Label{l.What, "no sync" + Around(", ", l.Detail, "")}
 }
 
 // coverage says whether the snapshot has the entries of a compaction. It is empty if that is not known.

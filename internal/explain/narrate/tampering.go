@@ -89,6 +89,9 @@ func commitMeans(v replay.View, entry *replay.Machine, usual string) string {
 	if facts.TrustsCommits(v) {
 		return usual
 	}
+	if claim, rival := whyUnsafe(v, entry); claim != "" {
+		return JoinSentences(claim+".", rival)
+	}
 
 	name := "entry " + itoa(facts.IndexOf(entry))
 	switch facts.RiskAfterCommit(v, entry) {
@@ -102,7 +105,7 @@ func commitMeans(v replay.View, entry *replay.Machine, usual string) string {
 
 // brokenCommit says which rule a leader breaks by committing up to an index, or returns "".
 func brokenCommit(v replay.View, leader string, index uint64) string {
-	if facts.TrustsCommits(v) {
+	if !facts.IsTampered(v) {
 		return ""
 	}
 	term, _ := facts.TermAt(v, leader, index)

@@ -88,7 +88,7 @@ var tracedDisks = catalog.WithAliases(catalog.Append, catalog.Truncate)
 func tracedActivity(v replay.View, n replay.NodeState) (a Activity) {
 	for _, kind := range tracedDisks {
 		if m, ok := newestOpen(v, n, kind); ok && (a.Machine == nil || m.ID() < a.Machine.ID()) {
-			a = Activity{diskText(m), m.Machine}
+			a = Activity{diskText(v, m), m.Machine}
 		}
 	}
 	return a

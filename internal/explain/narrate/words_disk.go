@@ -37,9 +37,17 @@ type action struct {
 // What returns the object with its place.
 func (a action) What() string { return a.Object + a.Place }
 
-func actionOf(m replay.MachineView) action {
+// destination is the Place of an action.
+func destination(v replay.View, m replay.MachineView) string {
+	if workOf(m).Place == "" {
+		return ""
+	}
+	return writeMedium(v, m).toShort()
+}
+
+func actionOf(v replay.View, m replay.MachineView) action {
 	work := workOf(m)
-	a := action{work.Verb, work.Object.String(), work.Place}
+	a := action{work.Verb, work.Object.String(), destination(v, m)}
 	switch work.Object {
 	case diskwork.NewEntries:
 		a.Object = spanWords(m)

@@ -121,7 +121,7 @@ func denialOf(v replay.View, vote replay.MachineView, voter person, tense tense)
 	case r.Cause == catalog.RejectStoreFailed:
 		why := colonReason(r.Text)
 		if write := newestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
-			return voter.it + tense(" has written ", " wrote ") + savedWords(write) + " to its disk" + tense(butError, ", but got an error") + why
+			return voter.it + tense(" has written ", " wrote ") + savedWords(write) + writeMedium(v, write).toIts() + tense(butError, ", but got an error") + why
 		}
 		return voter.it + tense(" must not vote, because it cannot", " could not") + " write its vote to its disk" + why
 	case r.Cause == catalog.RejectNotMember:

@@ -133,7 +133,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case facts.Capturing(v, n.Name).Machine == m.Machine:
 		w.What, w.Why = "its FSM.Snapshot to return", "Raft does not interrupt the FSM."
 	case catalog.IsDisk(kind):
-		a := actionOf(m)
+		a := actionOf(v, m)
 		w.What, w.Why = "its disk to "+a.Do+" "+a.Object, "Raft does not interrupt a disk operation."
 	default:
 		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."

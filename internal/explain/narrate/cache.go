@@ -1,0 +1,191 @@
+package narrate
+
+import (
+	"cmp"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file tells the notes about a disk that does not sync, whose own texts are for programs:
+//
+//	n2 stops syncing: its writes stay in a cache for up to 30 s, and a power cut takes them
+//	n2 flushes its cache to disk, with entry 3. Now the log is safe up to entry 3
+//	n2 forgets entry 4, term 3 and its vote for n1 in the power cut. It is back in term 2
+
+// cacheLine tells the note at a position. It is empty for those that only keep the books.
+func cacheLine(t *replay.Timeline, event int, note reasons.CacheNote) string {
+	before, after := t.At(event), t.At(event+1)
+	switch note.Change {
+	case reasons.CacheOn:
+		wait := lengthWords(facts.FlushDelay(after, note.Node))
+		return note.Node + " stops syncing: its writes stay in a cache for up to " + wait + ", and a power cut takes them"
+	case reasons.CacheOff:
+		return syncsAgain(note.Node)
+	case reasons.CacheFlushes:
+		return flushWords(note.Node) + Around(", with ", CacheContents(before, note.Node), "") + madeSafe(before, after, note.Node)
+	case reasons.CacheForgets:
+		cut, _ := facts.LastPowerCut(after, note.Node)
+		return powerCutWords(t, cut, inPresent)
+	}
+	return ""
+}
+
+func flushWords(node string) string { return node + " flushes its cache to disk" }
+
+// flushesBy adds the flushes that are due by a time, and have no line yet.
+func (c *coming) flushesBy(at sm.Time) {
+	for len(c.flushes) > 0 && c.flushes[0].Due <= at {
+		c.add(c.flushes[0].Due, nil, result{what: flushWords(c.flushes[0].Node)})
+		c.flushes = c.flushes[1:]
+	}
+}
+
+func syncsAgain(node string) string { return node + " syncs its writes again" }
+
+// madeSafe continues the sentence about a flush, if all entries in that are safe now, and the last one was not.
+func madeSafe(before, after replay.View, node string) string {
+	last := facts.CachedEntries(before, node).Last
+	for _, entry := range after.LogBetween(node, last, last) {
+		if facts.SafetyOf(before, entry).Risk == facts.AtRisk && facts.SafetyOf(after, entry).Risk == facts.Safe {
+			return ". Now the log is safe up to entry " + itoa(last)
+		}
+	}
+	return ""
+}
+
+// CacheContents names what a power cut would take from a node: "entries 2–3, term 2 and its vote for n1". It can be empty.
+func CacheContents(v replay.View, node string) string {
+	cut, ok := facts.PowerCutNow(v, node)
+	if !ok {
+		return ""
+	}
+
+	all := forgottenBy(v, cut)
+	if removed, ok := cut.Revived(); ok {
+		all = append(all, "the removal of its old "+removed.Entries())
+	}
+	return human.JoinAnd(all)
+}
+
+// forgottenBy names the entries, the term and the vote that a power cut takes.
+func forgottenBy(before replay.View, cut reasons.PowerCut) (all []string) {
+	if lost, ok := cut.Entries(); ok {
+		all = append(all, lost.Entries())
+	}
+	if cut.ForgetsTerm() {
+		all = append(all, "term "+itoa(cut.Had.Term))
+	}
+	if !cut.ForgetsVote() {
+		return all
+	}
+
+	switch vote := facts.StoredVoteOf(before, cut.Node); {
+	case vote.IsTorn, vote.Term != cut.Had.VoteTerm:
+		return append(all, "the term of its vote")
+	case vote.Candidate == cut.Node:
+		return append(all, "its vote for itself")
+	default:
+		return append(all, "its vote for "+clipLabel(vote.Candidate))
+	}
+}
+
+// powerCutWords says what a node forgets, and what it gets back.
+func powerCutWords(t *replay.Timeline, cut reasons.PowerCut, tense tense) string {
+	before := t.At(cut.Event)
+	lost := cmp.Or(human.JoinAnd(forgottenBy(before, cut)), "no entry, term or vote")
+	text := cut.Node + tense(" forgets ", " forgot ") + lost + " in the power cut"
+	if cut.ForgetsTerm() {
+		text += ". It is back in term " + itoa(cut.Cache.Durable.Term)
+	}
+	if back, ok := cut.Revived(); ok {
+		text += ". Its old " + EntriesAre(back.First, back.Last, "is", "are") + " back, because the removal was not synced"
+	}
+
+	if facts.DurabilityOf(before, before.Newest(catalog.Compact, cut.Node)) == facts.InCache {
+		text += ". Its last compaction is undone"
+	}
+	return text
+}
+
+// endsByPowerCut reports whether a node's life has ended in that way.
+func endsByPowerCut(life replay.MachineView) bool {
+	return catalog.ParseCrash(life.Text(catalog.AttrReason)).Cause == catalog.CrashPower
+}
+
+// endWords is EndOf for a life that has ended.
+func endWords(life replay.MachineView, state string) string {
+	if endsByPowerCut(life) {
+		return "loses power"
+	}
+	return EndOf(state)
+}
+
+// cacheAtEnd continues the sentence about the end of a life, unless a note will say what becomes of the cache.
+func cacheAtEnd(v replay.View, life replay.MachineView) string {
+	then := facts.AtEnd(v, life)
+	switch isDirty := facts.CacheOf(then, life.Node()).IsDirty; {
+	case isDirty && !endsByPowerCut(life):
+		return ". Its cache survives, because the power stays on"
+	case !isDirty && endsByPowerCut(life):
+		return ". Its cache is empty, so it keeps all that it has stored"
+	}
+	return ""
+}
+
+// PowerLoss says what a power cut has taken from a node at the end of a life, or before the next one. It is empty if none has.
+func PowerLoss(v replay.View, life replay.MachineView) string {
+	for _, cut := range facts.PowerCuts(v) {
+		if cut.Node == life.Node() && v.Timeline().Event(cut.Event).Life == life.Life() {
+			return human.Sentence(powerCutWords(v.Timeline(), cut, inPast))
+		}
+	}
+	return ""
+}
+
+// cacheNote is a note of a scene, with its position.
+type cacheNote struct {
+	reasons.CacheNote
+	event int
+}
+
+// describeCaches describes those notes. It precedes describeLives, which would take the entries that are left for a start.
+func (s *scene) describeCaches() {
+	s.find(catalog.Entry, "", catalog.Stored, func(c *change) {
+		c.described = c.born && facts.IsAmidPowerCut(facts.Before(s.after, c.m), c.node)
+	})
+
+	for _, note := range s.cacheNotes {
+		switch text := cacheLine(s.t, note.event, note.CacheNote); {
+		case note.Change == reasons.CacheForgets:
+			s.find(catalog.Node, note.Node, catalog.Crashed, func(c *change) { s.describeEnd(c, c.ends()) })
+			s.say(rankLife, text)
+		case text != "":
+			s.say(rankUser, text)
+		}
+	}
+}
+
+// durabilityWords say what has become of a finished disk operation.
+var durabilityWords = map[facts.Durability]string{
+	facts.InCache:   "That is not synced, so a power cut undoes it.",
+	facts.Flushed:   "A flush has made that durable since.",
+	facts.Forgotten: "A power cut has undone that.",
+}
+
+// Durability says in a sentence what has become of a write that was not synced. It is empty for all other machines.
+func Durability(v replay.View, op replay.MachineView) string {
+	return durabilityWords[facts.DurabilityOf(v, op)]
+}
+
+// withoutSync continues the clause about a disk operation that is not synced.
+func withoutSync(v replay.View, op replay.MachineView) string {
+	if writeMedium(v, op) == diskMedium {
+		return ""
+	}
+	return " without a sync"
+}
