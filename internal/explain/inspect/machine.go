@@ -170,6 +170,7 @@ func (in *inspector) entry() {
 	if term, index, ok := in.m.Position(); ok {
 		in.add(Field{"index", Number(index)}, Field{"term", Number(term)}, in.on())
 	}
+	in.weakCopies(in.m.Machine)
 	in.add(in.field("type", catalog.AttrType), in.size())
 	if label := in.m.Label(); label != in.m.Text(catalog.AttrType) {
 		in.addText("contents", label)
@@ -182,6 +183,13 @@ func (in *inspector) entry() {
 	}
 	in.add(in.field("state hash", catalog.AttrHash))
 	in.failure()
+}
+
+// weakCopies adds the nodes that have stored an entry, but not synced it. The entry may be nil.
+func (in *inspector) weakCopies(entry *replay.Machine) {
+	w := facts.WeakCopiesOf(in.v, entry)
+	in.addText("only cached on", strings.Join(w.Cached, " "))
+	in.addText("lost in a power cut on", strings.Join(w.Forgotten, " "))
 }
 
 // effect returns the first effect of a machine with a role, or the zero view.
@@ -211,6 +219,7 @@ func (in *inspector) request() {
 		}
 	}
 	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.fate(), in.stored())
+	in.weakCopies(in.effect(proposal, catalog.Becomes).Machine)
 	in.served()
 	in.Sheet = append(in.Sheet, changes...)
 }
@@ -249,6 +258,9 @@ func (in *inspector) operation() {
 		}
 	}
 	in.add(in.on(), what, in.size())
+	if text := narrate.Durability(in.v, in.m); text != "" {
+		in.remark(text)
+	}
 	in.pace()
 	if facts.Is(in.m, catalog.Restore) {
 		in.changes()

@@ -46,6 +46,7 @@ func Node(v replay.View, name string) (s Sheet) {
 		in.timers(n)
 	}
 	in.log(n)
+	in.cache(name)
 	if n.Up && n.Role == catalog.Leader {
 		in.followers(name)
 	}
@@ -79,6 +80,9 @@ func (in *inspector) log(n replay.NodeState) {
 	}
 	if span.Stored < span.Last {
 		stored = Field{"on disk up to", Number(span.Stored)}
+		if facts.IsCached(in.v, n.Name, span.Stored) {
+			stored.Name = "stored up to"
+		}
 	}
 	if span.Untracked.Last > 0 {
 		untracked = Field{"untracked", Range(span.Untracked)}
@@ -95,6 +99,18 @@ func (in *inspector) log(n replay.NodeState) {
 				in.remark("(" + what + "s are never applied)")
 			}
 		}
+	}
+}
+
+// cache adds what a power cut would take from a node, or has taken.
+func (in *inspector) cache(node string) {
+	if cached := narrate.CacheContents(in.v, node); cached != "" {
+		in.add(Field{Name: "no sync"}, textField("only cached", cached))
+	} else if facts.CacheOf(in.v, node).NoSync {
+		in.add(Field{Name: "no sync"}, Field{Name: "no entry or vote is cached"})
+	}
+	if loss := narrate.PowerLoss(in.v, in.m); loss != "" {
+		in.remark(loss)
 	}
 }
 

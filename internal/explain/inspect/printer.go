@@ -129,10 +129,14 @@ func PrintLogs(w io.Writer, v replay.View, views bool) error {
 		return err
 	}
 
-	if outlook := winners.At(v); outlook.IsOpen() {
+	outlook := winners.At(v)
+	if outlook.IsOpen() {
 		return outlook.Print(w)
 	}
-	return nil
+	if text := outlook.PowerText(); text != "" {
+		_, err = fmt.Fprintln(w, text)
+	}
+	return err
 }
 
 func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error {

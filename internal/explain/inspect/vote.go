@@ -32,7 +32,11 @@ func (in *inspector) vote(s facts.StoredVote) {
 	term := Number(s.Term)
 	in.add(Field{catalog.KeyLastVoteTerm, term}, textField(catalog.KeyLastVoteCand, cmp.Or(s.Candidate, voteOrigins[s.Before])))
 
-	in.remark("Only the term of a newer vote is on its disk.")
+	if cut, _ := facts.PowerCutNow(in.v, in.m.Node()); cut.ForgetsVote() {
+		in.remark("Only the term of a newer vote is in its cache.")
+	} else {
+		in.remark("Only the term of a newer vote is on its disk.")
+	}
 	if s.Candidate != "" {
 		in.remark("To raft, that is a vote for " + s.Candidate + " in term " + term.String() + ".")
 	}

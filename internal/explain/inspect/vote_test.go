@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay"
 )
 
 const votedForN1 = "cluster leader=n1\nrun until leader ; run until logs equal and idle\n"
@@ -53,6 +54,40 @@ func TestVoteEqualsTheFile(t *testing.T) {
 				t.Errorf("torn is %v, but got:\n%s", want.IsTorn, text)
 			}
 		})
+	}
+}
+
+func TestVoteAfterPowerCut(t *testing.T) {
+	const (
+		voting = votedForN1 + "disk n3 nosync flush=1s\n"
+		elect  = "elect n2 ; advance 50ms\n"
+	)
+	old := facts.StoredVote{Term: 2, Candidate: "n1", GivenIn: 2}
+	for _, c := range []struct {
+		story, says string
+		want        facts.StoredVote
+	}{
+		{voting + elect, "only cached entry 3, term 3 and its vote for n2", facts.StoredVote{Term: 3, Candidate: "n2", GivenIn: 3}},
+		{voting + elect + "crash n3 power", "n3 forgot entry 3, term 3 and its vote for n2 in the power cut. It is back in term 2.", old},
+		{voting + "fail last-vote-cand n3\n" + elect + "crash n3 power", "the term of its vote", old},
+		{
+			votedForN1 + "hold last-vote-cand n3\n" + elect + "disk n3 nosync ; clear all ; advance 50ms ; crash n3 power",
+			"To raft, that is a vote for n1 in term 3.", facts.StoredVote{Term: 3, Candidate: "n1", GivenIn: 2, IsTorn: true},
+		},
+	} {
+		v := scenariotest.Lines(t, c.story).View()
+		if got := facts.StoredVoteOf(v, "n3"); got != c.want || !strings.HasPrefix(v.Field("n3", replay.FieldVote), got.Candidate) {
+			t.Errorf("%s: got %+v and the field %q, want %+v", c.says, got, v.Field("n3", replay.FieldVote), c.want)
+		}
+
+		text, dir := runWithFiles(t, c.story+"\nprint n3")
+		saved, err := store.Read(t.Context(), filepath.Join(dir, "n3"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if saved.Vote.Term != c.want.Term || saved.Vote.Candidate != c.want.Candidate || !strings.Contains(text, c.says) {
+			t.Errorf("want %+v and %q, but raft.db has %+v after:\n%s", c.want, c.says, saved.Vote, text)
+		}
 	}
 }
 

@@ -20,6 +20,7 @@ type Outlook struct {
 	View       replay.View
 	Candidates []Candidate // all nodes, the possible winners first; none if the log of a voter is not known
 	Safe       uint64      // the winners' entries up to this index can no longer be lost
+	Power      PowerRisk
 
 	logs     []*log           // sorted by name
 	mismatch reasons.Mismatch // with one, equal terms and indexes no longer mean equal logs
@@ -31,6 +32,8 @@ type Candidate struct {
 	Ready    bool               // it can win with the voters that it reaches now
 	ByBug    bool               // it cannot win by the rules, but a torn vote can elect it
 	Removals map[string]Removal // by node, if it can win
+
+	WinsAfter []string // if it cannot: the nodes whose power cuts would change that
 
 	log *log // that it would lead with
 }
@@ -70,6 +73,7 @@ func At(v replay.View) *Outlook {
 	o.Candidates = append(o.Candidates, losers...)
 
 	o.Safe = o.lastSafe()
+	o.assessPower(all)
 	return o
 }
 

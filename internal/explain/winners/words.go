@@ -54,7 +54,8 @@ func (o *Outlook) safeText() string {
 	// If all winners have the next entry, it may be safe without a proof.
 	next := o.KeptAt(o.Safe + 1)
 	isHidden := slices.ContainsFunc(next, func(v Version) bool { return v.Term == 0 })
-	if len(next) > 0 && !isHidden && len(next[0].Keepers) < len(o.Winners()) {
+	isContested := len(next) > 0 && !isHidden && len(next[0].Keepers) < len(o.Winners())
+	if isContested || o.Power.Lost.First == o.Safe+1 {
 		return "Only " + text
 	}
 	return human.Capital(text)
@@ -64,6 +65,10 @@ func (o *Outlook) safeText() string {
 func (o *Outlook) Explain(c Candidate) string {
 	if c.ByBug {
 		return c.Name + "'s log is too old. But a half-written vote names it, and raft repeats that vote without comparing the logs."
+	}
+
+	if len(c.WinsAfter) > 0 {
+		return c.Name + " cannot win now, because " + c.Obstacle.String() + ". " + narrate.IfPowerFails(c.WinsAfter) + ", only what is synced counts, and " + c.Name + " can win."
 	}
 
 	switch c.Obstacle {
@@ -163,6 +168,9 @@ func (c Candidate) WhyNot() string {
 	if c.ByBug {
 		return "can only win by the bug torn-vote"
 	}
+	if len(c.WinsAfter) > 0 {
+		return "can only win if " + narrate.LosePower(c.WinsAfter)
+	}
 	return "cannot win: " + c.Obstacle.String()
 }
 
@@ -173,6 +181,9 @@ func (o *Outlook) Print(w io.Writer) error {
 	t.AddLine(h.Text)
 	if h.More != "" {
 		t.AddLine(h.More)
+	}
+	if text := o.PowerText(); text != "" {
+		t.AddLine(text)
 	}
 	if o.IsKnown() {
 		t.Add("node", "votes", "needs", "outcome")
