@@ -66,7 +66,7 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 		if l.Conflicts(n, c.MachineView, c.Last) {
 			p.corner(b)
 		}
-		p.words(b, &c)
+		p.words(b, n, &c)
 	}
 	if last := n.Committed; last > 0 && last+1 >= p.from && (last <= p.to || last == p.last) {
 		p.marks.committed = true
@@ -98,10 +98,17 @@ func (p *logsPicture) box(b Box, n *logdiff.Node, c *cell) {
 	}
 }
 
+// cachedSign precedes the term of an entry that is not synced, as in the cockpit.
+const cachedSign = "°"
+
 // words writes the term of an entry and what it does, or a word about several.
-func (p *logsPicture) words(b Box, c *cell) {
+func (p *logsPicture) words(b Box, n *logdiff.Node, c *cell) {
 	x, middle := b.X+b.W/2, b.Y+b.H/2
 	text, term := doesStyle.Cut(c.text, b.W-4), replay.TermText(c.term)
+	if c.isEntry() && n.Cached.Has(c.Last) {
+		p.marks.cached = true
+		term = cachedSign + term
+	}
 	switch {
 	case !c.isEntry():
 		p.Text(x, middle+4, text, doesStyle)

@@ -13,7 +13,7 @@ import (
 )
 
 // logMarks are the marks that occur in a picture of logs.
-type logMarks struct{ committed, pale, writing, leader, conflict, gone, restarted bool }
+type logMarks struct{ committed, pale, writing, cached, leader, conflict, gone, restarted bool }
 
 // finding says what changed between the moments, and how the logs are at the last one. If nothing
 // notable changed, it only says the latter.
@@ -150,6 +150,7 @@ func (p *logsPicture) legend(y float64) float64 {
 		p.corner(box(x, y))
 	})
 	l.add(marks.writing, 22, "being written to disk", func(x, y float64) { p.dashes(box(x, y), Edge) })
+	l.add(marks.cached, 8, "only cached", func(x, y float64) { p.Text(x+4, y, cachedSign, termStyle) })
 	l.add(marks.gone, 26, "removed", func(x, y float64) {
 		p.Fill(box(x, y), 2, Gone, "")
 		p.Text(x+11, y, "x=1", goneStyle)

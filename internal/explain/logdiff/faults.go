@@ -1,6 +1,7 @@
 package logdiff
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -11,6 +12,9 @@ import (
 
 // linksMax is the largest number of nodes for which single cut links are shown.
 const linksMax = 32
+
+// noSync is the badge of a disk that does not sync.
+const noSync = "no sync"
 
 // readFaults reads which faults of the user keep each node from working normally, the gravest first.
 func (l *Logs) readFaults(short func(node string) string) {
@@ -58,6 +62,12 @@ func (l *Logs) readGraveFaults(n *Node, active injected.List) {
 
 	if n.State.Up && len(n.Faults) > 0 {
 		n.Fault = n.Faults[0]
+	}
+
+	// A cache outlasts the process, so it also matters while the node is down.
+	if facts.CacheOf(l.View, n.Name).NoSync {
+		n.Faults = append(n.Faults, noSync)
+		n.Fault = cmp.Or(n.Fault, noSync)
 	}
 }
 

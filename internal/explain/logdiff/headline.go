@@ -252,7 +252,7 @@ func (l *Logs) writing() (h narrate.Headline) {
 	if len(names) == 0 {
 		return h
 	}
-	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + " to disk."
+	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + l.toDisk(names...) + "."
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."
@@ -293,7 +293,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	case l.Leader == "":
 		h.More = "The next leader must have " + they.say("it.", "them.")
 	case l.Best().Span.Stored < they.First: // raft sends entries once they are on the leader's disk
-		h.More = l.Best().Name + " is still writing " + they.say("it", "them") + " to disk."
+		h.More = l.Best().Name + " is still writing " + they.say("it", "them") + l.toDisk(l.Best().Name) + "."
 	case l.View.CutOff(l.Leader):
 		h.More = l.Best().Name + " is cut off."
 	case len(reasons) > 0:
@@ -329,4 +329,12 @@ func (l *Logs) anyCanWin(some func(*Node) bool) bool {
 		}
 	}
 	return false
+}
+
+// toDisk says where some nodes write to. It is empty if one of them only writes to its cache.
+func (l *Logs) toDisk(nodes ...string) string {
+	if slices.ContainsFunc(nodes, func(node string) bool { return facts.CacheOf(l.View, node).NoSync }) {
+		return ""
+	}
+	return " to disk"
 }

@@ -50,6 +50,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
 		n.Role = n.role(v)
+		n.Cached = facts.CachedEntries(v, name)
 		if mayHaveHoles {
 			n.Hole = n.hole()
 		}

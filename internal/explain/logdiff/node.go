@@ -27,6 +27,7 @@ type Node struct {
 	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
 	Hole      catalog.Range    // the first entries that it lacks between its snapshot and its last entry; the zero value: none
+	Cached    catalog.Range    // the stored entries that a power cut would take; the zero value: none
 	Recalled  *replay.Machine  // the truncation that removed it, if Logs.Recall has named one
 	Forged    replay.ForgedLog // what its disk has before the first start
 

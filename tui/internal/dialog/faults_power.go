@@ -1,15 +1,12 @@
 package dialog
 
 import (
-	"cmp"
 	"fmt"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/replay"
-	"raftscope/sm/catalog"
 )
 
 const (
@@ -29,7 +26,7 @@ func (b *builder) stopSyncing(name string, is grammar.Node) Item {
 // cutPower offers a power cut for a node whose disk does not sync.
 func (b *builder) cutPower(name string, is grammar.Node) Item {
 	n := b.name(name)
-	cut := powerCutNow(b.View, name)
+	cut, _ := facts.PowerCutNow(b.View, name)
 
 	effect := n + " crashes, and loses " + lossOf(cut) + "."
 	if !is.Up && !is.Queue {
@@ -39,22 +36,6 @@ func (b *builder) cutPower(name string, is grammar.Node) Item {
 		effect += " It gets its old " + back.Entries() + " back."
 	}
 	return item(powerCutKey, "cut its power", grammar.PowerCut(name, b.Roster()), effect)
-}
-
-// powerCutNow returns what a power cut would do to a node.
-func powerCutNow(v replay.View, name string) reasons.PowerCut {
-	node := v.Node(name)
-	cache := facts.CacheOf(v, name)
-	log := v.Timeline().Internal().Electorate(v.Events(), 0).Node(name).Disk // without what it is still writing
-	vote := facts.StoredVoteOf(v, name)
-
-	had := reasons.Stored{
-		End:       log.End,
-		Term:      cmp.Or(node.Term, cache.Durable.Term),
-		VoteTerm:  cmp.Or(vote.Term, cache.Durable.VoteTerm),
-		Candidate: cmp.Or(vote.Candidate, cache.Durable.Candidate),
-	}
-	return reasons.PowerCut{Node: name, Cache: cache, Had: had, Snapshot: catalog.Position{Term: node.SnapTerm, Index: node.Snapshot}}
 }
 
 // lossOf lists what a power cut takes.

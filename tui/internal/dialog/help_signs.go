@@ -30,6 +30,7 @@ var signs = []helpBlock{
 		{string(theme.Leader), theme.Strong, "the leader"},
 		{string(theme.Committed), theme.Strong, "entries before this are committed"},
 		{string(theme.Writing), theme.Ink, "being written to disk"},
+		{string(theme.Cached), theme.Ink, "only cached: the disk does not sync, so a power cut takes it"},
 		{string(theme.Conflict), theme.Bad, "conflicts with the leader's entry"},
 		{string(theme.Removed), theme.Bad, "removed from a log"},
 		{string(theme.Unknown), theme.Soft, "in server logs: no line shows the server's role"},

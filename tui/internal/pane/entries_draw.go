@@ -14,7 +14,7 @@ const ContentsMin = 6
 
 // EntrySigns are the signs that were drawn, for a legend.
 type EntrySigns struct {
-	Conflict, Removed, Writing bool
+	Conflict, Removed, Writing, Cached bool
 }
 
 // CellW returns the width of a cell for contents of w columns. It includes the column between two
@@ -79,8 +79,12 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	if e.Known() {
 		term, _, _ = e.Position()
 	}
+	if sign == ' ' && n.Cached.Has(index) {
+		sign = theme.Cached
+		signs.Cached = true
+	}
 	style := theme.Term(term)
-	if index <= n.Committed && !picked {
+	if index <= n.Committed && !picked && sign != theme.Cached { // a solid box looks final
 		style = theme.Box(term)
 	}
 	bold := grid.Strong
@@ -157,8 +161,12 @@ func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *logdiff.Node, to uint64
 	if grid.Width(text) > w-1 && n.Last() < to { // a number that is cut would be wrong
 		text = "less"
 	}
+	endsInCache := n.Cached.Last > 0 && n.Cached.First <= to
+	if endsInCache && grid.Width(text) < w-1 {
+		text += string(theme.Cached)
+	}
 	style := theme.Soft
-	if n.Committed >= min(n.Last(), to) {
+	if n.Committed >= min(n.Last(), to) && !endsInCache {
 		style = theme.Same
 	}
 	if IsDown(n.State) {

@@ -5,6 +5,7 @@ const (
 	Leader    = '★' // leads
 	Committed = '┃' // entries before this are committed
 	Writing   = '~' // being written to disk
+	Cached    = '°' // stored, but not synced
 	Conflict  = '!' // conflicts with the leader's entry
 	Removed   = '×' // removed from a log
 	Done      = '✓' // finished
@@ -82,7 +83,7 @@ var ASCII = map[rune]byte{
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
-	Sibling: '+', Untaken: ')', Moves: '}', NotYet: 'o',
+	Sibling: '+', Untaken: ')', Moves: '}', NotYet: 'o', Cached: 'c',
 	TimerBar: '=', Perhaps: ':', Contact: '&', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#', Outage: '%', Hanging: '"',
 	'…': '$', MovedTo: '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',

@@ -120,7 +120,7 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *pane.EntrySigns) {
 		lay.table.drawHeader(c)
 	}
 	x, end := lay.doing, lay.doing+lay.doingW
-	timers := p.axis.drawn && !signs.Conflict && !signs.Removed // these need the room more
+	timers := p.axis.drawn && !signs.Conflict && !signs.Removed && !signs.Cached // these need the room more
 	for _, l := range [...]struct {
 		is    bool
 		style grid.Style
@@ -132,6 +132,7 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *pane.EntrySigns) {
 		{timers && p.axis.contacts, theme.Soft, theme.Contact, "last contact"},
 		{signs.Conflict, theme.Bad, theme.Conflict, "conflict"},
 		{signs.Removed, theme.Bad, theme.Removed, "removed"},
+		{signs.Cached, theme.Ink, theme.Cached, "cached"},
 		{signs.Writing && lay.role != 0, theme.Ink, theme.Writing, "being written"}, // a narrow screen needs the room for the term
 	} {
 		if l.is && x+2+len(l.text) <= end {

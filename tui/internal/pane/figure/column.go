@@ -36,6 +36,7 @@ type row struct {
 type box struct {
 	term     uint64
 	writing  bool
+	cached   bool
 	snapshot bool // only a snapshot has it
 }
 
@@ -113,6 +114,7 @@ func (c *column) boxesOf(n *logdiff.Node) (all []box) {
 		all = append(all, box{
 			term:     term,
 			writing:  term > 0 && index > max(n.Span.Stored, n.Span.Covered()),
+			cached:   n.Cached.Has(index),
 			snapshot: term == 0 && index <= n.Span.Covered(),
 		})
 	}

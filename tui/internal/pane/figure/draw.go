@@ -9,7 +9,7 @@ import (
 )
 
 // signs are the signs that were drawn, for the legend.
-type signs struct{ leader, down, committed, removed, writing, snapshot, fault bool }
+type signs struct{ leader, down, committed, removed, writing, cached, snapshot, fault bool }
 
 // inSnapshot stands for the term of an entry that only a snapshot has.
 const inSnapshot = 's'
@@ -100,6 +100,7 @@ func (lay *layout) drawRow(c grid.Canvas, col placed, r *row, top int, used *sig
 	for _, b := range col.boxesFrom(*r) {
 		lay.drawBox(c, col.x+lay.offset(col, index), top, b, index <= r.committed)
 		used.writing = used.writing || b.writing
+		used.cached = used.cached || b.cached
 		used.snapshot = used.snapshot || b.snapshot
 		index++
 	}
@@ -148,6 +149,8 @@ func (lay *layout) drawBox(c grid.Canvas, x, top int, b box, committed bool) {
 	c.Number(at, y, style|grid.Strong, b.term)
 	if b.writing {
 		c.Rune(at-1, y, style, theme.Writing)
+	} else if b.cached {
+		c.Rune(at-1, y, style, theme.Cached)
 	}
 }
 
@@ -172,6 +175,7 @@ func (lay *layout) drawLegend(c grid.Canvas, used signs) {
 		text  string
 	}{
 		{used.removed, theme.Bad, theme.Removed, "removed entry"},
+		{used.cached, theme.Ink, theme.Cached, "only cached"},
 		{used.committed, theme.Strong, theme.Committed, "committed"},
 		{used.snapshot, theme.Ink, inSnapshot, "in a snapshot"},
 		{used.writing, theme.Ink, theme.Writing, "being written"},

@@ -137,7 +137,7 @@ func (p *page) doing(node string) {
 // It leaves out what the meaning says too.
 func (p *page) why(m replay.MachineView) {
 	p.gap()
-	meaning := narrate.StateMeaning(m, m.State())
+	meaning := narrate.MeaningAt(p.v, m, m.State())
 	add := func(text string) {
 		if !strings.HasPrefix(meaning, strings.TrimSuffix(text, ".")) {
 			p.text(theme.Ink, text)

@@ -37,6 +37,7 @@ func (p *View) readFacts(s *pane.Scene) {
 	if slices.ContainsFunc(p.logs.Nodes, func(n logdiff.Node) bool { return n.WrongFrom > 0 }) {
 		p.facts = append(p.facts, fact{label: "state", word: (*logdiff.Node).StateDiffers})
 	}
+	p.addCaches()
 	p.addRoles(s)
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *logdiff.Node) uint64 { return n.State.Term }})
@@ -70,6 +71,21 @@ func (p *View) addFact(f fact) {
 	}
 }
 
+// addCaches adds the entries that are not synced, and what power cuts would change.
+func (p *View) addCaches() {
+	if p.ballot.power != "" {
+		p.facts = append(p.facts, fact{text: p.ballot.power})
+	}
+
+	word := func(n *logdiff.Node) string {
+		if n.Cached.Last == 0 {
+			return ""
+		}
+		return n.Cached.Text()
+	}
+	p.addFact(fact{label: string(theme.Cached) + " cached", word: word, text: "a power cut takes these"})
+}
+
 // addRoles adds a row for nodes that are neither leader nor follower, and for members that a change
 // concerns.
 func (p *View) addRoles(s *pane.Scene) {
@@ -97,9 +113,13 @@ func (p *View) addFaults(lay *layout) {
 		}
 		return ""
 	}
+	row := 0
+	if p.ballot.power != "" { // that sentence stays on top
+		row = 1
+	}
 	for i := range p.logs.Nodes {
 		if word(&p.logs.Nodes[i]) != "" {
-			p.facts = slices.Insert(p.facts, 0, fact{label: "fault", word: word})
+			p.facts = slices.Insert(p.facts, row, fact{label: "fault", word: word})
 			return
 		}
 	}

@@ -16,15 +16,18 @@ type ballot struct {
 
 	outlook *winners.Outlook    // of the last moment that needed one; may be nil
 	rows    []winners.Candidate // none while it is hidden
+	power   string              // what power cuts would change. That is also said while it is hidden
 }
 
 // read reads the table for the moment of a scene.
 func (b *ballot) read(s *pane.Scene) {
 	b.rows = nil
-	if b.asked || facts.IsLeaderless(s.View) {
+	b.power = ""
+	if b.asked || facts.IsLeaderless(s.View) || facts.IsAnyCacheDirty(s.View) {
 		if b.outlook == nil || b.outlook.View != s.View {
 			b.outlook = winners.At(s.View)
 		}
+		b.power = b.outlook.PowerText()
 		if b.asked || b.outlook.IsOpen() {
 			b.rows = b.outlook.Candidates
 		}

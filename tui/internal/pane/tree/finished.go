@@ -28,6 +28,9 @@ func finishedLineOf(s *pane.Scene, q *request) finishedLine {
 	}
 
 	safe := "It was safe at " + human.Duration(p.Safe.At-copies.Began)
+	if len(p.Synced) > 0 {
+		return syncedLine(s, p, safe)
+	}
 
 	// A copy whose write has reported an error counts later than it is on the disk, so the table's times would not add up.
 	countsLate := func(c facts.Copy) bool {
@@ -49,6 +52,20 @@ func finishedLineOf(s *pane.Scene, q *request) finishedLine {
 	isUninformed := func(c facts.Copy) bool { return c.Holds() && !c.Committed.Reached && !c.Applied.Reached }
 	if slices.ContainsFunc(copies.Account, isUninformed) {
 		line = slices.Insert(line, 0, named+" Followers learn of a commit from a later message.")
+	}
+	return line
+}
+
+// syncedLine continues the words for the point of no return, if storing the entry was not enough.
+func syncedLine(s *pane.Scene, p *facts.Progress, safe string) finishedLine {
+	when := ", when " + s.Shown(human.JoinAnd(p.Synced)) + " had synced it."
+	if p.Flusher != "" {
+		when = ", when " + s.Shown(p.Flusher) + " flushed its cache."
+	}
+
+	line := finishedLine{safe + when, safe + "."}
+	if late := p.Safe.At - p.Ended.At; late > 0 {
+		line = slices.Insert(line, 0, safe+when+" The client was told ok "+human.Duration(late)+" earlier.")
 	}
 	return line
 }

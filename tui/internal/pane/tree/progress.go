@@ -37,6 +37,7 @@ const (
 
 var (
 	reached = sign{theme.Done, theme.Good}
+	cached  = sign{theme.Cached, theme.Spike}
 	notYet  = sign{theme.NotYet, theme.Soft}
 	failed  = sign{theme.Failed, theme.Bad}
 	removed = sign{theme.Removed, theme.Bad}
@@ -57,12 +58,28 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 	if p.Fate == replay.FateNeverStored {
 		add("never stored", facts.Milestone{})
 	} else {
-		add(s.NodeName(p.Leader, nameMax)+"'s disk", p.Stored)
+		switch leader := s.NodeName(p.Leader, nameMax); {
+		case slices.Contains(p.Weak.Forgotten, p.Leader):
+			add(leader+"'s cache", p.Stored).sign = removed
+		case slices.Contains(p.Weak.Cached, p.Leader):
+			add(leader+"'s cache", p.Stored).sign = cached
+		case (!p.Stored.Reached || p.IsGone()) && p.SkipsSync:
+			add(leader+"'s cache", p.Stored)
+		default:
+			add(leader+"'s disk", p.Stored)
+		}
 		if !p.Alone {
 			add("sent", p.Sent)
 		}
 		majority := add("majority", p.Majority)
 		majority.count, majority.when = majorityWords(p, began)
+		switch {
+		case !p.Majority.Reached || p.Safe.Reached:
+		case p.HasLostMajority:
+			majority.sign = removed
+		case len(p.Weak.Cached) > 0:
+			majority.sign = cached
+		}
 
 		if p.IsGone() {
 			add("lost", facts.Milestone{}).sign = removed
@@ -91,6 +108,8 @@ func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine
 	safe := stop{sign: notYet, name: "safe", at: p.Safe.At}
 	if p.Safe.Reached {
 		safe.sign = reached
+	} else if line[len(line)-1].sign == cached {
+		safe.count = ": only cached"
 	}
 	if p.Safe.At > 0 && p.Safe.At != p.Majority.At {
 		safe.when = " " + human.Duration(p.Safe.At-began)
@@ -102,7 +121,7 @@ func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine
 	if p.Voters%2 == 0 && !followsMajority {
 		at--
 	}
-	for p.Safe.Reached && at > 0 && line[at-1].sign != reached {
+	for p.Safe.Reached && at > 0 && line[at-1].sign == notYet {
 		at--
 	}
 	return slices.Insert(line, at, safe)
@@ -162,7 +181,7 @@ func (line progressLine) draw(c grid.Canvas, now sm.Time) {
 	for level > withWhen && line.width(level) > w {
 		level--
 	}
-	for len(line) > 1 && line.width(level) > w && line[1].sign == reached { // the next stop implies the first one
+	for len(line) > 1 && line.width(level) > w && (line[1].sign == reached || line[1].sign == cached) { // the next stop implies the first one
 		line = line[1:]
 	}
 
