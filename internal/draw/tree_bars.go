@@ -96,7 +96,7 @@ func (b *bar) machine(m replay.MachineView) {
 	latency.SpansOf(b.v, m, b.stop, func(s latency.BarSpan) {
 		means := ""
 		if !s.Held {
-			means = meaning(m, s.State)
+			means = meaning(b.v, m, s.State)
 		}
 		if s.Class == latency.Network {
 			b.message(s, means)

@@ -118,8 +118,8 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 }
 
 // meaning returns the first sentence about a state, for a tooltip.
-func meaning(m replay.MachineView, state sm.State) string {
-	doc, _, _ := strings.Cut(narrate.StateMeaning(m, state), ". ")
+func meaning(v replay.View, m replay.MachineView, state sm.State) string {
+	doc, _, _ := strings.Cut(narrate.MeaningAt(v, m, state), ". ")
 	if doc == "" {
 		return ""
 	}

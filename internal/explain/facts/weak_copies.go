@@ -22,9 +22,12 @@ type WeakCopies struct {
 // Exist reports whether there are any.
 func (w WeakCopies) Exist() bool { return len(w.Cached)+len(w.Forgotten) > 0 }
 
+// MayHaveWeakCopies reports whether any write is only cached, or was lost in a power cut.
+func MayHaveWeakCopies(v replay.View) bool { return IsAnyCacheDirty(v) || len(PowerCuts(v)) > 0 }
+
 // WeakCopiesOf returns those of an entry, which may be nil.
 func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
-	if entry == nil || TrustsCommits(v) {
+	if entry == nil || !MayHaveWeakCopies(v) {
 		return w
 	}
 

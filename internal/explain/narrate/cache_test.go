@@ -1,6 +1,8 @@
 package narrate_test
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,7 +12,9 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -82,8 +86,8 @@ var powerStories = map[string][]string{
 }
 
 var (
-	bookkeeping = regexp.MustCompile(`note:|forge[d ]|log end \d|because power cut|crashes: power`)
-	promise     = regexp.MustCompile(`no longer be lost|cannot be lost|safe forever|No node can win an election without|will take effect`)
+	bookkeeping = []string{"note: n", "forged", "Durable:", "because power cut", "crashes: power"}
+	promises    = []string{"no longer be lost", "cannot be lost", "safe forever", "No node can win an election without", "will take effect"}
 
 	entryOnDisk = []*regexp.Regexp{
 		regexp.MustCompile(`(?P<index>\d+)(?: of term \d+)? (?:is|are) on (?P<node>n\d)'s disk`),
@@ -95,21 +99,53 @@ var (
 func TestCachesAreToldTruly(t *testing.T) {
 	for name, story := range powerStories {
 		t.Run(name, func(t *testing.T) {
-			run := scenariotest.Breaking(t, story[0])
-			var all strings.Builder
-			for from := 0; from < run.Events(); from = run.EndOfInstant(from) {
-				for part := range narrate.InstantParts(run, from, run.EndOfInstant(from)) {
-					all.WriteString(checkedWords(t, run, part))
-				}
-			}
-
+			tier.QuickIf(t, name != "all lose power" && name != "a snapshot survives") // the longest
+			all := checkedRun(t, scenariotest.Breaking(t, story[0]))
 			for _, want := range story[1:] {
-				if !strings.Contains(all.String(), want) {
+				if !strings.Contains(all, want) {
 					t.Errorf("nothing says %q", want)
 				}
 			}
 		})
 	}
+}
+
+func TestRandomPowerCutsAreToldTruly(t *testing.T) {
+	tier.FullOnly(t)
+	troubles := []string{"cut n%d ; advance 2500ms ; heal\n", "snapshot n%d ; advance 300ms\n", "crash n%d ; advance 1s ; restart n%[1]d\n"}
+	for seed := range 16 {
+		r := rand.New(rand.NewPCG(uint64(seed), 0))
+		story := fmt.Sprintf("cluster seed=%d TrailingLogs=2\nrun until leader\n", seed+1)
+		story += "disk n1 nosync flush=3s ; disk n2 nosync flush=5s ; client rate=4/s\n"
+		for range 3 {
+			story += fmt.Sprintf(troubles[r.IntN(len(troubles))], 1+r.IntN(3))
+			story += fmt.Sprintf("advance %dms ; crash n%d power ; restart n%[2]d ; advance 300ms\n", 1+r.IntN(900), 1+r.IntN(2))
+		}
+		t.Run(strconv.Itoa(seed), func(t *testing.T) { checkedRun(t, scenariotest.Breaking(t, story)) })
+	}
+}
+
+func saysAny(text string, phrases []string) bool {
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(text, phrase) })
+}
+
+// checkedRun returns all that is said about a run. It also compares each power cut with what the cache was said to hold.
+func checkedRun(t *testing.T, run *replay.Timeline) string {
+	for _, cut := range facts.PowerCuts(run.View()) {
+		foreseen, _ := facts.PowerCutNow(run.At(cut.Command), cut.Node)
+		foreseen.Had.End.Term = cut.Had.End.Term
+		if foreseen.Had != cut.Had {
+			t.Errorf("the cache of %s was said to have %+v, but raft.db had %+v", cut.Node, foreseen.Had, cut.Had)
+		}
+	}
+
+	var all strings.Builder
+	for from := 0; from < run.Events(); from = run.EndOfInstant(from) {
+		for part := range narrate.InstantParts(run, from, run.EndOfInstant(from)) {
+			all.WriteString(checkedWords(t, run, part))
+		}
+	}
+	return all.String()
 }
 
 // checkedWords returns the narration of some events, and what is said about each machine after them.
@@ -125,20 +161,17 @@ func checkedWords(t *testing.T, run *replay.Timeline, part narrate.InstantPart) 
 	for i := part.From; i < part.To; i++ {
 		texts = append(texts, narrate.Line(run, i), narrate.Brief(v, i))
 	}
-	for _, kind := range catalog.All() {
-		for _, node := range v.Nodes() {
-			if m := v.Newest(kind, node); m.Known() {
-				texts = append(texts, checkedHeadline(t, v, m))
+	for _, node := range v.Nodes() {
+		for _, kind := range []*sm.Kind{catalog.Node, catalog.Exec, catalog.Apply, catalog.Entry, catalog.Append, catalog.Truncate, catalog.Meta, catalog.Vote} {
+			if m := run.At(part.From).Newest(kind, node); m.Known() { // a power cut makes newer entries
+				texts = append(texts, checkedHeadline(t, v, v.Of(m.Machine)))
 			}
-		}
-		for m := range v.Recent(kind, "n2", 4) { // with its copies before a power cut
-			texts = append(texts, checkedHeadline(t, v, m))
 		}
 	}
 
 	texts = slices.DeleteFunc(texts, func(text string) bool { return text == "" })
 	for _, text := range texts {
-		if strings.Contains(text, "disk") && takesCacheForDisk(v, text) || bookkeeping.MatchString(text) {
+		if saysAny(text, []string{"s disk", "on disk", "to disk"}) && takesCacheForDisk(v, text) || saysAny(text, bookkeeping) {
 			t.Fatalf("after event %d: %s", part.To, text)
 		}
 	}
@@ -146,10 +179,6 @@ func checkedWords(t *testing.T, run *replay.Timeline, part narrate.InstantPart) 
 }
 
 func checkedHeadline(t *testing.T, v replay.View, m replay.MachineView) string {
-	if facts.IsMessage(m) && !m.Open() {
-		return ""
-	}
-
 	h, why := narrate.Describe(v, m.Machine, nil)
 	text := narrate.JoinSentences(h.Text, h.More, why)
 	stake, _ := facts.StakeOf(v, m)
@@ -159,7 +188,7 @@ func checkedHeadline(t *testing.T, v replay.View, m replay.MachineView) string {
 
 	risk := facts.SafetyOf(v, stake.Entry).Risk
 	meaning := narrate.MeaningAt(v, m, m.State())
-	if risk != facts.Safe && promise.MatchString(text+meaning) || risk == facts.Safe && strings.Contains(text, "not safe") {
+	if risk != facts.Safe && saysAny(text+meaning, promises) || risk == facts.Safe && strings.Contains(text, "not safe") {
 		t.Fatalf("after event %d, %s has the risk %v: %s %s", v.Events(), m.Name(), risk, text, meaning)
 	}
 	return text

@@ -73,6 +73,8 @@ func appliedBefore(c facts.Call) string {
 func prospect(v replay.View, attempt replay.MachineView) string {
 	o := v.Outcome(attempt.Machine)
 	switch {
+	case o.Fate == replay.FateCommitted && facts.RiskAfterCommit(v, o.Entry) != facts.Safe:
+		return "is committed, and may still take effect"
 	case o.Fate == replay.FateCommitted:
 		return "is committed, and will take effect"
 	case o.Fate != replay.FateUndecided:

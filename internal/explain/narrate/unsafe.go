@@ -33,7 +33,7 @@ func weakWords(w facts.WeakCopies, it string) string {
 // whyUnsafe says that an entry is not safe, without the last period, and in a sentence who can win without it. Both are empty if
 // it is safe, or if no cache is involved. The entry may be nil.
 func whyUnsafe(v replay.View, entry *replay.Machine) (claim, rival string) {
-	if entry == nil || !facts.IsAnyCacheDirty(v) && len(facts.PowerCuts(v)) == 0 {
+	if entry == nil || !facts.MayHaveWeakCopies(v) {
 		return "", ""
 	}
 
@@ -61,7 +61,7 @@ func withRisk(v replay.View, f finding, entry *replay.Machine) finding {
 
 // weakCopiesAt returns those of a node's entry.
 func weakCopiesAt(v replay.View, node string, index uint64) facts.WeakCopies {
-	if facts.TrustsCommits(v) {
+	if !facts.MayHaveWeakCopies(v) {
 		return facts.WeakCopies{}
 	}
 	term, _ := facts.TermAt(v, node, index)

@@ -78,7 +78,7 @@ var stages = []helpBlock{
 			{"follower main", theme.Ink, "The follower's main goroutine (appendEntries) rejects the request if its term is old, or if the previous " +
 				"entry is missing. It truncates conflicting entries and stores new ones. Then it answers. Operations: append-follower, truncate, append, entry."},
 			{"commit", theme.Good, "When a majority has an entry of the leader's own term on disk, the leader commits it and all entries before it. " +
-				"From then on, they are safe. A majority with an entry of an older term is not enough (figure 8 of the paper). The other nodes learn of the commit with the next message, or after CommitTimeout. State committed of entry and apply."},
+				"From then on, they are safe, if the disks sync. A majority with an entry of an older term is not enough (figure 8 of the paper). The other nodes learn of the commit with the next message, or after CommitTimeout. State committed of entry and apply."},
 			{"fsm", theme.Ink, "On each node, the FSM goroutine (runFSM) applies committed entries, in the order of the log. States applying and APPLIED of entry."},
 			{"respond", theme.Ink, "The leader answers the future, and the client gets ok. After an error, the write may still have succeeded. " +
 				"State DONE or FAILED of apply and exec."},

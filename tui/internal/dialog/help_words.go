@@ -12,7 +12,7 @@ var raftWords = []helpBlock{
 		{"quorum", "A majority of the voters: 2 of 3, or 3 of 5. Any two quorums share a node."},
 		{"entry", "One write in the log. It has an index, which is its position, and the term of the leader that created it."},
 		{"safe", "No voter without this entry can win an election any more, so it cannot be lost. The leader only learns that later."},
-		{"committed", "Known to be safe: every future leader will have this entry. A leader commits an entry of its own term once a quorum has stored it. That also commits all entries before it."},
+		{"committed", "Known to be safe, if the disks sync: every future leader will have this entry. A leader commits an entry of its own term once a quorum has stored it. That also commits all entries before it."},
 		{"commit index", "The last entry that a node knows to be committed. It is not on disk. Followers learn it from the leader."},
 		{"no-op", "An empty entry that a new leader stores first. It lets the leader commit the entries of older terms."},
 		{"lease", "How long a leader keeps leading without answers from a quorum (LeaderLeaseTimeout). Then it steps down."},
