@@ -39,7 +39,7 @@ func (p *Progress) hindrance(v replay.View) *Hindrance {
 	}
 
 	active := new(injected.Tracker).Active(v)
-	h.Faults = append(p.otherCuts(v, active), active.Remedies(v)...)
+	h.Faults = append(p.otherCuts(v, active), active.Hindrances().Remedies(v)...)
 	return &h
 }
 

@@ -35,7 +35,7 @@ func begin(before replay.View, c recorded.Command) *history {
 	case grammar.CorruptRaft:
 		h.lastsOn(Variable, grammar.Restart{Node: c.Node}, Target{Node: c.Node})
 	case grammar.Disk:
-		h.lastsOn(BadDisk, grammar.Disk{Node: c.Node, State: grammar.DiskHeal}, Target{Node: c.Node})
+		h.beginOnDisk(before, c)
 	case grammar.Timeouts:
 		if c.Factor == 1 {
 			return nil
@@ -45,6 +45,16 @@ func begin(before replay.View, c recorded.Command) *history {
 		h.beginOnOperations(before, c)
 	}
 	return h
+}
+
+func (h *history) beginOnDisk(before replay.View, c grammar.Disk) {
+	kind := BadDisk
+	heal := grammar.Disk{Node: c.Node, State: grammar.DiskHeal}
+	if c.State == grammar.DiskNoSync {
+		kind = NoSync
+		heal = grammar.SyncAgain(c.Node, before.Roster())
+	}
+	h.lastsOn(kind, heal, Target{Node: c.Node})
 }
 
 func (h *history) beginOnOperations(before replay.View, c grammar.Fault) {
@@ -89,7 +99,8 @@ func (h *history) endedBy(c grammar.Command, target Target) State {
 	case grammar.Disk:
 		old, _ := h.Command.(grammar.Disk)
 		isThisOne := c.Only == old.State && c.Index == old.Index
-		return ends(BadDisk, c.Node == old.Node && c.State == grammar.DiskHeal && (c.Only == "" || isThisOne), Healed)
+		heals := c.Node == old.Node && c.State == grammar.DiskHeal && (c.Only == "" || isThisOne)
+		return cmp.Or(ends(BadDisk, heals, Healed), ends(NoSync, heals, Healed))
 	case grammar.Timeouts:
 		return ends(Timeouts, names(c.Node, target.Node), Ended)
 	case grammar.Clear:

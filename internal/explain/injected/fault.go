@@ -44,6 +44,7 @@ type Kind uint8
 const (
 	Cut Kind = iota
 	Freeze
+	NoSync // it hinders nothing. The end of a BadDisk would end it too
 	BadDisk
 	Bandwidth
 	Single // of one operation
@@ -86,6 +87,11 @@ func (l List) Of(kinds ...Kind) (some List) {
 		}
 	}
 	return some
+}
+
+// Hindrances returns the faults that can slow something down or make it fail.
+func (l List) Hindrances() List {
+	return slices.DeleteFunc(slices.Clone(l), func(f Fault) bool { return f.Kind == NoSync })
 }
 
 // Covers reports whether a fault of a kind has a target in its scope.

@@ -60,6 +60,9 @@ func (f *Fault) what() string {
 	case grammar.Freeze:
 		return c.Node + " is frozen"
 	case grammar.Disk:
+		if f.Kind == NoSync {
+			return c.Node + "'s disk does not sync"
+		}
 		return c.Node + " has a bad disk"
 	case grammar.Bandwidth:
 		return "links of " + human.JoinAnd(c.Left) + " have a bandwidth of " + c.Rate.String()

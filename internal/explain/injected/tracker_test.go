@@ -31,6 +31,11 @@ func TestFaultHasItsScopeSpanAndEnd(t *testing.T) {
 		"hold append n2 count=1 ; write n1 set x 1":  "[{n2 }] active, release all",
 		"corrupt raft n2 commitIndex=1":              "[{n2 }] active, restart n2",
 		"corrupt raft n1 startIndex=1 ; transfer n2": "[{n1 }] ended after",
+		"disk n2 nosync" + later + "crash n2 power":  "[{n2 }] active, disk n2 heal nosync",
+		"disk n2 nosync for=100ms":                   "[{n2 }] healed after 100 ms",
+		"disk n2 nosync" + later + "disk n2 heal":    "[{n2 }] healed after 100 ms",
+		"disk n2 nosync ; disk n2 full for=100ms":    "[{n2 }] active",
+		"disk n2 full ; disk n2 nosync for=100ms":    "[{n2 }] active",
 		"timeout n2": "[] ended after 0",
 	} {
 		v := run(t, "", commands+" ; advance 200ms")
@@ -81,5 +86,19 @@ func TestListAgreesWithTheStateOfTheNodes(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestOnlyThePowerCutHinders(t *testing.T) {
+	const faults = "disk n2 nosync ; disk n3 nosync ; disk n3 full ; crash n2 ; crash n2 power"
+	v := run(t, "", faults)
+	active := new(injected.Tracker).Active(v)
+	if got, _ := injected.Summary(active.Hindrances().Remedies(v)); got != "n3 has a bad disk, n2 is down" {
+		t.Errorf("the hindrances are %q", got)
+	}
+
+	_, line := injected.Summary(active.Remedies(v))
+	if left := new(injected.Tracker).Active(run(t, "", faults+" ; "+line+" ; advance 1s")); len(left) > 0 {
+		t.Errorf("%s leaves %v", line, left)
 	}
 }

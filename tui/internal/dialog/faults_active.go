@@ -22,7 +22,7 @@ const (
 // withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
 func (b *builder) withActive(p Page) Page {
 	active := slices.DeleteFunc(injected.ActiveNow(b.View, b.rules), func(f injected.Fault) bool {
-		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node()) && !grammar.StopsSyncs(f.Command)
+		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node())
 	})
 
 	var all []Item
@@ -43,7 +43,7 @@ func (b *builder) withActive(p Page) Page {
 	for _, c := range b.cuts(active) {
 		add(c.label, c.heal, "Messages pass again.")
 	}
-	addKinds(injected.Freeze, injected.BadDisk)
+	addKinds(injected.Freeze, injected.NoSync, injected.BadDisk)
 	marked := false
 	for _, f := range active {
 		for _, m := range f.Held {
@@ -66,12 +66,9 @@ func (b *builder) withActive(p Page) Page {
 
 // endOf returns the command that ends a fault. A disk's syncs and its other faults have separate choices.
 func (b *builder) endOf(f injected.Fault) grammar.Command {
-	c, isOfDisk := f.Command.(grammar.Disk)
-	switch {
-	case !isOfDisk || !facts.CacheOf(b.View, c.Node).NoSync:
+	c, _ := f.Command.(grammar.Disk)
+	if f.Kind != injected.BadDisk || !facts.CacheOf(b.View, c.Node).NoSync {
 		return f.End
-	case c.State == grammar.DiskNoSync:
-		return grammar.SyncAgain(c.Node, b.Roster())
 	}
 	return grammar.Disk{Node: c.Node, State: grammar.DiskHeal, Only: c.State, Index: c.Index}
 }
