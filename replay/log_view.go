@@ -59,6 +59,9 @@ func (m MachineView) AfterRestart() string {
 	if m.model() != catalog.Entry || m.key == nil || !m.Abandoned() {
 		return ""
 	}
+	if _, isForgotten := m.forgottenAt(); isForgotten { // a later copy is a new one
+		return ""
+	}
 	for c := range m.view().eachCopy(m.Machine) {
 		if c.born > m.born && c.life.node == m.life.node && c.life != m.life {
 			return strings.ToLower(c.StateName()) + " after the restart"

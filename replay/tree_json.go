@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"io"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 )
 
@@ -21,6 +22,8 @@ type jsonBranch struct {
 	Start    *sm.Time       `json:"start,omitempty"` // since the birth of the root
 	Motion   string         `json:"motion,omitempty"`
 	Took     *sm.Time       `json:"took,omitempty"`
+	Cached   bool           `json:"cached,omitempty"`
+	Lost     *sm.Time       `json:"lost,omitempty"` // in a power cut; since its birth
 	Reason   string         `json:"reason,omitempty"`
 	Code     int64          `json:"code,omitempty"`
 	Attrs    map[string]any `json:"attributes,omitempty"`
@@ -79,6 +82,10 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 	j.Born, j.Start = &born, new(born-root)
 	if b.motion != NeverMoved {
 		j.Motion, j.Took = motionNames[b.motion], &b.took
+	}
+	j.Cached = m.caching().State == reasons.InCache
+	if at, isForgotten := m.forgottenAt(); isForgotten {
+		j.Lost = new(at - born)
 	}
 	j.Reason, j.Code, _ = m.Failure()
 	j.Attrs, j.More = map[string]any{}, b.Omitted

@@ -11,6 +11,8 @@ type source uint8
 const (
 	sourcePlain      source = iota // the rows around it say that
 	sourceReloaded                 // an earlier life of its node has written it
+	sourceRevived                  // a power cut has undone its removal
+	sourceSurvived                 // a power cut has left it on the disk
 	sourceFound                    // it was on the disk, and no event says who wrote it
 	sourceUnrecorded               // no event says who sent it
 	sourceNotLoaded                // the events that may say it are in another part of a long run
@@ -30,6 +32,10 @@ func (w *TreeWalk) sourceOf(m MachineView) source {
 	isTraced := h.from != nil && h.role != linkUntraced
 	wasOnDisk := h.role == linkReloaded || h.role == linkResent || m.isLoaded()
 	switch {
+	case m.isRevived():
+		return sourceRevived
+	case m.isOnlyListed():
+		return sourceSurvived
 	case isTraced && h.role == linkReloaded:
 		return sourceReloaded
 	case isTraced, !wasOnDisk && h.role == "" && !m.cause(catalog.Brings).Known():
@@ -47,6 +53,10 @@ func (s source) words() (long, brief string) {
 	switch s {
 	case sourceReloaded:
 		return "reloaded after a restart", "reloaded"
+	case sourceRevived:
+		return "back after a power cut", "back again"
+	case sourceSurvived:
+		return "survived a power cut", "survived"
 	case sourceFound:
 		return "found on disk, write not recorded", "found on disk"
 	case sourceUnrecorded:

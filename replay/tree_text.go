@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -73,7 +74,12 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 	if p.words != nil && m.IsHeld() && m.Open() {
 		state = catalog.AttrHeld
 	}
-	p.table.Add(first+what, about, m.Node(), state, human.Plus(m.Born()-p.start), b.how(), p.real(m), id, b.remark(p.blocker))
+	took := b.how()
+	if at, isForgotten := m.forgottenAt(); isForgotten {
+		state = "lost"
+		took = human.Exact(at - m.Born())
+	}
+	p.table.Add(first+what, about, m.Node(), state, human.Plus(m.Born()-p.start), took, p.real(m), id, b.remark(p.blocker))
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -263,6 +269,12 @@ func (b *branch) remark(blocker string) string {
 	}
 	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
+	}
+	switch b.caching().State {
+	case reasons.Forgotten:
+		parts = append(parts, "in a power cut")
+	case reasons.InCache:
+		parts = append(parts, "(only cached)")
 	}
 	if source, _ := b.source.words(); source != "" {
 		parts = append(parts, "("+source+")")

@@ -18,6 +18,7 @@ import (
 //   - A machine that is older than the root, such as an entry that the root removed, has a past of
 //     its own. It gets a row, but its effects do not.
 //   - A copy that a restart has reloaded only gets a row if its node has sent it on or truncated it.
+//     One that a power cut has brought back always does.
 //   - Below its entry, a removal has no effects, even with All. They belong to other writes.
 type TreeWalk struct {
 	// Place decides on an effect of the row at. newer is the number of effects that follow it.
@@ -204,10 +205,23 @@ func (w *TreeWalk) collectDerived(at int) {
 		links = w.derived.down(m)
 	}
 
+	var revived []Link // they follow the removal that they undo
+	all := w.All != nil && w.All(at)
 	for _, l := range links {
-		w.take(at, treeLink{l, true}, w.All != nil && w.All(at))
+		switch effect := w.Rows[at].view().Of(l.Machine); {
+		case w.up || l.Role != linkReloaded:
+			w.take(at, treeLink{l, true}, all)
+		case effect.isRevived():
+			revived = append(revived, l)
+		case !effect.isOnlyListed():
+			w.take(at, treeLink{l, true}, all)
+		}
 	}
+
 	w.collectRemoval(at)
+	for _, l := range revived {
+		w.take(at, treeLink{l, true}, all)
+	}
 }
 
 // take collects an effect of a row, or counts why it is left out.
@@ -237,7 +251,7 @@ func isDelivery(role string) bool {
 // isOnlyReloaded reports whether an effect is a copy that a restart has found, and that its node has neither sent on nor truncated.
 func (w *TreeWalk) isOnlyReloaded(v View, l Link) bool {
 	m := v.Of(l.Machine)
-	return l.Role == linkReloaded && m.isRaftEntry() && !w.HasEffects(m) && !m.RemovedBy().Known()
+	return l.Role == linkReloaded && m.isRaftEntry() && !w.HasEffects(m) && !m.RemovedBy().Known() && !m.isRevived()
 }
 
 // Effects yields the recorded and the derived effects of a machine, except for copies that were only reloaded, and a removal that

@@ -49,6 +49,9 @@ type Window interface {
 	// Departure returns when and how the node of an entry's copy has lost that entry, within a number of events. It follows the
 	// copy through restarts. If the node has got the entry again, that newer copy has a departure of its own.
 	Departure(events int, entry sm.ID) reasons.Departure
+	// Caching returns what has become of a copy that was stored without a sync, within a number of events. It follows the copy as
+	// Departure does.
+	Caching(events int, entry sm.ID) reasons.Caching
 	// Rewrites returns how often a user has replaced the log or the snapshots of a node that had run, within a number of events.
 	Rewrites(events int) int
 	// Cache returns the write cache of a node's disk after a number of events.

@@ -51,7 +51,7 @@ type install struct {
 	done        bool // within its window
 }
 
-// wipe is the start of a node whose log a user has deleted or replaced.
+// wipe is the start of a node whose log a user has deleted or replaced. For a power cut, life is the last machine before it.
 type wipe struct {
 	life sm.ID
 	node string
@@ -148,7 +148,7 @@ func (p *pins) addDeliveries() error {
 	forged := false
 	for n := range p.windows {
 		forged = forged || slices.ContainsFunc(p.windows[n].Commands, mayForge)
-		mayWipe := forged && p.restartsBeforeInstall(n)
+		mayWipe := forged && p.restartsBeforeInstall(n) || slices.ContainsFunc(p.windows[n].Commands, mayCutPower)
 		if !mayWipe && !p.mayDeliver(n) {
 			continue
 		}
@@ -177,6 +177,10 @@ func (p *pins) addDeliveries() error {
 // mayForge reports whether a command may replace a log. Parsing it would need the cluster's options.
 func mayForge(c Command) bool {
 	return strings.Contains(c.Text, "forge")
+}
+
+func mayCutPower(c Command) bool {
+	return strings.HasPrefix(c.Text, "crash ") && strings.Contains(c.Text, " power")
 }
 
 // restartsBeforeInstall reports whether a node starts in a window, and receives a snapshot then or later.

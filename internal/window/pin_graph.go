@@ -1,6 +1,7 @@
 package window
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -62,6 +63,10 @@ func (g *graph) take(e *sm.Event) {
 		}
 		if e.Key == catalog.AttrForgedEntries {
 			g.wipes = append(g.wipes, wipe{e.Machine, e.Node})
+		}
+	case sm.Note:
+		if note, ok := reasons.ParseCacheNote(e); ok && note.Change == reasons.CacheForgets {
+			g.wipes = append(g.wipes, wipe{g.newest, note.Node})
 		}
 	case sm.Moved:
 		wasInLog := e.From == catalog.EntryStored || e.From == catalog.EntryReplaced

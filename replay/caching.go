@@ -1,0 +1,99 @@
+package replay
+
+import (
+	"sort"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A copy's own events are the same with and without a sync. The notes of its disk say the rest:
+//
+//	disk n2 nosync
+//	write n1 set x 1   n2's entry 3 is APPLIED, and InCache
+//	advance 30s        the disk flushes, so entry 3 is Synced
+//	write n1 set y 2   entry 4 is APPLIED, and InCache
+//	crash n2 power     entry 4 stays APPLIED, but is Forgotten. Entry 3 gets a second machine, which only lists what is left
+
+func (t asWindow) Caching(events int, entry sm.ID) reasons.Caching {
+	v := t.At(events)
+	if len(v.allCaches()) == 0 {
+		return reasons.Caching{}
+	}
+	return v.Machine(entry).caching()
+}
+
+func (m MachineView) caching() reasons.Caching {
+	if !m.Known() || !m.isRaftEntry() || len(m.view().allCaches()) == 0 {
+		return reasons.Caching{}
+	}
+	stored, _, isStored := m.Entered(catalog.EntryStored)
+	if _, isListed := m.listedBy(); !isStored || isListed {
+		return reasons.Caching{}
+	}
+
+	v := m.view()
+	cache := v.t.At(stored).cache(m.Node())
+	isFlushedBy := func(event int) bool { return v.t.At(event+1).cache(m.Node()).Since != cache.Since }
+	isDurableBy := func(event int) bool {
+		return isFlushedBy(event) || !cache.Holds(m.key.Index, v.t.At(event+1).Node(m.Node()).Snapshot)
+	}
+	if isDurableBy(stored) {
+		return reasons.Caching{}
+	}
+
+	end := v.Events()
+	switch left := v.departure(m); left.Way {
+	case reasons.NotLeft:
+	case reasons.LeftByPowerCut:
+		return reasons.Caching{State: reasons.Forgotten, Event: left.Event}
+	default:
+		end = max(stored, left.Event)
+	}
+
+	synced := stored + sort.Search(end-stored, func(i int) bool { return isDurableBy(stored + i) })
+	switch {
+	case synced == v.Events():
+		return reasons.Caching{State: reasons.InCache}
+	case synced == end:
+		return reasons.Caching{State: reasons.Discarded}
+	case synced < v.t.FirstEvent() && !isFlushedBy(synced): // a window lacks the older snapshots
+		return reasons.Caching{State: reasons.Synced}
+	}
+	return reasons.Caching{State: reasons.Synced, Event: synced}
+}
+
+// forgottenAt returns when a power cut took a copy.
+func (m MachineView) forgottenAt() (_ sm.Time, ok bool) {
+	c := m.caching()
+	if c.State != reasons.Forgotten {
+		return 0, false
+	}
+	return m.t().Event(c.Event).At, true
+}
+
+// listedBy returns the power cut that has made a machine for an entry that is left on its node.
+func (m MachineView) listedBy() (_ reasons.PowerCut, ok bool) {
+	then := m.t().At(m.BornEvent())
+	cuts := then.powerCuts()
+	if len(cuts) == 0 || !m.isRaftEntry() {
+		return reasons.PowerCut{}, false
+	}
+
+	cut := cuts[len(cuts)-1]
+	isIncomplete := then.cache(cut.Node) == cut.Cache
+	return cut, isIncomplete && cut.Node == m.Node()
+}
+
+// isRevived reports whether a copy is back because a power cut has undone its removal.
+func (m MachineView) isRevived() bool {
+	cut, isListed := m.listedBy()
+	return isListed && cut.Revives(m.key.Index)
+}
+
+// isOnlyListed reports whether a machine repeats a copy that a power cut has not touched.
+func (m MachineView) isOnlyListed() bool {
+	cut, isListed := m.listedBy()
+	return isListed && !cut.Revives(m.key.Index)
+}
