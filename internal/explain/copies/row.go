@@ -1,6 +1,7 @@
 package copies
 
 import (
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -21,6 +22,11 @@ func (r *reader) row() Row {
 		for s := range Removed {
 			row.Cells[s].Status = Pending
 		}
+		return row
+	}
+
+	if r.Departure.Way == reasons.LeftByPowerCut {
+		row.Cells[Stored] = r.forgotten()
 		return row
 	}
 
@@ -93,10 +99,10 @@ func (r *reader) stored() Cell {
 	switch {
 	case r.Install.Known() && r.Stored.At == r.Install.Since():
 		return Cell{Status: Reached, Detail: InSnapshot, At: r.Stored.At}
-	case r.IsFound:
+	case r.IsFound && r.Caching.State == reasons.NeverCached:
 		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Stored.At}
 	case r.Stored.Reached:
-		return reached(r.Stored)
+		return r.afterStore()
 	case facts.IsOpen(r.Write):
 		return r.atWork(r.Write, Writing)
 	case r.Confirmed.Reached && r.hasGap(): // a follower only answers once it has stored the entries
@@ -221,6 +227,8 @@ func (r *reader) removed() Cell {
 		return Cell{}
 	case r.hasGap():
 		return Cell{Status: Unknown}
+	case len(r.Revivals) > 0:
+		return Cell{Status: Stopped, Detail: Revived}
 	}
 	return Cell{Status: Pending, Detail: Kept}
 }

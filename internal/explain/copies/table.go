@@ -45,6 +45,8 @@ const (
 	Working
 	Held // by a user
 	Stopped
+	Cached    // stored without a sync
+	Forgotten // in a power cut
 	Reached
 	Unknown
 )
@@ -55,7 +57,7 @@ type Cell struct {
 	Detail Detail
 	Cause  Cause // of NotSent, InFlight, NotArrived and NotTaken
 
-	At    sm.Time            // when it was Reached; 0 if the events do not say
+	At    sm.Time            // when it was Reached, Cached or Forgotten; 0 if the events do not say
 	Op    replay.MachineView // that is at work, is held or has failed; may be the zero view
 	Tries int                // that have failed in the same way
 }
@@ -110,7 +112,7 @@ func Of(v replay.View, call facts.Call, attempt replay.MachineView, account fact
 	roster := v.Roster()
 	t.Rows = make([]Row, len(roster))
 	for i, node := range roster {
-		r := reader{Copy: account.On(node), v: v, entry: v.Of(o.Entry), isLost: t.IsLost, isCommitted: facts.IsCommitted(o.Fate)}
+		r := reader{Copy: account.On(node).Latest(), v: v, entry: v.Of(o.Entry), isLost: t.IsLost, isCommitted: facts.IsCommitted(o.Fate)}
 		t.Rows[i] = r.row()
 	}
 	return t
@@ -145,7 +147,9 @@ func (t *Table) Stages(all bool) []Stage {
 // Furthest returns the stage that says most about a copy, if there is only room for one.
 func (r *Row) Furthest() Stage {
 	for _, s := range [...]Stage{Removed, Applied, Committed} {
-		if status := r.Cells[s].Status; status > Pending && status != Unknown {
+		status := r.Cells[s].Status
+		wouldLookDurable := status == Reached && s != Removed && r.Cells[Stored].Status == Cached
+		if status > Pending && status != Unknown && !wouldLookDurable {
 			return s
 		}
 	}

@@ -31,7 +31,7 @@ func (t *Table) text(node string) string {
 	for _, stage := range t.Stages(false) {
 		c := t.On(node).Cells[stage]
 		words := append(t.Words(c), "")
-		cells = append(cells, strings.TrimSpace(string([]rune("-○●◆✗✓?")[c.Status])+" "+words[0]))
+		cells = append(cells, strings.TrimSpace(string([]rune("-○●◆✗°×✓?")[c.Status])+" "+words[0]))
 	}
 	return strings.Join(cells, " | ")
 }

@@ -34,6 +34,8 @@ const (
 	WrittenAnyway // the store has reported an error, so raft does not count the copy
 	CrashedWriting
 	AtTheLatest // the disk write is not recorded. A start has found the entry, or the node has confirmed it
+	Synced      // later than it was stored
+	Again       // after a power cut
 	Installing
 	InSnapshot
 	Covered // a snapshot has its index. But a user has changed some files, so it may have another entry
@@ -46,6 +48,7 @@ const (
 	Removing
 	RemovalError
 	CrashedRemoving
+	Revived // a power cut has undone the removal
 	detailsEnd
 )
 
@@ -94,6 +97,7 @@ var (
 		Applying:        {"applying"},
 		WrongResult:     {"wrong result", "wrong"},
 		Kept:            {"still has it", "not yet"},
+		Revived:         {"back after a power cut", "back again", "undone"},
 		Removing:        {"removing"},
 		CrashedRemoving: {"crashed while removing it", "crashed removing", "crashed"},
 	}
@@ -128,6 +132,10 @@ func (t *Table) Name(most int) string {
 
 // Words returns the wordings of a cell, the longest first. It has none if the status says it all.
 func (t *Table) Words(c Cell) []string {
+	if words := t.cacheWords(c); words != nil {
+		return words
+	}
+
 	not := "not "
 	if t.IsLost && c.Status != Held {
 		not = "never "
@@ -166,7 +174,7 @@ func (t *Table) WordsAlone(s Stage, c Cell) []string {
 	switch {
 	case c.Detail == RemovalError:
 		return []string{"removal failed"}
-	case c.Status != Reached:
+	case c.Status != Reached, c.Detail == Synced, c.Detail == Again:
 		return t.Words(c)
 	}
 

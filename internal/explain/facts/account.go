@@ -41,9 +41,17 @@ type Copy struct {
 	Write    replay.MachineView   // its disk write, or the zero view
 	Requests []replay.MachineView // those with the entry that have not ended, the newest first
 	IsFound  bool                 // a start has found it on the disk, and no event has stored it. So Stored is only the latest possible time
+
+	// These are zero for a disk that has always synced.
+	Caching  reasons.Caching    // of the newest stored copy
+	Lost     []LostCopy         // the oldest first
+	Renewal  *Renewal           // nil unless it has got the entry again since
+	Revivals []reasons.PowerCut // that have undone a removal, the oldest first
+
+	oldest replay.MachineView // of the stored copies that have been added
 }
 
-// Holds reports whether the node has the entry on its disk, in its log or in a snapshot.
+// Holds reports whether the node has the entry on its disk, in its log or in a snapshot. It may only be cached.
 func (c *Copy) Holds() bool { return c.Stored.Reached && !c.Removed.Reached }
 
 // AccountOf returns the account of an entry, which may be any node's copy or nil. In a long run, load the entry's tree first.
@@ -112,6 +120,11 @@ func (all Account) Holders() (ever, now []string) {
 
 // addLife adds the entry as one life of the node had it. Older copies come later, and overwrite the times.
 func (c *Copy) addLife(v replay.View, m replay.MachineView) {
+	stored := entered(m, catalog.Stored)
+	if stored.Reached {
+		c.addCaching(v, m)
+	}
+
 	handler := CauseAs(v, m, catalog.Brings)
 	write := v.Of(diskWriteOf(v, m))
 	c.addArrival(m, handler, CauseAs(v, handler, catalog.ArrivesAs))
@@ -120,7 +133,7 @@ func (c *Copy) addLife(v replay.View, m replay.MachineView) {
 		c.Write = write
 	}
 
-	if stored := entered(m, catalog.Stored); stored.Reached {
+	if stored.Reached {
 		if isNewest := !c.Stored.Reached; isNewest {
 			c.addDeparture(v, m)
 		}
@@ -162,6 +175,10 @@ func (c *Copy) addInstall(install replay.MachineView) {
 	}
 
 	done := Milestone{true, install.Since()}
+	if c.Departure.Way == reasons.LeftByPowerCut {
+		c.Renewal = &Renewal{Stored: done, Applied: done}
+	}
+	c.Caching = reasons.Caching{}
 	c.Install = install
 	c.Stored = cmp.Or(c.Stored, done)
 	c.Applied = cmp.Or(c.Applied, done)

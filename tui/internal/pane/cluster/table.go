@@ -24,13 +24,25 @@ type table struct {
 const (
 	stageW    = len(" v applying")
 	firstW    = len(" v on its way")
+	cachedW   = len(" v cached 3.88 ms ")
 	furthestW = len(" v committed 8.76 ms")
 	nameMax   = len("attempt 9")
 )
 
 // firstW returns the width of the first column, whose title has the write's name.
 func (t *table) firstW() int {
-	return max(firstW, 1+grid.Width(t.name)+1+len(t.stages[0].String())+1)
+	least := firstW
+	if t.stages[0] == copies.Stored {
+		least = max(least, t.storedW())
+	}
+	return max(least, 1+grid.Width(t.name)+1+len(t.stages[0].String())+1)
+}
+
+func (t *table) storedW() int {
+	if t.HasCaches() {
+		return cachedW
+	}
+	return stageW
 }
 
 // width returns the columns that the table needs.
@@ -46,7 +58,12 @@ func (t *table) column(i int) int {
 	if i == 0 {
 		return 0
 	}
-	return t.firstW() + (i-1)*stageW
+
+	x := t.firstW() + (i-1)*stageW
+	if slices.Contains(t.stages[1:i], copies.Stored) {
+		x += t.storedW() - stageW
+	}
+	return x
 }
 
 // line returns the table's part of a row.
@@ -127,13 +144,15 @@ var signs = [...]struct {
 	sign  rune
 	style grid.Style
 }{
-	copies.Void:    {' ', theme.Ink},
-	copies.Pending: {theme.NotYet, theme.Soft},
-	copies.Working: {theme.Now, theme.Ink},
-	copies.Held:    {theme.Fault, theme.Ink},
-	copies.Stopped: {theme.Failed, theme.Bad},
-	copies.Reached: {theme.Done, theme.Good},
-	copies.Unknown: {theme.Unknown, theme.Soft},
+	copies.Void:      {' ', theme.Ink},
+	copies.Pending:   {theme.NotYet, theme.Soft},
+	copies.Working:   {theme.Now, theme.Ink},
+	copies.Held:      {theme.Fault, theme.Ink},
+	copies.Stopped:   {theme.Failed, theme.Bad},
+	copies.Cached:    {theme.Cached, theme.Spike},
+	copies.Forgotten: {theme.Removed, theme.Bad},
+	copies.Reached:   {theme.Done, theme.Good},
+	copies.Unknown:   {theme.Unknown, theme.Soft},
 }
 
 // drawCell draws a sign, and the longest of some wordings that ends before a column. It returns the next column.

@@ -1,0 +1,117 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/base/reasons"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Say that n2 does not sync. It stores entry 3 at 5 ms, loses power at 200 ms, and gets the entry again at 350 ms. Its row is then:
+//
+//	stored   lost     renewal         caching
+//	5 ms     200 ms   stored 350 ms   InCache
+
+// LostCopy is a copy that a power cut has taken.
+type LostCopy struct {
+	Entry replay.MachineView // the machine that has stored it
+	Cut   reasons.PowerCut
+}
+
+// Renewal has the milestones of the copy that a node has got after its last LostCopy.
+type Renewal struct {
+	Entry                                          replay.MachineView // the zero view if it came in a snapshot
+	Arrived, Stored, Confirmed, Committed, Applied Milestone
+}
+
+// CachingOf returns what has become of a copy that was stored without a sync. It is zero for other machines.
+func CachingOf(v replay.View, m replay.MachineView) reasons.Caching {
+	return v.Timeline().Internal().Caching(v.Events(), m.ID())
+}
+
+// ForgottenAt returns when a power cut took a copy. ok is false for any other machine.
+func ForgottenAt(v replay.View, m replay.MachineView) (_ sm.Time, ok bool) {
+	c := CachingOf(v, m)
+	if c.State != reasons.Forgotten {
+		return 0, false
+	}
+	return v.Timeline().Event(c.Event).At, true
+}
+
+// IsLostIn reports whether a power cut has taken a copy from the node.
+func (c *Copy) IsLostIn(cut reasons.PowerCut) bool {
+	return slices.ContainsFunc(c.Lost, func(lost LostCopy) bool { return lost.Cut == cut })
+}
+
+// Latest returns the row with the milestones of its Renewal, if it has one.
+func (c *Copy) Latest() *Copy {
+	if c.Renewal == nil {
+		return c
+	}
+
+	latest := *c
+	latest.Arrived = c.Renewal.Arrived
+	latest.Stored = c.Renewal.Stored
+	latest.Confirmed = c.Renewal.Confirmed
+	latest.Committed = c.Renewal.Committed
+	latest.Applied = c.Renewal.Applied
+	return &latest
+}
+
+// Miscounted returns the voters whose lost copies a leader has needed to commit its entry, and the position of that commit.
+// Raft never lowers a match index (commitment.go, match).
+func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, nodes []string) {
+	event, at, isCommitted := v.Of(entry).Entered(catalog.EntryCommitted)
+	if !isCommitted || len(PowerCuts(v.Timeline().At(event))) == 0 {
+		return 0, nil
+	}
+
+	then := v.Timeline().At(event)
+	account := AccountOf(then, entry)
+	if then.Quorum(entry.Node()).Majority(func(voter string) bool { return account.On(voter).Holds() }) {
+		return 0, nil
+	}
+	return event, all.Where(func(c *Copy) bool {
+		wasCounted := c.Confirmed.Reached && c.Confirmed.At <= at && slices.Contains(then.Voters(entry.Node()), c.Node)
+		return wasCounted && account.On(c.Node).Departure.Way == reasons.LeftByPowerCut
+	})
+}
+
+// addCaching adds a stored copy to a row that only has the newer ones so far.
+func (c *Copy) addCaching(v replay.View, m replay.MachineView) {
+	caching := CachingOf(v, m)
+	if isSameCopy := !c.Stored.Reached || c.IsFound && len(c.Lost) == 0; isSameCopy {
+		c.Caching = cmp.Or(c.Caching, caching)
+	}
+
+	for _, cut := range PowerCuts(v) {
+		if caching.State == reasons.Forgotten && caching.Event == cut.Event {
+			c.addLoss(LostCopy{m, cut})
+		}
+		if cut.Node == c.Node && undoesRemoval(v, cut, m) {
+			c.Revivals = slices.Insert(c.Revivals, 0, cut)
+		}
+	}
+	c.oldest = m
+}
+
+func (c *Copy) addLoss(lost LostCopy) {
+	if isReloaded := len(c.Lost) > 0 && c.Lost[0].Cut == lost.Cut; isReloaded {
+		c.Lost[0] = lost
+		return
+	}
+
+	if c.Stored.Reached && len(c.Lost) == 0 {
+		c.Renewal = &Renewal{c.oldest, c.Arrived, c.Stored, c.Confirmed, c.Committed, c.Applied}
+	}
+	c.Lost = slices.Insert(c.Lost, 0, lost)
+}
+
+// undoesRemoval reports whether a copy was durable, and its removal was in the cache that a power cut has taken.
+func undoesRemoval(v replay.View, cut reasons.PowerCut, m replay.MachineView) bool {
+	wasCached := m.Removed() && cut.Cache.Since < LastMove(m) && LastMove(m) < cut.Event
+	return wasCached && cut.Revives(IndexOf(m.Machine)) && CachingOf(v, m).State != reasons.Discarded
+}
