@@ -21,6 +21,8 @@ func (q *inquiry) askFate() {
 	if q.entry == nil {
 		return
 	}
+
+	q.add(withTheirDisks(q.powerCuts()))
 	if q.attempt.Known() && q.v.Outcome(q.attempt.Machine).Told == catalog.ToldOK {
 		if isTakenBack(q.v, q.attempt) {
 			q.askLoss()

@@ -15,6 +15,7 @@ func Loss(v replay.View, write replay.MachineView) Causes {
 	q := inquiryOf(v, write)
 	if q.entry != nil {
 		q.askLoss()
+		q.add(withTheirDisks(q.powerCuts()))
 	}
 	return q.causes
 }

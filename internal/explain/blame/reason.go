@@ -20,7 +20,7 @@ type Reason struct {
 	Causes Causes
 	Stops  []Stop
 
-	// Aftermath has the faults of applies and truncations, which have changed neither the answer nor the fate.
+	// Aftermath has the faults of applies and truncations, and the power cuts that have hit a copy. It is no cause of the answer or the fate.
 	Aftermath Causes
 }
 
@@ -86,6 +86,8 @@ func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) 
 	if isHarmed(v, explained, path) {
 		q.askAnswer(path)
 		q.askFate()
+	} else {
+		q.add(withTheirDisks(q.powerCuts()))
 	}
 	for i, other := range call.Attempts {
 		if other != explained && (i < attemptsMax || other == call.Last()) {
@@ -131,7 +133,7 @@ func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch)
 		return s.Faulted() || s.Payload != nil || !s.Own && s.Took > noticeable/minorPart
 	}
 	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || slices.ContainsFunc(path, isUnusual)
-	mayBeEarly := !facts.TrustsCommits(v)
+	mayBeEarly := facts.IsTampered(v)
 	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || mayBeEarly
 }
 
@@ -151,6 +153,6 @@ func (q *inquiry) reason() Reason {
 			}
 		}
 	}
-	r.Aftermath = asCommands(q.v, q.withRoots(Join(r.Aftermath, removals(q.v, r.Nodes))))
+	r.Aftermath = asCommands(q.v, q.withRoots(Join(r.Aftermath, removals(q.v, r.Nodes), withTheirDisks(powerCutsOn(r.Nodes)))))
 	return r
 }

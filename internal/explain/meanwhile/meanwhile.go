@@ -79,6 +79,8 @@ func hasLostItsLeader(decided replay.View, call facts.Call) bool {
 	switch {
 	case len(call.Attempts) > 1:
 		return true
+	case o.Told == catalog.ToldOK && len(facts.PowerCuts(decided)) > 0:
+		return facts.IsTakenBack(decided, decided, call.Attempts[0].Machine)
 	case o.Entry == nil || o.Told == catalog.ToldOK || o.Fate == replay.FateNeverStored:
 		return false
 	}

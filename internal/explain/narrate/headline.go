@@ -117,6 +117,11 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 	f = withData(v, f, w)
 	f = withAnswers(v, f, w)
 	f = withPanic(v, f, w)
+	f = withViolation(v, f, w)
+	return withPowerLoss(v, f, w)
+}
+
+func withViolation(v replay.View, f finding, w replay.MachineView) finding {
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
@@ -58,6 +59,7 @@ func ReasonOf(v replay.View, r *blame.Reason) Reason {
 		t.tellFate()
 		t.tellApplies()
 		t.tellRemovals()
+		t.tellLostCopies()
 	}
 	t.tellRetry()
 	return formsOf(t.statements)
@@ -180,6 +182,10 @@ func (t *teller) withEffect(c statement) statement {
 
 	switch recorded.At(t.v.Timeline(), c.event).Done().(type) {
 	case grammar.Crash:
+		if longer, ok := t.withForgotten(c); ok {
+			return longer
+		}
+
 		run := t.v.Timeline()
 		isByThisCrash := func(s facts.Setback) bool {
 			return s.Kind == facts.CrashedWriting && run.Event(s.First.Event).At == run.Event(c.event).At
@@ -209,7 +215,10 @@ func (t *teller) withTime(c statement) statement {
 	command := recorded.At(t.v.Timeline(), c.event).Done()
 	_, isOfOperations := command.(grammar.Fault)
 	isDelayed := t.Attempt.Known() && !t.Attempt.Failed() && !facts.IsTakenBack(t.v, t.v, t.Attempt.Machine)
-	if command == nil || isOfOperations || !isDelayed || c.effect != "" {
+	forgets := func(cut reasons.PowerCut) bool {
+		return t.Faults().Has(cut.Cache.Command) && (c.event == cut.Cache.Command || c.event == cut.Command)
+	}
+	if command == nil || isOfOperations || !isDelayed || c.effect != "" || slices.ContainsFunc(facts.PowerCuts(t.v), forgets) {
 		return c
 	}
 

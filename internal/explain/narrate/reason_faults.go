@@ -36,12 +36,18 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 		}
 		return statement{event, c.Right, words{before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}}
 	case grammar.Crash:
+		if c.Power {
+			return does(event, c.Node, tense(" loses", " lost")+" power", tense(" lose", " lost")+" power")
+		}
 		return does(event, c.Node, tense(" crashes", " crashed"), tense(" crash", " crashed"))
 	case grammar.Stop:
 		return was(c.Node, "shut down")
 	case grammar.Freeze:
 		return was(c.Node, "frozen")
 	case grammar.Disk:
+		if c.State == grammar.DiskNoSync {
+			return does(event, c.Node, tense(" stops", " stopped")+" syncing its disk", tense(" stop", " stopped")+" syncing their disks")
+		}
 		if c.State == grammar.DiskFull {
 			return statement{event, []string{c.Node}, words{before: tense("The disk becomes", "The disk became") + " full on "}}
 		}
