@@ -30,6 +30,16 @@ func hasFailed(v replay.View, m replay.MachineView) bool {
 	return stake.Call.Known() && v.Client(stake.Call.Machine) == 0 && facts.LastAttempt(v, stake.Call.Machine).Failed()
 }
 
+// isExposed reports whether a machine stands for a write of the user that power cuts can still take, or have taken. Its ok settles nothing.
+func isExposed(v replay.View, m replay.MachineView) bool {
+	if facts.TrustsCommits(v) || facts.IsTampered(v) && len(facts.PowerCuts(v)) == 0 {
+		return false
+	}
+
+	stake, _ := facts.StakeOf(v, m)
+	return stake.Call.Known() && v.Client(stake.Call.Machine) == 0 && !stake.IsSafe(v)
+}
+
 // isGuided reports whether the pages of a lesson or a scenario choose the subject. Their text is about it.
 func (m *Model) isGuided() bool {
 	w := m.walk()
@@ -48,7 +58,7 @@ func (m *Model) heldRequest() replay.MachineView {
 	if len(path) == 0 {
 		return replay.MachineView{}
 	}
-	if request := v.Of(path[0]); isUnsettled(v, request) || hasFailed(v, request) {
+	if request := v.Of(path[0]); isUnsettled(v, request) || hasFailed(v, request) || isExposed(v, request) {
 		return request
 	}
 	return replay.MachineView{}

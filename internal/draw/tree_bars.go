@@ -256,7 +256,7 @@ func (b *bar) finish(motion replay.Motion) {
 		b.continues = true
 		b.ellipsis(b.free+3, b.y)
 	case ending == latency.BarLost: // its bar has the cross
-	case ending == latency.BarInterrupted, ending == latency.BarStored: // neither done nor failed
+	case ending == latency.BarInterrupted, ending == latency.BarStored, ending == latency.BarCached: // neither done nor failed
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
 	}

@@ -62,3 +62,12 @@ func TestTreeIsBounded(t *testing.T) {
 		}
 	}
 }
+
+func TestLostCopyEndsWithThePowerCut(t *testing.T) {
+	v := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; run until logs equal and idle ; disk all nosync\n"+
+		"write n1 set x 1 ; advance 200ms ; crash n2 power ; advance 1s").View()
+	text := strings.Join(strings.Fields(draw.Tree(v, v.LastExec().Machine, draw.Options{}).Desc), " ")
+	if strings.Count(text, "lost in a power cut after 197 ms") != 1 || strings.Count(text, "; only cached") != 2 {
+		t.Error(text)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -41,6 +42,9 @@ func (t *treePicture) labelOf(i int) narrate.Label {
 // removed reports whether a row is about an entry that was removed. A restart makes a new machine for the entry.
 func (t *treePicture) removed(i int) bool {
 	m := t.rows[i].MachineView
+	if _, isForgotten := facts.ForgottenAt(t.v, m); isForgotten {
+		return true
+	}
 	if term, index, ok := m.Position(); ok && m.Kind().Model() == catalog.Entry && m.Abandoned() {
 		m = t.v.Entry(m.Node(), term, index)
 	}
@@ -113,6 +117,10 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 		how = " failed"
 	case ending == latency.BarRemoved:
 		how = " removed"
+	case ending == latency.BarForgotten:
+		how = " " + latency.ForgottenWords
+	case ending == latency.BarCached:
+		how = " only cached"
 	}
 	t.say(";" + how + " after " + human.Duration(took) + ".\n")
 }

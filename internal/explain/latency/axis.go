@@ -50,10 +50,11 @@ func AxisOf(v replay.View, rows []replay.MachineView) Axis {
 	hasRemoval := false
 	for _, m := range rows {
 		_, end := BarEnd(v, m, a.From)
-		if took == 0 || end-a.From < took/5*8 || removals[m.Machine] {
+		_, isForgotten := facts.ForgottenAt(v, m)
+		if took == 0 || end-a.From < took/5*8 || removals[m.Machine] || isForgotten {
 			a.Length = max(a.Length, end-a.From)
 		}
-		hasRemoval = hasRemoval || removals[m.Machine]
+		hasRemoval = hasRemoval || removals[m.Machine] || isForgotten
 		removals[m.RemovedBy().Machine] = true
 	}
 	a.Length = min(max(a.Length, took, lengthMin), lengthMax)

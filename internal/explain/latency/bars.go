@@ -3,6 +3,7 @@ package latency
 import (
 	"cmp"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/states"
 	"raftscope/replay"
@@ -58,12 +59,24 @@ func BarSpans(m replay.MachineView, end sm.Time, visible func(from, to sm.Time) 
 // BarEnd returns whether a machine has finished, and when, or else the present. A machine that was born before
 // the start of its tree is there because of its last move. So is a removed entry, which may have been in a final state before.
 func BarEnd(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, sm.Time) {
+	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
+		return replay.Ended, at
+	}
+
 	motion, took := v.Motion(m)
 	endsWithLastMove := m.Born() < start || m.Removed()
 	if motion != replay.Running && endsWithLastMove {
 		return motion, m.Since()
 	}
 	return motion, m.Born() + took
+}
+
+// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then.
+func BarMotion(v replay.View, m replay.MachineView) (replay.Motion, sm.Time) {
+	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
+		return replay.Ended, at - m.Born()
+	}
+	return v.Motion(m)
 }
 
 // Ending is how a machine ended, or why it has not.
@@ -77,11 +90,18 @@ const (
 	BarLost               // a message whose sender still waits
 	BarHeld
 	BarRunning
-	BarStored // an entry that was on the disk when its node went down
+	BarStored    // an entry that was on the disk when its node went down
+	BarForgotten // an entry that a power cut has taken
+	BarCached    // an entry that raft is done with, but that a power cut would take
 )
 
+// ForgottenWords is the reason of BarForgotten.
+const ForgottenWords = "lost in a power cut"
+
 // IsBad reports whether the machine did not or will not get its job done.
-func (e Ending) IsBad() bool { return e == BarFailed || e == BarRemoved || e == BarLost }
+func (e Ending) IsBad() bool {
+	return e == BarFailed || e == BarRemoved || e == BarLost || e == BarForgotten
+}
 
 // EndingOf returns how a machine ended, and the reason if there is one. The reason is not cleaned.
 func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
@@ -92,7 +112,11 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		}
 	}
 
-	switch {
+	switch caching := facts.CachingOf(v, m).State; {
+	case caching == reasons.Forgotten:
+		return BarForgotten, ForgottenWords
+	case caching == reasons.InCache && !m.Open():
+		return BarCached, "only cached"
 	case m.Interrupted():
 		return BarInterrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up

@@ -67,7 +67,7 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 	for _, s := range atMost(listMax, states.Onward(m)) {
 		r.Onward = append(r.Onward, short(states.Name(m.Kind(), s)))
 	}
-	if motion, took := b.v.Motion(m); motion == replay.Running {
+	if motion, took := latency.BarMotion(b.v, m); motion == replay.Running {
 		r.Took = human.Duration(took) + "…"
 	} else if motion != replay.NeverMoved {
 		r.Took = human.Duration(took)
@@ -97,9 +97,11 @@ func (b *builder) ending(m replay.MachineView) (mark, string) {
 		return markBad, short(why)
 	case latency.BarRemoved:
 		return markRemoved, short(states.Name(m.Kind(), m.State()))
+	case latency.BarForgotten:
+		return markRemoved, why
 	case latency.BarFailed:
 		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), why))
-	case latency.BarInterrupted, latency.BarStored: // neither done nor failed
+	case latency.BarInterrupted, latency.BarStored, latency.BarCached: // neither done nor failed
 		return markNone, short(why)
 	case latency.BarHeld:
 		return markFault, short(why)

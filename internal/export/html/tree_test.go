@@ -55,3 +55,17 @@ func TestOnlyAMessageThatArrivedHasAHead(t *testing.T) {
 		}
 	}
 }
+
+func TestLostCopyEndsWithThePowerCut(t *testing.T) {
+	run := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; run until logs equal and idle ; disk all nosync\n"+
+		"write n1 set x 1 ; advance 200ms ; crash n2 power ; advance 1s")
+	_, page := written(t, run, 1<<20)
+	_, rows, _ := strings.Cut(page, fmt.Sprintf(`<details class="tree" id="exec-%d">`, run.View().Exec(1).ID()))
+	rows, _, _ = strings.Cut(rows, `<p class="legend">`)
+
+	for _, want := range []string{`lost in a power cut`, `197\pZms`, `only cached`} {
+		if !regexp.MustCompile(want).MatchString(rows) {
+			t.Errorf("the tree lacks %s: %s", want, text(rows))
+		}
+	}
+}

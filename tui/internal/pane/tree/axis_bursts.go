@@ -53,7 +53,7 @@ func (g *grower) storySpan() (from, end sm.Time, settled bool) {
 	end = facts.EndOf(g.v, root.Machine)
 	if q := &g.request; q.exists() {
 		from = q.Attempts[0].Born()
-		end = max(from+q.Took, q.progress.Committed.At)
+		end = max(from+q.Took, q.progress.Committed.At, q.renewed)
 		if q.Pending || q.progress.Fate == replay.FateUndecided || q.progress.Fate == replay.FateLost {
 			end = facts.Forever
 		}
@@ -62,6 +62,9 @@ func (g *grower) storySpan() (from, end sm.Time, settled bool) {
 	for i := range g.rows {
 		if r := &g.rows[i]; g.isRemoval(r) || r.Removed() {
 			end = max(end, facts.EndOf(g.v, r.Machine))
+		}
+		if at, isForgotten := facts.ForgottenAt(g.v, g.rows[i].MachineView); isForgotten {
+			end = max(end, at)
 		}
 	}
 	return from, from + max(0, min(min(end, g.v.Now())-from, axisMax)), end != facts.Forever
@@ -148,6 +151,10 @@ func (all *activity) addDisk(from, to sm.Time) {
 
 func (all *activity) addMachine(v replay.View, m replay.MachineView) {
 	all.add(timefold.Burst{From: m.Born(), To: m.Born(), Election: facts.Is(m, catalog.Election)})
+
+	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
+		all.add(timefold.Instant(at))
+	}
 
 	left := movesMax
 	for move := range m.EachMove {

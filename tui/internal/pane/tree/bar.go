@@ -167,7 +167,9 @@ func endSign(m replay.MachineView, ending latency.Ending) sign {
 		return sign{}
 	case ending == latency.BarInterrupted:
 		return sign{theme.Unknown, theme.Soft}
-	case ending == latency.BarRemoved:
+	case ending == latency.BarCached:
+		return sign{theme.Cached, theme.Spike}
+	case ending == latency.BarRemoved, ending == latency.BarForgotten:
 		return sign{theme.Removed, theme.Bad}
 	case m.Kind().OrdinaryState(m.State()) == catalog.Rejected:
 		return sign{theme.Refused, theme.Spike}

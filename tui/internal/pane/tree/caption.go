@@ -37,7 +37,7 @@ type caption struct {
 	ending     latency.Ending
 	isFound    bool // by a search
 	isCommand  bool // its name gives way to the axis
-	isMishap   bool // the remark says what went wrong with a message
+	isMishap   bool // the remark says what went wrong with a message or a copy
 	isDeciding bool // this disk write made the majority
 }
 
@@ -75,7 +75,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	c.isFound = !s.Found.Empty() && s.Found.Machine(r.MachineView)
 	c.isDeciding = r.Machine == t.request.progress.Decider
 
-	if r.Since() == t.v.Now() || r.Abandoned() {
+	caching := facts.CachingOf(t.v, r.MachineView).State
+	if r.Since() == t.v.Now() || r.Abandoned() || caching == reasons.Forgotten {
 		was := before.Of(r.Machine)
 		c.hasMoved = !was.Known() || stateOf(before, was) != c.state
 	}
@@ -86,6 +87,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
+	case caching == reasons.Forgotten:
+		c.remark = remark{long: "power cut", brief: "power cut", matters: true}
+		c.isMishap = true
 	case r.Answer() != "" && (r.Answer() != reasons.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
 		answer := s.Shown(human.Clip(r.Answer(), copyWidth))
 		c.remark = remark{long: "returned " + answer, brief: "= " + answer, matters: true, mayBeCut: true}
@@ -94,6 +98,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 		c.ending = latency.BarFailed
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
+	case caching == reasons.InCache:
+		c.remark = remark{long: strings.TrimPrefix(label.Detail+", only cached", ", "), brief: "cached", matters: true}
 	case c.isDeciding:
 		c.remark = remark{long: majorityRemark, brief: majorityRemark, matters: true}
 	case t.repeatsError(r):
@@ -123,6 +129,9 @@ func isNeverStored(v replay.View, m replay.MachineView) bool {
 func stateOf(v replay.View, m replay.MachineView) string {
 	if m.IsHeld() && m.Open() {
 		return catalog.AttrHeld
+	}
+	if _, isForgotten := facts.ForgottenAt(v, m); isForgotten {
+		return "lost"
 	}
 	if wasCutShort(v, m) {
 		return "abandoned"

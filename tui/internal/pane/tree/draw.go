@@ -171,7 +171,7 @@ func drawGuides(c grid.Canvas, depth int, later uint16) {
 // drawTime draws the bar of a row, and how long its machine took.
 func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int) {
 	m, a := t.body[line].machine, &t.axis
-	motion, took := t.v.Motion(m)
+	motion, took := latency.BarMotion(t.v, m)
 	end := m.Born() + took
 	path := t.pathAt(s, line)
 	ended := endSign(m, t.captions[line].ending)
@@ -199,7 +199,7 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 		if !facts.IsMessage(m) {
 			ended.draw(b.c, a.column(end), 0)
 		}
-	case cols.barW > 0 && ended.mark == theme.Done: // the state says it. Only a failure needs a sign beyond the axis
+	case cols.barW > 0 && (ended.mark == theme.Done || t.captions[line].ending == latency.BarCached): // the caption says it. Only a failure needs a sign beyond the axis
 	default:
 		ended.draw(c, cols.took+1, y)
 	}

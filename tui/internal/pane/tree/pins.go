@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Some machines have a row however low the pane is: the selection, each truncation of the root's entry, and what the user holds or has
-// spoiled. If the walk has not reached one, it hangs below its nearest cause that has a row. Here n4 has removed its copy:
+// Some machines have a row however low the pane is: the selection, each truncation or loss of the root's entry, and what the user holds
+// or has spoiled. If the walk has not reached one, it hangs below its nearest cause that has a row. Here n4 has removed its copy:
 //
 //	with room                                 without
 //	n2  entry 3                               n2  entry 3
@@ -53,6 +53,12 @@ func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Ac
 		if c.Removed.Reached { // a compaction can truncate too
 			removed := v.Entry(c.Node, term, index)
 			p.addRemoval(removed.RemovedBy(), removed.Machine)
+		}
+		if n := len(c.Lost); n > 0 {
+			p.add(c.Lost[n-1].Entry)
+		}
+		if c.Renewal != nil {
+			p.add(c.Renewal.Entry)
 		}
 
 		for _, setback := range c.Setbacks {

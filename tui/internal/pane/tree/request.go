@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
@@ -34,7 +35,8 @@ type request struct {
 
 	storyLines []line
 	setbacks   setbacks
-	untouched  int // copies that no truncation has tried to remove
+	untouched  int     // copies that no truncation has tried to remove
+	renewed    sm.Time // when the last node stored its entry again, after a power cut
 
 	faults injected.Tracker
 	joined []row // memory for the rows of all attempts
@@ -88,6 +90,9 @@ func (q *request) readAccounts(s *pane.Scene, pinned *pins) {
 		for i := range account {
 			c := &account[i]
 			q.setbacks.add(v, c)
+			if c.Renewal != nil {
+				q.renewed = max(q.renewed, c.Renewal.Stored.At)
+			}
 			if c.Holds() && len(c.Removals) == 0 {
 				q.untouched++
 			}

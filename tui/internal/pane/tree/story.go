@@ -85,8 +85,8 @@ func (g *grower) storyLines() int {
 	q := &g.request
 	pinned := g.pinnedInStory()
 
-	// How a write was committed matters more than what has delayed it.
-	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed()
+	// How a write was committed matters more than what has delayed it. A disk without syncs is only there for a loss.
+	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed() && len(q.story.Faults.Of(injected.NoSync)) == 0
 	if g.detail == brief && isOnlyDelayed && len(pinned) == 0 && !slices.ContainsFunc(q.story.Elections, g.pins.has) {
 		return 0
 	}

@@ -30,6 +30,8 @@ type strip struct {
 	skipped bool // there were earlier visits
 	onward  []sm.State
 
+	isForgotten bool // a power cut has ended it
+
 	zero       sm.Time // of the axis
 	hasMoments bool    // it says when each state began. An entry that the root has not caused has durations
 
@@ -48,6 +50,7 @@ func (t *Tree) drawStrip(c grid.Canvas, s *pane.Scene) {
 	}
 
 	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
+	_, st.isForgotten = facts.ForgottenAt(t.v, m)
 	st.zero = t.axis.from
 	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero
 	for visit := range states.Visits(t.v, m) {
@@ -153,7 +156,10 @@ func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
 		}
 	}
 
-	if m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) {
+	if st.isForgotten {
+		arrow(theme.Bad, string(theme.Head)+" ")
+		put(theme.Strong, "lost "+string(theme.Now))
+	} else if m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) {
 		put(theme.Soft, ", and no further")
 	}
 	for _, next := range st.onward {
@@ -166,7 +172,7 @@ func (st *strip) putVisit(visit states.Visit, put func(grid.Style, string)) {
 	m := st.machine
 	name := stateName(m, visit.State)
 	switch {
-	case !visit.Last, m.Abandoned() && !visit.Rests:
+	case !visit.Last, st.isForgotten, m.Abandoned() && !visit.Rests:
 		put(theme.Ink, name)
 	case m.IsHeld() && m.Open():
 		put(theme.Strong, name+", held "+string(theme.Now))
