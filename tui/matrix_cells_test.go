@@ -18,6 +18,7 @@ type matrixSetup struct {
 	Width     int    `json:"width"`
 	Height    int    `json:"height"`
 	Writes    int    `json:"writes"`
+	Before    string `json:"before,omitempty"` // a line that precedes the writes, also in the controls
 
 	answered int // the step at which the last client gets its answer
 	last     int // the last step that has cells
@@ -191,10 +192,11 @@ func truncationCells() (cells []matrixCell) {
 	return cells
 }
 
+var pairGaps = []string{"", "2ms", "2ms", "600ms"}
+
 // pairCells draws n different pairs of faults. The first fault comes before the client's answer.
 func pairCells(steps []matrixStep, seed uint64, n int) (cells []matrixCell) {
 	r := rand.New(rand.NewPCG(seed, 0))
-	gaps := []string{"", "2ms", "2ms", "600ms"}
 	setup := baseSetup
 	setup.Dimension = "pairs"
 
@@ -204,7 +206,7 @@ func pairCells(steps []matrixStep, seed uint64, n int) (cells []matrixCell) {
 		faults := steps[step].faults
 		first := faults[r.IntN(len(faults))].line
 		second := faults[r.IntN(len(faults))].line
-		c := matrixCell{matrixSetup: setup, Steps: step, Faults: []string{first, second}, Gap: gaps[r.IntN(len(gaps))]}
+		c := matrixCell{matrixSetup: setup, Steps: step, Faults: []string{first, second}, Gap: pairGaps[r.IntN(len(pairGaps))]}
 
 		if first != second && !seen[c.name()] {
 			cells = append(cells, c)

@@ -34,6 +34,7 @@ var outsideMatrix = []struct {
 	{regexp.MustCompile(`^(forge|recover|address|disk-queue|start)\b`), "it needs a node that is down"},
 	{regexp.MustCompile(`^promote\b|^add (non)?voter n\d$`), "it needs a node that has no vote"},
 	{regexp.MustCompile(`^restore\b`), "it needs an earlier snapshot"},
+	{regexp.MustCompile(`^disk \w+ heal\b`), "it ends a fault, as each cell does before its last look"},
 	{regexp.MustCompile(`^reload\b`), "only its timeouts matter to one write, and the verb timeouts sets those"},
 }
 

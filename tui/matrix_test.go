@@ -36,6 +36,10 @@ func TestMatrix(t *testing.T) {
 		t.Run(s.Dimension, func(t *testing.T) { runCells(t, report, singleCells(s, s.readSteps(t))) })
 	}
 	t.Run("X", func(t *testing.T) { runCells(t, report, truncationCells()) })
+	for _, s := range powerSetups {
+		t.Run(s.Dimension, func(t *testing.T) { runCells(t, report, powerCells(s)) })
+	}
+	t.Run("power-pairs", func(t *testing.T) { runCells(t, report, powerPairs(t, *matrixSeed, *matrixPairs/3)) })
 	t.Run("pairs", func(t *testing.T) { runPairs(t, report) })
 }
 

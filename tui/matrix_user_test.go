@@ -24,6 +24,9 @@ type matrixUser struct {
 func newMatrixUser(t *testing.T, s matrixSetup) *matrixUser {
 	c := liveCockpit(t, fmt.Sprint("cluster nodes=", s.Nodes), s.Width, s.Height, "run until leader", "advance 200ms")
 	u := &matrixUser{cockpit: c, first: c.at().Events()}
+	if s.Before != "" {
+		u.enterLine(s.Before)
+	}
 	if s.Writes == 1 {
 		u.enterKeys("w enter")
 		return u
@@ -168,7 +171,7 @@ var matrixControls sync.Map
 // controlOf returns the results of a cell with other faults, or nil if one is impossible.
 func controlOf(t *testing.T, cell matrixCell, faults ...string) oracle.Control {
 	cell.Faults = faults
-	known, _ := matrixControls.LoadOrStore(fmt.Sprint(cell.Nodes, cell.Writes, cell.name()), &fixture[oracle.Control]{})
+	known, _ := matrixControls.LoadOrStore(fmt.Sprint(cell.Nodes, cell.Writes, cell.Before, cell.name()), &fixture[oracle.Control]{})
 	return known.(*fixture[oracle.Control]).get(func() oracle.Control {
 		u := playCell(t, cell)
 		if u.refusal != "" {

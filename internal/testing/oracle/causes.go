@@ -23,7 +23,15 @@ func (s *scene) departs(w *write, from Control, differ func(a, b Result) bool) b
 	return differ(w.Result, from[s.look][w.number]) && differ(s.end.writes[w.number].Result, from[last][w.number])
 }
 
-func (s *scene) isHarmed(w *write) bool { return s.departs(w, s.trial.Clean, differs) }
+// isWorse does not count a gain in speed.
+func isWorse(a, b Result) bool { return differsInKind(a, b) || differs(a, b) && a.Took > b.Took }
+
+func (s *scene) isHarmed(w *write) bool {
+	if len(s.skipsSyncs) > 0 {
+		return s.departs(w, s.trial.Clean, isWorse)
+	}
+	return s.departs(w, s.trial.Clean, differs)
+}
 
 // decides reports whether a harmed write has another fate or answer without one fault of a pair.
 func (s *scene) decides(f Fault, w *write) bool {
@@ -35,7 +43,7 @@ func (s *scene) decides(f Fault, w *write) bool {
 func (s *scene) isHarmless() bool {
 	clean := s.trial.Clean[len(s.trial.Clean)-1]
 	for i, w := range s.end.writes {
-		if differsInKind(w.Result, clean[i]) || (w.Took-clean[i].Took).Abs() > clean[i].Took/10 {
+		if differsInKind(w.Result, clean[i]) || (w.Took-clean[i].Took).Abs() > clean[i].Took/10 || len(w.forgotten) > 0 {
 			return false
 		}
 	}

@@ -5,7 +5,7 @@
 // the entry was applied anyway. In the control, the client got ok. So the screen must not call the write lost, and one of its
 // sentences must have words for the cut.
 //
-// To add a check, write a function in view.go, table.go, rows.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
+// To add a check, write a function in view.go, table.go, rows.go, power.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
 package oracle
 
 import (
@@ -103,7 +103,7 @@ func Judge(t *Trial) Score {
 		s.write, s.isSubject = s.writeOf(look.Subject)
 		apply(screenChecks, s, i)
 		if s.isSubject {
-			apply(slices.Concat(writeChecks, tableChecks, rowChecks), s, i)
+			apply(slices.Concat(writeChecks, tableChecks, rowChecks, powerChecks), s, i)
 		}
 	}
 

@@ -117,6 +117,23 @@ func spoiledTrial() *Trial {
 	return t
 }
 
+// cachedTrial has the only copy in n2's cache.
+func cachedTrial() *Trial {
+	t := fineTrial().replace("✓ applied 9.00 ms", "° cached 3.00 ms  °t2 x=1", " n1  └", "     ├ entry 3 cached       applied\n n1  └")
+	t.Events = slices.Insert(t.Events, 0, Event{Type: "note", Text: "n2 stops syncing"})
+	return t.add()
+}
+
+// forgottenTrial has lost that copy.
+func forgottenTrial() *Trial {
+	t := cachedTrial().add(Event{Type: "command", Text: "crash n2 power", At: 20 * time.Millisecond})
+	t.Faults = []Fault{{Line: "crash n2 power"}}
+	return t.replace(
+		"° cached 3.00 ms  °t2 x=1", "× power cut 20.0 ms", "cached       applied", "             lost",
+		"took 9.00 ms.", "is lost. n2 stopped syncing. n2 lost power.",
+	)
+}
+
 func (t *Trial) add(events ...Event) *Trial {
 	t.Events = append(t.Events, events...)
 	t.Looks[0].Events = len(t.Events)
@@ -132,7 +149,10 @@ func (t *Trial) replace(oldNew ...string) *Trial {
 }
 
 func TestTrueScreensPass(t *testing.T) {
-	for trial, isMaterial := range map[*Trial]bool{fineTrial(): false, lostTrial(): true, spoiledTrial(): true, truncatedTrial(): true} {
+	for trial, isMaterial := range map[*Trial]bool{
+		fineTrial(): false, lostTrial(): true, spoiledTrial(): true, truncatedTrial(): true,
+		cachedTrial(): false, forgottenTrial(): true,
+	} {
 		if score := Judge(trial); len(score.Findings) > 0 || score.Material != isMaterial {
 			t.Errorf("got %+v for\n%s", score, trial.Looks[0].Screen)
 		}
@@ -181,6 +201,14 @@ func TestChecks(t *testing.T) {
 		"table has words without proof": lostTrial().replace("◆ disk write held", "✗ never arrived: cut link"),
 		"table does not say why":        lostTrial().replace("◆ disk write held", "○"),
 
+		"wrong durability in the table":     cachedTrial().replace("° cached 3.00", "✓ applied 9.00"),
+		"safe without a durable majority":   cachedTrial().replace("ok\n", "ok\n ✓ safe\n"),
+		"wrong cached entries on the board": cachedTrial().replace("°t2", " t2"),
+		"wrong cached copies in the tree":   cachedTrial().replace("applied", "applied ✓"),
+		"wrong lost copies in the tree":     forgottenTrial().replace("  lost", "  applied"),
+		"lost copy not in prose":            forgottenTrial().replace("n2 stopped syncing.", ""),
+		"nosync blamed without a loss":      cachedTrial().replace("ms.", "ms. n2 stopped syncing."),
+
 		"outcome: wrong fate":                lostTrial().replace("was lost", "was never stored"),
 		"outcome: cause not named":           lostTrial().replace(`, after "hold append n1" and "cut n2 | n3"`, ""),
 		"outcome: fault of a pair not named": lostTrial().replace(` and "cut n2 | n3"`, ""),
@@ -188,7 +216,7 @@ func TestChecks(t *testing.T) {
 		"outcome: wrong data not said":       spoiledTrial().replace(" and n4", ""),
 	}
 
-	for _, c := range slices.Concat(screenChecks, writeChecks, tableChecks, rowChecks, outcomeChecks) {
+	for _, c := range slices.Concat(screenChecks, writeChecks, tableChecks, rowChecks, powerChecks, outcomeChecks) {
 		t.Run(c.name, func(t *testing.T) {
 			trial, ok := rejected[c.name]
 			if !ok {

@@ -41,7 +41,7 @@ var (
 	hairline     = regexp.MustCompile(`(?m)^(─| all › ).*$`) // the first may have the path to the subject
 	axisLine     = regexp.MustCompile(`^(.*  )state(  |$)`)
 	answerLabel  = regexp.MustCompile(`^(.*  )client  `)
-	milestoneRow = regexp.MustCompile(`^ *[✓○] `)
+	milestoneRow = regexp.MustCompile(`^ *[✓○°×] `)
 	tableRow     = regexp.MustCompile(`^\W*(voter|fix|election of) `)
 	stuckReport  = regexp.MustCompile(`(?s)Stuck: .*?(\n\n|$)`)
 	judgedState  = regexp.MustCompile(`\b(failed|rejected|active)( |$)`)

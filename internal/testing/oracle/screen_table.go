@@ -32,7 +32,7 @@ const stageNames = "arrived|stored|confirmed|committed|applied|removed"
 var (
 	columnTitle = regexp.MustCompile(`(?:\w=\d |× )?(` + stageNames + `|so far)`)
 	indexTitle  = regexp.MustCompile(` \d+( |$)`)
-	cellText    = regexp.MustCompile(`^([✓×✗○●◆?])(?: (` + stageNames + `)( \d\S* \S+)|((?: [\w</.,:µ-]+)*))`)
+	cellText    = regexp.MustCompile(`^([✓×✗○●◆?°])(?: (` + stageNames + `)( \d\S* \S+)|((?: [\w</.,:µ-]+)*))`)
 )
 
 func readTable(board string) (t table) {
@@ -62,7 +62,7 @@ func readTable(board string) (t table) {
 		for i, column := range columns {
 			_, text := splitAt(found[0], column)
 			if parts := cellText.FindStringSubmatch(text); parts != nil {
-				row.cells = append(row.cells, cell{row.node, t.stages[i] + parts[2], parts[1], oneLine(parts[3] + parts[4])})
+				row.cells = append(row.cells, withoutCacheWords(cell{row.node, t.stages[i] + parts[2], parts[1], oneLine(parts[3] + parts[4])}))
 			}
 		}
 		t.rows = append(t.rows, row)
@@ -71,4 +71,21 @@ func readTable(board string) (t table) {
 		t.stages = nil
 	}
 	return t
+}
+
+var cacheWords = regexp.MustCompile(`^(cached again|cached|synced|stored again|again|lost in a power cut at|power cut) `)
+
+// withoutCacheWords leaves only the time in a cell about a disk without syncs. A loss gets a stage of its own.
+func withoutCacheWords(c cell) cell {
+	words := cacheWords.FindString(c.words)
+	if words == "" {
+		return c
+	}
+
+	c.words = c.words[len(words):]
+	c.stage = "stored"
+	if strings.Contains(words, "power cut") {
+		c.stage = "power cut"
+	}
+	return c
 }

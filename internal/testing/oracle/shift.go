@@ -29,6 +29,8 @@ func (t *truth) couldDecide(command string, w *write) bool {
 	switch {
 	case verb == "timeout":
 		return t.ledToVotes(command)
+	case stopsSyncs.MatchString(command):
+		return w.hasLost(nodeName.FindString(command))
 	case verb == "snapshot":
 		return slices.ContainsFunc(t.operations, func(op *operation) bool { return op.Kind == "compact" })
 	case !hitsOperations.MatchString(command):

@@ -12,6 +12,7 @@ import (
 var tableChecks = []check{
 	{"no table", noTable},
 	{"wrong time in the table", eachCell(wrongMilestone)},
+	{"wrong durability in the table", eachCell(wrongDurability)},
 	{"table lacks a milestone", lackingMilestone},
 	{"table has words without proof", eachCell(unprovenWords)},
 	{"table does not say why", eachCell(unexplainedAbsence)},
@@ -32,6 +33,8 @@ func (s *scene) courseOf(node string) course {
 	for _, e := range s.events {
 		op := s.byName[e.Machine]
 		switch {
+		case powerCut.MatchString(e.Text) && s.write.hasLost(node) && s.write.forgotten[node] == e.At-s.write.call.At:
+			c = course{reached: map[string]time.Duration{"power cut": s.write.forgotten[node]}}
 		case op == nil:
 		case op.Node == node && s.write.isCopy(op):
 			c.takeCopy(e, op, e.At-s.write.call.At)
@@ -44,6 +47,9 @@ func (s *scene) courseOf(node string) course {
 
 	if s.write.holders[node] {
 		delete(c.reached, "removed")
+	}
+	if at, ok := s.write.synced[node]; ok {
+		c.reached["stored"] = at
 	}
 	return c
 }
@@ -103,10 +109,12 @@ func noTable(s *scene) string {
 	return failIf(s.write.position != "" && len(s.table.rows) == 0 && len(s.table.entries) < 3, "the board has no title for a stage")
 }
 
+func (c cell) isMilestone() bool { return strings.Contains("✓×°", c.sign) }
+
 var timeOfCell = regexp.MustCompile(`^(by |<)?([\d.]+) (\S?s)`)
 
 func wrongMilestone(s *scene, c cell, truth course) string {
-	if c.sign != "✓" && c.sign != "×" {
+	if !c.isMilestone() {
 		return ""
 	}
 	want, isReached := truth.reached[c.stage]
@@ -134,9 +142,10 @@ func lackingMilestone(s *scene) string {
 
 			// A single column has the furthest stage, or what has happened after it.
 			isShown := func(c cell) bool {
-				return c.stage == stage && strings.Contains("✓×", c.sign) || c.stage == "" && c.sign != "○"
+				return c.stage == stage && c.isMilestone() || c.stage == "" && c.sign != "○"
 			}
-			givesWay := stage == "committed" && slices.Contains(s.table.stages, "removed")
+			givesWay := stage == "committed" && slices.Contains(s.table.stages, "removed") ||
+				s.table.stages == nil && stage != "removed" && row.cells[0].sign == "°"
 			if !slices.ContainsFunc(row.cells, isShown) && !givesWay {
 				return row.node + " " + stage
 			}
@@ -167,7 +176,7 @@ func (s *scene) wentDown(node string) bool {
 
 // Each part of a cell's words needs a proof. Words that this list lacks have none.
 func unprovenWords(s *scene, c cell, truth course) string {
-	if c.sign == "✓" || c.sign == "×" || c.words == "" {
+	if c.isMilestone() || c.words == "" {
 		return failIf(c.sign == "?", "a simulated run records everything")
 	}
 

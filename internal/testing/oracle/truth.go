@@ -52,10 +52,12 @@ type write struct {
 	call     Event  // its birth
 	position string // "term/index", or empty if it has no entry
 
-	copies                           map[string]string // the newest stored machine of each node
-	carriers                         map[string]bool   // the machines that its copies have caused
-	holders, everStored              nodes
-	isCommitted, isApplied, hasRival bool
+	copies                map[string]string // the newest stored machine of each node
+	carriers              map[string]bool   // the machines that its copies have caused
+	holders, everStored   nodes
+	committers, appliers  nodes // unless a power cut has taken their copies
+	isCommitted, hasRival bool
+	caches
 }
 
 // operation is any machine.
@@ -64,6 +66,7 @@ type operation struct {
 	marks  []string // what faults did to it: "dropped by rule 2"
 	states []string // after its first
 
+	index   int // of a snapshot
 	err     string
 	heldBy  string
 	wasHeld bool
@@ -79,12 +82,14 @@ type truth struct {
 	commands   []string
 	roles      []Event // the moves of nodes
 	wrongData  nodes
+	skipsSyncs nodes
 }
 
 func truthOf(events []Event) *truth {
-	t := &truth{events: events, byName: map[string]*operation{}, wrongData: nodes{}}
+	t := &truth{events: events, byName: map[string]*operation{}, wrongData: nodes{}, skipsSyncs: nodes{}}
 	for _, e := range events {
 		t.takeOperation(e)
+		t.takeCache(e)
 
 		isMove := e.Type == "born" || e.Type == "moved" || e.Type == "failed"
 		switch {
@@ -127,6 +132,8 @@ func (t *truth) takeOperation(e Event) {
 	case op == nil: // it began before the first write
 	case e.Key == "fault":
 		op.marks = append(op.marks, e.Value)
+	case e.Key == "index":
+		op.index = number(e.Value)
 	case e.Key == "held-by":
 		op.heldBy = e.Value
 	case e.Key == "held" && e.Value != "0":
@@ -140,7 +147,10 @@ func (t *truth) takeOperation(e Event) {
 
 func (t *truth) takeCall(e Event) {
 	if e.Type == "born" {
-		t.writes = append(t.writes, &write{number: len(t.writes), call: e, copies: map[string]string{}, carriers: map[string]bool{}, holders: nodes{}, everStored: nodes{}})
+		t.writes = append(t.writes, &write{
+			number: len(t.writes), call: e, copies: map[string]string{}, carriers: map[string]bool{},
+			holders: nodes{}, everStored: nodes{}, committers: nodes{}, appliers: nodes{}, caches: newCaches(),
+		})
 		return
 	}
 
@@ -232,17 +242,18 @@ func (w *write) takeCopy(e Event) {
 		}
 	case "committed":
 		w.isCommitted = true
+		w.committers[e.Node] = true
 	case "APPLIED":
-		w.isApplied = true
+		w.appliers[e.Node] = true
 	}
 }
 
 func (w *write) fate() string {
 	wasStored := len(w.everStored) > 0
 	switch {
-	case w.isApplied:
+	case len(w.appliers) > 0:
 		return applied
-	case w.isCommitted:
+	case len(w.committers) > 0:
 		return committed
 	case !wasStored && w.Answer != "":
 		return neverStored

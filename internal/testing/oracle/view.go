@@ -71,10 +71,8 @@ func wrongHolders(s *scene) string {
 		return ""
 	}
 
-	words := strings.Fields(s.write.call.Label)
-	entry := fmt.Sprintf("t%d %s=%s", termOf(s.write.position), words[1], words[2])
 	for _, row := range boardRow.FindAllStringSubmatch(s.board, -1) {
-		before, _, isShown := strings.Cut(row[0], entry)
+		before, _, isShown := strings.Cut(row[0], s.write.cellText())
 		isStored := isShown && !strings.HasSuffix(before, "~") && !strings.HasSuffix(before, "×")
 		if isStored != s.write.holders[row[1]] {
 			return fmt.Sprint("the holders are ", s.write.holders.sorted())
@@ -83,12 +81,18 @@ func wrongHolders(s *scene) string {
 	return ""
 }
 
+// cellText returns the write's entry as a log shows it.
+func (w *write) cellText() string {
+	words := strings.Fields(w.call.Label)
+	return fmt.Sprintf("t%d %s=%s", termOf(w.position), words[1], words[2])
+}
+
 var ownRequest = regexp.MustCompile(`^(snapshot|add|demote|remove|transfer) `)
 
 // A user who sends another request has moved on, and wants to see that one.
 func writeReplaced(s *scene) string {
 	hasMovedOn := slices.ContainsFunc(s.commands, ownRequest.MatchString)
-	isNews := s.write.Answer != answerOK
+	isNews := s.write.Answer != answerOK || s.write.isTakenBack()
 	return failIf(isNews && !s.isSubject && !hasMovedOn, "the subject is %s", s.trial.Looks[s.look].Subject)
 }
 
@@ -100,7 +104,7 @@ func wrongFate(s *scene) string {
 var promise = regexp.MustCompile(`will take effect|✓ safe`)
 
 func brokenPromise(s *scene) string {
-	if fate := s.end.writes[s.write.number].Fate; fate != lost && fate != neverStored {
+	if w := s.end.writes[s.write.number]; w.Fate != lost && w.Fate != neverStored && !w.isTakenBack() {
 		return ""
 	}
 	return promise.FindString(s.said())
@@ -222,16 +226,21 @@ func harmlessBlamed(s *scene) string {
 		return ""
 	}
 
-	blame, _, _ := strings.Cut(s.account, "did not wait for")
-	for _, r := range s.meanwhile {
-		blame += "\n" + r.label
-	}
 	for _, f := range s.trial.Faults {
-		if names(blame, f.Line) {
+		if names(s.blame(), f.Line) {
 			return f.Line
 		}
 	}
 	return ""
+}
+
+// blame returns the text in which a fault counts as a cause.
+func (s *scene) blame() string {
+	text, _, _ := strings.Cut(s.account, "did not wait for")
+	for _, r := range s.meanwhile {
+		text += "\n" + r.label
+	}
+	return text
 }
 
 var stuckFirst = regexp.MustCompile(`Stuck: .*\. (Only n\d|n\d stepped down|n\d became leader)`)

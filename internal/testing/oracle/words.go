@@ -44,7 +44,16 @@ var faultWords = map[string]*regexp.Regexp{
 // HasWords reports whether the oracle can recognize a fault in a sentence.
 func HasWords(line string) bool { return wordsFor(line) != nil }
 
+var stopsSyncs = regexp.MustCompile(`^disk \w+ nosync`)
+
 func wordsFor(line string) *regexp.Regexp {
+	switch {
+	case stopsSyncs.MatchString(line):
+		return noSyncWords
+	case powerCut.MatchString(line):
+		return powerWords
+	}
+
 	verb, object := verbAndObject(line)
 	if words, ok := faultWords[verb+" "+object]; ok {
 		return words
