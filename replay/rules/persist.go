@@ -318,6 +318,7 @@ func (p *powerCut) persist(c *persist.Codec) {
 	persist.Ints(c, &p.missingFrom, &p.revived.First, &p.revived.Last, &p.revivedTerm)
 	persist.Slice(c, &p.termEnds, persistPosition)
 	persistPosition(&p.end, c)
+	persistPosition(&p.snapshot, c)
 	persist.Bools(c, &p.isBehind, &p.hasSplit)
 	persist.Slice(c, &p.relapses, persist.Int)
 	persist.Slice(c, &p.reported, persist.String)

@@ -27,6 +27,7 @@ type powerCut struct {
 	missingFrom uint64             // the first lost entry that the node has not got again
 	termEnds    []catalog.Position // the last lost entry of each term, in order
 	end         catalog.Position   // of what it had
+	snapshot    catalog.Position   // which it keeps
 	isBehind    bool               // it has stored nothing since that is as new as that
 
 	revived     catalog.Range // the entries that it had removed or replaced, also below its snapshot
@@ -42,7 +43,7 @@ const cutsMax = 128
 
 // addCut needs the log that the node had before.
 func (w *Watcher) addCut(n *node, note *sm.Event, cut reasons.PowerCut) {
-	c := &powerCut{Outage: cut.Outage(note), node: n, end: cut.Had.End}
+	c := &powerCut{Outage: cut.Outage(note), node: n, end: cut.Had.End, snapshot: cut.Snapshot}
 	if cut.Snapshot.Index > c.end.Index {
 		c.end = cut.Snapshot
 	}
@@ -87,6 +88,10 @@ func (w *Watcher) storedAfterCuts(x *entry) {
 		if x.node.term < c.Term { // it would have refused that leader
 			addNew(&c.relapses, x.node.term)
 		}
+
+		// Raft orders logs and snapshots by term first. So from here on, it takes the older ones for the newer.
+		fallsBelowSnapshot := c.Term > 0 && x.index > c.snapshot.Index && x.term < c.snapshot.Term
+		c.hasSplit = c.hasSplit || fallsBelowSnapshot
 	}
 }
 
@@ -178,7 +183,8 @@ func (f *finding) blameCuts() (isNews bool) {
 	}
 
 	f.v.App = false
-	f.reason.SplitsHistory = slices.Contains(splittingRules, f.v.Rule)
+	haveAllSplit := !slices.ContainsFunc(cuts, func(c *powerCut) bool { return !c.hasSplit })
+	f.reason.SplitsHistory = haveAllSplit || slices.Contains(splittingRules, f.v.Rule)
 	for _, c := range cuts {
 		isFirst := addNew(&c.reported, f.v.Rule+" "+string(f.reason.Cause))
 		isNews = isNews || isFirst

@@ -27,10 +27,10 @@ func TamperingBeforePanic(v replay.View, life replay.MachineView) reasons.Tamper
 		return reasons.Tampering{}
 	}
 
-	then := v.Timeline().At(SetAt(life, catalog.AttrReason))
-	t := TamperingAt(then)
+	event := SetAt(life, catalog.AttrReason)
+	t := TamperingAt(v.Timeline().At(event))
 	if crash.LacksEntry() { // other panics take a disk error
-		t.Outages = SplittingOutages(then)
+		t.Outages = SplittingOutages(v.Timeline().At(event + 1))
 	}
 	return t
 }
