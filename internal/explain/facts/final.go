@@ -13,8 +13,12 @@ import (
 )
 
 // MayUnsettle reports whether something has happened that can change the fate of a settled call: a user has written a node's
-// files or restored a backup, or raft has broken a safety rule.
+// files or restored a backup, a node has lost its cache, or raft has broken a safety rule.
 func MayUnsettle(v replay.View) bool {
+	if len(PowerCuts(v)) > 0 {
+		return true
+	}
+
 	edits := func(at uint32) bool { return grammar.ClassOf(v.Timeline().Event(int(at)).Text) == grammar.EditClass }
 	isSafety := func(broken rules.Violation) bool { return !rules.IsLiveness(broken.Rule) }
 	return v.Newest(catalog.UserRestore, "").Known() || slices.ContainsFunc(v.Commands(), edits) || slices.ContainsFunc(v.BrokenRules(), isSafety)

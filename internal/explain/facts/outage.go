@@ -32,9 +32,9 @@ func OutagesBehindAnswer(v replay.View, node string, since sm.Time) reasons.Outa
 	split := SplittingOutages(v)
 	isEarlier := func(o reasons.Outage) bool { return o.At < since }
 	losses := blamedOutages(v, func(r *reasons.Violation) bool {
-		hasLostWrite := r.Cause == reasons.LostMajority || r.Cause == reasons.CountedLostCopy
-		return hasLostWrite && !slices.ContainsFunc(r.Tampering.Outages, isEarlier) && lacks(v, node, r)
+		return r.SplitsHistory || LacksMajority(r) && lacks(v, node, r)
 	})
+	losses = slices.DeleteFunc(losses, isEarlier)
 	switch {
 	case len(losses) > 0:
 		return losses
@@ -51,6 +51,12 @@ func OutagesBehindAnswer(v replay.View, node string, since sm.Time) reasons.Outa
 		}
 	}
 	return all
+}
+
+// LacksMajority reports whether a violation is that a power cut has left an acknowledged write without its majority.
+// The write is not lost yet.
+func LacksMajority(r *reasons.Violation) bool {
+	return r.Cause == reasons.LostMajority || r.Cause == reasons.CountedLostCopy
 }
 
 // lacks reports whether a node is known to lack the entry of a violation.

@@ -98,6 +98,9 @@ func causesOf(v replay.View, x stuck.Item) blame.Causes {
 		if found := blame.Follower(v, x.Node); len(found) > 0 {
 			return found
 		}
+		if len(own) == 0 && x.Kind != stuck.Lag { // raft cannot repair a follower with another history
+			return blame.Outages(v, facts.SplittingOutages(v))
+		}
 	}
 	return own
 }

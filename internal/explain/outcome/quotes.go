@@ -81,7 +81,7 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 func (x *Item) includes(e periods.Event) bool {
 	switch x.Kind {
 	case Lost, Violation: // later violations mostly follow from earlier ones
-		return e.Kind == periods.Violation && e.At <= x.From
+		return e.Kind == periods.Violation && (e.At == x.From || e.At < x.From && !e.IsRepairable)
 	case Stall:
 		endsLeadership := e.Led && e.Kind != periods.Unrecorded
 		return endsLeadership && x.From <= e.At && e.At <= x.To

@@ -65,6 +65,8 @@ type Event struct {
 	Outage     reasons.Outage
 	CutBy      int // the position of the command
 
+	IsRepairable bool // a Violation only says that a power cut has left a write without its majority
+
 	// Only Folded sets these.
 	Repeats int
 	LastAt  sm.Time
@@ -221,7 +223,8 @@ func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
 	for _, b := range t.BrokenAt(i) {
 		stall, _ := facts.HeldStallOf(b)
-		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, stall: stall})
+		isRepairable := facts.LacksMajority(b.InternalReason())
+		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, IsRepairable: isRepairable, stall: stall})
 	}
 
 	if m := t.At(i + 1).Machine(raw.Machine); m.Known() && facts.IsMove(raw.Type) {
