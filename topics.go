@@ -70,6 +70,8 @@ var Topics = []Topic{
 		"disk-errors",
 		"disk-cannot-grow",
 		"disk-full",
+		"power-cut",
+		"forgotten-vote",
 		"overwritten",
 		"truncation-pipelined",
 		"disk-queue",
