@@ -471,3 +471,27 @@ func TestCopyUndoesInterventions(t *testing.T) {
 		t.Error("the copy has another future")
 	}
 }
+
+// A copy has its own durable files, and its own timers that flush.
+func TestCopyKeepsTheCaches(t *testing.T) {
+	tier.Slow(t)
+	const cluster = "cluster leader=n1"
+	const before = "run until leader ; advance 200ms ; disk n2 nosync ; disk n3 nosync flush=3s ; client rate=100 for=2s ; advance 2s"
+	const after = "advance 2s ; crash n2 power ; crash n3 power"
+	opt := withCheckpoints(t)
+	plain := start(t, cluster, SessionOptions{})
+	first := start(t, cluster, opt)
+	do(t, plain, before)
+	do(t, first, before+" ; crash n3 power ; disk n2 heal ; advance 100ms")
+	first.Close()
+
+	moment := first.Timeline().At(plain.Timeline().Events()).Later(plain.Now())
+	do(t, plain, after)
+	for _, s := range []*Session{onCopy(t, moment, opt), goBack(t, moment, SessionOptions{})} {
+		do(t, s, after)
+		enginetest.Expect(t, s.Timeline(), "last n2 = 2", "last n3 > 100")
+		if s.Digest() != plain.Digest() {
+			t.Errorf("after skipping %d events, the run has another future", s.Skipped())
+		}
+	}
+}

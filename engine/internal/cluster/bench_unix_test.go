@@ -16,6 +16,7 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/enginetest"
 	"raftscope/sm/catalog"
 )
 
@@ -119,6 +120,37 @@ func BenchmarkAppState(b *testing.B) {
 			b.ReportMetric(0, "ns/op")
 			b.ReportMetric(float64(commands.Microseconds())/float64(b.N*writes), "us/command")
 			b.ReportMetric(float64(flattening.Microseconds())/float64(b.N*writes), "us/flatten")
+		})
+	}
+}
+
+// costOfAMinute returns the CPU time for a virtual minute at 200 writes a second, after some commands.
+func costOfAMinute(b *testing.B, setup string) (cost time.Duration) {
+	commands := enginetest.Commands(b, setup+" ; client rate=200 set=1 ; advance 1m")
+	speed(b, grammar.DefaultCluster(), false, func(w *World, _ *node) {
+		began := cpuTime()
+		for _, c := range commands {
+			if err := w.Do(c); err != nil {
+				b.Error(err)
+			}
+		}
+		cost = cpuTime() - began
+	})
+	return cost
+}
+
+// BenchmarkNoSync compares three disks that do not sync with three that do.
+func BenchmarkNoSync(b *testing.B) {
+	for _, flush := range []string{"flush=30s", "flush=1s"} {
+		b.Run(flush, func(b *testing.B) {
+			var with, without time.Duration
+			for b.Loop() {
+				with += costOfAMinute(b, "")
+				without += costOfAMinute(b, "disk n1 n2 n3 nosync "+flush)
+			}
+			b.ReportMetric(0, "ns/op") // it includes both clusters
+			b.ReportMetric(with.Seconds()/float64(b.N), "cpu-s-with-syncs")
+			b.ReportMetric(without.Seconds()/with.Seconds(), "of-with-syncs")
 		})
 	}
 }

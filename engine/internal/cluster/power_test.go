@@ -3,12 +3,15 @@ package cluster
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
+	"raftscope/engine/internal/forge"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 )
 
 // cacheAnEntry leaves n2 with the durable entries 1 and 2, and with entry 3 in its cache.
@@ -114,6 +117,37 @@ func TestSyncsThatResumeDuringAPowerCutComeTooLate(t *testing.T) {
 		w.isLeftWith("n2", 2)
 		w.fails(ErrRefused, "disk n2 heal nosync", "already syncs")
 	})
+}
+
+func TestPowerCutUndoesTheCompactionOfUntrackedEntries(t *testing.T) {
+	tier.Slow(t)
+	const untracked = 100
+	a := alien{servers: []string{"n1"}, first: 1, term: 1, config: 1, terms: slices.Repeat([]uint64{1}, forge.TrackedMax+untracked)}
+	path := a.write(t, filepath.Join(t.TempDir(), "a"))
+
+	inWorld(t, "cluster nodes=1 start=off TrailingLogs=0", func(w *testWorld) {
+		w.do("forge n1 from="+path, "disk n1 nosync ; start n1 ; run until leader ; write n1 set x 1 wait ; snapshot n1 wait ; crash n1 power")
+		w.isLeftWith("n1", forge.TrackedMax+untracked)
+		for _, line := range []string{"advance 1ms", "restart n1 ; advance 20ms"} {
+			w.do(line)
+			if got := w.Timeline().View().LogSpan("n1").Untracked; got.Last != untracked {
+				t.Errorf("after %s, the untracked entries are %v", line, got)
+			}
+		}
+	})
+}
+
+// The snapshot survives the cut, so it still replaces the entries that come back.
+func TestRevivedEntriesStayReplaced(t *testing.T) {
+	for _, catchUp := range []string{"snapshot n2 n3 wait ; heal ; run until states equal", "heal ; run until states equal ; snapshot n1 wait"} {
+		inWorld(t, "cluster leader=n1 TrailingLogs=0", func(w *testWorld) {
+			w.do("run until commit all = 2 ; cut n1 | n2 n3 ; write n1 set x 1 wait ; run until commit-term >= 3 ; write leader set x 2 wait ; advance 200ms")
+			w.do("disk n1 nosync", catchUp, "advance 100ms ; crash n1 power")
+			w.isLeftWith("n1", 3)
+			w.do("restart n1 ; advance 100ms")
+			w.expect("entry n1:2/3 REPLACED", "states equal")
+		})
+	}
 }
 
 func TestPowerCutOfAnApp(t *testing.T) {
