@@ -64,6 +64,7 @@ var rightAnswers = map[string][]string{
 	"last-term":     {"2", "1", "2"},
 	"own-term":      {"2", "2", "2"},
 	"match-index":   {"1", "1", "2"},
+	"fsync":         {"1", "1", "2"},
 }
 
 // wrongAnswer returns the keys of another answer.

@@ -240,7 +240,7 @@ func TestCourses(t *testing.T) {
 	c.file("empty", "")
 	c.file("open.txt", "step\n#? Why?\nstep\n")
 	c.file("broken", "open.txt\n")
-	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "19", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
+	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "20", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
 		c.learn(statusInput, args)
 	}
 }
