@@ -32,6 +32,7 @@ func TestMenuSaysWhatAPowerCutLoses(t *testing.T) {
 		{"disk n1 heal ; advance 15s ; transfer n1 wait ; advance 200ms ; cut n1 | n2 n3 ; write n1 set x 2 ; advance 5s", ""},
 		{"disk n1 nosync ; heal ; run until logs equal", "n1 crashes, and loses its term 5. It gets its old entry 6 back."},
 		{"advance 10ms", "n1 crashes, and loses entry 6 and its term 5. It gets its old entry 6 back."},
+		{"transfer n1 wait ; advance 200ms ; crash n1 power ; cut n1 | n2 n3 ; restart n1 ; advance 20ms", "n1 crashes, and loses no stored entry, term or vote."},
 	} {
 		carryOut(t, s, c.line)
 		if got := choice(s.Timeline().View(), "n1", powerCutKey).Effect; got != c.want {
