@@ -10,6 +10,7 @@ func TestPowerAndSyncs(t *testing.T) {
 		{"n3", "power off n1 for 2s", "crash n1 for=2s"},
 		{"n3", "poweroff all", "crash n1 ; crash n2 power ; crash n3 power"},
 		{"n3", "power cut n2", "crash n2 power"},
+		{"n3", "power cut n2 until=leader n1", "crash n2 power until=leader n1"},
 		{"n3", "cut the power of n2", "crash n2 power"},
 		{"n3", "crash n2 power=off", "crash n2 power"},
 		{"n3", "crash n2 n3 power until=leader n1", "crash n2 power until=leader n1 ; crash n3 power until=leader n1"},

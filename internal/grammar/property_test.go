@@ -186,7 +186,7 @@ func (m maker) print() Print {
 	known := pick(m, Prints()...)
 	p := Print{What: known.What}
 	switch p.What {
-	case PrintTree, PrintStack:
+	case PrintTree, PrintPages, PrintStack:
 		p.Machine = m.ref()
 	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
 		if p.Node = pick(m, m.node(), LeaderNode); m.yes() {
@@ -259,6 +259,7 @@ func (m maker) command() Command {
 		DiskQueue{Node: m.node(), Op: pick(m, QueueTruncate, QueueCompact), Index: 1 + m.Uint64()>>3}, DiskQueue{Node: m.node(), Op: QueueClose}, Disk{Node: m.node(), State: DiskUnreadable, Index: 1 + m.Uint64()>>3}, Thaw{Node: m.node()},
 		Snapshot{Node: pick(m, LeaderNode, m.node()), Wait: m.yes()},
 		Stop{Node: m.node()}, Crash{Node: m.node()}, Restart{Node: m.node()},
+		PowerCut(m.node(), nil), SyncAgain(m.node(), nil), Disk{Node: m.node(), State: DiskNoSync, Flush: pick(m, 0, flushMin, DefaultFlush)},
 		m.forge(), m.forge(), Forge{Nodes: left, NoLog: true, NoSnapshots: m.yes()}, Forge{Nodes: left, NoSnapshots: true, Term: 7},
 		Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Restore{From: m.node(), Wait: m.yes()}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
 		Change{Verb: pick(m, AddVoter, AddNonvoter, Promote, Demote, Remove), Node: m.node(), Wait: m.yes()},

@@ -109,7 +109,7 @@ func (d Deferred) parseHabit(roles *casting) rewording {
 		return d.parse(readHabit(d.words, start, roles), roles)
 	}
 
-	starts := conditionStarts(d.words)
+	starts := conditionStarts(d.words, roles)
 	if len(starts) == 1 {
 		return read(starts[0])
 	}

@@ -143,8 +143,8 @@ const untilWord = "until"
 
 // conditionStarts returns the positions of the words at which the condition of a short form may begin. len(typed) stands for no
 // condition. In "kill until until leader n3", the first until is a node, but only the parser can tell.
-func conditionStarts(typed []string) (starts []int) {
-	lasts := VerbIn(cmp.Or(habit.Verb(typed[0]), typed[0])).Lasts
+func conditionStarts(typed []string, c habit.Cluster) (starts []int) {
+	lasts := VerbIn(cmp.Or(habit.Verb(typed[0]), typed[0])).Lasts || habit.BeginsPowerCut(typed, c)
 	for i := 1; lasts && i < len(typed); i++ {
 		if strings.HasPrefix(typed[i], untilPrefix) {
 			return append(starts, i)

@@ -136,6 +136,16 @@ func Verb(word string) string {
 	return ""
 }
 
+// BeginsPowerCut reports whether some words begin with a phrase like "power cut", whose first word is no Verb. That leaves out
+// "power off": released scenarios take each node after its until= for one more node to crash.
+func BeginsPowerCut(typed []string, c Cluster) bool {
+	if typed[0] != "power" || fold(at(typed, 1)) == "off" {
+		return false
+	}
+	meaning, _, _ := synonyms.find(typed[:min(2, len(typed))], c)
+	return meaning == powerCut
+}
+
 // FirstWords returns the words that a command can begin with, except abbreviations. The caller must not change them.
 var FirstWords = sync.OnceValue(func() (all []string) {
 	for _, p := range slices.Concat(synonyms(), topics(), preambles()) {

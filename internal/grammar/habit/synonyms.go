@@ -10,6 +10,8 @@ const (
 	useOpen  = "that starts another run. In a shell, " + human.TypeMark + "raftscope open "
 )
 
+const powerCut = "crash power=off"
+
 // preambles can come before a verb, and mean nothing.
 var preambles = newTable([]row{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|fault|create|sudo,
 	etcdctl|redis-cli|consul|vault|nomad|kv|operator|raft|cluster|nemesis|docker|kubectl|systemctl|network|net,
@@ -36,7 +38,7 @@ var synonyms = newTable([]row{
 	{"reload", "reload|reconfigure, config set, set|reload config"},
 
 	{"crash", "crash|kill|pkill|die|down, kill|pkill -9|-kill|-sigkill, bring down"},
-	{"crash power=off", "poweroff, power off, power cut|loss|failure?, cut|lose power?"},
+	{powerCut, "poweroff, power off, power cut|loss|failure?, cut|lose power?"},
 	{"stop", "stop|shutdown|halt|terminate, shut down, turn off, kill -15|-term|-sigterm|-int, gracefully stop"},
 	{"restart", "restart|reboot|bounce"},
 	{"start", "start|revive|boot|up|resurrect, bring|start up|back, bring back up|online, power|turn on"},
