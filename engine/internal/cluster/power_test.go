@@ -85,6 +85,15 @@ func TestARefusedEditKeepsTheCache(t *testing.T) {
 	})
 }
 
+func TestADiskThatSyncsAgainStaysFull(t *testing.T) {
+	inWorld(t, "cluster leader=n1", func(w *testWorld) {
+		w.do(cacheAnEntry, "disk n2 full ; crash n2 ; disk n2 heal nosync")
+		if looksFull, _ := facts.BadDisk(w.Timeline().View(), "n2"); !looksFull || !w.faults.Full("n2") {
+			t.Errorf("full in the events: %v, in the cluster: %v", looksFull, w.faults.Full("n2"))
+		}
+	})
+}
+
 func TestPowerCutAroundTheFirstStart(t *testing.T) {
 	inWorld(t, "cluster start=off", func(w *testWorld) {
 		w.fails(ErrRefused, "crash n2 power", "n2 is not running")

@@ -30,7 +30,7 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 			full = c.State == grammar.DiskFull
 		case c.Only == grammar.DiskUnreadable:
 			indexes = slices.DeleteFunc(indexes, func(index string) bool { return index == strconv.FormatUint(c.Index, 10) })
-		case c.State == grammar.DiskHeal:
+		case c.Fault() == grammar.DiskHeal:
 			full = false
 			indexes = nil
 		}
