@@ -25,7 +25,7 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 	first, _ := slices.BinarySearch(commands, uint32(AtEnd(v, life).Events()))
 	for _, at := range commands[first:] {
 		switch c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Disk); {
-		case !ok || c.Node != node:
+		case !ok || c.Node != node, c.Only == grammar.DiskNoSync:
 		case c.Fault() == grammar.DiskFull:
 			full = c.State == grammar.DiskFull
 		case c.Only == grammar.DiskUnreadable:
