@@ -83,3 +83,15 @@ func checkAxis(t *testing.T, v replay.View, write *replay.Machine) {
 		}
 	}
 }
+
+func TestBarOfAnAppliedCopyEndsWhenItLeaves(t *testing.T) {
+	v := scenariotest.Breaking(t, `cluster leader=n1
+run until leader ; advance 200ms ; disk n2 nosync ; cut n3 ; write n1 set x 1 ; advance 200ms
+crash n2 power ; heal ; cut n1 for=4s ; restart n2 ; advance 12s`).View()
+	for node, want := range map[string]sm.Time{"n1": v.Newest(catalog.Truncate, "n1").Since(), "n2": v.LastExec().Born() + 200e6} {
+		m := v.Entry(node, 2, 3)
+		if _, took := latency.BarMotion(v, m); m.Born()+took != want {
+			t.Errorf("%s: it ends at %v, want %v", node, m.Born()+took, want)
+		}
+	}
+}

@@ -71,10 +71,13 @@ func BarEnd(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, 
 	return motion, m.Born() + took
 }
 
-// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then.
+// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then. So does one that is truncated after its apply.
 func BarMotion(v replay.View, m replay.MachineView) (replay.Motion, sm.Time) {
 	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
 		return replay.Ended, at - m.Born()
+	}
+	if facts.IsIn(m, catalog.Truncated) && facts.Entered(v, m.Machine, catalog.Applied) != facts.Forever {
+		return replay.Finished, m.Since() - m.Born()
 	}
 	return v.Motion(m)
 }
