@@ -1,14 +1,19 @@
 package copies
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 var copyOnN2 = regexp.MustCompile(`entry#\d+ .* n2 +(\w+)`)
@@ -63,6 +68,43 @@ func TestCopyWithoutASync(t *testing.T) {
 			if strings.Join(states, " ") != c.tree || isDoubled {
 				t.Errorf("%s in a %s run, want %s on n2:\n%s", c.commands, kind, c.tree, &text)
 			}
+		}
+	}
+}
+
+// A row follows one copy through its life. The log and the cache of its node say what is there now.
+func TestCachedRowsAgreeWithTheNodes(t *testing.T) {
+	faults := []string{"crash NODE power for=200ms", "crash NODE for=200ms", "cut NODE for=2500ms", "crash all power for=100ms", "advance 1s"}
+	for seed := range uint64(tier.Size(40)) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		story := fmt.Sprintf("cluster seed=%d\nrun until leader ; disk all nosync flush=4s ; client rate=4 set=1\n", seed+1)
+		for range 6 {
+			story += strings.ReplaceAll(faults[r.IntN(len(faults))], "NODE", fmt.Sprint("n", 1+r.IntN(3))) + " ; advance 2700ms\n"
+		}
+
+		run := scenariotest.Breaking(t, story)
+		for _, command := range run.View().Commands() {
+			v := run.At(int(command))
+			for _, write := range v.ByKind(catalog.Exec) {
+				checkCachedRows(t, v, tableOf(v, write), story)
+			}
+		}
+	}
+}
+
+func checkCachedRows(t *testing.T, v replay.View, table Table, story string) {
+	if table.Entry == nil {
+		return
+	}
+
+	index := facts.IndexOf(table.Entry)
+	for _, row := range table.Rows {
+		inLog := v.LogBetween(row.Node, index, index)
+		has := len(inLog) > 0 && replay.SameEntry(inLog[0], table.Entry) && v.LogSpan(row.Node).Stored >= index
+		status := row.Cells[Stored].Status
+		isShown := (status == Reached || status == Cached) && row.Cells[Removed].Status != Reached
+		if has != isShown || has && (status == Cached) != facts.IsCached(v, row.Node, index) {
+			t.Fatalf("at event %d, %s has %s for %s\n%s", v.Events(), row.Node, table.text(row.Node), table.Attempt.Name(), story)
 		}
 	}
 }
