@@ -38,7 +38,7 @@ func TestSnapshotSteps(t *testing.T) {
 		steps          int
 	}{
 		{"", "has saved it", 5},
-		{"hold snapshot n1", "not durable yet", 5},
+		{"hold snapshot n1", "Not durable yet", 5},
 		{"crash snapshot n1 after", "has saved it", 5},
 		{"crash snapshot n1 before", "not completed", 0},
 		{"disk n1 full only=growth", "not completed", 0},
