@@ -49,7 +49,7 @@ func (q *inquiry) askFate() {
 	case isReplaced:
 		q.askElection(successor)
 	case fate == replay.FateUndecided && facts.IsLeaderless(decided):
-		q.add(unelectable(decided))
+		q.add(unelectable(decided), downMajority(decided, q.entry))
 	case fate == replay.FateUndecided && isAway(decided, q.entry.Node()):
 		q.askCampaigns(decided, decided.Voters(q.entry.Node()))
 	}
@@ -114,6 +114,18 @@ func (q *inquiry) askElection(winner facts.Successor) {
 	}
 	q.askCampaigns(won, others)
 
+	// If the other side was down when it could have won, the winner has only had its chance since their return.
+	for _, node := range others {
+		lives := won.ByKindOn(catalog.Node, node)
+		if !winner.HadEntry || len(lives) < 2 {
+			continue
+		}
+		back := lives[len(lives)-1]
+		if down := max(facts.EndOf(won, lives[len(lives)-2]), q.entry.Born()); back.Born()-down > facts.TimeoutsOf(won, node).Heartbeat {
+			q.add(downMajority(won.Timeline().At(back.BornEvent()), q.entry))
+		}
+	}
+
 	// The winner may have needed several elections since it became a candidate.
 	life := won.Newest(catalog.Node, winner.Node)
 	for election := range won.Recent(catalog.Election, winner.Node, campaignsMax) {
@@ -121,6 +133,17 @@ func (q *inquiry) askElection(winner facts.Successor) {
 			q.add(forcedCampaign(won, election))
 		}
 	}
+}
+
+// downMajority returns what has taken down a majority of an entry's voters. Nobody can decide its fate then.
+func downMajority(v replay.View, entry *replay.Machine) (all Causes) {
+	if !v.Quorum(entry.Node()).Majority(func(voter string) bool { return !v.Node(voter).Up }) {
+		return nil
+	}
+	for _, voter := range v.Voters(entry.Node()) {
+		all = Join(all, endOf(v, v.Newest(catalog.Node, voter)))
+	}
+	return all
 }
 
 // campaignsMax is how many elections of each node askCampaigns reads.

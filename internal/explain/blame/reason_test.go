@@ -39,6 +39,7 @@ var courses = []struct{ name, options, commands, faults string }{
 	{"two timers", "", write + "timeout n2 ; timeout n3 ; advance 3s", "timeout n2, timeout n3"},
 	{"early commit", "", "; corrupt raft n1 matchIndex[n2]=9" + write + "advance 1s", "corrupt raft"},
 	{"stopped followers", "", "; stop n2 ; stop n3" + write + "advance 3s ; restart n2 ; restart n3 ; advance 5s", "stop n2, stop n3"},
+	{"crashes save it", "", "; cut n1 > n2 n3" + write + "advance 600ms ; crash n2 ; crash n3 ; advance 5s ; heal ; restart n2 ; advance 8s", "cut n1, crash n2, crash n3"},
 	{"restarted followers", "", write + "step 2 ; restart n2 ; restart n3 ; advance 2s", "stop n2, stop n3"},
 	{"leader campaigns", "", write + "step 4 ; elect n1 ; advance 2s", "elect n1"},
 	{"full disks", "", "; disk n2 full for=300ms ; disk n3 full" + write + "advance 2s", "disk n2 full, disk n3 full"},
