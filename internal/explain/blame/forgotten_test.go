@@ -65,6 +65,9 @@ func TestReasonNamesWhatAPowerCutTook(t *testing.T) {
 			if !strings.Contains(words.Brief, c.brief) || strings.Contains(words.Full, "sync") != strings.Contains(c.brief, "forgot") {
 				t.Errorf("got %q, want %q", words.Brief, c.brief)
 			}
+			if strings.Contains(words.First, "sync") || c.name == "all" && words.First != "n1, n2 and n3 lost power and forgot entry 3" {
+				t.Errorf("a row of a list says %q", words.First)
+			}
 
 			var nodes []string
 			for _, cut := range blame.PowerCutsBehind(v, last) {

@@ -81,10 +81,12 @@ func (t *teller) tellCauses() {
 			c = t.endStatement(position)
 		} else if !isToldByEffect(run.At(position), command) {
 			c = faultStatement(run.At(position), command, inPast)
+			c.isLatent = grammar.StopsSyncs(command)
 		}
 		if c.words != (words{}) {
 			c = t.withTime(t.withEffect(c))
 			c.event = t.FirstHit(t.v, position)
+			c.isCause = true
 			t.add(c)
 		}
 	}

@@ -23,6 +23,8 @@ type words struct {
 	rule      string // why raft did that
 	isEach    bool   // the subject is one operation for each node
 	isMinor   bool
+	isCause   bool // a fault, a step-down or a crash
+	isLatent  bool // a cause that does no harm until another one follows
 }
 
 // says returns a statement that is not joined with others.
@@ -54,9 +56,16 @@ func formsOf(all []statement) Reason {
 	return Reason{full, plain, cmp.Or(paragraph(all), plain), first}
 }
 
+// firstClauseOf returns what a reason begins with. A latent cause explains nothing by itself, so the next one on its node
+// takes its place.
 func firstClauseOf(all []statement) string {
 	if len(all) == 0 {
 		return ""
+	}
+
+	if first := all[0]; first.isLatent {
+		doesHarm := func(s statement) bool { return s.isCause && !s.isLatent && slices.Equal(s.nodes, first.nodes) }
+		all = all[max(0, slices.IndexFunc(all, doesHarm)):]
 	}
 	return clauses(all)[0]
 }
