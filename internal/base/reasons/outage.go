@@ -43,13 +43,16 @@ func (p PowerCut) Outage(note *sm.Event) Outage {
 }
 
 // Forgotten lists what the node has forgotten: "entries 3–5 and its vote in term 2". It is empty if its snapshot makes up for all.
-func (o Outage) Forgotten() string {
+func (o Outage) Forgotten() string { return o.forgottenBy(1) }
+
+// forgottenBy is Forgotten for a number of nodes that have all forgotten the same.
+func (o Outage) forgottenBy(nodes int) string {
 	var all []string
 	if o.Entries.Last > 0 {
 		all = append(all, entriesIn(o.Entries))
 	}
 	if o.Removal.Last > 0 {
-		all = append(all, "the removal of its old "+entriesIn(o.Removal))
+		all = append(all, "the removal of "+human.Pick(nodes, "its", "their")+" old "+entriesIn(o.Removal))
 	}
 	if o.FromTerm < o.Term {
 		all = append(all, fmt.Sprintf("terms %d–%d", o.FromTerm, o.Term))
@@ -57,7 +60,7 @@ func (o Outage) Forgotten() string {
 		all = append(all, fmt.Sprintf("term %d", o.Term))
 	}
 	if o.VoteTerm > 0 {
-		all = append(all, fmt.Sprintf("its vote in term %d", o.VoteTerm))
+		all = append(all, fmt.Sprintf("%s in term %d", human.Pick(nodes, "its vote", "their votes"), o.VoteTerm))
 	}
 	return human.JoinAnd(all)
 }
@@ -98,16 +101,21 @@ func (all Outages) String() string {
 		return text + ", before " + human.Count(len(rest), "more power cut")
 	}
 	if forgotten := all.Forgotten(); forgotten != "" {
-		return text + human.Pick(len(all), ", and", ", and each") + " had not synced " + forgotten
+		return text + ", and had not synced " + forgotten
 	}
 	return text + ", with unsynced writes"
 }
 
-// Forgotten returns what each node has forgotten, or "" if that differs.
+// Forgotten returns what the nodes have forgotten, or "" if that differs.
 func (all Outages) Forgotten() string {
 	differs := func(o Outage) bool { return o.Forgotten() != all[0].Forgotten() }
 	if len(all) == 0 || slices.ContainsFunc(all, differs) {
 		return ""
 	}
-	return all[0].Forgotten()
+
+	nodes := map[string]bool{}
+	for _, o := range all {
+		nodes[o.Node] = true
+	}
+	return all[0].forgottenBy(len(nodes))
 }

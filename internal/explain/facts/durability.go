@@ -135,6 +135,23 @@ func LastPowerCut(v replay.View, node string) (_ reasons.PowerCut, ok bool) {
 	return reasons.PowerCut{}, false
 }
 
+// EndsByPowerCut reports whether a node's life has ended in that way.
+func EndsByPowerCut(life replay.MachineView) bool {
+	return catalog.ParseCrash(life.Text(catalog.AttrReason)).Cause == catalog.CrashPower
+}
+
+// ForgottenSince returns those of some entries that a node has lost in the first power cut from a position on that took any.
+func ForgottenSince(v replay.View, node string, event int, among catalog.Range) (_ catalog.Range, ok bool) {
+	for _, cut := range PowerCuts(v) {
+		lost, _ := cut.Entries()
+		both := catalog.Range{First: max(lost.First, among.First), Last: min(lost.Last, among.Last)}
+		if cut.Node == node && cut.Event >= event && both.First <= both.Last {
+			return both, true
+		}
+	}
+	return catalog.Range{}, false
+}
+
 // IsAmidPowerCut reports whether the events are listing the entries that a power cut has left on a node.
 func IsAmidPowerCut(v replay.View, node string) bool {
 	cut, ok := LastPowerCut(v, node)

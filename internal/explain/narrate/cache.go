@@ -97,8 +97,15 @@ func forgottenBy(before replay.View, cut reasons.PowerCut) (all []string) {
 // powerCutWords says what a node forgets, and what it gets back.
 func powerCutWords(t *replay.Timeline, cut reasons.PowerCut, tense tense) string {
 	before := t.At(cut.Event)
-	lost := cmp.Or(human.JoinAnd(forgottenBy(before, cut)), "no entry, term or vote")
-	text := cut.Node + tense(" forgets ", " forgot ") + lost + " in the power cut"
+	return cut.Node + tense(" forgets ", " forgot ") + lossWords(before, cut) + " in the power cut" + undoneWords(before, cut)
+}
+
+func lossWords(before replay.View, cut reasons.PowerCut) string {
+	return cmp.Or(human.JoinAnd(forgottenBy(before, cut)), "no entry, term or vote")
+}
+
+// undoneWords continues the sentence about a power cut with what the node gets back.
+func undoneWords(before replay.View, cut reasons.PowerCut) (text string) {
 	if cut.ForgetsTerm() {
 		text += ". It is back in term " + itoa(cut.Cache.Durable.Term)
 	}
@@ -112,14 +119,9 @@ func powerCutWords(t *replay.Timeline, cut reasons.PowerCut, tense tense) string
 	return text
 }
 
-// endsByPowerCut reports whether a node's life has ended in that way.
-func endsByPowerCut(life replay.MachineView) bool {
-	return catalog.ParseCrash(life.Text(catalog.AttrReason)).Cause == catalog.CrashPower
-}
-
 // endWords is EndOf for a life that has ended.
 func endWords(life replay.MachineView, state string) string {
-	if endsByPowerCut(life) {
+	if facts.EndsByPowerCut(life) {
 		return "loses power"
 	}
 	return EndOf(state)
@@ -129,10 +131,10 @@ func endWords(life replay.MachineView, state string) string {
 func cacheAtEnd(v replay.View, life replay.MachineView) string {
 	then := facts.AtEnd(v, life)
 	switch isDirty := facts.CacheOf(then, life.Node()).IsDirty; {
-	case isDirty && !endsByPowerCut(life):
-		return ". Its cache survives, because the power stays on"
-	case !isDirty && endsByPowerCut(life):
-		return ". Its cache is empty, so it keeps all that it has stored"
+	case isDirty && !facts.EndsByPowerCut(life):
+		return ". Its cache survives"
+	case !isDirty && facts.EndsByPowerCut(life):
+		return ". Its cache is empty"
 	}
 	return ""
 }
@@ -162,12 +164,25 @@ func (s *scene) describeCaches() {
 	for _, note := range s.cacheNotes {
 		switch text := cacheLine(s.t, note.event, note.CacheNote); {
 		case note.Change == reasons.CacheForgets:
-			s.find(catalog.Node, note.Node, catalog.Crashed, func(c *change) { s.describeEnd(c, c.ends()) })
-			s.say(rankLife, text)
+			s.describePowerCut(note)
 		case text != "":
 			s.say(rankUser, text)
 		}
 	}
+}
+
+// describePowerCut tells the end of a life and what the node forgets in one clause. The node may also have been down before.
+func (s *scene) describePowerCut(note cacheNote) {
+	before := s.t.At(note.event)
+	cut, _ := facts.LastPowerCut(s.t.At(note.event+1), note.Node)
+	life := s.changeOf(before.Newest(catalog.Node, note.Node))
+	if life == nil || life.described || !life.entered(catalog.Crashed) || !facts.EndsByPowerCut(life.m) {
+		s.say(rankPowerCut, powerCutWords(s.t, cut, inPresent))
+		return
+	}
+
+	s.describeEnd(life, life.ends(), ". It forgets "+lossWords(before, cut)+undoneWords(before, cut))
+	s.clauses[len(s.clauses)-1].rank = rankPowerCut
 }
 
 // durabilityWords say what has become of a finished disk operation.

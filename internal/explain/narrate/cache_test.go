@@ -30,7 +30,7 @@ var powerStories = map[string][]string{
 			"crash n2 power ; restart n2 ; run until logs equal and states equal",
 		"n2 stops syncing: its writes stay in a cache for up to 30 s",
 		"n2 has entry 3 in its cache and answers",
-		"n2, a follower, loses power; n2 forgets entries 3–4 in the power cut\n",
+		"n2, a follower, loses power. It forgets entries 3–4\n",
 		"n2 lost entry 4 in a power cut",
 		"A power cut has undone that.",
 	},
@@ -40,6 +40,7 @@ var powerStories = map[string][]string{
 		"has applied it. It is not safe yet: n2 has only cached it",
 		"If n2 loses power, n2 can win without entry 3.",
 		"It has not synced entry 3.",
+		"\nn2, a follower, loses power. It forgets entry 3; the invariant acknowledged-write is broken",
 	},
 	"all lose power": {
 		calmCluster + "disk all nosync ; write n1 set x 1 wait ; advance 200ms ; crash all power ; restart all ; run until leader ; advance 1s",
@@ -56,7 +57,7 @@ var powerStories = map[string][]string{
 	},
 	"a flush comes first": {
 		oneCache + "crash n2 ; restart n2 ; advance 3s ; crash n2 power ; disk n2 heal",
-		"crashes. Its cache survives",
+		"crashes. Its cache survives\n",
 		"finds entries 1–3 on its disk or in its cache",
 		"n2 flushes its cache to disk, with entry 3. Now the log is safe up to entry 3",
 		"A flush has made that durable since.",
@@ -214,5 +215,17 @@ func TestFlushIsAnnounced(t *testing.T) {
 	v := scenariotest.Lines(t, cached+"step").View()
 	if next.Text != "n2 flushes its cache to disk." || next.At != v.Now() || facts.IsAnyCacheDirty(v) {
 		t.Errorf("announced %+v, but the step ends at %v with %+v", next, v.Now(), facts.CacheOf(v, "n2"))
+	}
+}
+
+func TestOutdatedAnswerIsAnnounced(t *testing.T) {
+	const answered = calmCluster + "disk n2 nosync ; stop n3 ; write n1 set x 1 ; run until entry n2:2/3 stored\n"
+	for crash, want := range map[string]string{
+		"crash n2":       "n1 learns that n2 has entry 3.",
+		"crash n2 power": "n2's answer reaches n1, but n2 has since forgotten entry 3.",
+	} {
+		if got := fmt.Sprint(narrate.Coming(scenariotest.Lines(t, answered+crash).View(), 3)); !strings.Contains(got, want) {
+			t.Errorf("after %s: got %s, want %q", crash, got, want)
+		}
 	}
 }

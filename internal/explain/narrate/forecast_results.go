@@ -120,13 +120,17 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 func (c *coming) answer(m replay.MachineView) result {
 	from, to := endsOf(m)
 	state := ""
-	if handled := facts.EffectAs(c.v, m, catalog.ArrivesAs); handled.Known() {
+	handled := facts.EffectAs(c.v, m, catalog.ArrivesAs)
+	if handled.Known() {
 		state = handled.StateName()
 	}
 	first, last, ok := carried(m)
 	learns := from + " learns that " + to
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.AppendRPC && ok && state == catalog.Done:
+		if lost, ok := facts.ForgottenSince(c.v, to, facts.LastMove(handled), catalog.Range{First: first, Last: last}); ok {
+			return result{what: to + "'s answer reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
+		}
 		return result{what: learns + " has " + Entries(first, last) + sentOfTerm(c.v, m)}
 	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
 		return result{what: learns + " rejected " + Entries(first, last) + sentOfTerm(c.v, m)}

@@ -23,7 +23,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		f := found(node + " lost power")
 		f.More = PowerLoss(v, m)
 		return f
-	case state == catalog.Crashed && endsByPowerCut(m):
+	case state == catalog.Crashed && facts.EndsByPowerCut(m):
 		return found(node + " lost power" + cacheAtEnd(v, m))
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {

@@ -128,7 +128,8 @@ var passes = [...]func(*scene){
 type rank uint8
 
 const (
-	rankViolation rank = iota
+	rankPowerCut rank = iota // it causes the violations of its instant
+	rankViolation
 	rankLife
 	rankRole
 	rankTruncation
@@ -164,9 +165,11 @@ func (s *scene) say(r rank, parts ...string) {
 func (s *scene) sentence() string {
 	slices.SortStableFunc(s.clauses, func(a, b clause) int { return int(a.rank) - int(b.rank) })
 	var b strings.Builder
-	for _, c := range s.clauses {
+	for i, c := range s.clauses {
 		switch n := b.Len() + 2 + len(c.text); {
 		case b.Len() == 0:
+		case c.rank == rankViolation && s.clauses[i-1].rank == rankPowerCut: // its cause must not crowd it out
+			b.WriteString("; ")
 		case c.rank == rankDetail, n > importantMax, n > lesserMax && c.rank > rankAnswer && !c.important:
 			continue
 		default:

@@ -25,7 +25,7 @@ func (s *scene) describeLives() {
 			return
 		}
 		if end := c.ends(); end != "" {
-			s.describeEnd(c, end)
+			s.describeEnd(c, end, cacheAtEnd(s.after, c.m))
 			return
 		}
 		if !c.born || c.described {
@@ -63,7 +63,8 @@ func (c *change) ends() string {
 	return ""
 }
 
-func (s *scene) describeEnd(c *change, how string) {
+// describeEnd adds one clause. ofCache continues it with what becomes of the disk's cache.
+func (s *scene) describeEnd(c *change, how, ofCache string) {
 	c.described = true
 	if cause, rule := whyNoStart(s.after, c.m); cause != "" {
 		s.mark(catalog.Restore, c.node, catalog.Failed)
@@ -104,7 +105,7 @@ func (s *scene) describeEnd(c *change, how string) {
 			", so raft panics: a node that forgets its term could vote twice in it"
 	} else if at := s.crashAt(c); at != "" {
 		text += at
-	} else if why := c.text(catalog.AttrReason); why != "" && !endsByPowerCut(c.m) {
+	} else if why := c.text(catalog.AttrReason); why != "" && !facts.EndsByPowerCut(c.m) {
 		text += ", because " + clipReason(why)
 	}
 	var writing, lost []string
@@ -133,7 +134,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if len(lost) > 0 && s.failed(catalog.Meta, c.node) == nil {
 		text += ", and " + List(lost) + " ends with it"
 	}
-	s.say(rankLife, text, facts.TamperingBeforePanic(s.after, c.m).Postscript(), cacheAtEnd(s.after, c.m), s.holdsEnd(c.node))
+	s.say(rankLife, text, facts.TamperingBeforePanic(s.after, c.m).Postscript(), ofCache, s.holdsEnd(c.node))
 }
 
 // holdsEnd says what becomes of the held messages of a life that has ended.
