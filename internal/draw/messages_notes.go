@@ -110,7 +110,10 @@ func (p *messagesPicture) foldNotes() {
 
 // isNewTerm reports whether a node begins to store a term.
 func isNewTerm(n *sequence.Note) bool {
-	return n.Machine != nil && n.Machine.Kind().Ordinary() == catalog.Meta && n.Text == "stores "+n.Machine.Label()
+	if n.Machine == nil || n.Machine.Kind().Ordinary() != catalog.Meta {
+		return false
+	}
+	return n.Text == "stores "+n.Machine.Label() || n.Text == "caches "+n.Machine.Label()
 }
 
 // drawNotes writes the words in the lanes.

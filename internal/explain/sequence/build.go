@@ -98,7 +98,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 			b.call(e, m, Answers, " error")
 		}
 	case kind == catalog.Node:
-		b.note(e, m, Does, roleWords(b.roleOf(e.Node).Role, state, b.length))
+		b.note(e, m, Does, roleWords(b.v.Of(m), b.roleOf(e.Node).Role, state, b.length))
 		b.role(e, state, b.roleOf(e.Node).Term)
 	case kind == catalog.Entry:
 		if state == catalog.Committed {
@@ -114,7 +114,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 		b.note(e, m, Does, about(w.Noun+" ", m)+" fails")
 	case atWork(m.Kind(), e.State):
 		b.work(m, e.At)
-		if text := diskWords(m, false, b.length); text != "" {
+		if text := diskWords(b.v, m, false, b.length); text != "" {
 			b.note(e, m, Does, text)
 		}
 	}
@@ -152,6 +152,11 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 		if done.Verb == grammar.CrashAt { // the node's lane shows the crash
 			return
 		}
+	case grammar.Crash:
+		if life := before.Newest(catalog.Node, done.Node); done.Power && !facts.IsOpen(life) { // no move of the node will show it
+			b.note(&sm.Event{At: e.At, Node: done.Node}, life.Machine, Does, powerCutWords(b.length))
+		}
+		return
 	case grammar.Release, grammar.Disk:
 	default:
 		return
@@ -269,7 +274,7 @@ func (b *builder) future() {
 		if w.To <= b.To || !b.v.Of(w.Machine).Open() {
 			continue
 		}
-		b.Notes = append(b.Notes, Note{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(w.Machine, true, b.length), Machine: w.Machine})
+		b.Notes = append(b.Notes, Note{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(b.v, w.Machine, true, b.length), Machine: w.Machine})
 	}
 	slices.SortStableFunc(b.Notes[from:], func(x, y Note) int { return cmp.Compare(x.At, y.At) })
 }

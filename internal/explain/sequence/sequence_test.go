@@ -161,3 +161,26 @@ run until answered`)
 		t.Errorf("the disk worked for %s of %s", human.Exact(worked), human.Exact(took))
 	}
 }
+
+func TestCachesAndPowerCutsHaveTheirOwnWords(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; run until logs equal and idle\n"+
+		"disk n2 nosync ; write n1 set x 1 wait ; advance 200ms ; crash n2 power ; restart n2 ; run until logs equal and idle\n"+
+		"crash n2 ; advance 1ms ; crash n2 power ; disk n2 heal ; crash n3 power")
+	s := sequence.Of(run.View(), 0, run.Events())
+
+	got := map[string]int{}
+	for _, n := range s.Notes {
+		got[n.Node+" "+n.Text]++
+	}
+	for _, m := range s.Messages {
+		got[m.From+": "+m.Text]++
+	}
+	for text, want := range map[string]int{
+		"n2 stores 2": 1, "n2 caches 3": 2, "n2: cached": 2, "n2 loses power": 2, "n2 crashes": 1,
+		"n3 stores 3": 1, "n3: cached": 0, "n3 crashes": 1,
+	} {
+		if got[text] != want {
+			t.Errorf("%q appears %d times, want %d", text, got[text], want)
+		}
+	}
+}

@@ -22,12 +22,14 @@ func inFull(full, _ string) string   { return full }
 func inBrief(_, brief string) string { return brief }
 
 // roleWords says what a node does when its role changes.
-func roleWords(was, is string, length length) string {
+func roleWords(life replay.MachineView, was, is string, length length) string {
 	switch {
 	case is == catalog.Leader:
 		return length("becomes leader", "leads")
 	case is == catalog.Candidate:
 		return "campaigns"
+	case is == catalog.Crashed && facts.EndsByPowerCut(life):
+		return powerCutWords(length)
 	case narrate.EndOf(is) != "":
 		return narrate.EndOf(is)
 	case is == catalog.Unseen:
@@ -40,10 +42,16 @@ func roleWords(was, is string, length length) string {
 	return is
 }
 
+func powerCutWords(length length) string { return length("loses power", "no power") }
+
 // diskWords says what a disk does, or has done.
-func diskWords(m *replay.Machine, done bool, length length) string {
+func diskWords(v replay.View, m *replay.Machine, done bool, length length) string {
 	work := diskwork.Of(m.Kind().Ordinary())
 	verb := tense(done, work.Brief().Does, work.Brief().Did) + " "
+	if work.Object != diskwork.OldEntries && facts.DurabilityOf(v, v.Of(m)) != facts.Synced {
+		verb = tense(done, "caches ", "cached ")
+	}
+
 	if work.Object == diskwork.TermOrVote {
 		return metaWords(m, verb, done, length)
 	}
@@ -141,8 +149,17 @@ func answerWords(v replay.View, w replay.MachineView, length length) string {
 		return "yes"
 	case no:
 		return length(rejected, "no")
+	case brings && confirmsCached(v, w):
+		return "cached"
 	case kind == catalog.InstallRPC || brings:
 		return "stored"
 	}
 	return "ok"
+}
+
+// confirmsCached reports whether the receiver of some entries had not synced them all when it answered.
+func confirmsCached(v replay.View, w replay.MachineView) bool {
+	h := facts.HandlerOf(v, w)
+	last := w.Number(catalog.AttrPrevIndex) + w.Number(catalog.AttrEntries)
+	return h.Known() && facts.IsCached(facts.AtEnd(v, h), h.Node(), last)
 }
