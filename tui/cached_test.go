@@ -16,3 +16,25 @@ func TestCachedWriteIsSafeAtTheFlush(t *testing.T) {
 	c.command("crash n2")
 	c.matches(`n2 .*crashed.*no sync`)
 }
+
+func TestPowerCutOnASyncedDiskIsExplained(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader", "disk n3 nosync")
+	c.command("crash n3 power")
+	c.hides("only a crash")
+	c.command("crash n2 power for=1s")
+	c.shows("on a disk that syncs, a power cut is only a crash: crash n2 for=1s")
+	c.command("crash leader power")
+	c.shows("only a crash: crash n1")
+}
+
+func TestFigureNamesWhatEachPageDid(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "fsync")), 160, 40)
+	c.command("pace max")
+	answers := rightAnswers["fsync"]
+	for _, key := range []string{"space", "space", answers[0], "space", answers[1]} {
+		c.played(key)
+	}
+	c.matches(`n1, n2 append +n2 loses power`)
+}

@@ -53,7 +53,7 @@ func supposedState(names []string, leader int) (s State) {
 
 // DependsOnState reports whether State.Resolve can change a command.
 func DependsOnState(c Command) bool {
-	return is[Deferred](c) || is[Restart](c) || is[Change](c) || cutsPower(c)
+	return is[Deferred](c) || is[Restart](c) || is[Change](c) || CutsPower(c)
 }
 
 // Resolve returns the standard commands that do what a user means by a command, at least one. Recorded commands must not

@@ -44,7 +44,8 @@ func StopsSyncs(c Command) bool {
 	return disk.State == DiskNoSync
 }
 
-func cutsPower(c Command) bool {
+// CutsPower reports whether a command asks for a power cut.
+func CutsPower(c Command) bool {
 	crash, _ := Plain(c).(Crash)
 	return crash.Power
 }

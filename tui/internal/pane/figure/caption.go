@@ -16,7 +16,7 @@ import (
 func (c *column) captionSince(before *column) string {
 	was := &logdiff.Logs{View: c.logs.View.Timeline().At(0)}
 	if before != nil {
-		was = &before.logs.Logs
+		was = before.latest()
 	}
 	if node, term := c.newestWinner(was.View); node != "" {
 		return fmt.Sprintf("%s wins term %d", node, term)
@@ -52,6 +52,7 @@ var changes = [...]struct {
 	holds     func(was, is *logdiff.Node, r *row) bool
 }{
 	{"loses entries", "lose entries", func(_, is *logdiff.Node, r *row) bool { return is.State.Up && r.removed.First > 0 }},
+	{"loses power", "lose power", func(_, _ *logdiff.Node, r *row) bool { return r.lostPower }},
 	{"crashes", "crash", func(was, is *logdiff.Node, _ *row) bool { return was.State.Up && is.State.Role == catalog.Crashed }},
 	{"stops", "stop", func(was, is *logdiff.Node, _ *row) bool { return was.State.Up && pane.IsDown(is.State) }},
 	{"starts", "start", func(was, is *logdiff.Node, _ *row) bool { return is.State.Life > was.State.Life }},
@@ -60,6 +61,15 @@ var changes = [...]struct {
 	}},
 	{"appends", "append", func(was, is *logdiff.Node, _ *row) bool { return is.State.Up && is.Last() > was.Last() }},
 	{"commits", "commit", func(was, is *logdiff.Node, _ *row) bool { return is.State.Commit > was.State.Commit }},
+}
+
+// hasLostPower reports whether a power cut has ended a node's life between two moments, or has taken its writes.
+func hasLostPower(since, v replay.View, node string) bool {
+	if cut, ok := facts.LastPowerCut(v, node); ok && cut.Event >= since.Events() {
+		return true
+	}
+	life := v.Newest(catalog.Node, node)
+	return life.Known() && facts.EndsByPowerCut(life) && facts.LastMove(life) >= since.Events()
 }
 
 // electionsMax limits how many of a node's elections newestWinner looks at.

@@ -17,10 +17,11 @@ import (
 type column struct {
 	logs        pane.Logs
 	label       string
-	caption     string // what has happened since the column before
+	caption     string // what has happened since the page before
 	first, last uint64 // the entries that may have a box; first is 0 if there are none
 	rows        []row
 	followed    followed
+	lastAlike   *column // of the last page that got no column because it looks like this one, or nil
 }
 
 // row is a node in a column.
@@ -29,6 +30,7 @@ type row struct {
 	sign        rune  // theme.Leader, theme.Failed or 0
 	boxes       []box // from the column's first entry on
 	committed   uint64
+	lostPower   bool          // since the page before
 	removed     catalog.Range // since the column before, or else a moment ago
 }
 
@@ -60,6 +62,7 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 		r := row{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed, removed: n.Truncated}
 		if before != nil {
 			r.removed = cmp.Or(l.Removed(&before.logs.Logs, n.Name), r.removed)
+			r.lostPower = hasLostPower(before.latest().View, l.View, n.Name)
 		}
 		c.rows = append(c.rows, r)
 	}
@@ -71,6 +74,9 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 	c.caption = c.captionSince(before)
 	c.followed = c.follow(before)
 }
+
+// latest returns the logs of the last page that the column stands for.
+func (c *column) latest() *logdiff.Logs { return &cmp.Or(c.lastAlike, c).logs.Logs }
 
 func signOf(n *logdiff.Node) rune {
 	switch {

@@ -110,6 +110,8 @@ func (p *View) readEarlier(s *pane.Scene, pages []Page) {
 		col.read(&then, page.Label, last)
 		if last == nil || !col.looksLike(last) {
 			p.earlier = append(p.earlier, col)
+		} else {
+			last.lastAlike = col
 		}
 	}
 }
