@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -72,4 +73,10 @@ func address(v replay.View, node string) Causes {
 
 func badDisk(v replay.View, node string, state grammar.DiskState) Causes {
 	return newest(v, func(c grammar.Disk) bool { return c.Node == node && c.State == state })
+}
+
+func badEntry(v replay.View, entry latency.Unreadable) Causes {
+	return newest(v, func(c grammar.Disk) bool {
+		return c.Node == entry.Node && c.State == grammar.DiskUnreadable && c.Index == entry.Index
+	})
 }

@@ -55,6 +55,10 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 	}
 
 	then := facts.At(v, s.From)
+	if entry, ok := s.Root().(latency.Unreadable); ok {
+		return []hit{{badEntry(then, entry), s.Took}}
+	}
+
 	switch s.Cause.Resource {
 	case latency.OnFreeze:
 		return []hit{{freeze(then, s.Cause.Node), s.Took}}
@@ -77,6 +81,9 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 		isUsualWrite := facts.Is(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
 		if !isUsualWrite {
 			all = append(all, hit{Request(v, v.Of(origin[0])), s.Took})
+		}
+		if forced := endedCampaign(v, op); len(forced) > 0 {
+			all = append(all, hit{forced, s.Took})
 		}
 	}
 	return all

@@ -48,6 +48,7 @@ func (q *inquiry) askFate() {
 		return
 	case isReplaced:
 		q.askElection(successor)
+		q.askWrongCommits(successor)
 	case fate == replay.FateUndecided && facts.IsLeaderless(decided):
 		q.add(unelectable(decided), downMajority(decided, q.entry))
 	case fate == replay.FateUndecided && isAway(decided, q.entry.Node()):
@@ -131,6 +132,28 @@ func (q *inquiry) askElection(winner facts.Successor) {
 	for election := range won.Recent(catalog.Election, winner.Node, campaignsMax) {
 		if facts.IsIn(life, catalog.Candidate) && facts.EndOf(won, election.Machine) > life.Since() {
 			q.add(forcedCampaign(won, election))
+		}
+	}
+}
+
+// askWrongCommits adds why a node still had a lost entry when it committed it: a fault had made it refuse the winner's log.
+func (q *inquiry) askWrongCommits(winner facts.Successor) {
+	if winner.HadEntry {
+		return
+	}
+
+	for _, c := range q.accountAt(q.v) {
+		if !c.Committed.Reached {
+			continue
+		}
+
+		then := facts.At(q.v, c.Committed.At)
+		for handler := range then.Recent(catalog.AppendFollower, c.Node, requestsBack) {
+			if handler.BornEvent() > winner.Event && facts.IsIn(handler, catalog.Rejected) {
+				refused := then.Timeline().At(facts.LastMove(handler) + 1)
+				q.add(failureOf(then, facts.FailedDisk(then, handler)), refusal(refused, winner.Node, handler))
+				break
+			}
 		}
 	}
 }

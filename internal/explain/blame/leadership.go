@@ -18,7 +18,7 @@ func StepDown(v replay.View, node string, position int) Causes {
 	case facts.LeaseExpired:
 		return expiredLease(then, s)
 	case facts.StoreError:
-		return failureOf(v, s.By)
+		return Join(failureOf(v, s.By), storedChange(v, s.By))
 	case facts.HandedOver, facts.ToldToCampaign:
 		return handover(then)
 	case facts.NewerAnswer, facts.NewerCandidate, facts.OtherLeader:
@@ -27,6 +27,16 @@ func StepDown(v replay.View, node string, position int) Causes {
 		return address(then, s.Detour.To)
 	case facts.RemovedItself:
 		return newest(then, func(c grammar.Change) bool { return c.Node == node })
+	}
+	return nil
+}
+
+// storedChange returns the change of members whose entry is in a disk write, if there is one. Raft writes such an entry alone.
+func storedChange(v replay.View, write replay.MachineView) Causes {
+	for _, step := range facts.Origin(v, write, 0) {
+		if m := v.Of(step); facts.Is(m, catalog.ConfigChange) {
+			return Request(v, m)
+		}
 	}
 	return nil
 }
@@ -102,6 +112,22 @@ func forcedCampaign(v replay.View, election replay.MachineView) Causes {
 		return all
 	}
 	return nil
+}
+
+// endedCampaign returns the commands behind the election that an operation ends. A candidate that hears from the leader writes its
+// term before it takes any entries, even if that has not changed (raft.go, appendEntries).
+func endedCampaign(v replay.View, op replay.MachineView) Causes {
+	if !facts.Is(op, catalog.Meta) {
+		return nil
+	}
+
+	before := facts.Before(v, op)
+	election := before.Newest(catalog.Election, op.Node())
+	hasJustLost := election.Known() && election.State() == catalog.ElectionLost && election.Since() == op.Born()
+	if !hasJustLost {
+		return nil
+	}
+	return forcedCampaign(before, election)
 }
 
 // Leaderless returns the end of the last leadership, and the faults that keep every node from winning. It is nil if a node leads.

@@ -114,6 +114,9 @@ func (w wait) setbacks(request replay.MachineView, peer string) Causes {
 	if request.StateName() != catalog.Done {
 		all = Join(all, absence(facts.Before(w.View, request), w.node, peer))
 	}
+	if w.messages == entries { // the next try waits for a timer, although the peer is back
+		all = Join(all, resetBy(w.View, request, peer))
+	}
 
 	if handler := facts.EffectAs(w.View, request, catalog.ArrivesAs); handler.Known() && w.messages != contact {
 		for link := range handler.EffectsBack {
@@ -123,6 +126,15 @@ func (w wait) setbacks(request replay.MachineView, peer string) Causes {
 		}
 	}
 	return all
+}
+
+// resetBy returns the end of a peer's life, if a request has failed on a connection from before its restart.
+func resetBy(v replay.View, request replay.MachineView, peer string) Causes {
+	reason, _, _ := request.Failure()
+	if reason == "" || catalog.ParseDisconnect(reason).Cause != catalog.PeerRestarted {
+		return nil
+	}
+	return Restart(facts.AtEnd(v, request), peer)
 }
 
 // unsent returns what keeps a leader from sending entries to a peer.

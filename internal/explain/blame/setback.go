@@ -101,8 +101,8 @@ func lostMessage(v replay.View, e facts.Evidence, peer string) Causes {
 	if life := v.Of(began.Newest(catalog.Node, peer).Machine); life.Known() && !life.Open() && life.Since() <= ended.Now() {
 		return endOf(v, life)
 	}
-	if reason, _, _ := e.Op.Failure(); catalog.ParseDisconnect(reason).Cause == catalog.PeerRestarted {
-		return Restart(began, peer)
+	if found := resetBy(v, e.Op, peer); len(found) > 0 {
+		return found
 	}
 	return w.obstacles(peer)
 }
