@@ -65,23 +65,32 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string) find
 	return f
 }
 
-// notAwaited names the disks that a user has slowed down, and that a write did not wait for.
+// notAwaited names the disks that a user has slowed down or holds, and that a write did not wait for.
 func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, path []latency.Stretch) string {
 	if entry == nil {
 		return ""
 	}
 	then := facts.AtEnd(v, call)
-	var slow []string
+	var slow, held []string
 	for _, name := range then.Voters(call.Node()) {
 		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause.Resource == latency.OnDisk && s.Cause.Node == name })
-		if name != call.Node() && !awaited && facts.Slowing(then.Newest(catalog.Append, name)).Slows() {
+		switch fault := facts.Slowing(then.Newest(catalog.Append, name)); {
+		case name == call.Node() || awaited:
+		case fault.Held():
+			held = append(held, name)
+		case fault.Slows():
 			slow = append(slow, name)
 		}
 	}
-	if len(slow) == 0 {
-		return ""
+
+	var disks []string
+	if len(slow) > 0 {
+		disks = append(disks, possessive(slow)+human.Pick(len(slow), " slow disk", " slow disks"))
 	}
-	return possessive(slow) + human.Pick(len(slow), " slow disk", " slow disks")
+	if len(held) > 0 {
+		disks = append(disks, possessive(held)+human.Pick(len(held), " held disk", " held disks"))
+	}
+	return strings.Join(disks, " or ")
 }
 
 // refused describes a request whose client got an error. What happened to its entry is another

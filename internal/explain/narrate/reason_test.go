@@ -55,3 +55,16 @@ clear all ; restart n1 ; run until leader`).View()
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestHeadlineTellsAHeldDiskFromASlowOne(t *testing.T) {
+	for faults, want := range map[string]string{
+		"hold append n2":                         "n2's held disk.",
+		"delay append n3 by=1s":                  "n3's slow disk.",
+		"hold append n2 ; delay append n3 by=1s": "n3's slow disk or n2's held disk.",
+	} {
+		v := ledByN1(t, "nodes=5", faults+" ; write n1 set x 1 wait").View()
+		if got := narrate.HeadlineOf(v, v.LastExec().Machine).Text; !strings.HasSuffix(got, "it did not wait for "+want) {
+			t.Errorf("%s: got %q, want %q", faults, got, want)
+		}
+	}
+}
