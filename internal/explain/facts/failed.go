@@ -249,10 +249,8 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 		return false
 	}
 
+	// If the term had two leaders, the leader's entry can be another one. Raft never notices that, so nobody removes this one.
 	other, _ := TermAt(end, leader.Name, index)
-	if other == term && mayRepeat { // that term may have had two leaders
-		return !replay.SameEntry(o.Entry, end.LogBetween(leader.Name, index, index)[0])
-	}
 	other = cmp.Or(other, end.Timeline().Internal().Forgotten(end.Events(), leader.Name, index))
 	return other != 0 && other != term || index > max(leader.Last, leader.Snapshot)
 }

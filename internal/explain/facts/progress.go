@@ -95,6 +95,10 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.findMajority(v, entry)
 
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
+		if len(PowerCuts(v)) > 0 { // a cut can take the entry, but not what the leader has done with it
+			p.Committed = entered(entry, catalog.Committed)
+			p.Applied = entered(entry, catalog.Applied)
+		}
 		return
 	}
 	if IsAppliedUncommitted(v, p.Outcome) {
@@ -189,13 +193,23 @@ func copiesAmongVoters(v replay.View, leader string, entry replay.MachineView) (
 	complete = true
 	for _, name := range v.Voters(leader) {
 		switch {
-		case stores(v, name, term, index):
+		case stores(v, name, term, index) && !hasTwin(v, name, entry):
 			copies++
 		case v.Unseen(name):
 			complete = false
 		}
 	}
 	return copies, complete
+}
+
+// hasTwin reports whether a node's entry only shares its term and index with this one, because that term has had two leaders.
+func hasTwin(v replay.View, node string, entry replay.MachineView) bool {
+	if len(PowerCuts(v)) == 0 {
+		return false
+	}
+	term, index, _ := entry.Position()
+	own := v.Entry(node, term, index)
+	return own.Known() && !replay.SameEntry(own.Machine, entry.Machine)
 }
 
 // diskWriteOf returns the disk write that has stored a node's copy of an entry, or nil.

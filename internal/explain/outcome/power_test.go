@@ -21,7 +21,7 @@ func TestOutcomeNamesPowerCuts(t *testing.T) {
 		"three cuts":  {"set x 2" + lost + `"disk n2 nosync"`, "2 ok (1 lost later)"},
 		"second try":  {"set x 2" + lost + `"disk n2 nosync"`, "the power cut of n2 and \"cut n1"},
 		"panic":       {"log not found. Raft cannot prevent that: n1 lost power at"},
-		"vote":        {lost + `"disk n2 nosync"`, "2 ok (1 lost later)", "forgets entries 2–3 and its vote in term 2"},
+		"vote":        {"both elected leader of term 2", `"disk n2 nosync" and the power cut of n2`, "2 writes: 2 ok.", "forgets entries 2–3 and its vote in term 2"},
 		"stale match": {"only n1 and n3 have it: n1 still counts a copy that is gone", `"disk n2 nosync" and the power cut of n2`},
 		"snapshot":    {"set y 2" + lost + `"nosync" on n1, n2 and n3, the power cut of`, "forgets terms 2–3 and its vote in term 3"},
 	} {

@@ -15,7 +15,6 @@ type plan struct {
 	calls    []*Call // from the empty file on; the operation's own comes last
 	ahead    int     // how many of the others are still in flight
 	cached   int     // how many of the last calls are not synced
-	reached  int     // the position of the event at which the last one has reached the file
 	obstacle Obstacle
 }
 
@@ -34,7 +33,7 @@ func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 	switch {
 	case isReached:
 		after := l.history[op.ordinal-1]
-		return plan{calls: after.calls, cached: after.cached, reached: after.event}
+		return plan{calls: after.calls, cached: after.cached}
 	case op == nil || done == 0 || !m.Open() || hasStopped:
 		return plan{obstacle: cmp.Or(l.obstacle, Unrecorded)}
 	}

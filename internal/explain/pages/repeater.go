@@ -35,9 +35,7 @@ type Result struct {
 	Transaction *Transaction // of an operation in flight: what it will write, if nothing interferes
 	Ahead       int          // operations in flight that the transaction assumes to end first
 
-	// Only if the disk does not sync.
-	Durable *Contents // what a power cut leaves until the next flush
-	Reached int       // the position of the event at which the cache got the transaction
+	Durable *Contents // what a power cut leaves until the next flush; nil if the disk syncs
 
 	Obstacle Obstacle
 	Err      error // of ScratchFailed and ReadFailed
@@ -169,7 +167,6 @@ func (n *node) repeat(p plan) Result {
 	result := Result{Call: p.calls[last], Transaction: s.transactions[last], Ahead: p.ahead}
 	if p.cached > 0 {
 		result.Durable = &s.transactions[len(p.calls)-p.cached].Before
-		result.Reached = p.reached
 	}
 	return result
 }

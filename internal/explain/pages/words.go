@@ -4,12 +4,10 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -57,7 +55,7 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 	if r.Durable != nil {
 		syncs = " and does not sync"
 		willSync = " and not sync"
-		s.Notes = append([]string{w.cacheNote(v, op.Node())}, s.Notes...)
+		s.Notes = append([]string{cacheNotes[facts.DurabilityOf(v, op)], mildestCase}, s.Notes...)
 	}
 	if w.isPending {
 		s.Summary = fmt.Sprintf("Not done yet: bbolt will write %s%s.", bytes, willSync)
@@ -87,20 +85,14 @@ func (w wording) purpose() string {
 	}
 }
 
-// cacheNote says what has become of a transaction without syncs.
-func (w wording) cacheNote(v replay.View, node string) string {
-	hasTakenIt := func(cut reasons.PowerCut) bool {
-		return cut.Node == node && cut.Cache.Since < w.Reached && w.Reached < cut.Event
-	}
-	switch cache := facts.CacheOf(v, node); {
-	case w.isPending:
-		return "This will only be in the cache, until the disk flushes."
-	case slices.ContainsFunc(facts.PowerCuts(v), hasTakenIt):
-		return "A power cut has taken this back."
-	case cache.IsDirty && (cache.Since < w.Reached || w.Reached == 0):
-		return "This is only in the cache, until the disk flushes."
-	}
-	return "The disk has flushed since, so this is durable now."
+const mildestCase = "Here, a power cut takes the whole cache. A real one can also damage the file."
+
+// cacheNotes say what has become of a transaction without syncs.
+var cacheNotes = map[facts.Durability]string{
+	facts.ForCache:  "This will only be in the cache, until the disk flushes.",
+	facts.InCache:   "This is only in the cache, until the disk flushes.",
+	facts.Forgotten: "A power cut has taken this back.",
+	facts.Flushed:   "The disk has flushed since, so this is durable now.",
 }
 
 // notes returns what the rows do not say, the most important first.
