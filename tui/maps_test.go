@@ -293,6 +293,8 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 	for _, p := range grammar.Prints() {
 		line := fmt.Sprint("print ", p.What)
 		switch p.What {
+		case grammar.PrintPages:
+			line += " append@last"
 		case grammar.PrintTree, grammar.PrintStack:
 			line += " node#1"
 		case grammar.PrintNode, grammar.PrintData, grammar.PrintGoroutines, grammar.PrintRaft:

@@ -19,6 +19,9 @@ func everyPrint() []string {
 	all := []string{"print exec@last"}
 	for _, p := range grammar.Prints() {
 		line := "print " + string(p.What) + operands[firstWord(p.Doc)]
+		if p.What == grammar.PrintPages {
+			line = "print pages append@n1"
+		}
 		all = append(all, line)
 		for _, option := range p.Options {
 			if option != "--real" { // it differs between runs
