@@ -42,7 +42,7 @@ func TestOpenedDiskWrite(t *testing.T) {
 
 	c.command("why")
 	c.matches(`set y 2 +queued behind it`)
-	c.keys("i", "j", "j").shows("H release", "enter open", "backspace back", "X truncate")
+	c.keys("i", "j", "j", "j").shows("H release", "enter open", "backspace back", "X truncate")
 	c.keys("enter").shows("set y 2 is waiting")
 	c.keys("backspace").shows("›n2  set y 2")
 
@@ -56,6 +56,15 @@ func TestOpenedDiskWrite(t *testing.T) {
 	if c.subject().Known() {
 		t.Errorf("the subject is still %s", c.subject().Name())
 	}
+}
+
+func TestQueueComesBeforePages(t *testing.T) {
+	c := heldDisk(t, 80, 24)
+	c.keys("j", "j", "j", "enter").shows("bbolt will write 12 KiB and sync twice. … 5 steps")
+	c.hides("fdatasync")
+	c.keys("j", "enter").shows("fdatasync")
+
+	heldDisk(t, 120, 40).keys("j", "j", "j", "enter").shows("fdatasync", "set z 3  queued behind it")
 }
 
 func TestDiskOperationsOfANode(t *testing.T) {

@@ -104,7 +104,8 @@ func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	g.disk.lines = g.disk.lines[:0]
 	g.tableGap = 0
-	g.transaction = transactionOf(s, root, height-1, slices.Contains(g.disk.unfolded, allPages))
+	wantsPages := slices.Contains(g.disk.unfolded, allPages)
+	g.transaction = transactionOf(s, root, height-1, wantsPages)
 	if g.request.exists() {
 		g.growRequest(height, root)
 	} else {
@@ -115,13 +116,23 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	if g.disk.isDisk {
 		lists = listingOf(s, root)
 	}
+	listLines := lists.lines(1 + listRowsMin)
+	if !wantsPages && g.lines()+listLines > height && g.holdsUpQueue(s, root) {
+		g.transaction.fold()
+	}
+
 	firstLost := min(g.tableLines(), 2) // with its heading
-	g.transaction.widen(height-g.tableStart()-firstLost, lists.lines(1+listRowsMin))
+	g.transaction.widen(height-g.tableStart()-firstLost, listLines)
 	g.transaction.scrolls = g.tableStart() > height
 	if g.lines() < height {
 		g.tableGap = 1
 	}
 	g.disk.add(lists, s.Selected, height-g.lines())
+}
+
+// holdsUpQueue reports whether the root is a held disk operation for which several writes wait. They then matter more than its pages.
+func (g *grower) holdsUpQueue(s *pane.Scene, root replay.MachineView) bool {
+	return g.disk.isDisk && root.IsHeld() && len(s.Disk(root).Writes) > 1
 }
 
 // growInto makes the rows of the root, with as much detail as fits into a number of lines.

@@ -3,6 +3,7 @@ package tree
 import (
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/pages"
 	"raftscope/replay"
@@ -26,6 +27,7 @@ type transaction struct {
 	gap     int  // blank lines above it
 	isTight bool // the summary and the headings share a line
 	scrolls bool // it does not fit, so the cursor stops at its rows
+	folded  int  // how many steps its only line stands for
 }
 
 // stepsMax is how many steps have their own rows, until the user unfolds them.
@@ -55,6 +57,13 @@ func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bo
 	return x
 }
 
+// fold leaves only the summary.
+func (x *transaction) fold() {
+	x.folded = len(x.Rows)
+	x.Rows = nil
+	x.Notes = nil
+}
+
 // widen uses some spare lines. The summary matters more than the lists below it, which need some lines, but a blank line does not.
 func (x *transaction) widen(spare, below int) {
 	if len(x.Rows) > 0 && spare+len(x.Notes) > 0 {
@@ -78,8 +87,11 @@ func (x *transaction) firstRow() int {
 
 func (x *transaction) lines() int { return x.firstRow() + len(x.Rows) + len(x.Notes) }
 
-// isFold reports whether a line stands for several writes.
+// isFold reports whether a line stands for several steps.
 func (x *transaction) isFold(line int) bool {
+	if x.folded > 0 {
+		return line == x.gap
+	}
 	i := line - x.firstRow()
 	return 0 <= i && i < len(x.Rows) && x.Rows[i].Merged > 0
 }
@@ -145,6 +157,10 @@ func (x *transaction) draw(c grid.Canvas, s *pane.Scene, cols stepColumns, y, li
 		x.drawStep(c, s, cols, y, i)
 	case i == -1 && len(x.Rows) > 0:
 		x.drawHeadings(c, cols, y)
+	case x.folded > 0:
+		at := c.Text(1, y, theme.Strong, x.Title) + 2
+		at = c.Line(at, y, theme.Ink, x.Summary) + 1
+		c.Line(at, y, theme.Soft, string(grid.Ellipsis)+" "+human.Count(x.folded, "step"))
 	case len(x.Rows)+len(x.Notes) == 0:
 		c.Line(c.Text(1, y, theme.Soft, x.Title)+2, y, theme.Soft, s.Shown(x.Summary))
 	default:
