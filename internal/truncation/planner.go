@@ -103,8 +103,12 @@ func (p *planner) possible(node string, from uint64) error {
 	if err := p.electable(node); err != nil {
 		return err
 	}
+
+	isCommitted := from != 0 && from <= p.highestCommit()
 	switch last := p.View.Node(node).Last; {
-	case from != 0 && from <= p.highestCommit():
+	case isCommitted && !facts.TrustsCommits(p.View):
+		return fmt.Errorf("entry %d is committed, so there is no plan to lose it", from)
+	case isCommitted:
 		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)
 	case from > last+1+fillMax:
 		return errtext.Advise(fmt.Errorf("the log of %s ends at %d", node, last),
