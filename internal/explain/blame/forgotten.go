@@ -39,7 +39,8 @@ func (q *inquiry) powerCuts() (all []reasons.PowerCut) {
 	named := q.namedByViolations()
 	for _, cut := range cuts {
 		tookCopy := q.accountAt(q.v).On(cut.Node).IsLostIn(cut)
-		if tookCopy && isHarmed && cut.Event < sealed || named.Has(cut.Command) {
+		hasDecided := tookCopy && isHarmed && cut.Event < sealed // a later cut only takes what was doomed
+		if hasDecided || named.Has(cut.Command) {
 			all = append(all, cut)
 		}
 	}

@@ -244,7 +244,10 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 	leader := end.Node(end.NewestLeader())
 	alsoLeads := func(node string) bool { return node != leader.Name && end.Node(node).Role == catalog.Leader }
 	mayRepeat := hasForgottenTerms(end)
-	isLater := leader.Term > term || mayRepeat && leader.Name != "" && end.Newest(catalog.Node, leader.Name).Since() > o.Entry.Born()
+	isLater := leader.Term > term
+	if !isLater && mayRepeat && leader.Name != "" { // then terms do not order the leaders, but time does
+		isLater = end.Newest(catalog.Node, leader.Name).Since() > o.Entry.Born()
+	}
 	if !isPlaced || !isLater || end.Missing() > 0 || slices.ContainsFunc(end.Nodes(), alsoLeads) {
 		return false
 	}

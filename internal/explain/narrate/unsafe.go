@@ -98,16 +98,22 @@ func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 	_, hasLostPower := facts.LastPowerCut(v, m.Node())
 	mayLackSync := hasLostPower || facts.CacheOf(v, m.Node()).NoSync
 	isEntry := facts.Is(m, catalog.Entry)
-	isReplicating := facts.Is(m, catalog.Apply) && name == catalog.Replicating || facts.Is(m, catalog.ConfigChange) && state == catalog.ConfigChangeAppended
+	sendsWrite := facts.Is(m, catalog.Apply) && name == catalog.Replicating
+	sendsChange := facts.Is(m, catalog.ConfigChange) && state == catalog.ConfigChangeAppended
 	switch stake, _ := facts.StakeOf(v, m); {
 	case name == catalog.Committed && !stake.IsSafe(v):
 		return "This node's commit index has reached the entry. In this run, that does not prove that a majority will keep it."
-	case name == catalog.Stored && isEntry && (facts.IsCached(v, m.Node(), facts.IndexOf(m.Machine)) || facts.IsForgotten(v, m.Machine)):
+	case name == catalog.Stored && isEntry && isUnsynced(v, m):
 		return "The entry has reached this node's cache. It counts toward a majority, although a power cut takes it."
-	case isReplicating && mayLackSync:
+	case (sendsWrite || sendsChange) && mayLackSync:
 		return "The leader has stored the entry, and sends it to the other nodes. It counts its own copy, synced or not."
 	case name == catalog.Done && mayLackSync && facts.Is(m, catalog.AppendFollower):
 		return "The node answered yes: its log equals the leader's up to the last entry sent. It does not say whether that is synced."
 	}
 	return StateMeaning(m, state)
+}
+
+// isUnsynced reports whether a copy of an entry has never got past its node's cache.
+func isUnsynced(v replay.View, entry replay.MachineView) bool {
+	return facts.IsCached(v, entry.Node(), facts.IndexOf(entry.Machine)) || facts.IsForgotten(v, entry.Machine)
 }

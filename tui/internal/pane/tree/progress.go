@@ -181,7 +181,7 @@ func (line progressLine) draw(c grid.Canvas, now sm.Time) {
 	for level > withWhen && line.width(level) > w {
 		level--
 	}
-	for len(line) > 1 && line.width(level) > w && (line[1].sign == reached || line[1].sign == cached) { // the next stop implies the first one
+	for line.width(level) > w && line.impliesFirst() {
 		line = line[1:]
 	}
 
@@ -200,4 +200,9 @@ func (line progressLine) draw(c grid.Canvas, now sm.Time) {
 		x = c.Text(x+1, 0, style, s.title(level))
 		x = c.Text(x, 0, style, s.words(level))
 	}
+}
+
+// impliesFirst reports whether the write has reached the second stop, so that the first one says nothing new.
+func (line progressLine) impliesFirst() bool {
+	return len(line) > 1 && (line[1].sign == reached || line[1].sign == cached)
 }
