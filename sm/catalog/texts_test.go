@@ -112,6 +112,7 @@ var written = []wordingCase{
 	{"log-store: GetLog: EOF", Broken{RuleLogStore, "GetLog: EOF"}},
 
 	{"the app fails: New panics", Crash{Cause: CrashApp, Text: "New panics"}},
+	{"power cut", Crash{Cause: CrashPower}},
 	{"it was to crash after this append", Crash{Cause: CrashInjected, Text: "after this append"}},
 	{"raft does not start: failed to get last log", Crash{Cause: CrashNoStart, Text: "failed to get last log"}},
 	{"raft would panic here: start from entry 7: log not found", Crash{PanicAtStart, 7, "log not found"}},
