@@ -27,6 +27,7 @@
 //   - The header and the last row: status in status.go.
 //   - What view 1 shows: viewPage in viewpage.go. What the user has asked for, and the stack for backspace: trail.go.
 //   - The outcome on which a recording opens: recap.go.
+//   - Going from hit to hit: hits.go. Package search finds them.
 //   - Moving through a long run: paging in pager.go.
 //
 // Tests replace the clock of realtime.go, so read real time and start timers only through it.

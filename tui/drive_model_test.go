@@ -19,6 +19,8 @@ import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/recap"
+	"raftscope/tui/internal/search"
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
@@ -270,4 +272,10 @@ func (c *cockpit) stallFigures() (resume func()) {
 	c.until(func() bool { return !c.m.watch.busy })
 	c.m.watch.busy = true
 	return c.m.watch.release
+}
+
+// outcomeRows returns the rows of the recap, which must be complete.
+func (c *cockpit) outcomeRows() []search.Row {
+	run, _, _ := c.m.display.panes.times.Whole(c.scene().End)
+	return recap.Searchable(run, c.scene())
 }

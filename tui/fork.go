@@ -125,7 +125,8 @@ func (m *Model) followBranch() {
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 		RealTime: s.RealTime,
 	}
-	m.hits, m.changed = &hits{}, lastChange{}
+	m.hits = m.hits.onBranch(to.of.End())
+	m.changed = lastChange{}
 	m.pace.on, m.opening, m.queue.later = false, false, nil
 	m.display.subjects, m.display.looked = &to.subjects, looked{}
 	m.display.panes = m.display.panes.forBranch(to.of.Whole())

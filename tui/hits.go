@@ -1,336 +1,405 @@
 package tui
 
 import (
-	"cmp"
+	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
-	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/window"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/pane/recap"
+	"raftscope/tui/internal/search"
 )
 
-// hits are the events that match what the user searches for. They are found in slices, so that
-// keys never wait long.
+// hits is one move through the list of a search. Each n makes a new one, for the same list. That fills in the background, for as
+// long as the move waits for its hit, or the screen shows the count.
 type hits struct {
-	index   *pane.MatchIndex // nil: no search
-	problem string           // why the text cannot be searched for
-	at      int              // position of the hit on the screen, or -1
-	what    string           // what happened there
+	list    *search.List // nil: no search
+	problem string       // why the text cannot be searched for
+	began   *place       // nil unless the move comes from the search line
 
-	all *pane.Matches // in a long run, else nil
-	hit pane.Hit      // the one at at, for all
+	from  search.Spot
+	dir   int
+	stops bool      // at the end of the run, instead of continuing at the other one
+	then  sequel    // called at the hit; may be nil
+	since time.Time // when the move began
 
-	scouted *pane.MatchIndex // of another part of a long run, while it is seeking there
-	seeking bool             // for the next hit after the event at from or, if dir is negative, before it
-	from    int
-	dir     int
-	start   int    // where it began
-	events  int    // of the run
-	wrapped bool   // it has already continued at the other end of the run
-	stops   bool   // it must not
-	then    sequel // called at the hit; may be nil
-	said    string // the message about this search
+	seeking bool
+	answer  search.Answer
+	hit     search.Spot
+	moment  debugger.Moment // at which the move began, and then that of its hit
+	what    string          // happened there; empty until the hit is on the screen
+	said    string          // the message about this move
 
-	began place
+	part *replay.Timeline // what the list has read last; nil while it rests
 }
 
-// place is what the screen showed when a search began.
+// place is what the screen showed when the search line opened.
 type place struct {
 	moment   debugger.Moment
+	spot     search.Spot
 	wish     wish
 	selected pane.Select
-	found    replay.Filter
 	trail    trail
+	list     *search.List
 }
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
-	s := &m.scene
-	m.hits = &hits{began: place{m.current().Moment(), m.subjects().wish, s.Selection(), s.Found, m.subjects().trail}}
+	u := m.subjects()
+	m.hits = &hits{list: m.hits.list, dir: 1, began: &place{m.current().Moment(), m.spot(), u.wish, m.scene.Selection(), u.trail, m.hits.list}}
 	m.pace.on = false
-	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", a key, or a condition like node:n2`, m.aboutHits))
+	m.display.dialogs.open(dialog.NewSearch("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
 }
 
-// searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
-// only goes back there.
+// spot returns where a new search begins. The recap is about the whole run, so the moment behind it does not count.
+func (m *Model) spot() search.Spot {
+	if m.display.page() == pageRecap {
+		return search.Spot{Event: -1}
+	}
+	return search.Spot{Event: m.scene.View.Events() - 1, At: m.scene.View.Now()}
+}
+
+// searchFor goes to the first hit of the search line, from where that was opened. Without a text, it only goes back there.
 func (m *Model) searchFor(text string) {
-	began := m.hits.began
-	m.dbg.Travel(debugger.TripTo(began.moment))
-	m.subjects().wish = began.wish
-	m.subjects().trail = began.trail
-	m.scene.Touch()
+	h := &hits{began: m.hits.began, from: m.spot(), dir: 1}
+	if h.began != nil { // else the branch has changed meanwhile
+		h.from = h.began.spot
+		h.list = h.began.list
+	}
+
+	q, err := search.Parse(m.current().Run(), text)
+	if !q.Filter.Empty() {
+		h.list = search.NewList(q, m.scene.End)
+		m.seek(h)
+		return
+	}
+
+	if wrong, ok := errors.AsType[*words.Error](err); ok {
+		h.problem = wrong.Message()
+	}
+	m.hits = h
+	m.returnToPlace(h.began)
+	m.showMatches()
+}
+
+// returnToPlace undoes what the search line has shown. p may be nil.
+func (m *Model) returnToPlace(p *place) {
+	if p == nil {
+		return
+	}
+	m.dbg.Travel(debugger.TripTo(p.moment))
+	m.restoreSubject(p)
 	m.look()
-	m.hits = &hits{began: began}
-	if m.paging.waits(m.neededSubject()) {
-		m.whenLoaded(func() { m.searchFor(text) })
-		return
-	}
-	m.scene.Choose(began.selected)
-	f, err := m.current().Run().ParseFilter(text)
-	var wrong *words.Error
-	if errors.As(err, &wrong) {
-		m.hits.problem = wrong.Message()
-	}
-	if !f.Empty() {
-		m.search(prompt.SearchOf(f, text), nil)
-		return
-	}
-	m.scene.Found = began.found
-	m.scene.Touch()
+	m.whenLoaded(func() { m.scene.Choose(p.selected) })
 }
 
-// search goes to the next hit of what the user has typed. It calls then there, which may be nil.
-func (m *Model) search(s prompt.Search, then sequel) {
-	f := s.Filter
-	if !s.Literal {
-		f = pane.PreferKey(f, m.dbg.Window().Part(), m.current().Run())
+// restoreSubject forgets the subjects of the hits that the user has passed while typing. p may be nil.
+func (m *Model) restoreSubject(p *place) {
+	if p != nil {
+		m.subjects().wish = p.wish
+		m.subjects().trail = p.trail
+		m.scene.Touch()
 	}
-	m.findNext(f, 1, then)
 }
 
-// find goes to the next event that matches a filter, or to the previous one. At the
-// end of the run, it continues at the other end. Then it calls then, which may be nil.
-func (m *Model) find(what pane.Find, then sequel) {
-	m.scene.Found = what.Filter
-	m.scene.Touch()
-	m.hits = m.hits.again(m.dbg.Window().Part(), what)
-	if m.hits.then = then; m.current().Whole().Long() {
-		m.hits.all = &pane.Matches{}
-		m.scans.count(&m.scene)
-		m.showMatches()
-	}
-	m.onHits(m.hits)
+// search goes to the next hit of a query. It calls then there, which may be nil.
+func (m *Model) search(q search.Query, then sequel) {
+	m.seek(&hits{list: search.NewList(q, m.scene.End), from: m.spotIn(q), dir: 1, then: then})
 }
 
-// next goes to the next hit of the search.
+// next goes to the next hit of the search, or to the previous one.
 func (m *Model) next(dir int) {
-	if m.scene.Found.Empty() {
+	if m.hits.list == nil {
 		m.message.say("press / to search first")
 		return
 	}
-	m.findNext(m.scene.Found, dir, nil)
+	q := m.hits.list.Query()
+	m.seek(&hits{list: m.listFor(q), from: m.spotIn(q), dir: dir})
 }
 
-// onHits does a slice of the search. Once the hit is on the screen, it counts the others.
-func (m *Model) onHits(h *hits) {
-	if h != m.hits {
-		return // there is a newer search
+// find goes to a match of view 5 that is not loaded.
+func (m *Model) find(what pane.Find) {
+	q := search.Query{Filter: what.Filter, Literal: true}
+	if m.hits.lists(what.Filter) {
+		q = m.hits.list.Query()
 	}
-	next := func() tea.Msg { return resumeMsg(func() { m.onHits(h) }) }
-	found, until := false, pane.Within(sliceTime, m.clock.Now)
+	m.seek(&hits{list: m.listFor(q), from: search.Spot{Event: what.From}, dir: what.Dir, stops: what.Stops})
+}
+
+// listFor returns the list of a query up to the end of the run. One without a hit starts over if the run has grown, because the
+// new events may give the query another meaning.
+func (m *Model) listFor(q search.Query) *search.List {
+	l, end := m.hits.list, m.scene.End
+	if !m.hits.isFor(q) || l.Count(search.Events) == 0 && l.Events() < end.Events() {
+		return search.NewList(q, end)
+	}
+	l.Grow(end)
+	return l
+}
+
+// spotIn is spot, but it returns the hit of a query if that is still on the screen. Its instant can have more of them.
+func (m *Model) spotIn(q search.Query) search.Spot {
+	h, here := m.hits, m.spot()
+	switch isAtHit := h.isFor(q) && h.what != "" && h.moment == m.current().Moment() && m.display.page() != pageRecap; {
+	case isAtHit && h.hit.Row > 0:
+		here.Row = h.hit.Row
+	case isAtHit:
+		here.Event = h.hit.Event
+	}
+	return here
+}
+
+func (h *hits) isFor(q search.Query) bool {
+	return h.list != nil && h.list.Query().Literal == q.Literal && h.list.Query().Filter.String() == q.Filter.String()
+}
+
+// lists reports whether the hits are the events of a filter.
+func (h *hits) lists(f replay.Filter) bool {
+	return h.list != nil && h.list.Meaning().Filter.String() == f.String()
+}
+
+func (h *hits) hasHit() bool {
+	return h.answer == search.Ahead || h.answer == search.Wrapped && !h.stops
+}
+
+// onBranch returns the same search for the branch with some end.
+func (h *hits) onBranch(end replay.View) *hits {
+	if h.list == nil {
+		return &hits{}
+	}
+	return &hits{list: search.NewList(h.list.Query(), end), dir: 1}
+}
+
+// seek begins a move.
+func (m *Model) seek(h *hits) {
+	h.seeking = true
+	h.since = m.clock.Now()
+	h.moment = m.current().Moment()
+	h.part = m.hits.part
+	m.hits = h
+	m.pace.on = false
+	m.followSearch()
+}
+
+// searchHold is how long keys wait for a hit. They are meant for it, but the user must be able to leave a slow search.
+const searchHold = time.Second
+
+// awaitsHit reports whether keys wait for a hit.
+func (m *Model) awaitsHit() bool {
+	return m.hits.seeking && !m.display.dialogs.searching() && m.clock.Now().Sub(m.hits.since) < searchHold
+}
+
+// hitUnit returns what counts as a hit. Only view 5 can show single events.
+func (m *Model) hitUnit() search.Unit {
+	if m.display.view == viewEvents {
+		return search.Events
+	}
+	return search.Operations
+}
+
+// countsMatches reports whether the headline of view 5 needs the list. In a short run, that view has all matches itself.
+func (m *Model) countsMatches() bool {
+	return m.display.view == viewEvents && m.current().Whole().Long() && !m.scene.Listed().Empty()
+}
+
+// wantsHits reports whether the list should fill in.
+func (m *Model) wantsHits() bool {
+	h := m.hits
+	showsCount := h.hasHit() && (m.display.dialogs.searching() || h.said == m.message.text)
+	return h.list != nil && (h.seeking || showsCount || m.countsMatches())
+}
+
+// followSearch acts on what the list has found by now.
+func (m *Model) followSearch() {
+	defer m.tellHits()
+	h := m.hits
+	if !m.wantsHits() {
+		h.part = nil
+		return
+	}
+
+	m.updateList(h.list)
+	m.showMatches()
 	if h.seeking {
-		var beyond bool
-		if found, beyond = h.seek(m.current().Run().Events(), until); beyond {
-			m.scout(h)
-			return
-		}
-	} else if h.all != nil || !h.index.Work(until) {
-		next = nil
+		m.tryMove(h)
 	}
-	if found {
-		m.dbg.Window().Show(h.index.Timeline())
-		m.goToEvent(h.at)
-		if m.display.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.dbg.Window().Part().EndOfInstant(h.at))
-			m.look()
-		}
-		if m.display.view == viewEvents || !m.display.showNewTerm(h.at) {
-			m.display.showSelected()
-		}
+	if m.awaitsHit() {
+		m.frames() // the keys must not wait for the end of a long step
 	}
-	if !m.display.dialogs.searching() {
-		m.tellHits()
+}
+
+// updateList gives a list what it needs besides its readings.
+func (m *Model) updateList(l *search.List) {
+	s := &m.scene
+	keepsUp := m.isFinal() || m.countsMatches() && l.IsDecided() && !m.hits.seeking
+	if keepsUp && l.IsComplete() && l.Events() < s.End.Events() {
+		l.Grow(s.End)
 	}
-	if found && h.then != nil {
+	if m.awaitsEnd() { // the rest of the file may have a hit
+		return
+	}
+
+	l.Reconsider()
+	if !l.NeedsRows() {
+		return
+	}
+	switch run, _, err := m.display.panes.times.Whole(s.End); {
+	case run != nil && run.Events() >= l.Events():
+		l.SetRows(recap.Searchable(run, s), s.Shown)
+	case err != nil: // if the events cannot be read either, the search says so
+		l.SetRows(nil, s.Shown)
+	}
+	l.Reconsider()
+}
+
+// tryMove ends a move if the list has the answer.
+func (m *Model) tryMove(h *hits) {
+	hit, answer := h.list.Next(h.from, h.dir, m.hitUnit())
+	lacksEnd := m.awaitsEnd() || m.isFinal() && h.list.Events() < m.scene.End.Events()
+	if answer == search.Unknown || answer != search.Ahead && lacksEnd {
+		return
+	}
+
+	h.seeking = false
+	h.hit = hit
+	h.answer = answer
+	if !h.hasHit() {
+		if hasStayed := h.moment == m.current().Moment(); hasStayed {
+			m.returnToPlace(h.began)
+		}
+		return
+	}
+
+	if row, ok := h.list.Row(hit); ok {
+		m.showRow(h, row)
+	} else {
+		m.loadEvent(h)
+	}
+}
+
+// isFinal reports whether the run is a recording that only grows until it is read.
+func (m *Model) isFinal() bool { return m.current().IsRecording() && !m.src.Follow }
+
+// showRow goes to the place of a row of the outcome.
+func (m *Model) showRow(h *hits, row search.Row) {
+	m.restoreSubject(h.began)
+	m.subjects().closeRecap(&m.scene)
+	m.display.pick(0)
+	m.travel(m.cursor().ToPlace(row.Place), func() { m.arrive(h, m.scene.Shown(row.Text)) })
+}
+
+// loadEvent goes to an event. The list has often just loaded it.
+func (m *Model) loadEvent(h *hits) {
+	c, after := m.cursor(), h.hit.Event+1
+	if !c.Has(after) && h.part != nil {
+		c.Part = h.part
+	}
+	if !c.Has(after) {
+		m.take(c.Visit(debugger.LoadAt(m.current().Whole().At, after), func() { m.showEvent(h) }))
+		return
+	}
+
+	m.dbg.Window().Show(c.Part)
+	m.showEvent(h)
+}
+
+// showEvent goes to an event that is loaded.
+func (m *Model) showEvent(h *hits) {
+	t, i := m.dbg.Window().Part(), h.hit.Event
+	m.restoreSubject(h.began)
+	m.goToEvent(i)
+	if m.display.view != viewEvents { // the others show what an event has caused at once
+		m.jump(t.EndOfInstant(i))
 		m.look()
+	}
+	if m.display.view == viewEvents || !m.display.showNewTerm(i) {
+		m.display.showSelected()
+	}
+	m.arrive(h, search.Words(t, h.list.Meaning().Filter, i, m.hitUnit()))
+}
+
+// arrive ends a move at its hit.
+func (m *Model) arrive(h *hits, what string) {
+	m.look()
+	h.moment = m.current().Moment()
+	h.what = what
+	m.tellHits()
+	if h.then != nil {
 		h.then()
 	}
-	m.spawn(next)
 }
 
-// findNext is find from the moment on the screen.
-func (m *Model) findNext(f replay.Filter, dir int, then sequel) {
-	h, v := m.hits, m.scene.View
-	from := v.Events() - 1
-	if h.index != nil && h.at >= 0 && h.at < v.Timeline().Events() && v.Timeline().EndOfInstant(h.at) == v.Events() {
-		from = h.at // there can be more hits in this instant
-	}
-	m.find(pane.Find{Filter: f, From: from, Dir: dir}, then)
-}
+// largeMargin is that of a run whose parts are worth a collection before the next one loads.
+const largeMargin = 1 << 12
 
-// again returns a new search, which keeps what this one has found if the filter is the same.
-func (h *hits) again(t *replay.Timeline, what pane.Find) *hits {
-	index := h.index
-	if !index.Is(t, what.Filter) {
-		index = pane.NewMatchIndex(t, what.Filter)
-	}
-	return &hits{index: index, at: -1, seeking: true, from: what.From, start: what.From, dir: what.Dir, stops: what.Stops, began: h.began}
-}
-
-// seek looks for the next hit in a run with some events, for a slice of time. It reports whether it has found it, or needs the
-// timeline beyond h.from.
-func (h *hits) seek(events int, until pane.Deadline) (found, beyond bool) {
-	index := cmp.Or(h.scouted, h.index)
-	t := index.Timeline()
-	first, end := max(0, window.Own(t)-1), t.Events() // the moment after an event counts
-	if h.events = events; h.from+1 < first || h.from > end {
-		return false, true
-	}
-	i, state := index.Next(h.from, h.dir, until)
-	switch {
-	case state == pane.SearchMore:
-		return false, false
-	case state == pane.SearchFound && i >= first:
-		h.index, h.scouted = index, nil
-		h.seeking, h.at, h.what = false, i, human.Clip(pane.SearchWords(t, index.Filter(), i), whatMax)
-		if h.all != nil {
-			h.hit = pane.HitAt(t, index.Filter(), i)
-		}
-		return true, false
-	}
-	if h.from = first; h.dir > 0 {
-		h.from = end - 1
-	}
-	switch ends := h.dir > 0 && end >= events || h.dir < 0 && first == 0; {
-	case h.stops && ends, h.wrapped && (ends || (h.from-h.start)*h.dir >= 0):
-		h.seeking, h.scouted = false, nil
-	case !ends:
-		return false, true
-	case h.dir < 0:
-		h.wrapped, h.from = true, events
-	default:
-		h.wrapped, h.from = true, -1
-	}
-	return false, false
-}
-
-// tellHits updates the message about the search. It never replaces another message, or one that a key has removed.
-func (m *Model) tellHits() {
-	h, g := m.hits, &m.message
-	if h.said == "" || h.said == g.text {
-		g.say(h.aboutWrap() + m.aboutHits())
-		h.said = g.text
-	}
-}
-
-// aboutHits says what the search has found. Without a hit, it points to the files of the servers, if these are open.
-func (m *Model) aboutHits() string {
+// searchStep returns the step that the list needs next.
+func (m *Model) searchStep() pane.Step {
 	h := m.hits
-	if m.src.Files != nil && h.index != nil && !h.seeking && h.at < 0 && !h.stops {
-		return h.String() + " To search the entries in the files, press 2 first."
-	}
-	if key, ok := pane.SearchedKey(m.scene.Found); ok && h.index != nil && h.at >= 0 {
-		return fmt.Sprintf("%s. For more than this key, search %q in quotes", h, key)
-	}
-	return h.String()
-}
-
-// aboutWrap says that the search has continued at the other end of the run, because the time then moves
-// against the key's direction.
-func (h *hits) aboutWrap() string {
 	switch {
-	case !h.wrapped || h.at < 0:
-		return ""
-	case h.dir < 0:
-		return "from the end again: "
+	case !m.wantsHits():
+		return pane.Step{}
+	case h.list.NeedsRows():
+		return m.display.panes.times.ScanWhole(m.scene.End)
 	}
-	return "from the beginning again: "
-}
 
-// whatMax is how much of an event's description is shown.
-const whatMax = 200
+	r := h.list.Plan(h.from, h.dir, m.scene.End, m.dbg.Window().Part(), h.part)
+	if r == nil || r.Loads {
+		h.part = nil
+	}
+	if r == nil {
+		return pane.Step{}
+	}
 
-// String says which hit is on the screen: "3 of 12", or "3 of 12+" until all are counted. It also
-// says what happened there, because not every event changes the picture.
-func (h *hits) String() string {
-	if h.index == nil {
-		return h.problem
-	}
-	n, _ := h.index.Count()
-	rank, ok := h.index.Rank(h.at)
-	done := h.index.Done()
-	if h.all != nil {
-		rank, ok = h.all.Rank(h.hit)
-		n, done = max(h.all.Found, rank, 1), h.all.Done
-	}
-	all := human.Thousands(n)
-	if !done {
-		all += "+"
-	}
-	switch {
-	case h.seeking:
-		return h.progress()
-	case h.at < 0 && h.stops:
-		return "the list ends here"
-	case h.at < 0:
-		return nothingFound(h.index.Filter())
-	case !ok:
-		return all + " hits  " + h.what
-	}
-	return human.Thousands(rank) + " of " + all + "  " + h.what
-}
-
-// progress says how much of a long run is searched.
-func (h *hits) progress() string {
-	if h.all == nil {
-		return "searching…"
-	}
-	done := (h.from - h.start) * h.dir
-	if h.wrapped {
-		done += h.events
-	}
-	return fmt.Sprintf("searching… %d%%, esc stops", max(0, min(99, 100*int64(done)/int64(max(1, h.events)))))
-}
-
-// move is that of a pane.Mover.
-func (h *hits) move(to *replay.Timeline) {
-	if h.index != nil && h.index.Timeline() != to {
-		if h.seeking && h.scouted == nil {
-			h.scouted = h.index
+	dropsPart := r.Loads && m.current().Whole().Margin() >= largeMargin
+	return pane.Step{Of: h, Loads: r.Loads, Collects: true, Run: func(ctx context.Context) func() error {
+		if dropsPart {
+			collect()
 		}
-		h.index = pane.NewMatchIndex(to, h.index.Filter())
-	}
-}
-
-func nothingFound(f replay.Filter) string {
-	if key, ok := pane.SearchedKey(f); ok {
-		return fmt.Sprintf("No write has the key %q.", key)
-	}
-	if text, ok := f.Cond.(cond.Says); ok {
-		return fmt.Sprintf(`No write, message or event contains "%s".`, text.Text)
-	}
-	return fmt.Sprintf("No event matches %s.", f)
+		err := r.Run(ctx)
+		return func() error {
+			if err != nil {
+				*h = hits{began: h.began, problem: err.Error(), said: err.Error()} // scan shows the error
+				return err
+			}
+			h.list.Add(r)
+			h.part = r.Part
+			return nil
+		}
+	}}
 }
 
 // setFilter shows only matching events, and searches for them. An empty filter shows all again.
 func (m *Model) setFilter(f replay.Filter) {
-	m.scene.Filter, m.scene.Found = f, f
-	m.hits = &hits{}
-	m.scene.Touch()
+	m.scene.Filter = f
+	m.hits = &hits{dir: 1}
 	if !f.Empty() {
+		m.hits.list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
 		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")
 	}
+	m.showMatches()
+	m.scene.Touch()
 }
 
-// sliceTime is the largest duration of a slice of a search, or of the work of a pane.
-const sliceTime = 8 * time.Millisecond
-
-// showMatches passes on what is counted of the filter's matches in a long run.
+// showMatches tells the panes what is searched for, and how much of it a long run has.
 func (m *Model) showMatches() {
-	all := m.scans.show(&m.scene)
-	if h := m.hits; h.index != nil && h.index.Filter().String() == all.Filter.String() {
-		if h.all = all; h.said == m.message.text && !m.display.dialogs.searching() {
-			m.tellHits()
-		}
+	s, l := &m.scene, m.hits.list
+	found, counted := s.Found.String(), s.Matches
+	switch {
+	case l == nil:
+		s.Found = replay.Filter{}
+	case l.IsDecided():
+		s.Found = l.Meaning().Filter
+	}
+
+	s.Matches = pane.Matches{}
+	if m.hits.lists(s.Listed()) {
+		s.Matches = pane.Matches{Found: l.Count(search.Events), Events: l.Events(), Done: l.IsComplete(), Skims: l.Meaning().Kind == search.Skimmed}
+	}
+	if s.Found.String() != found || s.Matches != counted {
+		s.Touch()
 	}
 }

@@ -1,11 +1,13 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 )
 
@@ -18,18 +20,20 @@ func TestSearch(t *testing.T) {
 	c.keys("/")
 	for _, test := range []struct{ typed, shown string }{
 		{"set", "/ set"},
-		{" b", "1 of 6  command: write n3 set b 2"},
+		{" b", "1 of 2  set a 1, set b 2 and set c 3 failed"},
 		{"x", `No write, message or event contains "set bx".`},
-		{"backspace", "1 of 6  command: write n3 set b 2"},
+		{"backspace", "1 of 2  set a 1, set b 2 and set c 3 failed"},
+		{"ctrl+u", "── search"},
+		{`"set b`, "1 of 6  command: write n3 set b 2"},
 		{"ctrl+u", "── search"},
 		{"nodes:n2", `unknown word "nodes:n2". Did you mean "node:n2"?`},
 		{"ctrl+u", "── search"},
-		{"disk write", "17 of 30  n3 disk write"}, // as the tree calls it
+		{`"disk write"`, "17 of 30  n3 disk write"}, // as the tree calls it
 		{"ctrl+u", "── search"},
 		{"stores entries 4-6", "n2 stores entries 4–6"},
 		{"ctrl+u", "── search"},
 		{"completes a majority", "answer completes a majority"}, // only a sentence has these words
-		{"ctrl+u", `like "leads in term"`},
+		{"ctrl+u", "an event like truncation"},
 		{"initial configuration", "1 of 3  n3 log INFO: initial configuration"}, // all are earlier
 	} {
 		c.keys(test.typed)
@@ -46,7 +50,7 @@ func TestNextHit(t *testing.T) {
 	tier.Slow(t)
 	for _, view := range []string{"1", "5"} {
 		c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
-		c.keys(view, "home", "/", "set b", "enter")
+		c.keys(view, "home", "/", `"set b"`, "enter")
 		for _, test := range []struct{ key, shown string }{
 			{"n", "2 of 6"}, {"n", "3 of 6"}, {"n", "4 of 6"}, {"n", "5 of 6"}, {"n", "6 of 6"}, {"n", "from the beginning again: 1 of 6"},
 			{"N", "from the end again: 6 of 6"}, {"N", "5 of 6"}, {"N", "4 of 6"}, {"N", "3 of 6"}, {"N", "2 of 6"}, {"N", "1 of 6"},
@@ -60,8 +64,8 @@ func TestNextHit(t *testing.T) {
 // In a long run, the hit is on the screen before all are counted.
 func TestSearchCounts(t *testing.T) {
 	tier.Slow(t)
-	c := longRun(t, 20_000).keys("home", "/").slowDown()
-	c.update(tea.PasteMsg{Content: "key7"})
+	c := longRun(t, 20_000).keys("home", "/")
+	c.update(tea.PasteMsg{Content: `"key7"`})
 	c.until(func() bool { return strings.Contains(c.screen(), "1 of ") })
 	c.matches(`1 of \d+\+ `)
 	c.settle()
@@ -87,4 +91,70 @@ func TestSearchPrefersKeys(t *testing.T) {
 	}
 	c.keys("home").types("find term").says("n2 set term 1")
 	c.keys("home").types("find text:term").hides("n2 set term 1")
+}
+
+// findsEachRow pastes the words of each row of the outcome, and expects a hit where enter on that row leads.
+func (c *cockpit) findsEachRow() {
+	c.t.Helper()
+	for down, text := 0, ""; text != "the end of the run"; down++ {
+		c.keys("O", "g").keys(slices.Repeat([]string{"j"}, down)...)
+		text = c.outcomeRows()[down].Text
+		want := c.keys("enter").at().Now()
+
+		c.keys("O", "/").tell(tea.PasteMsg{Content: text})
+		for c.keys("enter"); c.at().Now() != want || !strings.Contains(c.message(), " of "); c.keys("n") {
+			if !strings.Contains(c.message(), "For more than") || strings.Contains(c.message(), "again: ") {
+				c.t.Errorf("%q does not lead to its row: %s", text, c.message())
+				break
+			}
+		}
+	}
+}
+
+func TestSearchFindsEachRowOfTheOutcome(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for seed := range tier.Size(12) {
+		whole := scenariotest.Breaking(t, scenariotest.Troubled(uint64(seed)))
+		newCockpit(t, runSource(whole), 120, 36).findsEachRow()
+	}
+	slowCockpit(t).findsEachRow()
+	joinedCockpit(t, "0-9").findsEachRow()
+	replayCockpit(t, dqliteTrace, 120, 36).findsEachRow()
+}
+
+func TestSearchFollowsTheRun(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
+	c.keys("/", "pear", "enter").says("No write, message or event")
+	c.types("put pear 1 wait").keys("n").says("1 of 1 n1 set pear 1")
+	c.keys("end").types("put pear 2 wait").keys("N").says("2 of 2 n1 set pear 2")
+	c.keys("end", "u", "N").says("1 of 1 n1 set pear 1")
+
+	c.keys("end").types("truncate").types("advance 1s")
+	for _, view := range []string{"5", "4", "3", "2", "1"} {
+		c.keys(view, "home", "/", "truncation", "enter").says("1 of 1 ")
+		c.keys("home", "/", "removed", "enter").says("1 of 1 n1 has removed")
+	}
+	c.keys("end").types("truncate").types("advance 1s").keys("N").says("2 of 2 ")
+	c.keys("esc", "n").says("press / to search first")
+	c.keys("/", "nodes:n2", "enter").says(`Did you mean "node:n2"?`)
+}
+
+func TestSearchKnowsTheTruncationOfDqlite(t *testing.T) {
+	replayCockpit(t, dqliteTrace, 120, 36).types("find truncation").matches(`1 of \d+  \w+ removes entr`)
+}
+
+func TestKeysWaitForAQuickSearch(t *testing.T) {
+	c := longRun(t, 2000).keys("home")
+	work := c.submitWithoutWork("find kind:exec")
+	c.press("n", "n")
+	c.resume(work).says("3 of ")
+}
+
+func TestSkimmingClaimsNoAbsence(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	longRun(t, 101_000).types("find zebra").says(`No hit. To include all routine traffic, search "zebra" in quotes.`)
 }

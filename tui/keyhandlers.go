@@ -124,7 +124,7 @@ func writeKey(m *Model) {
 func closeKey(m *Model) {
 	switch {
 	case m.interrupt():
-	case !m.scene.Found.Empty() || !m.scene.Filter.Empty():
+	case m.hits.list != nil || !m.scene.Found.Empty() || !m.scene.Filter.Empty():
 		m.setFilter(replay.Filter{})
 	case m.display.focus == regionExplain:
 		m.display.inspect()

@@ -106,7 +106,7 @@ func init() {
 		{keys: "i", short: "inspect", is: looks | onSelected, do: inspectKey,
 			help: "move the cursor to the fields of what is selected, or back"},
 		{keys: "/", short: "search", do: (*Model).openSearch,
-			help: "search for words, or for a condition like node:n2"},
+			help: "search for a key, an event, words, or a condition like node:n2"},
 		{keys: "n", do: with((*Model).next, 1),
 			help: "go to the next hit"},
 		{keys: "N", do: with((*Model).next, -1),

@@ -98,7 +98,7 @@ func (m *Model) act(a pane.Action) {
 	case pane.GoToIncident:
 		m.take(m.cursor().ToIncident(a.Incident))
 	case pane.Find:
-		m.find(a, nil)
+		m.find(a)
 	case pane.Command:
 		m.lineOrChoice(a)
 	case pane.Prompt:

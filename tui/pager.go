@@ -187,7 +187,6 @@ func (m *Model) followPart() {
 	}
 	m.display.move(t)
 	m.watch.move(t)
-	m.hits.move(t)
 	m.timers.asked, m.timers.failed = replay.View{}, nil
 	if m.changed.run == old {
 		m.changed.run, m.changed.Of = t, nil

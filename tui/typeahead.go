@@ -3,7 +3,7 @@ package tui
 import tea "charm.land/bubbletea/v2"
 
 // Keys are meant for the screen that the user expects. So they wait while a branch starts, a moment loads, a small recording is read,
-// saved files are checked, or a truncation is planned or injected.
+// saved files are checked, a search begins, or a truncation is planned or injected.
 
 // typedMax is how many keys may wait.
 const typedMax = 1000
@@ -12,7 +12,7 @@ const typedMax = 1000
 func (m *Model) typeAhead(msg tea.Msg) bool {
 	forks := m.queue.forking()
 	plans := m.queue.holdsKeys()
-	if !forks && !plans && !m.paging.waiting() && !m.awaitsFile && m.stopCheck == nil {
+	if !forks && !plans && !m.paging.waiting() && !m.awaitsHit() && !m.awaitsFile && m.stopCheck == nil {
 		return false
 	}
 	switch msg := msg.(type) {

@@ -88,6 +88,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.restore()
 	m.look()
+	m.followSearch()
 	m.page()
 	m.followCursor()
 	fillsIn := m.followRecap()
@@ -179,6 +180,9 @@ func (m *Model) onFrame() {
 func (m *Model) running() bool {
 	return m.queue.busy || m.dbg.Reading() || m.paging.waiting()
 }
+
+// sliceTime is the largest duration of a slice of the work of a pane.
+const sliceTime = 8 * time.Millisecond
 
 // paneWork lets a visible pane do a slice of its background work.
 func (m *Model) paneWork() {

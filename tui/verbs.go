@@ -31,7 +31,7 @@ func init() {
 			help: "go to a moment of the run"},
 		{name: "find", args: "CONDITION | TEXT", label: cond.TextLabel, is: moves,
 			do:   takes(prompt.ReadSearch, (*Model).search),
-			help: "go to the next operation or event that matches a condition or a text. A key, or key:KEY, finds its writes"},
+			help: "go to the next hit of a condition, a key, an event like truncation, a row of the outcome, or other text"},
 		{name: grammar.RunBackVerb, args: "until CONDITION", is: moves | usesCluster,
 			do:   takes(prompt.ReadUntil, runBackCommand),
 			help: "go back to when a condition last became true"},

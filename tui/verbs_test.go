@@ -17,6 +17,7 @@ import (
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/search"
 )
 
 func promptParser() grammar.Parser {
@@ -37,7 +38,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 	exec := cond.Ref{Form: cond.ByID, Kind: "exec", ID: 12}
 	entry := cond.Ref{Form: cond.EntryAt, Kind: "entry", Node: "n2", Term: 2, Index: 5}
 	first := grammar.Pos{Line: 1, Column: 1}
-	const search, filter = `kind:append writing or "a;b # c"`, `node:n2 append#57 slow>5ms not leader n1 text:"a;b"`
+	const sought, filter = `kind:append writing or "a;b # c"`, `node:n2 append#57 slow>5ms not leader n1 text:"a;b"`
 	tried := map[string]bool{}
 	for line, want := range map[string]any{
 		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "zoom": nil, "reverse-continue": nil,
@@ -48,7 +49,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"draw":               prompt.Drawing{}, "draw a.svg": prompt.Drawing{File: "a.svg"}, "draw force": prompt.Drawing{Force: true},
 		`draw "a b.png" logs force`: prompt.Drawing{File: "a b.png", View: "logs", Force: true},
 		"goto home":                 prompt.Place{Form: prompt.AtHome},
-		"find " + search:            prompt.Search{Filter: mustFilter(t, search)}, "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
+		"find " + sought:            search.Query{Filter: mustFilter(t, sought)}, "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
 		"view tree": 1, "view logs": 2, "view events": 5, "view 5": 5,
 		"root exec#12": exec, "root entry n2:2/5": entry, "select entry n2:2/5": entry,
 		"undo": grammar.Undo{Pos: first, N: 1}, "undo 3": grammar.Undo{Pos: first, N: 3},

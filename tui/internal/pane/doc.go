@@ -12,7 +12,7 @@
 //
 //   - pane.go, scene.go and action.go are the contract between the cockpit and a pane.
 //   - entries*.go read and draw the log entries that are on the screen.
-//   - find_*.go search the events for a filter in short slices, so that the screen never waits: [MatchIndex].
+//   - find_index.go filters the loaded events for a list, in short slices, so that the screen never waits: [MatchIndex].
 //   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its
 //     [Answer] never changes, and drawing it needs no I/O.
 //   - timeline.go draws the whole run in the second row of the screen.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/replay"
+	"raftscope/tui/internal/search"
 )
 
 // MatchIndex collects the events that match a filter. It starts where it is asked, and the
@@ -157,7 +158,7 @@ func (x *MatchIndex) lookAt(p int, until Deadline) (whole bool) {
 		if i > first && i%clockEvery == 0 && until.passed() { // check at least a few, to make progress
 			return false
 		}
-		if matches(x.t, x.f, x.first+p*pieceEvents+i) {
+		if search.Matches(x.t, x.f, x.first+p*pieceEvents+i) {
 			c.wanted = append(c.wanted, uint16(i))
 			x.found++
 		}

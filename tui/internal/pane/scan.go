@@ -19,8 +19,9 @@ type Scanner interface {
 
 // Step reads one part of a run, usually for a Scan. The zero value means that there is nothing to do.
 type Step struct {
-	Of    any  // what it is for, only for comparing
-	Loads bool // it reads the disk, so it is still far from its goal
+	Of       any  // what it is for, only for comparing
+	Loads    bool // it reads the disk, so it is still far from its goal
+	Collects bool // it frees its own garbage
 	// Run works in the background. Unless ctx has ended, the cockpit then calls done on its own goroutine.
 	Run func(ctx context.Context) (done func() error)
 }

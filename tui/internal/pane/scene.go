@@ -72,7 +72,7 @@ type Scene struct {
 
 	Filter  replay.Filter // which machines and events are shown
 	Found   replay.Filter // what was searched for; the zero value: nothing
-	Matches *Matches      // of Listed in a long run, else nil
+	Matches Matches       // of Listed; only a long run keeps it up to date
 	Names   bool          // the tree shows names like append#94 instead of words
 
 	Breaks  []breaks.Break // the cluster's or the recording's
@@ -98,8 +98,9 @@ func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected)
 
 // Matches is what is counted of the matches of a filter.
 type Matches struct {
-	MatchCount
-	Done bool
+	Found, Events int
+	Done          bool
+	Skims         bool // see search.Skimmed
 }
 
 // Listed returns which events a list shows. A search filters it, too.

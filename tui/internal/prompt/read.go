@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/tui/internal/search"
 )
 
 // numberMax is the largest number of a branch or a note.
@@ -66,25 +67,13 @@ func ReadNotes(r *grammar.Reader) (c Notes) {
 // ReadFilter reads a condition, a text, or nothing.
 func ReadFilter(r *grammar.Reader) replay.Filter { return replay.Filter{Cond: r.Filter()} }
 
-// Search is what the user wants to find.
-type Search struct {
-	Filter  replay.Filter
-	Literal bool // its text was in quotes or had a label, so it is not meant as a key
-}
-
-// SearchOf returns the search for a filter and the text that it was read from.
-func SearchOf(f replay.Filter, typed string) Search {
-	typed = strings.TrimSpace(typed)
-	return Search{f, strings.HasPrefix(typed, `"`) || strings.HasPrefix(typed, cond.TextLabel)}
-}
-
 // ReadSearch reads a condition or a text.
-func ReadSearch(r *grammar.Reader) Search {
+func ReadSearch(r *grammar.Reader) search.Query {
 	if r.Done() {
 		r.Fail(r.Peek(), "a condition like kind:append, or text to find")
 	}
 	typed := CommandText("", *r.Cursor)
-	return SearchOf(ReadFilter(r), typed)
+	return search.QueryOf(ReadFilter(r), typed)
 }
 
 // ReadUntil reads until CONDITION.

@@ -10,6 +10,7 @@ import (
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/search"
 )
 
 // Headline implements pane.View. It says what happened at the cursor, or how many events match the
@@ -18,11 +19,11 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 	p.follow(s)
 	l := &p.list
 	p.said = l.progress()
-	if areElsewhere := s.Matches != nil && s.Matches.Found > 0; l.index != nil && !l.has() && areElsewhere {
-		return narrate.Headline{Text: matches(l, s.Matches), More: "None is near this moment. Scroll up or down to the next one."}
+	if areElsewhere := s.Outline != nil && s.Matches.Found > 0; l.index != nil && !l.has() && areElsewhere {
+		return narrate.Headline{Text: matches(l, s), More: "None is near this moment. Scroll up or down to the next one."}
 	}
 	if l.index != nil {
-		return narrate.Headline{Text: matches(l, s.Matches), More: p.sentence()}
+		return narrate.Headline{Text: matches(l, s), More: p.sentence()}
 	}
 	if !l.has() {
 		return narrate.Headline{Text: "Nothing has happened yet."}
@@ -32,16 +33,17 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 }
 
 // matches returns a sentence like "12 of 2,000 events match node:n2."
-func matches(l *list, inLongRun *pane.Matches) string {
+func matches(l *list, s *pane.Scene) string {
 	n, _ := l.index.Count()
 	events, done := l.t.Events(), l.index.Done()
-	if m := inLongRun; m != nil {
-		n, events, done = m.Found, m.Events, m.Done
+	isLong := s.Outline != nil
+	if isLong {
+		n, events, done = s.Matches.Found, s.Matches.Events, s.Matches.Done
 	}
 	all := human.Thousands(events)
 	f := l.index.Filter()
 	one, many, what := "matches", "match", f.String()
-	if key, ok := pane.SearchedKey(f); ok {
+	if key, ok := search.KeyOf(f); ok {
 		one, many, what = "writes the key", "write the key", `"`+key+`"`
 	} else if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
@@ -50,6 +52,8 @@ func matches(l *list, inLongRun *pane.Matches) string {
 	switch {
 	case !done:
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
+	case isLong && s.Matches.Skims:
+		return fmt.Sprintf("%s %s %s, without the sentences about routine traffic.", human.Count(n, "event"), human.Pick(n, one, many), what)
 	case n == 0:
 		return fmt.Sprintf("No event %s %s.", one, what)
 	}

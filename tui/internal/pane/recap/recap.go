@@ -69,13 +69,18 @@ func (p *Pane) setRows(all []row) {
 		return
 	}
 
-	best := 0
+	best := firstSelected(all)
+	p.list = pane.List{At: best, Top: max(0, best-leadIn)}
+}
+
+// firstSelected returns the row on which the cursor begins.
+func firstSelected(all []row) (best int) {
 	for i := range all {
 		if all[i].rank >= all[best].rank {
 			best = i
 		}
 	}
-	p.list = pane.List{At: best, Top: max(0, best-leadIn)}
+	return best
 }
 
 func (p *Pane) selected() row {

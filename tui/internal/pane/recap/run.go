@@ -21,6 +21,7 @@ type Run struct {
 	events   []periods.Event
 	unlisted int                    // events that came after those
 	writes   map[cond.Ref]positions // if there is only a handful
+	end      int                    // the number of events
 }
 
 // positions has two events of a write.
@@ -32,6 +33,7 @@ type positions struct {
 // Of takes a survey that is complete at a view, and any of its tables. It fails like window.VisitMachines.
 func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View) (*Run, error) {
 	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
+	r.end = end.Events()
 	r.headline.Text = s.Outcome.Lead()
 	if f := s.Outcome.Failure; f != nil {
 		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)
@@ -57,6 +59,9 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View
 		r.writes[write.Ref()] = is
 	})
 }
+
+// Events returns how many events are added up.
+func (r *Run) Events() int { return r.end }
 
 // Headline has the worst item and the totals.
 func (r *Run) Headline() narrate.Headline { return r.headline }

@@ -1,4 +1,4 @@
-package pane
+package search
 
 import (
 	"cmp"
@@ -16,34 +16,41 @@ import (
 	"raftscope/sm"
 )
 
-// matches reports whether the filter selects the event at position i. On top of
+// Matches reports whether the filter selects the event at position i. On top of
 // replay.Filter.Event, it finds machines by the words of the screen: "disk write" finds the birth of
 // append#94. Plain words also find the sentences of the screen. Unlike there, a text only matches at the
 // beginning of a word.
-func matches(t *replay.Timeline, f replay.Filter, i int) bool {
+func Matches(t *replay.Timeline, f replay.Filter, i int) bool {
 	return f.Cond == nil || holds(t, f.Cond, i) || sentence(t, f, i) != ""
 }
 
-// SearchWords returns the words by which a filter finds the event at position i.
-func SearchWords(t *replay.Timeline, f replay.Filter, i int) string {
-	if key, ok := SearchedKey(f); ok {
-		if write := t.Machine(t.Event(i).Machine); write != nil && keyOf(write) == key {
-			return write.Node() + " " + write.Label()
-		}
+// Words says what a filter has found at position i. That is never empty.
+func Words(t *replay.Timeline, f replay.Filter, i int, u Unit) string {
+	m := t.Machine(t.Event(i).Machine)
+	if key, ok := KeyOf(f); ok && m != nil && keyIn(m.Label()) == key {
+		return m.Node() + " " + m.Label()
 	}
-	if says, ok := f.Cond.(cond.Says); ok && !isDescribed(t, i, says) && isCalled(t, i, says.Text) {
-		m := t.Machine(t.Event(i).Machine)
-		l := narrate.LabelOf(t.At(t.EndOfInstant(i)), m)
-		return strings.TrimSpace(m.Node() + " " + l.What + " " + l.Detail)
+
+	says, isText := f.Cond.(cond.Says)
+	isFoundByLabel := isText && !isDescribed(t, i, says) && isCalled(t, i, says.Text)
+	isOperation := !isText && u == Operations && m != nil
+	if isFoundByLabel || isOperation {
+		return strings.TrimSpace(m.Node() + " " + labelOf(t.At(t.EndOfInstant(i)), m))
 	}
 	return cmp.Or(sentence(t, f, i), t.Describe(i, false))
+}
+
+func labelOf(v replay.View, m *replay.Machine) string {
+	l := narrate.LabelOf(v, m)
+	return l.What + " " + l.Detail
 }
 
 // sentence returns the sentence about the instant that ends with the event at position i, if that is the only place
 // where the instant has the words of a filter. Otherwise it returns "".
 func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 	says, ok := f.Cond.(cond.Says)
-	if !ok || i+1 < t.Events() && t.Event(i+1).At == t.Event(i).At {
+	_, isKey := keysearch.Key(says.Text)
+	if !ok || isKey || i+1 < t.Events() && t.Event(i+1).At == t.Event(i).At {
 		return ""
 	}
 	from, to := narrate.Bounds(t, i)
@@ -75,10 +82,11 @@ func holds(t *replay.Timeline, c cond.Cond, i int) bool {
 
 // isDescribed reports whether the description of an event has a text. A run command only counts if it
 // begins with the text: at "run until leader", there is no leader to see.
-func isDescribed(t *replay.Timeline, i int, says cond.Says) bool {
-	if !t.At(i + 1).Holds(says) {
+func isDescribed(t *replay.Timeline, i int, text cond.Cond) bool {
+	if !t.At(i + 1).Holds(text) {
 		return false
 	}
+	says := text.(cond.Says) // as a parameter, it would be allocated again for each event
 	if _, isKey := keysearch.Key(says.Text); isKey {
 		return true
 	}
@@ -102,6 +110,9 @@ func hasWords(text, typed string) bool {
 	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	typed = plain(typed)
 	rest, before := plain(text), ' '
+	if !strings.Contains(rest, typed) {
+		return false
+	}
 	for _, r := range text {
 		begins := !inWord(before) || !inWord(r) || unicode.IsUpper(r) && !unicode.IsUpper(before)
 		if begins && strings.HasPrefix(rest, typed) {
@@ -117,10 +128,7 @@ func hasWords(text, typed string) bool {
 func isCalled(t *replay.Timeline, i int, text string) bool {
 	e := t.Event(i)
 	m := t.Machine(e.Machine)
-	called := func(events int) bool {
-		l := narrate.LabelOf(t.At(events), m)
-		return hasWords(l.What+" "+l.Detail, text)
-	}
+	called := func(events int) bool { return hasWords(labelOf(t.At(events), m), text) }
 	switch {
 	case m == nil:
 	case e.Type == sm.Born:

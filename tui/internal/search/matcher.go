@@ -1,0 +1,74 @@
+package search
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// matcher checks the events of one timeline for a meaning. No answer depends on which events it has checked before.
+type matcher struct {
+	Meaning
+	t       *replay.Timeline
+	says    cond.Says // the filter, if that is a text
+	instant instant   // the last one that skips has looked at
+}
+
+func newMatcher(t *replay.Timeline, meaning Meaning) *matcher {
+	says, _ := meaning.Filter.Cond.(cond.Says)
+	return &matcher{Meaning: meaning, t: t, says: says}
+}
+
+// check reports whether the event at a position matches, and whether it is the first one of its operation that does.
+func (m *matcher) check(i int) (matches, isFirst bool) {
+	if m.holds(i) {
+		return true, !m.repeats(i)
+	}
+	isTold := !m.skips(i) && sentence(m.t, m.Filter, i) != ""
+	return isTold, isTold
+}
+
+func (m *matcher) holds(i int) bool {
+	if m.skips(i) {
+		return isDescribed(m.t, i, m.Filter.Cond)
+	}
+	return holds(m.t, m.Filter.Cond, i)
+}
+
+// Each window of a long run has at least this much past before the events that it answers for.
+const (
+	recentTime   = sm.Time(2 * time.Second)
+	recentEvents = 1 << 18
+)
+
+// repeats reports whether an earlier event of the same operation matches.
+//
+// A window has the whole past of an open operation, but it may have forgotten an entry, or what has finished. For these only
+// recent events count, also in a short run. Nodes and replications last so long that each of their instants is news.
+func (m *matcher) repeats(i int) bool {
+	e := m.t.Event(i)
+	before := m.t.At(i).Machine(e.Machine)
+	if !before.Known() {
+		return false
+	}
+
+	kind := before.Kind().Model()
+	isLasting := kind == catalog.Node || kind == catalog.Replication
+	isKept := before.Open() && kind != catalog.Entry
+	for _, position := range slices.Backward(before.Events()) {
+		k := int(position)
+		earlier := m.t.Event(k)
+		isRecent := e.At-earlier.At < recentTime && i-k < recentEvents
+		switch {
+		case isLasting && earlier.At != e.At, !isKept && !isRecent:
+			return false
+		case earlier.Machine == e.Machine && m.holds(k): // the others are links to its effects
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,176 @@
+package search
+
+import (
+	"context"
+
+	"raftscope/internal/base/keysearch"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Reading checks some events for a list. [List.Plan] makes it, any goroutine can Run it, and [List.Add] takes the result.
+type Reading struct {
+	// Part has the events, unless the reading needs no timeline. If it Loads, only Run sets this.
+	Part  *replay.Timeline
+	Loads bool
+
+	meaning  Meaning
+	version  int
+	end      replay.View
+	start    int // the position that it must read
+	dir      int
+	from, to int // around start; Run may narrow them
+
+	matches, firsts []int
+	meetsRoutine    bool // see matcher.sampleHasWords
+}
+
+// The first reading is short, so that a near hit shows at once. The later ones grow, because each costs a frame.
+const (
+	readingMin = 1 << 12
+	readingMax = 1 << 17
+	keysFaster = 8 // how many times longer a reading of keys is
+)
+
+// Plan returns the reading that a search from a spot needs next, or nil if no event is left to read. It uses one of the loaded
+// timelines if it can. Some of them may be nil.
+func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timeline) *Reading {
+	if l.NeedsRows() || l.IsComplete() {
+		return nil
+	}
+	start, _ := l.around(from.Event, dir, func(n int) uint64 { return ^l.read.word(n) })
+	r := &Reading{meaning: l.Meaning(), version: l.version, end: end, start: start, dir: dir, to: l.events}
+
+	size := min(max(l.read.size, readingMin), readingMax)
+	if r.meaning.Kind == Key {
+		size *= keysFaster
+	}
+	last := start + dir*(size-1)
+	if known := nearest(start, dir, l.events, l.read.word); known >= 0 && (last-known)*dir >= 0 {
+		last = known - dir
+	}
+	r.narrow(min(start, last), max(start, last)+1)
+
+	if r.meaning.Kind != Key {
+		r.choosePart(append([]*replay.Timeline{end.Timeline()}, loaded...))
+	}
+	return r
+}
+
+func (r *Reading) narrow(from, to int) {
+	r.from = max(r.from, from)
+	r.to = min(r.to, to)
+}
+
+// choosePart takes the first timeline that answers for the start as the whole run does.
+func (r *Reading) choosePart(loaded []*replay.Timeline) {
+	for _, t := range loaded {
+		if t == nil {
+			continue
+		}
+
+		to := t.Events()
+		if to < r.end.Events() { // its last instant may continue
+			to, _ = narrate.Bounds(t, to-1)
+		}
+		if window.Own(t) <= r.start && r.start < to {
+			r.Part = t
+			r.narrow(window.Own(t), to)
+			return
+		}
+	}
+	r.Loads = true
+}
+
+// Run checks the events. It fails like window.Run.Load.
+func (r *Reading) Run(ctx context.Context) error {
+	if r.meaning.Kind == Key {
+		return r.findKey(ctx)
+	}
+	if r.Loads {
+		if err := r.load(ctx); err != nil {
+			return err
+		}
+	}
+
+	const cancelsEvery = 256
+	m := newMatcher(r.Part, r.meaning)
+	for i := r.from; i < r.to && !r.meetsRoutine; i++ {
+		if i%cancelsEvery == 0 && ctx.Err() != nil {
+			return ctx.Err()
+		}
+
+		matches, isFirst := m.check(i)
+		if matches {
+			r.matches = append(r.matches, i)
+		}
+		if isFirst {
+			r.firsts = append(r.firsts, i)
+		}
+		r.meetsRoutine = m.sampleHasWords(i)
+	}
+	return nil
+}
+
+func (r *Reading) load(ctx context.Context) error {
+	t, err := window.RunOf(r.end.Timeline()).Beyond(ctx, r.start, r.dir)
+	if err != nil {
+		return err
+	}
+	if t.Events() <= r.start {
+		return window.ErrStale
+	}
+
+	r.Part = t
+	r.narrow(window.Own(t), t.Events())
+	return nil
+}
+
+// findKey only decodes the events, which costs a fraction of building their timeline.
+func (r *Reading) findKey(ctx context.Context) error {
+	key, _ := KeyOf(r.meaning.Filter)
+	t, at := r.end.Timeline(), r.from
+	err := window.Events(ctx, r.end, r.from, func(events []sm.Event) error {
+		for i := range min(len(events), max(0, r.to-at)) {
+			if e := &events[i]; e.Type == sm.Born && keyIn(e.Text) == key && t.Kind(e.Kind).Model() == catalog.Exec {
+				r.matches = append(r.matches, at+i)
+			}
+		}
+
+		at += len(events)
+		if at >= r.to {
+			return window.ErrEnough
+		}
+		return nil
+	})
+
+	r.firsts = r.matches
+	return window.IgnoreEnough(err)
+}
+
+// keyIn returns the key in the label of a write.
+func keyIn(label string) string { return keysearch.Written(catalog.ParseRequest(label).Args) }
+
+// Add takes a reading that has run without an error.
+func (l *List) Add(r *Reading) {
+	if r.version != l.version {
+		return
+	}
+	if r.meetsRoutine {
+		l.stopSkimming()
+		return
+	}
+
+	for i := r.from; i < r.to; i++ {
+		l.read.add(i)
+	}
+	for _, i := range r.matches {
+		l.matches.add(i)
+	}
+	for _, i := range r.firsts {
+		l.firsts.add(i)
+	}
+}

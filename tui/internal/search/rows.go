@@ -1,0 +1,65 @@
+package search
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"raftscope/internal/debugger"
+	"raftscope/sm"
+)
+
+// Row is a row of the outcome.
+type Row struct {
+	At    sm.Time
+	Place debugger.Place
+	Text  string
+	More  []string // what else the screen says about it
+}
+
+// rowsWith returns the rows that have some words. More only counts if no Text has them, because it quotes other rows. It then
+// takes the place of the Text.
+func rowsWith(words string, all []Row, shown func(string) string) []Row {
+	words = unquoted(words)
+	hasThem := func(text string) bool {
+		return hasWords(unquoted(text), words) || hasWords(unquoted(shown(text)), words)
+	}
+
+	var byText, byMore []Row
+	for _, r := range all {
+		if hasThem(r.Text) {
+			byText = append(byText, r)
+		} else if i := slices.IndexFunc(r.More, hasThem); i >= 0 {
+			r.Text = r.More[i]
+			byMore = append(byMore, r)
+		}
+	}
+	if len(byText) > 0 {
+		return byText
+	}
+	return byMore
+}
+
+// unquoted drops the quotes of a text, as the parser has done with those that the user typed.
+func unquoted(text string) string { return strings.ReplaceAll(text, `"`, "") }
+
+// nextRow is List.Next for at least one row. From a row it goes by their order, because a row can lead far beyond its own time.
+func nextRow(rows []Row, from Spot, dir int) (Spot, Answer) {
+	var n int
+	switch {
+	case from.Row > 0:
+		n = from.Row + dir
+	case dir > 0:
+		n = 1 + sort.Search(len(rows), func(i int) bool { return from.Event < 0 || rows[i].At > from.At })
+	default:
+		n = sort.Search(len(rows), func(i int) bool { return rows[i].At >= from.At })
+	}
+
+	switch {
+	case 1 <= n && n <= len(rows):
+		return Spot{Row: n}, Ahead
+	case dir > 0:
+		return Spot{Row: 1}, Wrapped
+	}
+	return Spot{Row: len(rows)}, Wrapped
+}
