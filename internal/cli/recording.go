@@ -18,7 +18,6 @@ import (
 	"raftscope/replay/cond"
 	"raftscope/replay/load"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // recording is a run, with one moment of it in memory.
@@ -214,8 +213,7 @@ func wrongText(what string, err error) error {
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-// root returns the root of the tree: the machine with a name, or else the first finding in server logs, or the newest write or
-// election. Tests of dqlite's raft have none of them, but they have disk operations.
+// root returns the root of the tree: the machine with a name, or else the first finding in server logs, or the defaultRoot.
 // In a long run, root changes the timeline of r to one that has all of the tree.
 func (r *recording) root(ctx context.Context, name string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
@@ -225,13 +223,12 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 		if findings := r.view.Findings(); len(findings) > 0 {
 			return findings[0], nil
 		}
-		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Election} {
-			if m := r.view.Newest(kind, ""); m.Known() {
-				return r.find(ctx, m.Ref())
-			}
+		ref, err := defaultRoot(ctx, r.view)
+		if err != nil {
+			return nil, err
 		}
-		if m := dqliteRoot(r.view); m.Known() {
-			return m.Machine, nil
+		if ref != (cond.Ref{}) {
+			return r.find(ctx, ref)
 		}
 		return nil, fmt.Errorf("there is no write or election here. Name a ROOT. To list all, type: raftscope events --filter type:born %s", r.in.words())
 	}
@@ -256,18 +253,6 @@ func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, er
 		return m.Machine, nil
 	}
 	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.words())
-}
-
-// dqliteRoot returns the newest disk operation of dqlite. It prefers one that did something: many end only because a test does.
-func dqliteRoot(v replay.View) replay.MachineView {
-	for _, kind := range []*sm.Kind{catalog.DqliteTrunc, catalog.DqliteFixtureTrunc, catalog.DqliteAppend, catalog.DqliteFixtureAppend} {
-		for m := range v.Recent(kind, "", v.Events()) {
-			if m.DiskBegan() >= 0 {
-				return m
-			}
-		}
-	}
-	return v.Newest(catalog.DqliteAppend, "")
 }
 
 // withCluster passes on the result of reading, unless the recording lacks roles, commands or answers.

@@ -11,10 +11,12 @@ import (
 )
 
 // slowTrace leaves out the statement that failed before it wrote anything.
-const slowTrace = `1 write: ok. exec#1 took 1.21 ms.
+const slowTrace = `1 write: ok. exec#1 took 1.21 ms. At 0.051 s, a truncation removed entries from
+t7102's log.
 
    when (s)  ok  failed
 0.000–0.001   1       0
+      0.051  t7102 has removed entries
 
 the slowest    ms  longest part    ms
 write        1.21  t7101's disk  0.49  exec#1
@@ -72,6 +74,39 @@ func TestTraceRoot(t *testing.T) {
 	want := "       7     0.006000s  p5990 removed entries from disk in 4.00 ms: trunc#1\n"
 	if _, out, _ := command(t, "events", "--notable", path); out != want {
 		t.Errorf("got %q, want %q", out, want)
+	}
+}
+
+func TestDefaultRootOfTrace(t *testing.T) {
+	const trace = "../../testdata/traces/dqlite.trace"
+	text, err := os.ReadFile(trace)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var follower, reads string
+	for line := range strings.Lines(string(text)) {
+		if strings.Contains(line, "7102") {
+			follower += line
+		}
+	}
+	for i := range 1200 {
+		reads += fmt.Sprintf("LIBDQLITE[007100] 2026-11-22T11:04:28.%09d 007101 DEBUG sm_obs src/lib/sm.c:25 exec pid: 7100 sm_id: %d %s |\n", i*1000, 1000+i/2, []string{"START", "DONE"}[i%2])
+	}
+
+	for _, c := range []struct{ name, text, want string }{
+		{"a write and many reads", string(text) + reads, "exec@1"},
+		{"a truncation and reads", follower + reads, "append-follower@2"},
+		{"only reads", reads, "exec@600"},
+	} {
+		path := filepath.Join(t.TempDir(), "x.trace")
+		if err := os.WriteFile(path, []byte(c.text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, got, errs := command(t, "tree", path)
+		if _, want, _ := command(t, "tree", path, c.want); got == "" || got != want {
+			t.Errorf("%s: got\n%s%s\nwant\n%s", c.name, got, errs, want)
+		}
 	}
 }
 

@@ -71,12 +71,13 @@ func BarEnd(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, 
 	return motion, m.Born() + took
 }
 
-// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then. So does one that is truncated after its apply.
+// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then. So does one that is truncated in a final
+// state: after its apply, or in dqlite, where a new entry is already in one.
 func BarMotion(v replay.View, m replay.MachineView) (replay.Motion, sm.Time) {
 	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
 		return replay.Ended, at - m.Born()
 	}
-	if facts.IsIn(m, catalog.Truncated) && facts.Entered(v, m.Machine, catalog.Applied) != facts.Forever {
+	if facts.IsIn(m, catalog.Truncated) {
 		return replay.Finished, m.Since() - m.Born()
 	}
 	return v.Motion(m)

@@ -87,6 +87,10 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 }
 
 func (all *examples) addEvent(v replay.View, e periods.Event) {
+	if e.IsTraced { // a trace has no commands to blame
+		return
+	}
+
 	all.events[e.Position] = blame.Join(all.events[e.Position], causesOf(v, e))
 	if e.Kind == periods.Failure {
 		all.requests[e.Position] = blame.Request(v, v.Find(e.Operation))

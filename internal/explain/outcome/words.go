@@ -26,11 +26,11 @@ func (o *Outcome) Lines(items int) []string {
 func (o *Outcome) wholeLines(items int) []string {
 	all := o.Texts()
 	if len(all) == 0 {
-		return []string{narrate.JoinSentences(o.Totals(), o.Usual(), o.atTestEnd())}
+		return []string{narrate.JoinSentences(o.Totals(), o.Usual(), o.Truncations(), o.atTestEnd())}
 	}
 
 	all = all[:min(len(all), items)]
-	return append(all, narrate.JoinSentences(o.Totals(), o.leftOut(len(all))))
+	return append(all, narrate.JoinSentences(o.Totals(), o.Truncations(), o.leftOut(len(all))))
 }
 
 // Texts words each item. A later one does not repeat the events that those before it have quoted.

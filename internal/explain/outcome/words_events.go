@@ -114,7 +114,7 @@ func sentenceOf(alike []periods.Event) string {
 	case periods.Deadlock:
 		clause = e.Node + "'s replication to " + e.Text + " deadlocked"
 	case periods.Failure:
-		clause = e.Request() + " failed with " + periods.Quote(e.Text)
+		clause = e.Request() + " failed" + e.WithError()
 	default:
 		clause = nounOf(alike) + " followed"
 	}
@@ -126,6 +126,21 @@ func sentenceOf(alike []periods.Event) string {
 			plural = "power cuts"
 		}
 		text += " That began a series of " + human.Thousands(len(alike)) + " such " + plural + "."
+	}
+	return text
+}
+
+// Truncations words those of a trace of dqlite, or returns "". A trace rarely shows whose writes they took, so no item has them.
+func (o *Outcome) Truncations() string {
+	all := where(o.Events, func(e periods.Event) bool { return e.IsTraced && e.Kind == periods.Truncation })
+	if len(all) == 0 {
+		return ""
+	}
+
+	last := all[len(all)-1]
+	text := "At " + moment(last.At) + ", a truncation removed " + last.Removed() + " from " + human.Clean(last.Node) + "'s log."
+	if len(all) > 1 {
+		text += " It followed " + human.Count(len(all)-1, "other truncation") + "."
 	}
 	return text
 }

@@ -33,9 +33,9 @@ const (
 	Members    Kind = "members"    // Text
 	Install    Kind = "install"    // Index
 	Restore    Kind = "restore"    // Index, Writes and AtLeast
-	Truncation Kind = "truncation" // Index and Entries
+	Truncation Kind = "truncation" // Index and Entries, unless a trace lacks them
 	Deadlock   Kind = "deadlock"   // Text is the follower
-	Failure    Kind = "failure"    // Text is the error that a transfer, a restore or a change of the members got
+	Failure    Kind = "failure"    // Text is the error that a transfer, a restore or a change of the members got. A trace has no Text
 	Violation  Kind = "violation"  // Text is the invariant
 )
 
@@ -49,6 +49,7 @@ type Event struct {
 	Operation cond.Ref // zero if it has no machine
 	Until     sm.Time  // of a shutdown: the next start. Of the command stop: the shutdown. It is At for other events
 	IsPlanned bool     // it is a command or a crash of an injected truncation
+	IsTraced  bool     // it is a Truncation or a Failure in a trace of dqlite
 
 	Effect      Effect
 	Text        string
@@ -286,7 +287,25 @@ func (e *Event) describe(then replay.View, m replay.MachineView, event int) {
 	case kind == catalog.Replication && state == catalog.Stuck:
 		e.Kind = Deadlock
 		_, e.Text, _ = m.Ends()
+	case kind != m.Kind().Ordinary():
+		e.describeTraced(m)
 	}
+}
+
+// describeTraced is describe for an operation of dqlite. It leaves statements to the counts of the writes.
+func (e *Event) describeTraced(m replay.MachineView) {
+	kind := m.Kind().Ordinary()
+	switch {
+	case m.Failed() && (catalog.IsDisk(kind) || kind == catalog.AppendFollower):
+		e.Kind = Failure
+	case kind == catalog.Truncate && !m.Open():
+		e.Kind = Truncation
+		if first, last, ok := m.Range(); ok {
+			e.Index = first
+			e.Entries = last - first + 1
+		}
+	}
+	e.IsTraced = true
 }
 
 func (e *Event) describeNode(then replay.View, life replay.MachineView, event int) {

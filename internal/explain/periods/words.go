@@ -280,8 +280,30 @@ func (e Event) Request() string {
 		return e.Node + "'s leadership transfer"
 	case catalog.UserRestore.Name():
 		return "the restore on " + e.Node
+	case catalog.DqliteAppend.Name(), catalog.DqliteFixtureAppend.Name():
+		return "a disk write on " + e.Node
+	case catalog.DqliteTrunc.Name(), catalog.DqliteFixtureTrunc.Name():
+		return "a truncation on " + e.Node
+	case catalog.DqliteAppendFollower.Name():
+		return "an AppendEntries request on " + e.Node
 	}
 	return "a membership change on " + e.Node
+}
+
+// WithError returns the words that follow "fails" in a Failure. They are empty if its error is not recorded.
+func (e Event) WithError() string {
+	if e.Text == "" {
+		return ""
+	}
+	return " with " + Quote(e.Text)
+}
+
+// Removed names the entries of a Truncation.
+func (e Event) Removed() string {
+	if e.Entries == 0 {
+		return "entries"
+	}
+	return narrate.Entries(e.Index, e.Index+e.Entries-1)
 }
 
 func (e Event) words() string {
@@ -317,9 +339,9 @@ func (e Event) words() string {
 	case Restore:
 		return fmt.Sprintf("%s restores a backup of entry %d, which undoes %s", who, e.Index, e.undone())
 	case Truncation:
-		return who + " has removed " + narrate.Entries(e.Index, e.Index+e.Entries-1)
+		return who + " has removed " + e.Removed()
 	case Failure:
-		return e.Request() + " fails with " + Quote(e.Text)
+		return e.Request() + " fails" + e.WithError()
 	case Deadlock:
 		return who + "'s replication to " + text + " deadlocks"
 	}

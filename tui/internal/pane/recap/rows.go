@@ -36,6 +36,7 @@ type rank int
 const (
 	ordinary rank = iota
 	endOfRun
+	tracedTruncation
 	serverMark // if a flight recorder wrote the files, the trouble is just before it
 	worstItem
 	testFailure
@@ -96,7 +97,12 @@ func (r *Run) eventRows() (all []row) {
 			text = commandText(e)
 		}
 		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
-		all = append(all, row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place})
+		is := row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
+		if e.IsTraced && e.Kind == periods.Truncation {
+			is.rank = tracedTruncation
+			is.place = cmp.Or(r.requests[e.Operation], place)
+		}
+		all = append(all, is)
 	}
 
 	if r.unlisted > 0 && len(all) > 0 {

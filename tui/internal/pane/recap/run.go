@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
@@ -12,6 +13,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // Run is what the list needs of a survey. It never changes, and has no timeline.
@@ -22,6 +24,8 @@ type Run struct {
 	unlisted int                    // events that came after those
 	writes   map[cond.Ref]positions // if there is only a handful
 	end      int                    // the number of events
+
+	requests map[cond.Ref]debugger.Place // the end of the request behind each truncation of a trace
 }
 
 // positions has two events of a write.
@@ -38,13 +42,17 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View
 	if f := s.Outcome.Failure; f != nil {
 		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)
 	} else if len(s.Outcome.Items) > 0 { // the list has the other items
-		r.headline.More = s.Outcome.Totals()
+		r.headline.More = narrate.JoinSentences(s.Outcome.Totals(), s.Outcome.Truncations())
 	}
 
 	first, hadLeader := s.FirstLeader()
 	isFirst := func(e periods.Event) bool { return e.Kind == first.Kind && e.Position == first.Position }
 	if hadLeader && !slices.ContainsFunc(r.events, isFirst) {
 		r.events = append([]periods.Event{first}, r.events...)
+	}
+
+	if err := r.findRequests(ctx, end); err != nil {
+		return r, err
 	}
 
 	var writes []cond.Ref
@@ -62,6 +70,24 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View
 
 // Events returns how many events are added up.
 func (r *Run) Events() int { return r.end }
+
+// findRequests sets requests. In a trace of dqlite, only the request is linked to the entries that a truncation removes.
+func (r *Run) findRequests(ctx context.Context, end replay.View) error {
+	var truncations []cond.Ref
+	for _, e := range r.events {
+		if e.IsTraced && e.Kind == periods.Truncation {
+			truncations = append(truncations, e.Operation)
+		}
+	}
+
+	r.requests = map[cond.Ref]debugger.Place{}
+	return window.VisitMachines(ctx, end, truncations, func(v replay.View, op *replay.Machine) {
+		if request := facts.CauseAs(v, v.Of(op), catalog.TruncatesBy); request.Known() {
+			last := max(facts.LastMove(request), facts.LastMove(v.Of(op)))
+			r.requests[op.Ref()] = debugger.Place{Events: last + 1, Operation: request.ID()}
+		}
+	})
+}
 
 // Headline has the worst item and the totals.
 func (r *Run) Headline() narrate.Headline { return r.headline }

@@ -2,6 +2,7 @@ package tree
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -44,7 +45,7 @@ var tenths = []sm.Time{10, 20, 50, 12, 15, 25, 30, 40, 60, 80}
 // and for what happens soon after.
 func newAxis(v replay.View, rows []row) axis {
 	root := rows[0]
-	motion, took := v.Motion(root.MachineView)
+	motion, took := latency.BarMotion(v, root.MachineView)
 	took = min(took, axisMax)
 	from := root.Born()
 	end, most := from+took, from+took*3/2
@@ -100,7 +101,7 @@ func (a *axis) has(at sm.Time) bool { return a.from <= at && at <= a.to }
 
 // shows reports whether some of a machine's time is on the axis.
 func (a *axis) shows(v replay.View, m replay.MachineView) bool {
-	_, took := v.Motion(m)
+	_, took := latency.BarMotion(v, m)
 	return m.Born() <= a.to && m.Born()+took >= a.from
 }
 
@@ -109,7 +110,7 @@ func (a *axis) offset(v replay.View, m replay.MachineView) string {
 	if m.Born() > a.to {
 		return "at " + human.Duration(m.Born()-a.from)
 	}
-	_, took := v.Motion(m)
+	_, took := latency.BarMotion(v, m)
 	return "at −" + human.Duration(a.from-m.Born()-took)
 }
 

@@ -106,6 +106,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 	case why != "" && c.ending != latency.BarHeld:
 		c.remark = reasonRemark(s, r.MachineView, why)
 		c.isMishap = facts.IsMessage(r.MachineView)
+	case t.showsTracedRemoval(r.MachineView):
+		when := "at " + human.Duration(r.Since()-t.axis.from)
+		c.remark = remark{long: "removed " + when, brief: when, matters: true}
 	case !t.axis.shows(t.v, r.MachineView):
 		when := t.axis.offset(t.v, r.MachineView)
 		c.remark = remark{long: strings.TrimPrefix(t.detailOf(s, r).long+", "+when, ", "), brief: when, matters: true}
@@ -113,6 +116,12 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 		c.remark = t.detailOf(s, r)
 	}
 	return c
+}
+
+// showsTracedRemoval reports whether an entry of dqlite is removed within the axis. It leaves the memory before it leaves the disk,
+// so no other row has that moment.
+func (t *Tree) showsTracedRemoval(m replay.MachineView) bool {
+	return facts.Is(m, catalog.DqliteEntry) && m.Removed() && t.axis.has(m.Since())
 }
 
 // repeatsError reports whether a row is a proposal that has failed like the write above it.

@@ -52,7 +52,7 @@ func (t *Tree) drawStrip(c grid.Canvas, s *pane.Scene) {
 	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
 	_, st.isForgotten = facts.ForgottenAt(t.v, m)
 	st.zero = t.axis.from
-	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero
+	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero || t.showsTracedRemoval(m)
 	for visit := range states.Visits(t.v, m) {
 		if len(st.visits) == visitsMax {
 			st.skipFirst()
