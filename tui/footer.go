@@ -52,6 +52,12 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 	if st.truncates && st.Present && !st.pace.on {
 		needed = truncationKeys
 	}
+	if at := slices.Index(all, playHint); at >= 0 && d.offersReplay(st) {
+		all = slices.Insert(all, at+1, hintFor("R"))
+		if !st.Cluster {
+			needed = playKeys
+		}
+	}
 	if own := d.selectionKeys(st); len(own)+len(needed) > 0 {
 		all = withSelectionKeys(d.withInspector(all, st, math.MaxInt), own, needed, end-2)
 	} else {
@@ -104,6 +110,16 @@ const steadyKeys = "w s f"
 // truncationKeys stay in the row while a truncation is stepped.
 var truncationKeys = []string{"s", "f", "u"}
 
+// playKeys stay in the row of a recording.
+var playKeys = []string{"space", "R"}
+
+var playHint = hint{"space", "play"}
+
+// offersReplay reports whether view 1 has something for R to play.
+func (d *display) offersReplay(st *status) bool {
+	return d.view == viewTree && !d.derived() && st.bug.Exhibit == nil && playable(d.scene).Known()
+}
+
 // leadingKeys returns how many keys at the start of a row keep their places: the steady ones, or else the first.
 func leadingKeys(all []hint) int {
 	n := 0
@@ -154,7 +170,7 @@ func (st *status) likelyKeys() []hint {
 		}
 		return append(append(all, bothWays), hints("s w x tab :")...)
 	case !st.Present:
-		all := append(make([]hint, 0, 16), bothWays, hint{"space", "play"})
+		all := append(make([]hint, 0, 16), bothWays, playHint)
 		switch {
 		case st.Follows && st.Moment.End:
 			all[1] = hint{"space", "stop"}

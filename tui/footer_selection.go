@@ -100,7 +100,7 @@ func withSelectionKeys(all, own []hint, needed []string, end int) []hint {
 		all = slices.Insert(all, 0, releaseHint)
 		own = own[1:]
 	}
-	after := max(place("space"), place("x"), 0) // the usual keys keep their places
+	after := max(place("space"), place("R"), place("x"), 0) // the usual keys keep their places
 	all = slices.Insert(all, min(after+1, len(all)), own...)
 
 	rank := func(h hint) int {
@@ -108,6 +108,9 @@ func withSelectionKeys(all, own []hint, needed []string, end int) []hint {
 			return -2
 		}
 		isFault := h.key == "X" || h.key == "H"
+		if playsFirst := slices.Equal(needed, playKeys) && end < widthOffer; playsFirst && (isFault || h.key == "x") {
+			return len(keptLongest)
+		}
 		if isFault && end < widthMin { // in the narrowest rows, x stands for all faults
 			return len(keptLongest)
 		}

@@ -72,10 +72,28 @@ func stepKey(m *Model) {
 
 func finishKey(m *Model) {
 	if m.finishesTruncation() {
-		m.afterCommands(finishKey, func() { m.take(m.cursor().FinishTruncation(m.display.truncation.Injection)) })
+		m.afterCommands(finishKey, func() { m.finish(m.cursor().FinishTruncation(m.display.truncation.Injection)) })
 		return
 	}
-	m.take(m.cursor().Finish())
+	m.finish(m.cursor().Finish())
+}
+
+// finish takes a trip to the end of what the user follows. A request that has begun meanwhile does not take its place.
+func (m *Model) finish(t debugger.Trip) {
+	subject, selection := m.scene.Subject, m.scene.Selection()
+	if m.current().AtPresent() || !pane.IsWrite(m.scene.View.Machine(subject)) {
+		m.take(t)
+		return
+	}
+
+	m.travel(t, func() {
+		m.look()
+		if m.scene.Subject != subject {
+			m.display.pick(subject)
+			m.subjects().cameWithJump = true
+			m.scene.Choose(selection)
+		}
+	})
 }
 
 func notableKey(m *Model) {

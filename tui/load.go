@@ -77,6 +77,6 @@ func (m *Model) runInRealTime() {
 	if m.current().OnWallClock() || m.queue.stopped {
 		return
 	}
-	m.pace.speed = realTime
+	m.pace.use(realTime)
 	m.onPace(m.pace.start(true, hurry{}))
 }

@@ -39,7 +39,8 @@ func (m *Model) onClick(at tea.Mouse) {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return
 	case l.timeline.Contains(at.X, at.Y):
-		m.act(m.display.panes.timeline.Click(at.X))
+		m.clicked.drags = true
+		m.dragTo(at.X)
 		return
 	case l.header.Contains(at.X, at.Y):
 		for v := viewsEnd - 1; v >= viewTree; v-- {
@@ -88,16 +89,36 @@ type clicked struct {
 	at      tea.Mouse
 	when    time.Time
 	onRecap bool
+	drags   bool   // it was on the timeline, and the button is still down
+	column  int    // that the drag has reached
 	key     string // that it has pressed in the last row, or empty
 }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) {
-	if from := m.clicked.at; at.Button != tea.MouseLeft || m.display.dialogs.top() != nil || m.display.onFiles() || !m.display.layout.timeline.Contains(from.X, from.Y) {
+	if at.Button != tea.MouseLeft || !m.drags() {
 		m.display.frame.stale = false
 		return
 	}
-	m.act(m.display.panes.timeline.Click(at.X))
+	m.dragTo(at.X)
+}
+
+// onRelease ends a drag where the mouse is, because calm may have dropped its last motions.
+func (m *Model) onRelease(at tea.Mouse) {
+	if m.drags() && at.X != m.clicked.column {
+		m.dragTo(at.X)
+	}
+	m.clicked.drags = false
+}
+
+func (m *Model) drags() bool {
+	return m.clicked.drags && m.display.dialogs.top() == nil && !m.display.onFiles()
+}
+
+func (m *Model) dragTo(column int) {
+	m.clicked.column = column
+	m.act(m.display.panes.timeline.Click(column))
+	m.whenLoaded(m.dropOldSubject)
 }
 
 // wheelLines is the number of lines per turn of the wheel.

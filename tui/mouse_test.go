@@ -6,6 +6,25 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
+func TestDragEndsAtRelease(t *testing.T) {
+	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
+	drag := func(from, to int) int {
+		c.screen()
+		c.tell(tea.MouseClickMsg{X: from, Y: 1, Button: tea.MouseLeft})
+		c.tell(tea.MouseReleaseMsg{X: to, Y: 1, Button: tea.MouseLeft})
+		return c.at().Events()
+	}
+	want := drag(100, 100)
+	if got := drag(20, 100); got != want {
+		t.Errorf("the drag ends at event %d, want %d", got, want)
+	}
+
+	c.tell(tea.MouseReleaseMsg{X: 20, Y: 1, Button: tea.MouseLeft})
+	if got := c.at().Events(); got != want {
+		t.Errorf("a release without a drag leads to event %d", got)
+	}
+}
+
 // Dragging from the timeline moves through the run, also below its row.
 func TestDrag(t *testing.T) {
 	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)

@@ -1,10 +1,7 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
-	"math"
-	"slices"
 	"strconv"
 	"time"
 
@@ -20,32 +17,15 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// ladder has the speeds that + and - go through: steps per second, factors of real time, and full speed.
-var ladder = []prompt.Pace{
-	{PerSecond: 1}, {PerSecond: 2}, {PerSecond: 4}, {PerSecond: 8}, {PerSecond: 16}, {PerSecond: 32}, {PerSecond: 64},
-	{Factor: 0.01}, {Factor: 0.1}, {Factor: 0.5}, {Factor: 1}, {Factor: 2}, {Factor: 10}, {Factor: 100}, fullSpeed,
-}
-
-var (
-	firstSpeed = prompt.Pace{PerSecond: 4} // a person can follow it
-	realTime   = prompt.Pace{Factor: 1}
-	fullSpeed  = prompt.Pace{}
-)
-
-// compareSpeeds orders speeds like the ladder.
-func compareSpeeds(a, b prompt.Pace) int {
-	return cmp.Or(
-		cmp.Compare(cmp.Or(a.PerSecond, math.MaxInt), cmp.Or(b.PerSecond, math.MaxInt)),
-		cmp.Compare(cmp.Or(a.Factor, math.Inf(1)), cmp.Or(b.Factor, math.Inf(1))),
-	)
-}
-
 // pace is the state of a run.
 type pace struct {
 	on        bool
 	live      bool // the cluster is running, else the cursor moves through the past
 	speed     prompt.Pace
 	chosen    bool       // the user has set the speed
+	fromSteps bool       // the speed is in steps, or + has led from there to it
+	step      stepStart  // of the last one
+	plays     sm.ID      // the run stops at the end of this machine; may be 0
 	gen       int        // number of the run; ticks of older runs are ignored
 	slices    timeSlices // unless the speed is in steps
 	page      hurry
@@ -103,8 +83,15 @@ func (p *pace) rate() int {
 
 // set sets the speed of the current run and of later ones.
 func (p *pace) set(to prompt.Pace) {
-	p.speed, p.least, p.slices = to, 0, timeSlices{}
+	p.use(to)
+	p.least, p.slices = 0, timeSlices{}
 	p.chosen = true
+}
+
+// use is set for a speed that the cockpit picks before a run.
+func (p *pace) use(speed prompt.Pace) {
+	p.speed = speed
+	p.fromSteps = speed.PerSecond > 0
 }
 
 // suit picks the speed for a user who has not. A few steps per second would take minutes for a second of load.
@@ -112,9 +99,9 @@ func (p *pace) suit(load bool) {
 	switch {
 	case p.chosen:
 	case load:
-		p.speed = realTime
+		p.use(realTime)
 	default:
-		p.speed = firstSpeed
+		p.use(firstSpeed)
 	}
 }
 
@@ -136,22 +123,9 @@ func (p *pace) slowMotion() bool { return p.speed.Factor > 0 && p.speed.Factor <
 // playing reports whether the screen plays what happened on a page.
 func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
 
-// change goes to the next faster speed of the ladder, or with -1 to the next slower one.
-func (p *pace) change(by int) {
-	from := p.speed
-	if p.on && p.least > 0 {
-		from.PerSecond = p.least
-	}
-	at, onLadder := slices.BinarySearchFunc(ladder, from, compareSpeeds)
-	if onLadder || by < 0 {
-		at += by
-	}
-	p.set(ladder[max(0, min(at, len(ladder)-1))])
-}
-
 // start starts a run, and returns its first tick.
 func (p *pace) start(live bool, page hurry) paceMsg {
-	*p = pace{on: true, live: live, speed: p.speed, chosen: p.chosen, gen: p.gen + 1, page: page}
+	*p = pace{on: true, live: live, speed: p.speed, chosen: p.chosen, fromSteps: p.fromSteps, gen: p.gen + 1, page: page}
 	return paceMsg{p.gen}
 }
 
@@ -262,7 +236,12 @@ func (m *Model) runOrStop() {
 // changePace changes the speed of the current run and of later ones.
 func (m *Model) changePace(by int) {
 	m.settings.forgetPace()
-	if m.pace.change(by); !m.pace.on { // else the header shows it
+	if !m.pace.on { // start from the speed that space would use
+		m.pace.suit(m.playsLoad())
+	}
+
+	m.pace.change(by)
+	if !m.pace.on { // else the header shows it
 		m.message.say("pace: " + m.pace.about())
 	}
 }
@@ -290,11 +269,42 @@ func (m *Model) onPace(msg paceMsg) {
 		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return
 	}
-	rate := m.pace.rate()
-	if rate == 0 {
-		m.runSlice(msg)
+	if v := m.scene.View; m.pace.plays != 0 && isOver(v, v.Machine(m.pace.plays)) {
+		m.pace.on = false
 		return
 	}
+
+	if m.pace.rate() == 0 {
+		m.runSlice(msg)
+	} else {
+		m.runStep(msg)
+	}
+}
+
+// silenceMax is the longest time without a stop that steps wait out in the past. It is longer than raft's usual timeouts.
+const silenceMax = sm.Time(3 * time.Second)
+
+// afterSilence returns the next stop if a long silence comes first. Steps skip that, so the speeds that + reaches from them do too.
+func (m *Model) afterSilence() (_ debugger.Moment, ok bool) {
+	c := m.cursor()
+	visible, hasMore := c.Part.NextVisible(c.At.Events(), 1)
+	if !m.pace.fromSteps || hasMore && c.Part.At(visible).Now()-c.At.Now() <= silenceMax {
+		return debugger.Moment{}, false
+	}
+
+	stop := c.NextStop()
+	return stop, stop.In(c.Part).Now()-c.At.Now() > silenceMax
+}
+
+// runStep advances by one step, unless the last one is still ahead of real time. It sends msg when the next one is due.
+func (m *Model) runStep(msg paceMsg) {
+	rate := m.pace.rate()
+	now := stepStart{m.clock.Now(), m.scene.View.Now()}
+	if lead := m.pace.step.lead(now.real, now.virtual); lead > 0 && !m.pace.hurries() {
+		m.sendAfter(min(lead, lagMax), msg) // a command or another speed can end the wait
+		return
+	}
+
 	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
 	if m.current().AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
@@ -307,6 +317,7 @@ func (m *Model) onPace(msg paceMsg) {
 			step.Request = debugger.Request{Command: grammar.Advance{Duration: slice}}
 			wait = sliceEvery
 		}
+		m.pace.step = now
 		m.do(step)
 		m.sendAfter(wait, msg)
 		return
@@ -318,8 +329,17 @@ func (m *Model) onPace(msg paceMsg) {
 	if isBorder := to.Events == m.scene.Last.Events() && to.Events < m.scene.End.Events(); isBorder { // the stop is not loaded yet
 		wait = frameEvery
 	}
-	if slice := m.pace.countdown.inPast(&m.scene, rate, to); watches && slice > 0 {
+
+	m.pace.step = now
+	_, isSilent := m.afterSilence()
+	isFar := time.Duration(to.In(m.scene.View.Timeline()).Now()-now.virtual) > max(wait, sliceEvery)
+	switch slice := m.pace.countdown.inPast(&m.scene, rate, to); {
+	case watches && slice > 0:
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
+	case isSilent:
+		m.pace.step = stepStart{}
+	case isFar && !m.pace.hurries() && !m.scene.Truncating: // the clock shows the wait
+		to, wait = m.cursor().AfterTime(sliceEvery), sliceEvery
 	}
 	if m.onward(to) {
 		m.sendAfter(wait, msg)
@@ -336,6 +356,7 @@ func (m *Model) runSlice(next paceMsg) {
 		m.sendAfter(frameEvery, next)
 		return
 	}
+	m.pace.step = stepStart{}
 	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
 	if m.current().AtPresent() {
@@ -354,12 +375,19 @@ func (m *Model) runSlice(next paceMsg) {
 	if far := c.AfterEvents(fastEvents); factor == 0 && far.Events > to.Events {
 		to = far
 	}
+
+	passed := time.Duration(to.In(c.Part).Now() - c.At.Now())
+	if stop, ok := m.afterSilence(); ok && stop.Events > to.Events {
+		to = stop
+		m.message.say("skipped " + human.Duration(stop.In(c.Part).Now()-c.At.Now()) + " in which nothing happened")
+	}
 	if !m.onward(to) {
 		return
 	}
-	wait := m.pace.slices.passed(time.Duration(to.In(c.Part).Now()-c.At.Now()), factor, began, m.clock.Now())
-	if factor == 0 {
-		wait = frameEvery
+
+	wait := m.pace.slices.passed(passed, factor, began, m.clock.Now())
+	if factor == 0 { // no factor may be faster
+		wait = min(frameEvery, passed/prompt.PaceMax)
 	}
 	m.sendAfter(wait, next)
 }

@@ -95,17 +95,17 @@ func TestIdleRunGoesOn(t *testing.T) {
 	c.keys("s").shows("nothing happened for a while")
 }
 
-// + and - go through steps, slow motion, real time and faster, also from a speed that was typed.
+// + and - go through steps or slow motion, real time and faster, also from a speed that was typed.
 func TestStoryLadder(t *testing.T) {
 	c := seven(t, 80, 24).keys("space")
-	for _, want := range []string{"8/s", "16/s", "32/s", "64/s", "0.01x", "0.1x", "0.5x", "1x", "2x", "10x", "100x"} {
+	for _, want := range []string{"16/s", "1x", "2x", "10x", "100x"} {
 		c.press("+")
 		c.shows("running " + want + " ")
 	}
 	c.press("space")
 	c.keys("+", "+").shows("pace: full speed")
 	c.keys("-").shows("pace: 100x of real time")
-	for line, want := range map[string][2]string{"pace 3x": {"2x", "10x"}, "pace 20": {"16/s", "32/s"}, "pace 0.001x": {"64/s", "0.01x"}, "pace 1": {"1/s", "2/s"}} {
+	for line, want := range map[string][2]string{"pace 3x": {"2x", "10x"}, "pace 20": {"16/s", "1x"}, "pace 0.001x": {"0.001x", "0.01x"}, "pace 1": {"1/s", "4/s"}} {
 		for i, key := range []string{"-", "+"} {
 			c.command(line)
 			c.keys(key).press("space")
@@ -152,7 +152,7 @@ func TestRecordingPlaysAtAFactor(t *testing.T) {
 	c.keys("space").shows("0.004000 s  playing 0.1x")
 	c.until(func() bool { return c.at().Now() > sm.Time(4*time.Millisecond) })
 	c.shows("0.008000 s")
-	c.press("+", "+", "+", "+", "+")
+	c.press("+", "+", "+", "+")
 	c.until(func() bool { return !c.running() })
 	c.shows("breakpoint 1")
 	c.command("delete 1")

@@ -93,6 +93,8 @@ func (m *Model) pressOnRecap(k *key) {
 			m.look()
 			m.runOrStop()
 		})
+	case k == runKey("R"):
+		m.playRow()
 	case k.has(onSelected):
 		m.goToRow(func() { m.press(k) })
 	case k.has(moves | acts | onRequest):
@@ -105,7 +107,7 @@ func (m *Model) pressOnRecap(k *key) {
 
 // recapKeys returns the keys for the last row of the recap.
 func (d *display) recapKeys(st *status) []hint {
-	all := st.withBranches([]hint{{"enter", "go there"}, {"space", "play from the start"}, hintFor("/")})
+	all := st.withBranches([]hint{{"enter", "go there"}, {"R", "play it"}, {"space", "play all"}, hintFor("/")})
 	if st.Part.Joined() {
 		all = append(all, hintFor("c"))
 	}

@@ -40,6 +40,11 @@ func isExposed(v replay.View, m replay.MachineView) bool {
 	return stake.Call.Known() && v.Client(stake.Call.Machine) == 0 && !stake.IsSafe(v)
 }
 
+// holdsScreen reports whether the screen stays on a request.
+func holdsScreen(v replay.View, request replay.MachineView) bool {
+	return isUnsettled(v, request) || hasFailed(v, request) || isExposed(v, request)
+}
+
 // isGuided reports whether the pages of a lesson or a scenario choose the subject. Their text is about it.
 func (m *Model) isGuided() bool {
 	w := m.walk()
@@ -58,7 +63,7 @@ func (m *Model) heldRequest() replay.MachineView {
 	if len(path) == 0 {
 		return replay.MachineView{}
 	}
-	if request := v.Of(path[0]); isUnsettled(v, request) || hasFailed(v, request) || isExposed(v, request) {
+	if request := v.Of(path[0]); holdsScreen(v, request) {
 		return request
 	}
 	return replay.MachineView{}
@@ -70,11 +75,10 @@ func (m *Model) staysOnRequest() bool { return m.heldRequest().Known() }
 // has moved on, unless that can still decide the request. from is the number of events before the command.
 func (m *Model) outranks(cmd grammar.Command, from int) bool {
 	request := m.heldRequest()
-	if !request.Known() {
-		return false
-	}
+	return request.Known() && outranks(request, cmd, m.scene.View.Timeline().At(from))
+}
 
-	before := m.scene.View.Timeline().At(from)
+func outranks(request replay.MachineView, cmd grammar.Command, before replay.View) bool {
 	_, isElect := cmd.(grammar.Elect)
 	isFault := grammar.VerbOf(cmd).Class == grammar.FaultClass || isElect
 	return isFault || pane.IsWrite(request) && isUnsettled(before, before.Of(request.Machine))

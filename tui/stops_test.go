@@ -183,9 +183,6 @@ func TestAllWaysShareTheirStops(t *testing.T) {
 				path := t.TempDir() + "/run.rsc"
 				live.command("save " + path)
 				replayed := replayCockpit(t, path, 120, 50).keys("esc", "end")
-				if write := live.subject(); facts.Is(write, catalog.Exec) { // else it shows the newest one
-					replayed.command("root " + write.Name())
-				}
 				replayed.retraces(frames)
 
 				if inTruncation > 0 {

@@ -70,10 +70,10 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 // A run continues by itself until you press space, and you can make it faster.
 func TestStoryPace(t *testing.T) {
 	c := seven(t, 80, 24)
-	c.keys("w", "x 1", "enter", "+", "+", "+", "space").shows("32/s")
+	c.keys("w", "x 1", "enter", "+", "space").shows("16/s")
 	began := c.run().Events()
 	c.until(func() bool { return c.run().Events() > began+20 })
-	for range ladder {
+	for range fastSpeeds {
 		c.press("+")
 	}
 	c.shows("max")

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"cmp"
+
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
@@ -23,6 +25,9 @@ type subjects struct {
 	awaited awaited
 	opened  int // number of events when the cockpit opened the cluster
 
+	lastCause    lastCause
+	cameWithJump bool // the user has chosen a moment, and only got the chosen one with it
+
 	unloaded sm.ID // the chosen one, if its load has been put off while the run grows; else 0
 }
 
@@ -38,6 +43,24 @@ func (u *subjects) wanted() sm.ID {
 type awaited struct {
 	kind   *sm.Kind // nil: nothing
 	events int      // of the run before the command
+}
+
+// in returns the awaited machine, or the zero view until it has begun. An election can fail, so the newest one stands in until one is won.
+func (a awaited) in(v replay.View) (_ replay.MachineView, isFinal bool) {
+	if a.kind == nil {
+		return replay.MachineView{}, false
+	}
+	w := v.Newest(a.kind, "")
+	if !w.Known() || w.BornEvent() < a.events {
+		return replay.MachineView{}, false
+	}
+
+	if leader := v.NewestLeader(); leader != "" && a.kind == catalog.Election {
+		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
+			return won, true
+		}
+	}
+	return w, a.kind != catalog.Election
 }
 
 // causes returns what a command has caused or will cause, nil if that is a request or nothing.
@@ -80,15 +103,11 @@ func isNoStart(reason string) bool {
 	return cause == catalog.CrashNoStart || cause == catalog.PanicAtStart
 }
 
-// await makes what a command has caused the subject, once it has begun. It reports whether it has selected that. An election
-// can fail, so the newest one is the subject until one is won.
+// await makes what a command has caused the subject, once it has begun. It reports whether it has selected that.
 func (u *subjects) await(s *pane.Scene) bool {
 	v, a := s.View, u.awaited
-	if a.kind == nil {
-		return false
-	}
-	w := v.Newest(a.kind, "")
-	if !w.Known() || w.BornEvent() < a.events {
+	w, isFinal := a.in(v)
+	if !w.Known() {
 		return false
 	}
 	if a.kind != catalog.Election {
@@ -97,10 +116,8 @@ func (u *subjects) await(s *pane.Scene) bool {
 	}
 	shown := v.Machine(u.chosen)
 	isRetry := shown.Known() && shown.BornEvent() >= a.events
-	if leader := v.NewestLeader(); leader != "" {
-		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
-			w, a = won, awaited{}
-		}
+	if isFinal {
+		a = awaited{}
 	}
 	movedOn := isRetry && (s.Node != "" || u.wantsOverview()) // the user's next key is for what they have selected since
 	selects := u.chosen != w.ID() && !movedOn
@@ -111,8 +128,8 @@ func (u *subjects) await(s *pane.Scene) bool {
 	return selects
 }
 
-// follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil.
-func (u *subjects) follow(s *pane.Scene, logs *story.Story) {
+// follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil. See Model.replayedSubject for replayed.
+func (u *subjects) follow(s *pane.Scene, logs *story.Story, replayed func() sm.ID) {
 	if s.Node != "" { // each life of a node is another machine
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
@@ -122,7 +139,7 @@ func (u *subjects) follow(s *pane.Scene, logs *story.Story) {
 	case s.View.Machine(u.chosen).Known():
 		id = u.chosen
 	default:
-		id = u.newest(s, logs)
+		id = cmp.Or(replayed(), u.newest(s, logs))
 	}
 	showSubject(s, id)
 }
@@ -170,6 +187,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 func (u *subjects) pick(s *pane.Scene, id sm.ID) {
 	u.closeRecap(s)
 	u.wish = wish{chosen: id}
+	u.cameWithJump = false
 	u.awaited = awaited{}
 	u.offered = offered{}
 	s.Choose(pane.Select{Machine: id})
@@ -208,7 +226,7 @@ func (m *Model) follow() {
 		return
 	}
 	m.followAwaited()
-	m.subjects().follow(&m.scene, m.display.logged.story)
+	m.subjects().follow(&m.scene, m.display.logged.story, m.replayedSubject)
 }
 
 // followCursor selects what the cursor of view 1 is on. The tree gives any part of its story a row. But the user can go back to before

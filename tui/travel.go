@@ -40,6 +40,7 @@ func (m *Model) take(t debugger.Trip) {
 	if t.Pick != 0 {
 		m.look()
 		m.display.pick(t.Pick)
+		m.subjects().cameWithJump = true
 	}
 	if t.Stop != nil {
 		m.look()
@@ -190,6 +191,9 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 			m.take(m.cursor().Visit(debugger.LoadAt(b.Whole().AtSeq, p.Seq), func() { gotoCommand(m, p, nothing) }))
 		case v.Seq() == p.Seq:
 			m.goToEvent(v.Events() - 1)
+			if maybeSeconds := p.Seq <= uint64(max(time.Duration(c.End.Now()), time.Minute)/time.Second); maybeSeconds {
+				m.message.say(fmt.Sprintf("event %d. For the time, type %[1]ds", p.Seq))
+			}
 		case p.Seq < b.Run().LastSeq():
 			m.jump(v.Events())
 			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
@@ -202,5 +206,6 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	case prompt.AtEnd:
 		m.moveTo(debugger.Moment{End: true})
 	}
+	m.whenLoaded(m.dropOldSubject)
 	then()
 }

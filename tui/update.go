@@ -63,6 +63,8 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.onClick(msg.Mouse())
 	case tea.MouseMotionMsg:
 		m.onDrag(msg.Mouse())
+	case tea.MouseReleaseMsg:
+		m.onRelease(msg.Mouse())
 	case tea.MouseWheelMsg:
 		m.onWheel(msg.Mouse())
 	case tea.BackgroundColorMsg:

@@ -96,7 +96,7 @@ func init() {
 			help: "show only the subject, or everything again"},
 		{name: "pace", args: "N | FACTORx | max",
 			do:   sets(prompt.ReadPace, paceCommand),
-			help: "run at N steps per second, or at a factor of real time, like 1x or 0.01x"},
+			help: "run at up to N steps per second, or at a factor of real time, like 1x or 0.01x"},
 		{name: "theme", args: "auto | dark | light | none", is: needsNoRun,
 			do:   sets(prompt.ReadTheme, themeCommand),
 			help: "change the colors"},

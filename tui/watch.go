@@ -180,6 +180,7 @@ func (w *watch) release() {
 // playsLoad reports whether a run would show the live view, now or later in a recording.
 func (m *Model) playsLoad() bool {
 	hasChosen := m.subjects().chosen != 0 || m.subjects().wantsOverview() // the live view does not replace the user's choice
+	hasChosen = hasChosen && m.display.page() != pageRecap
 	return m.scene.Traffic != nil || m.current().IsRecording() && !hasChosen && health.Steady(m.scene.Last)
 }
 

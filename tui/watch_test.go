@@ -101,7 +101,7 @@ func TestPaceSuitsLoad(t *testing.T) {
 	c.keys("home", "space").shows("playing 1x")
 	c.keys("space", "end").shows(liveTitle)
 	c.keys("g", "enter", "space").shows("playing 4/s")
-	c.keys("+", "space", "home", "space").shows("playing 8/s")
+	c.keys("+", "space", "home", "space").shows("playing 16/s")
 }
 
 func TestStoryCrashUnderLoad(t *testing.T) {

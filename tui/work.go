@@ -61,6 +61,7 @@ func (m *Model) do(j job) {
 	}
 	if !j.pace {
 		m.pace.slices = timeSlices{} // the command may make the cluster much busier
+		m.pace.step = stepStart{}
 	}
 	m.spawn(m.queue.start(m.ctx, j, task))
 	m.frames()

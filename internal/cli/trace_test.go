@@ -86,7 +86,7 @@ func TestDefaultRootOfTrace(t *testing.T) {
 
 	var follower, reads string
 	for line := range strings.Lines(string(text)) {
-		if strings.Contains(line, "7102") {
+		if !strings.Contains(line, " 007101 ") {
 			follower += line
 		}
 	}

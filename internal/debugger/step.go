@@ -68,11 +68,14 @@ func (c Cursor) Finish() Trip {
 	if !ok && !c.hasEnd() {
 		return c.follow(w.ID(), Cursor.Finish)
 	}
+	if ok {
+		events = c.pauseOf(w.Machine, events)
+	}
 	if ok && events <= c.At.Events() {
 		if !c.hasEnd() && c.Part.View().Outcome(w.Machine).Fate == replay.FateUndecided {
 			return c.beyond(1, nil, Cursor.Finish)
 		}
-		events = Ended(c.Part, w.Machine)
+		events = c.pauseOf(w.Machine, Ended(c.Part, w.Machine))
 	}
 
 	switch {

@@ -67,6 +67,24 @@ func (c Cursor) NextStop() Moment {
 	return Moment{Events: c.Part.Events()}
 }
 
+// beforeActions takes the end of an instant, and leaves out what the user did in it, unless the goal needs that. The live cluster
+// paused there, and the user's next write has the same time.
+func (c Cursor) beforeActions(end int, isGoal func(replay.View) bool) int {
+	v := c.Part.At(end)
+	if stop, ok := c.finder().Previous(v); ok && stop.At == v.Now() && isGoal(stop.In(c.Part)) {
+		return stop.To
+	}
+	return end
+}
+
+// pauseOf is beforeActions for an instant in which a machine has ended or got its fate.
+func (c Cursor) pauseOf(m *replay.Machine, end int) int {
+	return c.beforeActions(end, func(v replay.View) bool {
+		w := v.Of(m)
+		return w.Known() && !w.Open() && v.Outcome(m).Fate == c.Part.At(end).Outcome(m).Fate
+	})
+}
+
 // isEnd reports whether neither time nor another stop follows a stop.
 func (c Cursor) isEnd(stop stops.Stop) bool {
 	if stop.At < c.End.Now() || !c.hasEnd() {

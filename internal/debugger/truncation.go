@@ -15,7 +15,8 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Trip {
 	switch {
 	case !c.Present && isOver(c.Last):
 		end := facts.First(c.Last, c.At.Events(), isOver)
-		return c.Jump(c.Part.EndOfInstant(end.Events() - 1))
+		hasEnded := func(v replay.View) bool { return in.Awaited(v) == nil }
+		return c.Jump(c.beforeActions(c.Part.EndOfInstant(end.Events()-1), hasEnded))
 	case !c.hasEnd():
 		return c.beyond(1, nil, func(c Cursor) Trip { return c.FinishTruncation(in) })
 	}

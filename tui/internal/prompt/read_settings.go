@@ -12,15 +12,15 @@ import (
 
 // Pace is the speed of a run. At most one field is set. With none, the run is as fast as possible.
 type Pace struct {
-	PerSecond int     // steps per second of real time, up to paceMax
-	Factor    float64 // of real time, from FactorMin to paceMax
+	PerSecond int     // steps per second of real time, up to PaceMax
+	Factor    float64 // of real time, from FactorMin to PaceMax
 }
 
 // FactorMin is the slowest motion. The header's microseconds still change in every frame.
 const FactorMin = 0.0001
 
-// paceMax is the fastest pace with a number. Screens cannot show more.
-const paceMax = 1000
+// PaceMax is the fastest pace with a number. Screens cannot show more.
+const PaceMax = 1000
 
 // FormatFactor returns a factor of real time as you would type it: 0.01x.
 func FormatFactor(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) + "x" }
@@ -34,14 +34,14 @@ func ReadPace(r *grammar.Reader) Pace {
 		return Pace{}
 	}
 	r.OfferFree(w, words.Decimals)
-	if n, ok := words.ParseUint(w, 1, paceMax); ok {
+	if n, ok := words.ParseUint(w, 1, PaceMax); ok {
 		r.Take()
 		return Pace{PerSecond: int(n)}
 	}
 	number, isFactor := strings.CutSuffix(w.Text, "x")
 	factor, err := strconv.ParseFloat(number, 64)
-	if !isFactor || w.Quoted || err != nil || strings.Trim(number, words.Decimals) != "" || factor < FactorMin || factor > paceMax {
-		r.Fail(w, fmt.Sprintf("1 to %d steps per second, %s to %s of real time, or %s", paceMax, FormatFactor(FactorMin), FormatFactor(paceMax), maxWord))
+	if !isFactor || w.Quoted || err != nil || strings.Trim(number, words.Decimals) != "" || factor < FactorMin || factor > PaceMax {
+		r.Fail(w, fmt.Sprintf("1 to %d steps per second, %s to %s of real time, or %s", PaceMax, FormatFactor(FactorMin), FormatFactor(PaceMax), maxWord))
 	}
 	r.Take()
 	return Pace{Factor: factor}

@@ -1,0 +1,82 @@
+package tui
+
+import (
+	"cmp"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
+)
+
+// playable returns what R plays: the selected write, or else the write behind the subject, or else the subject. It can be the zero view.
+func playable(s *pane.Scene) replay.MachineView {
+	v := s.View
+	w := v.Machine(cmp.Or(s.Subject, s.Selected))
+	switch selected := s.Machine(); {
+	case pane.IsWrite(selected):
+		w = selected
+	case !w.Known(), facts.Is(w, catalog.Node), facts.Is(w, catalog.Replication): // these last for most of a run
+		return replay.MachineView{}
+	case facts.Is(w, catalog.Truncate): // it is only the last millisecond of the story
+		w = cmp.Or(firstVictim(v, w), w)
+	default:
+		w = cmp.Or(v.Writer(w.Machine), w)
+	}
+	return w
+}
+
+// firstVictim returns the oldest write whose entry a truncation has removed, or the zero view.
+func firstVictim(v replay.View, truncate replay.MachineView) (first replay.MachineView) {
+	for l := range truncate.EffectsBack {
+		if l.Role != catalog.Removes {
+			continue
+		}
+		if w := v.Writer(l.Machine); w.Known() && (!first.Known() || w.ID() < first.ID()) {
+			first = w
+		}
+	}
+	return first
+}
+
+// playAgainKey goes back to the start of the selected write, and plays until its end.
+func playAgainKey(m *Model) {
+	w := playable(&m.scene)
+	if !w.Known() {
+		m.message.say("no write is selected. To play from here, press space")
+		return
+	}
+
+	first := facts.FirstAttempt(m.scene.View, w.Machine)
+	start := debugger.Place{Events: first.BornEvent() + 1, Operation: first.ID()}
+	if m.scene.Subject == 0 { // backspace returns to the list
+		m.display.leave()
+	}
+	m.travel(m.cursor().ToPlace(start), func() {
+		m.look()
+		m.runOrStop()
+		m.pace.plays = start.Operation
+	})
+}
+
+// playRow plays the selected row of the recap. A fault or a note has only a moment, so the run plays on from there.
+func (m *Model) playRow() {
+	m.goToRow(func() {
+		if m.subjects().chosen != 0 && playable(&m.scene).Known() {
+			playAgainKey(m)
+			return
+		}
+		m.display.pick(0)
+		m.look()
+		m.runOrStop()
+	})
+}
+
+// isOver reports whether a machine has ended. A write also needs its final fate.
+func isOver(v replay.View, w replay.MachineView) bool {
+	if facts.Is(w, catalog.Exec) {
+		return facts.IsSettled(v, w.Machine)
+	}
+	return w.Known() && !w.Open()
+}

@@ -1,0 +1,125 @@
+package tui
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// In a live run, each command can change the subject. A replay applies the same rules to the recorded commands:
+//
+//	write leader set x 1    the write
+//	crash n1                still the write. If that had succeeded, the election takes over once it begins
+//	snapshot n2             the snapshot
+
+// lastCause finds the last command after a request that has caused another subject. Going forward, it reads each command once.
+type lastCause struct {
+	request sm.ID
+	read    int // the position at which it continues
+	all     []awaited
+}
+
+// subject returns what that command has caused by a moment, or the zero view. request is the newest one, and may be the zero view.
+func (c *lastCause) subject(v replay.View, request replay.MachineView) replay.MachineView {
+	if idOf(request) != c.request || v.Events() < c.read {
+		*c = lastCause{request: idOf(request)}
+	}
+	if request.Known() {
+		c.read = max(c.read, request.BornEvent())
+	}
+
+	t, commands := v.Timeline(), v.Commands()
+	first, _ := slices.BinarySearch(commands, uint32(max(c.read, t.FirstEvent())))
+	for _, event := range commands[first:] {
+		c.add(t, int(event))
+	}
+	c.read = v.Events()
+
+	for _, a := range slices.Backward(c.all) {
+		if w, _ := a.in(v); w.Known() {
+			return w
+		}
+	}
+	return replay.MachineView{}
+}
+
+// add reads the command at a position.
+func (c *lastCause) add(t *replay.Timeline, event int) {
+	cmd := recorded.At(t, event)
+	if cmd.Class.Passive() || !recorded.IsGiven(t, event) {
+		return
+	}
+
+	after := t.At(t.EndOfInstant(event))
+	kind := causes(cmd.Done(), after)
+	if kind == nil {
+		return
+	}
+
+	request := after.Machine(c.request)
+	keepsRequest := len(c.all) == 0 && holdsScreen(after, request) && outranks(request, cmd.Done(), t.At(event))
+	if !keepsRequest {
+		c.all = append(c.all, awaited{kind, event})
+	}
+}
+
+// replayedSubject returns the subject that commands gave the live run at this moment, or 0 if that is just the newest request.
+func (m *Model) replayedSubject() sm.ID {
+	v, b := m.scene.View, m.branch()
+	if !m.current().IsRecording() || m.isGuided() || len(v.Commands()) == 0 {
+		return 0
+	}
+
+	request := v.LastExec()
+	if caused := b.subjects.lastCause.subject(v, request); caused.Known() {
+		return caused.ID()
+	}
+
+	// A truncation can make several writes, or lose an older one.
+	m.followTruncation()
+	p := m.display.truncation
+	if p.Stage == 0 || p.Loaded || !request.Known() {
+		return 0
+	}
+
+	t := v.Timeline()
+	plan, _ := recorded.At(t, p.Event).Plan()
+	since := len(t.At(request.BornEvent()).Commands()) - len(t.At(p.Event+1).Commands())
+	if followsPlan := since > len(plan.Lines); followsPlan {
+		return 0
+	}
+	if first := v.Of(t.NextWrite(p.Event, 1)); first.Known() {
+		return first.ID()
+	}
+	return idOf(v.Machine(p.Call))
+}
+
+// subjectLingers is how long after its end a subject still says something about the moment.
+const subjectLingers = sm.Time(time.Second)
+
+// dropOldSubject follows a move to a time that the user has named. A subject that only came with an earlier jump stays behind, if
+// it is long over.
+func (m *Model) dropOldSubject() {
+	m.look()
+	u, v := m.subjects(), m.scene.View
+	w := v.Machine(u.chosen)
+	if !u.cameWithJump || !w.Known() || u.wantsOverview() {
+		return
+	}
+
+	ended := v.Timeline().At(debugger.Ended(v.Timeline(), w.Machine)).Now()
+	if facts.Is(w, catalog.Node) {
+		ended = w.Since()
+	} else if !isOver(v, w) {
+		return
+	}
+	if v.Now()-ended > subjectLingers {
+		m.display.pick(0)
+	}
+}
