@@ -125,8 +125,9 @@ func appendLine(b []byte, line []cell, p *Palette, ascii map[rune]byte) []byte {
 // Plain returns the screen as text without styles and without blanks at the ends of lines.
 func (g *Grid) Plain() string {
 	var b strings.Builder
+	var colorless Palette // too large to allocate for each row
 	for y := range g.h {
-		line := appendLine(nil, g.cells[y*g.w:(y+1)*g.w], &Palette{}, g.ASCII)
+		line := appendLine(nil, g.cells[y*g.w:(y+1)*g.w], &colorless, g.ASCII)
 		b.WriteString(strings.TrimRight(string(line), " "))
 		b.WriteByte('\n')
 	}
