@@ -31,6 +31,7 @@ type Journal struct {
 	course   *protocol.Course // nil unless a shadow runs the journal
 	progress *headway
 	isGuess  bool                 // the user may never act at its end, so it must not use up the trailer
+	inPlace  bool                 // the session appends to the run of past, and not to a branch of it
 	passes   func(cluster.Moment) // is told how far a repetition is, and may delay it; may be nil
 }
 

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync/atomic"
 
 	"raftscope/internal/base/memory"
+	"raftscope/internal/base/progress"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -13,39 +15,83 @@ import (
 
 // Stored is a run whose events come from a file. It needs no process until it continues.
 type Stored struct {
-	events *window.Roller
+	run    *window.Run
+	events *window.Roller // nil while they are only in the file
 	kinds  []sm.KindSpec
 }
 
 // ReadStored keeps the events that read passes to its argument. It fails with the error of read, or if memory or the disk is full.
 func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
 	events := SessionOptions{}.newRoller()
-	defer events.EndInstant()
 	if err := events.AddKinds(kinds); err != nil {
 		return nil, err
 	}
+	return fillStored(events, kinds, read)
+}
+
+// BranchStored is ReadStored for a run that shares the events of another one up to a view. read passes only the later ones.
+func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+	var guard memory.Guard
+	var copied atomic.Int64
+	reached := func(at sm.Time) error {
+		copied.Store(int64(at))
+		return guard.Check(0)
+	}
+
+	end := progress.Show(ctx, "reading the shared past", func() float64 { return float64(copied.Load()) / float64(max(1, past.Now())) })
+	events, err := window.Branch(ctx, past, window.BranchOptions{RollerOptions: SessionOptions{}.rolling(), Kinds: kinds, Reached: reached})
+	end()
+	if err != nil {
+		return nil, err
+	}
+	return fillStored(events, kinds, read)
+}
+
+// OpenStored returns the run of a recording, and reads nothing. end must have its last event. ok is false if only Resume can
+// continue it.
+func OpenStored(end *replay.Timeline, kinds []sm.KindSpec) (_ *Stored, ok bool) {
+	run := window.RunOf(end)
+	if !canContinue(end, kinds) || !run.Reopen(end) {
+		return nil, false
+	}
+	return &Stored{run: run, kinds: kinds}, true
+}
+
+func fillStored(events *window.Roller, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+	defer events.EndInstant()
 
 	var guard memory.Guard
 	err := read(func(batch []sm.Event) error { return cmp.Or(events.AppendPart(batch), events.Store(), guard.Check(0)) })
 	if err != nil {
 		return nil, err
 	}
-	return &Stored{events: events, kinds: kinds}, nil
+	return &Stored{run: events.Run(), events: events, kinds: kinds}, nil
 }
 
 // Timeline returns the timeline with the newest events.
-func (r *Stored) Timeline() *replay.Timeline { return r.events.Timeline() }
+func (r *Stored) Timeline() *replay.Timeline { return r.run.Newest() }
 
 // CanContinue reports whether the run has all its events, and knows the kinds and states of the events that a cluster would add.
-func (r *Stored) CanContinue() bool {
+func (r *Stored) CanContinue() bool { return canContinue(r.Timeline(), r.kinds) }
+
+func canContinue(end *replay.Timeline, kinds []sm.KindSpec) bool {
 	sameState := func(a, b sm.StateSpec) bool { return a.Name == b.Name }
 	sameKind := func(a, b sm.KindSpec) bool {
 		return a.Name == b.Name && slices.EqualFunc(a.States, b.States, sameState)
 	}
-	return slices.EqualFunc(r.kinds, KindSpecs(), sameKind) && Resumable(r.Timeline().View()) == nil
+	return slices.EqualFunc(kinds, KindSpecs(), sameKind) && Resumable(end.View()) == nil
 }
 
 // Continue returns a session that adds its events to the run. now is the time at which the run has ended. It fails like Resume.
 func (r *Stored) Continue(ctx context.Context, now sm.Time, opt SessionOptions) (*Session, error) {
-	return continueRun(ctx, r.events, now, opt)
+	if r.events != nil {
+		return continueRun(ctx, r.events, now, opt)
+	}
+
+	j, err := JournalOf(r.Timeline().View().Later(now))
+	if err != nil {
+		return nil, err
+	}
+	j.inPlace = true
+	return Resume(ctx, j, opt)
 }

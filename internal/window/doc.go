@@ -21,6 +21,8 @@
 //	|-- shared windows --|-- run-up --|-- checked again --|-- its own events
 //	                  keyframe    savepoint              fork
 //
+// A recording can grow again, as the same run: see reopen.go.
+//
 // The cluster's process has a roller too, which is often far behind. With [Roller.Skip], it borrows the past from the main process.
 //
 // [Open] and [OpenSource] are the only ways in which raftscope opens a run. A recording is held open as a [File], so nothing that

@@ -1,15 +1,21 @@
 package window
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"hash/maphash"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"slices"
+	"sync"
+	"sync/atomic"
 
 	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/userfile"
 	"raftscope/internal/base/wire"
 	"raftscope/replay/frames"
 )
@@ -19,6 +25,9 @@ import (
 type File struct {
 	handle *os.File
 	header wire.Header
+
+	securing sync.Mutex
+	private  atomic.Pointer[os.File] // the copy from Secure, or nil
 }
 
 // OpenFile opens a recording, but not its run: see [Open] for that. It fails like frames.OpenFile.
@@ -35,7 +44,55 @@ func fileOf(first *frames.File) *File {
 }
 
 // Close closes the file. A long run in it cannot load any more parts then.
-func (f *File) Close() error { return f.handle.Close() }
+func (f *File) Close() error {
+	if private := f.private.Load(); private != nil {
+		private.Close()
+	}
+	return f.handle.Close()
+}
+
+// contents returns the file to read from.
+func (f *File) contents() *os.File { return cmp.Or(f.private.Load(), f.handle) }
+
+// Secure copies the recording into a file without a name, and reads that from now on. Then even a program that writes into the
+// original, as cp does, takes nothing away. It fails like Frames, or if the cache has no room. Later calls do nothing.
+func (f *File) Secure() error {
+	f.securing.Lock()
+	defer f.securing.Unlock()
+	if f.private.Load() != nil {
+		return nil
+	}
+
+	private, err := fsutil.CreateNameless(userfile.Cache(""))
+	if err != nil {
+		return err
+	}
+	err = f.copyTo(private)
+	if err == nil {
+		_, err = f.Frames() // it may have been overwritten meanwhile
+	}
+	if err != nil {
+		return errors.Join(err, private.Close())
+	}
+
+	f.private.Store(private)
+	return nil
+}
+
+func (f *File) copyTo(w io.Writer) error {
+	_, err := io.Copy(w, io.NewSectionReader(f, 0, math.MaxInt64))
+	return err
+}
+
+var sumSeed = maphash.MakeSeed()
+
+// Sum returns a checksum of all bytes. Another process gets another one.
+func (f *File) Sum() (uint64, error) {
+	var hash maphash.Hash
+	hash.SetSeed(sumSeed)
+	err := f.copyTo(&hash)
+	return hash.Sum64(), err
+}
 
 // Path returns the name under which the file was opened. That may lead to another file by now.
 func (f *File) Path() string { return f.handle.Name() }
@@ -47,12 +104,12 @@ func (f *File) Header() wire.Header { return f.header }
 func (f *File) Stat() (fs.FileInfo, error) { return f.handle.Stat() }
 
 // ReadAt implements io.ReaderAt.
-func (f *File) ReadAt(b []byte, offset int64) (int, error) { return f.handle.ReadAt(b, offset) }
+func (f *File) ReadAt(b []byte, offset int64) (int, error) { return f.contents().ReadAt(b, offset) }
 
 // Frames returns a reader for one goroutine, which needs no closing. It fails with ErrStale if another program has written
 // something else into the file, as cp does.
 func (f *File) Frames() (*frames.File, error) {
-	r, err := frames.NewFile(f.handle)
+	r, err := frames.NewFile(f.contents())
 	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem {
 		return nil, err
 	}

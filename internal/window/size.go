@@ -56,3 +56,6 @@ func (s size) hasRunUp(from keyframe.Point, events int, at sm.Time) bool {
 	n := size(events - from.Events)
 	return n >= max(s, usualSize)/2 || n >= s/2 && at-from.At >= lookBack
 }
+
+// AreFew reports whether some events are a small part of a window. Even a cluster repeats them in a moment.
+func AreFew(events uint64) bool { return events <= uint64(sizeOf(0)/16) }

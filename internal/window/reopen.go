@@ -1,0 +1,48 @@
+package window
+
+import (
+	"slices"
+
+	"raftscope/replay"
+)
+
+// A file has no state of the rules, so its run can only grow after a roller has checked all events again. Readers need not wait
+// for that, and keep the same Run:
+//
+//	                 windows              newest timeline
+//	opened           1 2 3 4 in the file  none
+//	Run.Reopen       1 2 3   in the file  loaded from a keyframe
+//	Roller.TakeOver  1 2 3   in a spool   the roller's
+//
+// To them, the last step looks like any other replacement of a timeline.
+
+// Reopen makes the run of a recording look like one that still grows. end must come from End, and nobody else may use the run yet.
+// It reports false, and does nothing, if a roller would cut the run into windows of another size.
+func (r *Run) Reopen(end *replay.Timeline) bool {
+	s := r.now()
+	if s.newest != nil {
+		return true
+	}
+	if first := size(s.windows[0].To.Events); first < r.size || first >= 2*r.size {
+		return false
+	}
+
+	r.loadsAhead = false
+	r.growth = nil
+	r.change(func(s *state) {
+		s.windows = slices.Clip(s.windows[:len(s.windows)-1])
+		s.newest = end
+	})
+	return true
+}
+
+// TakeOver makes the roller append to a reopened run. The roller must come from Branch, at the end of that run.
+func (r *Roller) TakeOver(run *Run) {
+	place := r.now.Internal().Place()
+	place.Run = run
+	r.now.Internal().SetPlace(place)
+
+	own := r.run.now()
+	run.change(func(s *state) { *s = own })
+	r.run = run
+}
