@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 
 	"raftscope/internal/base/fsutil"
@@ -85,6 +86,9 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	c.marks = c.marksIn(ctx, work.Main().Run)
 	opt := c.From.Options(work)
 	fsutil.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
+	if len(work.Branches) > 1 {
+		standIn(c.Path + previous)
+	}
 
 	err := c.start(ctx, work, opt)
 	if errors.Is(err, errNotReused) {
@@ -98,6 +102,14 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	}
 	fsutil.Remove(c.Path + previous)
 	return nil
+}
+
+// standIn makes an empty old copy, unless there is one. The first copy of an opened file takes a while, and gets the notes and the
+// other branches last. After a kill, its beginning must not pass for the newest run, and hide the file that has everything.
+func standIn(old string) {
+	if file, err := os.OpenFile(old, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
+		file.Close()
+	}
 }
 
 // start writes a new file. If it fails, it leaves none: a part of the events, without the notes, would only take the room of other runs.
@@ -139,7 +151,12 @@ func (c *Copy) checkSize() error {
 }
 
 // RestoreBackup puts the last complete copy back at path, if a Copy was interrupted while it wrote another one.
-func RestoreBackup(path string) { fsutil.Rename(path+previous, path) }
+func RestoreBackup(path string) {
+	fsutil.Rename(path+previous, path)
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() == 0 { // see standIn
+		fsutil.Remove(path)
+	}
+}
 
 // Close closes the file. A later Update starts it again.
 func (c *Copy) Close() {

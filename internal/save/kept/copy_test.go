@@ -110,3 +110,26 @@ func TestFailedFirstCopyLeavesNoFile(t *testing.T) {
 		t.Errorf("got the error %v, and a file: %v", err, exists(c.Path))
 	}
 }
+
+func TestKillLeavesNoFirstCopyWithoutItsBranches(t *testing.T) {
+	dir := t.TempDir()
+	killed := filepath.Join(t.TempDir(), "killed")
+	path := filepath.Join(killed, "run.rsc")
+	c := newCopy(t, dir)
+	kill := func() error {
+		if !exists(c.Path) || exists(killed) {
+			return nil
+		}
+		return os.CopyFS(killed, os.DirFS(dir))
+	}
+
+	err := c.Update(interruption{t.Context(), kill}, savetest.Investigation(t, 2, "ab", "ac"))
+	if err != nil || !exists(path) {
+		t.Fatalf("nothing was interrupted: %v", err)
+	}
+
+	RestoreBackup(path)
+	if exists(path) {
+		t.Error("a part of the run counts as kept")
+	}
+}
