@@ -21,6 +21,8 @@ type branch struct {
 
 	stops stops.Finder
 
+	unreadable error // why the list of branches could not read it, or nil
+
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 	pageAtHit    bool           // a breakpoint has stopped the playback of a page, and the screen has stayed in the past
 
@@ -75,7 +77,7 @@ func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
 
 // activeRules returns the fault rules that are not cleared at the moment on the screen.
 func (b *branch) activeRules(shown replay.View) (out []debugger.Rule) {
-	if !b.of.AtPresent() {
+	if !b.of.AtPresent() || !b.of.HasReport() {
 		return b.rules.of(shown, b.of.RulesAt)
 	}
 	for _, r := range b.of.Report().Rules {

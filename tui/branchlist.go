@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"context"
+	"errors"
 	"fmt"
 
 	"raftscope/internal/base/human"
@@ -16,6 +18,9 @@ func (m *Model) listBranches() {
 	m.pace.on = false
 	parting := func(number int) string {
 		c, err := m.dbg.Compare(number)
+		if errors.Is(err, debugger.ErrUnread) {
+			return m.unreadText(number)
+		}
 		if err != nil {
 			return "This is the only branch. To start another one, go back with [ and act there, or undo with u."
 		}
@@ -31,7 +36,7 @@ func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth i
 	for _, b := range m.dbg.Children(below) {
 		rows = append(rows, dialog.Branch{
 			Number: b.Number(), Depth: depth, Here: b == m.current(),
-			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.End().Now(), 3),
+			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.Until(), 3),
 			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writesText(),
 			Unsaved: m.lacksRun(saved, b) || saved.LacksMarks(b) || saved.LacksNotes(b.Notes()),
 		})
@@ -42,6 +47,9 @@ func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth i
 
 // writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
 func (b *branch) writesText() string {
+	if b.of.Unread() {
+		return "not read yet"
+	}
 	if b.countWrites().Of == nil && b.allWrites.Err() == nil && b.allWrites.Result() != nil {
 		return b.allWrites.Result().String()
 	}
@@ -70,7 +78,8 @@ func (m *Model) scanBranches() (step pane.Step) {
 		return step
 	}
 
-	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return b.Whole().Long() }) {
+	step = m.readForList()
+	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() && b.Whole().Long() }) {
 		list.SetWrites(b.Number(), m.branches.of(b).writesText())
 		if step.Of == nil {
 			m.branches.startAtParent(b)
@@ -78,6 +87,40 @@ func (m *Model) scanBranches() (step pane.Step) {
 		}
 	}
 	return step
+}
+
+// readForList returns the step that reads the next unread branch, and fills in its row.
+func (m *Model) readForList() pane.Step {
+	unread := m.dbg.Those(func(b *debugger.Branch) bool { return b.Unread() && m.branches.of(b).unreadable == nil })
+	if len(unread) == 0 {
+		return pane.Step{}
+	}
+
+	b := m.branches.of(unread[0])
+	task := m.dbg.Read(b.of)
+	return pane.Step{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
+		commit := task(ctx)
+		return func() error {
+			_, b.unreadable = commit(false)
+			m.updateBranchList()
+			return nil
+		}
+	}}
+}
+
+// updateBranchList updates the list of branches, if that is open.
+func (m *Model) updateBranchList() {
+	if list, isOpen := m.display.dialogs.top().(*dialog.Branches); isOpen {
+		list.Set(m.branchRows(m.checked, nil, 0))
+	}
+}
+
+// unreadText says why the list cannot compare a branch with the current one.
+func (m *Model) unreadText(number int) string {
+	if b, err := m.dbg.Branch(number); err == nil && m.branches.of(b).unreadable != nil {
+		return human.Sentence(human.Capital(m.branches.of(b).unreadable.Error()))
+	}
+	return "Reading the branches. You can already choose one."
 }
 
 // branchName returns the current branch as the header of a screen shows it. It is empty if there is only one.
@@ -106,6 +149,16 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 		if m.message.fail(err) {
 			return
 		}
+
+		next := b // the one on the screen afterward
+		if c.Drop {
+			next = m.dbg.AfterDrop(b)
+		}
+		if next != nil && next.Unread() {
+			m.whenRead(func() { branchCommand(m, c, then) }, next)
+			return
+		}
+
 		if !c.Drop {
 			m.switchToEnd(b) // its past is mostly the one that the user has just seen
 			then()

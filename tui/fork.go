@@ -74,7 +74,7 @@ func (m *Model) undo(n int, then sequel) {
 
 // redo repeats the next action that was undone.
 func (m *Model) redo(then sequel) {
-	m.perform(goingBack(m.branches[m.current().Parent()]), m.dbg.Redo, then)
+	m.whenRead(func() { m.perform(goingBack(m.branches[m.current().Parent()]), m.dbg.Redo, then) }, m.dbg.Undone())
 }
 
 // fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.

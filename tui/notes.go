@@ -67,8 +67,11 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 	}
 	if m.dbg.BranchOf(note) != m.current() {
 		m.whenIdle(func() {
-			m.switchTo(m.dbg.BranchOf(note))
-			m.goToNote(note, then)
+			b := m.dbg.BranchOf(note)
+			m.whenRead(func() {
+				m.switchTo(b)
+				m.goToNote(note, then)
+			}, b)
 		})
 		return
 	}

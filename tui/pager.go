@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -182,7 +183,12 @@ func (m *Model) giveUp() {
 // followPart makes all parts of the cockpit let go of a timeline that the window has replaced.
 func (m *Model) followPart() {
 	old, t := m.paging.part, m.dbg.Window().Part()
-	if m.paging.part = t; t == old || !m.current().Whole().Long() {
+	m.paging.part = t
+	if t == old {
+		return
+	}
+	hasWoken := old != nil && window.SameRun(old, t) // nothing else replaces the timeline of a short run
+	if !hasWoken && !m.current().Whole().Long() {
 		return
 	}
 	m.display.move(t)

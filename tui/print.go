@@ -27,7 +27,7 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 	var out strings.Builder
 	b := m.current()
 	p := inspect.Printer{Target: m.src.Target, Pages: &m.scene.Pages.Repeater, Breaks: m.dbg.BreakpointStates(), Rules: b.Report().Rules, Narrow: narrow}
-	isPast := b.IsRecording() || v.Events() != b.Run().Events()
+	isPast := !b.HasReport() || v.Events() != b.Run().Events()
 	switch dead := b.Report().Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:
 		m.message.fail(pane.ErrNoTarget)

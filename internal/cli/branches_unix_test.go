@@ -191,3 +191,37 @@ func TestForgedFileHasChanged(t *testing.T) {
 		}
 	}
 }
+
+// A long run opens before its cluster has woken. If that fails, the status is the same as for a short one.
+func TestResumeFailsInTheBackground(t *testing.T) {
+	tier.Slow(t)
+	needsEqualRuns(t)
+	store, _ := os.ReadFile("../../testdata/stores/alpha.db")
+	t.Chdir(t.TempDir())
+	os.WriteFile("a.db", store, 0o600)
+	os.WriteFile("story.txt", []byte("cluster start=off\nforge n1 from=a.db\nstart all\nadvance 3s\n"), 0o600)
+	succeed(t, "run --record run.rsc story.txt")
+	os.Remove("a.db")
+
+	resume := func(window string) (status int, errs string, failure error) {
+		t.Setenv("RAFTSCOPE_WINDOW", window)
+		status, errs = onTerminal(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+			if task := debugger.New(src.Config).Wake(); task != nil {
+				_, failure = task(ctx)(false)
+			}
+			return nil
+		}, "resume", "run.rsc")
+		return status, errs, failure
+	}
+	check := func(says string) {
+		want, _, _ := resume("")
+		status, errs, failure := resume("200")
+		if failure == nil || status != want || !strings.Contains(errs, says) {
+			t.Errorf("got %v, status %d and %q, want status %d and %q", failure, status, errs, want, says)
+		}
+	}
+
+	check("They read a.db, which may have changed")
+	t.Setenv(datadir.Env, "nowhere")
+	check("nowhere")
+}

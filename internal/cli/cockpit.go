@@ -151,6 +151,7 @@ type liveRun struct {
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
+	journal *engine.Journal  // what start repeats, if that is all of a file; else nil
 	resumed *replay.Timeline // the recording that it continues from the middle, or nil
 	saved   debugger.Restoration
 	file    *save.File // that it continues, or nil
@@ -174,6 +175,12 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file
+	if run.journal != nil {
+		if process := run.saved.Dormant(all, run.journal); process != nil {
+			return p.showDormant(ctx, all, process, run)
+		}
+	}
+
 	session, notice, err := run.begin(ctx, all.SessionOptions())
 	if err != nil {
 		return err
@@ -196,6 +203,26 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		Notice: sentences(append(run.saved.Problems(), run.notice, notice)...), FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: source.RaftChanges(),
 	})
+}
+
+// showDormant shows a resumed run while its cluster wakes. If that fails, the cockpit stays open, and the error is a notWoken.
+func (p *cockpit) showDormant(ctx context.Context, all *debugger.Pool, process debugger.Process, run liveRun) error {
+	shown, done := showStages(ctx, p.s.err, "running the commands of the other branches again")
+	run.saved.Continue(shown, all)
+	done()
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+
+	err := p.showBranches(ctx, all, tui.Source{
+		Config: debugger.Config{Timeline: run.journal.Past().Timeline(), Process: process, Saved: run.saved, Return: true},
+		Notice: sentences(append(run.saved.Problems(), run.notice)...),
+		Name:   run.name, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
+	})
+	if why := all.WakeError(); err == nil && why != nil {
+		return notWoken{why}
+	}
+	return err
 }
 
 // prepare runs the commands before the cockpit opens. If one fails, the cockpit shows that.

@@ -171,7 +171,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
 	if file != nil {
-		if src.Saved, err = p.readSaved(ctx, file, l, src.Follow); err != nil {
+		if src.Saved, err = p.readSaved(ctx, file, l, src.Config); err != nil {
 			return err
 		}
 		outside.others = src.Saved.Runs()
@@ -194,10 +194,10 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	return err
 }
 
-// readSaved returns the investigation of a recording. If that has other branches, it reads all of the recording first, because
-// they fork from its events.
-func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Reader, follow bool) (saved debugger.Restoration, err error) {
-	if follow && !file.Complete() { // reading it would never end
+// readSaved returns the investigation of a recording. If that has other branches and no index, it reads all of the recording
+// first, because they fork from its events.
+func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Reader, c debugger.Config) (saved debugger.Restoration, err error) {
+	if c.Follow && !file.Complete() { // reading it would never end
 		if v := file.Investigation; len(v.Branches) > 0 {
 			saved.Investigation = v.Only(v.Recorded)
 		}
@@ -207,10 +207,16 @@ func (p *cockpit) readSaved(ctx context.Context, file *save.File, l *window.Read
 	ctx, done := showStages(ctx, p.s.err, "reading the branches")
 	defer done()
 
+	if mayGrow := !file.Complete(); mayGrow && len(file.Investigation.Branches) > 1 { // saved.Read may switch to a copy of it
+		l.Read(ctx)
+	}
 	if err := saved.Read(ctx, file); err != nil {
 		return saved, err
 	}
-	if len(saved.Runs()) > 0 {
+	if c.Return {
+		saved.Require(ctx, saved.Current)
+	}
+	if saved.Others() > 0 {
 		l.Read(ctx) // the cockpit continues this, and shows its error
 	}
 	return saved, ctx.Err()
@@ -293,7 +299,7 @@ func savedNotice(file *save.File, shown *debugger.Restoration, in *runFiles) str
 	if n := len(shown.Notes()); n > 0 {
 		all = append(all, "this recording has "+human.Count(n, "note")+". Press ) for the next one, or type :notes")
 	}
-	if n := len(shown.Runs()); n > 0 {
+	if n := shown.Others(); n > 0 {
 		all = append(all, fmt.Sprintf("press | to see its %d branches", 1+n))
 	}
 

@@ -88,6 +88,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 	}
 	p.resumes = true
 
+	holdsWork := isKept(paths[0]) || r != nil && r.isDamagedInvestigation()
 	if err == nil {
 		err = s.allow(ctx, p.term, run.reach)
 	}
@@ -97,10 +98,18 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 		err = p.showLive(ctx, run)
 	}
 
+	// For any other file, replay is the better command, and shows as much.
+	hasWork := errors.Is(err, engine.ErrDiverged) || holdsWork
+	if _, wasShown := errors.AsType[notWoken](err); wasShown {
+		if !hasWork {
+			return fmt.Errorf("%s: %w", paths[0], err)
+		}
+		say(s.err, "%s cannot continue live: %s", paths[0], human.OneLine(err))
+		return nil
+	}
+
 	why, opens := errors.AsType[notLive](err)
 	wantsOnlyItsWork := f.at == "" && f.record.Path == "" && ctx.Err() == nil
-	// For any other file, replay is the better command, and shows as much.
-	hasWork := errors.Is(err, engine.ErrDiverged) || isKept(paths[0]) || r != nil && r.isDamagedInvestigation()
 	if !opens || !wantsOnlyItsWork || !hasWork {
 		return err
 	}
@@ -131,6 +140,11 @@ type notLive struct{ error }
 
 func (e notLive) Unwrap() error { return e.error }
 
+// notWoken is notLive for a recording that the cockpit has shown already.
+type notWoken struct{ error }
+
+func (e notWoken) Unwrap() error { return e.error }
+
 // resumed returns the run that continues a recording.
 func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err error) {
 	path, at := r.in.String(), r.at
@@ -155,6 +169,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 	switch {
 	case file == nil:
 	case at == "":
+		run.journal = j
 		if err := run.readBranches(ctx, warn); err != nil {
 			return liveRun{}, err
 		}
@@ -172,10 +187,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
 			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.Explain(err)})
 		}
-		if excuse := from.Excuse(); excuse != "" {
-			notice = excuse + ". Its commands still give the same events"
-		}
-		return s, notice, nil
+		return s, from.Repeated(), nil
 	}
 	return run, nil
 }
@@ -192,7 +204,7 @@ func (r *recording) damageNotice(file *save.File) string {
 	return sentences(all...)
 }
 
-// readBranches reads the other branches of the run's file, and adds the files that they need to its reach.
+// readBranches opens the other branches of the run's file, and adds the files that they need to its reach.
 func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
 	ctx, done := showStages(ctx, warn, "reading the other branches")
 	defer done()
@@ -200,6 +212,7 @@ func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
 	if err := run.saved.Read(ctx, run.file); err != nil {
 		return err
 	}
+	run.saved.Require(ctx, run.saved.Current)
 
 	for _, end := range run.saved.Runs() {
 		run.reach.addRecorded(ctx, end, 0)

@@ -104,7 +104,12 @@ func (b *Branch) RulesAt(v replay.View) (rules []Rule) {
 }
 
 // BeganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
+// It is empty until both are read.
 func (b *Branch) BeganWith(name string) string {
+	if b.Unread() || b.parent != nil && b.parent.Unread() {
+		return ""
+	}
+
 	own, all := b.actionsAfter(b.shared, 1), b.run.View().Commands()
 	switch {
 	case b.IsRecording() && (b.stored.Cluster == nil || b.parent == nil):

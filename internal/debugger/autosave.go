@@ -58,7 +58,7 @@ func (s *Saver) OnAutosaveChange(wake func()) {
 func (s *Saver) finish(c *kept.Copy, exit kept.Exit) kept.Exit {
 	defer c.Close()
 	work, changed := s.work.newest()
-	hasCluster := slices.ContainsFunc(work.Branches, func(b save.Branch) bool { return b.HasRun() && !b.Recording })
+	hasCluster := slices.ContainsFunc(work.Branches, func(b save.Branch) bool { return b.HasEvents() && !b.Recording })
 	onlyRecordings := len(work.Branches) > 0 && !hasCluster
 	crashedLive := exit == kept.Crashed && hasCluster
 	switch {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync/atomic"
 
 	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/grammar/notes"
@@ -20,6 +21,8 @@ import (
 type Branch struct {
 	number int              // unique, and higher than that of parent
 	run    *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
+	unread *unread          // not nil while run is nil
+	serial int64            // see save.Branch.Serial
 	report Report           // the newest one; zero for a recording
 	moment Moment           // only moveTo changes it
 	focus  save.Focus
@@ -32,11 +35,12 @@ type Branch struct {
 	given    int        // how many of its events need no saving, because the command line gives them again
 	newMarks int        // how many of the last marks are in no file
 
-	process Process // nil for a recording
-	shared  int     // its first events that are equal to those of parent. Neither has fewer
-	undone  bool    // it began with an undo, so parent has an action after the shared events
-	again   int     // the page of a scenario that it starts again, from 1; 0: none
-	onTrial bool    // it was started for a command that has not run yet. If that is refused, it is taken back
+	process    Process // nil for a recording
+	unreported bool    // see HasReport
+	shared     int     // its first events that are equal to those of parent. Neither has fewer
+	undone     bool    // it began with an undo, so parent has an action after the shared events
+	again      int     // the page of a scenario that it starts again, from 1; 0: none
+	onTrial    bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
 	misfits []save.Misfit // one for each With in its ancestry that made another experiment
 	unseen  stretch       // the events whose commands ran elsewhere, so that refusals may lack some
@@ -49,9 +53,11 @@ type Branch struct {
 	lastAction lastAction
 }
 
+var serials atomic.Int64
+
 // newBranch returns a root that stands at the end of a run. The process of a recording is nil.
 func newBranch(number int, run *replay.Timeline, p Process) *Branch {
-	b := &Branch{number: number, run: run, process: p, moment: Moment{End: true}}
+	b := &Branch{number: number, serial: serials.Add(1), run: run, process: p, moment: Moment{End: true}}
 	if p != nil {
 		b.report = p.State()
 	}
@@ -93,6 +99,12 @@ func (b *Branch) moveTo(to Moment) { b.moment = to }
 
 // IsRecording reports whether the branch has no cluster.
 func (b *Branch) IsRecording() bool { return b.process == nil }
+
+// becomeRecording ends the hope for a cluster. The branch keeps everything else.
+func (b *Branch) becomeRecording() {
+	b.process = nil
+	b.report = Report{At: b.report.At}
+}
 
 // followRun takes the newest timeline of a long run, so that the old one can leave the memory.
 func (b *Branch) followRun() { b.run = cmp.Or(b.Whole().Newest(), b.run) }
@@ -156,7 +168,12 @@ func (b *Branch) outlineUpTo(end replay.View) *overview.Outline {
 	if !b.Whole().Long() {
 		return nil
 	}
-	for _, w := range b.Whole().Windows()[b.outline.Parts():] {
+
+	windows := b.Whole().Windows()
+	if len(windows) < b.outline.Parts() { // the index of its file had more
+		b.outline = overview.Outline{}
+	}
+	for _, w := range windows[b.outline.Parts():] {
 		b.outline.Add(w.Overview, w.To)
 	}
 	b.outline.Read(end)
@@ -164,7 +181,7 @@ func (b *Branch) outlineUpTo(end replay.View) *overview.Outline {
 }
 
 // empty reports whether a branch is only a moment of its parent, so that nothing is lost without it.
-func (b *Branch) empty() bool { return b.parent != nil && b.run.Events() == b.shared }
+func (b *Branch) empty() bool { return b.parent != nil && b.Events() == b.shared }
 
 // Seed returns the seed of its cluster, or else the given one.
 func (b *Branch) Seed(otherwise uint64) uint64 {
@@ -176,14 +193,27 @@ func (b *Branch) Seed(otherwise uint64) uint64 {
 
 // sharedWith returns a number of events that two branches are known to have in common.
 func (b *Branch) sharedWith(other *Branch) int {
-	for up, n := b, b.run.Events(); up != nil; up, n = up.parent, min(n, up.shared) {
-		for down, k := other, other.run.Events(); down != nil; down, k = down.parent, min(k, down.shared) {
-			if up == down {
-				return min(n, k)
-			}
+	events, _ := b.partingWith(other)
+	return events
+}
+
+// partingWith is sharedWith, and also returns the time of the first fork between them.
+func (b *Branch) partingWith(other *Branch) (events int, at sm.Time) {
+	events = min(b.Events(), other.Events())
+	at = min(b.Until(), other.Until())
+	for b != other {
+		if b.number < other.number { // a parent has a lower number than its children
+			b, other = other, b
 		}
+		if b.parent == nil {
+			return 0, 0
+		}
+
+		events = min(events, b.shared)
+		at = min(at, b.began)
+		b = b.parent
 	}
-	return 0
+	return events, at
 }
 
 // Live reports whether there is a running cluster.
@@ -197,5 +227,7 @@ func (b *Branch) OnWallClock() bool { return b.process != nil && b.run.WallClock
 
 // named returns the run for a comparison.
 func (b *Branch) named() rundiff.Run {
-	return rundiff.Run{Name: fmt.Sprintf("branch %d", b.number), View: b.End()}
+	return rundiff.Run{Name: b.name(), View: b.End()}
 }
+
+func (b *Branch) name() string { return fmt.Sprintf("branch %d", b.number) }

@@ -71,7 +71,7 @@ func (d *Debugger) nextNumber() int {
 	return last + 1
 }
 
-// Switch makes a branch the current one, as the user left it. An empty branch ends when the user leaves it.
+// Switch makes a branch the current one, as the user left it. It must be read. An empty branch ends when the user leaves it.
 func (d *Debugger) Switch(to *Branch) {
 	if d.current == to {
 		return
@@ -97,15 +97,29 @@ func (d *Debugger) Drop(b *Branch) (save.Inventory, error) {
 	if len(d.branches) == 1 {
 		return save.Inventory{}, errors.New("this is the only branch, so it cannot be dropped")
 	}
-	if b == d.current {
-		d.Switch(d.relative())
+	next := d.AfterDrop(b)
+	if next.Unread() {
+		return save.Inventory{}, ErrUnread
 	}
+
+	d.Switch(next)
 	d.remove(b)
 	return save.Inventory{Branches: []int{b.number}, Notes: b.notes.Without(d.Notes()...)}, nil
 }
 
-// relative returns the parent of the current branch, or else the newest other one.
-func (d *Debugger) relative() *Branch {
+// AfterDrop returns the branch that is the current one once another one is dropped, or nil if none would be left.
+func (d *Debugger) AfterDrop(b *Branch) *Branch {
+	if b == d.current {
+		return d.Relative()
+	}
+	return d.current
+}
+
+// Relative returns the parent of the current branch, or else the newest other one, or nil.
+func (d *Debugger) Relative() *Branch {
 	others := d.Those(func(b *Branch) bool { return b != d.current })
+	if len(others) == 0 {
+		return nil
+	}
 	return cmp.Or(d.current.parent, others[len(others)-1])
 }

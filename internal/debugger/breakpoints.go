@@ -134,23 +134,23 @@ func (k *Breakpoints) originals(copies []breaks.State, muted []int) (positions [
 
 // mirroredIn reports whether the process of a branch has the same list as an author, even with the same numbers.
 func (k *Breakpoints) mirroredIn(b *Branch, by Author) bool {
-	return slices.EqualFunc(k.seenBy(by), b.report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
+	return b.HasReport() && slices.EqualFunc(k.seenBy(by), b.report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
 }
 
 // insertions returns the commands that bring the copies in a branch's process up to date. A breakpoint on a node that the branch
 // lacks is pending until that is added.
-func (k *Breakpoints) insertions(b *Branch, muted []int) (commands []grammar.Command) {
-	inserted := k.originals(b.report.Breaks, muted)
+func (k *Breakpoints) insertions(copies []breaks.State, run *replay.Timeline, muted []int) (commands []grammar.Command) {
+	inserted := k.originals(copies, muted)
 	for i, original := range inserted {
 		if original < 0 {
-			commands = append(commands, grammar.Delete{N: b.report.Breaks[i].N})
+			commands = append(commands, grammar.Delete{N: copies[i].N})
 		}
 	}
 	for i, one := range k.List() {
 		if one.Disabled || slices.Contains(muted, one.N) || slices.Contains(inserted, i) {
 			continue
 		}
-		if _, err := cond.Parse(1, one.Cond.String(), b.run.Scope()); err == nil {
+		if _, err := cond.Parse(1, one.Cond.String(), run.Scope()); err == nil {
 			commands = append(commands, grammar.Break{Cond: one.Cond, Once: one.Once, Ignore: one.Ignore})
 		}
 	}

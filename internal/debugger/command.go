@@ -83,7 +83,18 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 	commands, said, err := d.commandsFor(r)
 	p, whole, report := b.process, b.Whole(), b.report
 	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
+	unreported := b.unreported
+	var first firstCommand
+	if unreported && len(commands) > 0 {
+		first = d.firstCommand(r)
+	}
+
 	return func(ctx context.Context) Commit {
+		if first != nil {
+			commands, report = first(ctx)
+			unreported = commands == nil
+		}
+
 		from, copies := whole.Newest().Events(), report.Breaks
 		for _, c := range commands {
 			from, copies = whole.Newest().Events(), report.Breaks
@@ -100,10 +111,31 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 				result.Hit = d.countHits(b, copies, r.By)
 				d.breakpoints.spend(result.Hit)
 			}
+			b.unreported = unreported
+			b.takeFirstReport()
 			d.endTrial(b, from)
 			return said, nil
 		}
 	}, d.withOtherVerb(r.Command, err)
+}
+
+// firstCommand waits for a waking cluster, because only that knows which breakpoints it has. It then returns what commandsFor
+// would, and the cluster's report. If it fails, there are no commands, and the report says why.
+type firstCommand func(context.Context) ([]grammar.Command, Report)
+
+func (d *Debugger) firstCommand(r Request) firstCommand {
+	p := d.current.process.(*dormant)
+	muted := d.breakpoints.mutedFor(r.By)
+	var list Breakpoints // the task's own copy
+	list.Replace(d.breakpoints.List())
+
+	return func(ctx context.Context) ([]grammar.Command, Report) {
+		report, ok := p.await(ctx)
+		if !ok {
+			return nil, report
+		}
+		return append(list.insertions(report.Breaks, p.events.Timeline(), muted), r.Command), report
+	}
 }
 
 // withOtherVerb adds a hint to an error of clear or delete if the number is in the other one's list. Delve clears breakpoints.
@@ -128,7 +160,7 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said string, err error) {
 	b, list := d.current, &d.breakpoints
 	if !grammar.AboutBreakpoints(r.Command) {
-		return append(list.insertions(b, list.mutedFor(r.By)), r.Command), "", nil
+		return append(list.insertions(b.report.Breaks, b.run, list.mutedFor(r.By)), r.Command), "", nil
 	}
 
 	if r.By != ByReader && list.mirroredIn(b, r.By) { // the pages of a scenario must give the same events as a run of its file

@@ -31,7 +31,10 @@ func (d *Debugger) Compare(number int) (Comparison, error) {
 	case len(d.branches) == 1:
 		return Comparison{}, ErrOneBranch
 	case a == b:
-		a = d.relative()
+		a = d.Relative()
+	}
+	if a.Unread() {
+		return Comparison{}, ErrUnread
 	}
 	if a.number > b.number {
 		a, b = b, a

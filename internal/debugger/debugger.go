@@ -30,7 +30,7 @@ type Config struct {
 	Return bool // also restore the view, the current branch and the moments
 }
 
-// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time.
+// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time, besides those of Read and Wake.
 type Debugger struct {
 	branches    []*Branch // by number. There are 1 to save.BranchesMax
 	current     *Branch   // one of branches. No other one is empty
@@ -72,6 +72,7 @@ func New(c Config) *Debugger {
 		b = d.add(newBranch(1, c.Timeline, c.Process))
 	}
 	b.unseen.to = b.run.Events()
+	_, b.unreported = c.Process.(*dormant)
 	if b.IsRecording() {
 		b.unseen.to = math.MaxInt
 		b.moveTo(Moment{End: c.Follow})

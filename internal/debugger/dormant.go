@@ -2,6 +2,7 @@ package debugger
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync/atomic"
 
@@ -11,10 +12,11 @@ import (
 	"raftscope/sm"
 )
 
-// dormant is the Process of a branch whose events come from a file. It starts a cluster for the first command.
+// dormant is the Process of a branch whose events come from a file. It starts a cluster for the first command, unless
+// [Debugger.Wake] has done so.
 type dormant struct {
 	pool   *Pool
-	events *engine.Stored
+	events *engine.Stored // nil while the branch is unread
 	number int
 	origin Origin // of the file
 	stored Report // as the branch's last process has left it
@@ -29,13 +31,21 @@ func newDormant(pool *Pool, events *engine.Stored, b save.Branch, origin Origin)
 
 // Do implements Process.
 func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
-	if err := d.wake(ctx); err != nil {
-		r := d.stored
-		r.Err = plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err)))
-		r.Interrupted = ctx.Err() != nil
+	if r, ok := d.await(ctx); !ok {
 		return r
 	}
 	return d.awake.Load().Do(ctx, cmd)
+}
+
+// await returns the report of its cluster, once that runs. Otherwise the report says why it does not.
+func (d *dormant) await(ctx context.Context) (r Report, ok bool) {
+	if err := d.wake(ctx); err != nil {
+		r = d.stored
+		r.Err = plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err)))
+		r.Interrupted = ctx.Err() != nil
+		return r, false
+	}
+	return d.State(), true
 }
 
 func (d *dormant) wake(ctx context.Context) error {
@@ -43,6 +53,20 @@ func (d *dormant) wake(ctx context.Context) error {
 		return nil
 	}
 
+	w := d.pool.waking.Load()
+	if !w.isOf(d) {
+		d.pool.awaitCheckpoints(ctx, d.stored.At)
+		return d.start(ctx)
+	}
+
+	err := w.await(ctx)
+	if err == nil || ctx.Err() != nil || errors.Is(err, engine.ErrDiverged) {
+		return err
+	}
+	return d.start(ctx) // the cause may have passed, like a full disk
+}
+
+func (d *dormant) start(ctx context.Context) error {
 	s, err := d.events.Continue(ctx, d.stored.At, d.pool.SessionOptions())
 	if err != nil {
 		return err

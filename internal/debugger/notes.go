@@ -22,9 +22,18 @@ func (d *Debugger) Notes() (all notes.List) {
 // spreadNotes gives the notes of a branch to the others that have their moments.
 func (d *Debugger) spreadNotes(from *Branch) {
 	for _, b := range d.branches {
-		parting := notes.Moment{Seq: b.run.At(b.sharedWith(from)).Seq(), At: b.End().Now()}
-		b.notes = b.notes.With(from.notes.Until(notes.MomentOf(parting.In(b.End())))...)
+		b.notes = b.notes.With(from.notes.Until(b.lastMomentWith(from))...)
 	}
+}
+
+// lastMomentWith returns the last moment that a branch has in common with another one.
+func (b *Branch) lastMomentWith(other *Branch) notes.Moment {
+	if b.Unread() {
+		return b.momentAt(b.partingWith(other))
+	}
+
+	parting := notes.Moment{Seq: b.run.At(b.sharedWith(other)).Seq(), At: b.End().Now()}
+	return notes.MomentOf(parting.In(b.End()))
 }
 
 // AddNote puts a note on a moment of the current branch. It belongs to every branch that has this moment.

@@ -46,6 +46,14 @@ func (o Origin) Excuse() string {
 	return ""
 }
 
+// Repeated returns what to tell the user once the run has repeated, or "" if that was to be expected.
+func (o Origin) Repeated() string {
+	if excuse := o.Excuse(); excuse != "" {
+		return excuse + ". Its commands still give the same events"
+	}
+	return ""
+}
+
 // otherBuild says how a recording's program differs from ours, or returns "". It only names what changes a run. All other
 // differences, like those of bbolt, are just another build.
 func otherBuild(theirs, ours map[string]string) string {

@@ -45,6 +45,7 @@ type Pool struct {
 	first   *File // the recording of the cluster from Adopt, or nil
 
 	warning atomic.Pointer[string] // see TakeWarning
+	waking  atomic.Pointer[waking] // nil before Debugger.Wake
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -150,6 +151,9 @@ func (p *Pool) Branch(ctx context.Context, at replay.View, number int) (*replay.
 	if err := p.opt.Refuse(at); err != nil {
 		return nil, nil, err
 	}
+
+	p.secureOpened()
+	p.awaitCheckpoints(ctx, at.Now())
 	s, err := p.ahead.Resume(ctx, at)
 	if err != nil {
 		return nil, nil, plainError(fmt.Errorf("cannot go back: %w", p.opt.Origin.Explain(err)))
@@ -178,6 +182,10 @@ func (p *Pool) journal(at replay.View) (*engine.Journal, error) {
 
 // Drop stops a cluster. The branch's recording stays.
 func (p *Pool) Drop(dropped Process) {
+	if w := p.waking.Load(); w.isOf(dropped) {
+		w.cancel()
+	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if i := slices.Index(p.all, clusterIn(dropped)); i >= 0 {
@@ -222,6 +230,7 @@ func (p *Pool) Death() *Death {
 
 // Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
 func (p *Pool) Close() error {
+	p.stopWaking()
 	work, _ := p.work.newest()
 	p.mu.Lock()
 	for _, c := range p.all {

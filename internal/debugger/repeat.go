@@ -23,7 +23,7 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 	from, old, number := d.current, d.current.named(), d.nextNumber()
 	typed, staysOpen := slices.Clone(from.typed), !from.empty()
 	if !staysOpen { // it gives its number to the new one
-		old.Name = from.parent.named().Name
+		old.Name = from.parent.name()
 	}
 	return func(ctx context.Context) Commit {
 		b, err := d.pool.repeat(ctx, old.View, options, number, typed...)
@@ -71,6 +71,7 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 	if err != nil {
 		return nil, err
 	}
+	p.secureOpened()
 	v := j.With(with, typed...)
 	s, err := v.Run(ctx, p.SessionOptions())
 	if err != nil {

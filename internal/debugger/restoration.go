@@ -4,29 +4,33 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 // Restoration is a saved investigation on its way into a Debugger. A branch that fails does not keep the others from opening.
 //
-// [Restoration.Read] gives the branches their events, and runs nothing. That is enough to look at them, as recordings. After
-// [Restoration.Continue], the user can also act at their ends.
+// [Restoration.Read] gives the branches their events or leaves them unread, and runs nothing. That is enough to look at them, as
+// recordings. After [Restoration.Continue], the user can also act at their ends.
 type Restoration struct {
 	save.Investigation
 
 	file       *save.File // nil unless the investigation is all that a file has
 	unreadable error      // why the file's branches could not be read, or nil
+	secure     bool       // the file is intact, and nobody can change what is read from it
 	others     map[int]*otherBranch
 }
 
 // otherBranch is a branch besides the recorded one.
 type otherBranch struct {
+	unread  bool           // it has nothing but its process: see unread.go
 	events  *engine.Stored // nil if the file has none that are intact
 	lost    uint64         // how many of its events are not among these
 	journal *Journal       // nil unless the branch needs its commands, and they are intact
@@ -37,25 +41,55 @@ type otherBranch struct {
 // ErrNotRun means that a file only has the commands of a branch, and that nobody has run them.
 var ErrNotRun = errors.New("the file only has its commands")
 
-// Read takes the investigation of a file, with the events of all other branches. It only fails if ctx ends.
+// Read takes the investigation of a file, and reads the other branches if that is quick or cannot wait. It only fails if ctx ends.
 func (r *Restoration) Read(ctx context.Context, file *save.File) error {
 	r.unreadable = file.ReadBranches()
 	r.Investigation = file.Investigation.Clone()
 	r.file = file
 	r.others = map[int]*otherBranch{}
 
-	for i, b := range r.Branches {
-		if b.Number == r.Recorded {
-			continue
+	var events uint64
+	for _, b := range r.Branches {
+		if b.Number != r.Recorded {
+			r.others[b.Number] = &otherBranch{unread: true}
+			events += b.End.Seq
 		}
+	}
+	if !window.AreFew(events) {
+		r.secure = file.Secure()
+	}
 
-		other := readOther(ctx, b)
-		r.others[b.Number] = other
-		if other.events != nil {
-			r.Branches[i].Run = other.events.Timeline().View().Later(b.End.At)
+	for _, b := range r.Branches {
+		if !r.secure || !mayStayUnread(b) {
+			r.Require(ctx, b.Number)
 		}
 	}
 	return ctx.Err()
+}
+
+// Require reads a branch now, if it is unread. With Config.Return, the current one needs that. Call it before Continue.
+func (r *Restoration) Require(ctx context.Context, number int) {
+	if other := r.others[number]; other == nil || !other.unread {
+		return
+	}
+
+	b := &r.Branches[slices.IndexFunc(r.Branches, func(b save.Branch) bool { return b.Number == number })]
+	other := readOther(ctx, *b)
+	r.others[number] = other
+	if other.events != nil {
+		b.Run = other.events.Timeline().View().Later(b.End.At)
+	}
+}
+
+// Others returns how many other branches have events, read or not.
+func (r *Restoration) Others() int {
+	n := len(r.Runs())
+	for _, other := range r.others {
+		if other.unread {
+			n++
+		}
+	}
+	return n
 }
 
 func readOther(ctx context.Context, b save.Branch) *otherBranch {
@@ -114,7 +148,8 @@ func (r *Restoration) Continue(ctx context.Context, pool *Pool) {
 		case other == nil || ctx.Err() != nil:
 		case other.journal != nil:
 			r.runJournal(ctx, pool, &r.Branches[i])
-		case other.lost == 0 && other.events != nil && b.Cluster != nil && other.events.CanContinue():
+		case b.Cluster == nil:
+		case other.unread, other.lost == 0 && other.events != nil && other.events.CanContinue():
 			other.process = newDormant(pool, other.events, b, Origin(r.file.Header))
 		}
 	}
@@ -146,7 +181,7 @@ func (r *Restoration) Problems() (all []string) {
 
 	for _, b := range r.Branches {
 		switch other := r.others[b.Number]; {
-		case other == nil:
+		case other == nil || other.unread:
 		case !b.HasRun() && !errors.Is(other.why, ErrNotRun):
 			all = append(all, r.missingText(b))
 		case b.HasRun() && other.lost > 0:

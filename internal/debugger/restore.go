@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/replay/cond"
 )
@@ -26,6 +27,11 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 		other := cmp.Or(saved.others[s.Number], &otherBranch{why: ErrNotRun})
 		switch {
 		case s.Number == saved.Recorded:
+		case other.unread:
+			b = d.add(newBranch(s.Number, nil, other.process))
+			b.unread = &unread{s, returns}
+			b.report.At = s.End.At
+			b.unseen.to = b.Events()
 		case !s.HasRun():
 			d.missing = append(d.missing, missing{s.WithoutEvents(), other.why})
 			continue
@@ -36,9 +42,8 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 		}
 
 		if parent, err := d.Branch(s.Parent); err == nil {
-			fork := s.Fork.In(b.End())
-			b.parent, b.shared, b.began = parent, min(fork.Events(), parent.run.Events()), fork.Now()
-			b.undone = s.Undone && len(parent.actionsAfter(b.shared, 1)) > 0
+			b.forkFrom(parent, s.Fork)
+			b.undone = s.Undone && parent.mayActAfter(b.shared)
 		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
 		b.stored = storedAs(s, d.missingIndex(s.Parent) >= 0)
@@ -51,8 +56,29 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 		d.givenNotes = d.Notes()
 	case saved.file != nil:
 		d.saver.opened(saved.file, d.Snapshot())
+		if saved.secure {
+			d.saver.vouchFor(saved.file, d.Snapshot())
+		}
 	}
 }
+
+// forkFrom sets the parent. A file can name any moment.
+func (b *Branch) forkFrom(parent *Branch, at notes.Moment) {
+	b.parent = parent
+	if b.Unread() {
+		b.shared = int(min(at.Seq, uint64(b.Events()), uint64(parent.Events())))
+		b.began = min(at.At, b.Until())
+		return
+	}
+
+	fork := at.In(b.End())
+	b.shared = min(fork.Events(), parent.Events())
+	b.began = fork.Now()
+}
+
+// listsAllBreakpoints reports whether a file has them all. Only a debugger stores a view and the list. If it had no cluster, its
+// list lacks what the run's commands have set.
+func listsAllBreakpoints(v save.Investigation) bool { return v.View > 0 && !v.Main().Recording }
 
 // storedAs returns what a cockpit cannot tell about a branch of a file, but the next file should have.
 func storedAs(s save.Branch, parentIsMissing bool) (kept save.Branch) {
@@ -77,15 +103,14 @@ func (d *Debugger) Restore() (done bool, err error) {
 	}
 	d.restoring = nil
 	lists := [][]breaks.State{saved.Main().Breaks}
-	// Only a debugger stores a view and the list. If it had no cluster, its list lacks what the run's commands have set.
-	if listIsComplete := saved.View > 0 && !saved.Main().Recording; !listIsComplete {
+	if !listsAllBreakpoints(saved.Investigation) {
 		lists = append(lists, d.current.report.Breaks)
 	}
 	for _, s := range saved.Branches {
 		if !slices.Equal(s.Breaks, lists[0]) {
 			lists = append(lists, s.Breaks)
 		}
-		if b, err := d.Branch(s.Number); err == nil {
+		if b, err := d.Branch(s.Number); err == nil && !b.Unread() {
 			b.restore(s, saved.returns)
 		}
 	}
@@ -93,7 +118,7 @@ func (d *Debugger) Restore() (done bool, err error) {
 		err = errors.Join(err, d.breakpoints.adopt(list, d.current.run))
 	}
 	if current, missing := d.Branch(saved.Current); saved.returns {
-		if d.view = saved.View; missing == nil {
+		if d.view = saved.View; missing == nil && !current.Unread() {
 			d.Switch(current)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // Nothing remembers that work is saved, because a file can be replaced, cut or damaged at any time. The debugger only remembers
-// where to look, and a Check reads these files.
+// where to look, and a Check reads these files. It decodes them unless their bytes have a receipt.
 
 // Check finds out what files have of an investigation. It can run on any goroutine.
 type Check struct {
@@ -88,7 +88,7 @@ func (c Check) IsQuick() bool {
 // wanted returns the branches whose events must be looked for. A recording is in the files that it was read from, unless these
 // have changed.
 func (c Check) wanted() (all []save.Branch) {
-	isUnchanged := c.saver.openedIsUnchanged()
+	isUnchanged := !c.saver.openedHasReceipt && c.saver.openedIsUnchanged() // a receipt is the better proof
 	for _, b := range c.branches {
 		if !b.stored.Recording || !isUnchanged {
 			all = append(all, b.stored)
@@ -117,7 +117,7 @@ func (c Check) Run(ctx context.Context) Saved {
 		last, isWanted := found.last[b.stored.Number]
 		s.opened[b.branch] = !isWanted
 		events, hasMarks := b.inStories()
-		s.events[b.branch] = max(events, b.stored.Run.Timeline().AtSeq(last).Events())
+		s.events[b.branch] = max(events, b.eventsUpTo(last))
 		s.unmarked[b.branch] = !hasMarks
 
 		if b.recorded && (b.cluster == nil || b.cluster.record.isIntact()) {
@@ -127,6 +127,14 @@ func (c Check) Run(ctx context.Context) Saved {
 		}
 	}
 	return s
+}
+
+// eventsUpTo counts the events of a branch up to a number.
+func (b checked) eventsUpTo(last uint64) int {
+	if !b.stored.HasRun() { // an unread one lacks none
+		return int(last)
+	}
+	return b.stored.Run.Timeline().AtSeq(last).Events()
 }
 
 // story is a scenario that a branch was saved as.
@@ -191,12 +199,23 @@ func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string
 		if len(wanted) == 0 || !keepsEnough {
 			continue
 		}
-		has, _ := file.Has(ctx, wanted, payload)
-		for i, last := range has {
+		for i, last := range s.lookInto(ctx, file, wanted, payload) {
 			all.last[wanted[i].Number] = max(all.last[wanted[i].Number], last)
 		}
 	}
 	return all
+}
+
+// lookInto is save.File.Has. A receipt can only understate what a file has, and a needless question is better than a long wait.
+func (s *Saver) lookInto(ctx context.Context, file *save.File, wanted []save.Branch, payload string) []uint64 {
+	r := s.receipts.of(file)
+	last, complete := r.has(wanted)
+	if r != nil && (complete || file.Stat().Size() > quickBytes) {
+		return last
+	}
+
+	last, _ = file.Has(ctx, wanted, payload)
+	return last
 }
 
 // unsaved returns the notes and branches that are in none of the cockpit's files, and in none of some more.
@@ -204,7 +223,7 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 	rest := work.Inventory()
 	var wanted []save.Branch
 	for _, b := range work.Branches {
-		isOwnWork := b.HasRun() && !b.Recording && !b.Empty()
+		isOwnWork := b.HasEvents() && !b.Recording && !b.Empty()
 		if isOwnWork && len(rest.Branches) > 0 {
 			wanted = append(wanted, b)
 		}
@@ -222,7 +241,7 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 // Events returns how many of a branch's first events need no saving.
 func (s Saved) Events(b *Branch) int {
 	if s.opened[b] {
-		return b.run.Events()
+		return b.Events()
 	}
 
 	own := max(b.given, s.events[b])
@@ -237,11 +256,14 @@ func (s Saved) Recorded(b *Branch) bool { return s.recorded[b] }
 
 // LacksEvents reports whether a branch has events of its own that are in no file.
 func (s Saved) LacksEvents(b *Branch) bool {
-	return !s.recorded[b] && !s.opened[b] && !b.empty() && b.run.Events() > s.Events(b)
+	return !s.recorded[b] && !s.opened[b] && !b.empty() && b.Events() > s.Events(b)
 }
 
 // LacksActions is LacksEvents, but letting time pass does not count.
 func (s Saved) LacksActions(b *Branch) bool {
+	if b.Unread() {
+		return s.LacksEvents(b)
+	}
 	return slices.ContainsFunc(b.commands(s.Events(b), b.run.Events()), func(c window.Command) bool {
 		_, acts := b.action(c)
 		return acts

@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 	"sync"
-	"sync/atomic"
 
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
@@ -38,10 +37,11 @@ type Saver struct {
 	known   []knownFile // only a task uses it, once the debugger is open
 	remarks []string    // about overwritten files; a task adds them, and its commit takes them
 
-	stored    []*window.Run      // the recordings that are read from the opened file
+	stored    []int64            // the serials of the recordings that are read from the opened file
 	annotated save.Investigation // its branches, with the notes that it was opened or last saved with
 
-	annotatedFile atomic.Pointer[os.FileInfo] // its state after that save, or nil
+	receipts         receipts
+	openedHasReceipt bool // it never changes once the debugger is open
 }
 
 // Opened is the recording that a cockpit shows or continues. It is zero if there is none.
@@ -56,7 +56,7 @@ type Opened struct {
 	Loading func() load.Progress
 }
 
-// openedIsUnchanged reports whether nobody else has changed the events of the opened file, or there is none.
+// openedIsUnchanged reports whether the opened file looks as it did, or there is none.
 func (s *Saver) openedIsUnchanged() bool {
 	file := s.Opened.File
 	if file == nil {
@@ -68,10 +68,6 @@ func (s *Saver) openedIsUnchanged() bool {
 		return false
 	}
 	then := file.Stat()
-	if annotated := s.annotatedFile.Load(); annotated != nil {
-		then = *annotated
-	}
-
 	isGrowing := s.Opened.Follow || !file.Complete()
 	return sameState(then, now) || isGrowing && os.SameFile(then, now) && now.Size() >= then.Size()
 }
@@ -94,12 +90,15 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	if inPlace {
 		err = s.annotate(ctx, work)
 	} else {
-		err = s.replace(ctx, path, force, func(draft string) error { return save.WriteDraft(ctx, draft, work.Main().Run, s.Options(work)) })
+		err = s.replace(ctx, path, force, func(draft string) error { return s.writeDraft(ctx, draft, work) })
 	}
 
 	switch isRefused := errors.Is(err, replace.ErrBusy) || errors.Is(err, save.ErrReadOnly); {
 	case err != nil && (inPlace || isRefused):
 		return fmt.Errorf("save %s: %w. Save a copy under another name", path, err)
+	case errors.Is(err, window.ErrStale) && len(work.Branches) > 1 && s.openedBranch(work) > 0:
+		// To open the file again would end this cockpit, with the branches that only it has.
+		return fmt.Errorf("save %s: the file of branch %d is damaged or has changed. To save the others, first type: branch %[2]d drop", path, s.openedBranch(work))
 	case err != nil:
 		return fmt.Errorf("save %s: %w", path, err)
 	}
@@ -113,14 +112,50 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	return nil
 }
 
+// writeDraft writes a new recording, and keeps its receipt.
+func (s *Saver) writeDraft(ctx context.Context, draft string, work save.Investigation) error {
+	opt := s.Options(work)
+	if err := save.WriteDraft(ctx, draft, work.Main().Run, opt); err != nil {
+		return err
+	}
+
+	s.receipts.addDraft(draft, opt.Investigation)
+	return nil
+}
+
+// openedBranch returns the number of the branch that is the opened recording, or 0.
+func (s *Saver) openedBranch(work save.Investigation) int {
+	for _, b := range work.Branches {
+		if b.HasRun() && window.RunOf(b.Run.Timeline()) == s.Opened.Run {
+			return b.Number
+		}
+	}
+	return 0
+}
+
+// secureOpened keeps a long recording readable if its file is overwritten. Otherwise no branch could be saved together with it.
+func (s *Saver) secureOpened() {
+	if o := s.Opened; o.File != nil && o.File.Complete() && o.Run != nil && o.Run.Long() {
+		o.File.Secure()
+	}
+}
+
+// vouchFor gives the opened file its receipt. The file must be intact.
+func (s *Saver) vouchFor(file *save.File, work save.Investigation) {
+	if work.Main().End.Seq == file.Last() { // else a cluster has completed its last instant
+		s.receipts.add(file, work)
+		s.openedHasReceipt = true
+	}
+}
+
 // opened says that the cockpit has all that is in a file.
 func (s *Saver) opened(file *save.File, work save.Investigation) {
 	s.known = append(s.known, knownFile{FileInfo: file.Stat(), opened: true})
 	s.annotated = withoutRuns(work)
 	s.stored = nil
 	for _, b := range work.Branches {
-		if b.HasRun() && s.Opened.Run != nil {
-			s.stored = append(s.stored, window.RunOf(b.Run.Timeline()))
+		if b.HasEvents() && s.Opened.Run != nil {
+			s.stored = append(s.stored, b.Serial)
 		}
 	}
 }
@@ -142,7 +177,7 @@ func (s *Saver) onlyAnnotates(work save.Investigation) bool {
 
 // isStored reports whether a branch is a recording from the opened file.
 func (s *Saver) isStored(b save.Branch) bool {
-	return slices.Contains(s.stored, window.RunOf(b.Run.Timeline()))
+	return slices.Contains(s.stored, b.Serial)
 }
 
 // annotate stores the notes in the opened file.
@@ -157,16 +192,19 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 		base = base.Only(base.Recorded) // or the notes of the other branches would count as deleted
 	}
 
-	wasUnchanged := s.openedIsUnchanged()
-	err := s.replace(ctx, file.Path, true, func(draft string) error { return file.Annotate(ctx, draft, base, work) })
+	hasAllEvents := s.openedIsUnchanged() || s.receipts.cover(file.Path, work)
+	err := s.replace(ctx, file.Path, true, func(draft string) error {
+		err := file.Annotate(ctx, draft, base, work)
+		if err == nil && hasAllEvents {
+			s.receipts.addDraft(draft, work)
+		}
+		return err
+	})
 	if err != nil {
 		return err
 	}
 
 	s.annotated = withoutRuns(work)
-	if info, err := os.Stat(file.Path); err == nil && wasUnchanged { // so that a Check need not decode a long recording
-		s.annotatedFile.Store(&info)
-	}
 	return nil
 }
 
@@ -234,6 +272,10 @@ func (s *Saver) Origin(b save.Branch) save.Options {
 	header := s.Header
 	if s.isStored(b) { // the same build has recorded it
 		header = s.Opened.Header()
+	}
+	isUnconfirmed := s.Opened.File != nil && window.RunOf(b.Run.Timeline()).Cluster() == nil // this build has not repeated it
+	if isUnconfirmed {
+		header.Versions = s.Opened.File.Header.Versions
 	}
 	if options, ok := recorded.Cluster(b.Run.Timeline()); ok { // branches can have different seeds
 		header.Seed = options.Seed

@@ -54,6 +54,8 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		return nil, fmt.Errorf("%s: this run cannot be saved", c)
 	case d.incomplete() && !c.IsStory():
 		return nil, fmt.Errorf("%s: %w", c, errLoading)
+	case c.All && slices.ContainsFunc(d.branches, (*Branch).Unread):
+		return nil, ErrUnread
 	}
 	all := d.filesFor(c)
 	for _, s := range all {

@@ -29,20 +29,20 @@ func (d *Debugger) Snapshot() save.Investigation {
 const typedBytesMax = 16 << 10
 
 func (b *Branch) snapshot() save.Branch {
-	b.followRun()
-	s := save.Branch{Number: b.number, Undone: b.undone, Recording: b.IsRecording(), Run: b.End(), Focus: b.focus, Notes: b.notes}
-	s.End = notes.MomentOf(s.Run)
+	s := b.snapshotOfRun()
+	s.Number = b.number
+	s.Serial = b.serial
+	s.Undone = b.undone
+	s.Recording = b.IsRecording()
+	s.Notes = b.notes
 	s.Cluster = b.storedCluster()
 	s.Parent = b.stored.Parent
 	s.Fork = b.stored.Fork
 	if b.parent != nil {
-		s.Parent, s.Fork = b.parent.number, notes.MomentOf(b.ForkPoint())
-	}
-	if !b.moment.End {
-		s.Cursor = new(notes.MomentOf(b.moment.In(b.run)))
+		s.Parent, s.Fork = b.parent.number, b.momentAt(b.shared, b.began)
 	}
 	for _, k := range b.marks {
-		s.Expects = append(s.Expects, notes.Note{Moment: notes.MomentOf(b.run.At(k.Events).Later(k.At)), Text: k.Cond.String()})
+		s.Expects = append(s.Expects, notes.Note{Moment: b.momentAt(k.Events, k.At), Text: k.Cond.String()})
 	}
 	const overhead = 40 // of one in JSON
 	first := len(b.typed)
@@ -53,10 +53,27 @@ func (b *Branch) snapshot() save.Branch {
 	return s
 }
 
+// snapshotOfRun returns its events, and where the user is in them.
+func (b *Branch) snapshotOfRun() save.Branch {
+	if b.Unread() {
+		s := b.unread.Branch
+		s.Expects = slices.Clip(s.Expects)
+		return s
+	}
+
+	b.followRun()
+	s := save.Branch{Run: b.End(), Focus: b.focus}
+	s.End = notes.MomentOf(s.Run)
+	if !b.moment.End {
+		s.Cursor = new(notes.MomentOf(b.moment.In(b.run)))
+	}
+	return s
+}
+
 // storedCluster returns what the branch needs to open without a process, or nil if it cannot continue.
 func (b *Branch) storedCluster() *save.Cluster {
 	switch {
-	case b.IsRecording():
+	case !b.HasReport():
 		return b.stored.Cluster
 	case !b.Live():
 		return nil

@@ -61,11 +61,22 @@ func (b *Branch) lastActions(at replay.View, n int) ([]action, error) {
 	return all[:n], nil
 }
 
+// Undone returns the branch that Redo moves along, or nil if there is nothing to redo.
+func (d *Debugger) Undone() *Branch {
+	if b := d.current; b.undone && len(b.actionsAfter(b.shared, 1)) == 0 {
+		return b.parent
+	}
+	return nil
+}
+
 // Redo repeats the next action that was undone, with everything that followed it up to the action after that.
 func (d *Debugger) Redo() (Task, error) {
 	b, parent := d.current, d.current.parent
-	if !b.undone || len(b.actionsAfter(b.shared, 1)) > 0 {
+	switch {
+	case d.Undone() == nil:
 		return nil, ErrNoRedo
+	case parent.Unread():
+		return nil, ErrUnread
 	}
 	actions := parent.actionsAfter(b.shared, 2)
 	said := "redid " + parent.label(actions[0])

@@ -32,6 +32,7 @@ type user struct {
 
 	notes       map[notes.Note]bool
 	breakpoints map[int]string // their labels
+	lazy        bool           // it neither reads unread branches nor waits for a waking cluster
 	mayDiverge  bool           // a recording may not repeat
 	stop        *Stop          // the newest one
 }
@@ -101,6 +102,23 @@ func (u *user) open(c Config) {
 
 	u.kept = &kept.Copy{Path: filepath.Join(u.t.TempDir(), "kept.rsc"), From: c.Saver, BytesMax: kept.BytesMax}
 	u.settle()
+	if !u.lazy {
+		u.wake()
+		u.readAll()
+	}
+}
+
+// wake waits for the cluster of a resumed run.
+func (u *user) wake() {
+	if task := u.d.Wake(); task != nil {
+		u.try(task, nil)
+	}
+}
+
+func (u *user) readAll() {
+	for _, b := range u.d.Those((*Branch).Unread) {
+		u.try(u.d.Read(b), nil)
+	}
 }
 
 // close ends the investigation, if there is one.
@@ -130,7 +148,9 @@ func read(ctx context.Context, path string) (r reading, err error) {
 	if err := cmp.Or(err, r.readRun(ctx)); err != nil {
 		return r, err
 	}
-	return r, r.saved.Read(ctx, r.file)
+	err = r.saved.Read(ctx, r.file)
+	r.saved.Require(ctx, r.saved.Current)
+	return r, err
 }
 
 func (r *reading) readRun(ctx context.Context) (err error) {
@@ -150,17 +170,27 @@ func (u *user) resume(path string) error {
 		return err
 	}
 
-	j, err := Origin(r.file.Header).Journal(r.run.View().Later(r.saved.Main().End.At))
+	end, err := r.reader.Run().End(ctx)
+	if err != nil {
+		return err
+	}
+	j, err := Origin(r.file.Header).Journal(end.Later(r.saved.Main().End.At))
 	if err != nil {
 		return err
 	}
 	pool := NewPool(Options{Seed: j.Cluster.Seed})
+	pool.Opened.File = r.file
+	if p := r.saved.Dormant(pool, j); p != nil {
+		r.saved.Continue(ctx, pool)
+		u.open(Config{Timeline: end.Timeline(), Process: p, Pool: pool, Saved: r.saved})
+		return nil
+	}
+
 	s, err := engine.Resume(ctx, j, pool.SessionOptions())
 	if err != nil {
 		return errors.Join(err, pool.Close())
 	}
 
-	pool.Opened.File = r.file
 	r.saved.Continue(ctx, pool)
 	p, err := pool.Adopt(u.t.Context(), s)
 	u.must(err)
@@ -311,6 +341,9 @@ func (r *reading) otherRuns(ctx context.Context) []replay.View {
 	pool := NewPool(Options{})
 	defer pool.Close()
 
+	for _, b := range r.saved.Branches {
+		r.saved.Require(ctx, b.Number)
+	}
 	r.saved.Continue(ctx, pool)
 	return r.saved.Runs()
 }

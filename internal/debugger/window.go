@@ -77,7 +77,8 @@ func (w *Window) HasMoment() bool {
 	}
 	has := w.Covers(b.moment)
 	mustFollow := b.moment.End && !b.IsRecording() && w.pinned == 0 // commands are about the newest timeline
-	if (!has || mustFollow) && covers(b.run, b.run, b.moment) {
+	isOutdated := w.part != b.run && !b.Whole().Long()              // its cluster has woken
+	if (!has || mustFollow || isOutdated) && covers(b.run, b.run, b.moment) {
 		w.Show(b.run)
 		return true
 	}

@@ -78,19 +78,19 @@ func (w *Writer) attachEvents(ctx context.Context, v Investigation, b Branch) er
 // forkOf returns the branch that has the most events in common with b, among the recorded one and those with lower numbers. The
 // recorded branch is often a child, so this need not be b's parent.
 func (v Investigation) forkOf(b Branch) wire.Fork {
-	if !b.HasRun() {
+	if !b.inCockpit() { // the new file has the same branches as the old one
 		return b.stored.fork
 	}
 
 	best := wire.Fork{Base: v.Recorded}
 	for _, base := range v.Branches {
 		comesFirst := base.Number == v.Recorded || base.Number < b.Number
-		if !comesFirst || !base.HasRun() {
+		if !comesFirst || !base.inCockpit() {
 			continue
 		}
 
 		shared := v.shared(base, b)
-		isIntact := base.Run.Timeline().AtSeq(shared).Missing() == 0
+		isIntact := !base.HasRun() || base.Run.Timeline().AtSeq(shared).Missing() == 0
 		if isIntact && shared > best.Shared {
 			best = wire.Fork{Base: base.Number, Shared: shared}
 		}

@@ -16,6 +16,10 @@ func (b Branch) HasEvents() bool { return b.HasRun() || b.stored != nil }
 
 // SameRun reports whether two branches of a cockpit are states of one run. Missing ones are if they have the same number.
 func (b Branch) SameRun(other Branch) bool {
+	if b.Serial != 0 && other.Serial != 0 {
+		return b.Serial == other.Serial
+	}
+
 	ours, theirs := b.Run.Timeline(), other.Run.Timeline()
 	if ours == nil || theirs == nil {
 		return ours == theirs && b.Number == other.Number
@@ -39,6 +43,17 @@ func (b Branch) Kinds() []sm.KindSpec {
 func (b Branch) Events(ctx context.Context, do func([]sm.Event) error) error {
 	return b.events(ctx, span{last: b.End.Seq}, do)
 }
+
+// EventsAfter is Events without those up to a number.
+func (b Branch) EventsAfter(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+	return b.events(ctx, span{after, b.End.Seq}, do)
+}
+
+// IsStoredWhole reports whether the frames of its file have all of its events, by their headers.
+func (b Branch) IsStoredWhole() bool { return b.stored != nil && b.stored.has(b.End.Seq) }
+
+// inCockpit reports whether the branch is in a cockpit, which has its events or can read all of them.
+func (b Branch) inCockpit() bool { return b.HasRun() || b.Serial != 0 && b.stored != nil }
 
 // events is Events for a part of them.
 func (b Branch) events(ctx context.Context, in span, do func([]sm.Event) error) error {

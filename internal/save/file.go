@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"sync"
 
 	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar"
@@ -31,6 +32,9 @@ type File struct {
 	last     uint64 // number of the last event
 	damaged  bool   // as far as that shows without reading the events
 	attached []wire.Located
+
+	securing sync.Once
+	secure   bool
 }
 
 var (
@@ -148,6 +152,26 @@ func (f *File) IsEmbedded(ctx context.Context) (is bool) {
 
 // Intact reports whether the file has no damage. It reads all of the file.
 func (f *File) Intact() bool { return !f.damaged && f.held.Intact() }
+
+// Secure is that of window.File. It reports whether there is a copy now, without damage. A cut is no damage.
+func (f *File) Secure() bool {
+	f.securing.Do(func() {
+		now, err := f.held.Stat()
+		if err != nil {
+			return
+		}
+
+		isUnchanged := now.Size() == f.info.Size() && now.ModTime().Equal(f.info.ModTime())
+		f.secure = isUnchanged && f.held.Secure() == nil && f.held.Intact()
+	})
+	return f.secure
+}
+
+// Sum is that of window.File.
+func (f *File) Sum() (uint64, error) { return f.held.Sum() }
+
+// Last returns the number of the last event of the recorded branch.
+func (f *File) Last() uint64 { return f.last }
 
 // Is reports whether a path leads to the file.
 func (f *File) Is(path string) bool {

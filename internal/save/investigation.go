@@ -54,6 +54,7 @@ type Branch struct {
 
 	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
 	Journal []byte      `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
+	Serial  int64       `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
 
 	stored  *stored // its events in a file, or nil
 	written uint64  // the number of its last event in that file, if that is after End

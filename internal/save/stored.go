@@ -22,6 +22,15 @@ type stored struct {
 	base   *stored        // nil for the recorded branch, whose events are the file's own
 	frames []wire.Located // the intact ones with events
 	end    notes.Moment   // of the last of these events
+	hasGap bool           // a frame is lost before that one
+}
+
+// has reports whether the frames have all events up to a number.
+func (s *stored) has(last uint64) bool {
+	if s.base == nil {
+		return last <= s.file.last
+	}
+	return !s.hasGap && last <= s.end.Seq && s.base.has(min(last, s.fork.Shared))
 }
 
 // ReadBranches gives each branch of the investigation its events and its journal, as far as they are intact. If the list of
@@ -80,6 +89,7 @@ func (s *stored) add(at wire.Located, inner []byte) {
 			s.kinds = frame.Kinds
 		}
 	case h.Kind == wire.FrameEvents && h.First > s.end.Seq:
+		s.hasGap = s.hasGap || h.First != s.end.Seq+1
 		s.frames = append(s.frames, at)
 		s.end = notes.Moment{Seq: h.First + uint64(h.Count) - 1, At: h.To}
 	}
@@ -127,6 +137,7 @@ func (v *Investigation) link(recorded *stored, found map[int]*stored) {
 		s.base = v.Branch(s.fork.Base).stored // only earlier ones are set, so there is no cycle
 		if s.base == nil {
 			s.base = recorded
+			s.hasGap = true
 			s.fork = wire.Fork{Base: v.Recorded, Shared: min(s.fork.Shared, v.shared(v.Main(), b))}
 		}
 		v.Branches[i].stored = s

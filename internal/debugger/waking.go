@@ -1,0 +1,206 @@
+package debugger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/base/crash"
+	"raftscope/internal/base/progress"
+	"raftscope/internal/grammar"
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+	"raftscope/sm"
+)
+
+// A cluster takes about as long to repeat a run as it took to make it. So a resumed run opens with a dormant process, which wakes
+// in the background. Meanwhile:
+//
+//	look, note, break, save, switch   need no cluster
+//	step, write                       wait for it. If the user interrupts them, it keeps waking
+//	undo, act in the past             wait for its checkpoints, if these will help
+//	drop the branch, quit             end the waking
+//
+// If the commands give other events, the branch becomes a recording.
+
+// waking is a dormant process that starts its cluster in the background. A pool has at most one.
+type waking struct {
+	of     *dormant
+	meter  progress.Meter
+	cancel context.CancelFunc
+
+	done chan struct{}
+	err  error // valid once done is closed
+}
+
+// Dormant returns a process for the recorded branch, whose journal is j, and runs nothing. It returns nil if the cluster should
+// start before the investigation opens: because that is quick, or because the file does not have all that is needed.
+func (r *Restoration) Dormant(pool *Pool, j *engine.Journal) Process {
+	setsBreakpoints := slices.ContainsFunc(j.Lines, func(l engine.Line) bool { return grammar.AboutBreakpoints(l.Command) })
+	lacksBreakpoints := setsBreakpoints && !listsAllBreakpoints(r.Investigation)
+	if r.file == nil || window.AreFew(r.file.Last()) || lacksBreakpoints || pool.opt.Record.Path != "" {
+		return nil
+	}
+
+	r.secure = r.file.Secure()
+	if !r.secure {
+		return nil
+	}
+	end := j.Past()
+	events, ok := engine.OpenStored(end.Timeline(), save.KindsOf(end.Timeline()))
+	if !ok {
+		return nil
+	}
+
+	pool.opt.Origin = Origin(r.file.Header) // nothing has shown yet that this build repeats the run
+	return &dormant{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}}
+}
+
+// HasReport reports whether Report has the rules and breakpoints of the branch's cluster. Those in a file do not count for the
+// recorded branch, because a command may have been running.
+func (b *Branch) HasReport() bool { return !b.IsRecording() && !b.unreported }
+
+// takeFirstReport takes the report of a cluster that has woken, if the branch has none yet.
+func (b *Branch) takeFirstReport() {
+	if c := clusterIn(b.process); b.unreported && c != nil {
+		b.report = c.State()
+		b.unreported = false
+	}
+}
+
+// Wake starts the cluster of the process from [Restoration.Dormant] in the background. Call it once, before any command. The task
+// only waits for that, so it may run next to others. It is nil if there is no such process.
+func (d *Debugger) Wake() Task {
+	i := slices.IndexFunc(d.branches, func(b *Branch) bool { return b.unreported })
+	if i < 0 {
+		return nil
+	}
+
+	b := d.branches[i]
+	w := d.pool.startWaking(b.process.(*dormant))
+	return func(ctx context.Context) Commit {
+		err := w.await(ctx)
+		return func(bool) (string, error) { return d.woken(b, w.of.origin, err) }
+	}
+}
+
+// woken is the commit of Wake.
+func (d *Debugger) woken(b *Branch, from Origin, err error) (said string, _ error) {
+	if errors.Is(err, context.Canceled) || !slices.Contains(d.branches, b) {
+		return "", nil
+	}
+	if errors.Is(err, engine.ErrDiverged) {
+		b.becomeRecording()
+	}
+
+	if err != nil {
+		what := "your run"
+		if b != d.current {
+			what = b.name()
+		}
+		return "", plainError(fmt.Errorf("%s is back, but it cannot continue live: %w", what, from.Explain(err)))
+	}
+
+	b.takeFirstReport()
+	return from.Repeated(), nil
+}
+
+// Waking returns how far the cluster from Wake is. ok is false if none is waking.
+func (d *Debugger) Waking() (percent int, ok bool) {
+	if d.pool == nil {
+		return 0, false
+	}
+
+	w := d.pool.waking.Load()
+	if w == nil || w.isOver() {
+		return 0, false
+	}
+	return w.percent(), true
+}
+
+func (p *Pool) startWaking(d *dormant) *waking {
+	ctx, cancel := context.WithCancel(context.Background())
+	w := &waking{of: d, cancel: cancel, done: make(chan struct{})}
+	p.waking.Store(w)
+
+	go crash.Guard(func() {
+		err := d.start(progress.With(ctx, &w.meter))
+		if ctx.Err() != nil { // the Drop that has canceled it may have found no cluster yet
+			p.Drop(d)
+			err = ctx.Err()
+		}
+		p.putBehind(clusterIn(d))
+
+		w.err = err
+		close(w.done)
+	})()
+	return w
+}
+
+// putBehind keeps a cluster that has woken by itself from counting as the one that the user has used last. c may be nil.
+func (p *Pool) putBehind(c *cluster) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if n := len(p.all); n > 1 && p.all[n-1] == c {
+		slices.Reverse(p.all[n-2:])
+	}
+}
+
+// stopWaking ends the waking, and waits for that.
+func (p *Pool) stopWaking() {
+	if w := p.waking.Load(); w != nil {
+		w.cancel()
+		<-w.done
+	}
+}
+
+// WakeError returns why the cluster from Wake has not started. It is nil while that is still waking, or if the user has ended it.
+func (p *Pool) WakeError() error {
+	w := p.waking.Load()
+	if w == nil || !w.isOver() || clusterIn(w.of) != nil || errors.Is(w.err, context.Canceled) {
+		return nil
+	}
+	return w.of.origin.Explain(w.err)
+}
+
+// awaitCheckpoints waits for the waking, or until ctx ends, unless a second cluster would reach a time sooner.
+func (p *Pool) awaitCheckpoints(ctx context.Context, at sm.Time) {
+	w := p.waking.Load()
+	if w == nil || p.trailer.Needed() {
+		return
+	}
+
+	if isLate := at > w.of.stored.At/10*9; isLate {
+		w.await(ctx) // if it fails, earlier moments may still repeat
+	}
+}
+
+// isOf reports whether w wakes a process. w may be nil.
+func (w *waking) isOf(p Process) bool { return w != nil && Process(w.of) == p }
+
+func (w *waking) isOver() bool {
+	select {
+	case <-w.done:
+		return true
+	default:
+		return false
+	}
+}
+
+func (w *waking) percent() int {
+	stage, _ := w.meter.Read()
+	return stage.Percent
+}
+
+// await returns the result of the waking, or the error of ctx. It passes the progress on.
+func (w *waking) await(ctx context.Context) error {
+	defer progress.Show(ctx, "waking the cluster", func() float64 { return float64(w.percent()) / 100 })()
+	select {
+	case <-w.done:
+		return w.err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,76 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftscope/internal/debugger"
+)
+
+// A large file opens at once. This file has what follows later: its cluster, and its other branches.
+
+// wakingEvery is the time between two frames that only show how far the cluster is.
+const wakingEvery = 500 * time.Millisecond
+
+// wake starts the cluster of a resumed run, if that has none yet. It is no job, so no key waits for it.
+func (m *Model) wake() {
+	task := m.dbg.Wake()
+	if task == nil {
+		return
+	}
+
+	m.spawn(offload(func() func() {
+		commit := task(m.ctx)
+		return func() { m.onWoken(commit) }
+	}))
+	m.showWaking()
+}
+
+func (m *Model) onWoken(commit debugger.Commit) {
+	said, err := commit(false)
+	if m.message.text == "" { // good news must not cover the answer to a key
+		m.message.say(said)
+	}
+	m.message.fail(err)
+
+	m.scene.Touch()
+	m.spawn(collect) // the run has a new timeline
+}
+
+// showWaking asks for frames until the cluster has woken.
+func (m *Model) showWaking() {
+	if _, ok := m.dbg.Waking(); ok {
+		m.sendAfter(wakingEvery, resumeMsg(m.showWaking))
+	}
+}
+
+// wakingText says for the header how far the cluster is. It is empty if none is waking.
+func (m *Model) wakingText() string {
+	if percent, ok := m.dbg.Waking(); ok {
+		return fmt.Sprintf("cluster wakes: %d%%", percent)
+	}
+	return ""
+}
+
+// whenRead calls then once some branches are read. Any of them may be nil. Keys wait meanwhile, and esc stops.
+func (m *Model) whenRead(then sequel, all ...*debugger.Branch) {
+	i := slices.IndexFunc(all, func(b *debugger.Branch) bool { return b != nil && b.Unread() })
+	if i < 0 {
+		then()
+		return
+	}
+
+	b := all[i]
+	next := func() {
+		m.updateBranchList()
+		m.whenRead(then, all[i+1:]...)
+	}
+	m.whenIdle(func() {
+		if !b.Unread() { // the list of branches was quicker
+			next()
+			return
+		}
+		m.do(job{label: fmt.Sprint("reading branch ", b.Number()), holdsKeys: true, task: m.dbg.Read(b), then: next})
+	})
+}
