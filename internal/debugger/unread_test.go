@@ -102,6 +102,9 @@ func TestUnreadBranchIsSavedWhole(t *testing.T) {
 			c.change(maker)
 			for _, path := range []string{"killed.rsc", "saved.rsc"} {
 				u.must(u.resume(path))
+				if read := len(u.d.branches) - len(u.d.Those((*Branch).Unread)); read != 1 {
+					t.Errorf("%s lacks events, so %d branches are read or repeated", path, read)
+				}
 				u.mustHave(maker.investigation())
 			}
 		})
@@ -134,6 +137,7 @@ func TestForkSurvivesAnOverwrittenRecording(t *testing.T) {
 	u := savedTree(t)
 	u.try(u.d.Save(SaveRequest{File: "one.rsc", All: true}))
 	u.must(u.replay("one.rsc"))
+	u.take(u.d.Cursor().Jump(2000))
 	u.enter("set c 1")
 	want := u.investigation()
 
