@@ -55,6 +55,14 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 		return added
 	}
 
+	// A power cut can take the only copy that had got that far.
+	addUnlessForgotten := func(name string, m facts.Milestone, stillHolds bool) {
+		added := add(name, m)
+		if m.Reached && !stillHolds && len(p.Weak.Forgotten) > 0 {
+			added.sign = removed
+		}
+	}
+
 	if p.Fate == replay.FateNeverStored {
 		add("never stored", facts.Milestone{})
 	} else {
@@ -85,8 +93,8 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 			add("lost", facts.Milestone{}).sign = removed
 		} else {
 			line = line.withSafe(p, began)
-			add("committed", p.Committed)
-			add("applied", p.Applied)
+			addUnlessForgotten("committed", p.Committed, facts.IsCommitted(p.Fate))
+			addUnlessForgotten("applied", p.Applied, p.Fate == replay.FateApplied)
 		}
 	}
 
