@@ -29,7 +29,9 @@ func TestThreePressesReachRealTime(t *testing.T) {
 func (c *cockpit) timeToPlay(span time.Duration) time.Duration {
 	goal, began := c.at().Now()+sm.Time(span), c.clock.Now()
 	c.press("space")
-	c.until(func() bool { return !c.running() || c.at().Now() >= goal && (!c.busy() || c.at().Now() > goal+sm.Time(span)) })
+	c.until(func() bool {
+		return !c.running() || c.at().Now() >= goal && (!c.busy() || c.at().Now() > goal+sm.Time(span))
+	})
 	reached := c.at().Now()
 	c.until(func() bool { return !c.running() || c.at().Now() > reached })
 
