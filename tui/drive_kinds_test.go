@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,6 +46,7 @@ func openedSource(t testing.TB, kind runtest.Kind, path string) Source {
 
 	src := replayedSource(t, r, file)
 	must(t, src.Saved.Read(t.Context(), file))
+	src.Saved.Require(t.Context(), src.Saved.Current)
 	if kind == runtest.Replayed {
 		src.File = path
 		return src
@@ -52,15 +54,19 @@ func openedSource(t testing.TB, kind runtest.Kind, path string) Source {
 
 	journal, err := debugger.Origin(file.Header).Journal(src.Timeline.View())
 	must(t, err)
+	src.Pool.Opened = debugger.Opened{File: file}
+	src.Return = true
+	src.Process = src.Saved.Dormant(src.Pool, journal)
+	src.Saved.Continue(t.Context(), src.Pool)
+	if src.Process != nil {
+		return src
+	}
+
 	session, err := engine.Resume(t.Context(), journal, src.Pool.SessionOptions())
 	must(t, err)
-
-	src.Pool.Opened = debugger.Opened{File: file}
-	src.Saved.Continue(t.Context(), src.Pool)
 	src.Process, err = src.Pool.Adopt(t.Context(), session)
 	must(t, err)
 	src.Timeline = session.Timeline()
-	src.Return = true
 	return src
 }
 
@@ -85,14 +91,22 @@ func must(t testing.TB, err error) {
 	}
 }
 
-// investigation describes all branches, notes and breakpoints.
+// investigation describes all branches, notes and breakpoints. It reads the unread branches.
 func (c *cockpit) investigation() (text string) {
+	if c.hasUnreadBranch() {
+		c.tell(resumeMsg(func() { c.m.whenRead(nothing, c.m.dbg.Branches()...) }))
+	}
+
 	for _, b := range c.m.dbg.Branches() {
 		digest, err := window.Digest(c.t.Context(), b.End())
 		must(c.t, err)
 		text += fmt.Sprintf("branch %d has %d events, the digest %s and the notes %v\n", b.Number(), b.Run().Events(), digest, b.Notes())
 	}
 	return text + fmt.Sprintf("on branch %d, with the breakpoints %v\n", c.m.current().Number(), c.m.dbg.Snapshot().Main().Breaks)
+}
+
+func (c *cockpit) hasUnreadBranch() bool {
+	return slices.ContainsFunc(c.m.dbg.Branches(), (*debugger.Branch).Unread)
 }
 
 // dialogText returns what the uppermost dialog shows, without the screen below it.

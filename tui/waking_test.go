@@ -1,0 +1,58 @@
+package tui
+
+import (
+	"fmt"
+	"os"
+	"testing"
+	"time"
+
+	"raftscope/internal/testing/runtest"
+	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
+)
+
+// In tiny windows, a file opens with unread branches. The first input must do the same as if they were read.
+func TestFirstInputOnUnreadBranches(t *testing.T) {
+	tier.Slow(t)
+	t.Chdir(t.TempDir())
+	p := player{cockpit: liveCockpit(t, "cluster seed=2", 140, 40, "run until leader", "client rate=20 set=1", "advance 3s")}
+	for _, input := range []string{":note one", ":goto 3s ; crash follower ; note two", ":set x 1 wait", "u", ":set y 2 wait", ":save run.rsc"} {
+		p.play(input)
+	}
+	file, err := os.ReadFile(ownFile)
+	must(t, err)
+
+	inputs := []string{
+		"| up enter", "u", "U", "(", ":diff", ":diff 1", ":branch 1", ":branch 1 drop", ":branch 2 drop", ":notes", ":notes 1",
+		":goto 2s ; set z 3", ":with disk=5ms", ":save other.rsc force", ":save story.txt force", ":break commit", "|",
+	}
+	for i, input := range inputs {
+		for k, kind := range []runtest.Kind{runtest.Replayed, runtest.Resumed} {
+			t.Run(fmt.Sprint(kind, " ", input), func(t *testing.T) {
+				tier.Sample(t, i+k)
+				runtest.Compare(t, func(s *runtest.Session) {
+					must(s.T, os.WriteFile(ownFile, file, 0o600))
+					p := player{cockpit: newCockpit(s.T, openedSource(s.T, kind, ownFile), 140, 40)}
+					p.command("goto end")
+					if p.hasUnreadBranch() != s.InWindows {
+						s.Fatalf("a branch is unread: %t", p.hasUnreadBranch())
+					}
+
+					s.Sees(p.play(input))
+					p.saveAndReplay()
+				})
+			})
+		}
+	}
+}
+
+// forkOfAnOverwrittenFile has no private copy of its long recording, because that was touched before the fork.
+func forkOfAnOverwrittenFile(t *testing.T) *cockpit {
+	windowtest.Tiny(t, runtest.TinyWindow)
+	c := newCockpit(t, sourceOf(t, runtest.Replayed, nil, 2), 120, 36)
+	must(t, os.Chtimes(ownFile, time.Time{}, time.Unix(1, 0)))
+
+	c.command("goto 3s ; crash follower")
+	must(t, os.WriteFile(ownFile, []byte("another file"), 0o600))
+	return c
+}
