@@ -4,12 +4,24 @@ import (
 	"errors"
 	"fmt"
 
+	tea "charm.land/bubbletea/v2"
+
 	"raftscope/internal/base/human"
 )
 
-// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording and its
-// recap, so they do the same however early they come.
+// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
+// the same however early they come.
 const smallRecording = 2 << 20
+
+// mayNeedRows reports whether input can act on a row of the recap. In a small recording, it then waits for the recap too.
+func mayNeedRows(msg tea.Msg) bool {
+	press, isKey := msg.(tea.KeyPressMsg)
+	if !isKey {
+		return true
+	}
+	k := runKey(press.String())
+	return k == nil || k.has(onSelected)
+}
 
 // load starts to read the recording.
 func (m *Model) load() {

@@ -58,6 +58,15 @@ func longCockpit(t testing.TB, whole *replay.Timeline) *cockpit {
 	return newCockpit(t, runSource(windowtest.Roll(t, whole, tinyWindow, nil).Newest()), 140, 40)
 }
 
+// inWindows returns the newest timeline of a run of a few seconds under load, as a long one.
+func inWindows(t testing.TB, whole *replay.Timeline) *replay.Timeline {
+	run := windowtest.Roll(t, whole, tinyWindow/3, nil)
+	if !run.Long() {
+		t.Fatalf("a run of %d events stays whole", whole.Events())
+	}
+	return run.Newest()
+}
+
 // inPart matches what a long run says about its loaded part, and the counts that are about it.
 var inPart = regexp.MustCompile(`from [0-9.]+ m?s to [0-9.]+ m?s`)
 

@@ -11,8 +11,11 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/runtest"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -196,4 +199,31 @@ func TestRecapOfThousandsOfEvents(t *testing.T) {
 	c.keys("g").matches(`(?s)›[^\n]*★ n1.* 2,0\d\d more`)
 	c.keys("l").matches(`›.*set y 7`)
 	c.wholeFrame()
+}
+
+// Only a key for a row waits for the recap of a small recording, and none in a long run.
+func TestKeysDoNotWaitForTheRecap(t *testing.T) {
+	tier.Slow(t)
+	whole := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; client rate=10 set=1 ; advance 8s")
+	addingUp := func(run *replay.Timeline) *cockpit {
+		src := withPool(t, debugger.Options{}, loadingSource(run, nil))
+		src.Loading = func() load.Progress { return load.Progress{Size: smallRecording} }
+		c := startingCockpit(t, src, 80, 24)
+		c.until(func() bool { return strings.Contains(c.screen(), "Adding up the writes") })
+		return c
+	}
+
+	for keys, waits := range map[string]bool{"|": false, ":": false, "5": false, "enter": true, "R": true, "j 5": true} {
+		c := addingUp(whole)
+		c.press(strings.Fields(keys)...)
+		if got := strings.Contains(c.screen(), "play all"); got != waits {
+			t.Errorf("%s waits: %t, want %t", keys, got, waits)
+		}
+		c.settle()
+	}
+
+	c := addingUp(inWindows(t, whole))
+	c.press("j", ":")
+	c.until(func() bool { return !strings.Contains(c.screen(), onRecap) })
+	c.shows("Adding up the writes")
 }

@@ -10,6 +10,10 @@ const typedMax = 1000
 
 // typeAhead keeps input for the screen that is coming. It returns false if the message must not wait.
 func (m *Model) typeAhead(msg tea.Msg) bool {
+	if isNext := len(m.typed) == 0; m.awaitsFile && !m.dbg.Reading() && isNext {
+		m.awaitsFile = mayNeedRows(msg)
+	}
+
 	forks := m.queue.forking()
 	plans := m.queue.holdsKeys()
 	if !forks && !plans && !m.paging.waiting() && !m.awaitsHit() && !m.awaitsFile && m.stopCheck == nil {

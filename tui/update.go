@@ -94,7 +94,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.page()
 	m.followCursor()
 	fillsIn := m.followRecap()
-	m.awaitsFile = m.awaitsFile && (m.dbg.Reading() || fillsIn)
+	m.awaitsFile = m.awaitsFile && (m.dbg.Reading() || fillsIn && !m.current().Whole().Long())
 	if !m.queue.busy { // a plan may have hidden the task until now
 		m.checkGoal()
 	}
