@@ -25,8 +25,8 @@ func Writes(v replay.View) string {
 
 	recent := window.OnlyPart(v)
 	text := WriteTally{}.with(recent).String()
-	if recent.From > 0 {
-		text += " since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1)
+	if recent.From > 0 { // this comes first, because a narrow column cuts off the end
+		text = "since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1) + ": " + text
 	}
 	return text
 }
