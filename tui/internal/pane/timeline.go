@@ -29,7 +29,7 @@ const start = " 0 s "
 func (p *Timeline) Draw(c grid.Canvas, s *Scene) {
 	w, _ := c.Size()
 	end := TimelineEnd(s.End)
-	p.draw(c, s, len(start), w-len(start)-len(end)-2, start, end)
+	p.draw(c, s, len(start), w-len(start)-grid.Width(end)-2, start, end)
 }
 
 // DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
@@ -151,9 +151,12 @@ func (p *Timeline) Click(x int) Action {
 	return GoToTime{At: p.long.Time(p.scale, x)}
 }
 
-// TimelineEnd returns the time at the right end of the line, with three digits: 510 ms, 3.32 s, 12.4 s.
+// TimelineEnd returns the time at the right end of the line, with three digits: 683 µs, 510 ms, 3.32 s, 12.4 s.
 func TimelineEnd(last replay.View) string {
 	d := time.Duration(max(0, last.Now()))
+	if d > 0 && d < time.Millisecond {
+		return human.Duration(last.Now())
+	}
 	if d > 0 && d < time.Second {
 		return strconv.FormatInt(d.Milliseconds(), 10) + " ms"
 	}

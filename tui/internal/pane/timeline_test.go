@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -34,6 +35,15 @@ func TestDraw(t *testing.T) {
 		}
 	}
 	golden.Same(t, "testdata/runs.golden", b.String())
+}
+
+func TestTimelineEnd(t *testing.T) {
+	start := timelinetest.Of(t, nil).View()
+	for at, want := range map[sm.Time]string{0: "0 s", 683e3: "683 µs", 510e6: "510 ms", 3320e6: "3.32 s"} {
+		if got := pane.TimelineEnd(start.Later(at)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
 }
 
 // What is still to come has no colors.

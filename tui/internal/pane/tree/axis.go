@@ -64,7 +64,11 @@ func newAxis(v replay.View, rows []row) axis {
 	}
 	length := round(max(end-from, axisMin), tenths)
 	if motion == replay.Running { // it grows at every step, and its bars should not move each time
-		length = round(max(end-from, axisRunning), tenths[:3])
+		least := axisRunning
+		if v.Timeline().Traced() { // dqlite's operations often take microseconds
+			least = axisMin
+		}
+		length = round(max(end-from, least), tenths[:3])
 	}
 	return axisOf(from, length)
 }

@@ -225,3 +225,15 @@ func TestLostWrites(t *testing.T) {
 		}
 	}
 }
+
+func TestAxisOfATraceFitsWhatIsRunning(t *testing.T) {
+	tl := timelinetest.Recorded(t, "../../../../testdata/traces/dqlite.trace")
+	truncation := tl.View().ByKind(catalog.DqliteTrunc)[0]
+	s := scene(tl.At(truncation.BornEvent()+1), truncation)
+
+	p := tree.New()
+	draw(p, s, 80, 12)
+	if g := p.Geometry(s); g.To-g.From != 100e3 {
+		t.Errorf("the axis covers %d ns, want 100 µs", g.To-g.From)
+	}
+}
