@@ -125,6 +125,6 @@ func TestSearchFindsWhatPeopleMean(t *testing.T) {
 	c := settled(t).keys("/", "leader")
 	c.hides("run until leader", "leader-id=")
 	c.keys("esc", "/", "run until l").shows("1 of 1  command: run until leader")
-	c.keys("esc", "/", "x=1").shows("No write, message or event")
+	c.keys("esc", "/", "x=1").shows(`No hit for "x=1"`)
 	c.keys("esc", "/", "entries").shows("1 of ")
 }

@@ -180,7 +180,7 @@ func (st *status) likelyKeys() []hint {
 		if st.Part.Joined() {
 			all = append(all, hintFor("c"))
 		}
-		all = append(st.withBranches(all), hintFor("e"), hintFor("/"))
+		all = append(st.withBranches(all), hintFor("/"), hintFor("e"))
 		if st.canAct {
 			all = append(all, hintFor("w"), hintFor("x"))
 		}

@@ -32,6 +32,7 @@ type hits struct {
 	hit     search.Spot
 	moment  debugger.Moment // at which the move began, and then that of its hit
 	what    string          // happened there; empty until the hit is on the screen
+	hasText bool            // the words in quotes have a hit there too
 	said    string          // the message about this move
 
 	part *replay.Timeline // what the list has read last; nil while it rests
@@ -327,6 +328,7 @@ func (m *Model) arrive(h *hits, what string) {
 	m.look()
 	h.moment = m.current().Moment()
 	h.what = what
+	h.hasText = h.list.HasTextAt(m.scene.View)
 	m.tellHits()
 	if h.then != nil {
 		h.then()

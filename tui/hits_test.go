@@ -1,6 +1,9 @@
 package tui
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +12,7 @@ import (
 
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 )
 
 // The first hit is on the screen while you type. esc goes back, and enter stays there.
@@ -21,7 +25,7 @@ func TestSearch(t *testing.T) {
 	for _, test := range []struct{ typed, shown string }{
 		{"set", "/ set"},
 		{" b", "1 of 2  set a 1, set b 2 and set c 3 failed"},
-		{"x", `No write, message or event contains "set bx".`},
+		{"x", `No hit for "set bx" in the events or the outcome.`},
 		{"backspace", "1 of 2  set a 1, set b 2 and set c 3 failed"},
 		{"ctrl+u", "── search"},
 		{`"set b`, "1 of 6  command: write n3 set b 2"},
@@ -103,7 +107,8 @@ func (c *cockpit) findsEachRow() {
 
 		c.keys("O", "/").tell(tea.PasteMsg{Content: text})
 		for c.keys("enter"); c.at().Now() != want || !strings.Contains(c.message(), " of "); c.keys("n") {
-			if !strings.Contains(c.message(), "For more than") || strings.Contains(c.message(), "again: ") {
+			namesScope := strings.Contains(c.message(), "For more than") || strings.Contains(c.message(), "covers only")
+			if !namesScope || strings.Contains(c.message(), "again: ") {
 				c.t.Errorf("%q does not lead to its row: %s", text, c.message())
 				break
 			}
@@ -127,7 +132,7 @@ func TestSearchFollowsTheRun(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader")
-	c.keys("/", "pear", "enter").says("No write, message or event")
+	c.keys("/", "pear", "enter").says(`No hit for "pear"`)
 	c.types("put pear 1 wait").keys("n").says("1 of 1 n1 set pear 1")
 	c.keys("end").types("put pear 2 wait").keys("N").says("2 of 2 n1 set pear 2")
 	c.keys("end", "u", "N").says("1 of 1 n1 set pear 1")
@@ -157,4 +162,48 @@ func TestSkimmingClaimsNoAbsence(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	longRun(t, 101_000).types("find zebra").says(`No hit. To include all routine traffic, search "zebra" in quotes.`)
+}
+
+func TestSearchClaimsOnlyWhatItHasSearched(t *testing.T) {
+	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36)
+	for typed, want := range map[string]string{
+		"removed":     "This search covers only the outcome",
+		`"removed"`:   `No hit for "removed" in the events. Other text on the screen is not searched.`,
+		"truncation":  "This search covers only this event",
+		"truncated":   `For more than this event, search "truncated" in quotes`,
+		`"truncated"`: "1 of ",
+		"key:b":       `For more than this key, search "b" in quotes`,
+		"fdatasync":   `No hit for "fdatasync" in the events or the outcome. Other text on the screen is not searched.`,
+	} {
+		c.keys("home").types("find " + typed).says(want)
+	}
+}
+
+func TestSearchFindsTheTruncationOfLostWrites(t *testing.T) {
+	tier.Slow(t)
+	whole := scenariotest.Lines(t, `cluster leader=n1
+run until leader ; advance 200ms ; cut n1 | n2 n3 ; write n1 set a 1 ; write n1 set b 2 ; advance 3s
+client rate=10 set=1 ; advance 5s ; heal ; advance 12s`)
+	for _, run := range []*replay.Timeline{whole, inWindows(t, whole)} {
+		newCockpit(t, runSource(run), 120, 36).types("find writes are lost").says("n1 has removed entries 3–4. 2 writes are lost")
+	}
+}
+
+// A node of dqlite that is stopping ends a truncation at its barrier.
+func TestSearchSkipsATruncationThatRemovedNothing(t *testing.T) {
+	text, err := os.ReadFile(dqliteTrace)
+	must(t, err)
+	for i, state := range []string{"START", "BARRIER", "DONE"} {
+		text = fmt.Appendf(text, "LIBDQLITE[007100] 2026-11-22T11:04:28.%09d 007102 DEBUG sm_obs src/lib/sm.c:25 trunc pid: 7100 sm_id: 99 %s |\n", i*1000, state)
+	}
+	path := filepath.Join(t.TempDir(), "stopping.trace")
+	must(t, os.WriteFile(path, text, 0o600))
+
+	c := replayCockpit(t, path, 120, 36)
+	c.types("find truncation").says("1 of 1 t7102 removes entries")
+	c.types("find kind:trunc state:DONE").says("2 of 2 t7102 removes nothing")
+}
+
+func TestReplayOffersTheSearch(t *testing.T) {
+	replayCockpit(t, "internal/pane/testdata/truncation.rsc", 120, 36).keys("g", "enter").shows("R replay", "/ search")
 }

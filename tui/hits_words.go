@@ -49,13 +49,13 @@ func (m *Model) aboutHits() string {
 	case h.hasHit() && h.what == "":
 		return "loading the hit…"
 	case h.hasHit():
-		return h.number(m.hitUnit()) + "  " + withAdvice(human.Clip(h.what, whatMax), h.list)
+		return h.number(m.hitUnit()) + "  " + h.withScope(human.Clip(h.what, whatMax))
 	case h.stops:
 		return "the list ends here"
 	case m.src.Files != nil:
-		return nothingFound(h.list) + " To search the entries in the files, press 2 first."
+		return h.nothingFound(!m.display.derived()) + " To search the entries in the files, press 2 first."
 	default:
-		return nothingFound(h.list)
+		return h.nothingFound(!m.display.derived())
 	}
 }
 
@@ -89,42 +89,44 @@ func (m *Model) searchProgress() string {
 	return fmt.Sprintf("searching%s… %d%%, esc stops", searchedIn[l.Meaning().Kind], min(99, percent))
 }
 
-// beyond names what each meaning leaves out.
-var beyond = map[search.Kind]string{
-	search.Key:     "For more than this key",
-	search.Name:    "For more than this event",
-	search.Outcome: "For more than the outcome",
-	search.Skimmed: "To include all routine traffic",
-}
+// scopes names all that a meaning covers.
+var scopes = map[search.Kind]string{search.Key: "this key", search.Name: "this event", search.Outcome: "the outcome"}
 
-// withAdvice adds to a text how to find what the meaning of a list leaves out.
-func withAdvice(text string, l *search.List) string {
-	advice, ok := beyond[l.Meaning().Kind]
-	if !ok {
+// withScope adds to a text what the search leaves out. It only offers more in quotes if that search is sure to have a hit.
+func (h *hits) withScope(text string) string {
+	kind := h.list.Meaning().Kind
+	if kind == search.Text {
 		return text
 	}
 
-	says, _ := l.Query().Filter.Cond.(cond.Says)
-	if key, ok := search.KeyOf(l.Meaning().Filter); ok {
-		says.Text = key
+	text = strings.TrimSuffix(text, ".")
+	switch {
+	case kind == search.Skimmed:
+		return fmt.Sprintf("%s. To include all routine traffic, search %q in quotes", text, h.list.Text())
+	case h.hasText:
+		return fmt.Sprintf("%s. For more than %s, search %q in quotes", text, scopes[kind], h.list.Text())
 	}
-	return fmt.Sprintf("%s. %s, search %q in quotes", strings.TrimSuffix(text, "."), advice, says.Text)
+	return text + ". This search covers only " + scopes[kind]
 }
 
-func nothingFound(l *search.List) string {
-	f := l.Query().Filter
-	if key, ok := search.KeyOf(f); ok {
+// nothingFound says where a search has no hit. The screen can still have the words.
+func (h *hits) nothingFound(hasOutcome bool) string {
+	q := h.list.Query()
+	if key, ok := search.KeyOf(q.Filter); ok {
 		return fmt.Sprintf("No write has the key %q.", key)
 	}
 
-	says, isText := f.Cond.(cond.Says)
+	says, isText := q.Filter.Cond.(cond.Says)
 	switch {
 	case !isText:
-		return fmt.Sprintf("No event matches %s.", f)
-	case l.Meaning().Kind == search.Skimmed:
-		return withAdvice("No hit", l) + "."
-	case l.Query().Literal:
-		return fmt.Sprintf(`No write, message or event contains "%s". Without quotes, you also search the outcome.`, says.Text)
+		return fmt.Sprintf("No event matches %s.", q.Filter)
+	case h.list.Meaning().Kind == search.Skimmed:
+		return h.withScope("No hit") + "."
 	}
-	return fmt.Sprintf(`No write, message or event contains "%s".`, says.Text)
+
+	searched := "the events"
+	if hasOutcome && !q.Literal {
+		searched += " or the outcome"
+	}
+	return fmt.Sprintf(`No hit for "%s" in %s. Other text on the screen is not searched.`, says.Text, searched)
 }

@@ -19,6 +19,8 @@ func dqliteLabel(m replay.MachineView) (l Label) {
 		l.What = "SQL statement"
 	case kind == catalog.AppendFollower:
 		l.What = dqliteStores(m)
+	case kind == catalog.Truncate && m.StateName() == catalog.Done && m.DiskBegan() < 0:
+		l.What = "removes nothing"
 	case m.Subject() != "":
 	case kind == catalog.Entry:
 		l.What = "entry #" + strconv.Itoa(int(m.ID()))

@@ -50,6 +50,33 @@ func (l *List) Query() Query { return l.query }
 // Meaning returns what the query is taken for. That can change until the list IsDecided.
 func (l *List) Meaning() Meaning { return l.meanings[0] }
 
+// Text returns the words that the list is for, or "" if that is a condition.
+func (l *List) Text() string {
+	if key, ok := KeyOf(l.Meaning().Filter); ok {
+		return key
+	}
+	says, _ := l.query.Filter.Cond.(cond.Says)
+	return says.Text
+}
+
+// HasTextAt reports whether the Text in quotes has a hit in the last instant of a view. It only checks the start of a large instant.
+func (l *List) HasTextAt(v replay.View) bool {
+	const checksMax = 256
+	t := v.Timeline()
+	if l.Text() == "" || v.Events() <= t.FirstEvent() {
+		return false
+	}
+
+	quoted := replay.Filter{Cond: cond.Says{Text: l.Text()}}
+	from, to := narrate.Bounds(t, v.Events()-1)
+	for i := from; i < min(to, from+checksMax); i++ {
+		if Matches(t, quoted, i) {
+			return true
+		}
+	}
+	return false
+}
+
 // IsDecided reports whether the meaning has a hit, or is the last one.
 func (l *List) IsDecided() bool { return len(l.meanings) == 1 || l.Count(Events) > 0 }
 

@@ -89,7 +89,7 @@ func TestMeanings(t *testing.T) {
 		hits  int
 	}{
 		{"order-1", Key, 1}, {"term", Key, 1}, {"key:term", Key, 1}, {"key:7", Key, 1}, {"key:order", Key, 0},
-		{"truncation", Name, 2}, {"Steps down", Name, 2}, {"elected", Name, 3},
+		{"truncation", Name, 2}, {"Steps down", Name, 2}, {"leader steps down", Name, 2}, {"elected", Name, 3},
 		{"removed entries 4-6", Outcome, 1},
 		{"election won", Text, 3}, {`"election wo`, Text, 3}, {"panic", Text, 0}, {`"truncation"`, Text, 0},
 		{"kind:truncate", Text, 2}, {"kind:exec", Text, len(whole.View().ByKind(catalog.Exec))},
@@ -97,6 +97,17 @@ func TestMeanings(t *testing.T) {
 		l := completed(t, listOf(t, want.typed, end), -1, 1, end)
 		if kind, hits := l.Meaning().Kind, l.Count(Operations); kind != want.kind || hits != want.hits {
 			t.Errorf("%d hits of kind %d, want %+v", hits, kind, want)
+		}
+	}
+}
+
+func TestRoleCountsAtTheEvent(t *testing.T) {
+	end := scenariotest.Lines(t, `cluster leader=n1
+run until leader ; crash n2 ; start n2 ; crash n1 ; start n1
+run until leader ; crash leader`).View()
+	for typed, want := range map[string]int{"crashes": 3, "leader crashes": 2, "The leader crashed": 2, "follower crashes": 1, "leader stops": 0} {
+		if got := completed(t, listOf(t, typed, end), -1, 1, end).Count(Operations); got != want {
+			t.Errorf("%s: %d hits, want %d", typed, got, want)
 		}
 	}
 }

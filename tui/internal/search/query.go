@@ -83,7 +83,11 @@ func (q Query) meanings(end replay.View) []Meaning {
 	}
 
 	all := []Meaning{asKey}
-	if event, ok := eventNamed(says.Text, end.Roster()); ok {
+	event, isName := eventNamed(says.Text, end.Roster())
+	if !isName {
+		event, isName = endOfRole(says.Text)
+	}
+	if isName {
 		if end.Timeline().Traced() {
 			event = inTrace(event)
 		}
@@ -106,11 +110,27 @@ func eventNamed(text string, nodes []string) (_ cond.Cond, ok bool) {
 	return until.Cond, ok && cond.AboutEvent(until.Cond)
 }
 
+// endOfRole is eventNamed for words like "leader crashes". For run until, that is the node that leads now. A search covers the
+// whole run, so it takes each node that had the role until the event.
+func endOfRole(text string) (_ cond.Cond, ok bool) {
+	role, name, _ := strings.Cut(strings.TrimPrefix(strings.ToLower(text), "the "), " ")
+	if role != catalog.Leader && role != catalog.Follower {
+		return nil, false
+	}
+
+	event, _ := eventNamed(name, nil)
+	both, _ := event.(cond.And)
+	isOfNode := both.A == cond.KindIs{Kind: catalog.Node.Name()}
+	return cond.And{A: event, B: cond.MoveIs{From: role}}, isOfNode
+}
+
 // inTrace adds dqlite's own names for a finished truncation to the condition of an event.
 func inTrace(event cond.Cond) cond.Cond {
 	switch event {
 	case cond.KindIs{Kind: catalog.Truncate.Name()}:
-		return cond.Or{A: cond.KindIs{Kind: catalog.DqliteTrunc.Name()}, B: cond.KindIs{Kind: catalog.DqliteFixtureTrunc.Name()}}
+		removesNothing := cond.MoveIs{From: "BARRIER", To: catalog.Done} // its node is stopping
+		onDisk := cond.And{A: cond.KindIs{Kind: catalog.DqliteTrunc.Name()}, B: cond.Not{C: removesNothing}}
+		return cond.Or{A: onDisk, B: cond.KindIs{Kind: catalog.DqliteFixtureTrunc.Name()}}
 	case cond.StateIs{State: catalog.Done}:
 		return cond.Or{A: event, B: cond.StateIs{State: "END"}}
 	}

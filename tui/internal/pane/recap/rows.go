@@ -26,6 +26,7 @@ type row struct {
 	sign   rune
 	text   string
 	detail string // all about an item; empty for other rows
+	lost   int    // writes, if it is a truncation
 	rank   rank
 	place  debugger.Place
 }
@@ -98,6 +99,9 @@ func (r *Run) eventRows() (all []row) {
 		}
 		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
 		is := row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
+		if e.Kind == periods.Truncation {
+			is.lost = r.losses.at(e.Position)
+		}
 		if e.IsTraced && e.Kind == periods.Truncation {
 			is.rank = tracedTruncation
 			is.place = cmp.Or(r.requests[e.Operation], place)

@@ -20,6 +20,7 @@ import (
 type Run struct {
 	outcome  outcome.Outcome
 	headline narrate.Headline
+	losses   Losses
 	events   []periods.Event
 	unlisted int                    // events that came after those
 	writes   map[cond.Ref]positions // if there is only a handful
@@ -35,9 +36,10 @@ type positions struct {
 }
 
 // Of takes a survey that is complete at a view, and any of its tables. It fails like window.VisitMachines.
-func Of(ctx context.Context, s *health.Survey, t *periods.Table, end replay.View) (*Run, error) {
+func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, end replay.View) (*Run, error) {
 	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
 	r.end = end.Events()
+	r.losses = losses
 	r.headline.Text = s.Outcome.Lead()
 	if f := s.Outcome.Failure; f != nil {
 		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)

@@ -1,6 +1,7 @@
 package recap
 
 import (
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/search"
 )
@@ -9,7 +10,11 @@ import (
 func Searchable(run *Run, s *pane.Scene) (all []search.Row) {
 	rows := rowsOf(run, s.End, s.Notes)
 	for _, r := range rows {
-		all = append(all, search.Row{At: r.at, Place: r.place, Text: r.text, More: []string{r.detail}})
+		more := []string{r.detail}
+		if r.lost > 0 {
+			more = append(more, r.text+". "+human.Count(r.lost, "write")+human.Pick(r.lost, " is lost", " are lost"))
+		}
+		all = append(all, search.Row{At: r.at, Place: r.place, Text: r.text, More: more})
 	}
 
 	first := &all[firstSelected(rows)]
