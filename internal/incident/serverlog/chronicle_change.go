@@ -40,7 +40,6 @@ func (s *Story) intervalText(c *Change) string {
 
 func (s *Story) failuresText(c *Change) string {
 	f := c.Failures
-	until := sayIf(c.Until.After(c.At), "until "+s.timeText(c.Until)+", ")
 	campaigns := sayIf(f.Campaigns > 0, fmt.Sprintf(". %s campaigns %s meanwhile", c.Server, human.Times(f.Campaigns)))
 	if f.Requests == 0 { // raft logs no answer after a mere delay
 		length := sayIf(f.silence > 0, " for "+human.Lasting(f.silence))
@@ -48,7 +47,20 @@ func (s *Story) failuresText(c *Change) string {
 	}
 
 	requests := fmt.Sprintf("%s from %s to %s %s", human.Count(f.Requests, "request"), list(f.Callers), c.Server, human.Pick(f.Requests, "fails", "fail"))
-	return until + requests + f.errorText() + campaigns + sayIf(f.open, ". No answer is logged")
+	return s.countedText(c) + requests + f.errorText() + campaigns + sayIf(f.open, ". No answer is logged")
+}
+
+// countedText says when the requests of a run fail. The first one can time out long after the warning that begins the run.
+func (s *Story) countedText(c *Change) string {
+	counted := c.Failures.counted
+	lasts := counted.to.After(counted.from)
+	switch {
+	case counted.from.Equal(c.At):
+		return sayIf(lasts, "until "+s.timeText(counted.to)+", ")
+	case lasts:
+		return fmt.Sprintf("no answer from %s. From %s to %s, ", c.Server, s.timeText(counted.from), s.timeText(counted.to))
+	}
+	return fmt.Sprintf("no answer from %s. At %s, ", c.Server, s.timeText(counted.from))
 }
 
 func (f *Failures) errorText() string {

@@ -1,9 +1,5 @@
 package serverlog
 
-import (
-	"time"
-)
-
 // closeChronicles ends the chronicles after the last line. It returns the story's Chronology, or nil if it has none.
 func (t *teller) closeChronicles() *Chronology {
 	var timed []*chronicle
@@ -114,19 +110,36 @@ func (c *chronicle) chronology(s *Story) *Chronology {
 // outageOf needs the rows. If the logs can hide a leader, the outage ends with the last row that rules one out.
 func (ch *Chronology) outageOf(s *Story, v *vacancy) *Outage {
 	o := &Outage{From: v.From, To: v.To, Ongoing: v.ongoing, cause: s.changeAt(v.first), unshown: v.length(), endsLogs: v.ongoing}
+	o.mayHideLeader = v.lacksVoter || !v.certain
+	o.mayBeLonger = v.beganEarlier
+	o.lookBack(s.Leadership)
 	if v.certain {
 		return o
 	}
 
-	var ruledOut time.Duration
 	o.To = v.From
 	o.Ongoing = false
 	for _, p := range ch.Rows {
 		if p.NoLeader && !p.From.Before(v.From) && !p.To.After(v.To) {
 			o.To = p.To
-			ruledOut += p.Duration()
 		}
 	}
-	o.mayHideLeader = o.unshown-ruledOut > resolution
 	return o
+}
+
+// lookBack finds how much earlier an outage can have begun. A leader that is killed or paused logs nothing.
+func (o *Outage) lookBack(all Leadership) {
+	before := all.During(o.From.Add(-1), o.From.Add(-1))
+	if len(before) == 0 || before[0].Led != LedByUnknown {
+		return
+	}
+
+	unknown := before[0]
+	o.unknownBefore = o.From.Sub(unknown.From)
+	o.mayBeLonger = o.mayBeLonger || o.unknownBefore > resolution
+
+	isFirstSpan := all[0].Led == LedByUnknown && all[0].To.Equal(unknown.To) // then the outage can be older than the logs
+	if o.mayBeLonger && !isFirstSpan {
+		o.EarliestFrom = unknown.From
+	}
 }

@@ -12,6 +12,7 @@ type contact struct {
 	unreached *claim      // that requests to it fail, by a log that would show an answer
 	caller    *member     // whose log that is
 	refuses   *claim      // that its address refuses connections
+	owes      []*member   // the callers that still waited when its answer to another one ended their run
 
 	worked       time.Time // when a line last showed that it takes part in the cluster
 	failedLong   bool      // a run has lasted long, and no restart explains it
@@ -49,7 +50,9 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 
 	c.splitRun(m, peer, e)
 	isLeftOver := m.isLeftOver(peer, e)
-	if isLeftOver && peer.run == nil {
+	continuesFailures := peer.run != nil || slices.Contains(peer.owes, m)
+	if isLeftOver && !continuesFailures {
+		e.marks |= leftOver
 		return
 	}
 
@@ -204,6 +207,7 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 	}
 
 	c.forgetFailures(peer)
+	peer.owes = withoutMember(peer.owes, m)
 	r := peer.run
 	if r == nil {
 		return
@@ -213,6 +217,7 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 	if c.leader == m || slices.Contains(r.callers, m.Name) {
 		r.answered = true
 		c.endRun(peer)
+		peer.owes = withoutMember(slices.Clone(r.waiting), m)
 		c.note(ChangeReachable, peer, e).run = r
 	}
 }
@@ -221,12 +226,13 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 func (c *chronicle) rejoin(m *member) {
 	c.forgetFailures(m)
 	for _, peer := range c.members {
+		peer.owes = withoutMember(peer.owes, m)
 		r := peer.run
 		if r == nil {
 			continue
 		}
 
-		r.waiting = slices.DeleteFunc(r.waiting, func(caller *member) bool { return caller == m })
+		r.waiting = withoutMember(r.waiting, m)
 		if len(r.waiting) == 0 {
 			r.outdated = true
 			c.endRun(peer)
@@ -234,11 +240,16 @@ func (c *chronicle) rejoin(m *member) {
 	}
 }
 
+func withoutMember(all []*member, m *member) []*member {
+	return slices.DeleteFunc(all, func(other *member) bool { return other == m })
+}
+
 func (c *chronicle) endRun(m *member) {
 	if r := m.run; r != nil && !r.restarts && !r.planned && r.length() >= longFailure {
 		m.failedLong = true
 	}
 	m.run = nil
+	m.owes = nil
 	c.forgetFailures(m)
 }
 

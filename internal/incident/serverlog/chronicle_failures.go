@@ -13,6 +13,7 @@ type failureRun struct {
 	waiting     []*member // the callers that have not found a leader since
 
 	requests int
+	counted  interval // of those requests. The run also has a leader's warnings of a silence, which are none
 	errors   []errorCount
 	silence  time.Duration // the longest one that a leader has logged
 
@@ -24,6 +25,8 @@ type failureRun struct {
 	answered bool
 	outdated bool // lines show contact again, although none has an answer
 }
+
+type interval struct{ from, to time.Time }
 
 type errorCount struct {
 	gist  string
@@ -56,7 +59,12 @@ func (r *failureRun) add(caller *member, e *Event) {
 		r.atOnce = citation{e.Until, e.Line}
 	}
 
+	if r.requests == 0 {
+		r.counted.from = e.At
+	}
+	r.counted.to = later(r.counted.to, e.Until)
 	r.requests += e.Count
+
 	gist := gistOf(e)
 	if i := slices.IndexFunc(r.errors, func(n errorCount) bool { return n.gist == gist }); i >= 0 {
 		r.errors[i].lines += e.Count
@@ -76,7 +84,7 @@ func (r *failureRun) addCampaign(at time.Time) {
 func (r *failureRun) failures() *Failures {
 	f := &Failures{
 		Callers: slices.Sorted(slices.Values(r.callers)), Requests: r.requests, Campaigns: r.campaigns, Answered: r.answered,
-		silence: r.silence, differ: len(r.errors) > 1, open: !r.answered && !r.outdated, matters: r.matters(),
+		counted: r.counted, silence: r.silence, differ: len(r.errors) > 1, open: !r.answered && !r.outdated, matters: r.matters(),
 	}
 	if r.errors != nil {
 		f.Error = slices.MaxFunc(r.errors, func(a, b errorCount) int { return a.lines - b.lines }).gist

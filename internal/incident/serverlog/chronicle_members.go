@@ -31,6 +31,19 @@ func (c *chronicle) voters() (n int) {
 	return n
 }
 
+// lacksVoter reports whether a server without a log may vote. The configuration in the lines can be older than its promotion.
+func (c *chronicle) lacksVoter() bool {
+	logs := 0
+	for _, m := range c.members {
+		if m.HasLog() {
+			logs++
+		} else if !m.removed {
+			return true
+		}
+	}
+	return logs < c.voters()
+}
+
 func (c *chronicle) quorum() int { return majority.Of(c.voters()) }
 
 // votersMin is the size of a cluster whose lines mention fewer servers, and have no configuration.

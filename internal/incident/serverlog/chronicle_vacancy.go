@@ -22,12 +22,13 @@ type vacancy struct {
 	blocked      bool      // at the newest campaign, a majority could not follow a leader
 
 	// The rest is only known once it has ended.
-	watched   *claim // that a win would be in the logs
-	disproved bool   // a server has led in it after all
-	mistaken  bool   // the last leader has, so it was none
-	certain   bool   // no missing log or level can hide a leader
-	ongoing   bool
-	counts    bool // as an outage
+	watched    *claim // that a win would be in the logs
+	disproved  bool   // a server has led in it after all
+	mistaken   bool   // the last leader has, so it was none
+	certain    bool   // no missing log or level can hide a leader
+	lacksVoter bool   // a server that may vote has no log
+	ongoing    bool
+	counts     bool // as an outage
 }
 
 // length is 0 for nil.
@@ -135,6 +136,7 @@ func (c *chronicle) count(v *vacancy) {
 	v.disproved = v.disproved || c.entriesShowLeader(v)
 	v.certain = v.certain || v.watched.reaches(v.To)
 	v.certain = v.certain && !v.disproved
+	v.lacksVoter = c.lacksVoter()
 
 	isShutdown := v.ongoing && c.endsInShutdown() && !v.From.Before(c.firstStop())
 	isUnplanned := v.troubled && !v.planned

@@ -77,7 +77,12 @@ type Outage struct {
 	To      time.Time `json:"to"`
 	Ongoing bool      `json:"ongoing,omitempty"` // the lines end in it
 
-	cause Change // at which it begins
+	// EarliestFrom is when it can have begun, if that is before From. It is zero if no line sets such a limit.
+	EarliestFrom time.Time `json:"earliest_from,omitzero"`
+
+	cause         Change        // at which it begins
+	mayBeLonger   bool          // it can have begun before that line
+	unknownBefore time.Duration // for how long before that line the leader is unknown
 
 	// If a log or a level is missing, To is where the lines cease to rule out a leader, and these say what follows.
 	unshown       time.Duration // from its beginning to the next line that shows a leader
@@ -114,6 +119,7 @@ type Failures struct {
 	Campaigns int      `json:"campaigns"`       // of the server, between the first failure and the last one
 	Answered  bool     `json:"answered"`        // a logged answer ends it
 
+	counted interval      // see failureRun
 	silence time.Duration // see failureRun
 	differ  bool          // there are other errors too
 	open    bool          // no later line shows contact

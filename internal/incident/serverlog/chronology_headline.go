@@ -89,8 +89,6 @@ func (s *Story) headline() headline {
 	default:
 		h.kind = headAllClear
 	}
-
-	h.causes = s.withStrays(h.causes)
 	return h
 }
 

@@ -65,7 +65,6 @@ func (s *Story) outageSentences() []string {
 	return []string{
 		s.causeSentence(o),
 		o.lengthSentence(),
-		s.earlierSentence(o),
 		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
 		sayIf(o.Ongoing && ch.overruled.term == 0, quorumOf(ch.storedVoters)),
 	}
@@ -75,28 +74,58 @@ func (s *Story) causeSentence(o *Outage) string {
 	return fmt.Sprintf("At %s, %s.", s.timeText(o.From), o.cause.Text)
 }
 
-// earlierSentence says how much longer an outage can have been, if the leader before it is unknown.
-func (s *Story) earlierSentence(o *Outage) string {
-	before := s.Leadership.During(o.From.Add(-1), o.From.Add(-1))
-	if len(before) == 0 || before[0].Led != LedByUnknown {
-		return ""
+func (o *Outage) lengthSentence() string {
+	is := "is"
+	hasBeen := "has been"
+	end := "."
+	if o.mayHideLeader {
+		is = "seems to be"
+		hasBeen = "seems to have been"
+		end = ", but these logs cannot rule one out."
 	}
 
-	unknown := o.From.Sub(before[0].From)
-	return sayIf(unknown > resolution, "For "+human.Lasting(unknown)+" before that, the leader is unknown.")
+	switch length := o.rangeText(); {
+	case length == "":
+		return "Then no line shows a leader " + o.unshownText() + end
+	case o.endsLogs:
+		return "By the last line about raft, there " + hasBeen + " no leader for " + length + end
+	default:
+		return "There " + is + " no leader for " + length + end
+	}
 }
 
-func (o *Outage) lengthSentence() string {
-	length := "for " + human.Lasting(o.unshown)
+// rangeText words the length of an outage that can have begun before its first line. It returns nothing for any other.
+func (o *Outage) rangeText() string {
+	least := human.Lasting(o.unshown)
+	most := human.Lasting(o.unshown + o.unknownBefore)
+	hasLeast := o.unshown >= time.Millisecond
+	hasMost := !o.EarliestFrom.IsZero()
+
+	switch {
+	case !o.mayBeLonger:
+		return ""
+	case hasMost && !hasLeast:
+		return "up to " + most
+	case hasMost && least == most:
+		return "about " + most
+	case hasMost:
+		return "between " + least + " and " + most
+	case hasLeast:
+		return "at least " + least + sayIf(o.unknownBefore > resolution && least != most, " (perhaps "+most+" or more)")
+	}
+	return "an unknown time"
+}
+
+func (o *Outage) unshownText() string {
 	switch {
 	case o.endsLogs && o.unshown < resolution:
-		length = "until the logs end"
+		return "until the logs end"
 	case o.endsLogs:
-		length = "until the logs end " + human.Lasting(o.unshown) + " later"
+		return "until the logs end " + human.Lasting(o.unshown) + " later"
 	case o.unshown < time.Millisecond:
-		length = "for a moment"
+		return "for a moment"
 	}
-	return "Then no line shows a leader " + length + sayIf(o.mayHideLeader, ", but these logs cannot rule one out") + "."
+	return "for " + human.Lasting(o.unshown)
 }
 
 // quorumOf returns nothing for fewer than two voters.
@@ -166,8 +195,11 @@ func (s *Story) runSentences(groups []runGroup) (all []string) {
 		slices.Sort(campaigning)
 
 		verb := "fail"
-		if longest.Requests == 0 {
+		switch {
+		case longest.Requests == 0:
 			verb = "get no answer"
+		case longest.counted.from.Sub(g[0].At) > resolution:
+			verb = "get no answer, and then fail"
 		}
 		all = append(all,
 			fmt.Sprintf("From %s to %s, requests from %s to %s %s%s.",

@@ -78,7 +78,7 @@ func TestIncidents(t *testing.T) {
 			nil, "The logs end with an orderly shutdown."},
 		"the leader is killed": {"; 21 c misses a; 21 c campaigns 3; 22 c follows b" + bWins + refused("b", "a", 22, 30),
 			map[float64]string{10: "silent, silent, silent", 21.5: "silent, up, up: outage", 25: "unreachable, leads, silent"},
-			[]Topic{TopicLostLeader, TopicUnreachable}, "Then no line shows a leader for 1 s."},
+			[]Topic{TopicLostLeader, TopicUnreachable}, "There is no leader for between 1 s and 20 s."},
 		"the leader is paused": {bWins + "; 23 b waits a 1s; 30 a quits; 30 a follows; 30.1 b pipes a",
 			map[float64]string{25: "silent, leads, silent"}, []Topic{TopicLostLeader}, "a only stepped down after b (term 3) had won"},
 		"two are left sealed": {
@@ -100,7 +100,7 @@ func TestIncidents(t *testing.T) {
 		"all are killed": {"; 10 a snapshots; 900 a launches; 900 b launches; 901 b starts",
 			map[float64]string{5: "leads, silent, silent", 500: "silent, silent, silent"}, []Topic{TopicSealed}, "a is no longer known to lead"},
 		"all are killed, and a follower returns": {"; 40 b launches; 40 b starts; 45 b misses; 45 b campaigns 3; 45 b asks a refused",
-			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "For 43 s before that, the leader is unknown."},
+			map[float64]string{30: "silent, silent, silent"}, []Topic{TopicRequests}, "there has been no leader for up to 43 s."},
 		"a snapshot arrives in the end": {
 			strings.Repeat(`; 10 a ERROR failed to send snapshot to: peer="{Voter b b:1}" error="dial tcp: connection refused"`, 3) +
 				"; 20 b INFO Installed remote snapshot; 21 a pipes b", nil, nil, "b has installed a snapshot|b installed one at 10:00:20.000"},

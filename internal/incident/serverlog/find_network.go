@@ -162,9 +162,17 @@ func (c *scene) unreachable(v *Server) {
 			spell = rest
 		}
 	}
-	if spell.lines() < 3 {
+
+	const linesMin = 3
+	if spell.lines() < linesMin {
 		return
 	}
+
+	// Count what the chronology counts. If that is too little, the other lines still show trouble, and must not become an all-clear.
+	if inRuns := spell.where(func(e *Event) bool { return e.marks&leftOver == 0 }); inRuns.lines() >= linesMin {
+		spell = inRuns
+	}
+
 	counted := spell.of(RequestFailed)
 	var headline, detail string
 	if counted != nil {

@@ -89,17 +89,6 @@ func (s *Story) quoteStrays(strays events) {
 	s.Findings = slices.Insert(s.Findings, afterProblems, f)
 }
 
-func isMeanwhile(f Finding) bool { return f.Topic == TopicMeanwhile }
-
-// withStrays adds the commonest other error to the causes if there is room. It may be unrelated, so it never decides the headline.
-func (s *Story) withStrays(causes []cause) []cause {
-	i := slices.IndexFunc(s.Findings, isMeanwhile)
-	if i < 0 || len(causes) >= causesMax {
-		return causes
-	}
-	return append(causes, cause{text: s.Findings[i].Headline})
-}
-
 // strayText quotes the first of some errors. Their number is a lower bound, because a flood of them is only sampled.
 func (s *Story) strayText(same events, remark string) string {
 	e := same[0]

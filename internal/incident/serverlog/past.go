@@ -47,6 +47,7 @@ const (
 	// A chronicle sets these.
 	whileLeaving  // its server was asked to stop or to seal
 	whileForming  // a request is refused while the servers start
+	leftOver      // a failed request has outlived its purpose, and is part of no run
 	afterStop     // a supervisor's line about the end of an orderly stop
 	showsLostData // its server lacks entries that it had
 	showsMove     // its server's address is not the one in its configuration

@@ -22,6 +22,8 @@ func TestRestraint(t *testing.T) {
 		ends     = formed + "; 30 a appends b EOF; 30.1 a follows"
 		bStarts  = " b SAYS Start Seaweed Master 4 at b:1"
 		bCalls   = `; 0.5 b ERROR failed to make requestVote RPC: target="{Voter a a:1}" error=EOF`
+		aAlone   = "1 a campaigns 2; 2 a wins 2 2; 2 a leads; 2 a adds b; 2 a adds c; 10 a quits; 10 a follows; 12 a campaigns 3; 12.1 a wins 3 2"
+		aCallsC  = "; 13 a appends c i/o timeout; 14 a misses; 14 a campaigns 3; 16 a asks c i/o timeout"
 		timeouts = "; 20 a appends b i/o timeout; 20 a appends c i/o timeout; 30 a appends b i/o timeout; 30 a appends c i/o timeout"
 	)
 	rejects := func(peer string) string {
@@ -110,7 +112,20 @@ func TestRestraint(t *testing.T) {
 		"a quiet server":     {formed + "; 20 b snapshots", "18 s ? ? ? leader unknown", "silent"},
 		"the first election": {formed, "a wins term 2", "without a leader"},
 		"a power cut": {formed + "; 60 a launches; 60 a starts; 61 a misses; 61 a campaigns 3; 62 a wins 3 2",
-			"For 58 s before that|after at least 2 s", ""},
+			"There is no leader for between 2 s and 60 s.|after at least 2 s", "leader for 2 s"},
+		"no earlier leader": {"1 b starts; 1 c starts; 12 c misses a; 12 c campaigns 3" + bWins,
+			"no leader for at least 100 ms (perhaps 11.1 s or more)", "between"},
+
+		"a voter's log is missing": {aAlone, "for 2.1 s, but these logs cannot rule one out", ""},
+		"each voter has a log":     {"0 b starts; 0 b follows; 0 c starts; 0 c follows; " + aAlone, "a leader for 2.1 s.", "cannot rule"},
+
+		"a warning is no request": {formed + "; 10 a waits b 1s" + refused("a", "b", 20, 25),
+			"10:00:10.000 ◆ no answer from b. From 10:00:20.100 to 10:00:24.100, 5 requests|failed 5 times in 4 s|get no answer, and then fail", ""},
+		"a late timeout counts in neither place": {formed + "; 9 a appends b i/o timeout" + refused("a", "b", 20, 25),
+			"10:00:20.100 ◆ until 10:00:24.100, 5 requests|failed 5 times in 4 s", "no answer from"},
+
+		"only the next leader gets an answer": {misses + bWins + aCallsC, "10:00:13.000 ◆ until 10:00:16.000, 2 requests from a to c", ""},
+		"the old leader has rejoined":         {misses + bWins + "; 12.5 b pipes a" + aCallsC, "10:00:16.000 ◆ 1 request from a to c", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := sketch(t, c.lines)
@@ -128,6 +143,13 @@ func TestRestraint(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestAnOutageKeepsItsLinesAndGainsALimit(t *testing.T) {
+	o := sketch(t, formed+"; 60 a launches; 60 a starts; 61 a misses; 61 a campaigns 3; 62 a wins 3 2").Chronology.Worst
+	if got := [3]float64{secondOf(o.EarliestFrom), secondOf(o.From), secondOf(o.To)}; got != [3]float64{2, 60, 62} {
+		t.Errorf("got the seconds %v, expected 2, 60 and 62", got)
 	}
 }
 

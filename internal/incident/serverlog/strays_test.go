@@ -15,6 +15,8 @@ const (
 	overLimit  = "2025-03-09T10:00:01.000Z [ERROR] rpc: over the limit\n"
 )
 
+func isMeanwhile(f Finding) bool { return f.Topic == TopicMeanwhile }
+
 // meanwhile returns the text of the finding that quotes other errors, or nothing.
 func meanwhile(s *Story) string {
 	if i := slices.IndexFunc(s.Findings, isMeanwhile); i >= 0 {
@@ -60,9 +62,9 @@ func TestStraysNeverBecomeTheHeadline(t *testing.T) {
 		return readWithin(t, 1<<20, strings.NewReader(log)).Overview(TextOptions{Width: 1000})
 	}
 
-	headline, _, _ := strings.Cut(overview(failures), "\n")
-	if got := overview(overLimit + failures); !strings.HasPrefix(got, headline+"\n") || !strings.Contains(got, "over the limit") {
-		t.Errorf("expected the error after %q, got\n%s", headline, got)
+	headline, _, _ := strings.Cut(overview(failures), "\n\n")
+	if got := overview(overLimit + failures); !strings.HasPrefix(got, headline+"\n\n") || strings.Contains(got, "over the limit") {
+		t.Errorf("expected only %q above the table, got\n%s", headline, got)
 	}
 }
 
@@ -71,7 +73,7 @@ func TestCopiedStraysCountOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := s.Overview(TextOptions{Width: 200}); !strings.Contains(got, "a logged an error at") {
+	if got := meanwhile(s); !strings.Contains(got, "a logged an error at") {
 		t.Errorf("got\n%s", got)
 	}
 }
