@@ -267,11 +267,11 @@ func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tu
 
 	place, ok := run.Outcome.Opening()
 	src.OpenOn = &debugger.Place{IsEnd: !ok, Events: place.Events, Operation: sm.ID(place.Operation.ID), IsExact: true}
-	shown := &run.Outcome
-	if shown.Failure != nil {
-		shown = &shown.Failure.Then
+	worst, ok := run.Outcome.Worst()
+	if f := run.Outcome.Failure; f != nil {
+		worst, ok = f.Suspect()
 	}
-	if worst, ok := shown.Worst(); ok {
+	if ok {
 		src.OpenOn.IsExact = worst.Open
 		src.Notice = sentences(src.Notice, strings.TrimSuffix(worst.Harm(), "."))
 	}

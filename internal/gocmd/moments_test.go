@@ -51,7 +51,7 @@ func TestMomentsOfFailures(t *testing.T) {
 		`TestMomentShowsLater failed.* on c. That only showed after the failure.\n2 writes.*`,
 		`TestMomentOuterT failed.*Since the last test that passed, raft did nothing notable. There were no writes.*`,
 		`TestMomentLateFollower/adds failed.* 1 write: ok. Before that, there were errors of the FSM.*`,
-		`TestMomentPanics panicked at moments_test.go:135.*At the failure, a led.`,
+		`TestMomentPanics panicked at moments_test.go:135, at an unknown moment.*During or after its deferred calls, a led.`,
 	)
 
 	_, stderr = s.run(1, "test", "./bugs", "-run", "Exits")

@@ -70,7 +70,7 @@ func TestTests(t *testing.T) {
 	s.wantRecordings(strings.Join(kept, " "), "node/TestParallel.bad/bad.rsc")
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesOfPanic")
-	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesOfPanic panicked at node_test.go:58"), "panics.rsc"), 1)
+	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesOfPanic panicked at node_test.go:58, at an unknown moment"), "panics.rsc"), 1)
 
 	_, stderr = s.run(1, "test", "./node", "-run", "Passes|DiesElsewhere")
 	s.wantWrites(filepath.Join(s.wantOneCluster(stderr, "TestDiesElsewhere did not finish"), "elsewhere.rsc"), 1)

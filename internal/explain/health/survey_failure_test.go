@@ -1,6 +1,7 @@
 package health_test
 
 import (
+	"errors"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -67,6 +68,40 @@ func TestOutcomeAtAFailure(t *testing.T) {
 			place, _ := s.Outcome.Opening()
 			if h, _ := outcome.FailureHeadline(whole.At(place.Events)); h.Text != `TestA/b failed at a_test.go:7: "first".` || !strings.HasPrefix(text, h.Text) {
 				t.Errorf("seed %d: it opens on %q, and says\n%s", seed, h.Text, text)
+			}
+		}
+	}
+}
+
+// A deferred call can break a store before the recorder sees the panic. A reported failure is the control.
+func TestAPanicHasNoKnownMoment(t *testing.T) {
+	for how, isDated := range map[calls.How]bool{calls.Panicked: false, calls.Reported: true} {
+		whole := servertest.Join(t, servertest.Record(t, servertest.Options{InTest: true, Tell: true}, func(c *servertest.Cluster) {
+			c.Write(1, 2)
+			c.Leader().FailSnapshot(errors.New("database is closed"))
+			c.Sleep(time.Millisecond)
+			c.Fail(calls.Fail{How: how, Test: "TestA", Line: "a_test.go:7"}, time.Time{})
+		})...)
+
+		for _, run := range []*window.Run{window.RunOf(whole), windowtest.Roll(t, whole, 300, nil)} {
+			var s health.Survey
+			if err := run.Scan(t.Context(), 0, math.MaxInt, func(p window.Part) error { return s.Add(t.Context(), p) }); err != nil {
+				t.Fatal(err)
+			}
+			if _, hasSuspect := s.Outcome.Failure.Suspect(); hasSuspect != isDated {
+				t.Errorf("failure %d has a suspect: %t", how, hasSuspect)
+			}
+
+			text := strings.Join(s.Outcome.TestLines(), "\n")
+			for part, want := range map[string]bool{
+				"database is closed":                true,
+				"At the failure":                    isDated,
+				"unknown moment.\nWhat follows may": !isDated,
+				"after its deferred calls, n1 led":  !isDated,
+			} {
+				if strings.Contains(text, part) != want {
+					t.Errorf("want %q: %t, got\n%s", part, want, text)
+				}
 			}
 		}
 	}

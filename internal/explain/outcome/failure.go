@@ -26,8 +26,8 @@ func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
 		return
 	}
 
-	f := &Failure{Failure: failure, Place: then.Test.Place}
-	if worst, ok := then.Worst(); ok && worst.Operation.ID != 0 {
+	f := &Failure{Failure: failure, Place: then.Test.Place, Then: then}
+	if worst, ok := f.Suspect(); ok && worst.Operation.ID != 0 {
 		f.Operation = worst.Operation
 	}
 
@@ -48,6 +48,14 @@ func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
 	}
 	f.Then = then
 	o.Failure = f
+}
+
+// Suspect returns the worst item that may have led to the failure. A panic has none, because any item can be from its deferred calls.
+func (f *Failure) Suspect() (_ Item, ok bool) {
+	if f.Kind == testfail.Panicked {
+		return Item{}, false
+	}
+	return f.Then.Worst()
 }
 
 // insert adds an item before the first one of a milder kind.

@@ -13,7 +13,7 @@ func (f *Failure) Lines(items int) []string {
 	switch {
 	case f.Since > 0:
 		span = "Since the last test that passed"
-	case f.Kind == testfail.Noticed:
+	case f.Kind == testfail.Noticed, f.Kind == testfail.Panicked:
 		span = "Until its end"
 	}
 
@@ -33,6 +33,9 @@ func (f *Failure) Lines(items int) []string {
 		*totals = span + ": " + *totals
 	}
 	*totals = narrate.JoinSentences(*totals, before, nodes)
+	if f.Kind == testfail.Panicked {
+		all[1] = narrate.JoinSentences("What follows may have happened after the panic, in the test's deferred calls.", all[1])
+	}
 	return all
 }
 
@@ -51,8 +54,11 @@ func FailureHeadline(v replay.View) (_ narrate.Headline, ok bool) {
 }
 
 func (e *TestEnd) atFailure(f testfail.Failure) string {
-	if f.Kind == testfail.Noticed {
+	switch f.Kind {
+	case testfail.Noticed:
 		return e.describe("At the test's end")
+	case testfail.Panicked: // the recorder sees it at a deferred Shutdown, or else after the last call
+		return e.describe("During or after its deferred calls")
 	}
 	return e.describe("At the failure")
 }

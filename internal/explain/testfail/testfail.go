@@ -26,7 +26,7 @@ type Kind string
 // The kinds.
 const (
 	Reported Kind = "reported" // by a call like t.Errorf
-	Panicked Kind = "panic"
+	Panicked Kind = "panic"    // seen after deferred calls have run, so its own moment is unknown
 	TimedOut Kind = "timeout"
 	Noticed  Kind = "noticed" // afterward, so its own moment is unknown
 )
@@ -95,6 +95,9 @@ func (f Failure) String() string {
 
 	if f.Line != "" {
 		text += " at " + f.Line
+	}
+	if f.Kind == Panicked {
+		text += ", at an unknown moment"
 	}
 	if f.Message != "" {
 		text += ": " + strconv.Quote(human.Clip(f.Message, messageMax))

@@ -48,7 +48,7 @@ func onTimeout() {
 	}
 }
 
-// onExit runs after all deferred calls of a test, so nothing can recover a panic anymore.
+// onExit runs after all deferred calls of a test, so nothing can recover a panic anymore. The moment of that panic is unknown.
 func (s *scope) onExit() {
 	if line, panics := panicLine(); panics {
 		s.failOnce(calls.Fail{How: calls.Panicked, Test: s.name, Line: line})
