@@ -122,11 +122,41 @@ func (p *printer) target(v reflect.Value) {
 	}
 }
 
+// fields writes a struct. If it has exported fields, the others are mostly bookkeeping, as in a protobuf message. So those that
+// are zero only go into the hash.
 func (p *printer) fields(v reflect.Value) {
+	hidesZeros := hasExportedField(v.Type())
+	start := len(p.text) + len("{")
+	end := start // of the text that stays
+
 	p.list("{", "}", v.NumField(), func(i int) {
-		p.write(v.Type().Field(i).Name + ": ")
+		if end == start { // no separator comes before the first field that stays
+			p.cutText(start)
+		}
+
+		field := v.Type().Field(i)
+		p.write(field.Name + ": ")
 		p.value(v.Field(i))
+
+		isPrivate := !field.IsExported() && !field.Anonymous // an embedded struct can have exported fields
+		if hidesZeros && isPrivate && v.Field(i).IsZero() {
+			p.cutText(end)
+		} else {
+			end = len(p.text)
+		}
 	})
+}
+
+// cutText takes back the text after some bytes, and leaves the hash as it is.
+func (p *printer) cutText(size int) { p.text = p.text[:min(len(p.text), size)] }
+
+func hasExportedField(t reflect.Type) bool {
+	for i := range t.NumField() {
+		if t.Field(i).IsExported() {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *printer) pairs(v reflect.Value) {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io/fs"
 	"math"
 	"math/rand"
@@ -63,6 +64,8 @@ func TestAnswers(t *testing.T) {
 		{(*result)(nil), "nil", ""},
 		{[]int(nil), "[]", ""},
 		{&result{n: 1}, "<*payload.result>", "{n: 1, Err: nil}"},
+		{result{}, "{Err: nil}", ""},
+		{struct{ n int }{}, "{n: 0}", ""},
 		{[]byte("abc"), "<[]uint8 of 3>", `"abc"`},
 		{map[string]int{"b": 2, "a": 1}, "<map[string]int>", `{"a": 1, "b": 2}`},
 		{map[*int]int{new(1): 1}, "<map[*int]int>", ""},
@@ -72,6 +75,25 @@ func TestAnswers(t *testing.T) {
 				t.Errorf("case %d, mode %d: got %s and %x, want %s", i, mode, got, hash, want)
 			}
 		}
+	}
+}
+
+func TestHiddenFieldsStayInTheHash(t *testing.T) {
+	type message struct {
+		state [200]int // longer than any text
+		Key   string
+		size  int
+		Count int
+		rest  []byte
+	}
+	all := "*payload.message{state: [" + strings.Repeat("0, ", 199) + `0], Key: "k", size: 0, Count: 0, rest: ""}`
+
+	text, hash := Deep.Answer(7, &message{[200]int{}, "k", 0, 0, nil})
+	if want := `{Key: "k", Count: 0}`; text != want {
+		t.Errorf("got %s, want %s", text, want)
+	}
+	if want := crc32.Update(7, crc32.IEEETable, []byte(all)); hash != want {
+		t.Errorf("got the hash %x, want %x", hash, want)
 	}
 }
 
