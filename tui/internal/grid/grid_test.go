@@ -62,6 +62,8 @@ func TestClean(t *testing.T) {
 		"\xff":       `"\xff"`,
 		`a"b` + "\n": `"a\"b\n"`,
 		`say "hi"`:   `say "hi"`,
+
+		"write 4 \"\\x1a\u064c\"": `write 4 "\x1a\u064c"`,
 	} {
 		if got := Clean(text); got != want {
 			t.Errorf("%q: %s, expected %s", text, got, want)

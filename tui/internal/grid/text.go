@@ -52,7 +52,7 @@ func Width(text string) int {
 // Clean returns text that is safe to draw. If it contains anything else, the result is
 // quoted, with escapes as in Go. These characters are escaped: control characters, changes
 // of the text direction, combining characters, characters that join into one picture, and
-// invalid UTF-8.
+// invalid UTF-8. A printable text with quotes of its own only gets the escapes.
 func Clean(text string) string {
 	clean := true
 	for _, r := range text {
@@ -63,6 +63,9 @@ func Clean(text string) string {
 	}
 	if clean && utf8.ValidString(text) {
 		return text
+	}
+	if hasOwnQuotes(text) {
+		return escapeInPlace(text)
 	}
 	var b strings.Builder
 	b.WriteByte('"')
@@ -83,6 +86,24 @@ func Clean(text string) string {
 		i += n
 	}
 	b.WriteByte('"')
+	return b.String()
+}
+
+// hasOwnQuotes reports whether a text looks like a row with a result of strconv.Quote, which keeps combining characters.
+func hasOwnQuotes(text string) bool {
+	isUnprintable := func(r rune) bool { return !strconv.IsPrint(r) }
+	return strings.Contains(text, `"`) && utf8.ValidString(text) && !strings.ContainsFunc(text, isUnprintable)
+}
+
+func escapeInPlace(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if drawable(r) {
+			b.WriteRune(r)
+		} else {
+			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
+		}
+	}
 	return b.String()
 }
 

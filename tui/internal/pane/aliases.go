@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftscope/internal/base/nodename"
 	"raftscope/tui/internal/grid"
 )
 
@@ -62,7 +63,13 @@ func beginning(name []rune) string {
 	return string(name[:end]) + string(grid.Ellipsis)
 }
 
+// ending returns the last characters. If the name may be cut from a longer ID, it stops short of the end and marks that.
 func ending(name []rune) string {
+	mayBeCut := len(name) == nodename.Max || len(name) == nodename.Max-1 // a cut also drops a separator
+	if mayBeCut {
+		end := len(name) - 1
+		return string(grid.Ellipsis) + string(name[end-abbreviated:end]) + string(grid.Ellipsis)
+	}
 	return string(grid.Ellipsis) + string(name[max(0, len(name)-abbreviated):])
 }
 

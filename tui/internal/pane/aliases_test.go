@@ -14,6 +14,8 @@ func TestAliases(t *testing.T) {
 		"ip-10-0-1-23.ec2.internal ip-10-0-1-24.ec2.internal":                       "ip-10-0-1-23… ip-10-0-1-24…",
 		"consul-server-eu-west-1a consul-server-eu-west-1b":                         "…-west-1a …-west-1b",
 		"consul-server-1.dc1.internal consul-server-2.dc1.internal and-a-short-one": "n1 n2 n3",
+
+		"12D3KooWabcdefghijklmnopqrstuvwxyz012345 12D3KooWABCDEFGHIJKLMNOPQRSTUVWXYZ012345": "…xyz01234… …XYZ01234…",
 	} {
 		if got := pane.NewAliases(strings.Fields(names)).In(names); got != want {
 			t.Errorf("%s: got %s, want %s", names, got, want)
