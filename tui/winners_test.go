@@ -33,6 +33,15 @@ func TestLogsListTheWinners(t *testing.T) {
 	c.shows(c.at().NewestLeader()+" leads.", "votes, 3 needed")
 }
 
+func TestWinnersWithANodeDown(t *testing.T) {
+	t.Parallel()
+	c := exerciseCockpit(t, 80, 24)
+	c.command("start all ; advance 20ms ; crash n1")
+	c.command("why who can win")
+	c.shows("n3 or n4 can win now. n1 could if it returns.", "›n3 wins")
+	c.matches(`n1 wins .* if it returns`)
+}
+
 func TestQuestionsAboutWinners(t *testing.T) {
 	t.Parallel()
 	c := exerciseCockpit(t, 80, 24)

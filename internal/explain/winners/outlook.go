@@ -1,6 +1,7 @@
 // Package winners says who can win the next election, with whose votes, and which entries each winner would remove.
 //
-// Package election decides who can win and what is safe. This package compares the winners' logs with the others, and has the words.
+// Package election decides who can win and what is safe. This package finds what keeps a winner from winning now, compares
+// the winners' logs with the others, and has the words.
 package winners
 
 import (
@@ -29,13 +30,14 @@ type Outlook struct {
 // Candidate is a node in that election.
 type Candidate struct {
 	election.Candidate
-	Ready    bool               // it can win with the voters that it reaches now
+	Awaits   []Hurdle           // if it can win: the fewest changes that this takes. Others may do as well
 	ByBug    bool               // it cannot win by the rules, but a torn vote can elect it
 	Removals map[string]Removal // by node, if it can win
 
 	WinsAfter []string // if it cannot: the nodes whose power cuts would change that
 
-	log *log // that it would lead with
+	log     *log                // that it would lead with
+	hurdles map[string][]Hurdle // by voter
 }
 
 // At returns the outlook at a moment.
@@ -62,7 +64,6 @@ func At(v replay.View) *Outlook {
 		switch {
 		case l.unseen: // it is no voter, and nothing else is known
 		case c.CanWin():
-			c.Ready = c.CanWinAmong(v.Quorum(c.Name).Reaches)
 			c.Removals = o.removalsBy(c)
 			o.Candidates = append(o.Candidates, c)
 		default:
@@ -73,6 +74,7 @@ func At(v replay.View) *Outlook {
 	o.Candidates = append(o.Candidates, losers...)
 
 	o.Safe = o.lastSafe()
+	o.assessHurdles(all)
 	o.assessPower(all)
 	return o
 }
@@ -92,7 +94,7 @@ func (o *Outlook) IsOpen() bool {
 	return len(slices.Compact(ends)) > 1 && facts.IsLeaderless(o.View)
 }
 
-// Winners returns the candidates that can win.
+// Winners returns the candidates that can win, now or after the changes that they await.
 func (o *Outlook) Winners() []Candidate {
 	n := sort.Search(len(o.Candidates), func(i int) bool { return !o.Candidates[i].CanWin() })
 	return o.Candidates[:n]

@@ -1,6 +1,7 @@
 package winners
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -13,31 +14,47 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Headline names the possible winners, and the entries that are safe.
+// Headline says who can win now, who could after a change, and which entries are safe.
 func (o *Outlook) Headline() narrate.Headline {
-	var names []string
-	anyReady := false
-	for _, c := range o.Winners() {
-		names = append(names, c.Name)
-		anyReady = anyReady || c.Ready
-	}
-
-	h := narrate.Headline{Text: human.JoinOr(names) + " can win the next election.", More: o.safeText()}
-	switch leader := o.View.NewestLeader(); {
+	switch {
 	case !o.IsKnown():
 		return narrate.Headline{Text: "It is not known who can win: the run does not show every voter's log at this moment."}
-	case len(names) == 0:
+	case len(o.Winners()) == 0:
 		return narrate.Headline{Text: "Nobody can win an election with these logs and configurations."}
-	case leader != "":
-		h.Text = leader + " leads. " + h.Text
-	case !anyReady && o.hasBegun():
-		h.Text = human.JoinOr(names) + " can win once enough voters are reachable."
 	}
-	return h
+	return narrate.Headline{Text: o.winnersText(), More: o.safeText()}
 }
 
-// hasBegun reports whether any node has started. Before that, it goes without saying that they must.
-func (o *Outlook) hasBegun() bool { return len(o.View.Nodes()) > 0 }
+func (o *Outlook) winnersText() string {
+	var now, later []string
+	var waiting []Candidate
+	for _, c := range o.Winners() {
+		if c.CanWinNow() {
+			now = append(now, c.Name)
+		} else {
+			later = append(later, c.Name)
+			waiting = append(waiting, c)
+		}
+	}
+
+	text := cmp.Or(human.JoinOr(now), "Nobody")
+	switch leader := o.View.NewestLeader(); {
+	case leader != "": // not "now", because its followers refuse their votes
+		text = leader + " leads. " + text + " can win the next election"
+	case len(later) == 0:
+		text += " can win the next election"
+	default:
+		text += " can win now"
+	}
+	if len(now) > 0 && mayDisturbVotes(o.View) {
+		text += ", unless your faults stop the votes"
+	}
+
+	if len(later) > 0 {
+		text += ". " + human.JoinOr(later) + " could " + conditionOf(waiting...)
+	}
+	return text + "."
+}
 
 func (o *Outlook) safeText() string {
 	if names := o.winnersByBug(); len(names) > 0 {
@@ -73,7 +90,10 @@ func (o *Outlook) Explain(c Candidate) string {
 
 	switch c.Obstacle {
 	case election.NoObstacle:
-		return narrate.JoinSentences(o.whyWins(c), o.lossText(c), o.hindrance(c))
+		if !c.CanWinNow() {
+			return narrate.JoinSentences(c.Name+" could win "+c.Condition()+".", o.lossText(c), o.whyWins(c))
+		}
+		return narrate.JoinSentences(o.whyWins(c), o.lossText(c))
 	case election.OldLog:
 		return fmt.Sprintf("%s's log ends with %s. %s %s.", c.Name, entryText(c.Log.End), human.JoinAnd(c.Newer),
 			human.Pick(len(c.Newer), "has a newer log, and refuses its vote", "have newer logs, and refuse their votes"))
@@ -88,7 +108,8 @@ func entryText(p catalog.Position) string { return fmt.Sprintf("entry %d of term
 func (o *Outlook) whyWins(c Candidate) string {
 	var others, longer []string
 	for _, l := range o.logs {
-		if l.node == c.Name || !slices.Contains(c.Voters, l.node) {
+		isLeftOut := c.CanWinNow() && c.IsAbsent(l.node)
+		if l.node == c.Name || isLeftOut || !slices.Contains(c.Voters, l.node) {
 			continue
 		}
 		others = append(others, l.node)
@@ -118,17 +139,6 @@ func (o *Outlook) lossText(c Candidate) string {
 			lost.Entries(), lost.term, human.Pick(n, "is", "are"), lost.copies, len(o.logs), human.Pick(n, "it", "them"))
 	}
 	return given + "it removes " + o.removalsText(c) + "."
-}
-
-// hindrance says what keeps a winner from winning now, or returns "".
-func (o *Outlook) hindrance(c Candidate) string {
-	switch {
-	case c.Ready || !o.hasBegun():
-		return ""
-	case !o.View.Node(c.Name).Up:
-		return "It must start first."
-	}
-	return "It reaches too few of its voters now."
 }
 
 // removalsText returns "entries 2–5 on n1; entry 2 on n2 and n3", or "nothing".
@@ -189,19 +199,38 @@ func (o *Outlook) Print(w io.Writer) error {
 		t.Add("node", "votes", "needs", "outcome")
 	}
 
+	anyAbsent := false
 	for _, c := range o.Candidates {
-		votes, needs := "-", "-"
-		if len(c.Voters) > 0 {
-			votes = strings.Join(c.Voters, " ")
-			needs = fmt.Sprint(c.Log.Config.Needs())
+		var votes []string
+		for _, voter := range c.Voters {
+			votes = append(votes, c.VoteText(voter, voter))
+			anyAbsent = anyAbsent || c.IsAbsent(voter)
 		}
-		outcome := c.WhyNot()
-		if c.CanWin() && o.mismatch.Exists() {
-			outcome = "can win"
-		} else if c.CanWin() {
-			outcome = "can win, and removes " + o.removalsText(c)
+		if len(votes) == 0 {
+			t.Add(c.Name, "-", "-", o.outcomeText(c))
+		} else {
+			t.Add(c.Name, strings.Join(votes, " "), fmt.Sprint(c.Log.Config.Needs()), o.outcomeText(c))
 		}
-		t.Add(c.Name, votes, needs, outcome)
+	}
+	if anyAbsent {
+		t.AddLine(AbsentLegend)
 	}
 	return t.Print(w)
+}
+
+func (o *Outlook) outcomeText(c Candidate) string {
+	if !c.CanWin() {
+		return c.WhyNot()
+	}
+
+	wins := "can win"
+	removes := ", and removes "
+	if !c.CanWinNow() {
+		wins = "could win " + c.Condition()
+		removes = ", and would remove "
+	}
+	if o.mismatch.Exists() {
+		return wins
+	}
+	return wins + removes + o.removalsText(c)
 }

@@ -44,19 +44,27 @@ func (b *ballot) row() int {
 	return slices.IndexFunc(b.rows, func(c winners.Candidate) bool { return c.Name == b.picked })
 }
 
+// isAbsent reports whether some candidate has to do without a voter for now.
+func (b *ballot) isAbsent(voter string) bool {
+	return slices.ContainsFunc(b.rows, func(c winners.Candidate) bool { return c.IsAbsent(voter) })
+}
+
 // removes reports whether the selected winner would remove a node's entry.
 func (b *ballot) removes(node string, index uint64) bool {
 	return b.picked != "" && b.rows[b.row()].Removals[node].Has(index)
 }
 
 // AskWhoCanWin shows the table until the user returns to the view with something else selected.
-// It moves the cursor to a node's row, or else to the first.
+// It moves the cursor to a node's row, or else to the first node that can win now.
 func (p *View) AskWhoCanWin(s *pane.Scene, node string) pane.Action {
 	p.ballot.asked = true
 	p.ballot.picked = node
 	p.read(s)
 	if !p.ballot.isShown() {
 		return nil
+	}
+	if p.ballot.picked == "" {
+		return p.pickRow(s, slices.IndexFunc(p.ballot.rows, winners.Candidate.CanWinNow))
 	}
 	return p.pickRow(s, p.ballot.row())
 }

@@ -87,7 +87,12 @@ func (p *View) drawBallot(c grid.Canvas, focused bool) {
 		c.Text(p.lay.cells+2, b.top, theme.Soft, legend)
 	}
 	needs := p.ballot.rows[0].Log.Config.Needs()
-	p.explain(c, b.top, fmt.Sprintf("votes, %d needed", needs))
+	heading := fmt.Sprintf("votes, %d needed", needs)
+	anyAbsent := slices.ContainsFunc(p.ballot.rows, func(c winners.Candidate) bool { return p.ballot.isAbsent(c.Name) })
+	if long := heading + "   " + winners.AbsentLegend; anyAbsent && grid.Fits(long, w-p.lay.words) {
+		heading = long
+	}
+	p.explain(c, b.top, heading)
 
 	inWords := p.removalsFitInWords()
 	for i, candidate := range p.ballot.rows[b.first : b.first+b.rows] {
@@ -131,6 +136,9 @@ func (p *View) drawCandidate(c grid.Canvas, y int, candidate winners.Candidate, 
 			c.Rune(x, y, theme.Soft, theme.Waiting)
 		}
 	}
+	if !candidate.CanWinNow() {
+		return c.Text(1, y, theme.Soft, name+winsLabel)
+	}
 	return c.Text(c.Text(1, y, theme.Strong, name), y, theme.Ink, winsLabel)
 }
 
@@ -164,35 +172,47 @@ func (p *View) drawRemoval(c grid.Canvas, x, y int, r winners.Removal) {
 	}
 }
 
-// drawVotes draws each voter in a column of its own, or else only their number. usual is the majority in the heading.
+// drawVotes draws as much as fits of a candidate's voters, and of what it waits for. usual is the majority in the heading.
 func (p *View) drawVotes(c grid.Canvas, x, y int, candidate winners.Candidate, usual int) {
 	if len(candidate.Voters) == 0 {
 		return
 	}
 
-	var names []string
-	for _, n := range p.logs.Nodes {
-		if slices.Contains(candidate.Voters, n.Name) {
-			names = append(names, n.Short)
-		} else {
-			names = append(names, strings.Repeat(" ", grid.Width(n.Short)))
-		}
-	}
-	note := ""
+	votes := p.votesText(candidate)
 	if needs := candidate.Log.Config.Needs(); needs != usual {
-		note = fmt.Sprintf(" (needs %d)", needs)
+		votes += fmt.Sprintf(" (needs %d)", needs)
+	}
+	present := slices.DeleteFunc(slices.Clone(candidate.Voters), candidate.IsAbsent)
+	texts := []string{votes, fmt.Sprintf("%d of %d", len(present), len(candidate.Log.Config.Voters))}
+	if condition := grid.Clean(candidate.Condition()); condition != "" {
+		texts = []string{votes + "  " + condition, condition, "not now"}
 	}
 
 	w, _ := c.Size()
-	text := strings.Join(names, " ") + note
-	if !grid.Fits(text, w-x) {
-		text = fmt.Sprintf("%d of %d", len(candidate.Voters), len(candidate.Log.Config.Voters))
+	for len(texts) > 1 && !grid.Fits(texts[0], w-x) {
+		texts = texts[1:]
 	}
 	style := theme.Soft
-	if candidate.CanWin() {
+	if candidate.CanWinNow() {
 		style = theme.Ink
 	}
-	c.Cut(x, y, w-x, style, text)
+	c.Cut(x, y, w-x, style, texts[0])
+}
+
+// votesText gives each voter a column of its own.
+func (p *View) votesText(candidate winners.Candidate) string {
+	var cells []string
+	for _, n := range p.logs.Nodes {
+		cell := candidate.VoteText(n.Name, n.Short)
+		if p.ballot.isAbsent(n.Name) && !candidate.IsAbsent(n.Name) { // another row has parentheses here
+			cell = " " + cell + " "
+		}
+		if !slices.Contains(candidate.Voters, n.Name) {
+			cell = strings.Repeat(" ", grid.Width(cell))
+		}
+		cells = append(cells, cell)
+	}
+	return strings.Join(cells, " ")
 }
 
 // showsKeepers reports whether the column after the entries says who keeps them. Until the user selects a candidate, what
