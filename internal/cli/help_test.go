@@ -133,7 +133,7 @@ func TestHelpPaper(t *testing.T) {
 	}
 	words := strings.Join(strings.Fields(out), " ")
 	for _, d := range paper.Differences {
-		for _, want := range []string{d.Paper, d.Raft, "raftscope open " + d.Scenario} {
+		for _, want := range []string{d.Paper, d.Raft, "raftscope open " + d.Scenario, d.Commands} {
 			if !strings.Contains(words, want) {
 				t.Errorf("the help lacks %q", want)
 			}

@@ -2,7 +2,11 @@
 // help and docs/teach/paper.md all show this list.
 package paper
 
-import "raftscope/internal/explain/knownbugs"
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/knownbugs"
+	"raftscope/sm/catalog"
+)
 
 // Topic is the name of the list in both helps.
 const Topic = "paper"
@@ -17,16 +21,21 @@ type Difference struct {
 	Raft     string           // what hashicorp/raft does
 	Source   knownbugs.Source // where it does that
 	Scenario string           // the shipped scenario that shows it
+	Commands string           // or else a scenario of one line
 
-	shownBy witness // nil if runs are not searched for it
+	shownBy sign // zero if no recorded reason singles it out
 }
 
 // Notes returns the lines that a help shows below the subject.
 func (d Difference) Notes() []knownbugs.Note {
+	example := d.Commands
+	if d.Scenario != "" {
+		example = "raftscope open " + d.Scenario
+	}
 	return []knownbugs.Note{
 		{Label: "paper", Text: d.Paper},
 		{Label: "hashicorp", Text: d.Raft},
-		{Label: "see it", Text: "raftscope open " + d.Scenario},
+		{Label: "see it", Text: example},
 	}
 }
 
@@ -47,6 +56,18 @@ var Differences = []Difference{
 		Scenario: "late-timeout",
 	},
 	{
+		Subject:  "election timeout",
+		Paper:    "Followers and candidates wait for the same election timeout (section 5.2).",
+		Raft:     "A follower waits for HeartbeatTimeout. ElectionTimeout is how long a candidate waits before it tries again.",
+		Source:   knownbugs.Source{File: "raft.go", Line: 163, Code: "randomTimeout(r.config().HeartbeatTimeout)"},
+		Commands: "cluster ElectionTimeout=10s ; run until leader",
+		shownBy: sign{
+			reason: reason{timer: true},
+			onlyIf: decision.precedesElectionTimeout,
+			note:   "{node} campaigned before its ElectionTimeout had passed. For a follower, the Raft paper's election timeout is HeartbeatTimeout.",
+		},
+	},
+	{
 		Subject:  "pre-vote",
 		Paper:    "A candidate raises its term at once (section 5.2).",
 		Raft:     "It first asks whether a majority would vote for it, unless PreVoteDisabled is set.",
@@ -59,7 +80,11 @@ var Differences = []Difference{
 		Raft:     "A node refuses other candidates and ignores their terms for as long as it knows a leader, except in a leadership transfer.",
 		Source:   knownbugs.Source{File: "raft.go", Line: 1650, Code: "!req.LeadershipTransfer"},
 		Scenario: "sticky-leader",
-		shownBy:  lateRefusal,
+		shownBy: sign{
+			reason: reason{rejection: catalog.RejectHasLeader},
+			onlyIf: decision.deniesDueVote,
+			note:   "{node} refused {peer} because of a leader that had been silent for over a HeartbeatTimeout. In the Raft paper, only the logs would decide by then.",
+		},
 	},
 	{
 		Subject:  "leader lease",
@@ -67,6 +92,10 @@ var Differences = []Difference{
 		Raft:     "It steps down after LeaderLeaseTimeout without a majority, and fails its pending writes.",
 		Source:   knownbugs.Source{File: "raft.go", Line: 1075, Code: "contacted < quorum"},
 		Scenario: "lost-write",
+		shownBy: sign{
+			reason: reason{stepDown: facts.LeaseExpired},
+			note:   "{node} stepped down because its lease expired. In the Raft paper, it would lead and send heartbeats until it saw a higher term.",
+		},
 	},
 	{
 		Subject:  "heartbeats",
@@ -81,6 +110,23 @@ var Differences = []Difference{
 		Raft:     "The leader ignores the term in the answer to a heartbeat.",
 		Source:   knownbugs.Source{File: "replication.go", Line: 437, Code: "s.notifyAll(resp.Success)"},
 		Scenario: "disruptive",
+		shownBy: sign{
+			reason: reason{heartbeat: catalog.RefuseNewerTerm},
+			onlyIf: decision.keepsLeading,
+			note:   "{node} ignored term {term} in {peer}'s answer to a heartbeat. In the Raft paper, it would step down.",
+		},
+	},
+	{
+		Subject:  "stepping down",
+		Paper:    "A leader that sees a higher term in an answer adopts that term (figure 2).",
+		Raft:     "It steps down, but keeps its old term until another message raises it.",
+		Source:   knownbugs.Source{File: "replication.go", Line: 646, Code: "handleStaleTerm("},
+		Commands: "cluster leader=n1 PreVoteDisabled=true ; run until leader ; advance 1s ; timeout n2 ; advance 500ms",
+		shownBy: sign{
+			reason: reason{stepDown: facts.NewerAnswer},
+			onlyIf: decision.keepsTerm,
+			note:   "{node} stepped down because of term {term} in {peer}'s answer, but kept its old term. In the Raft paper, it would adopt the new one.",
+		},
 	},
 	{
 		Subject:  "log repair",
@@ -88,7 +134,23 @@ var Differences = []Difference{
 		Raft:     "It jumps to the end of a shorter log, and then goes back one entry at a time.",
 		Source:   knownbugs.Source{File: "replication.go", Line: 256, Code: "resp.LastLog+1"},
 		Scenario: "figure7",
-		shownBy:  stepWithinTerm,
+		shownBy: sign{
+			reason: reason{rejection: catalog.RejectPrevDiffers},
+			onlyIf: decision.repeatsTerm,
+			note:   "{peer} was going back through {node}'s entries of term {term} one at a time. hashicorp/raft lacks the Raft paper's option to skip a whole term.",
+		},
+	},
+	{
+		Subject:  "nextIndex too high",
+		Paper:    "Rejections lower nextIndex until the logs match (section 5.3).",
+		Raft:     "If it is beyond the leader's own log, the leader looks for a snapshot to send. Without one, the follower gets no entries until the log has grown that far.",
+		Source:   knownbugs.Source{File: "replication.go", Line: 223, Code: "err == ErrLogNotFound"},
+		Commands: "cluster leader=n1 inflight=1 ; run until leader ; advance 1s ; corrupt raft n1 nextIndex[n2]=10 ; set x 1 ; advance 5s",
+		shownBy: sign{
+			reason: reason{nextIndex: true},
+			onlyIf: decision.lacksEntry,
+			note:   "{node}'s nextIndex for {peer} was beyond its own log, so it could build no request for {peer} to reject. In the Raft paper, rejections lower it.",
+		},
 	},
 	{
 		Subject:  "membership",
@@ -99,8 +161,8 @@ var Differences = []Difference{
 	},
 	{
 		Subject:  "retries",
-		Paper:    "Clients number their commands, so that a retry is not executed again (section 8).",
-		Raft:     "A retry is a new entry. Your FSM must detect it.",
+		Paper:    "Clients number their commands, and the state machine skips a number that it has executed (section 8).",
+		Raft:     "The library supplies no such numbers. Your clients must add them, and your FSM must check them.",
 		Source:   knownbugs.Source{File: "api.go", Line: 826, Code: "func (r *Raft) ApplyLog("},
 		Scenario: "told-error-applied",
 	},
@@ -131,5 +193,9 @@ var Differences = []Difference{
 		Raft:     "It refuses a candidate that is not in its own newest configuration.",
 		Source:   knownbugs.Source{File: "raft.go", Line: 1757, Code: "!inConfiguration("},
 		Scenario: "unknown-candidate",
+		shownBy: sign{
+			reason: reason{rejection: catalog.RejectNotMember},
+			note:   "{node} refused {peer}, which is not in its configuration. In the Raft paper, a voter does not check that.",
+		},
 	},
 }

@@ -24,7 +24,7 @@ func TestEachDifferenceHasItsLineAndScenario(t *testing.T) {
 		if line := strings.Split(string(text), "\n")[d.Source.Line-1]; !strings.Contains(line, d.Source.Code) {
 			t.Errorf("%s: %s is %q, expected %q", d.Subject, d.Source.URL(), line, d.Source.Code)
 		}
-		if raftscope.Question(d.Scenario) == "" {
+		if d.Commands == "" && raftscope.Question(d.Scenario) == "" {
 			t.Errorf("%s: there is no scenario %s", d.Subject, d.Scenario)
 		}
 	}
