@@ -28,7 +28,8 @@ func TestExperimentsAreToldTruly(t *testing.T) {
 			forged + "1,2,4\nstart n1 ; start n2 ; advance 20ms",
 			"warning: no real cluster has these logs|The forged logs of n1 and n2 break log matching at entry 3 (event", "raftscope bug",
 		},
-		"forged again": {forged + "1,2,4 ; forge n1 terms=1,2,4" + repair, "n1 leads in term 5", "log matching"},
+		"a term with two starts": {forged + "1,1,1,4" + repair, "Term 4 begins at entry 2 on n1, but at entry 4 on n2", "breaks log matching"},
+		"forged again":           {forged + "1,2,4 ; forge n1 terms=1,2,4" + repair, "n1 leads in term 5", "log matching"},
 		"a starting peer": {
 			"cluster nodes=6 start=off\nforge n1 n2 n3 n4 n5 n6 terms=1" + repair, "n5 had not finished starting", "is down",
 		},

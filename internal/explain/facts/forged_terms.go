@@ -68,6 +68,35 @@ func ImpossibleLogsAt(t *replay.Timeline, event int) (m reasons.Mismatch, found 
 	return m, disks[m.Node].isForged || disks[m.Other].isForged
 }
 
+// SplitTerm is a term that begins at different indexes in two forged logs. Its one leader can only have begun it at one.
+type SplitTerm struct {
+	Term              uint64
+	Node, Other       string
+	Index, OtherIndex int
+}
+
+// SplitTermAt returns such a term among newly forged logs, if the command at a position starts nodes.
+func SplitTermAt(t *replay.Timeline, event int) (_ SplitTerm, found bool) {
+	if event >= t.Events() || !startsNodes(recorded.At(t, event).Done()) {
+		return SplitTerm{}, false
+	}
+
+	cluster, _ := recorded.Cluster(t)
+	disks := disksAtStart(t.At(event), cluster)
+	nodes := cluster.NodeNames()
+	for i, node := range nodes {
+		for _, other := range nodes[i+1:] {
+			for at, term := range disks[node].entries {
+				isFirst := at == 0 || disks[node].entries[at-1] != term
+				if otherAt, has := slices.BinarySearch(disks[other].entries, term); isFirst && has && otherAt != at {
+					return SplitTerm{term, node, other, at + 1, otherAt + 1}, true
+				}
+			}
+		}
+	}
+	return SplitTerm{}, false
+}
+
 func startsNodes(c grammar.Command) bool {
 	switch c.(type) {
 	case grammar.Start, grammar.Restart, grammar.Recover:
@@ -79,7 +108,8 @@ func startsNodes(c grammar.Command) bool {
 // storedTerms is what a node's files say about terms.
 type storedTerms struct {
 	isForged bool
-	lastTerm uint64 // of its last entry; 0 if the files are not known
+	entries  []uint64 // if it is forged
+	lastTerm uint64   // of its last entry; 0 if the files are not known
 	term     uint64
 	vote     string
 	voteTerm uint64
@@ -129,7 +159,7 @@ func (d storedTerms) after(c grammar.Forge) storedTerms {
 	switch {
 	case len(c.Terms) > 0:
 		last := c.Terms[len(c.Terms)-1]
-		d = storedTerms{isForged: true, lastTerm: last, term: max(last, c.VoteTerm)}
+		d = storedTerms{isForged: true, entries: c.Terms, lastTerm: last, term: max(last, c.VoteTerm)}
 	case c.Empty, c.From != "", c.NoLog, c.NoSnapshots:
 		return storedTerms{}
 	}

@@ -22,6 +22,10 @@ func ForgedTermsWarning(t *replay.Timeline, event int) string {
 		return fmt.Sprintf("warning: no real cluster has these logs. %s and %s both have entry %d of term %d, but differ at entry %d. "+
 			"That breaks log matching, which raft relies on", m.Node, m.Other, m.Index, m.Term, m.Index-1)
 	}
+	if s, found := facts.SplitTermAt(t, event); found {
+		return fmt.Sprintf("warning: no real cluster has these logs. Term %d begins at entry %d on %s, but at entry %d on %s. "+
+			"That takes two leaders in one term", s.Term, s.Index, s.Node, s.OtherIndex, s.Other)
+	}
 
 	x, found := facts.ImpossibleTermsAt(t, event)
 	if !found {
