@@ -35,6 +35,7 @@ func Node(v replay.View, name string) (s Sheet) {
 	for _, shown := range []string{catalog.AttrTerm, catalog.AttrLeader, catalog.AttrCommit, catalog.AttrSnapshot, catalog.AttrUntracked, catalog.AttrHash, catalog.AttrChanges} {
 		in.take(shown)
 	}
+	in.take(catalog.AttrTimedOut) // it marks one instant, and is no state of the node
 	if since := v.DiffersSince(name); since > 0 {
 		in.add(Field{"differs since", Number(since)})
 	}

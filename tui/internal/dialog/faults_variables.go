@@ -61,6 +61,9 @@ func wrongValue(v raftvar.Variable, n replay.NodeState) uint64 {
 func (b *builder) timeout(name string, is grammar.Node) Item {
 	n := b.name(name)
 	effect := n + " starts an election, as if it had heard from no leader. Voters that still have a leader refuse."
+	if facts.OptionsOf(b.View).PreVoteDisabled {
+		effect = n + " starts an election in a new term. Without the pre-vote, that deposes even a healthy leader."
+	}
 	if !b.Quorum(name).HasVote() {
 		effect = n + " forgets its leader. It has no vote, so it starts no election."
 	}
