@@ -206,6 +206,29 @@ func TestSolutionGoesBack(t *testing.T) {
 	c.shows("Lesson done", "task open")
 }
 
+func TestFinishedLessonStaysFinished(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := lessonAt(t, "own-term", 7)
+	c.keys("u", "u", "u").shows("Your task", "undid corrupt raft")
+	c.command("advance 20ms ; crash n1 ; restart n3 ; advance 5s")
+	c.played("space").shows("Lesson done")
+
+	c.keys("u", "u").shows("Lesson done", "task solved", "undid crash n1")
+	c.command("clear all ; advance 1s")
+	c.shows("Try next", "Lesson done")
+	c.command("expect safe n1:2/2")
+	c.shows(": yes, ")
+	c.played("{", "r").shows("Your task")
+}
+
+func TestAnswerWithYOrN(t *testing.T) {
+	t.Parallel()
+	c := lessonAt(t, "own-term", 1)
+	c.played("y").shows(`You expected "yes"`)
+	c.played("r", "n").shows("Right: no.")
+}
+
 func TestBackTasksOfOtherAuthors(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
@@ -219,7 +242,7 @@ func TestBackTasksOfOtherAuthors(t *testing.T) {
 		c := newCockpit(t, src, 80, 24)
 		c.played("space", "}").shows(want)
 		c.played("r", "u").command("run until leader")
-		c.shows("Solved with 0 actions.")
+		c.shows("Solved by going back.")
 	}
 }
 

@@ -52,6 +52,7 @@ func (q *Question) about(e grammar.Expect, nodes []string) {
 	case compared(q.asked, cond.Equal, 0) != nil:
 		q.Form = Number
 	default:
+		q.isYesOrNo = true
 		q.offer("yes", q.asked)
 		q.offer("no", cond.Not{C: q.asked})
 	}

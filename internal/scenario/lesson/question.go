@@ -33,7 +33,12 @@ type Question struct {
 	asked cond.Cond
 	conds []cond.Cond // for Choice: when each choice is right
 	steps []cond.Step // for Order: what each choice is
+
+	isYesOrNo bool
 }
+
+// IsYesOrNo reports whether the choices are yes and no, in this order.
+func (q *Question) IsYesOrNo() bool { return q.isYesOrNo }
 
 // Answer is the position of a choice, from 0, or a number, or the positions of all choices in order.
 type Answer []int

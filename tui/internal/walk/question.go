@@ -62,6 +62,10 @@ func (s Stage) questionKey(key string) (a Action, ok bool) {
 		return Answer{r.said}, true
 	case motion == pane.Open:
 		return s.HowToAnswer(), true
+	case key == "y" && q.IsYesOrNo():
+		return s.Pick(0), true
+	case key == "n" && q.IsYesOrNo():
+		return s.Pick(1), true
 	case key == "backspace" && q.Form == lesson.Number && len(r.said) > 0 && r.said[0] > 9:
 		r.said[0] /= 10
 	case key == "backspace":

@@ -90,6 +90,9 @@ func (w *Walk) Until(v replay.View) *Walk {
 		p := &c.pages[c.at-1]
 		c.spoiled, c.changed = spoils(p.Task, v, p.end), c.changed || p.elsewhere
 	}
+	if w.staysFinished(&c) {
+		c.passOver(len(c.pages)-1, n)
+	}
 	return &c
 }
 

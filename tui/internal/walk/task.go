@@ -35,6 +35,9 @@ func (w *Walk) Solved(t *replay.Timeline, met int) []Action {
 	actions := len(lesson.Actions(t, began, met))
 	w.result.Solved(p.Solves.N, actions)
 	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
+	if actions == 0 && p.Solves.GoesBack {
+		p.verdict.text = "Solved by going back."
+	}
 	if t.At(met).Now() < t.View().Now() {
 		p.goal = met
 	}
@@ -131,11 +134,34 @@ func (w *Walk) keepTask(c *Walk, events int) {
 		if task := w.pages[number].Task; task == nil || !task.GoesBack {
 			continue
 		}
-		for i := c.at; i <= number; i++ {
-			c.pages[i] = page{Page: w.pages[i].Page, begin: events, end: events, elsewhere: true}
-		}
-		c.at, c.open, c.done = number+1, number+1, 0
+		c.passOver(number, events)
 	}
+}
+
+// passOver goes to a page at a moment. That page and those on the way have run in another branch.
+func (w *Walk) passOver(number, events int) {
+	for i := w.at; i <= number; i++ {
+		w.pages[i] = page{Page: w.pages[i].Page, begin: events, end: events, elsewhere: true}
+	}
+	w.at = number + 1
+	w.open = w.at
+	w.turned = w.open
+	w.done = 0
+}
+
+// staysFinished reports whether c, the walk of a new branch, would only reopen a task that the learner has left behind.
+// A last page often suggests an undo. But if it explains a solution, an undo takes that solution back.
+func (w *Walk) staysFinished(c *Walk) bool {
+	if !w.Over() || c.Over() || c.spoiled != "" || w.pages[w.at-1].Explains() {
+		return false
+	}
+	task := c.pages[c.at].Solves
+	if task == nil {
+		return false
+	}
+
+	// A learner who has skipped a task can still solve it at its own moment. One that goes back has no such moment.
+	return task.GoesBack || len(w.result.Actions) == len(w.source.Tasks)
 }
 
 // Undone continues a solution after its undo. The rest of it runs in w, the walk of the new branch, which has some

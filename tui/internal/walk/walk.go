@@ -84,7 +84,7 @@ type page struct {
 	printed []string // what its commands printed, shown below the text
 	show    Show     // its view
 
-	elsewhere bool // it ran in another branch, before a task that goes back
+	elsewhere bool // it ran in another branch, before the learner went back
 
 	said    lesson.Answer // to the question that it answers, or nil
 	right   lesson.Answer // what the run answered, or nil
