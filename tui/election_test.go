@@ -46,7 +46,7 @@ func TestElectionEndsOnTheWinner(t *testing.T) {
 func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, line := range []string{"", "elect n1 ; elect n2", "elect n2 ; elect n1"} {
+	for _, line := range []string{"", "elect n1 ; elect n2", "elect n2 ; elect n1", "timeout n1 ; timeout n2"} {
 		c := newCockpit(t, lessonSource(t, shippedLesson(t, "election")), 120, 36)
 		for c.stage().Task() == nil {
 			if c.stage().Answering() {
@@ -58,6 +58,9 @@ func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
 		c.command(line)
 		c.keys("space").until(func() bool { return !c.running() && !c.busy() })
 		c.showsWinner()
+		if line != "" {
+			c.graded("solved with 2 actions.")
+		}
 	}
 }
 

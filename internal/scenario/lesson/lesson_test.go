@@ -180,12 +180,13 @@ func TestProgress(t *testing.T) {
 	}
 }
 
-// The keys are those under which release 0.7.0 stores its results.
+// The keys are those under which releases 0.7.0 and 0.8.0 store their results.
 func TestReleasedProgressCounts(t *testing.T) {
 	for _, key := range []string{
 		"one-write 443a4110", "election a775182e", "majority e3fe7991", "three-crashes c7b435ef", "two-facts d61de06a",
 		"figure7 0d02c303", "figure8 ff69921d", "pre-vote 6f9595bc", "reads 9ae8369c", "restart ce8b8abc",
 		"members e9caa440", "torn-vote 6856566d", "second-chance 3b413dba", "source 3b28390d", "no-return ce0757f3",
+		"last-term 62b25934", "match-index 9b54aa1a", "own-term f965c089",
 	} {
 		name, _, _ := strings.Cut(key, " ")
 		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")

@@ -158,7 +158,16 @@ func (p Progress) Keep(l *Lesson, r Result) {
 // reworded maps the key of a shipped lesson to the key that it had in a release, if only its wording has changed since.
 // Its results stay under the old key, where that release finds them too.
 var reworded = map[string]string{
-	"election c8065457": "election a775182e",
+	"election bb33719c":      "election a775182e",
+	"match-index 791fbc7f":   "match-index 9b54aa1a",
+	"members 4d7ef017":       "members e9caa440",
+	"no-return e813c013":     "no-return ce0757f3",
+	"one-write 708269d4":     "one-write 443a4110",
+	"own-term eb4abc2b":      "own-term f965c089",
+	"pre-vote 3c52f58f":      "pre-vote 6f9595bc",
+	"restart c8da69ee":       "restart ce8b8abc",
+	"second-chance 58723fcc": "second-chance 3b413dba",
+	"torn-vote 136de048":     "torn-vote 6856566d",
 }
 
 func progressKey(l *Lesson) string {
