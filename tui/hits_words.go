@@ -52,8 +52,8 @@ func (m *Model) aboutHits() string {
 		return h.number(m.hitUnit()) + "  " + h.withScope(human.Clip(h.what, whatMax))
 	case h.stops:
 		return "the list ends here"
-	case m.src.Files != nil:
-		return h.nothingFound(!m.display.derived()) + " To search the entries in the files, press 2 first."
+	case m.src.Files != nil && h.list.Meaning().Kind != search.Skimmed:
+		return "No hit in the events. To search the entries in the files, press 2 first."
 	default:
 		return h.nothingFound(!m.display.derived())
 	}
