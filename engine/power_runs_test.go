@@ -308,6 +308,7 @@ func TestPowerCutsAgainstFiles(t *testing.T) {
 
 	var runs, lost, safe int
 	seeds := []uint64{9, 17, 32, 48, 87} // a snapshot keeps a lost entry, and its node skips the next one at that index
+	seeds = append(seeds, 1080)          // a snapshot keeps a truncated entry, whose index has no other one yet
 	for seed := range uint64(tier.Size(*powerSeeds)) {
 		seeds = append(seeds, 1000+seed)
 	}

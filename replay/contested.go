@@ -61,7 +61,7 @@ func (v View) mayBeSkipped(entry *Machine) bool {
 	return false
 }
 
-// fateInSnapshots returns the fate of a contested entry, or "" unless some node's snapshot has it.
+// fateInSnapshots returns the fate of a contested or truncated entry, or "" unless some node's snapshot has it.
 func (v View) fateInSnapshots(entry *Machine) string {
 	isKept := false
 	others := 0 // voters that would start with another entry

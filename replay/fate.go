@@ -37,7 +37,9 @@ func (v View) fate(entry *Machine) string {
 		if v.LostInRecovery(entry) != nil {
 			return FateLost
 		}
-		if v.isContested(entry) {
+		// After a power cut, raft can truncate an entry that the same node has in its snapshot.
+		mayOutliveLogs := had.removed && len(v.powerCuts()) > 0
+		if mayOutliveLogs || v.isContested(entry) {
 			if now := v.fateInSnapshots(entry); now != "" {
 				return now
 			}
