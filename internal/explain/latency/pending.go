@@ -192,6 +192,10 @@ func (s Stretch) wayOf(op Operation) []Blocker {
 // PendingPeer returns what a leader's replication to a peer has just waited for. Only the chain of the stretch counts.
 func PendingPeer(v replay.View, leader, peer string) Stretch {
 	life, now := v.Newest(catalog.Node, leader), v.Now()
+	if !life.Known() { // a damaged recording can lack its start
+		return Stretch{}
+	}
+
 	from := max(life.Since(), now-lately)
 	t := tracer{v: v, explains: true, exec: life.Machine, part: Part{Stage: Majority, From: from, Took: now - from}}
 	t.sender(t.link(peer), false, from, now)

@@ -35,7 +35,7 @@ func LagOf(write replay.MachineView, neighbors []Neighbor, pathOf func(replay.Ma
 			lag = Lag{Neighbor: n.Write, Total: longer}
 		}
 	}
-	if !succeeded(write) || lag.Total <= took(write)/lagShare {
+	if !lag.Neighbor.Known() || !succeeded(write) || lag.Total <= took(write)/lagShare {
 		return Lag{}, false
 	}
 
