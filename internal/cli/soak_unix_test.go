@@ -66,8 +66,22 @@ func TestSoakOfProgram(t *testing.T) {
 	}
 }
 
-// header matches the beginning of the first row: the time.
-var header = regexp.MustCompile(`^ \d+\.\d{6} s  `)
+// header matches the beginning of the first row: the time. It only has fewer digits while it moves.
+var header = regexp.MustCompile(`^ \d+(\.\d{6} s  |(\.\d+)? s  (running|playing) )`)
+
+func TestHeaderOfTheSoak(t *testing.T) {
+	for row, want := range map[string]bool{
+		" 1.248752 s  paused": true,
+		" 303 s  running 1x":  true,
+		" 74.3 s  playing 1x": true,
+		" 74.3 s  paused":     false,
+		" 0 s ···n1 ━━━":      false,
+	} {
+		if got := header.MatchString(row); got != want {
+			t.Errorf("%q is a header: %t", row, got)
+		}
+	}
+}
 
 // wholeScreen checks that the cockpit fills the screen, without remains of another size.
 func wholeScreen(s tuitest.Screen) error {
