@@ -20,6 +20,9 @@ func TestTheMenuExpiresATimer(t *testing.T) {
 	c.keys("6", "l", "l", "x", "t", "1").isFine()
 	c.says("since you made its heartbeat timer expire")
 	c.hides("heard from no leader")
+
+	c.keys("6", "x", "t", "1").isFine()
+	c.says("election timer expire, which ends its election")
 }
 
 func TestAStartWarnsOfImpossibleTerms(t *testing.T) {

@@ -81,8 +81,9 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{down}
 	case Timeout:
 		all = []reason{down, stopping, {n.Paused, "NODE is paused, so it does not react to its timers", "To let it continue, type: thaw NODE"},
-			{n.Role == catalog.Leader, "NODE leads, and only a follower has a heartbeat timer", "To make it step down, type: cut NODE"},
-			{n.Role == catalog.Candidate, "NODE is already a candidate", "It tries again after its election timeout"}}
+			{n.Role == catalog.Leader, "NODE leads, so it has no timer that starts an election", "To make it step down, type: cut NODE"},
+			{n.Role == catalog.Follower && c.Election, "NODE is a follower, and only a candidate has an election timer", "To make it one, type: timeout NODE"},
+			{n.Role == catalog.Candidate && !c.Election, "NODE is already a candidate", "To make it try again, type: timeout NODE " + electionTimerWord}}
 	case CorruptRaft:
 		lacksIt := c.Variable.Spec().OfLeader && n.Role != "" && n.Role != catalog.Leader
 		all = []reason{down, stopping, {lacksIt, "NODE is a " + n.Role + ", and only a leader has " + c.Field().String(), ""}}

@@ -95,7 +95,7 @@ const (
 	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
 	AttrStopping   = "stopping"   // flag of a node: Raft.Shutdown was called, and waits for raft's goroutines
 	AttrOutlives   = "outlives"   // flag of a request: it stays in the network, although its sender is down
-	AttrTimedOut   = "timed-out"  // of a node: a user makes its heartbeat timer expire at this instant
+	AttrTimedOut   = "timed-out"  // of a node: a user makes its heartbeat or election timer expire at this instant
 	AttrCorrupted  = "corrupted"  // of a node: a user sets a variable of its raft at this instant, like "commitIndex from 3 to 5"
 	AttrDiskFull   = "disk-full"  // flag of a node
 	AttrUnreadable = "unreadable" // indexes of entries that a node's disk cannot read

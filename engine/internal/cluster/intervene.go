@@ -17,17 +17,22 @@ import (
 // busyMax is how long an intervention waits for a raft that is starting or busy.
 const busyMax = 5 * time.Second
 
-// timeout makes the heartbeat timer of a follower expire.
+// timeout makes the heartbeat timer of a follower expire, or the election timer of a candidate.
 func (w *World) timeout(c grammar.Timeout) error {
+	expire := peek.Expire
+	if c.Election {
+		expire = peek.ExpireElection
+	}
+
 	return w.intervene(c.Node, c, func(l *life) error {
 		if err := w.checkReservation(l.node); err != nil {
 			return err
 		}
 
 		var err error
-		w.chance.Isolate(func() { err = peek.Expire(l.raft) })
+		w.chance.Isolate(func() { err = expire(l.raft) })
 		if errors.Is(err, peek.ErrNoField) {
-			return refuse("the raft in this program lacks lastContact or followerNotifyCh, which timeout needs")
+			return refuse("the raft in this program lacks lastContact, followerNotifyCh or the timer that timeout needs")
 		}
 		if err == nil {
 			l.probe.Machine().Attr(catalog.AttrTimedOut, 1)

@@ -43,6 +43,29 @@ func TestTimeoutWaitsForRaft(t *testing.T) {
 	})
 }
 
+func TestElectionTimersForceTies(t *testing.T) {
+	inWorld(t, "cluster start=off PreVoteDisabled=true", func(w *testWorld) {
+		w.do("start all ; advance 50ms ; timeout all ; advance 50ms")
+		for _, term := range []string{"3", "4", "5"} {
+			w.do("timeout all timer=election ; advance 50ms")
+			w.expect("term all = "+term, "state n1 candidate", "state n2 candidate", "state n3 candidate")
+		}
+
+		w.do("timeout n2 timer=election ; advance 50ms")
+		w.expect("leader n2", "term all = 6")
+
+		w.do("advance 5s") // the replaced timers are due meanwhile
+		w.expect("leader n2", "term all = 6")
+	})
+}
+
+func TestElectionTimerWaitsForTheVoteToBeStored(t *testing.T) {
+	inWorld(t, "cluster leader=n1 PreVoteDisabled=true", func(w *testWorld) {
+		w.do(idleLeader, "cut n2 ; timeout n2 ; timeout n2 timer=election ; advance 50ms")
+		w.expect("term n2 = 4", "count election n2 = 2")
+	})
+}
+
 func TestNonvoterOnlyForgetsItsLeader(t *testing.T) {
 	inWorld(t, "cluster leader=n1", func(w *testWorld) {
 		w.do(idleLeader, "demote n3 wait ; advance 200ms ; timeout n3")
@@ -58,6 +81,7 @@ func TestRefusedInterventions(t *testing.T) {
 		{"advance 10ms", "timeout n2", "the first election is for n1"},
 		{idleLeader, "timeout n1", "n1 leads"},
 		{idleLeader + " ; timeout n2", "timeout n2", "already a candidate"},
+		{idleLeader, "timeout n2 timer=election", "only a candidate"},
 		{idleLeader + " ; crash n2", "timeout n2", "not running"},
 		{idleLeader + " ; freeze n2 fully", "timeout n2", "paused"},
 		{idleLeader + " ; hold append n2 ; write n1 set x 1 wait", "timeout n2", "is held"},

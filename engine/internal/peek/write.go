@@ -3,9 +3,11 @@ package peek
 import (
 	"errors"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"time"
+	"unsafe"
 
 	"github.com/hashicorp/raft"
 
@@ -94,6 +96,29 @@ func expireIn(r reflect.Value) error {
 	default:
 	}
 	return nil
+}
+
+// ExpireElection makes the election timer of a candidate expire. That timer is a local variable of runCandidate, so it is
+// found by the goroutine that also waits for followerNotifyCh. After ErrNoField or ErrBusy, nothing has changed.
+func ExpireElection(r *raft.Raft) error {
+	notify := hchan(field(reflect.ValueOf(r).Elem(), "followerNotifyCh"))
+	if !notify.IsValid() {
+		return ErrNoField
+	}
+	main := queued(notify, "recvq")
+	if len(main) == 0 {
+		return ErrBusy
+	}
+
+	for timer := range timers {
+		c := field(timer, "arg")
+		if slices.Equal(queued(hchan(c), "recvq"), main) {
+			address := c.UnsafePointer() // reflection does not send on a private channel
+			*(*chan time.Time)(unsafe.Pointer(&address)) <- time.Now()
+			return nil
+		}
+	}
+	return ErrNoField
 }
 
 // pointerTo returns the address of a field, which may be private. It is nil if the field is missing or has another type.

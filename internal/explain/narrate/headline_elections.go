@@ -106,7 +106,7 @@ func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
 		f.More = voteShare(b) + " said yes, and " + votesNeeded(b) + " are needed."
 		began := "It has heard from no leader for its HeartbeatTimeout."
 		if facts.IsForcedTimeout(v, m) {
-			began = "You made its heartbeat timer expire."
+			began = "You made its timer expire."
 		}
 		f.Why = cmp.Or(f.Why, began+" If a majority would vote for it, it starts a real election, of "+term+".")
 		return f

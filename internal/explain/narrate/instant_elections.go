@@ -85,6 +85,12 @@ func (s *scene) markTermWrite(node string) (fault string) {
 func (s *scene) describeElections() {
 	s.cover(catalog.Election, "", catalog.TimedOut, func(c *change) {
 		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + whyElection(s.after, c)
+		s.find(catalog.Node, c.node, "", func(life *change) {
+			if life.got(catalog.AttrTimedOut) {
+				life.described = true
+				text = electionTimerExpires(c.node) + ", which ends its election for " + c.m.Subject()
+			}
+		})
 		s.find(catalog.Election, c.node, "", func(next *change) {
 			if next.born {
 				next.described = true

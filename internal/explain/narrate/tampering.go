@@ -127,3 +127,6 @@ func brokenCommit(v replay.View, leader string, index uint64) string {
 	}
 	return ""
 }
+
+// electionTimerExpires describes catalog.AttrTimedOut for a candidate.
+func electionTimerExpires(node string) string { return "you make " + node + "'s election timer expire" }

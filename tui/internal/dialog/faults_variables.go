@@ -57,7 +57,7 @@ func wrongValue(v raftvar.Variable, n replay.NodeState) uint64 {
 	return 0
 }
 
-// timeout offers to make a follower's timer expire.
+// timeout offers to make the timer of a follower or a candidate expire.
 func (b *builder) timeout(name string, is grammar.Node) Item {
 	n := b.name(name)
 	effect := n + " starts an election, as if it had heard from no leader. Voters that still have a leader refuse."
@@ -67,7 +67,11 @@ func (b *builder) timeout(name string, is grammar.Node) Item {
 	if !b.Quorum(name).HasVote() {
 		effect = n + " forgets its leader. It has no vote, so it starts no election."
 	}
-	it := b.ableToSet(item("t", "expire its timer", grammar.Timeout{Node: name}, effect), is)
+	isCandidate := is.Role == catalog.Candidate
+	if isCandidate {
+		effect = n + " gives up its election, and starts another one."
+	}
+	it := b.ableToSet(item("t", "expire its timer", grammar.Timeout{Node: name, Election: isCandidate}, effect), is)
 
 	staysBusy := hasStalledDisk(is) && facts.BlockerOf(b.View, name).Main.Known()
 	return refuse(it, staysBusy, n+" is waiting for a disk that is held or frozen, so it does not check its timer.")
