@@ -58,6 +58,10 @@ func lastSend(v replay.View, node, peer string) sm.Time {
 	if v.IsCut(peer, node) {
 		at = min(at, lastCutOrHeal(v))
 	}
+	if v.Node(peer).Frozen {
+		froze := SetAt(v.Newest(catalog.Node, peer), catalog.AttrFrozen)
+		at = min(at, v.Timeline().Event(froze).At)
+	}
 	return at
 }
 

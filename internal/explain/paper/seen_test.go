@@ -32,6 +32,7 @@ func TestNotes(t *testing.T) {
 		"a deposed leader":  {plain + led + "timeout n2 ; advance 500ms", "term 3 in n2's answer, but kept"},
 		"only heartbeats":   {plain + " quiet=off CommitTimeout=10s" + led + "timeout n2 ; advance 300ms", "n1 ignored term 3 in n2's answer"},
 		"a late refusal":    {plain + led + late, "n3 refused n2 because of a leader"},
+		"a paused leader":   {plain + led + "freeze n1 fully ; advance 1050ms ; timeout n2 ; advance 30ms", "n3 refused n2 because of a leader"},
 		"of an old log":     {plain + led + "cut n1 | n2 ; set x 1 wait ; " + late, ""},
 		"of the winner":     {plain + led + "crash n1 ; advance 500ms ; restart n1 ; advance 550ms ; timeout n2 ; advance 30ms ; expect leader n2", ""},
 		"a forced timeout":  {"cluster ElectionTimeout=10s\ntimeout n1 ; run until leader", ""},
