@@ -31,3 +31,14 @@ func mayDisturbVotes(v replay.View) bool {
 	var faults injected.Tracker
 	return slices.ContainsFunc(faults.Among(v, positions).Of(injected.Rule, injected.BadDisk), func(f injected.Fault) bool { return f.Lasts() })
 }
+
+// mayMisaddress reports whether a candidate can have a wrong address that is no hurdle yet. Only a node that has
+// started records the addresses in its configuration.
+func mayMisaddress(v replay.View, candidates []Candidate) bool {
+	isDown := func(c Candidate) bool { return !v.Node(c.Name).Up }
+	movesNode := func(event uint32) bool {
+		_, ok := recorded.At(v.Timeline(), int(event)).Done().(grammar.Address)
+		return ok
+	}
+	return slices.ContainsFunc(candidates, isDown) && slices.ContainsFunc(v.Commands(), movesNode)
+}

@@ -76,6 +76,9 @@ func TestAnswers(t *testing.T) {
 		},
 		"dropped votes":   {led + "drop vote-rpc n2>all ; crash n1", "can-win n2", "can win now, unless your faults stop the votes. n1 could"},
 		"harmless faults": {led + "drop vote-rpc n2>all ; clear all ; hold append n2 ; disk n3 nosync ; crash n1", "can-win n2", "can win now. n1 could"},
+		"a moved voter":   {led + "crash n3 ; address n3 10.0.0.3 ; restart n3 ; advance 50ms ; freeze n1", "can-win n2", "n3 can win|n2 (n1) n2 (n3) 2 could win"},
+		"all have moved":  {led + "crash all ; address n2 10.0.0.2 ; address n3 10.0.0.3", "can-win n1", "if nodes return, unless your faults stop the votes."},
+		"a disk at rest":  {led + "crash n1 n2 ; disk n2 unreadable 2", "can-win n2", "if nodes return, unless your faults stop the votes."},
 		"a held disk":     {led + "hold append n2 ; set x 1 wait ; crash n1", "can-win n3", "Nobody can win now.|n3 (n1) (n2) n3 2|n2 could win if it gets its disk back."},
 		"a vote from memory": {
 			forged("", "terms=1,2,2,2 term=3", "terms=1,3", "terms=1,3") + "start all ; corrupt raft n1 lastLogTerm=3 ; cut n2 | n3",

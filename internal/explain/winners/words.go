@@ -46,12 +46,19 @@ func (o *Outlook) winnersText() string {
 	default:
 		text += " can win now"
 	}
-	if len(now) > 0 && mayDisturbVotes(o.View) {
-		text += ", unless your faults stop the votes"
+
+	const hedge = ", unless your faults stop the votes"
+	isDisturbed := mayDisturbVotes(o.View)
+	isHedged := isDisturbed && len(now) > 0
+	if isHedged {
+		text += hedge
 	}
 
 	if len(later) > 0 {
 		text += ". " + human.JoinOr(later) + " could " + conditionOf(waiting...)
+	}
+	if !isHedged && (isDisturbed || mayMisaddress(o.View, waiting)) {
+		text += hedge
 	}
 	return text + "."
 }
