@@ -222,7 +222,7 @@ func (s *Story) leaderSentence() string {
 	case ch.lastVacancy != nil && ch.Shutdown.IsZero():
 		return sentences(s.causeSentence(ch.lastVacancy), ch.lastVacancy.lengthSentence())
 	case !last.NoLeader && !s.Leadership.During(last.To.Add(-resolution), last.To).Has(ch.LastLeader):
-		return "The last known leader is " + ch.LastLeader + ", but who leads at the end is unknown."
+		return ch.LastLeader + " is the last to log as the leader, but who leads at the end is unknown."
 	}
 	return "The last leader is " + ch.LastLeader + "."
 }
