@@ -67,7 +67,7 @@ func TestSoakOfProgram(t *testing.T) {
 }
 
 // header matches the beginning of the first row: the time. It only has fewer digits while it moves.
-var header = regexp.MustCompile(`^ \d+(\.\d{6} s  |(\.\d+)? s  (running|playing) )`)
+var header = regexp.MustCompile(`^ \d+(\.\d{6} s  |(\.\d+)? [mµ]?s  (running|playing) )`)
 
 func TestHeaderOfTheSoak(t *testing.T) {
 	for row, want := range map[string]bool{
