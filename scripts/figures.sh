@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about an hour.
-# It needs GNU time, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
+# It needs GNU time, tmux, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
@@ -59,10 +59,14 @@ travel() {
   measure ./engine '^BenchmarkLook$/./100000' -benchtime 21x -events 100000
 }
 
-undo() {
-  for load in 200x120s 200x1200s 2000x380s 10x300s; do
-    measure ./internal/debugger "^BenchmarkTravel$/^$load" -benchtime 1x
-  done
+cockpit() {
+  scripts/stopwatch.sh "$raftscope"
+  measure ./internal/debugger '^BenchmarkTravel$/^10x300s' -benchtime 1x
+}
+
+disks() {
+  measure ./engine/internal/cluster NoSync -count 3
+  measure ./internal/explain/pages . -cpu 1
 }
 
 files() {
@@ -145,7 +149,7 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
-[ $# -gt 0 ] || set -- build screens cluster undo travel long restart events recording search exports files whatif reality
+[ $# -gt 0 ] || set -- build screens cluster disks cockpit travel long restart events recording search exports files whatif reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
   "$section"

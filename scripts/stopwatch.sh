@@ -1,0 +1,108 @@
+#!/usr/bin/env bash
+# Measures what a user waits for: the time from a key to its result on the screen of tmux, with autosave on.
+# Usage: scripts/stopwatch.sh BINARY [saved] [undo] [search]
+set -euo pipefail
+raftscope=$(realpath "$1")
+shift
+tmp=$(mktemp -d)
+cd "$tmp"
+export LC_ALL=C.UTF-8 XDG_STATE_HOME=$tmp XDG_CACHE_HOME=$tmp XDG_CONFIG_HOME=$tmp
+
+tmux() { command tmux -S "$tmp/socket" -f /dev/null "$@"; }
+trap 'tmux kill-server; rm -rf "$tmp"' EXIT
+tmux new-session -d -x 120 -y 36 "env PS1='shell> ' sh"
+
+# await PATTERN [PAUSE] waits until the screen matches. Each look takes CPU time, so long waits have a longer pause.
+await() {
+  local deadline=$((SECONDS + 1200))
+  until [[ $(tmux capture-pane -p) =~ $1 ]]; do
+    ((SECONDS < deadline)) || { tmux capture-pane -p; echo "expected: $1"; exit 1; } >&2
+    sleep "${2:-0.5}"
+  done
+}
+
+# timed LABEL PATTERN KEY... prints how long the keys take to make the screen match.
+timed() {
+  local TIMEFORMAT="$1: %2R s"
+  time {
+    tmux send-keys "${@:3}"
+    await "$2" 0.02
+  }
+} 2>&1
+
+# enter LINE PATTERN types a line, and waits for its result.
+enter() {
+  tmux send-keys "$1" Enter
+  await "$2"
+}
+
+# leave ends the cockpit, and prints the peak memory of its main process.
+leave() {
+  local pid
+  pid=$(pgrep -P "$(tmux display-message -p '#{pane_pid}')")
+  grep VmHWM "/proc/$pid/status"
+  kill "$pid"
+  await 'shell>$'
+}
+
+# load RATE DURATION starts a cluster, and runs it at so many writes a second.
+load() {
+  enter "clear; $raftscope --seed 7" 'w write'
+  enter ":client rate=$1 set=1 ; advance $2 ; note loaded" 'noted at'
+}
+
+# undo_after RATE DURATION crashes a follower and undoes that, five times. It leaves three branches in the file RATExDURATION.rsc.
+undo_after() {
+  load "$1" "$2"
+  for branch in 2 3 4 5 6; do
+    enter ':crash follower' 'crashed'
+    timed "undo after $2 at $1 writes a second" "paused  branch $branch of.*undid crash" u
+    enter ":advance 3s ; note n$branch" 'noted at'
+    ((branch != 3)) || enter ":save $1x$2.rsc" 'To continue it'
+  done
+  leave
+}
+
+# reopen FILE times the first frame of both commands.
+reopen() {
+  wc -c "$1"
+  for command in replay replay replay resume resume resume; do
+    timed "first frame of $command $1" 'branch 3 of 3' "clear; $raftscope $command $1" Enter
+    leave
+  done
+}
+
+saved() {
+  for duration in 120s 1200s; do
+    undo_after 200 "$duration"
+    reopen "200x$duration.rsc"
+  done
+
+  enter "clear; $raftscope resume 200x120s.rsc" 'branch 3 of 3'
+  timed 'from then until a command has run' 'noted at' ':advance 1ms ; note awake' Enter
+  enter ':save again.rsc' 'To continue it'
+  timed 'q after a save' 'shell>$' q
+}
+
+undo() { undo_after 2000 360s; }
+
+search() {
+  "$raftscope" run --record search.rsc - <<END | tail -n 1
+run until leader
+client rate=200 set=1 keys=1000
+advance 20s ; set order-17 open ; truncate entries=2
+advance 40s ; crash leader for=3s
+advance 15s ; set order-17 closed ; advance 30s
+END
+  for _ in 1 2 3; do
+    enter "clear; $raftscope replay search.rsc" ' s  recording'
+    enter ':goto 50s ; note here' 'noted at'
+    timed 'a key' '2 of 2' /order-17 Enter
+    timed 'its other hit' '1 of 2' n
+    timed 'a word without a hit' 'No ' /zebra Enter
+    leave
+  done
+}
+
+[ $# -gt 0 ] || set -- saved undo search
+for part; do "$part"; done
