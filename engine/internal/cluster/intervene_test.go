@@ -45,9 +45,9 @@ func TestTimeoutWaitsForRaft(t *testing.T) {
 
 func TestElectionTimersForceTies(t *testing.T) {
 	inWorld(t, "cluster start=off PreVoteDisabled=true", func(w *testWorld) {
-		w.do("start all ; advance 50ms ; timeout all ; advance 50ms")
+		w.do("start all ; advance 50ms ; timeout n1 ; timeout n2 ; timeout n3 ; advance 50ms")
 		for _, term := range []string{"3", "4", "5"} {
-			w.do("timeout all timer=election ; advance 50ms")
+			w.do("timeout n1 timer=election ; timeout n2 timer=election ; timeout n3 timer=election ; advance 50ms")
 			w.expect("term all = "+term, "state n1 candidate", "state n2 candidate", "state n3 candidate")
 		}
 
@@ -61,7 +61,7 @@ func TestElectionTimersForceTies(t *testing.T) {
 
 func TestElectionTimerWaitsForTheVoteToBeStored(t *testing.T) {
 	inWorld(t, "cluster leader=n1 PreVoteDisabled=true", func(w *testWorld) {
-		w.do(idleLeader, "cut n2 ; timeout n2 ; timeout n2 timer=election ; advance 50ms")
+		w.do(idleLeader, "cut n2 | n1 n3 ; timeout n2 ; timeout n2 timer=election ; advance 50ms")
 		w.expect("term n2 = 4", "count election n2 = 2")
 	})
 }
