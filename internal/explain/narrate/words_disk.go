@@ -39,8 +39,11 @@ func (a action) What() string { return a.Object + a.Place }
 
 // destination is the Place of an action.
 func destination(v replay.View, m replay.MachineView) string {
-	if workOf(m).Place == "" {
+	switch work := workOf(m); {
+	case work.Place == "":
 		return ""
+	case work.Object == diskwork.OldEntries:
+		return " from " + writeMedium(v, m).short
 	}
 	return writeMedium(v, m).toShort()
 }
