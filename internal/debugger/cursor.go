@@ -214,7 +214,12 @@ func (c Cursor) ToNote(note notes.Note) Trip {
 }
 
 func (c Cursor) toLoadedNote(note notes.Note) Trip {
-	v := note.In(c.Last)
+	last := c.Last
+	if !c.hasEnd() { // the note can be between the last event of this window and the first one of the next
+		last = last.Later(max(last.Now(), note.At))
+	}
+
+	v := note.In(last)
 	if endStays := !c.Wall && !c.Reading; endStays && note.Compare(notes.MomentOf(c.End)) >= 0 {
 		return c.Jump(v.Events())
 	}
