@@ -129,7 +129,7 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
 			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
 			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
-			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")
+			*it = refuse(*it, m.IsHeld() && waits, "It is already waiting for a later request to overtake it.")
 		case "f", "x":
 			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
 		case "a", "J":
