@@ -106,6 +106,8 @@ var hintCases = []hintCase{
 	{options: "clock=wall", line: "timeout n2"},
 	{line: "timeout n1"},
 	{line: "timeout n2 x2"},
+	{line: "timeout n2 timer=election"},
+	{before: "timeout n2", line: "timeout n2"},
 	{before: "pause n2", line: "timeout n2"},
 	{before: "delay disk n2 by=1s ; set x 1 ; run 20ms ; freeze n2", line: "timeout n2"},
 	{before: "hold disk n2 ; set x 1 ; run 20ms", line: "timeout n2"},
