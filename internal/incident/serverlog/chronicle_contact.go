@@ -59,7 +59,10 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 	isFirst := peer.run == nil
 	if isFirst {
 		peer.run = &failureRun{first: e.At, planned: true}
+		e.marks |= beginsRun
 	}
+	e.marks |= inRun
+
 	r := peer.run
 	r.add(m, e)
 	r.planned = r.planned && peer.wasAwayInOrder(e)

@@ -42,6 +42,7 @@ func sketch(t *testing.T, lines string) *Story {
 	s := readInChapters(t, generous, saved(t, filesOfSketch(lines)...))
 	checkStory(t, s)
 	covered(t, s)
+	checkFailuresAgree(t, s)
 	return s
 }
 

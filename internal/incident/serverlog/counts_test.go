@@ -58,6 +58,31 @@ func covered(t testing.TB, s *Story) map[string]int {
 	return all
 }
 
+var failedRequestsHeadline = regexp.MustCompile(`^Requests from .* to (\S+) failed (once|twice|[\d,]+ times)`)
+
+// checkFailuresAgree checks that each finding of failed requests has the count of a row of the table.
+func checkFailuresAgree(t testing.TB, s *Story) {
+	t.Helper()
+	hasPartition := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicPartition })
+	if s.Chronology == nil || s.Chronology.Omitted > 0 || hasPartition { // that finding counts its callers itself
+		return
+	}
+
+	for _, f := range s.Findings {
+		said := failedRequestsHeadline.FindStringSubmatch(f.Headline)
+		if said == nil || f.Events[0].marks&leftOver != 0 { // the table leaves out such requests
+			continue
+		}
+
+		hasCount := func(c Change) bool {
+			return c.Server == said[1] && c.Failures != nil && c.Failures.Requests == countIn(said[2])
+		}
+		if !slices.ContainsFunc(s.Chronology.Events, hasCount) {
+			t.Errorf("no row of the table has the count of %q", f.Headline)
+		}
+	}
+}
+
 // TestEveryWarningCountsOnce mixes incidents with all of raft's warnings, and reads the logs at once, in chapters, and with little room.
 func TestEveryWarningCountsOnce(t *testing.T) {
 	tier.Slow(t)
@@ -94,6 +119,7 @@ func TestEveryWarningCountsOnce(t *testing.T) {
 				if got := covered(t, s); !maps.Equal(got, want) {
 					t.Errorf("with room for %v, the findings cover %v, expected %v", room, got, want)
 				}
+				checkFailuresAgree(t, s)
 			}
 		})
 	}

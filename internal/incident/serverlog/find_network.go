@@ -134,21 +134,38 @@ func (c *scene) answerAt(e *Event) string {
 	return fmt.Sprintf("%s gets an answer from %s at %s.", e.Server, e.value("peer"), c.when(e))
 }
 
-// unansweredBy is a step of the survey.
+// unansweredBy is a step of the survey. Each spell has the lines of one failureRun, so a finding counts what a row of the table does.
 func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
-	return c.spells(c.about[v.Name].with(c.own(v, Started)), spellRule{
-		takes: func(e *Event) bool {
-			return e.is(answered|unanswered) && e.marks&whileForming == 0 || e.Kind == Started
-		},
-		name: "requests to " + v.Name, pause: 2 * repeatWindow, ends: func(e *Event) bool { return !e.is(unanswered) }, spare: 1,
-		weight: func(spell events) int {
-			n := spell.lines()
-			if n < 3 || n < 5 && max(spell.duration(), longestSilence(spell)) < time.Second {
-				return 0
-			}
-			return n
-		},
+	runs, runCount := c.spells(c.about[v.Name], spellRule{
+		name:   "requests to " + v.Name,
+		takes:  func(e *Event) bool { return e.marks&inRun != 0 },
+		begins: func(e *Event) bool { return e.marks&beginsRun != 0 },
+		weight: weightOfFailures,
+		spare:  1,
 	})
+
+	// The table has no row for these. If there are many, they still show trouble, and must not become an all-clear.
+	rest, restCount := c.spells(c.about[v.Name], spellRule{
+		name:   "left-over requests to " + v.Name,
+		takes:  func(e *Event) bool { return e.marks&leftOver != 0 || e.is(answered) },
+		ends:   func(e *Event) bool { return e.is(answered) },
+		pause:  rowPause,
+		weight: weightOfFailures,
+	})
+	if runs == nil {
+		return rest, restCount
+	}
+	return runs, runCount
+}
+
+// weightOfFailures counts the lines of a spell, unless they are so few or so brief that each restart has as many.
+func weightOfFailures(spell events) int {
+	n := spell.lines()
+	isBrief := max(spell.duration(), longestSilence(spell)) < time.Second
+	if n < 3 || n < 5 && isBrief {
+		return 0
+	}
+	return n
 }
 
 // unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
@@ -166,11 +183,6 @@ func (c *scene) unreachable(v *Server) {
 	const linesMin = 3
 	if spell.lines() < linesMin {
 		return
-	}
-
-	// Count what the chronology counts. If that is too little, the other lines still show trouble, and must not become an all-clear.
-	if inRuns := spell.where(func(e *Event) bool { return e.marks&leftOver == 0 }); inRuns.lines() >= linesMin {
-		spell = inRuns
 	}
 
 	counted := spell.of(RequestFailed)

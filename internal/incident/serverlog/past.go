@@ -48,6 +48,8 @@ const (
 	whileLeaving  // its server was asked to stop or to seal
 	whileForming  // a request is refused while the servers start
 	leftOver      // a failed request has outlived its purpose, and is part of no run
+	inRun         // a failureRun counts the line
+	beginsRun     // as its first one
 	afterStop     // a supervisor's line about the end of an orderly stop
 	showsLostData // its server lacks entries that it had
 	showsMove     // its server's address is not the one in its configuration
@@ -70,7 +72,8 @@ func (c *scene) recall(e *Event, m mark, is bool) bool {
 type spellRule struct {
 	name   string            // unique in a scene
 	takes  func(*Event) bool // optional: other events are ignored. That is faster than to select them first
-	pause  time.Duration     // a longer one ends a spell
+	pause  time.Duration     // optional: a longer one ends a spell
+	begins func(*Event) bool // optional: such an event is the first of a spell
 	ends   func(*Event) bool // optional: such an event ends a spell, and belongs to none
 	weight func(events) int  // optional: 0 if a spell does not count. The default is its lines.
 	spare  int               // how many more than the heaviest spell are needed
@@ -164,7 +167,7 @@ func (rule spellRule) cut(lines events, spans [][2]int, settled int) iter.Seq[ev
 			}
 
 			outside := e.order < next || rule.ends != nil && rule.ends(e)
-			if len(spell) > 0 && (outside || begins || e.order >= settled && e.At.Sub(end) > rule.pause) {
+			if len(spell) > 0 && (outside || begins || e.order >= settled && rule.breaksAt(e, end)) {
 				if !yield(slices.Clip(spell)) {
 					return
 				}
@@ -182,6 +185,12 @@ func (rule spellRule) cut(lines events, spans [][2]int, settled int) iter.Seq[ev
 			yield(slices.Clip(spell))
 		}
 	}
+}
+
+// breaksAt reports whether a line begins a new spell, if the spell so far lasts until end.
+func (rule spellRule) breaksAt(e *Event, end time.Time) bool {
+	followsPause := rule.pause > 0 && e.At.Sub(end) > rule.pause
+	return followsPause || rule.begins != nil && rule.begins(e)
 }
 
 // anyReign reports whether a leadership passes a test, also in later runs.

@@ -25,6 +25,8 @@ func TestRestraint(t *testing.T) {
 		aAlone   = "1 a campaigns 2; 2 a wins 2 2; 2 a leads; 2 a adds b; 2 a adds c; 10 a quits; 10 a follows; 12 a campaigns 3; 12.1 a wins 3 2"
 		aCallsC  = "; 13 a appends c i/o timeout; 14 a misses; 14 a campaigns 3; 16 a asks c i/o timeout"
 		timeouts = "; 20 a appends b i/o timeout; 20 a appends c i/o timeout; 30 a appends b i/o timeout; 30 a appends c i/o timeout"
+
+		aSendsSnapshot = `; 26 a ERROR failed to send snapshot to: peer="{Voter b b:1}" error="dial tcp b:1: connection refused"`
 	)
 	rejects := func(peer string) string {
 		return ` a WARN appendEntries rejected, sending older logs: peer="{Voter ` + peer + " " + peer + `:1}" next=1`
@@ -123,6 +125,9 @@ func TestRestraint(t *testing.T) {
 			"10:00:10.000 ◆ no answer from b. From 10:00:20.100 to 10:00:24.100, 5 requests|failed 5 times in 4 s|get no answer, and then fail", ""},
 		"a late timeout counts in neither place": {formed + "; 9 a appends b i/o timeout" + refused("a", "b", 20, 25),
 			"10:00:20.100 ◆ until 10:00:24.100, 5 requests|failed 5 times in 4 s", "no answer from"},
+		"failures go on after a start": {formed + refused("a", "b", 20, 25) + "; 25 b starts" + refused("a", "b", 26, 29),
+			"8 requests from a to b|failed 8 times in 8 s", "times more"},
+		"a snapshot is a request too": {formed + refused("a", "b", 20, 25) + aSendsSnapshot, "6 requests from a to b|failed 6 times|AppendEntries and snapshots", ""},
 
 		"only the next leader gets an answer": {misses + bWins + aCallsC, "10:00:13.000 ◆ until 10:00:16.000, 2 requests from a to c", ""},
 		"the old leader has rejoined":         {misses + bWins + "; 12.5 b pipes a" + aCallsC, "10:00:16.000 ◆ 1 request from a to c", ""},

@@ -69,17 +69,6 @@ func (all events) during(from, to time.Time) events {
 	})
 }
 
-// with returns the events together with some others. The result must not be changed.
-func (all events) with(others events) events {
-	if others == nil {
-		return all
-	}
-
-	both := slices.Concat(all, others)
-	slices.SortFunc(both, inOrder)
-	return both
-}
-
 // after returns the events that follow one, which need not be among them.
 func (all events) after(e *Event) events { return all.from(e.order + 1) }
 
