@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -59,9 +60,14 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 	var longest time.Duration
 	failed := ""
 	for _, x := range all {
-		least := ""
-		if isFailedContact(s.after, leader, x.Peer, x.For) {
-			least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
+		least := "at least "
+		switch {
+		case isFailedContact(s.after, leader, x.Peer, x.For):
+			failed = ". The real silence is longer, because raft mistook a failed request for an answer"
+		case isEndOfPipeline(s.after, leader, x.Peer, x.For):
+			failed = cmp.Or(failed, ". The real silence can be longer, because raft even counts a pipeline's failure as an answer")
+		default:
+			least = ""
 		}
 		silent = append(silent, "from "+clipLabel(x.Peer)+" for "+least+x.For.Round(time.Millisecond).String())
 		longest = max(longest, x.For)
@@ -70,19 +76,36 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 	s.say(rankSilence, leader, " has heard nothing ", List(silent), failed, s.notDue(leader, longest))
 }
 
+// contactError is how far from the moment of a contact raft's logged silence can lead.
+const contactError = time.Millisecond
+
 // isFailedContact reports whether raft's last contact with the peer was a failed request on a
 // pipeline. Raft counts it as contact, because pipelineDecode does not look at the error.
 func isFailedContact(v replay.View, leader, peer string, silence time.Duration) bool {
-	const back, near = 256, time.Millisecond
+	const back = 256
 	for m := range v.Recent(catalog.AppendRPC, leader, back) {
 		if _, to := endsOf(m); to != peer || m.StateName() != catalog.Failed || m.Number(catalog.AttrPipelined) == 0 {
 			continue
 		}
-		if ago := time.Duration(v.Now() - m.Since()); (ago - silence).Abs() < near {
+		if ago := time.Duration(v.Now() - m.Since()); (ago - silence).Abs() < contactError {
 			return true
 		}
 	}
 	return false
+}
+
+// isEndOfPipeline reports whether their pipeline ended at raft's last contact with the peer. That is the only trace of a failed
+// request without news, because such a request is hidden.
+func isEndOfPipeline(v replay.View, leader, peer string, silence time.Duration) bool {
+	replication := facts.NewestTo(v, catalog.Replication, leader, peer, replicationsBack)
+	if !replication.Known() {
+		return false
+	}
+
+	return slices.ContainsFunc(replication.Moves(), func(move replay.Move) bool {
+		ago := time.Duration(v.Now() - move.At)
+		return move.From == catalog.ReplicationPipelining && (ago-silence).Abs() < contactError
+	})
 }
 
 // notDue says that the leader had no heartbeat to send while its lease ran. Its lease is then too

@@ -163,3 +163,11 @@ run until count install-rpc = 2
 	wantSentence(t, run, "arrives at n3, and waits: n3 is still installing n2's snapshot up to entry 6")
 	wantSentence(t, run, "n2 does not know that n3 already has entry 3, and n2's log begins at entry 5")
 }
+
+// An idle leader's requests are hidden, so no failed one shows that raft has logged only half of the silence.
+func TestSilenceAfterAnIdlePipeline(t *testing.T) {
+	const cut = "\nrun until leader ; advance 1s ; cut n1 n2 | n3 n4 n5 ; advance 2s"
+
+	wantSentence(t, scenariotest.Lines(t, "cluster nodes=5 leader=n1"+cut), "n1 has heard nothing from n3 for at least ")
+	wantSentence(t, scenariotest.Lines(t, "cluster nodes=5 leader=n1 inflight=1"+cut), "n1 has heard nothing from n3 for 5")
+}
