@@ -142,7 +142,7 @@ func (v View) sawMachine(c cond.Cond) string {
 		return v.saw(c.Machine, v.sawTold)
 	case cond.Fate:
 		return v.saw(c.Machine, func(m MachineView) string {
-			if fate := v.outcome(m).Fate; fate != "" {
+			if fate := v.shownFate(v.outcome(m)); fate != "" {
 				return fmt.Sprintf("the entry of %s is %s", m.Name(), fate)
 			}
 			return m.Name() + " has no entry"

@@ -12,7 +12,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// undecidedSafe is how the table shows FateUndecided after the point of no return.
+// undecidedSafe is how texts show FateUndecided after the point of no return.
 const undecidedSafe = FateUndecided + " (safe)"
 
 // fateMeanings explains the fates, from the best to the worst.
@@ -49,14 +49,20 @@ func (t asWindow) OutcomeRow(events int, call sm.ID) calls.Row {
 	return v.outcomeRow(v.Machine(call))
 }
 
+// shownFate returns a fate for a reader, who would take a bare "undecided" for "at risk".
+func (v View) shownFate(o Outcome) string {
+	if o.Fate == FateUndecided && v.isSafe(o.Entry) {
+		return undecidedSafe
+	}
+	return o.Fate
+}
+
 func (v View) outcomeRow(m MachineView) calls.Row {
 	o := v.outcome(m)
 	if r := v.LostInRecovery(o.Entry); r != nil {
 		o.Fate += " in the recovery of " + r.Node()
 	}
-	if o.Fate == FateUndecided && v.isSafe(o.Entry) {
-		o.Fate = undecidedSafe
-	}
+	o.Fate = v.shownFate(o)
 	told, entry := "nothing yet", ""
 	switch {
 	case o.Told == catalog.ToldOK && (m.model() == catalog.Read || m.Number(catalog.AttrServed) > 0 && o.Result != ""):

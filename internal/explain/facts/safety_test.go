@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
 )
 
@@ -76,6 +77,14 @@ func TestFailedWriteIsCalledSafe(t *testing.T) {
 	var table strings.Builder
 	if err := v.OutcomesText(&table); err != nil || !strings.Contains(table.String(), "undecided (safe): not committed yet, but can no longer be lost") {
 		t.Errorf("got %v:\n%s", err, &table)
+	}
+
+	truncated, err := cond.Parse(1, "fate exec@1 truncated", cond.Scope{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if saw := v.Saw(truncated); !strings.HasSuffix(saw, "is undecided (safe)") {
+		t.Errorf("a failed condition says %q", saw)
 	}
 }
 
