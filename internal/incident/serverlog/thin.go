@@ -192,7 +192,7 @@ func (t *teller) countStretch(lines events, classes []lineClass, end time.Time, 
 			continue
 		}
 
-		key := similar{classes[i].number, e.marks, e.Role}
+		key := similar{classes[i].number, e.marks &^ beginsRun, e.Role} // the spells that remain have their bounds
 		if t.crowded && key.role != Leader { // few rules ask for the others
 			key.role = ""
 		}
