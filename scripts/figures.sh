@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about an hour.
+# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about 75 minutes.
 # It needs GNU time, tmux, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
