@@ -192,7 +192,8 @@ func (t *teller) countStretch(lines events, classes []lineClass, end time.Time, 
 			continue
 		}
 
-		key := similar{classes[i].number, e.marks &^ beginsRun, e.Role} // the spells that remain have their bounds
+		marks := e.marks &^ beginsRun // among settled lines, the bounds say where a run begins
+		key := similar{classes[i].number, marks, e.Role}
 		if t.crowded && key.role != Leader { // few rules ask for the others
 			key.role = ""
 		}
