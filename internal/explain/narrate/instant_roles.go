@@ -76,7 +76,7 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 	s.say(rankSilence, leader, " has heard nothing ", List(silent), failed, s.notDue(leader, longest))
 }
 
-// contactError is how far from the moment of a contact raft's logged silence can lead.
+// contactError is the tolerance for matching an event with the start of a silence that raft has logged.
 const contactError = time.Millisecond
 
 // isFailedContact reports whether raft's last contact with the peer was a failed request on a
@@ -94,8 +94,8 @@ func isFailedContact(v replay.View, leader, peer string, silence time.Duration) 
 	return false
 }
 
-// isEndOfPipeline reports whether their pipeline ended at raft's last contact with the peer. That is the only trace of a failed
-// request without news, because such a request is hidden.
+// isEndOfPipeline reports whether the pipeline to the peer ended at raft's last contact. An idle leader's requests are
+// hidden, so that end is the only trace of their failure.
 func isEndOfPipeline(v replay.View, leader, peer string, silence time.Duration) bool {
 	replication := facts.NewestTo(v, catalog.Replication, leader, peer, replicationsBack)
 	if !replication.Known() {
