@@ -195,20 +195,13 @@ func (p *wordPlace) complete(r *Completions) {
 	if len(found) == 0 && !r.Free {
 		r.Err = p.wrong(string(p.line))
 	}
-	if r.Err != nil {
+
+	if r.Err != nil || p.expectsNode(offers.All) {
 		p.completeGroup(r)
 	}
-}
-
-// completeGroup takes back the error if the word begins a group of nodes that fits here. Groups are short forms, so the
-// parser does not offer them.
-func (p *wordPlace) completeGroup(r *Completions) {
-	for _, group := range []string{habit.All, habit.Followers, habit.Majority, habit.Minority} {
-		rest, begun := strings.CutPrefix(group, string(p.line[p.at:]))
-		if begun && p.wrong(string(p.line)+rest) == nil {
-			r.From, r.Err = p.at, nil
-			r.Candidates = append(r.Candidates, Candidate{Text: group})
-		}
+	stoppedAtEarlierWord := e != nil && e.Column <= p.at // as the parser does at a short form
+	if stoppedAtEarlierWord {
+		p.completeAfterNodes(r)
 	}
 }
 

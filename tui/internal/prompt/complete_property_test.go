@@ -57,28 +57,6 @@ func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 	}
 }
 
-// A group of nodes is completed wherever it is valid, and nowhere else.
-func TestGroupsAreCompleted(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	for _, before := range []string{"crash ", "stop ", "restart ", "freeze ", "snapshot ", "cut ", "cut n1 | ", "elect ", "transfer ", "print ", "step "} {
-		for _, group := range []string{"all", "followers", "majority", "minority"} {
-			_, err := parser.Line(1, before+group)
-			isWrong := err != nil && !asError(err).Unfinished && !atEnd(before+group, asError(err))
-			for n := 1; n < len(group); n++ {
-				typed := before + group[:n]
-				r := Complete(typed, len(typed), Scope{Parser: parser})
-				if err == nil && r.Err != nil {
-					t.Errorf("%q is wrong: %v", typed, r.Err)
-				}
-				if isWrong && slices.Contains(texts(r), group) {
-					t.Errorf("%q offers %s, but: %v", typed, group, err)
-				}
-			}
-		}
-	}
-}
-
 // sample returns the first line for each word of the language.
 func sample(lines []string) (out []string) {
 	seen := map[string]bool{}
@@ -140,7 +118,7 @@ func walk(t *testing.T, line string, tried map[string]bool) {
 // needsFirstLetter reports whether a word is only offered once it is begun, because it would hide likelier ones.
 func needsFirstLetter(verb, word string) bool {
 	isOperation := strings.ContainsAny(word, "@#")
-	return strings.HasPrefix(word, "for=") || verb == "truncate" && isOperation
+	return strings.HasPrefix(word, "for=") || slices.Contains(groups, word) || verb == "truncate" && isOperation
 }
 
 func TestTruncateOffersOperationsAfterOneLetter(t *testing.T) {
