@@ -36,12 +36,16 @@ enter() {
   await "$2"
 }
 
-# leave ends the cockpit, and prints the peak memory of its main process.
+# cockpit prints the ID of the main process.
+cockpit() { pgrep -P "$(tmux display-message -p '#{pane_pid}')"; }
+
+# peak prints the peak memory of the main process so far.
+peak() { grep VmHWM "/proc/$(cockpit)/status"; }
+
+# leave ends the cockpit, after printing its peak.
 leave() {
-  local pid
-  pid=$(pgrep -P "$(tmux display-message -p '#{pane_pid}')")
-  grep VmHWM "/proc/$pid/status"
-  kill "$pid"
+  peak
+  kill "$(cockpit)"
   await 'shell>$'
 }
 
@@ -54,6 +58,7 @@ load() {
 # undo_after RATE DURATION crashes a follower and undoes that, five times. It leaves three branches in the file RATExDURATION.rsc.
 undo_after() {
   load "$1" "$2"
+  peak
   for branch in 2 3 4 5 6; do
     enter ':crash follower' 'crashed'
     timed "undo after $2 at $1 writes a second" "paused  branch $branch of.*undid crash" u
