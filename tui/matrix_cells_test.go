@@ -192,6 +192,18 @@ func truncationCells() (cells []matrixCell) {
 	return cells
 }
 
+// candidateCells returns timer=election at each step. The base has no candidate, so a first timeout makes one.
+func candidateCells() (cells []matrixCell) {
+	setup := baseSetup
+	setup.Dimension = "candidates"
+
+	faults := []string{"timeout n1", "timeout n1 timer=election"}
+	for step := range setup.answered + 1 {
+		cells = append(cells, matrixCell{matrixSetup: setup, Steps: step, Faults: faults})
+	}
+	return withTiers(cells, 1, 4)
+}
+
 var pairGaps = []string{"", "2ms", "2ms", "600ms"}
 
 // pairCells draws n different pairs of faults. The first fault comes before the client's answer.

@@ -36,6 +36,7 @@ func TestMatrix(t *testing.T) {
 		t.Run(s.Dimension, func(t *testing.T) { runCells(t, report, singleCells(s, s.readSteps(t))) })
 	}
 	t.Run("X", func(t *testing.T) { runCells(t, report, truncationCells()) })
+	t.Run("candidates", func(t *testing.T) { runCells(t, report, candidateCells()) })
 	for _, s := range powerSetups {
 		t.Run(s.Dimension, func(t *testing.T) { runCells(t, report, powerCells(s)) })
 	}
