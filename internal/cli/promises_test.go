@@ -27,9 +27,10 @@ const (
 
 	seventhRelease = "044ce31e" // 0.7.0, with the Go names of 0.6.0
 	eighthRelease  = "78b971c1" // 0.8.0
+	ninthRelease   = "3ec249a5" // 0.9.0
 )
 
-var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease, eighthRelease}
+var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease, eighthRelease, ninthRelease}
 
 // released returns the path of a file that a release made.
 func released(release, name string) string {
@@ -143,6 +144,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 9, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 15, seventhRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 20, eighthRelease, "*/*.rsc", "gotest/*/TestWeigh/*.rsc", "gotest/*/TestDrop/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 7, ninthRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool
