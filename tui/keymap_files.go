@@ -44,7 +44,7 @@ func init() {
 			help: "go to the first row"},
 		{keys: "end", do: filesMotion(pane.Bottom),
 			help: "go to the last row"},
-		{keys: "ctrl+c", do: func(m *Model) { m.quits = !m.display.files.view.Stop() },
+		{keys: "ctrl+c", do: interruptFiles,
 			help: "stop a search. If none is running, quit"},
 	}}
 }
@@ -71,6 +71,14 @@ func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display
 
 func filesMotion(v keys.Verb) handler {
 	return func(m *Model) { m.act(m.display.files.view.Do(v, &m.scene)) }
+}
+
+// interruptFiles quits like q, because the logs next to the files can have unsaved notes.
+func interruptFiles(m *Model) {
+	stopped := m.display.files.view.Stop()
+	if !stopped {
+		m.quit()
+	}
 }
 
 func searchFiles(m *Model) {

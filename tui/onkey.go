@@ -9,7 +9,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/debugger"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )
@@ -118,12 +117,7 @@ func (m *Model) act(a pane.Action) {
 		m.message.say(m.src.despitePayload(said))
 		m.spawn(tea.SetClipboard(text))
 	case pane.Quit:
-		if a.Save == "" {
-			m.quits = true
-			m.dbg.Discard()
-			return
-		}
-		m.save(debugger.SaveRequest{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
+		m.answerQuit(a)
 	case pane.Load:
 		m.setLoad(a.Client)
 	case pane.Truncate:

@@ -22,6 +22,9 @@ func (m *Model) typeAhead(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		k := msg.String()
+		if k == "ctrl+c" { // it overtakes the waiting keys, and a d among them would answer the question about quitting
+			m.typed = nil
+		}
 		if m.stopCheck != nil && (k == "esc" || k == "ctrl+c") { // what is not found by then counts as unsaved
 			m.stopCheck()
 			return true

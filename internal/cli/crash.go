@@ -115,7 +115,7 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 			err = fmt.Errorf("%w\npanic: %v\n%s", tui.ErrPanic, reason, debug.Stack())
 		}
 		switch {
-		case err == nil:
+		case err == nil && !run.IsLeftUnsaved():
 			end(kept.Quit)
 		case errors.Is(err, tui.ErrPanic):
 			fmt.Fprintln(details, err)
@@ -125,7 +125,7 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 		default:
 			end(kept.Interrupted)
 			if hint := keptHint(files.Run); hint != "" {
-				fmt.Fprintln(t.out, hint)
+				run.SayKept(hint)
 			}
 		}
 	}()

@@ -54,6 +54,16 @@ func (s *Saver) OnAutosaveChange(wake func()) {
 	s.work.wake = wake
 }
 
+// IsLeftUnsaved reports whether [Debugger.LeaveUnsaved] was called. Then only the automatic copy has the user's work. s may be nil.
+func (s *Saver) IsLeftUnsaved() bool { return s != nil && s.work.leftUnsaved.Load() }
+
+// SayKept has ListSaved end with a line about the automatic copy, which is newer than all saved files.
+func (s *Saver) SayKept(line string) {
+	s.busy.Lock()
+	defer s.busy.Unlock()
+	s.saved(line)
+}
+
 // finish updates and closes the copy, and names the notes and branches that no file has. It returns what becomes of the slot.
 func (s *Saver) finish(c *kept.Copy, exit kept.Exit) kept.Exit {
 	defer c.Close()

@@ -108,3 +108,10 @@ func (d *Debugger) Discard() {
 		d.saver.work.discarded.Store(true)
 	}
 }
+
+// LeaveUnsaved says that the user quits, and has neither saved nor discarded the run.
+func (d *Debugger) LeaveUnsaved() {
+	if d.saver != nil {
+		d.saver.work.leftUnsaved.Store(true)
+	}
+}

@@ -13,7 +13,8 @@ import (
 
 // work passes the investigation from the Debugger to the goroutines that write it.
 type work struct {
-	discarded atomic.Bool
+	discarded   atomic.Bool
+	leftUnsaved atomic.Bool
 
 	mu          sync.Mutex
 	opened, now save.Investigation

@@ -29,8 +29,9 @@ func keysToLeave(name, leave string) keys.Map {
 	return keys.Map{Name: name, Bindings: []keys.Binding{
 		{Verb: "save", Keys: []string{"s", "enter"}, Short: "save and " + leave, Help: "save the run and " + leave},
 		{Verb: "name", Keys: []string{"n"}, Short: "another name", Help: "save it under another name"},
-		{Verb: "discard", Keys: []string{"d", "ctrl+c"}, Short: "discard and " + leave, Help: leave + " without saving"},
+		{Verb: "discard", Keys: []string{"d"}, Short: "discard and " + leave, Help: leave + " without saving"},
 		{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not " + leave},
+		{Verb: "keep", Keys: []string{"ctrl+c"}, Help: leave + ", and keep the run for raftscope resume"},
 	}}
 }
 
@@ -46,6 +47,8 @@ func (d *Quit) Key(key, _ string) Result {
 		return Result{Close: true, Action: pane.Prompt{Text: d.save.String()}}
 	case "discard":
 		return Result{Close: true, Action: pane.Quit{}}
+	case "keep": // people press ctrl+c repeatedly, without reading the question
+		return Result{Close: true, Action: pane.Quit{Keep: true}}
 	case "stay":
 		return Result{Close: true}
 	}
@@ -78,6 +81,8 @@ func (d *Quit) leave() string {
 
 // Draw implements Dialog.
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
+	const textX = indent + len("ctrl+c  ")
+
 	in, area := band(c, d.Keys().Name, d.about, len(quitKeys.Bindings))
 	d.area = area
 	for i, b := range d.Keys().Bindings {
@@ -90,7 +95,7 @@ func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			pane.MarkChoice(in, 0, i, area.W) // for enter
 		}
 		in.Text(indent, i, theme.Strong, b.Keys[0])
-		in.Cut(indent+5, i, area.W-indent-5, theme.Ink, text)
+		in.Cut(textX, i, area.W-textX, theme.Ink, text)
 	}
 	return 0, 0, false
 }

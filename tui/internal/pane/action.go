@@ -68,6 +68,7 @@ type (
 	Quit struct {
 		Save string
 		All  bool
+		Keep bool // without Save: keep the automatic copy, instead of discarding it
 	}
 	// Load replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
 	Load struct{ Client *grammar.Client }
