@@ -119,7 +119,7 @@ func (v View) Mismatch(node, other string) (first uint64) {
 			if m == nil || m.key == nil || first > 0 && m.key.Index >= first {
 				continue
 			}
-			if x, y := a.inUse(m.key.Index), b.inUse(m.key.Index); x != nil && y != nil && !x.same(y) {
+			if x, y := a.inUse(m.key.Index), b.inUse(m.key.Index); x != nil && y != nil && !x.sameContents(y) {
 				first = m.key.Index
 			}
 		}

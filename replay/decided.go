@@ -22,7 +22,7 @@ func (v View) newestCopy(entry *Machine) MachineView {
 	if entry == nil || entry.key == nil {
 		return MachineView{}
 	}
-	return v.Entry(entry.Node(), entry.key.Term, entry.key.Index)
+	return v.copyOn(entry.Node(), entry)
 }
 
 // firstCommit returns the event at which the first node committed an entry.

@@ -180,7 +180,7 @@ func (e elector) hasUpTo(end catalog.Position) (has, known bool) {
 		return e.first.termAt(at.Index) == at.Term, true
 	case e.life.life == nil, e.Unseen:
 		return false, true
-	case end.Index < at.Index || end.Term < at.Term:
+	case end.Index < at.Index || end.Term < at.Term, e.v.hasTwin(e.Name, e.entry.machine):
 		return false, true
 	case end.Term == at.Term: // the same leader has made its last entry, so the logs match up to there
 		return true, true

@@ -54,7 +54,7 @@ func (v View) SameTermDifference(a, b string, first, last uint64) (x, y *Machine
 		if index < first || index > last || x != nil && index >= x.key.Index {
 			continue
 		}
-		if e, f := l.slot(index), m.slot(index); e != nil && f != nil && e.key.Term == f.key.Term && !e.same(f) {
+		if e, f := l.slot(index), m.slot(index); e != nil && f != nil && e.key.Term == f.key.Term && !e.sameContents(f) {
 			x, y = e, f
 		}
 	}
@@ -66,7 +66,7 @@ const twinsMax = 64
 
 // noteTwin remembers the index of a new entry if another one of the same term has other contents.
 func (t *Timeline) noteTwin(m *Machine) {
-	if m.key.older != nil && !m.same(m.key.older) && len(items(&t.twins)) < twinsMax {
+	if m.key.older != nil && !m.sameContents(m.key.older) && len(items(&t.twins)) < twinsMax {
 		push(&t.twins, m.key.Index)
 	}
 }
@@ -130,7 +130,7 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 		if j == d.index {
 			d.terms[1] = jTerm
 		}
-		equal := i == j && iTerm == jTerm && (termsOnly || x.m.same(y.m))
+		equal := i == j && iTerm == jTerm && (termsOnly || x.m.sameContents(y.m))
 		oneIsForgotten := i != j && d.terms[0] == d.terms[1] && d.terms[0] > 0
 		if !equal && !oneIsForgotten && !a.covers(x.m, d.index) && !b.covers(y.m, d.index) {
 			if i == j && iTerm == jTerm {

@@ -89,5 +89,5 @@ func (v View) Contradicts(entry *Machine, leader string) bool {
 // contradicts reports whether the log has another entry at the index of m.
 func (l lifeView) contradicts(m *Machine) bool {
 	mine := l.slot(m.key.Index)
-	return mine != nil && !mine.same(m) && l.node.sameCluster(m.life.node)
+	return mine != nil && !mine.sameContents(m) && l.node.sameCluster(m.life.node)
 }

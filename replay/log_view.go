@@ -5,7 +5,6 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -22,25 +21,6 @@ func (v View) LogBetween(node string, from, to uint64) []*Machine {
 
 // in reports whether the entry was in its log after n events.
 func (m *Machine) in(n uint32) bool { return m.born < n && m.key.gone.Load() >= n }
-
-// same reports whether two entries at the same index have the same term and contents. If one of
-// them is nil, it reports false. In a joined run, labels only describe the contents, so the term decides.
-// In a trace, it decides if both are known.
-func (m *Machine) same(as *Machine) bool {
-	switch {
-	case m == nil || as == nil:
-		return false
-	case m.model() == catalog.DqliteEntry:
-		return m.life.node.sameCluster(as.life.node) && (m.key.Term == as.key.Term || min(m.key.Term, as.key.Term) == 0)
-	}
-	return m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || m.t().Joined())
-}
-
-// SameEntry reports whether two machines are copies of the same log entry: equal index, term and
-// contents. They may be on different nodes.
-func SameEntry(a, b *Machine) bool {
-	return a != nil && b != nil && a.key != nil && b.key != nil && a.key.Index == b.key.Index && a.same(b)
-}
 
 // eachCopy yields an entry as all nodes have had it so far, in all their lives. The newest comes first.
 func (v View) eachCopy(entry *Machine) iter.Seq[MachineView] {

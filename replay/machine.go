@@ -32,6 +32,7 @@ type key struct {
 	below            *Machine                // the one before it with the same index in the same life
 	top              atomic.Pointer[Machine] // the newest one of this index in this life; only set in the first one
 	gone             atomic.Uint32           // the event that removed it from its log, or never
+	proposal         atomic.Uint32           // the ordinal of the write that an entry comes from, or 0. See identity.go
 }
 
 const never = 1<<32 - 1

@@ -207,6 +207,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		t.recordIndexes(m, event)
 	}
 	if m.model() != catalog.Node {
+		m.noteProposal(e)
 		t.willRetry(m, e.Key, event)
 		return
 	}

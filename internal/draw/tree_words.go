@@ -45,8 +45,8 @@ func (t *treePicture) removed(i int) bool {
 	if _, isForgotten := facts.ForgottenAt(t.v, m); isForgotten {
 		return true
 	}
-	if term, index, ok := m.Position(); ok && m.Kind().Model() == catalog.Entry && m.Abandoned() {
-		m = t.v.Entry(m.Node(), term, index)
+	if _, _, ok := m.Position(); ok && m.Kind().Model() == catalog.Entry && m.Abandoned() {
+		m = facts.CopyOn(t.v, m.Node(), m.Machine)
 	}
 	return m.Removed()
 }

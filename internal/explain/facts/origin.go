@@ -48,8 +48,7 @@ func hasRemoved(v replay.View, request replay.MachineView, write sm.ID) bool {
 		return false
 	}
 
-	term, index, _ := stake.Entry.Position()
-	return v.Entry(request.Node(), term, index).RemovedBy().Machine == removal.Machine
+	return CopyOn(v, request.Node(), stake.Entry).RemovedBy().Machine == removal.Machine
 }
 
 // mainCause returns the cause through which an Origin continues, or the zero view.

@@ -159,6 +159,11 @@ func copiesOf(v replay.View, entry replay.MachineView) iter.Seq[replay.MachineVi
 	}
 }
 
+// CopyOn returns a node's newest copy of an entry, or the zero view. View.Entry can return another entry, if the term has had two leaders.
+func CopyOn(v replay.View, node string, entry *replay.Machine) replay.MachineView {
+	return v.Machine(v.Timeline().Internal().CopyOn(v.Events(), node, entry.ID()))
+}
+
 // wasSent reports whether a node has put its copy of an entry into a message.
 func wasSent(v replay.View, entry replay.MachineView) bool {
 	for l := range entry.EffectsBack {

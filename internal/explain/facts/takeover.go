@@ -230,8 +230,7 @@ func isBusy(v replay.View, c *election.Cluster, x contender, entry *replay.Machi
 
 // isWriting reports whether a node's copy of an entry is on its way to the disk.
 func isWriting(v replay.View, node string, entry *replay.Machine) bool {
-	term, index, _ := entry.Position()
-	own := v.Entry(node, term, index)
+	own := CopyOn(v, node, entry)
 	return own.Known() && own.Open() && own.StateName() == catalog.Created
 }
 

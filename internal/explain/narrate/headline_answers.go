@@ -129,7 +129,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	}
 	term, at, _ := o.Entry.Position()
 	node, index, state := o.Entry.Node(), "entry "+itoa(at), ""
-	if e := v.Entry(node, term, at); e.Known() { // a restart makes a new machine for the entry
+	if e := facts.CopyOn(v, node, o.Entry); e.Known() { // a restart makes a new machine for the entry
 		state = e.StateName()
 	}
 	switch o.Fate {

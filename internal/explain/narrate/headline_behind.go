@@ -60,10 +60,10 @@ func whyBehind(v replay.View, node string) string {
 
 // whyMissed says why a node had not applied a committed entry.
 func whyMissed(v replay.View, node string, entry *replay.Machine) string {
-	term, at, _ := entry.Position()
+	_, at, _ := entry.Position()
 	index := "entry " + itoa(at)
 	skips, _ := facts.ApplyBlockage(v, node)
-	switch own := v.Entry(node, term, at); {
+	switch own := facts.CopyOn(v, node, entry); {
 	case skips.Exists():
 		return human.Sentence(latency.Variable(skips).Clause())
 	case v.Node(node).Commit >= at:

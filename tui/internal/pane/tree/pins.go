@@ -43,15 +43,14 @@ func (p *pins) has(m replay.MachineView) bool { return slices.Contains(p.all, m)
 // addAccount pins what has happened to the copies of an entry.
 func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Account) {
 	p.entries = append(p.entries, entry)
-	term, index, _ := entry.Position()
 
 	for i := range account {
 		c := &account[i]
 		for _, op := range c.Removals {
-			p.addRemoval(op, facts.Before(v, op).Entry(c.Node, term, index).Machine)
+			p.addRemoval(op, facts.CopyOn(facts.Before(v, op), c.Node, entry).Machine)
 		}
 		if c.Removed.Reached { // a compaction can truncate too
-			removed := v.Entry(c.Node, term, index)
+			removed := facts.CopyOn(v, c.Node, entry)
 			p.addRemoval(removed.RemovedBy(), removed.Machine)
 		}
 		if n := len(c.Lost); n > 0 {
