@@ -14,8 +14,8 @@ import (
 //	a term   it follows an older leader, and puts entry 2/9 after 3/8     election.Node.HasOldTerm
 //	a vote   term 2 gets a second leader, and two entries are called 2/3  election.Cluster.Unsound
 //
-// A forgotten term or vote does no harm to the names of entries until somebody wins such a term. contested.go has what a lost
-// commit does to the data.
+// A forgotten term or vote does no harm to the names of entries until somebody wins such a term. electorate_votes.go says who
+// still can, and contested.go has what a lost commit does to the data.
 
 // trustsCommits reports whether a commit proves that a majority will keep the entry. A leader also counts a copy that is only in
 // a cache, and never takes back one that a follower has forgotten (commitment.go, match).
@@ -94,8 +94,11 @@ func (t *Timeline) noteWin(m *Machine, event uint32) {
 	}
 }
 
-// isInDoubt reports whether earlier power cuts can still take an entry, however many logs have it.
+// isInDoubt reports whether power cuts can still take an entry, however many logs have it.
 func (v View) isInDoubt(entry stake) bool {
+	if v.hasLateRival(entry) {
+		return true
+	}
 	return len(v.powerCuts()) > 0 && (v.isInReusedTerm(entry.Position) || v.mayReuseTerm(entry.Position) || v.mayBeSkipped(entry.machine))
 }
 
