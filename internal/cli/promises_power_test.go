@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"errors"
 	"regexp"
 	"strings"
 	"testing"
 
+	"raftscope/engine"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/timelinetest"
 )
 
 func TestPromiseDiskFaultsKeepTheirDigests(t *testing.T) {
@@ -50,6 +53,30 @@ func TestPromiseNotesOfACache(t *testing.T) {
 
 		if _, out, _ := command(t, "check", path); strings.Count(strings.Join(strings.Fields(out), " "), "lost power") < 5 {
 			t.Errorf("%s: want five violations that name the power cut:\n%s", name, out)
+		}
+	}
+}
+
+// A fault that ended on a false verdict now lasts longer. A wait still repeats, because it ends where the next command begins.
+func TestPromiseCorrectedVerdicts(t *testing.T) {
+	needsReleasedRuns(t)
+	succeeds(t, "share", released(ninthRelease, "recordings/run-safe.rsc"))
+
+	for name, want := range map[string]string{
+		"until-safe": "In release 0.9.0, it could be safe while a rival",
+		"until-fate": "In release 0.9.0, a write that a power cut had taken",
+	} {
+		journal, err := engine.JournalOf(timelinetest.Recorded(t, released(ninthRelease, "recordings/"+name+".rsc")).View())
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		s, err := engine.Resume(t.Context(), journal, engine.SessionOptions{})
+		if s != nil {
+			s.Close()
+		}
+		if !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want the correction", name, err)
 		}
 	}
 }

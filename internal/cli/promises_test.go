@@ -144,7 +144,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 9, sixthRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 15, seventhRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 20, eighthRelease, "*/*.rsc", "gotest/*/TestWeigh/*.rsc", "gotest/*/TestDrop/*.rsc")...)
-	paths = append(paths, releasedFiles(t, 7, ninthRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 10, ninthRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool
