@@ -307,6 +307,9 @@ func (m MachineView) fateRemark() string {
 	case o.Fate == FateUndecided && m.view().isSafe(o.Entry):
 		return "(its entry is " + election.Undecided(election.Safe) + ")"
 	case o.Fate == FateUndecided:
+		if _, ok := m.view().safeRival(o.Entry); ok {
+			return "(its entry can no longer be committed)"
+		}
 		return "(its entry may still be committed)"
 	case o.Fate == FateUnknown:
 		return "(the recordings do not show what became of its entry)"

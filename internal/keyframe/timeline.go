@@ -66,6 +66,8 @@ type Window interface {
 	Electorate(events int, entry sm.ID) *election.Cluster
 	// Risk says whether an entry can still be lost after a number of events. The entry needs no machine.
 	Risk(events int, entry catalog.Position) election.Risk
+	// SafeRival returns a safe entry that conflicts with an entry, after a number of events.
+	SafeRival(events int, entry sm.ID) (rival catalog.Position, ok bool)
 	// WinsByTornVote reports whether torn votes give a candidate the majority that its log does not, after a number of events.
 	WinsByTornVote(events int, c election.Candidate) bool
 	// Mismatch returns where the logs that a user has forged within a number of events break log matching.

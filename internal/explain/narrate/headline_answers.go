@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/blame"
@@ -155,8 +154,11 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
 		f := found(what+" may still take effect"+but, "The request takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
-		if risk := facts.SafetyOf(v, o.Entry).Risk; risk == facts.Safe {
-			f = found(what+" will take effect"+but, human.Capital(index)+" is "+election.Undecided(risk)+".")
+		switch p := facts.ProspectOf(v, o.Entry); p {
+		case facts.WillTakeEffect:
+			f = found(what+" will take effect"+but, human.Capital(index)+" "+prospectWords[p]+".")
+		case facts.CannotTakeEffect:
+			f = found(what+" "+prospectWords[p], whyNoEffect(v, o.Entry))
 		}
 		f.More = whereStored(v, o.Entry)
 		return f

@@ -99,5 +99,8 @@ func uncommittedFinding(v replay.View, m replay.MachineView, entry string) findi
 	case replay.FateLost:
 		return found(entry+" is"+there+", but it is lost", "An entry that conflicts with it is committed.")
 	}
+	if p := facts.ProspectOf(v, m.Machine); p == facts.CannotTakeEffect {
+		return found(entry+" is"+there+", but it "+prospectWords[p], whyNoEffect(v, m.Machine))
+	}
 	return found(entry + " is" + there + ". It is " + election.Undecided(facts.SafetyOf(v, m.Machine).Risk))
 }

@@ -3,7 +3,6 @@ package narrate
 import (
 	"strconv"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -69,7 +68,7 @@ func appliedBefore(c facts.Call) string {
 	return "A retry that succeeds repeats attempt " + attemptNumber(c.Applied[0]) + ", which was applied."
 }
 
-// prospect says whether an attempt is yet to take effect. It is empty if the attempt has been applied, or never will be.
+// prospect says whether an attempt is yet to take effect. It is empty if the attempt has been applied, or its fate rules that out.
 func prospect(v replay.View, attempt replay.MachineView) string {
 	o := v.Outcome(attempt.Machine)
 	switch {
@@ -79,10 +78,8 @@ func prospect(v replay.View, attempt replay.MachineView) string {
 		return "is committed, and will take effect"
 	case o.Fate != replay.FateUndecided:
 		return ""
-	case facts.SafetyOf(v, o.Entry).Risk == facts.Safe:
-		return "is " + election.Undecided(facts.Safe)
 	}
-	return "may still take effect"
+	return prospectWords[facts.ProspectOf(v, o.Entry)]
 }
 
 // callResult says what all attempts of a finished call have done: "was applied once, by attempt 2".

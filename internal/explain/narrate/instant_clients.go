@@ -115,10 +115,8 @@ func (s *scene) describeErrors(c *change) {
 		case !ok:
 		case fate.Fate == replay.FateApplied || fate.Fate == replay.FateCommitted:
 			entries.committed = append(entries.committed, index)
-		case fate.Fate == replay.FateUndecided && facts.SafetyOf(s.after, fate.Entry).Risk == facts.Safe:
-			entries.safe = append(entries.safe, index)
 		case fate.Fate == replay.FateUndecided:
-			entries.open = append(entries.open, index)
+			entries.addUndecided(index, facts.ProspectOf(s.after, fate.Entry))
 		case fate.Fate == replay.FateLost:
 			entries.lost = append(entries.lost, index)
 		}
@@ -156,8 +154,19 @@ func meaning(err string) string {
 	return Around(" (", replay.Refusal(err), ")")
 }
 
-// failedEntries has the indexes of the writes that got an error. Those in safe and open are undecided.
-type failedEntries struct{ committed, safe, open, lost []uint64 }
+// failedEntries has the indexes of the writes that got an error. Those in safe, open and excluded are undecided.
+type failedEntries struct{ committed, safe, open, excluded, lost []uint64 }
+
+func (e *failedEntries) addUndecided(index uint64, p facts.Prospect) {
+	switch p {
+	case facts.WillTakeEffect:
+		e.safe = append(e.safe, index)
+	case facts.CannotTakeEffect:
+		e.excluded = append(e.excluded, index)
+	default:
+		e.open = append(e.open, index)
+	}
+}
 
 // fates returns a clause for each fate that occurs.
 func (e failedEntries) fates() (clauses []string) {
@@ -169,6 +178,7 @@ func (e failedEntries) fates() (clauses []string) {
 	add(e.committed, " is", " are", "committed anyway")
 	add(e.safe, " was", " were", election.Undecided(facts.Safe))
 	add(e.open, " was", " were", election.Undecided(facts.AtRisk))
+	add(e.excluded, "", "", prospectWords[facts.CannotTakeEffect]+", because a conflicting entry is safe")
 	add(e.lost, " is", " are", "lost, because a conflicting entry is committed")
 	return clauses
 }

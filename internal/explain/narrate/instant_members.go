@@ -3,7 +3,6 @@ package narrate
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -72,10 +71,7 @@ func storedWords(v replay.View, c *change) string {
 	}
 	switch o := v.Outcome(c.m.Machine); o.Fate {
 	case replay.FateUndecided:
-		if o.Entry != nil && facts.SafetyOf(v, o.Entry).Risk == facts.Safe {
-			return ": it is " + election.Undecided(facts.Safe)
-		}
-		return ": it may still take effect"
+		return ": it " + prospectWords[facts.ProspectOf(v, o.Entry)]
 	case replay.FateCommitted, replay.FateApplied:
 		return ": it is committed anyway"
 	case replay.FateUnknown:

@@ -148,7 +148,10 @@ func (x Item) failed() string {
 	if len(x.Writes) > 0 {
 		w := x.Writes[0]
 		text := names(x.Writes) + " failed with " + periods.Quote(w.Error)
-		if w.IsSafe {
+		if w.Prospect == facts.CannotTakeEffect {
+			return text + " and can no longer take effect"
+		}
+		if w.Prospect == facts.WillTakeEffect {
 			return text + human.Pick(x.Count, " and is ", " and are ") + election.Undecided(facts.Safe)
 		}
 		if w.Fate == facts.Undecided {

@@ -22,12 +22,12 @@ type Write struct {
 	latency.Span        // until its final answer, or until the end
 	Place               // right after that
 
-	OK      bool
-	Error   string     // as recorded. Without this and OK, it has no answer
-	Fate    facts.Fate // if it has an Error
-	IsSafe  bool       // although its Fate is undecided
-	IsLost  bool       // although it is OK
-	IsTwice bool       // it was applied more than once
+	OK       bool
+	Error    string         // as recorded. Without this and OK, it has no answer
+	Fate     facts.Fate     // if it has an Error
+	Prospect facts.Prospect // if its Fate is undecided
+	IsLost   bool           // although it is OK
+	IsTwice  bool           // it was applied more than once
 
 	ApplyError string // see facts.ApplyError
 
@@ -59,8 +59,9 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 	} else if call.Told != "" {
 		w.Error = strings.Clone(call.Told)
 		w.Fate = facts.FateOf(v, last.Machine)
-		entry := v.Outcome(last.Machine).Entry
-		w.IsSafe = w.Fate == facts.Undecided && entry != nil && facts.SafetyOf(v, entry).Risk == facts.Safe
+		if w.Fate == facts.Undecided {
+			w.Prospect = facts.ProspectOfCall(v, call)
+		}
 	}
 
 	if w.Error != "" {
@@ -110,7 +111,7 @@ func (w Write) faredLike(earlier Write) bool {
 	const together = 100e6
 	own, _ := w.mainCause()
 	other, _ := earlier.mainCause()
-	endedAlike := w.Error == earlier.Error && w.Fate == earlier.Fate && w.IsSafe == earlier.IsSafe
+	endedAlike := w.Error == earlier.Error && w.Fate == earlier.Fate && w.Prospect == earlier.Prospect
 	return w.From <= earlier.To+together && endedAlike && (own == other || !w.OK)
 }
 

@@ -1,0 +1,54 @@
+package facts
+
+import (
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Prospect is what can become of an entry whose fate is undecided. The disks settle that before any node commits.
+type Prospect uint8
+
+// The prospects.
+const (
+	MayTakeEffect    Prospect = iota // neither of the others is proven
+	WillTakeEffect                   // it is safe
+	CannotTakeEffect                 // a conflicting entry is safe. Its fate turns to lost once that one is committed
+)
+
+// ProspectOf returns the prospect of an undecided entry, which may be any node's copy. entry is nil if a write has none yet.
+func ProspectOf(v replay.View, entry *replay.Machine) Prospect {
+	if entry == nil {
+		return MayTakeEffect
+	}
+	if SafetyOf(v, entry).Risk == Safe {
+		return WillTakeEffect
+	}
+	if _, ok := SafeRival(v, entry); ok {
+		return CannotTakeEffect
+	}
+	return MayTakeEffect
+}
+
+// SafeRival returns the entry because of which another one CannotTakeEffect. It has the same index or a lower one.
+func SafeRival(v replay.View, entry *replay.Machine) (rival catalog.Position, ok bool) {
+	return v.Timeline().Internal().SafeRival(v.Events(), entry.ID())
+}
+
+// ProspectOfCall returns the best prospect among the undecided attempts of a call. It must have some.
+func ProspectOfCall(v replay.View, call Call) Prospect {
+	best := CannotTakeEffect
+	for _, attempt := range call.Attempts {
+		o := v.Outcome(attempt.Machine)
+		if o.Fate != replay.FateUndecided {
+			continue
+		}
+
+		switch ProspectOf(v, o.Entry) {
+		case WillTakeEffect:
+			return WillTakeEffect
+		case MayTakeEffect:
+			best = MayTakeEffect
+		}
+	}
+	return best
+}

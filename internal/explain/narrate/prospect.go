@@ -1,0 +1,20 @@
+package narrate
+
+import (
+	"raftscope/internal/base/election"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+)
+
+// prospectWords continue a sentence about a request whose entry is undecided.
+var prospectWords = map[facts.Prospect]string{
+	facts.MayTakeEffect:    "may still take effect",
+	facts.WillTakeEffect:   "is " + election.Undecided(facts.Safe),
+	facts.CannotTakeEffect: "can no longer take effect",
+}
+
+// whyNoEffect names the safe rival of an entry that cannot take effect.
+func whyNoEffect(v replay.View, entry *replay.Machine) string {
+	rival, _ := facts.SafeRival(v, entry)
+	return "Entry " + itoa(rival.Index) + " of term " + itoa(rival.Term) + " conflicts with it, and is safe: no node can win an election without that one."
+}

@@ -1,0 +1,48 @@
+package replay
+
+import (
+	"sort"
+
+	"raftscope/internal/base/election"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// An entry has no chance left a little before its fate is lost:
+//
+//	n1   2/2 2/3   cut off
+//	n2   2/2 3/3   leads, and has not heard from n3 yet
+//	n3   2/2 3/3
+//
+// Nobody has committed 3/3. But it is safe, so every later leader has it, and lacks 2/3.
+
+func (t asWindow) SafeRival(events int, entry sm.ID) (catalog.Position, bool) {
+	return t.At(events).safeRival(t.Machine(entry))
+}
+
+// safeRival returns a safe entry that no log can have together with this one, which may be nil.
+func (v View) safeRival(entry *Machine) (_ catalog.Position, ok bool) {
+	// Where commits prove nothing, a deposed leader may yet commit and apply its entry, whatever the others keep.
+	if !stakeOf(entry).exists() || !v.trustsCommits() {
+		return catalog.Position{}, false
+	}
+
+	for _, node := range v.Roster() {
+		rival, conflicts := v.elector(node, stake{}).conflictWith(entry.key.Position)
+		if conflicts && v.safety(v.stakeAt(rival)).Risk == election.Safe && v.whyNothingIsSafe() == "" {
+			return rival, true
+		}
+	}
+	return catalog.Position{}, false
+}
+
+// conflictWith returns the first stored entry that excludes another one, because the first is the safest. It has a later term at
+// a lower index, or any other term at the same index.
+func (e elector) conflictWith(entry catalog.Position) (first catalog.Position, ok bool) {
+	last := min(entry.Index, e.stored.Index)
+	first.Index = uint64(sort.Search(int(last), func(index int) bool { return e.termAt(uint64(index)) > entry.Term }))
+	first.Term = e.termAt(first.Index)
+
+	isInItsPlace := first.Index == entry.Index && first.Term != 0 && first.Term != entry.Term
+	return first, isInItsPlace || first.Term > entry.Term
+}
