@@ -113,11 +113,17 @@ func checkSafeEntries(t *testing.T, run *replay.Timeline) (claims int) {
 	end := run.View()
 	entries := slices.DeleteFunc(slices.Clone(end.ByKind(catalog.Entry)), func(m *replay.Machine) bool { return facts.FirstCopy(end, m) != m })
 	for _, entry := range entries[:min(len(entries), entriesMax)] {
+		// A variable that a user changes later can elect any node.
+		tookEffect := facts.IsCommitted(end.Fate(entry)) && len(recorded.Corruptions(run, end.Events())) == 0
+
 		var safe []replay.View
 		v := facts.AfterInstant(end, entry.BornEvent())
 		for ; v.Events() < end.Events() && v.Fate(entry) == replay.FateUndecided; v = facts.AfterInstant(end, v.Events()) {
 			if facts.SafetyOf(v, entry).Risk == facts.Safe {
 				safe = append(safe, v)
+			}
+			if tookEffect && facts.ProspectOf(v, entry) == facts.CannotTakeEffect && !isExcused(end, end, entry) {
+				t.Fatalf("entry %s cannot take effect at %v, and ends as committed", entry.Subject(), v.Now())
 			}
 		}
 		if len(safe) == 0 {
