@@ -49,21 +49,5 @@ func (l *liveness) persist(c *persist.Codec) {
 func (c *calm) persist(codec *persist.Codec) {
 	persist.Ints(codec, &c.since)
 	persist.Ints(codec, &c.seq)
-	persist.Slice(codec, &c.rules, (*faultRule).persist)
-	persist.Ints(codec, &c.made)
 	persist.Bools(codec, &c.lost, &c.forge)
-	persist.Slice(codec, &c.stopping, persist.String)
-	persist.Map(codec, &c.disks, persist.String, (*diskFaults).persist)
-}
-
-func (r *faultRule) persist(c *persist.Codec) {
-	persist.Strings(c, &r.name, &r.node)
-	persist.Ints(c, &r.left)
-	persist.Ints(c, &r.last)
-	persist.Bools(c, &r.spent)
-}
-
-func (d *diskFaults) persist(c *persist.Codec) {
-	persist.Bools(c, &d.full)
-	persist.Slice(c, &d.unreadable, persist.Int)
 }

@@ -1,12 +1,5 @@
 package replay
 
-import (
-	"slices"
-
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
-)
-
 // cutSet holds the links that were cut after some number of cut and heal commands. It never
 // changes.
 type cutSet struct {
@@ -16,13 +9,6 @@ type cutSet struct {
 
 // link is one direction between two nodes.
 type link struct{ from, to string }
-
-const (
-	// cutLinesMax limits how many cut and heal commands are read, newest first.
-	cutLinesMax = 4096
-	// cutLinksMax limits how many links a cutSet holds.
-	cutLinksMax = 1 << 16
-)
 
 // IsCut reports whether the link from one node to another was cut, in this direction. The cut and
 // heal commands tell: no machine knows about a cut link until a message is lost on it.
@@ -49,43 +35,11 @@ func (v View) cuts() *cutSet {
 		return kept
 	}
 	s := &cutSet{lines: len(all), links: map[link]bool{}}
-	for _, at := range v.sinceHeal(all) {
-		switch c := recorded.At(v.t, int(at)).Typed.(type) {
-		case grammar.Cut:
-			for _, l := range v.t.linksOf(c) {
-				if len(s.links) < cutLinksMax {
-					s.links[l] = true
-				}
-			}
-		case grammar.Heal:
-			for _, l := range v.t.linksOf(grammar.Cut(c)) {
-				delete(s.links, l)
-			}
-		}
+	for _, l := range v.injected().CutLinks() {
+		s.links[link{l.Node, l.Peer}] = true
 	}
 	v.t.cuts.Store(s)
 	return s
 }
 
 var noCuts cutSet
-
-// sinceHeal returns the cut and heal commands since the last one that healed everything.
-func (v View) sinceHeal(all []uint32) []uint32 {
-	all = tail(all, cutLinesMax)
-	for i, at := range slices.Backward(all) {
-		if heal, ok := recorded.At(v.t, int(at)).Typed.(grammar.Heal); ok && len(heal.Left) == 0 {
-			return all[i+1:]
-		}
-	}
-	return all
-}
-
-// linksOf returns the links that a command names. It ignores unknown nodes.
-func (t *Timeline) linksOf(c grammar.Cut) (links []link) {
-	for from, to := range c.EachLink {
-		if t.isNode(from) && t.isNode(to) {
-			links = append(links, link{from, to})
-		}
-	}
-	return links
-}

@@ -1,15 +1,22 @@
 package replay
 
 import (
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // noteCommand remembers a command that was not refused, for later questions.
 func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	c := recorded.Parse(t, e.Text)
+	if !c.Class.Passive() && c.Class != grammar.WorkClass {
+		t.injected.Take(View{t: t, n: at}.meaningOf(c, e.At))
+		t.live.calm.command(e, c)
+	}
+
 	switch typed := c.Typed.(type) {
 	case grammar.Cut, grammar.Heal:
 		push(&t.cutting, at)
@@ -25,7 +32,30 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	if c.Class == grammar.FaultClass {
 		push(&t.faults, at)
 	}
-	t.live.calm.command(e, c)
+}
+
+// meaningOf returns the command after a view, with what its words mean there.
+func (v View) meaningOf(c recorded.Command, at sm.Time) faultlist.Command {
+	options, _ := recorded.Cluster(v.t)
+	meant := faultlist.Command{Command: c, Event: v.Events(), At: at, Options: options, Nodes: v.Roster()}
+
+	if f, _ := c.Typed.(grammar.Fault); f.Machine.Form != 0 {
+		if op := v.Find(f.Machine); op.Known() {
+			meant.Op = op.ID()
+			meant.Ops = op.selectedBy()
+		}
+	}
+	return meant
+}
+
+func (v View) injected() faultlist.List { return v.t.injected.At(v.Events()) }
+
+func (t asWindow) Faults(events int) faultlist.List { return t.injected.At(events) }
+
+// isToldToStop reports whether a node has got the command stop since its last start.
+func (v View) isToldToStop(node string) bool {
+	life := v.Newest(catalog.Node, node)
+	return life.Known() && v.injected().StopSince(node, life.BornEvent()) != nil
 }
 
 // Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.

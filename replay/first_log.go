@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm/catalog"
 )
 
@@ -24,8 +23,8 @@ func (v View) firstLog(node string) *firstLog {
 		return nil
 	}
 
-	for _, at := range slices.Backward(v.Commands()) {
-		forge, _ := recorded.At(v.t, int(at)).Done().(grammar.Forge)
+	for _, f := range slices.Backward(v.injected().All()) {
+		forge, _ := f.Command.(grammar.Forge)
 		switch {
 		case !slices.Contains(forge.Nodes, node):
 		case forge.Empty, len(forge.Terms) > 0:

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -94,8 +93,8 @@ func (t asWindow) Mismatch(events int) reasons.Mismatch { return t.At(events).fo
 // forgedMismatch compares the newest logs that a user has invented for the nodes.
 func (v View) forgedMismatch() reasons.Mismatch {
 	logs := map[string]reasons.ForgedLog{}
-	for _, event := range v.Commands() {
-		c, _ := recorded.At(v.t, int(event)).Done().(grammar.Forge)
+	for _, f := range v.injected().All() {
+		c, _ := f.Command.(grammar.Forge)
 		keepsLog := len(c.Terms) == 0 && !c.Empty && !c.NoLog && c.From == ""
 		if keepsLog {
 			continue

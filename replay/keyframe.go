@@ -65,6 +65,7 @@ func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
 		k.Awaited = append(k.Awaited, m.ID())
 	}
 	slices.Sort(k.Awaited)
+	k.Faults = v.injected().Tallies(v.finalEffect)
 	return k, true
 }
 
@@ -130,6 +131,9 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 	}
 	if err := t.carry(k.Carried); err != nil {
 		return err
+	}
+	if !t.injected.Restore(k.Faults) {
+		return errKeyframe
 	}
 	for _, tally := range k.Tallies {
 		kind := t.Kind(tally.Kind)

@@ -74,6 +74,8 @@ type life struct {
 	accepted     bool                    // it has accepted entries or a snapshot; only for the writer
 	recovery     atomic.Pointer[Machine] // its node machine, if RecoverCluster ran in this life
 	agreed       atomic.Pointer[agreed]  // the part of the log that is known to equal another log
+
+	hitBatch *Machine // the first entry of the last apply that a rule has hit; only for the writer
 }
 
 // roster is all nodes, sorted by name. A new node gets a new roster.

@@ -3,6 +3,7 @@ package replay
 import (
 	"slices"
 
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
@@ -64,12 +65,12 @@ func (v View) runsRaft(node string) bool {
 
 // refuses reports whether the state of the cluster rules a command out. Only the writer may call it, for the newest event.
 func (v View) refuses(c grammar.Command) bool {
-	rules := v.t.live.calm.rules
+	rules := v.injected().StandingRules()
 	switch c := c.(type) {
 	case grammar.Fault:
-		return c.Machine.Form == 0 && len(rules) == faultRulesMax || c.Machine.Form != 0 && !v.Find(c.Machine).Known()
+		return c.Machine.Form == 0 && len(rules) == faultlist.RulesMax || c.Machine.Form != 0 && !v.Find(c.Machine).Known()
 	case grammar.Clear:
-		return !slices.ContainsFunc(rules, func(r faultRule) bool { return r.clearedBy(c) })
+		return !slices.ContainsFunc(rules, func(r *faultlist.Fault) bool { return r.IsClearedBy(c) })
 	case grammar.Release:
 		if c.All {
 			return len(v.t.held.set(v.n)) == 0
@@ -77,20 +78,20 @@ func (v View) refuses(c grammar.Command) bool {
 		m := v.Find(c.Machine)
 		return !m.Known() || !m.IsHeld()
 	case grammar.Heal:
-		return len(c.Left) > 0 && !slices.ContainsFunc(v.t.linksOf(grammar.Cut(c)), func(l link) bool { return v.IsCut(l.from, l.to) })
+		return len(c.Left) > 0 && !slices.ContainsFunc(v.injected().CutLinks(), func(l faultlist.Target) bool { return grammar.Cut(c).Covers(l.Node, l.Peer) })
 	}
 	name := grammar.NodeOf(c)
 	if name == "" || name == grammar.LeaderNode {
 		return false
 	}
-	is, disk := v.Node(name), v.t.live.calm.disks[name]
+	is, disk := v.Node(name), v.injected().Disk(name)
 	alone := is.Up && is.Role == catalog.Alone
-	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.full, Lost: len(disk.unreadable) > 0}
+	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.Full, Lost: len(disk.Unreadable) > 0}
 	n.NoSync = v.cache(name).NoSync
 	if n.Refuses(c) == nil {
 		return false
 	}
 	// No event says that an abrupt stop has begun, or that a queue is closing.
-	n.Stopping = n.Stopping || alone || n.Up && slices.Contains(v.t.live.calm.stopping, name)
+	n.Stopping = n.Stopping || alone || n.Up && v.isToldToStop(name)
 	return n.Refuses(c) != nil
 }

@@ -28,7 +28,6 @@ type branch struct {
 
 	writes    perMoment[string]             // what became of them
 	allWrites pane.Scan[rundiff.WriteTally] // the same for all of a long run
-	rules     perMoment[[]debugger.Rule]    // in the past
 }
 
 // branches has the screen's state for the branches that it has shown or listed.
@@ -73,17 +72,4 @@ func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
 		p.events, p.value = v.Events(), work(v)
 	}
 	return p.value
-}
-
-// activeRules returns the fault rules that are not cleared at the moment on the screen.
-func (b *branch) activeRules(shown replay.View) (out []debugger.Rule) {
-	if !b.of.AtPresent() || !b.of.HasReport() {
-		return b.rules.of(shown, b.of.RulesAt)
-	}
-	for _, r := range b.of.Report().Rules {
-		if !r.Cleared {
-			out = append(out, r)
-		}
-	}
-	return out
 }

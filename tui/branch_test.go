@@ -117,14 +117,29 @@ func TestPrintInThePast(t *testing.T) {
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
 	c.keys("{", "{", "]").command("print rules")
-	c.shows("rule 1: hold append n2")
-	c.hides("rule 2:", "matched")
+	c.shows("rule 1: hold append n2; never matched")
+	c.hides("rule 2:", "cleared")
 	c.keys("esc").command("print breaks")
 	c.shows("no breakpoints")
 
 	c = newCockpit(t, runSource(c.run()), 120, 36)
 	c.keys("end").command("print rules")
-	c.shows("rule 2: hold append n3")
+	c.shows("rule 1: hold append n2; matched once, and is cleared", "rule 2: hold append n3; matched")
+}
+
+func TestSpentRuleIsAllowsATruncationInThePast(t *testing.T) {
+	t.Parallel()
+	for rule, isSpent := range map[string]bool{"fail append n2 count=1": true, "fail truncate n2 count=1": false} {
+		c := written(t, 120, 36)
+		c.command(rule + " ; write leader set z 3 ; advance 8s")
+
+		c.keys("[", "X")
+		if isSpent {
+			c.hides("rule 1 (")
+		} else {
+			c.shows("rule 1 (")
+		}
+	}
 }
 
 // The events do not say that a command was refused, and a cut has no events either.

@@ -3,6 +3,7 @@ package tui
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/prompt"
@@ -78,7 +79,7 @@ func (m *Model) completion() prompt.Scope {
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, prompt.Number{N: b.N, Doc: b.Label()})
 	}
-	for _, r := range m.branch().activeRules(m.scene.View) {
+	for _, r := range facts.StandingRules(m.scene.View) {
 		s.Rules = append(s.Rules, prompt.Number{N: r.N, Doc: r.Text})
 	}
 	return s

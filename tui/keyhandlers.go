@@ -54,7 +54,7 @@ func loadKey(m *Model) *dialog.Menu {
 
 func faultsKey(m *Model) *dialog.Menu {
 	m.display.selectCursor()
-	return dialog.FaultMenu(&m.scene, m.branch().activeRules(m.scene.View))
+	return dialog.FaultMenu(&m.scene)
 }
 
 func variablesKey(m *Model) *dialog.Menu {

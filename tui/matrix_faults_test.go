@@ -116,7 +116,7 @@ func (s *matrixStep) add(form string, isSevere bool, nodes ...string) {
 
 // readMenu notes the choices that x offers, and returns the possible ones.
 func (s *matrixStep) readMenu(scene pane.Scene) (possible []string) {
-	visitChoices(reflect.ValueOf(dialog.FaultMenu(&scene, nil)), func(line string, isPossible bool) {
+	visitChoices(reflect.ValueOf(dialog.FaultMenu(&scene)), func(line string, isPossible bool) {
 		s.choices = append(s.choices, line)
 		if isPossible {
 			possible = append(possible, line)

@@ -64,7 +64,7 @@ func (m *Model) sayUnhealed(done grammar.Command) {
 	}
 	typedHeal := injected.HealsAll(done) && !m.walk().Busy()
 	if outdated || typedHeal {
-		remaining := injected.Unhealed(m.scene.End, m.current().Report().Rules)
+		remaining := injected.Unhealed(m.scene.End)
 		m.message.say(remaining)
 		m.message.unhealed = remaining != ""
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
@@ -26,14 +27,15 @@ var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, 
 func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(text string)) {
 	var out strings.Builder
 	b := m.current()
-	p := inspect.Printer{Target: m.src.Target, Pages: &m.scene.Pages.Repeater, Breaks: m.dbg.BreakpointStates(), Rules: b.Report().Rules, Narrow: narrow}
+	p := inspect.Printer{Target: m.src.Target, Pages: &m.scene.Pages.Repeater, Breaks: m.dbg.BreakpointStates(), Narrow: narrow}
 	isPast := !b.HasReport() || v.Events() != b.Run().Events()
 	switch dead := b.Report().Dead; {
 	case inspect.NeedsTarget(c) && p.Target == nil:
 		m.message.fail(pane.ErrNoTarget)
 		return
-	case c.What == grammar.PrintRules && isPast:
-		p.Rules, p.Uncounted = b.RulesAt(v), true
+	case c.What == grammar.PrintRules:
+		faults := facts.Injected(v)
+		p.Rules = faults.Report(faults.Rules())
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
 		fmt.Fprintf(&out, "the cluster's process died: %s\n%s\nbefore that:\n", dead.Reason, dead.Stacks)
 	}

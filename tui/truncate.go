@@ -34,7 +34,7 @@ func truncateKey(m *Model) {
 // offerTruncations opens the menu. If the selected write is safe, it first finds a moment at which it was not.
 func (m *Model) offerTruncations() {
 	v := m.scene.View
-	offer := dialog.Truncations{Rules: m.branch().activeRules(v), Running: m.runsInRealTime()}
+	offer := dialog.Truncations{Running: m.runsInRealTime()}
 	open := offers(func(m *Model) *dialog.Menu { return dialog.TruncationMenu(&m.scene, offer) })
 
 	stake, ok := dialog.StakeAt(&m.scene)

@@ -87,22 +87,6 @@ func (b *Branch) actionsAfter(events, n int) (all []action) {
 	return all
 }
 
-// RulesAt returns the fault rules that the commands up to a moment have left. The commands do not say how often they fired.
-func (b *Branch) RulesAt(v replay.View) (rules []Rule) {
-	made := 0
-	for _, at := range v.Commands() { // a long run keeps these in every timeline
-		a, ok := b.action(window.Command{Event: int(at), Text: v.Timeline().Event(int(at)).Text})
-		if f, is := a.cmd.(grammar.Fault); ok && is && f.Machine.Form == 0 {
-			made++
-			rules = append(rules, Rule{N: made, Text: f.String()})
-		}
-		if c, is := a.cmd.(grammar.Clear); ok && is {
-			rules = slices.DeleteFunc(rules, func(r Rule) bool { return c.All || r.N == c.Rule })
-		}
-	}
-	return rules
-}
-
 // BeganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
 // It is empty until both are read.
 func (b *Branch) BeganWith(name string) string {

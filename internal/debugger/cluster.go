@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -143,7 +142,7 @@ func (c *cluster) end() error {
 func (c *cluster) report(err error) Report {
 	status := c.session.Load().Status()
 	r := Report{
-		Rules: withCleared(status.Rules, c.State().Rules), Breaks: status.Breaks, Stop: status.Stop,
+		Rules: status.Rules, Breaks: status.Breaks, Stop: status.Stop,
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
 	var refused *engine.CommandError
@@ -185,19 +184,6 @@ func (c *cluster) die(err error) {
 	if d := c.session.Load().Death(); d != nil {
 		c.dead.Reason, c.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
 	}
-}
-
-// withCleared returns the rules of a session, and those that it had before. It forgets a rule that is cleared.
-func withCleared(now, before []Rule) []Rule {
-	all := slices.Clone(now)
-	for _, rule := range before {
-		if !slices.ContainsFunc(now, func(r Rule) bool { return r.N == rule.N }) {
-			rule.Cleared = true
-			all = append(all, rule)
-		}
-	}
-	slices.SortFunc(all, func(a, b Rule) int { return a.N - b.N })
-	return all
 }
 
 // plainError makes the text of an error safe to print and puts it on one line.

@@ -61,7 +61,7 @@ func TestLive(t *testing.T) {
 	do("drop append-rpc n1>n2 count=1")
 	do("hold append n2")
 	r := do("clear 1")
-	want := []Rule{{N: 1, Text: "drop append-rpc n1>n2 count=1", Cleared: true}, {N: 2, Text: "hold append n2"}}
+	want := []Rule{{N: 2, Text: "hold append n2"}}
 	for i := range r.Rules {
 		r.Rules[i].Fired = 0
 	}

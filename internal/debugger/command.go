@@ -149,7 +149,7 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 			return fmt.Errorf("%w. For breakpoints, type: %s", err, grammar.Delete{N: c.Rule})
 		}
 	case grammar.Delete:
-		if slices.ContainsFunc(d.current.report.Rules, func(r Rule) bool { return r.N == c.N && !r.Cleared }) {
+		if slices.ContainsFunc(d.current.report.Rules, func(r Rule) bool { return r.N == c.N }) {
 			return fmt.Errorf("%w. For fault rules, type: %s", err, grammar.Clear{Rule: c.N})
 		}
 	}

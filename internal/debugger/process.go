@@ -38,7 +38,7 @@ type Report struct {
 
 	Stop   *breaks.Stop   // the breakpoint or condition that stopped the run, or nil
 	Breaks []breaks.State // those in the process, with its own numbers: see Breakpoints
-	Rules  []Rule         // all fault rules, including cleared ones
+	Rules  []Rule         // the fault rules that are not cleared
 	Dead   *Death         // nil while the cluster's process is running
 	At     sm.Time        // virtual time, which may be later than the last event
 

@@ -79,8 +79,7 @@ func (b *Branch) storedCluster() *save.Cluster {
 		return nil
 	}
 
-	rules := slices.DeleteFunc(slices.Clone(b.report.Rules), func(r Rule) bool { return r.Cleared })
-	return &save.Cluster{Rules: rules, Breaks: b.report.Breaks}
+	return &save.Cluster{Rules: b.report.Rules, Breaks: b.report.Breaks}
 }
 
 // Keep makes the investigation outlast the program: see [Saver.Autosave]. Call it at the start, and after each change. It returns

@@ -3,6 +3,7 @@ package keyframe
 
 import (
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/faultlist"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -29,6 +30,8 @@ type Keyframe struct {
 	Unborn  []IDs    `json:"unborn,omitempty"`  // machines whose birth is lost
 	LeftOut int      `json:"left_out,omitempty"`
 	Reasons []string `json:"reasons,omitempty"` // see replay.Damage
+
+	Faults []faultlist.Tally `json:"faults,omitempty"`
 }
 
 // Carried is an original event, with its position in the whole run.

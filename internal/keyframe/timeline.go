@@ -5,6 +5,7 @@ import (
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/persist"
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/faultlist"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -36,6 +37,10 @@ type Window interface {
 	Claim(events int, entry sm.ID) (event int, ok bool)
 	// MissingFor returns an entry that a changed variable makes a leader look for in vain, for a request to a peer. Otherwise it returns 0.
 	MissingFor(events int, leader, peer string) (index uint64)
+	// Faults returns those that a user has injected within a number of events.
+	Faults(events int) faultlist.List
+	// LastEffect returns when a spent fault that holds nothing stopped acting, within a number of events, or faultlist.Forever.
+	LastEffect(events int, f *faultlist.Fault) sm.Time
 	// Touched returns the machines up to an ID that the events between two positions are about, in no order and with repeats.
 	Touched(from, to int, upTo sm.ID) []sm.ID
 	// Call returns a client's call after a number of events. Its first attempt must be there.

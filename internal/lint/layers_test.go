@@ -39,7 +39,7 @@ var layers = []layer{
 		"They explain, draw and save runs of any length, and read servers' files and raft's source.",
 	},
 	{
-		"timeline", []string{"replay", "internal/grammar", "internal/keyframe", "internal/loader", "internal/dqlite"},
+		"timeline", []string{"replay", "internal/grammar", "internal/faultlist", "internal/keyframe", "internal/loader", "internal/dqlite"},
 		"It derives the state at any moment from events, checks the invariants, and parses commands.",
 	},
 	{

@@ -262,7 +262,7 @@ func (r *runner) command(cmd grammar.Command) error {
 		r.cleared(rules)
 	}
 	if injected.HealsAll(cmd) && err == nil {
-		if text := injected.Unhealed(r.session.Timeline().View(), r.session.Status().Rules); text != "" {
+		if text := injected.Unhealed(r.session.Timeline().View()); text != "" {
 			r.w.say("%s", text)
 		}
 	}

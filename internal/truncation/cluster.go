@@ -46,7 +46,7 @@ func ClusterAt(v replay.View, rules []grammar.RuleState) Cluster {
 		IsFull:   func(node string) bool { return resolve.Node(v, node).Full },
 		InTheWay: Interference(held, rules),
 		PreVote:  !facts.OptionsOf(v).PreVoteDisabled,
-		Rules:    len(facts.Rules(v)),
+		Rules:    len(facts.Injected(v).Rules()),
 		pending:  earlier.InProgress() && !earlier.needsNewPlan(),
 	}
 }

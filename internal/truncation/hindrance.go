@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -38,7 +39,7 @@ func (p *Progress) hindrance(v replay.View) *Hindrance {
 		return nil
 	}
 
-	active := new(injected.Tracker).Active(v)
+	active := injected.Active(v)
 	h.Faults = append(p.otherCuts(v, active), active.Hindrances().Remedies(v)...)
 	return &h
 }
@@ -54,7 +55,7 @@ func (p *Progress) otherCuts(v replay.View, active injected.List) (all []injecte
 		peers := slices.DeleteFunc(slices.Clone(nodes[i+1:]), func(peer string) bool { return !active.Cuts(node, peer) && !active.Cuts(peer, node) })
 		if len(peers) > 0 {
 			links := grammar.Cut{Left: []string{node}, Right: peers}
-			all = append(all, injected.Remedy{Kind: injected.Cut, What: links.String(), End: grammar.Heal(links)})
+			all = append(all, injected.Remedy{Kind: faultlist.Cut, What: links.String(), End: grammar.Heal(links)})
 		}
 	}
 	return all

@@ -6,7 +6,6 @@ import (
 	"errors"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -52,7 +51,6 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 		to = min(to, point.Events())
 	}
 
-	var faults injected.Tracker
 	var refusal error
 	var fallback *Chance
 	cmd := grammar.Truncate{Machine: entry.Ref(), NoWait: true, AtOnce: true} // a wait would lead to the later steps again
@@ -64,7 +62,7 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 			continue
 		}
 
-		plan, err := PlanFor(ClusterAt(then, faults.Rules(then)), cmd)
+		plan, err := PlanFor(ClusterAt(then, facts.StandingRules(then)), cmd)
 		switch {
 		case err != nil:
 			refusal = cmp.Or(refusal, err)

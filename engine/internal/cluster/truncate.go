@@ -100,7 +100,7 @@ func (w *World) salvage(p truncation.Plan, timeout error) error {
 		return w.truncate(grammar.Truncate{Machine: p.Goal.Ref()}) // it heals, so it does not get here again
 	}
 
-	if faults := injected.ActiveNow(v, w.Rules()).Hindrances().Remedies(v); len(faults) > 0 {
+	if faults := injected.Active(v).Hindrances().Remedies(v); len(faults) > 0 {
 		return errtext.Advise(timeout, "%s", truncation.OtherFaults(faults))
 	}
 	return timeout

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -54,7 +55,7 @@ func (b *Board) Close() { b.once.Do(func() { close(b.closed) }) }
 func (b *Board) Closed() <-chan struct{} { return b.closed }
 
 // RulesMax is the maximum number of rules. Each operation is checked against all of them.
-const RulesMax = 100
+const RulesMax = faultlist.RulesMax
 
 // Add adds a rule for operations that begin from now on, and returns its number. Numbers are never
 // reused.

@@ -48,7 +48,7 @@
 //
 // A fault that lasts, like freeze, needs more:
 //
-//   - Give it a scope and an end: begin in internal/explain/injected/commands.go.
+//   - Give it a scope and an end: begin in internal/faultlist/commands.go.
 //   - Give it a field: NodeState in replay/node.go.
 //   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
 //   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.

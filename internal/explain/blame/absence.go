@@ -1,10 +1,9 @@
 package blame
 
 import (
-	"slices"
-
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -32,8 +31,7 @@ func absence(v replay.View, node, peer string) Causes {
 func endOf(v replay.View, life replay.MachineView) (all Causes) {
 	if life.Known() && life.Number(catalog.AttrStopping) != 0 { // a shutdown can take long, or forever
 		began := v.Timeline().At(facts.SetAt(life, catalog.AttrStopping))
-		all = newest(began, func(c grammar.Stop) bool { return c.Node == life.Node() })
-		all = slices.DeleteFunc(all, func(position int) bool { return position < life.BornEvent() })
+		all = commandsOf(facts.Injected(began).StopSince(life.Node(), life.BornEvent()))
 	}
 	if facts.IsIn(life, catalog.Crashed) || facts.IsIn(life, catalog.Stopped) {
 		all = append(all, facts.LastMove(life))
@@ -45,26 +43,16 @@ func endOf(v replay.View, life replay.MachineView) (all Causes) {
 func End(v replay.View, life replay.MachineView) Causes { return asCommands(v, endOf(v, life)) }
 
 // cuts returns the commands that keep either direction of a link cut.
-func cuts(v replay.View, a, b string) (all Causes) {
-	for _, way := range [...][2]string{{a, b}, {b, a}} {
-		for _, position := range slices.Backward(v.CutCommands()) {
-			if !v.Timeline().At(int(position)+1).IsCut(way[0], way[1]) {
-				break
-			}
-			if c, ok := commandAt[grammar.Cut](v, int(position)); ok && c.Covers(way[0], way[1]) {
-				all = append(all, int(position))
-			}
-		}
-	}
-	return Join(all)
+func cuts(v replay.View, a, b string) Causes {
+	return Join(standing(v, faultlist.Cut, a, b), standing(v, faultlist.Cut, b, a))
 }
 
 func bandwidth(v replay.View, from, to string) Causes {
-	return newest(v, func(c grammar.Bandwidth) bool { return c.Links().Covers(from, to) })
+	return standing(v, faultlist.Bandwidth, from, to)
 }
 
 func freeze(v replay.View, node string) Causes {
-	return newest(v, func(c grammar.Freeze) bool { return c.Node == node })
+	return newestOn[grammar.Freeze](v, faultlist.Freeze, node, nil)
 }
 
 func address(v replay.View, node string) Causes {
@@ -76,7 +64,7 @@ func badDisk(v replay.View, node string, state grammar.DiskState) Causes {
 }
 
 func badEntry(v replay.View, entry latency.Unreadable) Causes {
-	return newest(v, func(c grammar.Disk) bool {
-		return c.Node == entry.Node && c.State == grammar.DiskUnreadable && c.Index == entry.Index
+	return newestOn(v, faultlist.BadDisk, entry.Node, func(c grammar.Disk) bool {
+		return c.State == grammar.DiskUnreadable && c.Index == entry.Index
 	})
 }

@@ -11,6 +11,8 @@ package blame
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -41,14 +43,31 @@ func commandAt[C grammar.Command](v replay.View, position int) (c C, ok bool) {
 	return c, ok
 }
 
-// newest returns the last command of a type that passes a test, if there is one. A nil test accepts all.
-func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
-	for _, position := range slices.Backward(v.Commands()) {
-		if c, ok := commandAt[C](v, int(position)); ok && (test == nil || test(c)) {
-			return Causes{int(position)}
+// commandsOf returns the commands of some faults, which may be nil.
+func commandsOf(faults ...*faultlist.Fault) (all Causes) {
+	for _, f := range faults {
+		if f != nil {
+			all = append(all, f.Event)
 		}
 	}
-	return nil
+	return all
+}
+
+// standing returns the faults of a kind that stand on a node, or on its link to a peer.
+func standing(v replay.View, kind faultlist.Kind, node, peer string) Causes {
+	return commandsOf(facts.Injected(v).On(kind, faultlist.Target{Node: node, Peer: peer})...)
+}
+
+// newest returns the last fault whose command has a type and passes a test, if there is one. A nil test accepts all.
+func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
+	f, _ := faultlist.Newest(facts.Injected(v).All(), test)
+	return commandsOf(f)
+}
+
+// newestOn is newest among the faults of a kind on a node.
+func newestOn[C grammar.Command](v replay.View, kind faultlist.Kind, node string, test func(C) bool) Causes {
+	f, _ := faultlist.Newest(facts.Injected(v).BegunOn(kind, faultlist.Target{Node: node}), test)
+	return commandsOf(f)
 }
 
 // commandsFrom returns the positions of the commands from a position on.

@@ -3,9 +3,9 @@ package blame
 import (
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -86,7 +86,8 @@ func campaign(v replay.View, election replay.MachineView, leader string) Causes 
 	}
 
 	if timeout < facts.TimeoutsOf(then, leader).Heartbeat { // the leader's own timeout sets the pace of its heartbeats
-		return newest(then, func(c grammar.Timeouts) bool { return c.Node == node || c.Node == leader || c.Node == cond.AllNodes })
+		both := Join(standing(then, faultlist.Timeouts, node, ""), standing(then, faultlist.Timeouts, leader, ""))
+		return both[max(0, len(both)-1):]
 	}
 	return nil
 }

@@ -76,11 +76,15 @@ func commandOf(v replay.View, op replay.MachineView, by catalog.Hold) Causes {
 	if by.Cause == catalog.HoldFreeze {
 		return freeze(v, by.Node)
 	}
-	if by.Rule <= 0 {
-		return newest(v, func(c grammar.Fault) bool { return c.Machine.Form != 0 && v.Find(c.Machine).Machine == op.Machine })
+
+	faults := facts.Injected(v)
+	if by.Rule > 0 {
+		return commandsOf(faults.Rule(by.Rule))
 	}
-	if rules := facts.Rules(v); by.Rule <= len(rules) {
-		return Causes{int(rules[by.Rule-1])}
+	for _, f := range slices.Backward(faults.Singles()) {
+		if f.Op == op.ID() {
+			return commandsOf(f)
+		}
 	}
 	return nil
 }
@@ -135,7 +139,6 @@ func Request(v replay.View, op replay.MachineView) Causes {
 		return nil
 	}
 
-	var asked Causes
 	switch before := facts.Before(v, op); op.Kind().Model() {
 	case catalog.Transfer:
 		return handover(before)
@@ -145,10 +148,23 @@ func Request(v replay.View, op replay.MachineView) Causes {
 		return newest[grammar.Restore](before, nil)
 	case catalog.Exec:
 		if v.Client(op.Machine) == 0 {
-			asked = newest[grammar.Write](before, nil)
+			return givenAt(before, op.Born(), func(grammar.Write) bool { return true })
 		}
 	case catalog.Snapshot:
-		asked = newest(before, func(c grammar.Snapshot) bool { return c.Node == op.Node() })
+		return givenAt(before, op.Born(), func(c grammar.Snapshot) bool { return c.Node == op.Node() })
 	}
-	return slices.DeleteFunc(asked, func(position int) bool { return v.Timeline().Event(position).At != op.Born() })
+	return nil
+}
+
+// givenAt returns the last command at a time that passes a test. It finds normal work, which is not in the list of faults.
+func givenAt[C grammar.Command](v replay.View, at sm.Time, test func(C) bool) Causes {
+	for _, position := range slices.Backward(v.Commands()) {
+		if v.Timeline().Event(int(position)).At != at {
+			break
+		}
+		if c, ok := commandAt[C](v, int(position)); ok && test(c) {
+			return Causes{int(position)}
+		}
+	}
+	return nil
 }

@@ -71,7 +71,7 @@ var courses = []struct{ name, options, commands, faults string }{
 }
 
 func faultsOf(v replay.View, r blame.Reason) (commands []string) {
-	for _, f := range new(injected.Tracker).Among(v, r.Faults()) {
+	for _, f := range injected.Among(v, r.Faults()) {
 		commands = append(commands, f.Command.String())
 	}
 	return commands

@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -20,35 +18,16 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 		return full, unreadable
 	}
 
-	indexes := strings.Split(unreadable, ", ")
-	commands := v.Commands()
-	first, _ := slices.BinarySearch(commands, uint32(AtEnd(v, life).Events()))
-	for _, at := range commands[first:] {
-		switch c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Disk); {
-		case !ok || c.Node != node, c.Only == grammar.DiskNoSync:
-		case c.Fault() == grammar.DiskFull:
-			full = c.State == grammar.DiskFull
-		case c.Only == grammar.DiskUnreadable:
-			indexes = slices.DeleteFunc(indexes, func(index string) bool { return index == strconv.FormatUint(c.Index, 10) })
-		case c.Fault() == grammar.DiskHeal:
-			full = false
-			indexes = nil
-		}
+	disk := Injected(v).Disk(node)
+	isHealed := func(text string) bool {
+		index, _ := strconv.ParseUint(text, 10, 64)
+		return !slices.Contains(disk.Unreadable, index)
 	}
-	return full, strings.Join(indexes, ", ")
+	return disk.Full, strings.Join(slices.DeleteFunc(strings.Split(unreadable, ", "), isHealed), ", ")
 }
 
 // FailsOnlyGrowth reports whether a node's disk is full, but still stores terms and votes, and removes entries.
 func FailsOnlyGrowth(v replay.View, node string) bool {
-	if isFull, _ := BadDisk(v, node); !isFull {
-		return false
-	}
-
-	for _, at := range slices.Backward(v.Commands()) {
-		c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Disk)
-		if ok && c.Node == node && c.State == grammar.DiskFull {
-			return c.OnlyGrowth
-		}
-	}
-	return false
+	isFull, _ := BadDisk(v, node)
+	return isFull && Injected(v).Disk(node).OnlyGrowth
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/raftvar"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -196,11 +197,8 @@ func ClaimOf(v replay.View, entry replay.MachineView) (c recorded.Corruption, ok
 
 // CommandOf returns the position of the command that has made a change.
 func CommandOf(v replay.View, c recorded.Corruption) int {
-	commands := v.Timeline().At(c.Event).Commands()
-	for _, position := range slices.Backward(commands) {
-		if _, ok := recorded.At(v.Timeline(), int(position)).Done().(grammar.CorruptRaft); ok {
-			return int(position)
-		}
+	if f, _ := faultlist.Newest[grammar.CorruptRaft](Injected(v.Timeline().At(c.Event)).All(), nil); f != nil {
+		return f.Event
 	}
 	return c.Event
 }

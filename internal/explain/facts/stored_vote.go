@@ -3,8 +3,8 @@ package facts
 import (
 	"slices"
 
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -85,11 +85,8 @@ func StoredVoteOf(v replay.View, node string) StoredVote {
 
 // lastForge returns the position of the newest command that has forged a node's files, or -1.
 func lastForge(v replay.View, node string) int {
-	for _, at := range slices.Backward(v.Commands()) {
-		c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Forge)
-		if ok && slices.Contains(c.Nodes, node) {
-			return int(at)
-		}
+	if f, _ := faultlist.Newest(Injected(v).All(), func(c grammar.Forge) bool { return slices.Contains(c.Nodes, node) }); f != nil {
+		return f.Event
 	}
 	return -1
 }

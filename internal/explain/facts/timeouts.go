@@ -3,6 +3,7 @@ package facts
 import (
 	"time"
 
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -29,10 +30,8 @@ func TimeoutsOf(v replay.View, node string) Timeouts {
 // ShortenedLease returns the LeaderLeaseTimeout with which a node would start now. ok is false if that is the cluster's own.
 func ShortenedLease(v replay.View, node string) (lease sm.Time, ok bool) {
 	factor := 1.0 // a node that is down has no life that shows it
-	for _, at := range v.Commands() {
-		if c, _ := recorded.At(v.Timeline(), int(at)).Done().(grammar.Timeouts); c.Node == node {
-			factor = c.Factor
-		}
+	for _, f := range Injected(v).On(faultlist.Timeouts, faultlist.Target{Node: node}) {
+		factor = f.Command.(grammar.Timeouts).Factor
 	}
 	c, _ := SettingsOf(v, node)
 	lease = scaledBy(c.HeartbeatTimeout, factor)

@@ -94,3 +94,6 @@ func (l *marks) addOps(verb grammar.FaultVerb, ops grammar.Ops) {
 		}
 	}
 }
+
+// names reports whether a command's word for nodes includes a node.
+func names(word, node string) bool { return word == node || word == cond.AllNodes }

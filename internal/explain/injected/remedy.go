@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/raftvar"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
@@ -16,7 +17,7 @@ import (
 
 // Remedy names some faults, and has the command that ends them.
 type Remedy struct {
-	Kind Kind
+	Kind faultlist.Kind
 	What string
 	End  grammar.Command
 }
@@ -30,16 +31,16 @@ func (l List) Remedies(v replay.View) (all []Remedy) {
 		case grammar.Clear:
 			rules = append(rules, f)
 		default:
-			if f.Kind != Down || isMissed(v, f.Node()) {
+			if f.Kind != faultlist.Down || isMissed(v, f.Node()) {
 				all = append(all, Remedy{f.Kind, f.what(), f.End})
 			}
 		}
 		if len(f.Held) > 0 {
-			all = append(all, Remedy{Single, "operations are held", grammar.Release{All: true}})
+			all = append(all, Remedy{faultlist.Single, "operations are held", grammar.Release{All: true}})
 		}
 	}
 	if len(rules) > 0 {
-		all = append(all, Remedy{Rule, ruleList(rules), grammar.Clear{All: true}})
+		all = append(all, Remedy{faultlist.Rule, ruleList(rules), grammar.Clear{All: true}})
 	}
 
 	slices.SortStableFunc(all, func(a, b Remedy) int {
@@ -60,7 +61,7 @@ func (f *Fault) what() string {
 	case grammar.Freeze:
 		return c.Node + " is frozen"
 	case grammar.Disk:
-		if f.Kind == NoSync {
+		if f.Kind == faultlist.NoSync {
 			return c.Node + "'s disk does not sync"
 		}
 		return c.Node + " has a bad disk"
@@ -111,8 +112,8 @@ func HealsAll(c grammar.Command) bool {
 }
 
 // Unhealed says which faults remain after heal, and how to end them. It returns "" if there are none.
-func Unhealed(v replay.View, rules []grammar.RuleState) string {
-	faults, line := Summary(ActiveNow(v, rules).Remedies(v))
+func Unhealed(v replay.View) string {
+	faults, line := Summary(Active(v).Remedies(v))
 	if faults == "" {
 		return ""
 	}

@@ -78,11 +78,3 @@ func (f Mark) links(name func(node string) string) string {
 	}
 	return ""
 }
-
-// String returns a word for the state.
-func (s State) String() string {
-	return [...]string{
-		Active: "active", PartlyEnded: "partly on", Healed: "healed", Restarted: "restarted", Thawed: "thawed", Cleared: "cleared",
-		Spent: "spent", Ended: "ended",
-	}[s]
-}

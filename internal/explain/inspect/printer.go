@@ -34,8 +34,6 @@ type Printer struct {
 	Breaks []breaks.State
 	Rules  []grammar.RuleState
 
-	// Uncounted means that Rules do not say how often they have matched. Only the present of a cluster knows that.
-	Uncounted bool
 	// Narrow leaves out the columns of the outcomes that only have names to type.
 	Narrow bool
 }
@@ -161,11 +159,7 @@ func (p Printer) rules(w io.Writer) {
 		fmt.Fprintln(w, "there are no fault rules")
 	}
 	for _, rule := range p.Rules {
-		text := rule.Text
-		if !p.Uncounted {
-			text += "; " + firedText(rule)
-		}
-		fmt.Fprintf(w, "rule %d: %s\n", rule.N, text)
+		fmt.Fprintf(w, "rule %d: %s; %s\n", rule.N, rule.Text, firedText(rule))
 	}
 }
 

@@ -67,10 +67,9 @@ func (l *Legend) Lines(v replay.View) (lines []string) {
 		return nil
 	}
 
-	made := facts.Rules(v)
 	for _, n := range *l {
-		if n <= len(made) {
-			command := v.Timeline().Event(int(made[n-1])).Text
+		if rule := facts.Injected(v).Rule(n); rule != nil {
+			command := v.Timeline().Event(rule.Event).Text
 			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(human.Clip(command, 3*labelMax)))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/faultlist"
 )
 
 // linksMax is the largest number of nodes for which single cut links are shown.
@@ -22,7 +23,7 @@ func (l *Logs) readFaults(short func(node string) string) {
 		return
 	}
 
-	active := l.injected.Active(l.View)
+	active := injected.Active(l.View)
 	for n := range l.eachNode {
 		l.readGraveFaults(n, active)
 	}
@@ -40,14 +41,14 @@ func (l *Logs) readGraveFaults(n *Node, active injected.List) {
 	thawed.Frozen = false
 	cutOff := narrate.FaultOn(l.View, thawed)
 
-	node := injected.Target{Node: n.Name}
-	if active.Covers(injected.Freeze, node) {
+	node := faultlist.Target{Node: n.Name}
+	if active.Covers(faultlist.Freeze, node) {
 		n.Faults = append(n.Faults, "frozen")
 	}
 	if cutOff != "" {
 		n.Faults = append(n.Faults, cutOff)
 	}
-	if active.Covers(injected.BadDisk, node) {
+	if active.Covers(faultlist.BadDisk, node) {
 		full, unreadable := facts.BadDisk(l.View, n.Name)
 		if full {
 			n.Faults = append(n.Faults, "disk full")

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -21,8 +20,6 @@ type Logs struct {
 	Term   uint64      // the highest term of a node or an entry, at least 1
 
 	best int // the node that the others are compared with: see Best
-
-	injected injected.Tracker
 }
 
 // indexMax is the highest index that is shown, so that calculations with indexes cannot overflow.
@@ -35,7 +32,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	if more := len(names) - cap(l.Nodes); more > 0 {
 		l.Nodes = append(l.Nodes[:cap(l.Nodes)], make([]Node, more)...)
 	}
-	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1, injected: l.injected}
+	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1}
 	config := replay.Configuration{}
 	if !v.AllVote() {
 		config = v.Configuration()

@@ -37,7 +37,7 @@ const (
 )
 
 // Of returns the story of a request with all its attempts.
-func Of(v replay.View, call facts.Call, reason *blame.Reason, faults *injected.Tracker) (s Story) {
+func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Story) {
 	if reason.IsZero() {
 		return s
 	}
@@ -46,7 +46,7 @@ func Of(v replay.View, call facts.Call, reason *blame.Reason, faults *injected.T
 	attempts := append(slices.Clone(call.Attempts[:min(len(call.Attempts)-1, attemptsMax)]), last)
 	decided := decisionOf(v, call)
 
-	s.Faults = faults.Among(v, reason.Faults())
+	s.Faults = injected.Among(v, reason.Faults())
 	if hasLostItsLeader(decided, call) {
 		s.findElections(v, decided, call)
 		s.followWinner(v, attempts)

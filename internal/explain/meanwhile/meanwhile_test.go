@@ -8,7 +8,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/testing/scenariotest"
@@ -39,7 +38,7 @@ func TestStoryOnlyHasWhatHitTheWrite(t *testing.T) {
 		t.Run(fault, func(t *testing.T) {
 			v := run(t, harmless+fault+" for=6s ; advance 6s"+later)
 			reason := blame.Explain(v, v.Exec(1), nil)
-			s := meanwhile.Of(v, facts.CallOf(v, v.Exec(1).Machine), &reason, new(injected.Tracker))
+			s := meanwhile.Of(v, facts.CallOf(v, v.Exec(1).Machine), &reason)
 
 			if len(s.Faults) != 1 || s.Faults[0].Command.String() != fault || s.Faults[0].To-s.Faults[0].From != 6e9 {
 				t.Errorf("the faults are %v", s.Faults)

@@ -1,12 +1,9 @@
 package stuck
 
 import (
-	"slices"
-
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/faultlist"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -31,23 +28,17 @@ func (m moment) healed(op replay.MachineView) string {
 	if full, _ := m.BadDisk(node); wasFull && !full {
 		return ". Its disk has been repaired since"
 	}
-	if by := facts.FaultBehind(m.View, op).By; by.Cause == catalog.HoldByRule && m.isCleared(by.Rule, op) {
+	if by := facts.FaultBehind(m.View, op).By; by.Cause == catalog.HoldByRule && m.isCleared(by.Rule) {
 		return ". " + human.Capital(by.String()) + " has been cleared since"
 	}
 	return ""
 }
 
-// isCleared reports whether a command has deleted a rule since an operation began.
-func (m moment) isCleared(rule int, op replay.MachineView) bool {
-	for _, at := range slices.Backward(m.Commands()) {
-		if int(at) < op.BornEvent() {
-			break
-		}
-		if c, ok := recorded.At(m.Timeline(), int(at)).Typed.(grammar.Clear); ok && (c.All || c.Rule == rule) {
-			return true
-		}
-	}
-	return false
+// isCleared reports whether a command has deleted a rule.
+func (m moment) isCleared(number int) bool {
+	faults := facts.Injected(m.View)
+	rule := faults.Rule(number)
+	return rule != nil && faults.Status(rule).State == faultlist.Cleared
 }
 
 // backoff returns a sentence to append if the leader will not try a follower again for a while, or else "".

@@ -81,8 +81,8 @@ const rulesMax = 40
 // rules lists the faults that sentences call by their numbers. It also has those before the part that the page shows, because they
 // can still have an effect.
 func (b *builder) rules() (all []pair) {
-	for i, event := range atMost(rulesMax, facts.Rules(b.v)) {
-		all = append(all, pair{"rule " + strconv.Itoa(i+1) + ":", short(b.t.Event(int(event)).Text)})
+	for _, rule := range atMost(rulesMax, facts.Injected(b.v).Rules()) {
+		all = append(all, pair{"rule " + strconv.Itoa(rule.Rule) + ":", short(b.t.Event(rule.Event).Text)})
 	}
 	return all
 }

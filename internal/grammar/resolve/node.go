@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -37,14 +38,7 @@ func Node(v replay.View, name string) grammar.Node {
 // isToldToStop reports whether a node has got the command stop since its start. No other event shows an abrupt stop before it ends.
 func isToldToStop(v replay.View, name string) bool {
 	life := v.Newest(catalog.Node, name)
-	if !life.Known() {
-		return false
-	}
-	born := life.Events()[0]
-	return slices.ContainsFunc(v.Faults(), func(at uint32) bool {
-		stop, _ := recorded.At(v.Timeline(), int(at)).Typed.(grammar.Stop)
-		return at > born && stop.Node == name
-	})
+	return life.Known() && v.Timeline().Internal().Faults(v.Events()).StopSince(name, life.BornEvent()) != nil
 }
 
 // isLeaving reports whether a leader shuts down because it has removed itself. With compat=on, no event shows that either.
@@ -57,12 +51,9 @@ func isLeaving(v replay.View, name string) bool {
 
 // nextAddress returns the newest address that a command has given to a node, or "". While it is down, only the command says so.
 func nextAddress(v replay.View, name string) string {
-	for _, at := range slices.Backward(v.Commands()) {
-		if c, ok := recorded.At(v.Timeline(), int(at)).Done().(grammar.Address); ok && c.Node == name {
-			return c.Address
-		}
-	}
-	return ""
+	all := v.Timeline().Internal().Faults(v.Events()).All()
+	_, given := faultlist.Newest(all, func(c grammar.Address) bool { return c.Node == name })
+	return given.Address
 }
 
 // IsUp reports whether raft is running on a node. If not, its disk may still be in use.

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -21,8 +22,8 @@ const (
 
 // withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
 func (b *builder) withActive(p Page) Page {
-	active := slices.DeleteFunc(injected.ActiveNow(b.View, b.rules), func(f injected.Fault) bool {
-		return f.Kind == injected.Down || f.Kind == injected.BadDisk && !b.up(f.Node())
+	active := slices.DeleteFunc(injected.Active(b.View), func(f injected.Fault) bool {
+		return f.Kind == faultlist.Down || f.Kind == faultlist.BadDisk && !b.up(f.Node())
 	})
 
 	var all []Item
@@ -32,7 +33,7 @@ func (b *builder) withActive(p Page) Page {
 			all = append(all, next)
 		}
 	}
-	addKinds := func(kinds ...injected.Kind) {
+	addKinds := func(kinds ...faultlist.Kind) {
 		for _, f := range active.Of(kinds...) {
 			if label, effect := b.activeWords(f); label != "" {
 				add(label, b.endOf(f), effect)
@@ -43,7 +44,7 @@ func (b *builder) withActive(p Page) Page {
 	for _, c := range b.cuts(active) {
 		add(c.label, c.heal, "Messages pass again.")
 	}
-	addKinds(injected.Freeze, injected.NoSync, injected.BadDisk)
+	addKinds(faultlist.Freeze, faultlist.NoSync, faultlist.BadDisk)
 	marked := false
 	for _, f := range active {
 		for _, m := range f.Held {
@@ -54,7 +55,7 @@ func (b *builder) withActive(p Page) Page {
 			}
 		}
 	}
-	addKinds(injected.Rule, injected.Bandwidth, injected.Timeouts, injected.Variable)
+	addKinds(faultlist.Rule, faultlist.Bandwidth, faultlist.Timeouts, faultlist.Variable)
 	if len(all) == 0 {
 		return p
 	}
@@ -67,7 +68,7 @@ func (b *builder) withActive(p Page) Page {
 // endOf returns the command that ends a fault. A disk's syncs and its other faults have separate choices.
 func (b *builder) endOf(f injected.Fault) grammar.Command {
 	c, _ := f.Command.(grammar.Disk)
-	if f.Kind != injected.BadDisk || !facts.CacheOf(b.View, c.Node).NoSync {
+	if f.Kind != faultlist.BadDisk || !facts.CacheOf(b.View, c.Node).NoSync {
 		return f.End
 	}
 	return grammar.Disk{Node: c.Node, State: grammar.DiskHeal, Only: c.State, Index: c.Index}
@@ -103,7 +104,7 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 // endAll returns the choice that ends all faults of a list.
 func (b *builder) endAll(active injected.List) Item {
 	remedies := active.Remedies(b.View)
-	if len(active.Of(injected.Cut)) > 0 {
+	if len(active.Of(faultlist.Cut)) > 0 {
 		remedies = slices.Insert(remedies, 0, injected.Remedy{End: grammar.Heal{}})
 	}
 

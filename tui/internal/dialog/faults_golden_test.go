@@ -40,7 +40,7 @@ func TestGolden(t *testing.T) {
 			scene := c.on(s.Timeline().View())
 			var b strings.Builder
 			for _, size := range [...][2]int{{60, 16}, {80, 24}, {120, 36}} {
-				d := FaultMenu(&scene, s.Status().Rules)
+				d := FaultMenu(&scene)
 				g := grid.New(size[0], size[1])
 				d.Draw(g.All())
 				for _, k := range strings.Fields(c.keys) {

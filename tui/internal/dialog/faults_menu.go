@@ -14,8 +14,8 @@ import (
 
 // FaultMenu returns the menu for what the cursor is on: a node, an operation in flight, an entry,
 // or a client's call. For a call, it is about what the call is waiting for.
-func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
-	b := &builder{View: s.View, alias: s.Alias, rules: slices.DeleteFunc(slices.Clone(rules), func(r grammar.RuleState) bool { return r.Spent })}
+func FaultMenu(s *pane.Scene) *Menu {
+	b := &builder{View: s.View, alias: s.Alias}
 	name, entry := s.Node, uint64(0)
 	if m := s.Machine(); name == "" && m.Known() {
 		if o := FaultTarget(s.View, m); o.Known() {
@@ -37,7 +37,6 @@ func FaultMenu(s *pane.Scene, rules []grammar.RuleState) *Menu {
 type builder struct {
 	replay.View
 	alias *pane.Aliases
-	rules []grammar.RuleState
 
 	cluster *truncation.Cluster // nil until a truncation is planned
 }

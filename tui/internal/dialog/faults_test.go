@@ -53,8 +53,8 @@ func carryOut(tb testing.TB, s *engine.Session, lines ...string) {
 }
 
 // everything returns all items of all menus at a moment.
-func everything(v replay.View, rules []grammar.RuleState) (all []Item) {
-	b := &builder{View: v, rules: rules}
+func everything(v replay.View) (all []Item) {
+	b := &builder{View: v}
 	add := func(pages ...Page) {
 		for _, p := range pages {
 			for _, c := range p.Columns {
@@ -97,11 +97,11 @@ func TestMenusTellTheTruth(t *testing.T) {
 		carryOut(t, s, first, "client rate=300 retry=on")
 		for i := range 150 {
 			v := s.Timeline().View()
-			items := everything(v, s.Status().Rules)
+			items := everything(v)
 			if i%10 == 0 {
 				checkItems(t, items)
 				checkRefused(t, s, items)
-				items = everything(s.Timeline().View(), s.Status().Rules)
+				items = everything(s.Timeline().View())
 			}
 			offered := slices.DeleteFunc(items, func(it Item) bool { return it.Refused != "" })
 			it := slices.MinFunc(offered, func(a, b Item) int { return done[sortOf(a)] - done[sortOf(b)] })
@@ -276,6 +276,6 @@ func BenchmarkMenu(b *testing.B) {
 	carryOut(b, s, "run until leader ; client rate=1000 ; advance 2s ; cut n1 | n2 n3")
 	scene := pane.Scene{View: s.Timeline().View(), Node: "n1"}
 	for b.Loop() {
-		FaultMenu(&scene, nil)
+		FaultMenu(&scene)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
@@ -15,7 +16,6 @@ import (
 
 // Truncations is what the menu of truncations needs besides the scene.
 type Truncations struct {
-	Rules   []grammar.RuleState
 	Running bool // time passes while the user chooses
 
 	// If the write at the cursor is safe, and no time passes: the result of truncation.LastChance.
@@ -25,7 +25,7 @@ type Truncations struct {
 
 // TruncationMenu returns the menu that asks what to truncate: the write or the entry at the cursor, or new entries on a node.
 func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
-	b := &builder{View: s.View, alias: s.Alias, rules: offer.Rules}
+	b := &builder{View: s.View, alias: s.Alias}
 
 	// In real time, a write only stays at risk if it is stuck.
 	stake, hasStake := StakeAt(s)
@@ -77,7 +77,7 @@ func (b *builder) nodeChoice() Item {
 // planned returns an item with the planner's answer to a truncation. own is the request that it is about, or the zero view.
 func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, truncation.Plan) {
 	if b.cluster == nil {
-		b.cluster = new(truncation.ClusterAt(b.View, b.rules))
+		b.cluster = new(truncation.ClusterAt(b.View, facts.StandingRules(b.View)))
 	}
 
 	it := Item{Command: action.Goal.String(), Action: action}

@@ -10,7 +10,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 	s := startCluster(t, "cluster")
 	carryOut(t, s, "run until leader ; run until idle ; write leader set x 1 ; run until kind:append-rpc state:sent")
 	b, seen := &builder{View: s.Timeline().View()}, map[string]bool{}
-	for _, it := range append(everything(b.View, nil), b.nodeItems("n1")...) { // everything leaves out the plans
+	for _, it := range append(everything(b.View), b.nodeItems("n1")...) { // everything leaves out the plans
 		seen[grammar.VerbIn(it.Command).Name] = true
 	}
 	for _, v := range grammar.Verbs() {

@@ -70,7 +70,7 @@ func TestMotionKeysOnlyMove(t *testing.T) {
 	}
 
 	eachRow(t, func(s *pane.Scene) {
-		eachPage(*FaultMenu(s, nil), check)
+		eachPage(*FaultMenu(s), check)
 		if s.Node != "" {
 			eachPage(*TruncationMenu(s, Truncations{}), check)
 		}
@@ -93,7 +93,7 @@ func meaningOf(it Item) string {
 func TestLetterHasOneMeaning(t *testing.T) {
 	meanings := map[string]string{}
 	eachRow(t, func(s *pane.Scene) {
-		eachPage(*FaultMenu(s, nil), func(menu Menu) {
+		eachPage(*FaultMenu(s), func(menu Menu) {
 			for i, it := range menu.items() {
 				if menu.find(it.Key) != i {
 					t.Fatalf("%s is twice in %q", it.Key, menu.pages[menu.page].Title)
@@ -115,7 +115,7 @@ func TestCrashHitsTheNodeOfTheRow(t *testing.T) {
 			node = s.Machine().Node()
 		}
 		want := Result{true, pane.Command{Line: "crash " + node, Picked: true}}
-		if got := FaultMenu(s, nil).Key("c", "c"); s.View.Node(node).Up && got != want {
+		if got := FaultMenu(s).Key("c", "c"); s.View.Node(node).Up && got != want {
 			t.Fatalf("c on machine %d of %s: %+v", s.Selected, node, got)
 		}
 	})

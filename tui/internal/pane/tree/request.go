@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/window"
@@ -38,7 +37,6 @@ type request struct {
 	untouched  int     // copies that no truncation has tried to remove
 	renewed    sm.Time // when the last node stored its entry again, after a power cut
 
-	faults injected.Tracker
 	joined []row // memory for the rows of all attempts
 }
 
@@ -54,7 +52,7 @@ func (q *request) isRetried() bool { return len(q.Attempts) > 1 }
 
 // read gathers the facts about a root, and pins what has happened to its entries.
 func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
-	*q = request{joined: q.joined, faults: q.faults}
+	*q = request{joined: q.joined}
 	if !pane.IsWrite(root) && !facts.Is(root, catalog.ConfigChange) {
 		return
 	}
@@ -66,7 +64,7 @@ func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
 		return
 	}
 
-	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason, &q.faults)
+	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason)
 	q.storyLines = linesOfStory(&q.story)
 	q.readAccounts(s, pinned)
 	if !q.isRetried() && pane.IsWrite(root) {

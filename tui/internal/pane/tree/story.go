@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/meanwhile"
+	"raftscope/internal/faultlist"
 	"raftscope/replay"
 )
 
@@ -86,7 +87,7 @@ func (g *grower) storyLines() int {
 	pinned := g.pinnedInStory()
 
 	// How a write was committed matters more than what has delayed it. A disk without syncs is only there for a loss.
-	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed() && len(q.story.Faults.Of(injected.NoSync)) == 0
+	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed() && len(q.story.Faults.Of(faultlist.NoSync)) == 0
 	if g.detail == brief && isOnlyDelayed && len(pinned) == 0 && !slices.ContainsFunc(q.story.Elections, g.pins.has) {
 		return 0
 	}

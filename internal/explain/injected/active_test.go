@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/testing/scenariotest"
 )
 
@@ -39,7 +40,7 @@ func TestFaultHasItsScopeSpanAndEnd(t *testing.T) {
 		"timeout n2": "[] ended after 0",
 	} {
 		v := run(t, "", commands+" ; advance 200ms")
-		f := new(injected.Tracker).Among(v, []int{int(v.Faults()[0])})[0]
+		f := injected.Among(v, []int{int(v.Faults()[0])})[0]
 
 		got := fmt.Sprint(f.Scope, " ", f.State, ", ", f.End)
 		if !f.Lasts() {
@@ -55,28 +56,26 @@ func TestRemediesEndAllFaults(t *testing.T) {
 	const faults = "bandwidth n1 | n2 1Mbit ; disk n2 full ; timeouts n1 x2 ; hold append n3 ; corrupt raft n4 commitIndex=1 ; " +
 		"crash append n5 before count=1 ; write n1 set x 1 ; advance 50ms ; freeze n3"
 	v := run(t, "nodes=5", faults)
-	active := new(injected.Tracker).Active(v)
+	active := injected.Active(v)
 	if len(active) != 7 {
 		t.Errorf("the active faults are %v", active)
 	}
 
 	_, line := injected.Summary(active.Remedies(v))
-	if left := new(injected.Tracker).Active(run(t, "nodes=5", faults+" ; "+line+" ; advance 1s")); len(left) > 0 {
+	if left := injected.Active(run(t, "nodes=5", faults+" ; "+line+" ; advance 1s")); len(left) > 0 {
 		t.Errorf("%s leaves %v", line, left)
 	}
 }
 
-// The tracker has read the whole run before it is asked about the past.
 func TestListAgreesWithTheStateOfTheNodes(t *testing.T) {
 	for seed := range uint64(6) {
 		timeline := scenariotest.Elections(t, seed)
-		var tracker injected.Tracker
 		for _, command := range slices.Backward(timeline.View().Commands()) {
 			v := facts.AfterInstant(timeline.View(), int(command))
-			active := tracker.Active(v)
+			active := injected.Active(v)
 			for _, node := range v.Roster() {
 				n := v.Node(node)
-				if active.Covers(injected.Freeze, injected.Target{Node: node}) != (n.Up && n.Frozen) {
+				if active.Covers(faultlist.Freeze, faultlist.Target{Node: node}) != (n.Up && n.Frozen) {
 					t.Fatalf("seed %d, event %d: the freeze of %s is wrong", seed, command, node)
 				}
 				for _, peer := range v.Roster() {
@@ -92,13 +91,13 @@ func TestListAgreesWithTheStateOfTheNodes(t *testing.T) {
 func TestOnlyThePowerCutHinders(t *testing.T) {
 	const faults = "disk n2 nosync ; disk n3 nosync ; disk n3 full ; crash n2 ; crash n2 power"
 	v := run(t, "", faults)
-	active := new(injected.Tracker).Active(v)
+	active := injected.Active(v)
 	if got, _ := injected.Summary(active.Hindrances().Remedies(v)); got != "n3 has a bad disk, n2 is down" {
 		t.Errorf("the hindrances are %q", got)
 	}
 
 	_, line := injected.Summary(active.Remedies(v))
-	if left := new(injected.Tracker).Active(run(t, "", faults+" ; "+line+" ; advance 1s")); len(left) > 0 {
+	if left := injected.Active(run(t, "", faults+" ; "+line+" ; advance 1s")); len(left) > 0 {
 		t.Errorf("%s leaves %v", line, left)
 	}
 }

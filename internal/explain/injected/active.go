@@ -1,0 +1,36 @@
+package injected
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/faultlist"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+)
+
+// Active returns the faults that last at a moment.
+func Active(v replay.View) (active List) {
+	for _, listed := range facts.Injected(v).Standing() {
+		if f := at(v, listed); f.Lasts() {
+			active = append(active, f)
+		}
+	}
+
+	// A node also goes down by a rule or a panic, and it may never have started.
+	for _, node := range v.Roster() {
+		if target := (faultlist.Target{Node: node}); !v.Node(node).Up && facts.Simulated(v) && !active.Covers(faultlist.Down, target) {
+			down := faultlist.Origin{Kind: faultlist.Down, Scope: []faultlist.Target{target}, End: grammar.Restart{Node: node}}
+			active = append(active, Fault{Origin: down, To: facts.Forever})
+		}
+	}
+	return active
+}
+
+// Among returns the faults whose commands are among some positions, which are in order.
+func Among(v replay.View, positions []int) (some List) {
+	for _, position := range positions {
+		if listed := facts.Injected(v).BegunAt(position); listed != nil {
+			some = append(some, at(v, listed))
+		}
+	}
+	return some
+}
