@@ -121,17 +121,6 @@ func TestOverlappingWritesShareTheScreen(t *testing.T) {
 	}
 }
 
-func TestSlowerWriteIsComparedWithItsNeighbor(t *testing.T) {
-	atBothSizes(t, func(c *cockpit) {
-		c.keys("w", "enter", "s", "w", "enter", "w", "enter", "f")
-
-		first, third := c.at().Exec(1), c.at().Exec(3)
-		lag := (third.Since() - third.Born()) - (first.Since() - first.Born())
-		c.shows(human.Duration(lag)+" slower than set x 1: ", "waiting +")
-		c.types("root exec@1").hides("slower than")
-	})
-}
-
 func TestBackspaceRestoresFoldsAndScrolling(t *testing.T) {
 	t.Parallel()
 	for _, keys := range []string{"j j h", "j j l j j l G l G k"} {

@@ -8,11 +8,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
-	"raftscope/sm/catalog"
 )
 
 func TestMain(m *testing.M) {
@@ -70,32 +68,5 @@ func TestNeighborsAreInTheOrderOfTheLog(t *testing.T) {
 		if c[0] != c[1] {
 			t.Errorf("got %q, want %q", c[0], c[1])
 		}
-	}
-}
-
-func TestLagIsTheDifferenceOfTwoPaths(t *testing.T) {
-	v := run(t, "client rate=400 set=1 for=300ms ; advance 100ms ; crash n3 ; advance 150ms ; crash n2 ; advance 2s")
-	pathOf := func(m replay.MachineView) []latency.Stretch { return latency.Path(v, m.Machine) }
-
-	lags := 0
-	for _, m := range v.ByKind(catalog.Exec) {
-		write := v.Of(m)
-		neighbors, _ := meanwhile.Neighbors(v, write, 4)
-		lag, ok := meanwhile.LagOf(write, neighbors, pathOf)
-		if !ok {
-			continue
-		}
-
-		lags++
-		rest := lag.Total
-		for _, part := range lag.Parts {
-			rest -= part.Time
-		}
-		if rest != 0 || write.Failed() || lag.Neighbor.Failed() || lag.Parts[0].Time <= 0 {
-			t.Errorf("%s is %d slower than %s, by %v", write.Name(), lag.Total, lag.Neighbor.Name(), lag.Parts)
-		}
-	}
-	if lags < 10 {
-		t.Errorf("only %d writes were slower than a neighbor", lags)
 	}
 }

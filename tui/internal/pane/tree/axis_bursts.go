@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/explain/timefold"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -119,7 +118,7 @@ func (t *Tree) activityOf(s *pane.Scene, from, to sm.Time) activity {
 			all.addMachine(t.v, l.machine)
 		}
 		for _, stretch := range t.pathAt(s, i) {
-			if meanwhile.OwnClass(stretch) == latency.Disk {
+			if stretch.OwnClass() == latency.Disk {
 				all.addDisk(stretch.From, stretch.From+stretch.Took)
 			}
 		}

@@ -2,7 +2,6 @@ package tree
 
 import (
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -101,7 +100,7 @@ func (b *bar) moves(m replay.MachineView, first int, end sm.Time) {
 func (b *bar) path(v replay.View, all []latency.Stretch) {
 	for _, s := range all {
 		x, end := b.free, s.From+s.Took
-		b.piece(s.From, end, meanwhile.OwnClass(s))
+		b.piece(s.From, end, s.OwnClass())
 		if b.free > x && s.Own && b.a.has(end) && s.EndsWithArrival(v) {
 			arrivalSign.draw(b.c, b.free-1, 0)
 		}

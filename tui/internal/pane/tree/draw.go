@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -272,7 +271,7 @@ func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) 
 // classNow returns what a running machine is doing. path is that of a write, or else empty.
 func classNow(m replay.MachineView, path []latency.Stretch) latency.Class {
 	if len(path) > 0 {
-		return meanwhile.OwnClass(path[len(path)-1])
+		return path[len(path)-1].OwnClass()
 	}
 	return latency.StateClass(m.Kind().Model(), m.StateName())
 }

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/meanwhile"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +41,7 @@ type request struct {
 
 // Limits of what a request shows.
 const (
-	neighborsMax = window.NeighborsMax
+	neighborsMax = 4
 	attemptsMax  = 100 // the newest ones, besides those with an entry
 	accountsMax  = 16  // the newest attempts with an entry
 )

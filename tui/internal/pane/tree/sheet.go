@@ -21,7 +21,6 @@ type sheet struct {
 	need       widths
 	milestones progressLine
 	finished   finishedLine
-	lag        lagLine
 	paths      map[*replay.Machine][]latency.Stretch // of the other writes that have ended
 	linePaths  [][]latency.Stretch                   // see pathAt
 }
@@ -65,7 +64,6 @@ func (t *Tree) prepare(s *pane.Scene) {
 			t.finished = finishedLineOf(s, q)
 		}
 	}
-	t.lag = t.lagLineOf(s)
 	t.lost.word(s)
 
 	before := t.v.Timeline().AtTime(t.v.Now() - 1)

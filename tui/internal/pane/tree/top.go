@@ -75,13 +75,9 @@ func (t *Tree) drawTop(c grid.Canvas, s *pane.Scene, height int) {
 	case q.isRetried():
 		x := c.Text(1, 0, theme.Soft, fmt.Sprintf("attempt %d ", q.furthest))
 		t.milestones.draw(c.Sub(grid.Rect{X: x, W: w - x, H: 1}), t.v.Now())
-	case t.lag != nil && rows == 1: // the write has reached all milestones
-		t.lag.draw(c)
 	case t.finished != nil:
 		t.finished.draw(c)
-		t.lag.draw(c.Rows(1, rows-1))
 	default:
 		t.milestones.draw(c, t.v.Now())
-		t.lag.draw(c.Rows(1, rows-1))
 	}
 }
