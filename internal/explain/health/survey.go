@@ -35,6 +35,7 @@ type Survey struct {
 	Downtimes     []Downtime
 
 	tracker  Tracker
+	clients  Clients
 	writes   latency.Survey
 	calls    outcome.Calls
 	violated located
@@ -48,6 +49,7 @@ type Survey struct {
 func (s Survey) Fork() Survey {
 	sheet := s.sheet
 	s.writes, s.tracker, s.log = s.writes.Fork(), s.tracker.Clone(), s.log.Fork()
+	s.clients.all = slices.Clone(s.clients.all)
 	s.sheet = periods.Sheet{}
 	s.sheet.Merge(&sheet, &s.log)
 	return s
@@ -63,6 +65,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 
 func (s *Survey) add(ctx context.Context, p window.Part) error {
 	s.tracker.Add(p)
+	s.clients.ReadUpTo(p.View)
 	s.log.Read(p)
 	s.sheet.ReadOthers(ctx, p.View, p.From, &s.log)
 	if err := ctx.Err(); err != nil {
@@ -101,13 +104,15 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 }
 
 // endTable decides which time the table covers. It leaves out the idle times at the ends of the run, unless the user has chosen these ends.
+// Under load, the time since the last request is not idle. Without it, an outage that lasts would seem to have ended.
 func (s *Survey) endTable(p window.Part) {
 	s.end = p.Now()
 	s.span, _ = s.sheet.Active()
 	if s.log.Since > 0 {
 		s.span.From = s.log.Since
 	}
-	if p.Cut {
+	isChosenEnd := p.Cut && !p.AsThen // a chosen moment reads like a run that ends there
+	if isChosenEnd || s.clients.Demand(p.View).Exists() {
 		s.span.To = p.Now()
 	}
 	if !facts.MayLackAnswers(p.View) {
