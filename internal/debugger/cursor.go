@@ -110,6 +110,9 @@ func (c Cursor) toLoadedTime(at sm.Time) Trip {
 	if v.Now() < at && at < c.End.Now() {
 		return Trip{Moves: true, To: Moment{Events: v.Events(), Later: at}}
 	}
+	if at < c.End.Now() {
+		return c.JumpBack(v.Events())
+	}
 	return c.Jump(v.Events())
 }
 

@@ -59,3 +59,12 @@ func TestCursorSteps(t *testing.T) {
 		t.Errorf("a time without events is %+v", got)
 	}
 }
+
+func TestTheTimeOfTheLastEventIsNotALaterEnd(t *testing.T) {
+	run := timelinetest.Of(t, recordertest.Workload(200))
+	c := cursorAt(run, 0)
+	c.End = c.End.Later(run.Now() + 1e9)
+	if got := c.ToTime(run.Now()).To; got != (Moment{Events: run.Events()}) {
+		t.Errorf("it goes to %+v", got)
+	}
+}
