@@ -145,12 +145,28 @@ func (v View) departure(own MachineView) (first reasons.Departure) {
 	if backup := v.undoneOn(n, index, own.born); backup != nil {
 		consider(v.Of(backup).departs(reasons.LeftByBackup))
 	}
-	for _, restore := range v.installed(n, index) {
+	for _, restore := range append(v.firstInstalled(own), v.installed(n, index)...) {
 		if restore.born > own.born && v.isSentWithout(restore, own.Machine) {
 			consider(restore.departs(reasons.LeftBySnapshot))
 		}
 	}
 	return first
+}
+
+// firstInstalled returns the oldest snapshots from leaders that have covered the index of a copy on its node. In a loop of installs,
+// the newest ones come long after the entry has left.
+func (v View) firstInstalled(own MachineView) (all []MachineView) {
+	restores := v.ByKindOn(catalog.Restore, own.Node())
+	later := restores[len(born(restores, own.born)):]
+	for _, m := range later[:min(len(later), installsBack)] {
+		if r := v.Of(m); r.hasInstalled(own.key.Index) {
+			all = append(all, r)
+		}
+		if len(all) == installsMax {
+			break
+		}
+	}
+	return all
 }
 
 // departs returns a departure at the machine's last move.

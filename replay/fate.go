@@ -342,11 +342,17 @@ func (v View) installed(n *node, index uint64) (all []MachineView) {
 		if len(all) == installsMax {
 			break
 		}
-		if (n == nil || r.life.node == n) && r.key != nil && r.key.Index >= index && catalog.ParseLabel(r.label).Form == catalog.LabelSentBy && r.StateName() == catalog.Done {
+		if (n == nil || r.life.node == n) && r.hasInstalled(index) {
 			all = append(all, r)
 		}
 	}
 	return all
+}
+
+// hasInstalled reports whether a restore has given its node a leader's snapshot that covers an index.
+func (m MachineView) hasInstalled(index uint64) bool {
+	covers := m.key != nil && m.key.Index >= index
+	return covers && catalog.ParseLabel(m.label).Form == catalog.LabelSentBy && m.StateName() == catalog.Done
 }
 
 // installsBack is how many of the newest restores installed looks at.
