@@ -58,10 +58,16 @@ func (m MachineView) caching() reasons.Caching {
 		return reasons.Caching{State: reasons.InCache}
 	case synced == end:
 		return reasons.Caching{State: reasons.Discarded}
-	case synced < v.t.FirstEvent() && !isFlushedBy(synced): // a window lacks the older snapshots
+	case !v.t.Internal().IsLoaded(synced) && !v.hasSnapshotsSince(m.Node(), stored) && !isFlushedBy(synced):
 		return reasons.Caching{State: reasons.Synced}
 	}
 	return reasons.Caching{State: reasons.Synced, Event: synced}
+}
+
+// hasSnapshotsSince reports whether a timeline has all snapshots of a node from a position on. A keyframe only carries the newest.
+func (v View) hasSnapshotsSince(node string, position int) bool {
+	carried := v.t.At(v.t.FirstEvent()).ByKindOn(catalog.Snapshot, node)
+	return len(carried) < rareKept || carried[len(carried)-rareKept].BornEvent() < position
 }
 
 // forgottenAt returns when a power cut took a copy.

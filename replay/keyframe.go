@@ -148,6 +148,9 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 			return errKeyframe
 		}
 	}
+	for _, x := range k.Excerpts {
+		t.restoreExcerpt(x)
+	}
 	clear(t.awaited)
 	for _, id := range k.Awaited {
 		t.awaited[t.machine(id)] = true

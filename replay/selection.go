@@ -13,18 +13,20 @@ import (
 
 // How much of the past a keyframe carries, besides all that is still open.
 const (
-	busyKept   = 8      // machines of a kind on a node, if each write makes some
-	rareKept   = 64     // the same for the other kinds, and the newest violations
-	streakKept = 10_001 // operations that have failed in a row; package stuck counts one fewer
-	marginKept = 64     // entries before a node's applied index, and after its last one
-	eventsKept = 256    // the newest ones of a machine, and the newest routine commands
+	busyKept    = 8      // machines of a kind on a node, if each write makes some
+	rareKept    = 64     // the same for the other kinds, and the newest violations
+	awaitedKept = 1024   // more machines of those kinds, from the time of an open write
+	streakKept  = 10_001 // operations that have failed in a row; package stuck counts one fewer
+	marginKept  = 64     // entries before a node's applied index, and after its last one
+	eventsKept  = 256    // the newest ones of a machine, and the newest routine commands
 )
 
 // selector chooses the events of a keyframe.
 type selector struct {
 	View
-	machines map[*Machine]reach
-	events   map[uint32]bool
+	machines   map[*Machine]reach
+	events     map[uint32]bool
+	waitsSince uint32 // the birth of the oldest open write, or else the end
 }
 
 // reach says which links of a kept machine have been followed.
@@ -39,7 +41,11 @@ const (
 
 // selection returns the positions of the events that a keyframe after v carries, ascending. Only the writer may call it.
 func (v View) selection() []uint32 {
-	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}}
+	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}, v.n}
+	for _, write := range v.Unfinished(catalog.Exec) {
+		s.waitsSince = min(s.waitsSince, write.born)
+	}
+
 	s.event(v.n - 1)
 	s.operations()
 	s.queues()
@@ -53,6 +59,7 @@ func (v View) selection() []uint32 {
 		s.state(then)
 	}
 	s.remembered()
+	s.truncation()
 	for m := range s.machines {
 		s.eventsOf(MachineView{m, v.n})
 	}
@@ -164,12 +171,16 @@ func (s *selector) queues() {
 // newest keeps the newest machines of a group, and the late messages in it.
 func (s *selector) newest(g *group, far reach) {
 	all, busy := items(&g.machines), isBusy(g.kind)
-	count := rareKept
-	if busy {
-		count = busyKept
+	count := busyKept
+	if !busy {
+		awaited := len(all) - len(born(all, s.waitsSince)) // an open write may have waited for these
+		count = rareKept + min(awaited, awaitedKept)
 	}
 	for _, m := range tail(all, count) {
 		s.keep(m, far)
+		if m.model() == catalog.Election { // its no-op is the rival of the old leader's entries
+			s.keep(s.Of(m).effect(catalog.Entry, "").Machine, 0)
+		}
 	}
 	if !busy {
 		s.streak(all, func(m MachineView) bool { return !m.Open() && !m.Failed() })

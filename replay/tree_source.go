@@ -81,6 +81,9 @@ func (t asWindow) LacksTree(root sm.ID) bool {
 		return false
 	case m.BornEvent() < t.FirstEvent():
 		return true
+	case catalog.IsCall(m.model()):
+		earlier := m.Now().retried(false)
+		return earlier.Known() && t.LacksTree(earlier.ID())
 	case m.isRaftEntry():
 		return !t.hasOriginalOf(m)
 	}

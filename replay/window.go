@@ -21,8 +21,9 @@ func (t *Timeline) Internal() keyframe.Window { return asWindow{t} }
 // origin is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
 type origin struct {
 	keyframe.Point
-	unborn []keyframe.IDs // before it
-	place  atomic.Pointer[keyframe.Place]
+	unborn   []keyframe.IDs     // before it
+	excerpts []keyframe.Excerpt // only their positions
+	place    atomic.Pointer[keyframe.Place]
 
 	treesMu sync.Mutex
 	trees   map[sm.ID]bool // see SetHasTree

@@ -43,7 +43,7 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 		if c.What == grammar.PrintEvents || c.What == grammar.PrintLog {
 			return printNewest(&out, v, c)
 		}
-		if p.View, _, err = window.WithWaits(ctx, v, inspect.PrintedMachines(c)...); err != nil {
+		if p.View, _, err = window.WithStory(ctx, v, inspect.PrintedMachines(c)...); err != nil {
 			return err
 		}
 		return p.Print(ctx, &out, c)

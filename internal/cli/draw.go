@@ -12,7 +12,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
-	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -169,14 +168,7 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.
 	if err != nil {
 		return nil, err
 	}
-	then, err := report.Near(ctx, r.view, m)
-	if err == nil {
-		then, err = report.WithTree(ctx, r.view, then, m)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return draw.Tree(then, then.Machine(m.ID()).Machine, f.options), nil
+	return draw.Tree(r.view, m, f.options), nil
 }
 
 // moments returns the run at each --at, or else at its end.

@@ -241,7 +241,7 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 
 // find is root for a name that is parsed.
 func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
-	v, whole, err := window.With(ctx, r.view, ref)
+	v, whole, err := window.WithStory(ctx, r.view, ref)
 	if err != nil {
 		return nil, err
 	}

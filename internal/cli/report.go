@@ -59,15 +59,7 @@ func newReport(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			near, err := report.Near(c.Context(), r.view, root)
-			if err != nil {
-				return err
-			}
-			drawn, err := report.WithTree(c.Context(), r.view, near, root)
-			if err != nil {
-				return err
-			}
-			picture, err := savePicture(drawn, drawn.Machine(root.ID()).Machine, r.in, force)
+			picture, err := savePicture(r.view, root, r.in, force)
 			if err != nil {
 				return err
 			}
@@ -79,7 +71,7 @@ func newReport(s streams) *cobra.Command {
 			}
 			src := report.Source{
 				File: strings.Join(r.in.names(), " ") + r.in.cut.words(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
-				Copies: copiedFiles(r.timeline), Commands: commands, Notes: r.notes(), Survey: &survey, Near: near,
+				Copies: copiedFiles(r.timeline), Commands: commands, Notes: r.notes(), Survey: &survey,
 			}
 			if err := emit(s.out, report.Page(r.view, root, src)); err != nil {
 				return err

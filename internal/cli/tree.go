@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -66,18 +65,8 @@ func newTree(s streams) *cobra.Command {
 	return c
 }
 
-// loadTree sets the root and the views of a tree.
+// loadTree sets the root and the view of a tree.
 func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tree) error {
-	if ref, err := cond.ParseRef(1, name, cond.Scope{}); err == nil && r.at == "" && !r.in.cutsLater() {
-		if old, ok := r.run.FindOld(ctx, ref); ok {
-			warnOfJoin(r.warn, old.End.Timeline().Join())
-			tree.View = old.End
-			tree.During = old.During
-			tree.Root = old.End.Find(ref).ID()
-			return nil
-		}
-	}
-
 	if err := r.seek(ctx); err != nil {
 		return err
 	}
@@ -89,8 +78,7 @@ func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tre
 	tree.View = r.view
 	tree.Root = root.ID()
 	tree.Entry = entry
-	tree.During, err = report.Near(ctx, r.view, root)
-	return err
+	return nil
 }
 
 // rootOrInstall is root. But for an entry that its node only got in a snapshot, it returns the install, and another node's copy.

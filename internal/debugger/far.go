@@ -122,7 +122,7 @@ func (c Cursor) follow(id sm.ID, ask func(Cursor) Trip) Trip {
 func WithMachine(ctx context.Context, id sm.ID) func(replay.View, error) (replay.View, error) {
 	return func(v replay.View, err error) (replay.View, error) {
 		if err == nil && lacks(v.Timeline(), id) {
-			v, _, err = window.WithWaits(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
+			v, _, err = window.WithStory(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 		return v, err
 	}
@@ -133,7 +133,7 @@ func (c Cursor) WithSelected(subject sm.ID) Trip {
 	here, stay := c.At, c.Moment
 	refs := []cond.Ref{{Form: cond.ByID, ID: uint64(c.Selected)}, {Form: cond.ByID, ID: uint64(subject)}}
 	return c.via(func(ctx context.Context) (replay.View, error) {
-		v, _, err := window.WithWaits(ctx, here, refs...)
+		v, _, err := window.WithStory(ctx, here, refs...)
 		return v, err
 	}, func(Cursor) Trip { return Trip{Moves: true, To: stay, pinned: subject} })
 }
@@ -153,10 +153,10 @@ func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Trip {
 	var id sm.ID
 	var later bool
 	load := func(ctx context.Context) (replay.View, error) {
-		v, _, err := window.WithWaits(ctx, here, which)
+		v, _, err := window.WithStory(ctx, here, which)
 		if later = err == nil && !v.Find(which).Known(); later {
 			if v, err = whole.End(ctx); err == nil {
-				v, _, err = window.WithWaits(ctx, v, which)
+				v, _, err = window.WithStory(ctx, v, which)
 			}
 		}
 		if err != nil {

@@ -21,7 +21,8 @@ type Point struct {
 // Keyframe is a selection of the events before a Point, and the facts that the others have left behind.
 type Keyframe struct {
 	Point
-	Carried []Carried `json:"-"` // by position
+	Carried  []Carried `json:"-"` // by position
+	Excerpts []Excerpt `json:"-"`
 
 	Tallies []Tally  `json:"tallies"`
 	Lives   []Life   `json:"lives"`
@@ -33,6 +34,9 @@ type Keyframe struct {
 
 	Faults []faultlist.Tally `json:"faults,omitempty"`
 }
+
+// LostKept is how many of the entries that the newest injected truncation has lost a keyframe carries, at least.
+const LostKept = 2048
 
 // Carried is an original event, with its position in the whole run.
 type Carried struct {

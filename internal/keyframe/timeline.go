@@ -81,6 +81,8 @@ type Window interface {
 	Terms(events int, node string) func(index uint64) (term uint64)
 	// Findings returns what the rules have found since the start of the run.
 	Findings() []Finding
+	// IsLoaded reports whether the timeline has all events around a position: from its FirstEvent on, or in an excerpt.
+	IsLoaded(position int) bool
 	// LacksTree reports whether the keyframe may have left out a part of a machine's tree.
 	LacksTree(root sm.ID) bool
 	// SetHasTree says that it has not.
@@ -95,6 +97,8 @@ type Window interface {
 
 	// Keyframe returns the keyframe after the newest instant. ok is false if only the next event shows whether a command has run.
 	Keyframe() (k Keyframe, ok bool)
+	// Excerpt returns the facts about the time from a position to the newest instant.
+	Excerpt(from int) Excerpt
 	// Begin makes a timeline that has only its kinds continue from a keyframe, which may be zero. It then checks no rules, and
 	// shows the findings as it reaches their events.
 	Begin(k Keyframe, found []Finding) error

@@ -19,7 +19,7 @@ import (
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
 	s := r.session
-	v, whole, err := window.WithWaits(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
+	v, whole, err := window.WithStory(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
 	if err != nil {
 		return err
 	}

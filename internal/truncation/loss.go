@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -40,7 +41,7 @@ func isGone(fate string) bool { return replay.Outcome{Fate: fate}.IsGone() }
 // lossOf returns the requests of some entries of the goal's term. It adds those of other terms that a disk operation has
 // removed. That may be the zero view.
 func (p *Progress) lossOf(v replay.View, entries catalog.Range, removal replay.MachineView) (loss Loss) {
-	if !p.remembersAll(v, removal) {
+	if !p.remembersAll(v, entries, removal) {
 		return Loss{}
 	}
 
@@ -73,10 +74,11 @@ func (p *Progress) lossOf(v replay.View, entries catalog.Range, removal replay.M
 	return loss
 }
 
-// remembersAll reports whether a view has all lost entries. A long run only keeps them for sure while they are in a log.
-func (p *Progress) remembersAll(v replay.View, removal replay.MachineView) bool {
+// remembersAll reports whether a view has all lost entries. If they are many, a long run only keeps them while they are in a log.
+func (p *Progress) remembersAll(v replay.View, entries catalog.Range, removal replay.MachineView) bool {
 	if !removal.Known() {
-		return len(p.Holders) > 0 || p.End >= v.Timeline().FirstEvent()
+		areFew := entries.Last+1-entries.First < keyframe.LostKept
+		return areFew || len(p.Holders) > 0 || p.End >= v.Timeline().FirstEvent()
 	}
 
 	first, last, _ := removal.Range()

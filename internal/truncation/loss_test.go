@@ -11,9 +11,9 @@ import (
 )
 
 func TestResultCountsTheFates(t *testing.T) {
-	for then, hasHolder := range map[string]bool{
-		"step": false, "crash n1": true, "freeze n1": true, "crash n1 ; forge n1 empty": false,
-		"crash n1 ; advance 4s ; snapshot n2 wait ; snapshot n3 wait ; restart n1": false,
+	for _, then := range []string{
+		"step", "crash n1", "freeze n1", "crash n1 ; forge n1 empty",
+		"crash n1 ; advance 4s ; snapshot n2 wait ; snapshot n3 wait ; restart n1",
 	} {
 		t.Run(then, func(t *testing.T) {
 			c := start(t, "TrailingLogs=0")
@@ -31,9 +31,8 @@ func TestResultCountsTheFates(t *testing.T) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 
-			// A long run may forget writes that no log has. Then it must not count the rest.
 			long, _ := new(truncation.Tracker).At(windowtest.Roll(t, c.session.Timeline(), 1000, nil).Newest().View())
-			if got := len(long.Loss.Labels); got != lost && (got > 0 || hasHolder) {
+			if got := len(long.Loss.Labels); got != lost {
 				t.Errorf("a long run counts %d, want %d", got, lost)
 			}
 		})

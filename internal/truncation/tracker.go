@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -32,7 +31,7 @@ type Tracker struct {
 	cut     grammar.Cut // of the plan that is being read
 	actions []int       // the positions of the commands that have changed the cluster since the first injection
 
-	ended Progress // the newest one that cannot change any more. A long run forgets what it was derived from
+	ended Progress // the newest one that cannot change any more
 }
 
 // At returns the progress of the newest truncation up to a moment. ok is false if there is none, or if the part of a long run
@@ -43,7 +42,9 @@ func (t *Tracker) At(v replay.View) (p Progress, ok bool) {
 	case !ok:
 		return p, false
 	case t.hasEnded(in, v):
-		return t.ended, true
+		p = t.ended
+		p.Loaded = v.RunningClients() > 0
+		return p, true
 	}
 
 	p = in.Progress(v)
@@ -99,11 +100,7 @@ func (t *Tracker) ActedSince(event int, v replay.View) bool {
 // follow reads a run up to a moment.
 func (t *Tracker) follow(v replay.View) {
 	if run := v.Timeline(); run != t.run {
-		next := Tracker{run: run}
-		if t.run != nil && window.SameRun(t.run, run) {
-			next.ended = t.ended
-		}
-		*t = next
+		*t = Tracker{run: run}
 	}
 	for all := v.Commands(); t.commands < len(all); t.commands++ {
 		t.read(int(all[t.commands]))

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
@@ -211,49 +210,6 @@ func checkAnswers(t *testing.T, whole *replay.Timeline, size int, r *rand.Rand) 
 	if t.Failed() {
 		t.Log(d.seen)
 	}
-}
-
-// FindOld skips the end of the run and most of a run-up. If a wait needs more of the past, add that to the keyframes.
-func TestOldWritesAreAsInTheWholeRun(t *testing.T) {
-	tier.Slow(t)
-	windowtest.Tiny(t, tiny)
-	const large = "write n1 set a 1 size=100KB x60\nadvance 2s\n"
-	const load = "cluster leader=n1\nrun until leader\nclient rate=100 set=1\nadvance 1s\n"
-	behind := strings.Replace(load, "n1", "n1 TrailingLogs=5", 1) + "crash n3\nadvance 1s\nsnapshot n1\nadvance 100ms\n"
-	for name, whole := range map[string]*replay.Timeline{
-		"many faults":    faultyRun(t),
-		"a follower":     scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\ncrash n2\nadvance 5s"),
-		"large writes":   scenariotest.Lines(t, strings.Replace(load, "n1", "n1 disk-rate=100MB/s", 1)+large+"bandwidth n1 > n2 1Gbit\n"+large),
-		"a snapshot":     scenariotest.Lines(t, behind+"start n3\nadvance 4s"),
-		"a recovery":     scenariotest.Lines(t, behind+"crash all\nrecover n1 peers=n1\nstart n1\nadvance 4s"),
-		"a held disk":    scenariotest.Lines(t, load+"hold append on n3\nadvance 3s"),
-		"a late restart": scenariotest.Lines(t, load+"crash n3\nadvance 2s\nstart n3\nadvance 20ms"),
-	} {
-		reader, _ := open(t, windowtest.Save(t, windowtest.Roll(t, whole, tiny, nil).Newest()))
-		d, v, found := differences{t, map[string]int{}}, whole.View(), 0
-		for n := uint64(1); n <= v.Calls(); n += 1 + v.Calls()/uint64(10+tier.Size(40)) {
-			ref := cond.Ref{Form: cond.Nth, Kind: catalog.Exec.Name(), N: n}
-			if old, ok := reader.Run().FindOld(t.Context(), ref); ok {
-				found++
-				d.compare(fmt.Sprint(ref, " with ", name), ofWrite(v, v, ref), ofWrite(old.End, old.During, ref))
-			}
-		}
-		if found < 5 {
-			t.Errorf("%s: only %d writes are old", name, found)
-		}
-	}
-}
-
-// ofWrite returns what the command tree prints about a write.
-func ofWrite(end, during replay.View, ref cond.Ref) map[string]any {
-	all := ofMachine(end, ref)
-	delete(all, "outcome")
-	tree := inspect.Tree{View: end, During: during, Root: end.Find(ref).ID()}
-	all["printed"] = text(func(w io.Writer) error { return tree.Print(w, grammar.PrintOptions{}) })
-	for i, wait := range latency.TreeWaits(during, during.Find(ref).Machine) {
-		all[fmt.Sprint("wait ", i)] = []any{wait.From, wait.Took, wait.Cause, wait.Text}
-	}
-	return all
 }
 
 // refsIn names some random machines, in each way that a user can.

@@ -31,8 +31,7 @@
 //
 //   - [File.Stream] gives all events, and builds no timeline.
 //   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
-//   - [With] adds old machines to a moment, with their trees.
-//   - [Run.FindOld] gives only the tree of a write, without loading a moment first.
+//   - [With] adds old machines to a moment, with their trees. [WithStory] also adds all that happened in their time.
 //   - [Reader.Scan] gives the whole run part by part. With an index, another processor loads the next part meanwhile.
 //   - [Events] and [Commands] give all events or commands up to a view.
 //   - [Loaded] gives only the events that a view has in memory.

@@ -20,6 +20,19 @@ func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	}
 }
 
+// LoadedFrom is Loaded, but if the position is in the story of an old operation, it first yields the rest of that.
+func LoadedFrom(v replay.View, from int) iter.Seq2[int, sm.Event] {
+	return func(yield func(int, sm.Event) bool) {
+		t := v.Timeline()
+		for i := from; i < min(v.Events(), t.FirstEvent()) && t.Internal().IsLoaded(i); i++ {
+			if !yield(i, t.Event(i)) {
+				return
+			}
+		}
+		Loaded(v, from)(yield)
+	}
+}
+
 // LoadedBackward yields the events of Loaded, the newest first.
 func LoadedBackward(v replay.View) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {

@@ -25,26 +25,24 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 	return with(ctx, v, false, refs)
 }
 
-// WithWaits is With, but a write also comes with the operations that moved while it was open. It may have waited for these.
-func WithWaits(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
+// WithStory is With, but each machine also comes with all that happened in its time. Explanations need that: see story.go.
+func WithStory(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
 	return with(ctx, v, true, refs)
 }
 
-func with(ctx context.Context, v replay.View, waits bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
+func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
 	first := v.Timeline().FirstEvent()
 	mayLack := func(ref cond.Ref) bool { // all that a call causes is younger
 		m := v.Find(ref)
-		return !m.Known() || m.BornEvent() < first || !isCall(m.Kind().Name())
+		return !m.Known() || !isCall(m.Kind().Name()) || v.Machine(firstAttempt(v, m.ID())).BornEvent() < first
 	}
 	if first == 0 || !slices.ContainsFunc(refs, mayLack) {
 		return v, true, nil
 	}
 	p := newPins(ctx, v)
+	p.withStories = withStories
 	for _, ref := range refs { // also those that v has, because the new timeline can begin later
 		id, err := p.find(ref)
-		if err == nil && waits {
-			err = p.addMeanwhile(id)
-		}
 		if err != nil {
 			return v, false, err
 		}
@@ -82,8 +80,9 @@ type pins struct {
 	view    replay.View
 	windows []Summary
 
+	withStories bool
+
 	roots  []sm.ID
-	lines  []uint64 // of raft's log, by the numbers of their events
 	links  map[sm.ID]direction
 	order  []sm.ID        // each time that one was added, or got a direction
 	bare   bool           // only births and moves are needed
@@ -98,20 +97,16 @@ type pins struct {
 	copies    map[sm.ID]holder // the pinned entries
 	removals  map[removed]bool // of the entries whose effects are needed
 	truncated map[sm.ID]onNode // when those entries were truncated
+	contested map[uint64]bool  // the indexes at which those entries have a rival
 }
 
 func newPins(ctx context.Context, v replay.View) *pins {
 	r := RunOf(v.Timeline())
-	return r.pinsIn(ctx, r.now().upTo(v), v)
-}
-
-// pinsIn returns pins that search some windows for the machines that a view lacks.
-func (r *Run) pinsIn(ctx context.Context, windows []Summary, v replay.View) *pins {
 	return &pins{
-		ctx: ctx, run: r, view: v, windows: windows,
+		ctx: ctx, run: r, view: v, windows: r.now().upTo(v),
 		links: map[sm.ID]direction{}, graphs: map[int]*graph{},
 		families: map[content]*family{}, dropped: map[sm.ID]bool{},
-		copies: map[sm.ID]holder{}, removals: map[removed]bool{}, truncated: map[sm.ID]onNode{},
+		copies: map[sm.ID]holder{}, removals: map[removed]bool{}, truncated: map[sm.ID]onNode{}, contested: map[uint64]bool{},
 	}
 }
 
@@ -234,8 +229,11 @@ func (p *pins) addRoot(id sm.ID) {
 // setHasTrees tells the timeline that carries the pins which trees are complete.
 func (p *pins) setHasTrees(v replay.View) {
 	for _, id := range p.roots {
-		if v.Machine(id).Known() {
-			v.Timeline().Internal().SetHasTree(id)
+		for m := v.Machine(firstAttempt(v, id)); m.Known(); m = v.RetriedAs(m.Machine) {
+			v.Timeline().Internal().SetHasTree(m.ID())
+			if entry := v.Outcome(m.Machine).Entry; entry != nil {
+				v.Timeline().Internal().SetHasTree(entry.ID())
+			}
 		}
 	}
 }
@@ -300,6 +298,7 @@ func (p *pins) followIn(window int) error {
 		more = p.addFamilies(g)
 		more = p.addRemovals(g) || more
 	}
+	p.noteRivals(g)
 	for _, id := range g.dropped {
 		if _, pinned := p.links[id]; pinned {
 			p.dropped[id] = true
@@ -341,7 +340,11 @@ func (p *pins) load() (replay.View, error) {
 	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}
-	if err := p.addTo(&k); err != nil {
+	err = p.addTo(&k)
+	if err == nil && p.withStories {
+		err = p.addStories(&k)
+	}
+	if err != nil {
 		return v, err
 	}
 	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.reach()))
@@ -353,10 +356,7 @@ func (p *pins) load() (replay.View, error) {
 
 // addTo makes a keyframe carry the pins.
 func (p *pins) addTo(k *keyframe.Keyframe) error {
-	has := map[sm.ID]bool{}
-	for _, c := range k.Carried {
-		has[c.Machine] = has[c.Machine] || c.Type == sm.Born
-	}
+	has := bornIn(k.Carried)
 	for _, id := range p.order {
 		has[id] = true
 	}
@@ -375,10 +375,6 @@ func (p *pins) addTo(k *keyframe.Keyframe) error {
 
 // needs reports whether an event belongs to a pin. A link needs both of its ends.
 func (p *pins) needs(e *sm.Event, has map[sm.ID]bool) bool {
-	if e.Type == sm.Log {
-		return slices.Contains(p.lines, e.Seq)
-	}
-
 	_, pinned := p.links[e.Machine]
 	if e.Type != sm.Linked {
 		return pinned && (!p.bare || e.Type != sm.Attributed)

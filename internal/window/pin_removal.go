@@ -43,6 +43,23 @@ func (p *pins) addRemovals(g *graph) (more bool) {
 	return more
 }
 
+// noteRivals finds the indexes at which a window has another entry than the trees. A power cut or a snapshot can take an entry
+// without a removal, and a node that stays away never removes it.
+func (p *pins) noteRivals(g *graph) {
+	terms := map[uint64]uint64{}
+	for c, f := range p.families {
+		if c.snapshotOn == "" && f.effectsFrom != 0 {
+			terms[c.Index] = c.Term
+		}
+	}
+
+	for _, h := range g.holders {
+		if term, isInTree := terms[h.Index]; isInTree && h.snapshotOn == "" && h.Term != term {
+			p.contested[h.Index] = true
+		}
+	}
+}
+
 // addCompactions pins the compactions that have truncated an entry in a monotonic store. No link leads to them.
 func (p *pins) addCompactions() error {
 	for r := range p.removals {
@@ -63,7 +80,7 @@ func (p *pins) explainRemovals() error {
 	// A tree that has only caused a truncation needs no rivals for what that has removed, which can be thousands of entries.
 	oldest := slices.Min(p.roots)
 	maps.DeleteFunc(p.removals, func(r removed, _ bool) bool { return r.entry < oldest && p.links[r.by]&effects != 0 })
-	if len(p.removals) == 0 {
+	if len(p.lostIndexes()) == 0 && len(p.removals) == 0 {
 		return nil
 	}
 
@@ -100,9 +117,9 @@ func (p *pins) addRivals() error {
 	return nil
 }
 
-// lostIndexes returns the indexes of the removed entries, in ascending order.
+// lostIndexes returns the indexes of the entries that were removed or have a rival, in ascending order.
 func (p *pins) lostIndexes() []uint64 {
-	lost := map[uint64]bool{}
+	lost := maps.Clone(p.contested)
 	for r := range p.removals {
 		if h, ok := p.copies[r.entry]; ok {
 			lost[h.Index] = true

@@ -40,6 +40,7 @@ type state struct {
 	digests  []sm.Digest // after each digestEvery events, as far as they are known
 	heritage *heritage   // may be nil
 	cluster  *grammar.Cluster
+	story    *story // the last one that was read, or nil
 }
 
 // eventFile has the events of the windows on disk.

@@ -96,7 +96,7 @@ func TestLongRunGivesTheSameReasons(t *testing.T) {
 	compare := func(t *testing.T, whole replay.View, writes []*replay.Machine) {
 		newest := windowtest.Roll(t, whole.Timeline(), 300, nil).Newest().View().Later(whole.Now())
 		for _, write := range writes {
-			loaded, _, err := window.WithWaits(t.Context(), newest, write.Ref())
+			loaded, _, err := window.WithStory(t.Context(), newest, write.Ref())
 			if err != nil {
 				t.Fatal(err)
 			}

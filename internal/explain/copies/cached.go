@@ -63,7 +63,7 @@ func (t *Table) cacheWords(c Cell) []string {
 	case c.Detail == Again:
 		return []string{"stored again " + when(), "again " + when()}
 	case c.Detail == Synced && c.At == 0:
-		return []string{"synced"}
+		return []string{"synced ?"} // a long run has not loaded that time
 	case c.Detail == Synced:
 		return []string{"synced " + when()}
 	}

@@ -43,7 +43,7 @@ func TestCopyWithoutASync(t *testing.T) {
 	} {
 		whole := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; run until logs equal and idle\n"+c.commands+"advance 900ms").View()
 		write := whole.Exec(1)
-		loaded, _, err := window.WithWaits(t.Context(), windowtest.Roll(t, whole.Timeline(), 100, nil).Newest().View(), write.Ref())
+		loaded, _, err := window.WithStory(t.Context(), windowtest.Roll(t, whole.Timeline(), 100, nil).Newest().View(), write.Ref())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,8 +51,7 @@ func TestCopyWithoutASync(t *testing.T) {
 		for kind, v := range map[string]replay.View{"short": whole, "long": loaded} {
 			table := tableOf(v, v.Machine(write.ID()).Machine)
 			got := table.text("n2")
-			lacksTime := kind == "long" && strings.Contains(c.commands, "snapshot n2") && strings.HasPrefix(got, "✓ synced |")
-			if !regexp.MustCompile(c.row).MatchString(got) && !lacksTime {
+			if !regexp.MustCompile(c.row).MatchString(got) {
 				t.Errorf("%s in a %s run, the row is %q, want %s", c.commands, kind, got, c.row)
 			}
 

@@ -54,6 +54,6 @@ func Uncovered(v replay.View, compaction replay.MachineView) (lost catalog.Range
 		return lost, covered > 0
 	}
 
-	isLoaded := compaction.BornEvent() >= v.Timeline().FirstEvent() // of earlier times, a long run may lack the newest snapshot
+	isLoaded := v.Timeline().Internal().IsLoaded(compaction.BornEvent()) // of earlier times, a long run may lack the newest snapshot
 	return catalog.Range{First: max(first, covered+1), Last: last}, covered > 0 && isLoaded
 }

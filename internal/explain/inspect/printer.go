@@ -142,7 +142,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 	if !root.Known() {
 		return fmt.Errorf("there is no %s", of)
 	}
-	return Tree{View: p.View, During: p.View, Root: root.ID()}.Print(w, opt)
+	return Tree{View: p.View, Root: root.ID()}.Print(w, opt)
 }
 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {

@@ -1,7 +1,6 @@
 package inspect
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -18,20 +17,18 @@ import (
 
 // Tree prints a machine's tree with the headline and the words of the cockpit.
 type Tree struct {
-	View   replay.View // has the tree
-	During replay.View // has what happened while the root ran. It only differs from View in a long run
-	Root   sm.ID
-	Entry  sm.ID // if set, Root is the install that has brought this entry to a node without a copy
-	Up     bool  // causes instead of effects
+	View  replay.View // in a long run, it needs the story of the root: see window.WithStory
+	Root  sm.ID
+	Entry sm.ID // if set, Root is the install that has brought this entry to a node without a copy
+	Up    bool  // causes instead of effects
 }
 
 // Print returns w's error.
 func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
-	running := t.During.Machine(t.Root)
 	tree := t.grow(replay.Options{
 		Depth: opt.Depth, Kinds: opt.Kinds, All: opt.All,
 		Story: !opt.JSON, // programs rely on the rows of JSON
-		Waits: latency.TreeWaits(t.During, running.Machine),
+		Waits: latency.TreeWaits(t.View, t.View.Machine(t.Root).Machine),
 	})
 	tree.SetWords(t.words)
 	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
@@ -53,12 +50,9 @@ func (t Tree) grow(opt replay.Options) *replay.Tree {
 	return t.View.Tree(root, opt)
 }
 
-// words returns what the cockpit calls a machine of either view.
+// words returns what the cockpit calls a machine.
 func (t Tree) words(m *replay.Machine) (what, detail string) {
 	v := t.View
-	if v.Machine(m.ID()).Machine != m {
-		v = t.During
-	}
 	label := narrate.LabelOf(v, m)
 	if v.Timeline().Derived() { // the cockpit shows the lines of the logs instead of a tree, so its label does not name them
 		return label.What, m.Subject()
@@ -71,17 +65,13 @@ func (t Tree) words(m *replay.Machine) (what, detail string) {
 
 // headline returns the text above the rows.
 func (t Tree) headline() string {
-	v := t.During
-	if resultOf(t.View, t.Root) != resultOf(t.During, t.Root) {
-		v = t.View
-	}
+	v := t.View
 	root := v.Machine(t.Root)
 	h, why := narrate.Describe(v, root.Machine, nil)
-	h = narrate.WithAftermath(v, t.View, h, root)
-	if running := t.During.Machine(t.Root); facts.UsesDisk(running) {
+	if facts.UsesDisk(root) {
 		var disk latency.DiskOperation
-		disk.Read(t.During, running)
-		h = narrate.WithWaiters(t.During, h, running, &disk)
+		disk.Read(v, root)
+		h = narrate.WithWaiters(v, h, root, &disk)
 	}
 	text := strings.TrimSpace(h.Text + " " + h.More)
 	if entry := t.View.Machine(t.Entry); entry.Known() {
@@ -95,20 +85,4 @@ func (t Tree) headline() string {
 
 	reason := blame.Explain(v, root, nil)
 	return text + narrate.Around("\n", narrate.ReasonOf(v, &reason).Plain, "")
-}
-
-// result has the facts about a machine that can change long after it has run.
-type result struct {
-	state   sm.State
-	fate    string
-	broken  bool
-	answers int // how many different ones the FSMs have given, if there are several
-}
-
-func resultOf(v replay.View, id sm.ID) result {
-	m := v.Machine(id)
-	entry := cmp.Or(v.Outcome(m.Machine).Entry, m.Machine)
-	_, broken := v.BrokenBy(m.Machine)
-	_, entryBroken := v.BrokenBy(entry)
-	return result{m.State(), v.Fate(entry), broken || entryBroken, len(facts.DifferentAnswers(v, entry))}
 }

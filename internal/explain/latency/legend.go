@@ -51,7 +51,7 @@ func (s Stretch) Rule() int {
 
 // AddHits adds the rules that have hit an operation in the events of a view from a position on.
 func (l *Legend) AddHits(v replay.View, from int) {
-	for _, e := range window.Loaded(v, from) {
+	for _, e := range window.LoadedFrom(v, from) {
 		if e.Type != sm.Attributed || e.Key != catalog.AttrFault {
 			continue
 		}

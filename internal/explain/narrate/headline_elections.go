@@ -49,20 +49,6 @@ func aftermath(v replay.View, election replay.MachineView) string {
 	return ""
 }
 
-// WithAftermath brings the headline of a finished election from the view then up to the view now. In a long run, only the first
-// has the details of the election, and only the second has the present. Other headlines stay as they are.
-func WithAftermath(then, now replay.View, h Headline, m replay.MachineView) Headline {
-	if !facts.Is(m, catalog.Election) || m.Open() {
-		return h
-	}
-
-	present := aftermath(now, now.Machine(m.ID()))
-	if _, isBroken := brokenBy(then, m); !isBroken && present != aftermath(then, m) {
-		h.More = human.Clean(cmp.Or(present, attemptFinding(then, m).More))
-	}
-	return h
-}
-
 func attemptFinding(v replay.View, m replay.MachineView) finding {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -30,9 +29,7 @@ type Source struct {
 	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
 	Notes    notes.List
 
-	// A long run needs these too.
-	Survey *Survey
-	Near   replay.View // see Near
+	Survey *Survey // a long run needs it
 }
 
 // Page returns the outcome of a run, and a page about one machine: what became of it and why, what kind of run it is from, where the time went,
@@ -42,30 +39,27 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 		src.Survey = new(Survey)
 		src.Survey.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	}
-	near := cmp.Or(src.Near, v)
 	isTakenBack := wasTakenBack(v, m)
-	m = near.Machine(m.ID()).Machine
 	var b strings.Builder
 	run := &src.Survey.run
 	writeOutcome(&b, &run.Outcome)
 
-	h, why := narrate.Describe(near, m, nil)
-	h = narrate.WithAftermath(near, v, h, near.Of(m))
+	h, why := narrate.Describe(v, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+why)+answer(near, m))
-	if _, first, _ := subjects(near, m); first < near.Timeline().FirstEvent() {
+	paragraph(&b, prose(h.More+" "+why)+answer(v, m))
+	if _, first, last := subjects(v, m); !isLoaded(v, first, last) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
 	brokenRules(&b, run, src.Versions[source.RaftModule])
-	src.Survey.meanwhile(&b, near, m, isTakenBack)
+	src.Survey.meanwhile(&b, v, m, isTakenBack)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	if !isTakenBack { // its latency has nothing to do with that
-		times(&b, near, m)
+		times(&b, v, m)
 	}
-	happened(&b, near, m)
-	for _, rule := range legendOf(v, near, m, run) {
+	happened(&b, v, m)
+	for _, rule := range legendOf(v, m, run) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
 	listNotes(&b, v, src.Notes)
@@ -232,10 +226,10 @@ func waits(b *strings.Builder, path []latency.Stretch) {
 }
 
 // legendOf names the fault rules behind the story of a machine, and behind what is wrong at the end.
-func legendOf(end, near replay.View, m *replay.Machine, run *health.Survey) []string {
-	legend := run.Findings.Rules(end)
-	_, first, last := subjects(near, m)
-	legend.AddHits(near.Timeline().At(last), first)
-	legend.AddPath(latency.CallPath(near, m))
-	return legend.Lines(end)
+func legendOf(v replay.View, m *replay.Machine, run *health.Survey) []string {
+	legend := run.Findings.Rules(v)
+	_, first, last := subjects(v, m)
+	legend.AddHits(v.Timeline().At(last), first)
+	legend.AddPath(latency.CallPath(v, m))
+	return legend.Lines(v)
 }

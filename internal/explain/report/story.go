@@ -1,7 +1,6 @@
 package report
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +64,7 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	t, clock := v.Timeline(), clockOf(v, m)
 	about, first, last := subjects(v, m)
-	if last-first > eventsMax || first < t.FirstEvent() {
+	if last-first > eventsMax || !isLoaded(v, first, last) {
 		return s
 	}
 	for i := first; i < last; i++ {
@@ -92,45 +90,10 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	return s
 }
 
-// nearAfter is how many events Near loads for what follows a story at once.
-const nearAfter = 1 << 16
-
-// Near returns a view up to v that has all that happened during the story of a machine. That is v, unless the run is long.
-// v must have the machine's tree. Near also returns v if the story is too long, and fails like window.LoadBetween.
-func Near(ctx context.Context, v replay.View, m *replay.Machine) (replay.View, error) {
-	if window.Has(v, 0) {
-		return v, nil
-	}
-	_, first, last := subjects(v, m)
-	return loadStory(ctx, v, first, last)
-}
-
-// WithTree returns near, the result of Near, if it has every row of a machine's tree in v. Otherwise it returns a view that does.
-// A restart or a snapshot can add a row long after the story.
-func WithTree(ctx context.Context, v, near replay.View, m *replay.Machine) (replay.View, error) {
-	if window.Has(v, 0) {
-		return near, nil
-	}
-	walk := replay.TreeWalk{Place: func(int, replay.MachineView, int) replay.Placement { return replay.PlaceRow }}
-	walk.Walk(v.Of(m))
-
-	_, first, last := subjects(v, m)
-	for _, row := range walk.Rows {
-		first = min(first, row.BornEvent())
-		last = max(last, row.BornEvent()+1)
-	}
-	if first >= near.Timeline().FirstEvent() && last <= near.Events() {
-		return near, nil
-	}
-	return loadStory(ctx, v, first, last)
-}
-
-// loadStory returns a view with all events of a range, or v if these are too many.
-func loadStory(ctx context.Context, v replay.View, first, last int) (replay.View, error) {
-	if last-first > window.StoryMax {
-		return v, nil
-	}
-	return window.LoadBetween(ctx, v, first, last+nearAfter)
+// isLoaded reports whether a view has all events of a story. Its limit in a long run only cuts off the end.
+func isLoaded(v replay.View, first, last int) bool {
+	t := v.Timeline()
+	return t.Internal().IsLoaded(first) && t.Internal().IsLoaded(max(first, min(last, t.FirstEvent())-1))
 }
 
 // subject is a machine that a story is about, with its entry if it has one.

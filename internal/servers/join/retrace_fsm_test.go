@@ -186,8 +186,7 @@ func TestFirstDifferentAnswer(t *testing.T) {
 	var text strings.Builder
 	v := run.View()
 	v.LogsText(&text, 1000)
-	beforeReplay := run.At(run.Events() / 2)
-	inspect.Tree{View: v, During: beforeReplay, Root: v.Exec(3).ID()}.Print(&text, grammar.PrintOptions{})
+	inspect.Tree{View: v, Root: v.Exec(3).ID()}.Print(&text, grammar.PrintOptions{})
 	for _, want := range []string{`2/12 "add secret" 12 12, then "secret"`, `but "secret" on b`, `(returned 12)`, `(returned "secret")`} {
 		if !strings.Contains(strings.Join(strings.Fields(text.String()), " "), want) {
 			t.Errorf("%s is missing in\n%s", want, &text)

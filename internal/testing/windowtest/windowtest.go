@@ -37,6 +37,9 @@ func Tiny(t testing.TB, events int) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 }
 
+// Whole is Tiny for windows that no run fills.
+func Whole(t testing.TB) { Tiny(t, 1<<28) }
+
 // Roll returns a whole run as a long one. retired may be nil.
 func Roll(t testing.TB, whole *replay.Timeline, size int, retired func(window.Part) error) *window.Run {
 	t.Helper()

@@ -1,0 +1,244 @@
+package window
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A tree says what an operation has caused, but not why it took its course. That can be anything: another write on the disk, a
+// follower's backoff, an election, a line of raft's log. No link leads to these, so no list of them would be complete.
+//
+// Instead, an old operation comes with its story: all events of its time, and the keyframe before them. Say that a write began at
+// 3 s, that it was lost at 5 s, and that the user looks at it after an hour:
+//
+//	         3 s        5 s                                      59 min             60 min
+//	. . . . . |- story -| . . its tree, and the ends of the story's machines . . |- loaded -|
+//	       keyframe                                                           keyframe
+
+// Limits of a story, in events. What lies beyond them is not loaded, and explanations say so.
+const (
+	storyLead  = 1 << 11 // before the operation, for the writes that stand next to it
+	storyMax   = 1 << 19 // until it is decided
+	storyTrail = 1 << 17 // after that, for late copies
+)
+
+// story is an excerpt, with what the keyframe must carry for it.
+type story struct {
+	keyframe.Excerpt
+	start keyframe.Keyframe
+	end   keyframe.Point
+	asked [2]int // the arguments of readStory
+}
+
+// addStories makes a keyframe that has the pins carry the stories of the roots.
+func (p *pins) addStories(k *keyframe.Keyframe) error {
+	s := p.run.now()
+	t, err := begin(s.kinds, *k, s.findings())
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrStale, err)
+	}
+
+	v := t.View()
+	for _, id := range slices.Compact(p.roots) {
+		root := v.Machine(id)
+		if !root.Known() { // its story can still begin before the keyframe
+			root = p.view.Machine(id)
+		}
+		if !root.Known() || isLongLived(root) {
+			continue
+		}
+
+		from, to := p.spanOf(v, root)
+		if from >= k.Events {
+			continue
+		}
+		found, err := p.readStory(max(0, from-storyLead), to)
+		if err == nil {
+			err = p.addStory(k, found)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isLongLived reports whether a machine has events for as long as a node runs or leads.
+func isLongLived(m replay.MachineView) bool {
+	return m.Kind().Model() == catalog.Node || m.Kind().Model() == catalog.Replication
+}
+
+// firstAttempt returns the oldest attempt of a call. For other machines, it returns the same one.
+func firstAttempt(v replay.View, id sm.ID) sm.ID {
+	for m := v.Machine(id); m.Known(); m = v.RetryOf(m.Machine) {
+		id = m.ID()
+	}
+	return id
+}
+
+// spanOf returns the positions of a root's story, up to a view with its tree.
+func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
+	if root.BornEvent() >= v.Events() {
+		from = min(p.view.Machine(firstAttempt(p.view, root.ID())).BornEvent(), oldestRemoved(p.view, root))
+		return from, min(from+storyMax, v.Events())
+	}
+
+	first := v.Machine(firstAttempt(v, root.ID()))
+	from = first.BornEvent()
+	decided := from
+	for attempt := first; attempt.Known(); attempt = v.RetriedAs(attempt.Machine) {
+		decided = max(decided, decisionOf(v, attempt))
+	}
+	decided = min(decided, from+storyMax)
+	if removed := oldestRemoved(v, root); decided-removed <= storyMax {
+		from = min(from, removed)
+	}
+	limit := min(decided+storyTrail, v.Events())
+
+	to = decided
+	then := v.Timeline().At(limit)
+	for id := range p.links {
+		if m := then.Machine(id); m.Known() && !isLongLived(m) {
+			synced := v.Timeline().Internal().Caching(limit, id).Event // a cached copy has no event for that
+			to = max(to, afterLastEvent(m), synced)
+		}
+	}
+	return from, min(to+storyLead, limit)
+}
+
+// oldestRemoved returns where the story of a truncation begins: at the birth of the first entry that it removes. For other
+// machines, that is their own birth.
+func oldestRemoved(v replay.View, m replay.MachineView) int {
+	oldest := m.BornEvent()
+	if m.Kind().Model() != catalog.Truncate {
+		return oldest
+	}
+
+	for l := range m.EffectsBack {
+		if l.Role != catalog.Removes {
+			continue
+		}
+		term, index, _ := l.Machine.Position()
+		for c := v.Of(l.Machine); c.Known(); c = v.Timeline().At(c.BornEvent()).Entry("", term, index) {
+			oldest = min(oldest, c.BornEvent())
+		}
+	}
+	return oldest
+}
+
+// decisionOf returns the number of events after which a machine had ended, and its entry had its fate. That may be all of them.
+func decisionOf(v replay.View, m replay.MachineView) int {
+	o := v.Outcome(m.Machine)
+	if m.Kind().Model() == catalog.Entry { // it has events for as long as it is in the log
+		o = replay.Outcome{Entry: m.Machine, Fate: v.Fate(m.Machine)}
+	}
+	event, isDecided := v.Decided(o)
+
+	awaitsFate := o.Entry != nil && o.Fate != replay.FateNeverStored && !isDecided
+	awaitsRetry := m.Number(catalog.AttrRetry) > 0 && !v.RetriedAs(m.Machine).Known()
+	switch {
+	case m.Open(), awaitsFate, awaitsRetry:
+		return v.Events()
+	case o.Entry == m.Machine:
+		return event + 1
+	}
+	return max(event+1, afterLastEvent(m))
+}
+
+func afterLastEvent(m replay.MachineView) int {
+	events := m.Events()
+	return int(events[len(events)-1]) + 1
+}
+
+// readStory returns the story from about one position to another. The run remembers the last one, because each step of a
+// cluster needs it again.
+func (p *pins) readStory(from, to int) (*story, error) {
+	s := p.run.now()
+	if s.story != nil && s.story.asked == [2]int{from, to} {
+		return s.story, nil
+	}
+
+	k, err := s.keyframeBefore(s.windowAt(from))
+	if err != nil {
+		return nil, err
+	}
+	t, err := p.run.loadFrom(p.ctx, k, from, from)
+	if err != nil {
+		return nil, err
+	}
+	if isBeforeRoot := 0 < from && t.Events() <= from+storyLead; isBeforeRoot { // one instant can be longer than the lead
+		if nearer, ok := t.Internal().Keyframe(); ok {
+			k = nearer
+		}
+	}
+
+	err = p.run.extend(p.ctx, t, to)
+	if err != nil {
+		return nil, err
+	}
+	found := &story{Excerpt: t.Internal().Excerpt(k.Events), start: k, end: t.Internal().Point(t.Events()), asked: [2]int{from, to}}
+	p.run.change(func(s *state) { s.story = found })
+	return found, nil
+}
+
+// addStory makes a keyframe carry a story. A machine that only the story has also needs its later events, or it would never end.
+func (p *pins) addStory(k *keyframe.Keyframe, s *story) error {
+	hasEnd := bornIn(k.Carried)
+	inStory := bornIn(s.start.Carried)
+	for id := s.start.Machine + 1; id <= s.end.Machine; id++ {
+		inStory[id] = true
+	}
+
+	var unended []sm.ID
+	for id := range inStory {
+		if !hasEnd[id] {
+			unended = append(unended, id)
+		}
+	}
+
+	isKnown := func(id sm.ID) bool { return id == 0 || inStory[id] || hasEnd[id] }
+	isWanted := func(e *sm.Event) bool {
+		if e.Seq <= s.start.Seq {
+			return false
+		}
+		if e.Seq <= s.end.Seq {
+			return isKnown(e.Machine) && isKnown(e.Other)
+		}
+		return inStory[e.Machine] && !hasEnd[e.Machine] && isKnown(e.Other)
+	}
+
+	p.run.noteGrowth(s.To-s.From, true) // the timeline of readStory is garbage
+	k.Carried = slices.Grow(k.Carried, len(s.start.Carried)+s.To-s.From+len(unended))
+	k.Carried = append(k.Carried, s.start.Carried...)
+	for n := range p.windows {
+		w := &p.windows[n]
+		isBetween := s.From < w.To.Events && w.To.Events <= k.Events
+		if !isBetween || w.From.Events >= s.To && !slices.ContainsFunc(unended, w.IsAbout) {
+			continue
+		}
+		if err := p.carried(n, isWanted, func(c keyframe.Carried) { k.Carried = append(k.Carried, c) }); err != nil {
+			return err
+		}
+	}
+
+	k.Carried = inOrder(k.Carried)
+	k.Refused = append(k.Refused, s.Refused...)
+	k.Excerpts = append(k.Excerpts, s.Excerpt)
+	return nil
+}
+
+// bornIn returns the machines that some carried events have.
+func bornIn(events []keyframe.Carried) map[sm.ID]bool {
+	born := map[sm.ID]bool{}
+	for i := range events {
+		if events[i].Type == sm.Born {
+			born[events[i].Machine] = true
+		}
+	}
+	return born
+}

@@ -1,0 +1,92 @@
+package replay
+
+import (
+	"slices"
+
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/keyframe"
+)
+
+func (t asWindow) Excerpt(from int) keyframe.Excerpt {
+	v := t.At(t.Events())
+	x := keyframe.Excerpt{From: from, To: v.Events()}
+	for _, at := range v.Commands() {
+		if recorded.At(t.Timeline, int(at)).Refused {
+			x.Refused = append(x.Refused, int(at))
+		}
+	}
+
+	for _, n := range t.roster.Load().nodes {
+		for _, life := range stepsFrom(&n.lives, from) {
+			l := life.value
+			steps := keyframe.Life{
+				Node:      n.name,
+				Indexes:   allStepsFrom(l.indexSteps(), from, itself),
+				Positions: allStepsFrom(l.positionSteps(), from, itself),
+				Members:   allStepsFrom(l.memberSteps(), from, (*Members).String),
+			}
+			x.Lives = append(x.Lives, keyframe.LifeThen{Life: steps, Events: max(from, int(life.event)+1)})
+		}
+	}
+	return x
+}
+
+// stepsFrom returns the step that holds at a position, and the later ones.
+func stepsFrom[T any](steps *list[step[T]], position int) []step[T] {
+	all := items(steps)
+	for len(all) > 1 && int(all[1].event) < position {
+		all = all[1:]
+	}
+	return all
+}
+
+func allStepsFrom[T, S any](lists map[string]*list[step[T]], position int, stored func(T) S) map[string][]keyframe.Step[S] {
+	all := map[string][]keyframe.Step[S]{}
+	for name, steps := range lists {
+		for _, s := range stepsFrom(steps, position) {
+			all[name] = append(all[name], keyframe.Step[S]{Event: int(s.event), Value: stored(s.value)})
+		}
+	}
+	return all
+}
+
+// restoreExcerpt comes after the facts of the keyframe, which only has a few steps of the past.
+func (t *Timeline) restoreExcerpt(x keyframe.Excerpt) {
+	for _, f := range x.Lives {
+		l := View{t: t, n: uint32(f.Events)}.life(f.Node)
+		if l.life == nil {
+			continue
+		}
+		spliceSteps(l.indexSteps(), f.Indexes, x.To, itself)
+		spliceSteps(l.positionSteps(), f.Positions, x.To, itself)
+		spliceSteps(l.memberSteps(), f.Members, x.To, parseMembers)
+	}
+	t.origin.excerpts = append(t.origin.excerpts, keyframe.Excerpt{From: x.From, To: x.To})
+}
+
+// spliceSteps replaces the steps of some lists with the result of allStepsFrom, up to a position.
+func spliceSteps[T, S any](lists map[string]*list[step[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
+	for name, steps := range lists {
+		old := items(steps)
+		exact := all[name]
+		*steps = list[step[T]]{}
+
+		for _, s := range old {
+			if len(exact) > 0 && int(s.event) < exact[0].Event {
+				set(steps, s.event, s.value)
+			}
+		}
+		for _, s := range exact {
+			set(steps, uint32(s.Event), value(s.Value))
+		}
+		for _, s := range old {
+			if int(s.event) >= end {
+				set(steps, s.event, s.value)
+			}
+		}
+	}
+}
+
+func (t asWindow) IsLoaded(position int) bool {
+	return position >= t.FirstEvent() || slices.ContainsFunc(t.origin.excerpts, func(x keyframe.Excerpt) bool { return x.Has(position) })
+}
