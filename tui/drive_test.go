@@ -2,23 +2,14 @@ package tui
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine"
-	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
-
-func TestMain(m *testing.M) {
-	engine.MaybeDebuggee()
-	tier.RelaxGC()
-	os.Exit(m.Run())
-}
 
 // cockpit is the driver. It drives a model like Bubble Tea, but on one goroutine and with a fake clock. Tests press keys,
 // type lines and read screens. Only the driver's files know how the model and its sources are built:

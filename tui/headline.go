@@ -170,11 +170,11 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 	return true
 }
 
-// stuckBehindSubject returns the worst thing that is stuck at the end of the run, or else a large snapshot, if the tree shows
+// stuckBehindSubject returns the worst thing that is stuck at this moment, or else a large snapshot, if the tree shows
 // a call that has ended. The headline of that call would look like an all-clear.
 func (d *display) stuckBehindSubject() string {
 	v, known := d.scene.View, &d.frame.stuck
-	if d.view != viewTree || d.page().has(sumsUp) || v.Events() < d.scene.End.Events() {
+	if d.view != viewTree || d.page().has(sumsUp) {
 		return ""
 	}
 	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {

@@ -14,7 +14,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -74,13 +73,7 @@ var inPart = regexp.MustCompile(`from [0-9.]+ m?s to [0-9.]+ m?s`)
 func (c *cockpit) sameEverywhere(oldSubject bool) string {
 	rows := strings.Split(c.screen(), "\n")
 	l := c.layout()
-	if oldSubject { // the entries next to its own only show their terms
-		clear(rows[l.cluster.Y:][:l.cluster.H])
-	}
 	if m := c.subject(); oldSubject && m.Known() && m.Kind().Model() == catalog.Node { // it counts the loaded effects
-		return ""
-	}
-	if oldSubject && facts.Is(c.subject(), catalog.Election) { // the voters' logs of that time are not loaded, so it shows the tree
 		return ""
 	}
 	if rows[l.timeline.Y] = ""; c.view() == viewTime {
@@ -315,6 +308,7 @@ func TestLongRunSaysWhatItHasLoaded(t *testing.T) {
 	c := slowCockpit(t).keys(":", "goto 14s", "enter")
 	c.hides("in 30 s")
 	c.shows("slowest in 2 s")
+	c.matches(`ok/s +\d+ +\? ?\?`)
 	c.keys("4").hides("too high")
 	c.keys("2", "g").screen()
 	c.keys("j", "j", "j", "j", "j").shows("t2 no-op", "=c1-1")

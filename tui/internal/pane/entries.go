@@ -124,6 +124,9 @@ func EntryText(e replay.MachineView) string {
 	return grid.Clean(e.Node()) + " " + e.Subject() + " " + grid.Clean(human.Clip(e.Label(), copyMax)) + " " + grid.Clean(e.StateName())
 }
 
+// NotLoaded stands for something that is in another part of a long run.
+const NotLoaded = "?"
+
 // ToldOfEntry returns what the client was told whose write is in an entry. It returns "" if there is no
 // such client. brief says it in a word or two. If the nodes of a test have different answers, it returns those instead.
 func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
@@ -132,6 +135,9 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 	}
 
 	exec := v.Writer(e.Machine)
+	if !exec.Known() && v.Timeline().Internal().LacksTree(e.ID()) {
+		return NotLoaded, NotLoaded
+	}
 	if !exec.Known() {
 		return "", ""
 	}

@@ -41,7 +41,18 @@ func (p *Pane) drawCharts(c grid.Canvas) {
 	all.drawFailures()
 	all.drawInFlight()
 	all.drawLatencies()
+	all.drawUnloaded()
 	all.drawTimes()
+}
+
+// drawUnloaded marks the time that a long run has not loaded. Blank columns would look like an idle cluster.
+func (all *charts) drawUnloaded() {
+	_, base := all.area(okChart)
+	for i, x := range all.series.Points {
+		if x.Unknown {
+			all.column(base, i).Text(0, 0, theme.Soft, pane.NotLoaded)
+		}
+	}
 }
 
 // area returns the rows of a part, and the last one of them, which usually has its words.

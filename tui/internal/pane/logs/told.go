@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -57,7 +59,30 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		c.Cut(at, y, end-at, theme.Soft, told)
 		x += width
 	}
+
+	if w-x >= toldLeast && p.hasForgotten(index, all[:]) {
+		c.Text(x, y, theme.Soft, pane.NotLoaded)
+		return true
+	}
 	return anyTold
+}
+
+// hasForgotten reports whether a node has an entry at an index of which a long run has loaded no copy.
+func (p *View) hasForgotten(index uint64, loaded []replay.MachineView) bool {
+	for i := range p.logs.Nodes {
+		term := p.logs.Nodes[i].Forgotten(index)
+		isCopy := func(e replay.MachineView) bool {
+			if !e.Known() {
+				return false
+			}
+			has, _, _ := e.Position()
+			return has == term
+		}
+		if term > 0 && !slices.ContainsFunc(loaded, isCopy) {
+			return true
+		}
+	}
+	return false
 }
 
 // different returns the different entries that the nodes have at an index, or had a moment ago. It

@@ -1,0 +1,137 @@
+package tui
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/tui/internal/pane"
+)
+
+// allowedDifferences has all that may differ between two ways to a moment. Keep it short. The header, the timeline and the
+// footer are not read at all, because their job is to say where you are.
+var allowedDifferences = []struct {
+	reason  string
+	topic   string
+	applies func(way) bool
+	remove  func(got, want string) (_, _ string)
+}{
+	{"the title of the menu says whether acting starts a branch", "menu", anyWay, without(`^.*\n`, "")},
+	{"the past knows what has come next, and the present can only predict it", "words", wayNamed("past"), without(`(● now.*)(?s:.*)`, "$1")},
+	{"the answers to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
+	{"the live view only sums up the loaded time, and says so", "live view", isInWindows, withoutShorterSums},
+	{"so do its figures of the disks, if less than 2.5 s are loaded", "live nodes", isInWindows, without(`\S+ +\d+ %( +[\d.]+)? *`, "")},
+}
+
+// showAfresh shows a view, and evens out two more differences. Both keep the screen still while the user moves:
+//
+//   - The cluster has a blank row for each node that joins later, which the present cannot know.
+//   - View 2 scrolls as little as it can, and takes its widths from the frame before.
+func (c *cockpit) showAfresh(view string, write uint64) {
+	c.keys(view)
+	height := wayHeight
+	if c.view().hasCluster() {
+		height += len(c.scene().End.Roster()) - len(c.at().Roster())
+	}
+	c.tell(tea.WindowSizeMsg{Width: wayWidth, Height: height})
+
+	if c.view() == viewLogs {
+		c.frame()
+		c.keys("G").frame()
+		c.keys("g").frame()
+		c.command(fmt.Sprint("select exec@", write))
+		c.frame()
+		c.scene().Touch()
+		c.tell(resumeMsg(nothing))
+	}
+	c.frame()
+}
+
+// withoutAllowed removes these differences from the answers of a way and of its peer.
+func withoutAllowed(w way, topic, got, want string) (_, _ string) {
+	for _, allowed := range allowedDifferences {
+		if allowed.topic == topic && allowed.applies(w) {
+			got, want = allowed.remove(got, want)
+		}
+	}
+	return got, want
+}
+
+func anyWay(way) bool        { return true }
+func isInWindows(w way) bool { return w.inWindows }
+
+func wayNamed(names ...string) func(way) bool {
+	return func(w way) bool { return slices.Contains(names, w.name) }
+}
+
+func without(pattern, rest string) func(got, want string) (_, _ string) {
+	r := regexp.MustCompile(pattern)
+	return func(got, want string) (_, _ string) {
+		return r.ReplaceAllString(got, rest), r.ReplaceAllString(want, rest)
+	}
+}
+
+// withoutUnloadedAnswers cuts the column of answers from the rows in which it has a question mark.
+func withoutUnloadedAnswers(got, want string) (_, _ string) {
+	gotRows := strings.Split(got, "\n")
+	wantRows := strings.Split(want, "\n")
+	title, _, hasAnswers := strings.Cut(gotRows[0], "clients were told")
+	if !hasAnswers || len(gotRows) != len(wantRows) {
+		return got, want
+	}
+
+	cut := func(row string) string {
+		cells := []rune(row)
+		return strings.TrimRight(string(cells[:min(len(cells), len([]rune(title)))]), " ")
+	}
+	for y, row := range gotRows {
+		if y == 0 || slices.Contains(strings.Fields(row[len(cut(row)):]), pane.NotLoaded) {
+			gotRows[y] = cut(row)
+			wantRows[y] = cut(wantRows[y])
+		}
+	}
+	return strings.Join(gotRows, "\n"), strings.Join(wantRows, "\n")
+}
+
+var liveSpan = regexp.MustCompile(`slowest in \S+ m?s`)
+
+func withoutShorterSums(got, want string) (_, _ string) {
+	if liveSpan.FindString(got) != liveSpan.FindString(want) {
+		return "", ""
+	}
+	return got, want
+}
+
+func TestOtherDifferencesAreNotAllowed(t *testing.T) {
+	const logs = "   n1      clients were told\n"
+	past := way{name: "past"}
+	long := way{name: "second-read", inWindows: true}
+	for _, c := range []struct {
+		way              way
+		topic, got, want string
+		isAllowed        bool
+	}{
+		{past, "menu", "Branch\nrule 1", "Inject\nrule 1", true},
+		{past, "menu", "Inject\nrule 1", "Inject\n", false},
+		{past, "words", "● now a\nb", "● now a\nc", true},
+		{past, "words", "● now a\nb", "● now c\nb", false},
+		{long, "words", "● now a\nb", "● now a\nc", false},
+		{long, "view2", logs + "3  t2 x=1  ?", logs + "3  t2 x=1  ok", true},
+		{past, "view2", logs + "3  t2 x=1  ?", logs + "3  t2 x=1  ok", false},
+		{long, "view2", logs + "3  t2 x=1", logs + "3  t2 x=1  ok", false},
+		{long, "view2", logs + "3  t3 x=1  ?", logs + "3  t2 x=1  ok", false},
+		{long, "live view", "16 ok, slowest in 3 s", "17 ok, slowest in 30 s", true},
+		{long, "live view", "16 ok, slowest in 30 s", "17 ok, slowest in 30 s", false},
+		{long, "live nodes", "n1 158 ▁▁ 4 % 1.0", "n1 158 ▁▁ 3 % 1.1", true},
+		{long, "live nodes", "n1 157 ▁▁ 4 % 1.0", "n1 158 ▁▁ 4 % 1.0", false},
+		{long, "copies", "n1 ?", "n1 stored", false},
+	} {
+		if got, want := withoutAllowed(c.way, c.topic, c.got, c.want); (got == want) != c.isAllowed {
+			t.Errorf("%s, %s: %q for %q is allowed: %t", c.way.name, c.topic, c.got, c.want, got == want)
+		}
+	}
+}
