@@ -23,7 +23,8 @@ type Path struct {
 	of pathOf
 }
 
-// pathOf is what a path depends on. That of a write that has ended is the same at every moment.
+// pathOf is what a path depends on. That of a write that has succeeded is the same at every moment. The requests of one that
+// has failed can still arrive, and its path follows the furthest.
 type pathOf struct {
 	write  *replay.Machine
 	events int
@@ -39,7 +40,7 @@ func (s *Scene) Path(m replay.MachineView) *Path {
 	if m.ID() != s.Subject {
 		p = &s.paths[1]
 	}
-	if m.Open() {
+	if m.Open() || m.Failed() {
 		of.events, of.now = s.View.Events(), s.View.Now()
 	}
 	if p.of != of {
