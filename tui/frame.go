@@ -137,7 +137,8 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
 	d.screen().draw(d, c, st, sheet)
-	d.drawLegend(c)
+	taken := d.drawFollowed(c, st.Followed())
+	d.drawLegend(c, d.size.W-taken)
 	d.drawMessage(c, st)
 	if len(d.dialogs) > 0 {
 		d.drawDialogs(c, st, sheet)

@@ -20,7 +20,7 @@ const bugMode = "raftscope bug"
 func init() {
 	timeKeys = keyTable{"time", []key{
 		{keys: "s", short: "step", is: moves | stopsClock, do: stepKey,
-			help: "step to the next change. In the past, only the view moves"},
+			help: "step to the next change, under load that of the open write. In the past, only the view moves"},
 		{keys: "f", short: "finish", is: moves | stopsClock | onSelected | onRequest, do: finishKey,
 			help: "run until what is selected has finished. After X: go straight to the truncation"},
 		{keys: "space", short: "run", is: moves | stopsClock, do: (*Model).goOn,

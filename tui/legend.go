@@ -32,7 +32,7 @@ func (d *display) legend() (legend latency.Legend) {
 }
 
 // drawLegend says on the lowest hairline which commands made the fault rules that the panes mention by number.
-func (d *display) drawLegend(c grid.Canvas) {
+func (d *display) drawLegend(c grid.Canvas, width int) {
 	if len(d.layout.rules) == 0 || len(d.scene.Last.Faults()) == 0 {
 		return
 	}
@@ -42,7 +42,7 @@ func (d *display) drawLegend(c grid.Canvas) {
 		return
 	}
 	const more = ":print rules"
-	room, text := d.size.W-4, strings.Join(rules, "   ")
+	room, text := width-4, strings.Join(rules, "   ")
 	for n := len(rules) - 1; n > 0 && !grid.Fits(text, room); n-- {
 		text = strings.Join(append(rules[:n], more), "   ")
 	}

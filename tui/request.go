@@ -53,6 +53,10 @@ func (m *Model) isGuided() bool {
 
 // heldRequest returns the request on which the screen stays, or the zero view. The subject is that request, or a part of its tree.
 func (m *Model) heldRequest() replay.MachineView {
+	if write := m.cursor().Followed(); write.Known() { // even one of a client in the background
+		return write
+	}
+
 	v := m.scene.View
 	isIncidental := m.current().IsRecording() && m.subjects().chosen != m.scene.Subject // it only is the newest one
 	if m.scene.Subject == 0 || isIncidental || m.isGuided() || v.Timeline().Joined() {

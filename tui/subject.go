@@ -134,10 +134,10 @@ func (u *subjects) follow(s *pane.Scene, logs *story.Story, replayed func() sm.I
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
 	id := sm.ID(0)
-	switch {
+	switch chosen := u.shownChoice(s); {
 	case u.wantsOverview():
-	case s.View.Machine(u.chosen).Known():
-		id = u.chosen
+	case chosen != 0:
+		id = chosen
 	default:
 		id = cmp.Or(replayed(), u.newest(s, logs))
 	}
@@ -215,9 +215,11 @@ func (m *Model) follow() {
 		m.subjects().yieldToNewCall(&m.scene)
 	}
 	guided := m.isGuided()
+	m.scene.Guided = guided
 	m.scene.Loaded = !guided && m.hasLoad()
 	races := m.pace.on && !guided && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
-	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races) {
+	staysOnWrite := m.cursor().Followed().Known() || m.pace.on && m.pace.plays != 0 // R also shows the step that settles it
+	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races, staysOnWrite) {
 		return
 	}
 	defer m.display.placePage()

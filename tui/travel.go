@@ -21,6 +21,7 @@ import (
 func (m *Model) cursor() debugger.Cursor {
 	c := m.dbg.Cursor()
 	c.Subject, c.Selected = m.scene.Subject, m.scene.Selected
+	c.Stepped = m.scene.Stepped()
 	c.Stops = &m.branch().stops
 	return c
 }

@@ -54,13 +54,17 @@ func (w *watch) movePane(to *replay.Timeline) {
 }
 
 // follow decides whether view 1 is the live view, and keeps its figures up to date. If it is, there is no subject. runs means that
-// time passes, and races that it passes too fast for words.
-func (w *watch) follow(d *display, runs, races bool) bool {
+// time passes, and races that it passes too fast for words. With staysOnWrite, the words leave out the load.
+func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 	u, s := d.subjects, d.scene
-	lacksSubject := !u.wantsOverview() && !s.View.Machine(u.chosen).Known()
+	lacksSubject := !u.wantsOverview() && u.shownChoice(s) == 0
 	on := s.Loaded && (u.uncovered() == pageLive || lacksSubject)
-	if hurried := on && d.view == viewTree || s.Loaded && runs || races; hurried != s.Hurried {
+	showsCharts := on && d.view == viewTree
+	isFlooded := s.Loaded && runs && !staysOnWrite
+	hurried := showsCharts || isFlooded || races
+	if hurried != s.Hurried || (hurried && runs) != s.Runs {
 		s.Hurried = hurried
+		s.Runs = hurried && runs
 		s.Touch()
 	}
 	was := s.Traffic

@@ -21,8 +21,10 @@ type Cursor struct {
 	Run    *replay.Timeline // has the end of the run. It only differs from Part if that is long
 
 	Subject, Selected sm.ID
+	Stepped           sm.ID // see stops.Finder.Subject
 
-	Stops *stops.Finder // saves reading all commands again for each step; may be nil
+	Stops       *stops.Finder // saves reading all commands again for each step; may be nil
+	breakpoints *Breakpoints  // may be nil
 
 	Cluster bool // the run is no recording
 	Live    bool // Cluster, and it has not died

@@ -120,7 +120,7 @@ func (d *Debugger) Cursor() Cursor {
 	return Cursor{
 		Views: d.window.views, Moment: b.moment, Part: d.window.part, Run: b.run,
 		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.reading,
-		Follows: d.follow && d.reading && b.IsRecording(),
+		Follows: d.follow && d.reading && b.IsRecording(), breakpoints: &d.breakpoints,
 	}
 }
 

@@ -23,13 +23,47 @@ func (c Cursor) Step() Trip {
 	}}
 }
 
-// Hop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop.
+// Followed returns the write on which the next step stays, or the zero view.
+func (c Cursor) Followed() replay.MachineView { return c.finder().Followed(c.At) }
+
+// Hop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop. A breakpoint ends a
+// hop that would skip its hit.
 func (c Cursor) Hop(dir int) Trip {
-	if dir < 0 {
-		return c.hopBack(momentAt(c.At))
+	var breaks *pass
+	if c.breakpoints != nil && c.breakpoints.Active() {
+		breaks = c.breakpoints.pass()
 	}
 
+	if dir < 0 {
+		return c.hopBack(momentAt(c.At), breaks)
+	}
+	return c.hopForward(breaks)
+}
+
+// hopForward and hopBack take nil if no breakpoint is enabled.
+func (c Cursor) hopForward(breaks *pass) Trip {
 	stop, ok := c.finder().Next(c.At)
+	if breaks == nil || !c.finder().Skims(c.At) {
+		return c.hopTo(stop, ok, breaks)
+	}
+
+	end := c.Part.Events()
+	if ok {
+		end = stop.To
+	}
+	if played := c.play(breaks, Moment{Events: end}); played.Stop != nil {
+		return played
+	}
+
+	t := c.hopTo(stop, ok, breaks)
+	if t.Moves { // it may have ignored some hits
+		return breaks.trip(t.To, nil)
+	}
+	return t
+}
+
+// hopTo takes the result of looking for the next stop in the loaded part.
+func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Trip {
 	hasTimeLeft := c.Live || !c.Cluster && c.At.Now() < c.End.Now()
 	switch {
 	case ok && c.isEnd(stop):
@@ -37,7 +71,7 @@ func (c Cursor) Hop(dir int) Trip {
 	case ok:
 		return TripTo(momentAt(stop.In(c.Part)))
 	case !c.hasEnd():
-		return c.beyond(1, nil, func(c Cursor) Trip { return c.Hop(1) })
+		return c.beyond(1, nil, func(c Cursor) Trip { return c.hopForward(breaks) })
 	case c.At.Events() < c.Part.Events() || hasTimeLeft && !c.Moment.End:
 		return c.Jump(c.Run.Events())
 	}
@@ -45,18 +79,39 @@ func (c Cursor) Hop(dir int) Trip {
 }
 
 // hopBack goes to the last stop before a moment.
-func (c Cursor) hopBack(from Moment) Trip {
+func (c Cursor) hopBack(from Moment, breaks *pass) Trip {
 	v := from.In(c.Part)
-	if stop, ok := c.finder().Previous(v); ok {
+	border := min(window.Own(c.Part), from.Events)
+	stop, ok := c.finder().Previous(v)
+	if hit := c.lastHit(breaks, max(stop.To, border), v); hit != nil {
+		return breaks.trip(c.momentOf(hit), hit)
+	}
+	if ok {
 		return TripTo(momentAt(stop.In(c.Part)))
 	}
 
-	border := min(window.Own(c.Part), from.Events)
 	if border == 0 {
 		return c.Edge(false)
 	}
 	rest := Moment{Events: border, Later: v.Now()}
-	return c.via(LoadBeyond(c.whole(), border, -1), func(c Cursor) Trip { return c.hopBack(rest) })
+	return c.via(LoadBeyond(c.whole(), border, -1), func(c Cursor) Trip { return c.hopBack(rest, breaks) })
+}
+
+// lastHit returns the last hit that steps skip between a position and the time of a view, or nil.
+func (c Cursor) lastHit(breaks *pass, from int, v replay.View) *Stop {
+	if breaks == nil || !c.finder().Skims(c.Part.At(from)) {
+		return nil
+	}
+
+	for i := min(v.Events(), c.Part.AtTime(v.Now()-1).Events()) - 1; i >= from; i-- {
+		if !c.Part.IsSettled(i) {
+			continue
+		}
+		if hit := breaks.checkStep(c.Part, i); hit != nil {
+			return hit
+		}
+	}
+	return nil
 }
 
 // NextStop returns the moment of the next stop, or else that of the last loaded event.
@@ -96,7 +151,8 @@ func (c Cursor) isEnd(stop stops.Stop) bool {
 
 func (c Cursor) finder() *stops.Finder {
 	if c.Stops == nil {
-		return new(stops.Finder)
+		return &stops.Finder{Subject: c.Stepped}
 	}
+	c.Stops.Subject = c.Stepped
 	return c.Stops
 }

@@ -37,12 +37,16 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	}
 }
 
+func finishesExecuting(write replay.MachineView) string {
+	return write.Node() + " finishes executing " + clipLabel(write.Label())
+}
+
 // executing names the newest writes that a node executes. How long that takes is not known.
 func (c *coming) executing() {
 	const back = 8
 	for _, m := range slices.Backward(slices.Collect(c.v.Recent(catalog.Exec, "", back))) {
 		if m.Open() && m.StateName() == catalog.Start {
-			c.say(m.Machine, m.Node(), " finishes executing ", clipLabel(m.Label()))
+			c.say(m.Machine, finishesExecuting(m))
 		}
 	}
 	if m := c.v.Newest(catalog.Read, ""); facts.IsOpen(m) && m.StateName() == catalog.Verifying {

@@ -66,6 +66,11 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 // to one instant. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
 func TellInstant(t *replay.Timeline, from, to int) string {
+	return TellWithout(t, from, to, func(replay.MachineView) bool { return false })
+}
+
+// TellWithout is TellInstant without some operations.
+func TellWithout(t *replay.Timeline, from, to int, omits func(replay.MachineView) bool) string {
 	from, to = max(from, 0), min(to, t.Events())
 	if from >= to {
 		return ""
@@ -74,6 +79,7 @@ func TellInstant(t *replay.Timeline, from, to int) string {
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
+	s.leaveOut(omits)
 	all := passes[:]
 	if t.Traced() {
 		all = tracedPasses

@@ -122,10 +122,12 @@ func (s *scene) describeDispatch(c *change) {
 		begins = "starts writing "
 	}
 	var labels []string
+	var indexes []uint64
 	term := uint64(0)
 	s.cover(catalog.Entry, c.node, catalog.Created, func(e *change) {
-		if t, _, ok := e.m.Position(); ok {
+		if t, index, ok := e.m.Position(); ok {
 			term = t
+			indexes = append(indexes, index)
 		}
 		label := e.m.Label()
 		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
@@ -136,9 +138,14 @@ func (s *scene) describeDispatch(c *change) {
 		}
 	})
 	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
+	first, last, _ := c.m.Range()
+	isPartOfBatch := len(indexes) == 1 && first < last // the scene leaves out the other writes
 	switch leads := s.leads(c.node); {
 	case !leads || len(labels) == 0:
 		s.say(rankDiskBegun, c.node, " ", begins, spanOn(s.after, c.m), s.medium(c).toShort(), due)
+	case isPartOfBatch:
+		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", entryList(indexes), " of term ", itoa(term),
+			" and ", begins, what, s.medium(c).toShort(), due)
 	case len(labels) == 1:
 		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it", s.medium(c).toShort(), due)
 	default:

@@ -10,7 +10,7 @@
 //
 // An instant has up to two: one after what the cluster did by itself, and one after what the user did then. Both come before
 // the next command that lets time pass, which is where the live cluster stood. While a truncation is in progress, an instant
-// only has the first if it matters for that: see [truncation.Injection.StopsAfter].
+// only has the first if it matters for that: see [truncation.Injection.StopsAfter]. The same goes for a write under load: see write.go.
 //
 // A cluster cannot look ahead, so later events never take away a stop at which it has paused. A recording has the same events,
 // and therefore the same stops. The command "step" knows none of this, and passes one visible instant.
@@ -38,10 +38,15 @@ func (s Stop) In(t *replay.Timeline) replay.View { return t.At(s.To).Later(s.At)
 // Finder finds stops among the events that are loaded. It reads each command once, so keep it between calls. The zero value is ready.
 type Finder struct {
 	Truncations truncation.Tracker
+	Subject     sm.ID // under load, steps stay on it if it is a write; may be 0
+
+	tree Tree
 }
 
 // Clone returns a finder for another goroutine.
-func (f *Finder) Clone() *Finder { return &Finder{f.Truncations.Clone()} }
+func (f *Finder) Clone() *Finder {
+	return &Finder{Truncations: f.Truncations.Clone(), Subject: f.Subject}
+}
 
 // Next returns the first stop after a moment.
 func (f *Finder) Next(v replay.View) (_ Stop, ok bool) { return f.NextWithin(v, math.MaxInt) }
@@ -86,6 +91,12 @@ func (f *Finder) IsSkipped(present replay.View) bool {
 	return f.skips(t, reached)
 }
 
+// Skims reports whether the step after a moment may skip something, because it follows a truncation or a write.
+func (f *Finder) Skims(v replay.View) bool {
+	_, truncates := f.Truncations.OnCourse(v)
+	return truncates || followable(v, f.Subject).Known()
+}
+
 // stopsOf returns the stops of an instant, in order.
 func (f *Finder) stopsOf(in instant) (all []Stop) {
 	hasActions := in.actions.From < in.actions.To
@@ -105,10 +116,10 @@ func (f *Finder) stopsOf(in instant) (all []Stop) {
 	return all
 }
 
-// skips reports whether a truncation is in progress that has no use for a stop.
+// skips reports whether a truncation or a followed write is in progress that has no use for a stop.
 func (f *Finder) skips(t *replay.Timeline, s Stop) bool {
-	in, ok := f.Truncations.OnCourse(t.At(s.From))
-	if !ok {
+	in, truncates := f.Truncations.OnCourse(t.At(s.From))
+	if !truncates && f.Subject == 0 {
 		return false
 	}
 
@@ -117,5 +128,8 @@ func (f *Finder) skips(t *replay.Timeline, s Stop) bool {
 	for from > t.FirstEvent() && t.Event(from-1).Type == sm.Log {
 		from--
 	}
-	return !in.StopsAfter(t.At(from), s.In(t))
+	if truncates {
+		return !in.StopsAfter(t.At(from), s.In(t))
+	}
+	return f.skipsForWrite(t.At(from), s.In(t))
 }

@@ -45,6 +45,7 @@ type Scene struct {
 
 	Inspected  bool // the states of the selection stand next to the view
 	Tall       bool // the screen has rows to spare
+	Guided     bool // the pages of a lesson or a scenario choose the subject
 	Truncating bool // the progress of a truncation stands above the view
 
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
@@ -53,6 +54,7 @@ type Scene struct {
 	Lag     sm.Time         // how much older, once a person would notice; else 0. It does not change Version
 	Loaded  bool            // requests keep arriving
 	Hurried bool            // more happens than a person can read
+	Runs    bool            // it is Hurried, and time passes
 
 	Source  *Answer            // nil unless the user looks into raft; it stays until the next one has arrived
 	Culprit *knownbugs.Culprit // around the damage of a bug, else nil
@@ -95,6 +97,14 @@ type Scene struct {
 
 // Machine returns the selected machine at the scene's moment.
 func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected) }
+
+// Stepped returns the subject for a stops.Finder. The pages of a lesson or a scenario keep all their steps.
+func (s *Scene) Stepped() sm.ID {
+	if s.Guided {
+		return 0
+	}
+	return s.Subject
+}
 
 // Matches is what is counted of the matches of a filter.
 type Matches struct {

@@ -35,11 +35,15 @@ func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.Next {
 	}
 
 	later := slices.DeleteFunc(expected, func(next narrate.Next) bool { return next.At <= stop.At && !isHeld(v, next) })
-	return slices.Insert(later[:min(len(later), n-1)], 0, announce(s, stop, w))
+	return slices.Insert(later[:min(len(later), n-1)], 0, p.announce(s, v, stop, w))
 }
 
-// expected returns what comes next, as far as the events up to a moment tell. It leaves out what the steps of a truncation skip.
+// expected returns what comes next, as far as the events up to a moment tell. It leaves out what the steps skip.
 func (p *Pane) expected(v replay.View, n int) []narrate.Next {
+	if write := p.stops.Followed(v); write.Known() {
+		return []narrate.Next{narrate.NextFor(v, write.Machine, p.stops.TreeAt(v).Has)}
+	}
+
 	in, ok := p.stops.Truncations.OnCourse(v)
 	if !ok {
 		return narrate.Coming(v, n)
@@ -55,9 +59,15 @@ func (p *Pane) expected(v replay.View, n int) []narrate.Next {
 }
 
 // announce returns the beginning of what the band will say at a stop.
-func announce(s *pane.Scene, stop stops.Stop, w int) narrate.Next {
+func (p *Pane) announce(s *pane.Scene, v replay.View, stop stops.Stop, w int) narrate.Next {
 	next := narrate.Next{At: stop.At, Text: nothingNew}
-	if lines := tell(s, stop.From, stop.To, nil); len(lines) > 0 {
+	narrator := narrate.TellInstant
+	if write := p.stops.Followed(v); write.Known() {
+		narrator = p.tellOfWrite
+		next.Text = narrate.Waiting(v, write.Machine)
+	}
+
+	if lines := tell(s, stop.From, stop.To, nil, narrator); len(lines) > 0 {
 		next.Text = fit(lines[0].text, w, 1)[0]
 		if s.View.Of(lines[0].machine).Known() {
 			next.Machine = lines[0].machine

@@ -69,7 +69,7 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 	for _, i := range slices.Backward(d.events[max(0, end-instantsBack):end]) {
 		e := t.Event(i)
 		l := line{part: narrate.InstantPart{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
-		switch known := slices.IndexFunc(old, func(o line) bool { return o.part.From == i }); {
+		switch known := slices.IndexFunc(old, func(o line) bool { return o.part.From == i && o.when != nowLabel }); {
 		case known >= 0:
 			l.text = old[known].text
 		case e.Type != sm.Command:
@@ -87,6 +87,23 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 	}
 	slices.Reverse(lines)
 	return lines
+}
+
+// withStep ends up to n lines of a digest with what the last step has done, unless time passes or the digest has told it.
+func withStep(s *pane.Scene, lines []line, n int) []line {
+	now := s.View.Now()
+	isTold := len(lines) > 0 && lines[len(lines)-1].at == now
+	if s.Runs || isTold {
+		return lines
+	}
+
+	step := past(s, 1, nil)
+	if len(step) == 0 || step[0].at < now {
+		return lines
+	}
+	step[0].when = nowLabel
+	step[0].rows = []string{step[0].text}
+	return append(lines[max(0, len(lines)+1-n):], step[0])
 }
 
 // ago has few digits, so that it rarely changes.

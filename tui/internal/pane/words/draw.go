@@ -25,7 +25,9 @@ type shown struct {
 	now      sm.Time
 	w, h     int
 	hurried  bool
-	focused  bool // the present then keeps its last clauses, even if the next step has no row
+	focused  bool        // the present then keeps its last clauses, even if the next step has no row
+	stepped  sm.ID       // see pane.Scene.Stepped
+	paused   replay.View // the moment, if a digest also tells its step
 }
 
 // Draw implements pane.Pane.
@@ -39,7 +41,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	y, cursor := -p.top, 0
 	for i := range p.lines {
 		l, style := &p.lines[i], theme.Soft
-		if p.shown.hurried {
+		if p.shown.hurried && l.when != nowLabel {
 			style = theme.Ink
 			c.Right(whenEnd, y, theme.Soft, l.when)
 		} else if i == p.now {
@@ -88,19 +90,25 @@ func (p *Pane) update(s *pane.Scene, w, h int, focused bool) {
 	if s.Hurried && s.Traffic != nil {
 		v = s.Traffic.View
 	}
-	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried, focused}
+	var paused replay.View
+	if s.Hurried && !s.Runs {
+		paused = s.View
+	}
+	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried, focused, s.Stepped(), paused}
 	if p.shown == from {
 		return
 	}
 	if !s.Hurried && (p.shown.events != from.events || p.shown.now != from.now) {
 		p.cursor = 0
 	}
-	if p.shown.timeline != from.timeline || p.shown.alias != from.alias || p.shown.hurried != from.hurried {
+	if p.shown.timeline != from.timeline || p.shown.alias != from.alias || p.shown.hurried != from.hurried || p.isFiltered {
 		p.lines = nil
 	}
 	p.shown = from
+	p.stops.Subject = from.stepped
+	p.isFiltered = false
 	if s.Hurried {
-		p.lines = p.digest.lines(s, v, h, p.lines)
+		p.lines = withStep(s, p.digest.lines(s, v, h, p.lines), h)
 		p.now = max(0, len(p.lines)-1)
 	} else {
 		p.lines, p.now = p.story(s, w, h)

@@ -35,6 +35,7 @@ const (
 	commandMax = 200
 
 	commandSign = string(theme.Fault) + " "
+	nowLabel    = "now"
 	nothingNew  = "Nothing new."
 )
 
@@ -44,14 +45,17 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 	v, t := s.View, s.View.Timeline()
 	for to, tries := wholeInstant(v), 0; to > t.FirstEvent() && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
-		lines = append(lines, tell(s, from, to, old)...)
+		lines = append(lines, tell(s, from, to, old, narrate.TellInstant)...)
 		to = from
 	}
 	return lines[:min(n, len(lines))]
 }
 
+// narrator returns the sentence for some events between two commands.
+type narrator func(t *replay.Timeline, from, to int) string
+
 // tell is past for some events of one instant. A fault that ends by itself joins the sentence before it, which may be its cause.
-func tell(s *pane.Scene, from, to int, old []line) (lines []line) {
+func tell(s *pane.Scene, from, to int, old []line, narrator narrator) (lines []line) {
 	t := s.View.Timeline()
 	told := false  // a command needs no line if its effects have one
 	joins := false // the last line so far is about the end of a fault
@@ -66,7 +70,7 @@ func tell(s *pane.Scene, from, to int, old []line) (lines []line) {
 			l.text = s.Alias.In(command(t, part.From))
 		default:
 			l.machine = subject(t, part)
-			l.text = s.Alias.In(narrate.SentenceAbout(t.At(to), part.From, part.To, narrate.TellInstant(t, part.From, part.To)))
+			l.text = s.Alias.In(narrate.SentenceAbout(t.At(to), part.From, part.To, narrator(t, part.From, part.To)))
 		}
 
 		switch last := len(lines) - 1; {
@@ -130,15 +134,25 @@ func needsLine(c recorded.Command) bool {
 // high.
 func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 	v := s.View
-	earlier := past(s, max(2, h/2)+1, p.lines)
-	present := line{when: "now", text: nothingNew, at: v.Now()}
+	write := p.followed(v)
+	p.isFiltered = write.Known()
+	var earlier []line
+	if write.Known() {
+		earlier = p.pastOfWrite(s, max(2, h/2)+1)
+	} else {
+		earlier = past(s, max(2, h/2)+1, p.lines)
+	}
+
+	present := line{when: nowLabel, text: nothingNew, at: v.Now()}
 	switch {
 	case v.Events() == 0:
 		present.text = "Nothing has happened yet."
 	case len(earlier) > 0 && earlier[0].at >= v.Now():
 		present = earlier[0]
-		present.when = "now"
+		present.when = nowLabel
 		earlier = earlier[1:]
+	case p.stops.Followed(v).Known():
+		present.text = s.Alias.In(narrate.Waiting(v, write.Machine))
 	case s.Loaded:
 		present.text = "Clients keep sending requests."
 	}
@@ -166,6 +180,9 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
 	for _, n := range p.coming(s, after, w, room-len(earlier)) {
 		text := s.Alias.In(n.Text)
+		if text == present.text && n.At == 0 { // both say what the write waits for
+			continue
+		}
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
 		switch {
 		case n.At > v.Now():

@@ -23,6 +23,8 @@ type Pane struct {
 	now    int // the line of the present; in a hurry, the newest one
 	cursor int // relative to the present
 	top    int // the first visible row
+
+	isFiltered bool // the lines leave out other writes, so another moment cannot reuse them
 }
 
 // Move implements pane.Mover.

@@ -1,0 +1,72 @@
+package narrate
+
+import (
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// This file has the sentences of steps that stay on one write.
+
+// leaveOut drops the changes of some operations, before any clause can mention them.
+func (s *scene) leaveOut(omits func(replay.MachineView) bool) {
+	s.changes = slices.DeleteFunc(s.changes, func(c *change) bool { return omits(c.m) })
+}
+
+// Waiting says what an unsettled write waits for.
+func Waiting(v replay.View, write *replay.Machine) string {
+	last := facts.LastAttempt(v, write)
+	if !last.Open() && !facts.IsRetried(last) {
+		return awaitsFate(v, write)
+	}
+
+	var does string
+	switch s := latency.PendingCall(v, last); {
+	case !s.Open:
+		does = " has no answer yet"
+	case s.Own:
+		does = " is waiting for " + s.Cause.Name()
+	default:
+		does = " is waiting for " + s.Awaited()
+	}
+	return human.Sentence(human.Clean(called(last) + does)) // a command keeps its case
+}
+
+// awaitsFate is Waiting for a write whose client has its last answer.
+func awaitsFate(v replay.View, write *replay.Machine) string {
+	for _, attempt := range facts.CallOf(v, write).Attempts {
+		o := v.Outcome(attempt.Machine)
+		if o.Entry == nil || facts.IsFinal(o.Fate) {
+			continue
+		}
+
+		entry := "entry " + indexOf(v.Of(o.Entry))
+		_, holders := facts.AccountOf(v, o.Entry).Holders()
+		switch {
+		case o.Fate == replay.FateUndecided:
+			return Sentence(v, entry+" is waiting for a leader to commit it, or another entry in its place")
+		case o.Fate == replay.FateCommitted:
+			return Sentence(v, entry+" is committed, and is waiting to be applied")
+		case len(holders) > 0:
+			return Sentence(v, "the lost "+entry+" is waiting to be removed from "+List(holders))
+		}
+		return Sentence(v, entry+" is lost")
+	}
+	return Sentence(v, "the fate of the write is not known yet")
+}
+
+// NextFor returns what an unsettled write does next: the result of the soonest operation in its tree, or else what it waits for.
+func NextFor(v replay.View, write *replay.Machine, isInTree func(replay.MachineView) bool) Next {
+	isOwn := func(_ replay.View, m replay.MachineView) bool { return isInTree(m) }
+	if next, ok := FirstDue(v, isOwn); ok {
+		return next
+	}
+	if last := facts.LastAttempt(v, write); last.Open() && facts.IsIn(last, catalog.Start) {
+		return Next{Machine: last.Machine, Text: Sentence(v, finishesExecuting(last))}
+	}
+	return Next{Text: Waiting(v, write)}
+}

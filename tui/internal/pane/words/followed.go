@@ -1,0 +1,60 @@
+package words
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+)
+
+// followed returns the write that the band is about, or the zero view. The step that settles it still counts.
+func (p *Pane) followed(v replay.View) replay.MachineView {
+	if write := p.stops.Followed(v); write.Known() || p.stops.Subject == 0 {
+		return write
+	}
+
+	t := v.Timeline()
+	from, _ := narrate.Bounds(t, v.Events()-1)
+	if hasTimePassed := v.Now() > t.At(v.Events()).Now(); hasTimePassed {
+		return replay.MachineView{}
+	}
+	return p.stops.Followed(t.At(from))
+}
+
+// pastOfWrite is past for the steps of the followed write.
+func (p *Pane) pastOfWrite(s *pane.Scene, n int) (lines []line) {
+	t := s.View.Timeline()
+	end := wholeInstant(s.View)
+	earlier := p.stops.Earlier(t.At(end))
+
+	told := end // the events from here on have their lines
+	for _, position := range append([]int{end - 1}, earlier...) {
+		if position >= told || len(lines) >= n {
+			continue
+		}
+		from, to := narrate.Bounds(t, position)
+		lines = append(lines, tell(s, from, min(to, end), nil, p.tellOfWrite)...)
+		told = from
+	}
+	return lines[:min(n, len(lines))]
+}
+
+// tellOfWrite is narrate.TellInstant for what concerns the followed write, and for what a command has caused.
+func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
+	if !t.At(to).Machine(p.stops.Subject).Known() {
+		return ""
+	}
+
+	followsAction := from > 0 && t.Event(from-1).Type == sm.Command && !recorded.At(t, from-1).Class.Passive()
+	isCaused := followsAction && t.Event(from-1).At == t.Event(from).At
+	if !isCaused && !p.stops.Concerns(t.At(from), t.At(to)) {
+		return ""
+	}
+
+	text := narrate.TellWithout(t, from, to, p.stops.TreeAt(t.At(to)).IsOthers)
+	if text == "" && isCaused { // such as another write that the user has typed
+		return narrate.TellInstant(t, from, to)
+	}
+	return text
+}
