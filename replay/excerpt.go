@@ -5,11 +5,24 @@ import (
 
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-func (t asWindow) Excerpt(from int) keyframe.Excerpt {
+// Excerpt leaves out the backlog of a node, except for the part that it applies meanwhile. That can be a million events.
+func (t asWindow) Excerpt(extend func() error) (keyframe.Excerpt, error) {
+	from := t.Events()
+	var past []uint32
+	if from > 0 {
+		past = t.At(from).selection(false)
+	}
+	if err := extend(); err != nil {
+		return keyframe.Excerpt{}, err
+	}
+
 	v := t.At(t.Events())
-	x := keyframe.Excerpt{From: from, To: v.Events()}
+	past = append(past, v.pastOfApplied(from)...)
+	x := keyframe.Excerpt{From: from, To: v.Events(), Past: t.carried(past)}
 	for _, at := range v.Commands() {
 		if recorded.At(t.Timeline, int(at)).Refused {
 			x.Refused = append(x.Refused, int(at))
@@ -28,7 +41,29 @@ func (t asWindow) Excerpt(from int) keyframe.Excerpt {
 			x.Lives = append(x.Lives, keyframe.LifeThen{Life: steps, Events: max(from, int(life.event)+1)})
 		}
 	}
-	return x
+	return x, nil
+}
+
+// pastOfApplied returns the earlier events of the entries that are applied from a position on, without their links.
+func (v View) pastOfApplied(from int) (past []uint32) {
+	then := v.t.At(from)
+	for at := uint32(from); at < v.n; at++ {
+		w := v.t.rows.at(at)
+		if w.typ != sm.Moved || w.state != catalog.EntryApplying {
+			continue
+		}
+		entry := then.Machine(sm.ID(w.machine))
+		if !entry.Known() || !entry.isRaftEntry() {
+			continue
+		}
+
+		for _, earlier := range entry.events() {
+			if entry.row(earlier).typ != sm.Linked {
+				past = append(past, earlier)
+			}
+		}
+	}
+	return past
 }
 
 // stepsFrom returns the step that holds at a position, and the later ones.

@@ -34,20 +34,14 @@ func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
 		return k, false
 	}
 	v := t.At(t.Events())
-	positions := v.selection()
+	positions := v.selection(true)
 	damage := t.Damage()
 	k = keyframe.Keyframe{Point: t.Point(v.Events()), Unborn: slices.Clip(t.unborn), LeftOut: damage.Events, Reasons: damage.Reasons}
-	k.Carried = make([]keyframe.Carried, len(positions))
-	for i, at := range positions {
-		c := keyframe.Carried{Event: t.Event(int(at)), Position: int(at)}
-		c.Key, c.Text = strings.Clone(c.Key), strings.Clone(c.Text) // or else each keeps the texts of its whole frame
-		if c.Type == sm.Born {
-			c.Nth, c.NthOn = t.machine(c.Machine).ordinals()
-		}
+	k.Carried = t.carried(positions)
+	for _, c := range k.Carried {
 		if c.Type == sm.Command && recorded.At(t.Timeline, c.Position).Refused {
 			k.Refused = append(k.Refused, c.Position)
 		}
-		k.Carried[i] = c
 	}
 	for _, kind := range items(&t.kindList) {
 		for _, g := range items(&kind.groups) {
@@ -67,6 +61,20 @@ func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
 	slices.Sort(k.Awaited)
 	k.Faults = v.injected().Tallies(v.finalEffect)
 	return k, true
+}
+
+// carried returns some events as a keyframe has them.
+func (t *Timeline) carried(positions []uint32) []keyframe.Carried {
+	all := make([]keyframe.Carried, len(positions))
+	for i, at := range positions {
+		c := keyframe.Carried{Event: t.Event(int(at)), Position: int(at)}
+		c.Key, c.Text = strings.Clone(c.Key), strings.Clone(c.Text) // or else each keeps the texts of its whole frame
+		if c.Type == sm.Born {
+			c.Nth, c.NthOn = t.machine(c.Machine).ordinals()
+		}
+		all[i] = c
+	}
+	return all
 }
 
 func (v View) factsOf(l lifeView, carried []uint32) keyframe.Life {

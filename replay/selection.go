@@ -24,9 +24,10 @@ const (
 // selector chooses the events of a keyframe.
 type selector struct {
 	View
-	machines   map[*Machine]reach
-	events     map[uint32]bool
-	waitsSince uint32 // the birth of the oldest open write, or else the end
+	machines    map[*Machine]reach
+	events      map[uint32]bool
+	waitsSince  uint32 // the birth of the oldest open write, or else the end
+	withBacklog bool   // all entries that a node has not applied. Without it, only those at both ends
 }
 
 // reach says which links of a kept machine have been followed.
@@ -40,8 +41,8 @@ const (
 )
 
 // selection returns the positions of the events that a keyframe after v carries, ascending. Only the writer may call it.
-func (v View) selection() []uint32 {
-	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}, v.n}
+func (v View) selection(withBacklog bool) []uint32 {
+	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}, v.n, withBacklog}
 	for _, write := range v.Unfinished(catalog.Exec) {
 		s.waitsSince = min(s.waitsSince, write.born)
 	}
@@ -226,14 +227,23 @@ func (s *selector) commandsAndNotes() {
 func (s *selector) log(l lifeView) {
 	end := l.end().Index
 	from := min(max(l.applied(), l.snapshot().Index), end)
-	s.index(from-min(from, marginKept), max(end, l.first())+marginKept)
+	if to := max(end, l.first()); s.withBacklog {
+		s.index(from-min(from, marginKept), to+marginKept)
+	} else {
+		s.index(from-min(from, marginKept), from+marginKept)
+		s.index(to-min(to, marginKept), to+marginKept)
+	}
 	if last := l.last(); last != nil && last.key.Index < from { // its snapshot ends after its log
 		s.index(last.key.Index-min(last.key.Index, marginKept), last.key.Index)
 	}
 	if first := l.first(); first > 0 {
 		s.keep(l.slot(first), 0)
 	}
-	for _, m := range s.LogBetween(l.node.name, max(from, l.commit())+1, end) { // its fate is open
+	undecided := s.LogBetween(l.node.name, max(from, l.commit())+1, end)
+	if !s.withBacklog {
+		undecided = tail(undecided, awaitedKept)
+	}
+	for _, m := range undecided {
 		s.keep(m, toCauses)
 	}
 	for other := range s.eachLife {

@@ -241,7 +241,9 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 
 // find is root for a name that is parsed.
 func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
-	v, whole, err := window.WithStory(ctx, r.view, ref)
+	v := r.view
+	r.leave()
+	v, whole, err := window.WithStory(ctx, v, ref)
 	if err != nil {
 		return nil, err
 	}

@@ -84,6 +84,10 @@ func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tre
 // rootOrInstall is root. But for an entry that its node only got in a snapshot, it returns the install, and another node's copy.
 func (r *recording) rootOrInstall(ctx context.Context, name string) (root *replay.Machine, entry sm.ID, err error) {
 	root, notFound := r.root(ctx, name)
+	if r.timeline == nil { // loading has failed
+		return nil, 0, notFound
+	}
+
 	ref, err := cond.ParseRef(1, name, r.timeline.Scope())
 	if notFound == nil || err != nil || ref.Form != cond.EntryAt {
 		return root, 0, notFound

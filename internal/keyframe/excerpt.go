@@ -3,7 +3,8 @@ package keyframe
 // Excerpt is a stretch of the past that a keyframe carries in full, together with the keyframe at its beginning. So questions
 // about that time have the answers of the whole run. No file has excerpts.
 type Excerpt struct {
-	From, To int // positions
+	From, To int       // positions
+	Past     []Carried // what a keyframe at From would carry, in no order and with repeats
 	Lives    []LifeThen
 	Refused  []int // positions of commands
 }

@@ -97,8 +97,8 @@ type Window interface {
 
 	// Keyframe returns the keyframe after the newest instant. ok is false if only the next event shows whether a command has run.
 	Keyframe() (k Keyframe, ok bool)
-	// Excerpt returns the facts about the time from a position to the newest instant.
-	Excerpt(from int) Excerpt
+	// Excerpt returns the facts about the instants that extend appends, or its error.
+	Excerpt(extend func() error) (Excerpt, error)
 	// Begin makes a timeline that has only its kinds continue from a keyframe, which may be zero. It then checks no rules, and
 	// shows the findings as it reaches their events.
 	Begin(k Keyframe, found []Finding) error

@@ -20,7 +20,7 @@ const PinnedMax = 100_000
 // With returns the same moment in a timeline that also has some machines, however old they are. Each comes with all that it has
 // caused so far, with its causes, and with the other copies of its entries. A truncated entry comes with its removal, the message
 // behind that, its rival and the new leader's election. whole is false if these are more than PinnedMax.
-// With ignores a ref without a machine, and returns v if nothing is missing. It fails like Run.Load.
+// With ignores a ref without a machine, and returns v if nothing is missing. It fails like Run.Load, and the view may then be zero.
 func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
 	return with(ctx, v, false, refs)
 }
@@ -340,18 +340,33 @@ func (p *pins) load() (replay.View, error) {
 	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}
+	var stories []span
 	err = p.addTo(&k)
 	if err == nil && p.withStories {
-		err = p.addStories(&k)
+		stories, err = p.storySpans(k)
 	}
 	if err != nil {
 		return v, err
 	}
-	with, err := p.run.loadFrom(p.ctx, k, own, min(t.Events(), v.Events()+p.run.reach()))
-	if err != nil {
-		return v, err
+
+	// With a backlog, each timeline takes hundreds of megabytes. So the old one goes first, unless the caller holds it.
+	events := v.Events()
+	now := v.Now()
+	end := min(t.Events(), events+p.run.reach())
+	p.view = replay.View{}
+	p.graphs = nil
+	for _, of := range stories {
+		if err := p.addStory(&k, of); err != nil {
+			return replay.View{}, err
+		}
 	}
-	return with.At(v.Events()).Later(v.Now()), nil
+
+	p.run.noteGrowth(len(k.Carried), true)
+	with, err := p.run.loadFrom(p.ctx, k, own, end)
+	if err != nil {
+		return replay.View{}, err
+	}
+	return with.At(events).Later(now), nil
 }
 
 // addTo makes a keyframe carry the pins.

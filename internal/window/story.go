@@ -30,21 +30,23 @@ const (
 // story is an excerpt, with what the keyframe must carry for it.
 type story struct {
 	keyframe.Excerpt
-	start keyframe.Keyframe
-	end   keyframe.Point
-	asked [2]int // the arguments of readStory
+	start, end keyframe.Point
+	asked      span
 }
 
-// addStories makes a keyframe that has the pins carry the stories of the roots.
-func (p *pins) addStories(k *keyframe.Keyframe) error {
+// span is a range of positions.
+type span struct{ from, to int }
+
+// storySpans returns those of the roots, up to a keyframe that has the pins.
+func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 	s := p.run.now()
-	t, err := begin(s.kinds, *k, s.findings())
+	t, err := begin(s.kinds, p.withoutBacklog(k), s.findings())
 	if err != nil {
-		return fmt.Errorf("%w: %w", ErrStale, err)
+		return nil, fmt.Errorf("%w: %w", ErrStale, err)
 	}
 
 	v := t.View()
-	for _, id := range slices.Compact(p.roots) {
+	for _, id := range slices.Compact(slices.Clone(p.roots)) {
 		root := v.Machine(id)
 		if !root.Known() { // its story can still begin before the keyframe
 			root = p.view.Machine(id)
@@ -52,20 +54,32 @@ func (p *pins) addStories(k *keyframe.Keyframe) error {
 		if !root.Known() || isLongLived(root) {
 			continue
 		}
-
-		from, to := p.spanOf(v, root)
-		if from >= k.Events {
-			continue
-		}
-		found, err := p.readStory(max(0, from-storyLead), to)
-		if err == nil {
-			err = p.addStory(k, found)
-		}
-		if err != nil {
-			return err
+		if from, to := p.spanOf(v, root); from < k.Events {
+			all = append(all, span{from, to})
 		}
 	}
-	return nil
+	return all, nil
+}
+
+// withoutBacklog returns a keyframe without the entries that are not pinned. It only serves to ask about the pins.
+func (p *pins) withoutBacklog(k keyframe.Keyframe) keyframe.Keyframe {
+	all := k.Carried
+	dropped := map[sm.ID]bool{}
+	hasEntry := map[string]bool{} // a node's tally of entries needs one of them
+
+	k.Carried = nil
+	for i := range all {
+		c := &all[i]
+		if _, isEntry := entryOf(&c.Event); isEntry {
+			_, isPinned := p.links[c.Machine]
+			dropped[c.Machine] = !isPinned && hasEntry[c.Node]
+			hasEntry[c.Node] = true
+		}
+		if isLast := i == len(all)-1; isLast || !dropped[c.Machine] && !dropped[c.Other] {
+			k.Carried = append(k.Carried, *c)
+		}
+	}
+	return k
 }
 
 // isLongLived reports whether a machine has events for as long as a node runs or leads.
@@ -155,41 +169,55 @@ func afterLastEvent(m replay.MachineView) int {
 	return int(events[len(events)-1]) + 1
 }
 
-// readStory returns the story from about one position to another. The run remembers the last one, because each step of a
-// cluster needs it again.
-func (p *pins) readStory(from, to int) (*story, error) {
+// readStory returns the story of a span, with its lead. The run remembers the last one, because each step of a cluster needs it again.
+func (p *pins) readStory(asked span) (*story, error) {
 	s := p.run.now()
-	if s.story != nil && s.story.asked == [2]int{from, to} {
+	if s.story != nil && s.story.asked == asked {
 		return s.story, nil
 	}
 
-	k, err := s.keyframeBefore(s.windowAt(from))
+	t, err := p.loadUpTo(asked.from)
 	if err != nil {
 		return nil, err
 	}
-	t, err := p.run.loadFrom(p.ctx, k, from, from)
+	found := &story{start: t.Internal().Point(t.Events()), asked: asked}
+	found.Excerpt, err = t.Internal().Excerpt(func() error { return p.run.extend(p.ctx, t, asked.to) })
 	if err != nil {
 		return nil, err
-	}
-	if isBeforeRoot := 0 < from && t.Events() <= from+storyLead; isBeforeRoot { // one instant can be longer than the lead
-		if nearer, ok := t.Internal().Keyframe(); ok {
-			k = nearer
-		}
 	}
 
-	err = p.run.extend(p.ctx, t, to)
-	if err != nil {
-		return nil, err
-	}
-	found := &story{Excerpt: t.Internal().Excerpt(k.Events), start: k, end: t.Internal().Point(t.Events()), asked: [2]int{from, to}}
+	found.end = t.Internal().Point(t.Events())
 	p.run.change(func(s *state) { s.story = found })
 	return found, nil
 }
 
+// loadUpTo returns a timeline that ends about storyLead events before a position, between two instants.
+func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
+	s := p.run.now()
+	for end := max(0, position-storyLead); ; {
+		k, err := s.keyframeBefore(s.windowAt(end))
+		if err != nil {
+			return nil, err
+		}
+
+		p.run.noteGrowth(len(k.Carried), true)
+		t, err := p.run.loadFrom(p.ctx, k, end, end)
+		if err != nil || t.Events() <= position || end == 0 {
+			return t, err
+		}
+		end = min(end-1, t.AtTime(t.Now()-1).Events()) // the instant of that position is longer than the lead
+	}
+}
+
 // addStory makes a keyframe carry a story. A machine that only the story has also needs its later events, or it would never end.
-func (p *pins) addStory(k *keyframe.Keyframe, s *story) error {
+func (p *pins) addStory(k *keyframe.Keyframe, of span) error {
+	s, err := p.readStory(of)
+	if err != nil {
+		return err
+	}
+
 	hasEnd := bornIn(k.Carried)
-	inStory := bornIn(s.start.Carried)
+	inStory := bornIn(s.Past)
 	for id := s.start.Machine + 1; id <= s.end.Machine; id++ {
 		inStory[id] = true
 	}
@@ -212,9 +240,9 @@ func (p *pins) addStory(k *keyframe.Keyframe, s *story) error {
 		return inStory[e.Machine] && !hasEnd[e.Machine] && isKnown(e.Other)
 	}
 
-	p.run.noteGrowth(s.To-s.From, true) // the timeline of readStory is garbage
-	k.Carried = slices.Grow(k.Carried, len(s.start.Carried)+s.To-s.From+len(unended))
-	k.Carried = append(k.Carried, s.start.Carried...)
+	p.run.noteGrowth(len(k.Carried)+s.To-s.From, true) // the timeline of readStory is garbage
+	k.Carried = slices.Grow(k.Carried, len(s.Past)+s.To-s.From+len(unended))
+	k.Carried = append(k.Carried, s.Past...)
 	for n := range p.windows {
 		w := &p.windows[n]
 		isBetween := s.From < w.To.Events && w.To.Events <= k.Events
