@@ -21,7 +21,7 @@ var allowedDifferences = []struct {
 	remove  func(got, want string) (_, _ string)
 }{
 	{"the title of the menu says whether acting starts a branch", "menu", anyWay, without(`^.*\n`, "")},
-	{"the past knows what has come next, and the present can only predict it", "words", wayNamed("past"), without(`(● now.*)(?s:.*)`, "$1")},
+	{"what comes next is only predicted at the present, and at the end of the loaded part", "words", knowsOtherFuture, without(`(● now.*)(?s:.*)`, "$1")},
 	{"the answers to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
 	{"the live view only sums up the loaded time, and says so", "live view", isInWindows, withoutShorterSums},
 	{"so do its figures of the disks, if less than 2.5 s are loaded", "live nodes", isInWindows, without(`\S+ +\d+ %( +[\d.]+)? *`, "")},
@@ -64,9 +64,7 @@ func withoutAllowed(w way, topic, got, want string) (_, _ string) {
 func anyWay(way) bool        { return true }
 func isInWindows(w way) bool { return w.inWindows }
 
-func wayNamed(names ...string) func(way) bool {
-	return func(w way) bool { return slices.Contains(names, w.name) }
-}
+func knowsOtherFuture(w way) bool { return w.name == "past" || w.inWindows }
 
 func without(pattern, rest string) func(got, want string) (_, _ string) {
 	r := regexp.MustCompile(pattern)
@@ -119,7 +117,7 @@ func TestOtherDifferencesAreNotAllowed(t *testing.T) {
 		{past, "menu", "Inject\nrule 1", "Inject\n", false},
 		{past, "words", "● now a\nb", "● now a\nc", true},
 		{past, "words", "● now a\nb", "● now c\nb", false},
-		{long, "words", "● now a\nb", "● now a\nc", false},
+		{way{name: "replayed"}, "words", "● now a\nb", "● now a\nc", false},
 		{long, "view2", logs + "3  t2 x=1  ?", logs + "3  t2 x=1  ok", true},
 		{past, "view2", logs + "3  t2 x=1  ?", logs + "3  t2 x=1  ok", false},
 		{long, "view2", logs + "3  t2 x=1", logs + "3  t2 x=1  ok", false},

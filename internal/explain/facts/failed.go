@@ -57,7 +57,7 @@ func HasFailed(v replay.View, attempt *replay.Machine) bool {
 // After Settle, a copy continues on its own.
 type Fates[T any] struct {
 	undecided window.Backlog[fated[T]]
-	applied   []fated[T] // a wipe can still lose them
+	applied   []fated[T] // a wipe can still lose them. It also has lost ones, if a node that a recovery has left out may bring them back
 }
 
 type fated[T any] struct {
@@ -78,11 +78,14 @@ func (f *Fates[T]) Settle(ctx context.Context, p window.Part, take func(T, Fate)
 			return err
 		}
 	}
+
+	isUnsettled := MayUnsettle(p.View)
 	f.undecided.Settle(p, func(m replay.MachineView, w *fated[T]) bool {
 		w.fate = FateOf(p.View, m.Machine)
 		return w.fate.Decided()
 	}, func(w fated[T]) {
-		if w.fate == AppliedAnyway && !p.Last {
+		mayReturn := w.fate == Lost && isUnsettled
+		if mayChange := w.fate == AppliedAnyway || mayReturn; mayChange && !p.Last {
 			f.applied = append(f.applied, w)
 		} else {
 			take(w.value, w.fate)

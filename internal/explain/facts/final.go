@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -58,7 +59,7 @@ func decidedLater(ctx context.Context, p window.Part, end replay.View, calls []*
 	undone := false
 	if MayUnsettle(end) {
 		err = window.VisitMachines(ctx, end, appliedEnds(p.View, calls), func(v replay.View, m *replay.Machine) {
-			undone = undone || v.Outcome(m).Fate != replay.FateApplied
+			undone = undone || v.Outcome(m).Fate != replay.FateApplied || IsTakenBack(v, v, m)
 		})
 	}
 	for _, m := range calls {
@@ -69,22 +70,23 @@ func decidedLater(ctx context.Context, p window.Part, end replay.View, calls []*
 	return later, err
 }
 
-// appliedEnds returns the attempts of some calls with the oldest and the newest applied entry. A log loses its entries from the
-// end, so if these two are still applied later, so are those between them.
+// appliedEnds returns the attempts of some calls with the oldest and the newest applied entry of each term. A log loses its entries
+// from the end, so if these two are still applied later, so are those between them. After a recovery, two terms can have logs of their own.
 func appliedEnds(v replay.View, calls []*replay.Machine) (ends []cond.Ref) {
-	var oldest, newest *replay.Machine
+	type applied struct{ attempt, entry *replay.Machine }
+	byTerm := map[uint64][]applied{}
 	for _, call := range calls {
 		for m := v.Of(call); m.Known(); m = v.RetryOf(m.Machine) {
-			switch o := v.Outcome(m.Machine); {
-			case o.Fate != replay.FateApplied || o.Entry == nil:
-			case ends == nil:
-				oldest, newest, ends = o.Entry, o.Entry, []cond.Ref{m.Ref(), m.Ref()}
-			case o.Entry.ID() < oldest.ID():
-				oldest, ends[0] = o.Entry, m.Ref()
-			case o.Entry.ID() > newest.ID():
-				newest, ends[1] = o.Entry, m.Ref()
+			if o := v.Outcome(m.Machine); o.Fate == replay.FateApplied && o.Entry != nil {
+				term, _, _ := o.Entry.Position()
+				byTerm[term] = append(byTerm[term], applied{m.Machine, o.Entry})
 			}
 		}
+	}
+
+	byAge := func(a, b applied) int { return cmp.Compare(a.entry.ID(), b.entry.ID()) }
+	for _, all := range byTerm {
+		ends = append(ends, slices.MinFunc(all, byAge).attempt.Ref(), slices.MaxFunc(all, byAge).attempt.Ref())
 	}
 	return ends
 }

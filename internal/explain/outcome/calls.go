@@ -128,7 +128,11 @@ func (c *Calls) finish(ctx context.Context, end replay.View) error {
 		return nil
 	}
 	return facts.EachFinal(ctx, end, c.from, acknowledged, func(v replay.View, write *replay.Machine) {
-		if !facts.IsTakenBack(v, end, write) {
+		final := end
+		if v.Events() == end.Events() { // in a long run, only this one has the rivals of the write
+			final = v
+		}
+		if !facts.IsTakenBack(v, final, write) {
 			return
 		}
 		if c.lost.count < Handful {

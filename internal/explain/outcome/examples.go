@@ -21,6 +21,7 @@ type example struct {
 	kind Kind // Slow for any write without an error, or else Failed, Twice, FailedReads, StaleReads or Lag
 	latency.Span
 	call      sm.ID // the first attempt
+	attempt   sm.ID // of a write
 	isRetried bool
 	node      string // that lags
 	causes    blame.Causes
@@ -31,6 +32,7 @@ type example struct {
 // The zero value is ready. A copy continues on its own.
 type examples struct {
 	all      []example
+	fresh    []example            // of writes that ended just before the end of the last part
 	events   map[int]blame.Causes // by position
 	requests map[int]blame.Causes // the commands of those that are failed requests
 	picked   map[class]pick
@@ -62,6 +64,7 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 	all.requests = maps.Collect(maps.All(all.requests))
 	all.picked = maps.Collect(maps.All(all.picked))
 
+	all.explainAgain(p.View)
 	for _, e := range events {
 		if e.Position >= p.From && e.Position < p.Events() {
 			all.addEvent(p.View, e)
@@ -79,6 +82,9 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 	}
 
 	if p.Last {
+		for _, x := range all.fresh {
+			all.add(x)
+		}
 		if open := p.Unfinished(catalog.Exec); len(open) > 0 {
 			span := latency.Span{From: open[0].Born(), To: p.Now()}
 			all.add(example{kind: Slow, Span: span, causes: blame.Write(p.View, open[0])})
@@ -123,7 +129,7 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 }
 
 func (all *examples) addWrite(v replay.View, e latency.Completion) {
-	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), isRetried: e.Status == calls.Retried}
+	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == calls.Retried}
 	c := class{kind: Slow}
 	if e.Error != "" {
 		x.kind = Failed
@@ -134,8 +140,8 @@ func (all *examples) addWrite(v replay.View, e latency.Completion) {
 		all.firsts = append(slices.Clip(all.firsts), x.call)
 	}
 	if slices.Contains(all.firsts, x.call) || all.wants(c, x.Span) {
-		x.causes = blame.Answer(v, e.Attempt)
 		all.pick(c, x)
+		all.explain(v, x)
 	}
 
 	if endsRetries := e.First != e.Attempt.Machine && !x.isRetried; endsRetries {
@@ -143,6 +149,28 @@ func (all *examples) addWrite(v replay.View, e latency.Completion) {
 		if c := (class{kind: Twice}); len(applied) > 1 && all.wants(c, x.Span) {
 			all.pick(c, example{kind: Twice, Span: x.Span, causes: blame.Error(v, applied[0])})
 		}
+	}
+}
+
+// explain adds the example of a write. Its cause can show later than its error, as the end of a shutdown does. So it waits for the
+// next part if this one ends too soon.
+func (all *examples) explain(v replay.View, x example) {
+	if attempt := v.Machine(x.attempt); attempt.Known() {
+		x.causes = blame.Answer(v, attempt)
+	}
+
+	if v.Now()-x.To < periods.StallMin {
+		all.fresh = append(all.fresh, x)
+	} else {
+		all.add(x)
+	}
+}
+
+func (all *examples) explainAgain(v replay.View) {
+	fresh := all.fresh
+	all.fresh = nil
+	for _, x := range fresh {
+		all.explain(v, x)
 	}
 }
 
