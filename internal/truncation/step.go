@@ -31,7 +31,9 @@ func (in Injection) StopsAfter(before, after replay.View) bool {
 				return true
 			}
 		case sm.Moved, sm.Failed:
-			if in.Watches(before, before.Machine(e.Machine)) {
+			op := before.Machine(e.Machine)
+			changesNothing := e.Type == sm.Failed && isEmptyRequest(op) // the next request is the news
+			if !changesNothing && in.Watches(before, op) {
 				return true
 			}
 		}
@@ -131,6 +133,8 @@ func (in Injection) campaign(v replay.View) (newest replay.MachineView) {
 // Watches reports whether a step stops at the next move of an operation.
 func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
 	switch {
+	case isEmptyRequest(op) && facts.IsIn(op, catalog.Sent) && op.Due() == 0 && !op.IsHeld(): // it is lost, and will time out
+		return false
 	case facts.Is(op, catalog.Append):
 		first, last, _ := op.Range()
 		storesEntry := first <= in.Index && in.Index <= last && in.isOn(v, op.Node())
@@ -139,6 +143,10 @@ func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
 		return true
 	}
 	return in.isRepair(v, op)
+}
+
+func isEmptyRequest(op replay.MachineView) bool {
+	return facts.Is(op, catalog.AppendRPC) && op.Number(catalog.AttrEntries) == 0
 }
 
 // isRepair reports whether an operation removes a copy of the entry, or is a request of the new leader to the goal's node.

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -109,6 +110,30 @@ func TestStepsPassEachStage(t *testing.T) {
 		if got := slices.Compact(stages); !slices.Equal(got, want) || steps < 12 || steps > k.most {
 			t.Errorf("%v: %d steps pass the stages %v", k, steps, got)
 		}
+	}
+}
+
+func TestNoStepForTheTimeoutOfAnEmptyRequest(t *testing.T) {
+	c := start(t, "seed=1")
+	c.must("write n1 set x 1 ; step ; truncate exec@1 wait=off")
+	var stopped []sm.Time
+	for c.progress().InProgress() {
+		c.step()
+		stopped = append(stopped, c.view().Now())
+	}
+
+	timeouts := 0
+	for request := range c.view().Recent(catalog.AppendRPC, c.view().NewestLeader(), 64) {
+		if request.StateName() != catalog.Failed || request.Number(catalog.AttrEntries) > 0 {
+			continue
+		}
+		timeouts++
+		if slices.Contains(stopped, request.Since()) {
+			t.Errorf("a step stops where %s fails", request.Name())
+		}
+	}
+	if timeouts == 0 {
+		t.Error("no empty request has timed out")
 	}
 }
 

@@ -30,7 +30,7 @@ func (p Progress) NextStep(v replay.View) string {
 	}
 
 	for _, request := range v.Requests(leader, p.Node) {
-		if facts.IsIn(v.Of(request), catalog.Sent) { // it would be due if it could arrive
+		if m := v.Of(request); facts.IsIn(m, catalog.Sent) && !isEmptyRequest(m) { // it would be due if it could arrive
 			return leader + " gets no answer from " + p.Node
 		}
 	}
