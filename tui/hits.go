@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/dialog"
@@ -314,7 +315,7 @@ func (m *Model) showEvent(h *hits) {
 	m.restoreSubject(h.began)
 	m.goToEvent(i)
 	if m.display.view != viewEvents { // the others show what an event has caused at once
-		m.jump(t.EndOfInstant(i))
+		m.jump(narrate.EndOfStep(t, i))
 		m.look()
 	}
 	if m.display.view == viewEvents || !m.display.showNewTerm(i) {

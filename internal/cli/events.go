@@ -75,7 +75,7 @@ func newEvents(s streams) *cobra.Command {
 	return c
 }
 
-// writeExplained prints the commands, and what happened at each instant and why.
+// writeExplained prints the commands, and what happened in each step and why.
 func writeExplained(out *bufio.Writer, v window.Part) error {
 	t := v.Timeline()
 	for i := v.From; i < v.Events(); {

@@ -19,7 +19,8 @@ func (c Cursor) notable(dir int) int {
 		return NextStop(t, here-1, 1)
 	}
 	i := NextStop(t, here, -1)
-	if i >= 0 && t.EndOfInstant(i) == here && SubjectAt(t, i) == c.Subject {
+	isInThisStep := i >= 0 && t.EndOfInstant(i) <= here && here <= narrate.EndOfStep(t, i)
+	if isInThisStep && SubjectAt(t, i) == c.Subject {
 		from, _ := narrate.Bounds(t, i)
 		return NextStop(t, from, -1)
 	}
@@ -56,12 +57,12 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
 	})
 }
 
-// ToIncident goes to the end of an incident's instant, and makes its machine the root of the tree.
+// ToIncident goes to the end of an incident's step, and makes its machine the root of the tree.
 func (c Cursor) ToIncident(x overview.Incident) Trip {
 	if !c.Has(x.Event + 1) {
 		return c.via(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Trip { return c.ToIncident(x) })
 	}
-	t := c.Jump(c.Part.EndOfInstant(x.Event))
+	t := c.Jump(narrate.EndOfStep(c.Part, x.Event))
 	if t.Pick = x.Write; t.Pick == 0 {
 		t.Pick = SubjectAt(c.Part, x.Event)
 	} else {

@@ -2,6 +2,7 @@ package debugger
 
 import (
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
 )
@@ -16,7 +17,7 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Trip {
 	case !c.Present && isOver(c.Last):
 		end := facts.First(c.Last, c.At.Events(), isOver)
 		hasEnded := func(v replay.View) bool { return in.Awaited(v) == nil }
-		return c.Jump(c.beforeActions(c.Part.EndOfInstant(end.Events()-1), hasEnded))
+		return c.Jump(c.beforeActions(narrate.EndOfStep(c.Part, end.Events()-1), hasEnded))
 	case !c.hasEnd():
 		return c.beyond(1, nil, func(c Cursor) Trip { return c.FinishTruncation(in) })
 	}

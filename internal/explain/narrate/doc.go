@@ -2,7 +2,7 @@
 //
 // Each group of files answers one question:
 //
-//   - What happened at an instant, and why? [TellInstant] says so, with instant*.go.
+//   - What happened in a step, and why? [TellInstant] says so, with instant*.go.
 //   - Where does a machine stand? [HeadlineOf] gives the most important thing, such as what a write waits for. [Explain] adds why,
 //     and what must happen next. Both use headline*.go.
 //   - What comes next if nobody does anything? [Coming] says so, with forecast_*.go.

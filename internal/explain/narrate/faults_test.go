@@ -242,7 +242,7 @@ var diskFaults = []instant{
 		s.wait()
 		s.num(s.born("n3", "meta", "start", "CurrentTerm", "term 3"), "held", 1)
 	}},
-	{"an apply", "n2's FSM continues with entry 3 (set x=1); an injected fault (rule 1) holds the apply, and all later entries wait too", func(s *script) {
+	{"an apply", "n2's FSM starts applying entry 3 (set x=1); an injected fault (rule 1) holds the apply, and all later entries wait too", func(s *script) {
 		id := s.born("n2", "entry", "created", "2/3", "set x=1")
 		s.move(id, "stored", "committed")
 		s.wait()
@@ -306,6 +306,7 @@ func stores(s *script) sm.ID {
 	s.wait()
 	s.move(f, "processing", "appending")
 	id := s.born("n2", "append", "start", "7..7", "1 entry")
+	s.link(f, id, "stores by")
 	s.move(id, "pending")
 	return id
 }

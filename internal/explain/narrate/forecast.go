@@ -142,17 +142,17 @@ func (c *coming) held(all []replay.Held) {
 // instantsAhead limits the search for instants with a sentence.
 const instantsAhead = 32
 
-// recordedNext returns the sentences of the next n instants.
+// recordedNext returns the sentences of the next n steps.
 func recordedNext(v replay.View, n int) (all []Next) {
 	t, from := v.Timeline(), v.Events()
 	if from > 0 {
-		from = t.EndOfInstant(from - 1)
+		from = EndOfStep(t, from-1)
 	}
 	for range instantsAhead {
 		if from == t.Events() || len(all) == n {
 			break
 		}
-		to := t.EndOfInstant(from)
+		to := EndOfStep(t, from)
 		if text := TellInstant(t, from, to); text != "" {
 			all = append(all, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
 		}

@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"iter"
-	"math"
 	"slices"
 	"strings"
 
@@ -10,22 +9,6 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 )
-
-// Bounds returns the half-open range of events that share an instant with event i. If i is out
-// of range, both results are the nearest end of the timeline.
-func Bounds(t *replay.Timeline, i int) (from, to int) {
-	switch {
-	case i < 0:
-		return 0, 0
-	case i >= t.Events():
-		return t.Events(), t.Events()
-	}
-	now := t.At(i + 1).Now()
-	if now > math.MinInt64 {
-		from = t.AtTime(now - 1).Events()
-	}
-	return from, t.AtTime(now).Events()
-}
 
 const (
 	lesserMax    = 220 // bytes of a sentence after which only important clauses are added
@@ -63,7 +46,7 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 }
 
 // TellInstant describes the events from (included) to (excluded) in one sentence. They should belong
-// to one instant. The most important thing comes first. The result is empty if nothing
+// to one step: see Bounds. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
 func TellInstant(t *replay.Timeline, from, to int) string {
 	return TellWithout(t, from, to, func(replay.MachineView) bool { return false })

@@ -211,6 +211,7 @@ func (s *scene) describeClients() {
 	s.describeNewCalls()
 	s.cover(catalog.Exec, "", catalog.Proposed, s.describeProposal)
 	s.describeHandlers()
+	s.find(catalog.Apply, "", "", s.describeApply)
 	s.cover(catalog.Exec, "", "", func(c *change) {
 		call := called(c.m)
 		switch {
@@ -240,11 +241,12 @@ func (s *scene) describeClients() {
 // describeProposal describes a write that reaches raft.
 func (s *scene) describeProposal(c *change) {
 	call, waits := called(c.m), ""
-	if s.markApply(c, catalog.Proposes) {
+	s.markApply(c, catalog.Proposes)
+	if facts.IsIn(facts.EffectAs(s.after, c.m, catalog.Proposes), catalog.Queued) {
 		waits = Around(". It has to wait, because raft is still ", busyWith(s.after, c.node), "")
 	}
 	rank := rankClient
-	if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
+	if s.after.Outcome(c.m.Machine).Entry != nil {
 		rank = rankDetail // its effect is the news
 	}
 	switch {
@@ -256,6 +258,20 @@ func (s *scene) describeProposal(c *change) {
 		s.say(rank, facts.Proposer(s.after, c.m.Machine), "'s handler calls Apply for ", call, waits)
 	default:
 		s.say(rank, c.node, " has executed ", call, " and proposes its write to raft", waits)
+	}
+}
+
+// describeApply describes the call of raft's Apply for a write. It only has a step to itself if other goroutines run in between.
+func (s *scene) describeApply(c *change) {
+	write := s.cause(c, catalog.Proposes)
+	switch {
+	case !write.Known():
+	case c.done:
+		c.described = true
+		s.say(rankDetail, c.node, "'s raft returns the result of ", called(write))
+	case facts.IsIn(c.m, catalog.Queued):
+		c.described = true
+		s.say(rankDetail, c.node, " calls Apply for ", called(write))
 	}
 }
 
@@ -280,13 +296,12 @@ func (s *scene) describeHandlers() {
 
 // markApply marks the apply that belongs to a client's request: its write (catalog.Proposes) or
 // its barrier (catalog.WaitsFor).
-func (s *scene) markApply(c *change, role string) (found bool) {
+func (s *scene) markApply(c *change, role string) {
 	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
 		if s.cause(a, role).Machine == c.m.Machine {
-			a.described, found = true, true
+			a.described = true
 		}
 	})
-	return found
 }
 
 // describeRest describes what no other clause covers. Known kinds are mentioned only if the

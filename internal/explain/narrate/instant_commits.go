@@ -74,20 +74,19 @@ func (s *scene) applies(node string) string {
 func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
 	news := listOn(s.after, node, indexes) + human.Pick(len(indexes), " is committed", " are committed")
 	f := s.first(catalog.AppendFollower, node, catalog.Done)
-	if f == nil {
+	if f == nil || f.num(catalog.AttrCommit) < slices.Max(indexes) { // an earlier request has brought the news
 		s.say(rankCommit, node, " knows that ", news, applies)
 		return
 	}
 	f.described = true
 	call := s.markRequest(f)
-	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
-		a.described = true
+	if write := s.markStoring(f); facts.IsIn(write, catalog.Done) {
 		s.mark(catalog.Entry, node, catalog.Stored)
-		stored := spanOn(s.after, a.m)
+		stored := spanOn(s.after, write)
 		if facts.Truncation(s.after, f.m).Known() { // the removed entries had the same indexes
 			stored = f.from + "'s " + stored
 		}
-		s.say(rankCommit, node, " has ", stored, s.medium(a).inIts(), " and answers ", f.from, "; the same message told it that ", news,
+		s.say(rankCommit, node, " has ", stored, s.medium(f).inIts(), " and answers ", f.from, "; the same message told it that ", news,
 			", so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
@@ -121,7 +120,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		if len(acks) > 0 {
 			also = ", and now " + listDoes(acks, " has ", " have ") + it + " too"
 		}
-		s.say(rankCommit, node, " has committed ", what, andApplies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
+		s.say(rankCommit, node, " has committed ", what, andApplies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node, last), older)
 	case len(acks) > 0:
 		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
 			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
@@ -155,13 +154,15 @@ func quorumShare(v replay.View, leader string, peers []string) string {
 }
 
 // whyLate says that the leader commits late because its main goroutine was busy writing.
-func (s *scene) whyLate(node string) string {
-	const recent = 10_000 // ns. Events in a node are a microsecond apart.
+func (s *scene) whyLate(node string, index uint64) string {
 	for m := range s.after.Recent(catalog.Append, node, 2) {
-		if c := s.changeOf(m); c != nil && c.born {
+		if m.BornEvent() >= s.from {
 			continue
 		}
-		if m.Open() || m.Since() < s.at-recent {
+
+		ended := s.t.At(facts.LastMove(m))
+		hadMajority := len(countedVoters(ended, node, confirmed(ended, node, index))) >= majority.Of(len(ended.Voters(node)))
+		if m.Open() || !hadMajority {
 			break
 		}
 		return ", but " + node + "'s main goroutine was busy writing " + spanWords(m)
@@ -236,12 +237,20 @@ func (s *scene) describeApplied() {
 	})
 	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
 		if batch := s.batch(c.node); batch != "" {
-			s.say(rankApplied, c.node, "'s FSM continues with ", batch)
+			s.say(rankApplied, c.node, s.fsmTakes(c.node), batch)
 			return
 		}
 		c.described = true
-		s.say(rankApplied, c.node, "'s FSM continues with entry ", indexOf(c.m), content(c.m), s.withFault(c, false))
+		s.say(rankApplied, c.node, s.fsmTakes(c.node), "entry ", indexOf(c.m), content(c.m), s.withFault(c, false))
 	})
+}
+
+// fsmTakes is the verb for an FSM that gets entries. It only continues if it was applying another one until this step.
+func (s *scene) fsmTakes(node string) string {
+	if slices.ContainsFunc(s.changes, func(c *change) bool { return c.node == node && c.entered(catalog.Applied) }) {
+		return "'s FSM continues with "
+	}
+	return "'s FSM starts applying "
 }
 
 func (s *scene) describeAppliedOn(node string) {

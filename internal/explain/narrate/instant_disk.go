@@ -98,12 +98,12 @@ func nodesOrVoters(v replay.View, leader string) string {
 	return " voters"
 }
 
-// sends names the peers that get the stored entries in the same instant.
+// sends names the peers that get the stored entries in the same step.
 func (s *scene) sends(c *change) string {
 	var peers []string
 	first, last, ok := c.m.Range()
 	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *change) {
-		if a, b, carries := carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) {
+		if a, b, carries := carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) && !willBeLost(s.after, r) {
 			r.described = true
 			peers = addName(peers, r.to)
 		}

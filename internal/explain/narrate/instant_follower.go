@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -28,7 +29,7 @@ func (s *scene) describeAppendEntries() {
 			if isCopy(c.m) {
 				request = "a second copy of " + request
 			}
-			s.say(rankArrived, request, " arrives at ", to, whyWaiting(s.after, to))
+			s.sayUnderway(request+" arrives at "+to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -36,11 +37,12 @@ func (s *scene) describeAppendEntries() {
 func (s *scene) describeAccepted(c *change, back string) {
 	from, to := c.from, c.to
 	follows := s.follows(to, from)
-	a := s.first(catalog.Append, to, catalog.Done)
+	write := s.markStoring(c)
 	switch first, last, ok := carried(c.m); {
-	case a != nil:
-		a.described = true
-		s.say(rankDiskDone, onDisk(s.after, a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
+	case facts.IsIn(write, catalog.Done):
+		s.say(rankDiskDone, onDisk(s.after, write), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
+	case ok && c.num(catalog.AttrNewEntries) > 0:
+		s.say(rankArrived, to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
 	case ok:
 		says := ", and says so to " + from
 		if isCopy(c.m) {
@@ -75,12 +77,11 @@ func (s *scene) follows(node, leader string) string {
 // describeStores describes a follower that writes the entries of a request.
 func (s *scene) describeStores(c *change) {
 	from, to := c.from, c.to
-	a := s.first(catalog.Append, to, "")
+	a := s.changeOf(s.markStoring(c))
 	if a == nil {
 		s.say(rankDiskBegun, to, " begins to store ", messageWords(c.m))
 		return
 	}
-	a.described = true
 	s.mark(catalog.Entry, to, catalog.Created)
 	what := spanOn(s.after, a.m)
 	begins := " will write "
@@ -88,7 +89,8 @@ func (s *scene) describeStores(c *change) {
 		begins = " starts writing "
 	}
 	follows := s.follows(to, from)
-	if c.entered(catalog.Processing) {
+	hasUsedDisk := facts.Truncation(s.after, c.m).Known() || facts.EffectAs(s.after, c.m, catalog.Persists).Known()
+	if !hasUsedDisk { // comparing the logs is all that came before
 		s.say(rankDiskBegun, to, matchWords(s.after, c, from), partlyWords(s.after, c, what, begins), follows, s.withFault(a, false))
 		return
 	}
@@ -118,7 +120,7 @@ func (s *scene) describeNewTerm(c *change) {
 	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {
-		s.say(rankArrived, to, " handles ", messageWords(c.m))
+		s.say(rankDetail, to, " handles ", messageWords(c.m))
 		return
 	}
 	meta.described = true

@@ -56,10 +56,19 @@ func (s *scene) describeMessage(c *change) {
 func (s *scene) describeUnderway(c *change) {
 	c.described = true
 	if c.entered(catalog.Delivered) {
-		s.say(rankArrived, messageWords(c.m), " has reached ", c.to)
+		s.say(rankDetail, messageWords(c.m), " has reached ", c.to)
 		return
 	}
-	s.say(rankArrived, OperationWords(s.after, c.m, true), " is in flight", s.withFault(c, true))
+	s.sayUnderway(OperationWords(s.after, c.m, true)+" is in flight", s.withFault(c, true))
+}
+
+// sayUnderway says where a message is. That is a detail, unless something stops it there.
+func (s *scene) sayUnderway(where, obstacle string) {
+	if obstacle == "" {
+		s.say(rankDetail, where)
+		return
+	}
+	s.say(rankArrived, where, obstacle)
 }
 
 // describeConfirmed describes an accepted request that does not lead to a commit.

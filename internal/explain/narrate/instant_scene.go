@@ -11,7 +11,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// scene is what happened in one instant, grouped by machine.
+// scene is what happened in one step, grouped by machine.
 type scene struct {
 	t         *replay.Timeline
 	at        sm.Time
@@ -211,6 +211,16 @@ func (s *scene) changeOf(m replay.MachineView) *change {
 // cause returns the machine that has caused that of a change in a role, or the zero view.
 func (s *scene) cause(c *change, role string) replay.MachineView {
 	return facts.CauseAs(s.after, c.m, role)
+}
+
+// markStoring returns the disk write with which a follower stores the entries of a request, or the zero view. It marks its change,
+// if that is in this step.
+func (s *scene) markStoring(request *change) replay.MachineView {
+	write := facts.EffectAs(s.after, request.m, catalog.StoresBy)
+	if c := s.changeOf(write); c != nil {
+		c.described = true
+	}
+	return write
 }
 
 // leads reports whether a node is a leader after the instant.

@@ -90,6 +90,11 @@ var tracedPasses = []func(*scene){(*scene).describeBrokenRules, (*scene).describ
 
 func (s *scene) describeTraced() {
 	for _, c := range s.changes {
+		if facts.IsFixtureCopy(s.t, c.m.ID()) {
+			c.described = true
+			continue
+		}
+
 		text := ""
 		if len(c.moves) > 0 || c.abandoned {
 			text = tracedMove(c.m)

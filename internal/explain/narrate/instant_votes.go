@@ -31,7 +31,7 @@ func (s *scene) describeVotes() {
 		case c.entered(catalog.Processing):
 			s.describeVoteWrite(c, vote)
 		default:
-			s.say(rankArrived, from, "'s ", vote, " request for term ", c.digits(catalog.AttrTerm), " arrives at ", to, whyWaiting(s.after, to))
+			s.sayUnderway(from+"'s "+vote+" request for term "+c.digits(catalog.AttrTerm)+" arrives at "+to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -130,7 +130,7 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {
-		s.say(rankArrived, to, " considers ", from, "'s ", vote, " request")
+		s.say(rankDetail, to, " considers ", from, "'s ", vote, " request")
 		return
 	}
 	meta.described = true

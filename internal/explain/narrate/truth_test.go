@@ -76,7 +76,9 @@ var truths = []instant{
 		_, f := call(s, "entries 8..8", 7, 2, 1)
 		s.wait()
 		s.move(f, "processing")
-		s.move(s.born("n2", "append", "start", "8..8", "1 entry"), "pending")
+		write := s.born("n2", "append", "start", "8..8", "1 entry")
+		s.link(f, write, "stores by")
+		s.move(write, "pending")
 		s.move(f, "appending")
 	}},
 	{"an answer for another entry", "n2 confirms to n1 that it has entry 7" + differ + " on its disk, which makes a majority, 2 of 3", func(s *script) {
@@ -156,7 +158,7 @@ var truths = []instant{
 		s.num(s.asked("n2", "n3", "", ""), "transfer", 1)
 		s.move(s.last, "DONE")
 	}},
-	{"the leader of a candidate's own term", "n2 gives up its election for term 3: n1 leads term 2; n2 handles n1's AppendEntries without entries", func(s *script) {
+	{"the leader of a candidate's own term", "n2 gives up its election for term 3: n1 leads term 2", func(s *script) {
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "prevote", "term 3", "")
 		_, f := call(s, "no entries", 0, 0, 0)
@@ -209,7 +211,7 @@ var truths = []instant{
 		s.event(a, sm.Event{Type: sm.Abandoned})
 	}},
 	{"why a candidate was not elected", "n2 gives up its election for term 3: n1 leads term 2. Before that, n3 had refused to vote for it " +
-		"(n3's log reaches entry 9, n2's ends with entry 8); n2 handles n1's AppendEntries without entries", func(s *script) {
+		"(n3's log reaches entry 9, n2's ends with entry 8)", func(s *script) {
 		s.born("n3", "entry", "stored", "2/9", "set x=1")
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "voting", "term 3", "")

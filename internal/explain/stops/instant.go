@@ -11,7 +11,7 @@ import (
 	"raftscope/sm"
 )
 
-// instant is the events of one time, divided by who caused them.
+// instant is the events of one step, divided by who caused them.
 type instant struct {
 	t       *replay.Timeline
 	end     int
@@ -45,11 +45,28 @@ func instantBefore(t *replay.Timeline, end int) instant {
 		}
 		in.actions.From = event
 	}
+
+	// On a real clock, time passes within a step.
+	in.actions.At = t.At(in.actions.To).Now()
+	if in.own.From < in.own.To {
+		in.own.At = t.At(in.own.To).Now()
+	}
 	return in
 }
 
 // isVisible reports whether the cluster has done something by itself. That includes ending a fault.
 func (in instant) isVisible() bool { return hasNews(in.t, in.own.From, in.own.To) }
+
+// isAboutNothing reports whether there is nothing to say about what the cluster has done. On a real clock, a link or an attribute
+// can have a time of its own. A simulation keeps all its stops, because the live cluster pauses there.
+func (in instant) isAboutNothing() bool {
+	if isVirtual := !in.t.WallClock() && !in.t.Joined() && !in.t.Traced(); isVirtual {
+		return false
+	}
+
+	endsFault := len(in.t.At(in.own.To).Commands()) > len(in.t.At(in.own.From).Commands())
+	return !endsFault && narrate.TellInstant(in.t, in.own.From, in.own.To) == ""
+}
 
 // hasNews reports whether some events are more than lines of raft's log.
 func hasNews(t *replay.Timeline, from, to int) bool {
@@ -119,19 +136,19 @@ func nextInstant(t *replay.Timeline, from int) (end int, ok bool) {
 	end, ok = t.NextVisible(from, 1)
 	later := t.View().Commands()[len(t.At(from).Commands()):]
 	if len(later) > 0 && (!ok || int(later[0]) < end) {
-		return t.EndOfInstant(int(later[0])), true
+		return narrate.EndOfStep(t, int(later[0])), true
 	}
-	return end, ok
+	return narrate.EndOfStep(t, end-1), ok
 }
 
 // previousInstant is nextInstant in the other direction.
 func previousInstant(t *replay.Timeline, to int) (end int, ok bool) {
 	before, _ := t.NextVisible(to, -1) // it skips the last visible instant
 	if last, ok := t.NextVisible(before, 1); ok && last <= to {
-		end = last
+		end = narrate.EndOfStep(t, last-1)
 	}
 	if earlier := t.At(to).Commands(); len(earlier) > 0 {
-		end = max(end, t.EndOfInstant(int(earlier[len(earlier)-1])))
+		end = max(end, narrate.EndOfStep(t, int(earlier[len(earlier)-1])))
 	}
 	return end, end > 0 && end <= to
 }

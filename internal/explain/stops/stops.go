@@ -12,6 +12,8 @@
 // the next command that lets time pass, which is where the live cluster stood. While a truncation is in progress, an instant
 // only has the first if it matters for that: see [truncation.Injection.StopsAfter]. The same goes for a write under load: see write.go.
 //
+// On a real clock, all instants of a step count as one: see [narrate.Bounds].
+//
 // A cluster cannot look ahead, so later events never take away a stop at which it has paused. A recording has the same events,
 // and therefore the same stops. The command "step" knows none of this, and passes one visible instant.
 package stops
@@ -20,6 +22,7 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/truncation"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -54,7 +57,7 @@ func (f *Finder) Next(v replay.View) (_ Stop, ok bool) { return f.NextWithin(v, 
 // NextWithin is Next, but gives up after a number of instants. Under load, a step of a truncation skips thousands.
 func (f *Finder) NextWithin(v replay.View, instants int) (_ Stop, ok bool) {
 	t, here := v.Timeline(), v.Events()
-	for end, ok := t.EndOfInstant(here-1), t.Events() > 0; ok && instants > 0; end, ok = nextInstant(t, end) {
+	for end, ok := narrate.EndOfStep(t, here-1), t.Events() > 0; ok && instants > 0; end, ok = nextInstant(t, end) {
 		for _, s := range f.stopsOf(instantBefore(t, end)) {
 			if s.To > here || s.To == here && s.At > v.Now() {
 				return s, true
@@ -68,7 +71,7 @@ func (f *Finder) NextWithin(v replay.View, instants int) (_ Stop, ok bool) {
 // Previous returns the last stop before a moment. It leaves out the run-up of a long run's window, which lacks its own past.
 func (f *Finder) Previous(v replay.View) (_ Stop, ok bool) {
 	t, here := v.Timeline(), v.Events()
-	for end, ok := t.EndOfInstant(here-1), here > 0; ok && end > window.Own(t); {
+	for end, ok := narrate.EndOfStep(t, here-1), here > 0; ok && end > window.Own(t); {
 		in := instantBefore(t, end)
 		for _, s := range slices.Backward(f.stopsOf(in)) {
 			hasActedSince := s.To <= in.actions.From && in.actions.From < here
@@ -105,7 +108,7 @@ func (f *Finder) stopsOf(in instant) (all []Stop) {
 	case pause == afterOtherWait && !hasActions: // the user began to step here
 		all = append(all, in.own)
 	case in.isVisible() || pause == afterStep:
-		if !f.skips(in.t, in.own) {
+		if !f.skips(in.t, in.own) && !in.isAboutNothing() {
 			all = append(all, in.own)
 		}
 	}

@@ -45,12 +45,12 @@ func labelOf(v replay.View, m *replay.Machine) string {
 	return l.What + " " + l.Detail
 }
 
-// sentence returns the sentence about the instant that ends with the event at position i, if that is the only place
-// where the instant has the words of a filter. Otherwise it returns "".
+// sentence returns the sentence about the step that ends with the event at position i, if that is the only place
+// where the step has the words of a filter. Otherwise it returns "".
 func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 	says, ok := f.Cond.(cond.Says)
 	_, isKey := keysearch.Key(says.Text)
-	if !ok || isKey || i+1 < t.Events() && t.Event(i+1).At == t.Event(i).At {
+	if !ok || isKey || !narrate.EndsStep(t, i) {
 		return ""
 	}
 	from, to := narrate.Bounds(t, i)

@@ -47,7 +47,7 @@ func (m *matcher) skips(i int) bool {
 }
 
 func instantFrom(t *replay.Timeline, from int) instant {
-	is := instant{from: from, to: t.EndOfInstant(from), isRoutine: true}
+	is := instant{from: from, to: narrate.EndOfStep(t, from), isRoutine: true}
 	for i := from; i < is.to && is.isRoutine; i++ {
 		is.isRoutine = isRoutine(t, i)
 	}

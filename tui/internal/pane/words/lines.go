@@ -88,14 +88,14 @@ func tell(s *pane.Scene, from, to int, old []line, narrator narrator) (lines []l
 	return lines
 }
 
-// wholeInstant returns the number of events at the end of the view's last instant, or before the user's next
+// wholeInstant returns the number of events at the end of the view's last step, or before the user's next
 // command. In the middle of it, a sentence could miss what made it true.
 func wholeInstant(v replay.View) int {
 	t, n := v.Timeline(), v.Events()
 	if n == 0 {
 		return 0
 	}
-	for end := min(t.EndOfInstant(n-1), n+eventsBack); n < end && !recorded.IsGiven(t, n); n++ {
+	for end := min(narrate.EndOfStep(t, n-1), n+eventsBack); n < end && !recorded.IsGiven(t, n); n++ {
 	}
 	return n
 }
