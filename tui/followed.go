@@ -2,6 +2,8 @@ package tui
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,6 +32,12 @@ func (u *subjects) shownChoice(s *pane.Scene) (id sm.ID) {
 		}
 	}
 	return id
+}
+
+// wasOpenBeforeStep reports whether a machine is open, or has only ended in the newest step. It may be the zero view.
+func wasOpenBeforeStep(v replay.View, m replay.MachineView) bool {
+	began, _ := narrate.Bounds(v.Timeline(), v.Events()-1)
+	return m.Known() && (m.Open() || facts.LastMove(m) >= began)
 }
 
 // drawFollowed says on the lowest hairline that steps stay on a write, which may be the zero view. It returns the columns that it takes.

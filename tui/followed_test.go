@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -163,10 +164,11 @@ func rowsOf(v replay.View, write sm.ID) string {
 	return text
 }
 
-// skipsNoChange checks that the tree of a write stays the same from a position until the moment's instant.
+// skipsNoChange checks that the tree of a write stays the same from a position until the newest step.
 func (c *cockpit) skipsNoChange(write sm.ID, from int) {
 	c.t.Helper()
-	before := c.run().AtTime(c.at().Now() - 1)
+	began, _ := narrate.Bounds(c.run(), c.at().Events()-1)
+	before := c.run().At(began)
 	if was, is := rowsOf(c.run().At(from), write), rowsOf(before, write); before.Events() > from && was != is {
 		c.t.Errorf("a step has skipped a change between events %d and %d:\n%s\nbecame\n%s", from, before.Events(), was, is)
 	}

@@ -158,7 +158,7 @@ func showSubject(s *pane.Scene, id sm.ID) {
 
 // newest returns the newest request at this moment, or else the newest election.
 // Clients in the background write all the
-// time, so a request of theirs is not replaced by another one. A write of real servers stays until it is answered.
+// time, so a request of theirs is not replaced by another one. A write of real servers stays up to the step that answers it.
 func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 	v := s.View
 	if logs != nil { // the selected finding, if it has begun
@@ -168,7 +168,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 		return 0
 	}
 	if w := v.LastExec(); w.Known() {
-		if now := v.Machine(s.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && now.Known() && now.Open()) && now.Known() && catalog.IsCall(now.Kind().Model()) {
+		if now := v.Machine(s.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && wasOpenBeforeStep(v, now)) && now.Known() && catalog.IsCall(now.Kind().Model()) {
 			return now.ID()
 		}
 		return w.ID()
