@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/waitstate"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/testfail"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -84,7 +85,7 @@ func continuesStep(t *replay.Timeline, i int) bool {
 		return last.hasCommand
 	case isTypedCall(t, i-1): // it has no sentence without its effect, however late that is
 		return true
-	case followsPause(t, i):
+	case followsPause(t, i), next.failsTest:
 		return false
 	case !next.hasWork:
 		return true
@@ -94,6 +95,8 @@ func continuesStep(t *replay.Timeline, i int) bool {
 	switch {
 	case !ok: // raft often logs what it is about to do
 		return true
+	case last.failsTest: // the cockpit opens there, and must not tell what comes later
+		return false
 	case last.hasCall: // the request is the first step of a call, as in virtual time
 		return false
 	case last.hasCommand:
@@ -127,6 +130,7 @@ type activity struct {
 	node      string // the last one that works
 	wakes     bool   // the node has waited until now
 	hasCall   bool   // a client makes a request
+	failsTest bool   // the user's test fails, which no node does
 
 	hasCommand bool // of the user
 	intervenes bool // the command changes the cluster
@@ -142,6 +146,8 @@ func activityAt(t *replay.Timeline, from int) (a activity) {
 			c := recorded.At(t, i)
 			a.hasCommand = true
 			a.intervenes = !c.Class.Passive() && !c.Refused
+		case testfail.IsEvent(e):
+			a.failsTest = true
 		case isWork(m, &e):
 			a.hasWork = true
 			a.hasResult = a.hasResult || !isHandover(t.At(end), m, &e)
@@ -157,7 +163,7 @@ func activityAt(t *replay.Timeline, from int) (a activity) {
 func activityBefore(t *replay.Timeline, i int) (_ activity, ok bool) {
 	for i > t.FirstEvent() && !followsPause(t, i) {
 		i = startOfInstant(t, i-1)
-		if a := activityAt(t, i); a.hasWork || a.hasCommand {
+		if a := activityAt(t, i); a.hasWork || a.hasCommand || a.failsTest {
 			return a, true
 		}
 	}
