@@ -79,6 +79,30 @@ func TestNowIsAboutTheWriteInABatch(t *testing.T) {
 	c.hides("steps stay on")
 }
 
+func TestConfirmationsCountTheWritesOwnEntry(t *testing.T) {
+	t.Parallel()
+	c := loadedCockpit(t, "seed=1 nodes=7", "load 2000")
+	told := strings.Join(c.stepUntilSettled(), "\n")
+	own := fmt.Sprint(" have entry ", facts.IndexOf(c.at().Outcome(c.subject().Machine).Entry))
+	if n := strings.Count(told, own); n == 0 || n != strings.Count(told, " have entry ") {
+		t.Errorf("not all counts say%s:\n%s", own, told)
+	}
+}
+
+func TestStepsTellTheErrorAndTheLoss(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader")
+	c.command("load 100 ; advance 300ms ; set mine 1 ; cut n1 for=4s")
+	for c.subject().Open() {
+		c.keys("s")
+	}
+	c.says(`the client of set mine 1 is told "leadership lost`)
+	for c.at().Outcome(c.subject().Machine).Fate == replay.FateUndecided {
+		c.keys("s")
+	}
+	c.matches(`now +Entry \d+ of term 2 is lost; n\d .*commit`)
+}
+
 func TestAStepOfAHeldWriteEnds(t *testing.T) {
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 200 ; advance 100ms ; hold append n1")

@@ -12,9 +12,38 @@ import (
 
 // This file has the sentences of steps that stay on one write.
 
-// leaveOut drops the changes of some operations, before any clause can mention them.
-func (s *scene) leaveOut(omits func(replay.MachineView) bool) {
-	s.changes = slices.DeleteFunc(s.changes, func(c *change) bool { return omits(c.m) })
+// Focus is the write that a sentence is about. With the zero value, it is about everything.
+type Focus struct {
+	Entries []*replay.Machine             // of its attempts
+	Omits   func(replay.MachineView) bool // the operations that only serve other calls
+}
+
+// narrow drops the changes outside of a focus, before any clause can mention them.
+func (s *scene) narrow(focus Focus) {
+	s.focus = focus
+	if focus.Omits != nil {
+		s.changes = slices.DeleteFunc(s.changes, func(c *change) bool { return focus.Omits(c.m) })
+	}
+}
+
+// indexIn returns the entry of a batch whose majority matters: that of the write, or else the last one.
+func (f Focus) indexIn(first, last uint64) uint64 {
+	for _, entry := range slices.Backward(f.Entries) {
+		if index := facts.IndexOf(entry); first <= index && index <= last {
+			return index
+		}
+	}
+	return last
+}
+
+// describeLoss says that a commit has decided against the write. No event of its own shows that.
+func (s *scene) describeLoss() {
+	for _, entry := range s.focus.Entries {
+		if s.before.Fate(entry) == replay.FateUndecided && s.after.Fate(entry) == replay.FateLost {
+			term, index, _ := entry.Position()
+			s.say(rankAnswer, "entry ", itoa(index), " of term ", itoa(term), " is lost")
+		}
+	}
 }
 
 // Waiting says what an unsettled write waits for.
@@ -28,6 +57,8 @@ func Waiting(v replay.View, write *replay.Machine) string {
 	switch s := latency.PendingCall(v, last); {
 	case !s.Open:
 		does = " has no answer yet"
+	case s.Own && s.Stage == latency.Reply:
+		does = " is waiting for " + s.Node + "'s answer"
 	case s.Own:
 		does = " is waiting for " + s.Cause.Name()
 	default:
@@ -38,6 +69,7 @@ func Waiting(v replay.View, write *replay.Machine) string {
 
 // awaitsFate is Waiting for a write whose client has its last answer.
 func awaitsFate(v replay.View, write *replay.Machine) string {
+	isUp := func(node string) bool { return v.Node(node).Up || v.Unseen(node) }
 	for _, attempt := range facts.CallOf(v, write).Attempts {
 		o := v.Outcome(attempt.Machine)
 		if o.Entry == nil || facts.IsFinal(o.Fate) {
@@ -51,6 +83,8 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 			return Sentence(v, entry+" is waiting for a leader to commit it, or another entry in its place")
 		case o.Fate == replay.FateCommitted:
 			return Sentence(v, entry+" is committed, and is waiting to be applied")
+		case len(holders) > 0 && !slices.ContainsFunc(holders, isUp):
+			return Sentence(v, "the lost "+entry+" stays on "+List(holders)+" until a restart")
 		case len(holders) > 0:
 			return Sentence(v, "the lost "+entry+" is waiting to be removed from "+List(holders))
 		}

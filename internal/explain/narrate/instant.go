@@ -49,11 +49,11 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 // to one step: see Bounds. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
 func TellInstant(t *replay.Timeline, from, to int) string {
-	return TellWithout(t, from, to, func(replay.MachineView) bool { return false })
+	return TellAbout(t, from, to, Focus{})
 }
 
-// TellWithout is TellInstant without some operations.
-func TellWithout(t *replay.Timeline, from, to int, omits func(replay.MachineView) bool) string {
+// TellAbout is TellInstant for a user who follows one write.
+func TellAbout(t *replay.Timeline, from, to int, focus Focus) string {
 	from, to = max(from, 0), min(to, t.Events())
 	if from >= to {
 		return ""
@@ -62,7 +62,7 @@ func TellWithout(t *replay.Timeline, from, to int, omits func(replay.MachineView
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
-	s.leaveOut(omits)
+	s.narrow(focus)
 	all := passes[:]
 	if t.Traced() {
 		all = tracedPasses
@@ -94,6 +94,7 @@ var passes = [...]func(*scene){
 	(*scene).describeTimeouts,
 	(*scene).describeAnswers,
 	(*scene).describeCommits,
+	(*scene).describeLoss,
 	(*scene).describeApplied,
 	(*scene).describeFSMApplies,
 	(*scene).describeVotes,

@@ -84,26 +84,32 @@ func (s *scene) describeConfirmed(c *change) {
 		return
 	}
 	text := to + " confirms to " + from + " that it has " + Entries(first, last) + sentOfTerm(s.after, c.m) + byTerm(s.after, from, first, last, to) + confirmedIn(s.after, from, to, last)
-	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, last)
+	counted := s.focus.indexIn(first, last)
+	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, counted)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
 		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
+	case commit >= counted:
+		text += "; " + from + " has committed entry " + itoa(counted) + " already"
 	case s.leads(from) && !slices.Contains(s.after.Voters(from), to):
 		text += ", which does not count: it has no vote"
 	case s.leads(from):
 		have := len(countedVoters(s.after, from, peers))
-		had := len(countedVoters(s.before, from, confirmed(s.before, from, last)))
+		had := len(countedVoters(s.before, from, confirmed(s.before, from, counted)))
 		if completes := had < have && have == majority.Of(n); completes {
 			text += ", which makes a majority, " + outOf(have, n)
-		} else if len(weakCopiesAt(s.after, from, last).Forgotten) > 0 {
-			text += ": " + from + " counts " + outOf(have, n) + " for entry " + itoa(last)
+			if counted != last {
+				text += ", for entry " + itoa(counted)
+			}
+		} else if len(weakCopiesAt(s.after, from, counted).Forgotten) > 0 {
+			text += ": " + from + " counts " + outOf(have, n) + " for entry " + itoa(counted)
 		} else {
-			text += ": " + outOf(have, n) + " have entry " + itoa(last)
+			text += ": " + outOf(have, n) + " have entry " + itoa(counted)
 		}
 		if have < majority.Of(n) {
 			text += ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
-			text += whyNoCommit(s.after, from, last)
+			text += whyNoCommit(s.after, from, counted)
 		}
 	}
 	s.say(rankArrived, text)
@@ -116,7 +122,7 @@ func whyNoCommit(v replay.View, leader string, index uint64) string {
 	if term, _ := facts.TermAt(v, leader, index); term > 0 && term < v.Node(leader).Term && !mayBreakRule {
 		return ". That does not commit entry " + itoa(index) + ", because it is of the older term " + itoa(term)
 	}
-	return Around("; "+leader+" will commit when its main goroutine is no longer ", busy, "")
+	return Around("; "+leader+" cannot commit while its main goroutine is ", busy, "")
 }
 
 func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }

@@ -25,6 +25,7 @@ type scene struct {
 	stepped   []string // nodes whose clause already says which newer term they follow
 	important bool     // the next clause is important, see clause
 
+	focus      Focus
 	cacheNotes []cacheNote // they are not among the events
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -54,8 +55,11 @@ func (t *Tree) holdsAt(subject sm.ID, v replay.View) bool {
 // Has reports whether an operation is in the tree.
 func (t *Tree) Has(m replay.MachineView) bool { return m.Known() && t.members[m.ID()] }
 
-// IsOthers reports whether an operation only serves other calls. An entry that may decide the write's fate does more.
-func (t *Tree) IsOthers(m replay.MachineView) bool {
+// Focus returns what the sentences about the write need.
+func (t *Tree) Focus() narrate.Focus { return narrate.Focus{Entries: t.entries, Omits: t.isOthers} }
+
+// isOthers reports whether an operation only serves other calls. An entry that may decide the write's fate does more.
+func (t *Tree) isOthers(m replay.MachineView) bool {
 	if !m.Known() { // a long run has forgotten it
 		return true
 	}
@@ -63,7 +67,8 @@ func (t *Tree) IsOthers(m replay.MachineView) bool {
 	switch m.Kind().Model() {
 	case catalog.Entry:
 		return !t.Has(m) && !t.isRival(m.Machine)
-	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Append, catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat, catalog.FSMApply:
+	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Append,
+		catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat, catalog.FSMApply:
 		return !t.Has(m)
 	}
 	return false
@@ -98,7 +103,7 @@ func (t *Tree) passes(subject sm.ID, before, after replay.View) bool {
 		isInStep := before.Events() <= i && i < after.Events()
 		switch e := t.run.Event(i); {
 		case e.Type == sm.Log, e.Type == sm.Command && !isInStep:
-		case e.Machine == 0, t.members[e.Other], !t.IsOthers(v.Machine(e.Machine)), len(t.run.BrokenAt(i)) > 0:
+		case e.Machine == 0, t.members[e.Other], !t.isOthers(v.Machine(e.Machine)), len(t.run.BrokenAt(i)) > 0:
 			return false
 		}
 	}

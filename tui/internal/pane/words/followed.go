@@ -1,6 +1,7 @@
 package words
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -52,9 +53,19 @@ func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
 		return ""
 	}
 
-	text := narrate.TellWithout(t, from, to, p.stops.TreeAt(t.At(to)).IsOthers)
+	text := narrate.TellAbout(t, from, to, p.stops.TreeAt(t.At(to)).Focus())
 	if text == "" && isCaused { // such as another write that the user has typed
 		return narrate.TellInstant(t, from, to)
 	}
 	return text
+}
+
+// failsNow reports whether a write, which may be the zero view, has just got an error. That matters more than the next step.
+func failsNow(v replay.View, write replay.MachineView) bool {
+	if !write.Known() {
+		return false
+	}
+	began, _ := narrate.Bounds(v.Timeline(), v.Events()-1)
+	last := facts.LastAttempt(v, write.Machine)
+	return last.Failed() && facts.LastMove(last) >= began
 }

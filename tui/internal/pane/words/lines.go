@@ -157,7 +157,7 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 		present.text = "Clients keep sending requests."
 	}
 	present.rows = fit(present.text, w, h)
-	if hidesNext := len(present.rows) == h && h > 2 && !p.shown.focused; hidesNext {
+	if hidesNext := len(present.rows) == h && h > 2 && !p.shown.focused; hidesNext && !failsNow(v, write) {
 		if shorter := fit(present.text, w, h-1); grid.Fits(shorter[len(shorter)-1], w) {
 			present.rows = shorter
 		}
