@@ -161,6 +161,12 @@ func TestMatrixOracleRejects(t *testing.T) {
 	t.Run("a healed cut is active", func(t *testing.T) {
 		rejects(t, lost, strings.ReplaceAll(lost.Looks[2].Screen, "healed", "active"), lost.Outcome, "wrong state of a fault")
 	})
+	t.Run("a fault in unknown words", func(t *testing.T) {
+		rejects(t, lost, strings.ReplaceAll(lost.Looks[2].Screen, "n2 cut off", "n2 is gone"), lost.Outcome, "row of an unknown fault")
+	})
+	t.Run("the fault of another node", func(t *testing.T) {
+		rejects(t, lost, strings.ReplaceAll(lost.Looks[2].Screen, "n2 cut off", "n1 cut off"), lost.Outcome, "row of an unknown fault")
+	})
 	t.Run("the board of another run", func(t *testing.T) {
 		rejects(t, lost, byFate["applied"].Looks[2].Screen, lost.Outcome, "wrong holders on the board")
 	})

@@ -32,7 +32,7 @@ const lostView = `      1           3       x=1 stored  removed
 ›n2  set x 1                failed
      ├ AppendEntries to n3  failed
  meanwhile
-     cut n2 | n3            active
+     n2 cut off from n3     active
 ────────────────────────────────────────────────────────────
 `
 
@@ -169,7 +169,7 @@ func TestChecks(t *testing.T) {
 
 	rejected := map[string]*Trial{
 		"no cursor":                         lostTrial().replace("›", " "),
-		"empty heading":                     lostTrial().replace("cut n2 | n3            active", ""),
+		"empty heading":                     lostTrial().replace("n2 cut off from n3     active", ""),
 		"raw syntax in prose":               lostTrial().replace("n1's disk write", "append#4"),
 		"wrong holders on the board":        lostTrial().replace("~", " "),
 		"failed write is not the subject":   replaced,
@@ -193,6 +193,7 @@ func TestChecks(t *testing.T) {
 		"held operation has no row":         fineTrial().replace(" n1  └", "     └"),
 		"truncation has no row":             truncatedTrial().replace("failed 2x", "failed"),
 		"cursor is not on the selection":    truncatedTrial().replace("›    └", "     └", " n2  set", "›n2  set"),
+		"row of an unknown fault":           lostTrial().replace("off from n3", "off from n1"),
 		"wrong state of a fault":            lostTrial().add(command("heal")),
 
 		"no table":                      fineTrial().replace("so far", ""),

@@ -12,6 +12,7 @@ var rowChecks = []check{
 	{"held operation has no row", heldWithoutRow},
 	{"truncation has no row", truncationWithoutRow},
 	{"cursor is not on the selection", cursorBesideSelection},
+	{"row of an unknown fault", unknownFault},
 	{"wrong state of a fault", wrongFaultState},
 }
 
@@ -78,13 +79,21 @@ func (op *operation) isShownBy(r row) bool {
 	return slices.Contains(r.receivers(), receiver)
 }
 
+// No other check can judge a row whose command the oracle does not find. Add new words to labels.go.
+func unknownFault(s *scene) string {
+	for _, r := range s.faultRows() {
+		if len(s.commandsOf(r)) == 0 {
+			return r.label
+		}
+	}
+	return ""
+}
+
 func wrongFaultState(s *scene) string {
-	for _, r := range s.meanwhile {
-		var states []faultState // a clipped row can stand for several commands
-		for i, command := range s.commands {
-			if strings.HasPrefix(command, r.label) {
-				states = append(states, s.stateOf(command, s.commands[i+1:]))
-			}
+	for _, r := range s.faultRows() {
+		var states []faultState // a row can stand for several commands
+		for _, i := range s.commandsOf(r) {
+			states = append(states, s.stateOf(s.commands[i], s.commands[i+1:]))
 		}
 
 		shown := ended

@@ -240,6 +240,11 @@ func (s *scene) blame() string {
 	for _, r := range s.meanwhile {
 		text += "\n" + r.label
 	}
+	for _, r := range s.faultRows() {
+		for _, i := range s.commandsOf(r) {
+			text += "\n" + s.commands[i]
+		}
+	}
 	return text
 }
 

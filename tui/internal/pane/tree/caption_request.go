@@ -33,7 +33,10 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 	case waitLine:
 		return waitCaption(s, l.wait)
 	case faultLine:
-		name, _ := faultsName(l.faults)
+		name, _ := l.faults.Label(s.View.Roster())
+		if s.Names {
+			name, _ = faultsName(l.faults)
+		}
 		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].State.String(), isCommand: true}
 	case blankLine, headingLine:
 		return caption{}

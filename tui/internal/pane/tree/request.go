@@ -64,7 +64,7 @@ func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
 	}
 
 	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason)
-	q.storyLines = linesOfStory(&q.story)
+	q.storyLines = linesOfStory(&q.story, v.Roster())
 	q.readAccounts(s, pinned)
 	if !q.isRetried() && pane.IsWrite(root) {
 		q.waits = s.Path(root).Waits

@@ -14,8 +14,8 @@ import (
 // The story of a request stands below its tree:
 //
 //	meanwhile
-//	cut n2 | n1 n3           its faults. Like ones of one instant share a line
-//	crash n1, n3
+//	n2 cut off               its faults. Like ones of one instant share a line
+//	n1 and n3 crash
 //	election of term 3
 //	└ entry 3 no-op          how the last election leads to the request's entry
 
@@ -23,14 +23,14 @@ import (
 const storyMin = 2
 
 // linesOfStory returns the heading, the faults and the elections, or nil.
-func linesOfStory(story *meanwhile.Story) []line {
+func linesOfStory(story *meanwhile.Story, roster []string) []line {
 	if story.IsEmpty() {
 		return nil
 	}
 
 	lines := []line{{kind: headingLine}}
 	for _, f := range story.Faults {
-		at := slices.IndexFunc(lines, func(l line) bool { return l.kind == faultLine && mayJoin(l.faults, f) })
+		at := slices.IndexFunc(lines, func(l line) bool { return l.kind == faultLine && mayJoin(l.faults, f, roster) })
 		if at < 0 {
 			at = len(lines)
 			lines = append(lines, line{kind: faultLine})
@@ -43,19 +43,19 @@ func linesOfStory(story *meanwhile.Story) []line {
 	return lines
 }
 
-// sharedWidth is the room for the name of several faults at 80 columns.
-const sharedWidth = labelNarrow - stateWidth - 1
-
 // mayJoin reports whether a fault does the same as some others, for the same time, but elsewhere.
-func mayJoin(alike injected.List, f injected.Fault) bool {
+func mayJoin(alike injected.List, f injected.Fault, roster []string) bool {
 	first := &alike[0]
 	isSameTime := first.From == f.From && first.To == f.To && first.State == f.State
 	if first.Kind != f.Kind || !isSameTime || slices.Equal(first.Scope, f.Scope) {
 		return false
 	}
 
-	name, differences := faultsName(append(slices.Clip(alike), f))
-	return differences == 1 && len(name) <= sharedWidth
+	// The line must be right both in words and as commands.
+	all := append(slices.Clip(alike), f)
+	label, isShared := all.Label(roster)
+	_, differences := faultsName(all)
+	return isShared && differences == 1 && len(label) <= injected.LabelWidth
 }
 
 // faultsName merges the commands of some faults: "disk n1, n3 full". It counts the words in which they differ.
