@@ -106,11 +106,11 @@ func (d *display) headline(bug bugView) *headline {
 	if line := d.wrongDataBehindSubject(); line != "" {
 		h.below = append(h.below, grid.Wrap(shown(line), room, 1)...)
 	}
-	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.page().has(sumsUp) && is.Text != narrate.Violation(b) {
+	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.page().has(sumsUp) && is.Text != narrate.Violation(narrate.SpelledOut(b)) {
 		if h.valueRow+len(h.value) <= h.belowRow() {
 			room = d.size.W - 2
 		}
-		h.below = grid.Wrap(shown(narrate.Violation(b)), room, 2) // a later write would look like an all-clear
+		h.below = grid.Wrap(shown(narrate.Violation(narrate.SpelledOut(b))), room, 2) // a later write would look like an all-clear
 	}
 	return h
 }

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 )
 
 // The kinds of findings, the worst first.
@@ -54,9 +55,14 @@ func (all *Findings) add(v replay.View, kind Kind, line string) *Finding {
 }
 
 // Wrong words a state, the worst first. Of the violations, it only has the first. It is empty if all is clear.
-func (s State) Wrong(v replay.View) (all Findings) {
+func (s State) Wrong(v replay.View) Findings {
+	return s.wrong(v, func(b rules.Violation) rules.Violation { return b })
+}
+
+// wrong is Wrong with a choice of the violation's sentence.
+func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation) (all Findings) {
 	if n := len(s.Violations); n > 0 {
-		text := narrate.Violation(firstOf(s.Violations))
+		text := narrate.Violation(reword(firstOf(s.Violations)))
 		if n > 1 {
 			text += " raftscope check has the other violations."
 		}

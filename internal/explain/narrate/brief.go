@@ -30,7 +30,7 @@ func Brief(v replay.View, i int) string {
 	switch e.Type {
 	case sm.Attributed:
 		if kind == catalog.Node {
-			return attributeLine(then, &e)
+			return attributeLine(then, &e, forTranscript)
 		}
 		return briefFault(then, then.Of(m.Machine), &e)
 	case sm.Born, sm.Moved, sm.Failed:

@@ -142,6 +142,8 @@ func refWords(v replay.View, ref cond.Ref) string {
 		return entryOf(ref.Term, ref.Index) + on
 	case m.Known() && isCall(m.Kind().Model()):
 		return called(m)
+	case m.Known() && ref.Form == cond.ByID:
+		return plainName(v, m)
 	case ref.Form == cond.ByID:
 		return ref.String()
 	}

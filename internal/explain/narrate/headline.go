@@ -74,9 +74,9 @@ func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headl
 	return findingOf(v, m, path).withReason(v, path).cleaned()
 }
 
-// DescribeWrite is Describe for a caller that has the reason.
+// DescribeWrite is DescribeSpelledOut for a caller that has the reason.
 func DescribeWrite(v replay.View, write *replay.Machine, path []latency.Stretch, r Reason) (h Headline, why string) {
-	f := findingOf(v, write, path)
+	f := findingOf(v, write, path).spelledOut(v)
 	f.Why = JoinSentences(f.Lead, r.Full, f.Why)
 	return f.cleaned()
 }

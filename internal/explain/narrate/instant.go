@@ -49,11 +49,20 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 // to one step: see Bounds. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
 func TellInstant(t *replay.Timeline, from, to int) string {
-	return TellAbout(t, from, to, Focus{})
+	return tellInstant(t, from, to, Focus{}, forTranscript)
 }
 
-// TellAbout is TellInstant for a user who follows one write.
+// ShowInstant is TellInstant for the screen. It has no names like exec#44, and spells out terms and indexes.
+func ShowInstant(t *replay.Timeline, from, to int) string {
+	return tellInstant(t, from, to, Focus{}, forScreen)
+}
+
+// TellAbout is ShowInstant for a user who follows one write.
 func TellAbout(t *replay.Timeline, from, to int, focus Focus) string {
+	return tellInstant(t, from, to, focus, forScreen)
+}
+
+func tellInstant(t *replay.Timeline, from, to int, focus Focus, reader audience) string {
 	from, to = max(from, 0), min(to, t.Events())
 	if from >= to {
 		return ""
@@ -62,6 +71,7 @@ func TellAbout(t *replay.Timeline, from, to int, focus Focus) string {
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
+	s.reader = reader
 	s.narrow(focus)
 	all := passes[:]
 	if t.Traced() {

@@ -26,10 +26,10 @@ func (s *scene) describeBrokenRules() {
 			case isStall:
 				s.say(rankViolation, HeldStall(stall))
 			case first == "" && v.App:
-				first = strings.TrimSuffix(Violation(v), ".")
+				first = strings.TrimSuffix(Violation(s.reader.violation(v)), ".")
 			case first == "":
 				var sentence string
-				sentence, postscript = splitViolation(v)
+				sentence, postscript = splitViolation(s.reader.violation(v))
 				first = "the invariant " + v.Rule + " is broken: " + clipReason(sentence)
 			default:
 				more++
@@ -50,7 +50,7 @@ func (s *scene) describeRunEvents() {
 		e := &s.events[i]
 		switch {
 		case e.Type == sm.Violation:
-			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e))
+			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e, s.reader))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(s.after, e))
 		case e.Type == sm.Note && e.Key == reasons.NoteApplyError:

@@ -19,9 +19,10 @@ func (s *scene) describeNewCalls() {
 			c.described = true
 			attempt := ""
 			if n := c.num(catalog.AttrAttempt); n > 0 {
-				attempt = ", attempt " + itoa(n)
+				attempt = "attempt " + itoa(n)
 			}
-			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", clipLabel(c.m.Label()), " (", c.m.Name(), attempt, ")")
+			which := s.reader.either(c.m.Name()+Around(", ", attempt, ""), attempt)
+			s.say(rankClient, "the client", s.reader.tag(" of ", before, ""), " retries on ", c.node, ": ", clipLabel(c.m.Label()), Around(" (", which, ")"))
 			continue
 		}
 		var calls []*change
@@ -31,7 +32,7 @@ func (s *scene) describeNewCalls() {
 				calls = append(calls, o)
 			}
 		}
-		s.say(rankClient, callerWords(s.after, calls), c.node, " to ", callNames(calls))
+		s.say(rankClient, callerWords(s.after, calls), c.node, " to ", callNames(calls, s.reader))
 	}
 }
 
@@ -54,22 +55,23 @@ func callerWords(v replay.View, calls []*change) string {
 }
 
 // callNames lists a few calls and counts many.
-func callNames(calls []*change) string {
+func callNames(calls []*change, reader audience) string {
 	const listed = 3
 	same := true
 	for _, c := range calls {
 		same = same && c.m.Label() == calls[0].m.Label()
 	}
 	first, last := calls[0].m, calls[len(calls)-1].m
+	span := reader.either(" ("+first.Name()+" to "+last.Name()+")", "")
 	switch {
 	case len(calls) > 1 && same:
-		return clipLabel(first.Label()) + " (" + first.Name() + " to " + last.Name() + ")"
+		return clipLabel(first.Label()) + span
 	case len(calls) > listed:
-		return "do " + strconv.Itoa(len(calls)) + " different things (" + first.Name() + " to " + last.Name() + ")"
+		return "do " + strconv.Itoa(len(calls)) + " different things" + span
 	}
 	var names []string
 	for _, c := range calls {
-		names = append(names, clipLabel(c.m.Label())+" ("+c.m.Name()+")")
+		names = append(names, clipLabel(c.m.Label())+reader.tag(" (", c.m, ")"))
 	}
 	return List(names)
 }

@@ -29,7 +29,7 @@ func (s *scene) describeReplications() {
 		case facts.IsReading(c.m): // describeInterventions covers a fault of the read
 		case c.entered(catalog.Stuck):
 			s.important = true
-			s.say(rankRole, deadlocked(c.m))
+			s.say(rankRole, deadlocked(c.m, s.reader))
 		case backs && wait.due-s.at >= backoffMin && c.m.StateName() == catalog.Backoff:
 			s.say(rankOther, leader, " waits at most ", time.Duration(wait.due-s.at).Round(time.Millisecond).String(), " before it sends to ", peer, " again", failedBefore(c.num(catalog.AttrFailures)))
 		case backs:

@@ -13,6 +13,8 @@ import (
 
 // scene is what happened in one step, grouped by machine.
 type scene struct {
+	reader audience
+
 	t         *replay.Timeline
 	at        sm.Time
 	from      int

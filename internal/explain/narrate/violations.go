@@ -54,9 +54,18 @@ func WithoutAssignments(b rules.Violation) rules.Violation {
 
 // DescribeSpelledOut is Describe for those readers.
 func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
-	f := findingOf(v, m, path).withReason(v, path)
+	return findingOf(v, m, path).withReason(v, path).spelledOut(v).cleaned()
+}
+
+// HeadlineSpelledOut is HeadlineOf for those readers.
+func HeadlineSpelledOut(v replay.View, m *replay.Machine) Headline {
+	h, _ := findingOf(v, m, nil).spelledOut(v).cleaned()
+	return h
+}
+
+func (f finding) spelledOut(v replay.View) finding {
 	if f.Broken != nil {
 		f.Text, f.More = violationSeenFrom(v, SpelledOut(*f.Broken))
 	}
-	return f.cleaned()
+	return f
 }

@@ -3,6 +3,7 @@ package narrate
 import (
 	"math"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -10,14 +11,19 @@ import (
 )
 
 // violationOf describes a state change that package catalog does not allow.
-func violationOf(v replay.View, m replay.MachineView, e *sm.Event) string {
+func violationOf(v replay.View, m replay.MachineView, e *sm.Event, reader audience) string {
 	name := "the run"
 	if facts.Is(m, catalog.Entry) {
 		name = m.Node() + "'s entry " + indexOf(m)
 	} else if m.Known() {
-		name = m.Name()
+		name = reader.name(v, m)
 	}
-	return "an invariant is broken by " + name + ": " + clipReason(e.Text) + facts.TamperingAt(v).Postscript()
+
+	what := e.Text
+	if move, objection, ok := reasons.ParseMove(e.Text); ok {
+		what = reader.either(e.Text, "it went from "+move.From+" to "+move.To+objection)
+	}
+	return "an invariant is broken by " + name + ": " + clipReason(what) + facts.TamperingAt(v).Postscript()
 }
 
 // deathWords describes a panic of raft. It ends the whole process of the cluster.

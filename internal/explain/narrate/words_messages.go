@@ -197,10 +197,10 @@ func nextTry(v replay.View, m replay.MachineView) sm.Time {
 }
 
 // deadlocked says what a deadlocked replication means, and what to do about it.
-func deadlocked(m replay.MachineView) string {
+func deadlocked(m replay.MachineView, reader audience) string {
 	leader, peer := endsOf(m)
-	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft (" + m.Name() +
-		"). Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader
+	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft" + reader.tag(" (", m, ")") +
+		". Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader
 }
 
 // endsOf returns the sender and the receiver of a message.

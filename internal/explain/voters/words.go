@@ -13,7 +13,7 @@ import (
 // Headline returns the headline above the table of an election, which may be the zero view.
 func Headline(v replay.View, election replay.MachineView) narrate.Headline {
 	if election.Known() && !election.Open() {
-		return narrate.HeadlineOf(v, election.Machine)
+		return narrate.HeadlineSpelledOut(v, election.Machine)
 	}
 	failed, keepsFailing := stuck.FailedElections(v)
 	s, isStalemate := facts.StalemateOf(v)
@@ -25,7 +25,7 @@ func Headline(v replay.View, election replay.MachineView) narrate.Headline {
 	case keepsFailing:
 		return narrate.Headline{Text: human.Sentence(failed.Line)}
 	}
-	return narrate.HeadlineOf(v, election.Machine)
+	return narrate.HeadlineSpelledOut(v, election.Machine)
 }
 
 // Question is the title of the answers: "vote for n3".

@@ -77,10 +77,10 @@ type description struct {
 	why      string
 }
 
-// Describe is narrate.Describe. The headline and the explanation share the result for the subject.
+// Describe is narrate.DescribeSpelledOut. The headline and the explanation share the result for the subject.
 func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	if m == nil || m.ID() != s.Subject {
-		return narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		return narrate.DescribeSpelledOut(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
@@ -88,7 +88,7 @@ func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 		if path := s.Path(s.View.Of(m)).Stretches; blame.Explains(s.View, s.View.Of(m)) {
 			d.headline, d.why = narrate.DescribeWrite(s.View, m, path, s.Reason().Words)
 		} else {
-			d.headline, d.why = narrate.Describe(s.View, m, path)
+			d.headline, d.why = narrate.DescribeSpelledOut(s.View, m, path)
 		}
 	}
 	return d.headline, d.why

@@ -73,7 +73,7 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 		case known >= 0:
 			l.text = old[known].text
 		case e.Type != sm.Command:
-			l.text = s.Alias.In(narrate.SentenceAbout(v, i, i+1, narrate.Notable(t, i)))
+			l.text = s.Alias.In(narrate.SentenceAbout(v, i, i+1, narrate.ShowNotable(t, i)))
 		case !slices.Contains(s.Refused, i):
 			l.text = s.Alias.In(command(t, i))
 		}

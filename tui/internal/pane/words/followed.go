@@ -41,7 +41,7 @@ func (p *Pane) pastOfWrite(s *pane.Scene, n int) (lines []line) {
 	return lines[:min(n, len(lines))]
 }
 
-// tellOfWrite is narrate.TellInstant for what concerns the followed write, and for what a command has caused.
+// tellOfWrite is narrate.ShowInstant for what concerns the followed write, and for what a command has caused.
 func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
 	if !t.At(to).Machine(p.stops.Subject).Known() {
 		return ""
@@ -55,7 +55,7 @@ func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
 
 	text := narrate.TellAbout(t, from, to, p.stops.TreeAt(t.At(to)).Focus())
 	if text == "" && isCaused { // such as another write that the user has typed
-		return narrate.TellInstant(t, from, to)
+		return narrate.ShowInstant(t, from, to)
 	}
 	return text
 }

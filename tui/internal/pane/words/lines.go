@@ -45,7 +45,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 	v, t := s.View, s.View.Timeline()
 	for to, tries := wholeInstant(v), 0; to > t.FirstEvent() && tries < instantsBack && len(lines) < n; tries++ {
 		from, _ := narrate.Bounds(t, to-1)
-		lines = append(lines, tell(s, from, to, old, narrate.TellInstant)...)
+		lines = append(lines, tell(s, from, to, old, narrate.ShowInstant)...)
 		to = from
 	}
 	return lines[:min(n, len(lines))]
