@@ -291,7 +291,7 @@ func (m *Model) showRow(h *hits, row search.Row) {
 	m.restoreSubject(h.began)
 	m.subjects().closeRecap(&m.scene)
 	m.display.pick(0)
-	m.travel(m.cursor().ToPlace(row.Place), func() { m.arrive(h, m.scene.Shown(row.Text)) })
+	m.travel(m.cursor().ToPlace(row.Place), func() { m.arrive(h, m.scene.Shown(row.Words())) })
 }
 
 // loadEvent goes to an event. The list has often just loaded it.

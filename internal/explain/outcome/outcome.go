@@ -79,6 +79,7 @@ type Item struct {
 	Causes        blame.Causes // that its maker knows; examples add the others
 	Named         blame.Causes // those that its Finding names, so that its text does not quote them again
 	SparesClients bool         // Stuck: no client waits for it
+	isForScreen   bool         // see ForScreen
 
 	Period  periods.Period // of the kinds that come from sums
 	Writes  []Write        // if the run has only a handful

@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/explain/periods"
 )
 
-// nounsOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
-func nounsOf(events []periods.Event) string {
+// listOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
+func (x Item) listOf(events []periods.Event) string {
 	const nounsMax = 4
 	groups := grouped(events)
 	older := 0
@@ -22,12 +22,19 @@ func nounsOf(events []periods.Event) string {
 		groups = slices.Delete(groups, oldest, oldest+1)
 	}
 
+	wordsOf := nounOf
+	olderWords := human.Count(older, "earlier fault")
+	if x.needsClauses(slices.Concat(groups...)) {
+		wordsOf = clauseOf
+		olderWords += was(older) + " injected"
+	}
+
 	var all []string
 	if older > 0 {
-		all = append(all, human.Count(older, "earlier fault"))
+		all = append(all, olderWords)
 	}
 	for _, alike := range groups {
-		all = append(all, nounOf(alike))
+		all = append(all, wordsOf(alike))
 	}
 	return human.JoinAnd(all)
 }
@@ -71,7 +78,7 @@ func nodesOf(events []periods.Event) string {
 }
 
 // sentencesOf words the events that say most, in their order, and adds them to those that are told.
-func sentencesOf(events []periods.Event, earlier *told) (all []string) {
+func (x Item) sentencesOf(events []periods.Event, earlier *told) (all []string) {
 	const sentencesMax = 2
 	rank := func(alike []periods.Event) int {
 		return slices.Index([]periods.Kind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
@@ -82,14 +89,14 @@ func sentencesOf(events []periods.Event, earlier *told) (all []string) {
 	slices.SortFunc(groups, func(a, b []periods.Event) int { return cmp.Compare(a[0].Position, b[0].Position) })
 
 	for _, alike := range groups {
-		all = append(all, sentenceOf(alike))
+		all = append(all, x.sentenceOf(alike))
 		earlier.add(alike...)
 	}
 	return all
 }
 
 // sentenceOf words the first of some events that are alike, and counts the others.
-func sentenceOf(alike []periods.Event) string {
+func (x Item) sentenceOf(alike []periods.Event) string {
 	e := alike[0]
 	if e.IsPlanned {
 		return "At " + moment(e.At) + ", a truncation was injected."
@@ -117,6 +124,9 @@ func sentenceOf(alike []periods.Event) string {
 		clause = e.Request() + " failed" + e.WithError()
 	default:
 		clause = nounOf(alike) + " followed"
+		if x.isForScreen {
+			clause = clauseOf(alike)
+		}
 	}
 
 	text := human.Sentence("At " + moment(e.At) + ", " + clause)

@@ -50,13 +50,13 @@ func (x Item) after(earlier *told) string {
 	earlier.add(plain...)
 
 	if x.Fault.Call == "" {
-		return nounsOf(plain)
+		return x.listOf(plain)
 	}
 
 	// "After the shutdown" would suggest that raft has called a node that was down.
 	isOver := func(e periods.Event) bool { return e.Kind == periods.Stop && e.Until <= x.From }
 	restarts := narrate.Around("the restart of ", nodesOf(where(plain, isOver)), "")
-	others := nounsOf(slices.DeleteFunc(plain, isOver))
+	others := x.listOf(slices.DeleteFunc(plain, isOver))
 	return human.JoinAnd(where([]string{others, restarts}, func(nouns string) bool { return nouns != "" }))
 }
 
@@ -74,7 +74,7 @@ func (x Item) rest(earlier *told) string {
 		// The plan of one truncation has several steps.
 		namesPlan := slices.ContainsFunc(x.After, func(e periods.Event) bool { return e.IsPlanned })
 		during := where(x.During, func(e periods.Event) bool { return !e.IsPlanned || !namesPlan })
-		events = sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
+		events = x.sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
 	}
 	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
 }
@@ -110,7 +110,7 @@ func (x Item) harm() string {
 	case Lag:
 		return human.Capital(when(x.Span)) + ", " + x.Period.LagClause()
 	case Other:
-		return sentenceOf(x.During)
+		return x.sentenceOf(x.During)
 	}
 	return x.Finding
 }

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
@@ -65,6 +66,8 @@ type Event struct {
 	IsPowerCut bool
 	Outage     reasons.Outage
 	CutBy      int // the position of the command
+
+	Words narrate.CommandClauses // of a Command
 
 	IsRepairable bool // a Violation only says that a power cut has left a write without its majority
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -37,6 +38,7 @@ func commandEvent(t *replay.Timeline, position uint32) Event {
 	raw := t.Event(int(position))
 	c := recorded.At(t, int(position))
 	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(detached(raw.Text))}
+	e.Words = narrate.ClausesOf(t, int(position))
 	if timed, ok := e.command.(grammar.Timed); ok {
 		e.command = timed.Command
 	}

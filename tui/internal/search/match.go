@@ -1,7 +1,6 @@
 package search
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 	"unicode"
@@ -35,9 +34,17 @@ func Words(t *replay.Timeline, f replay.Filter, i int, u Unit) string {
 	isFoundByLabel := isText && !isDescribed(t, i, says) && isCalled(t, i, says.Text)
 	isOperation := !isText && u == Operations && m != nil
 	if isFoundByLabel || isOperation {
-		return strings.TrimSpace(m.Node() + " " + labelOf(t.At(t.EndOfInstant(i)), m))
+		return operationWords(t.At(t.EndOfInstant(i)), m)
 	}
-	return cmp.Or(sentence(t, f, i), t.Describe(i, false))
+
+	switch {
+	case sentence(t, f, i) != "":
+		from, to := narrate.Bounds(t, i)
+		return narrate.ShowInstant(t, from, to)
+	case u == Events: // view 5 lists them in this form
+		return t.Describe(i, false)
+	}
+	return eventWords(t, i)
 }
 
 func labelOf(v replay.View, m *replay.Machine) string {

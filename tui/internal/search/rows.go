@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -15,7 +16,12 @@ type Row struct {
 	Place debugger.Place
 	Text  string
 	More  []string // what else the screen says about it
+
+	Plain map[string]string // the screen's words for those of the texts that quote a command
 }
+
+// Words returns what to say about the row as a hit.
+func (r Row) Words() string { return cmp.Or(r.Plain[r.Text], r.Text) }
 
 // rowsWith returns the rows that have some words. More only counts if no Text has them, because it quotes other rows. It then
 // takes the place of the Text.

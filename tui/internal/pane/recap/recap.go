@@ -122,7 +122,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		}
 		c.Right(timeEnd, 1+i, theme.Soft, periods.Seconds(r.at))
 		c.Rune(timeEnd+2, 1+i, r.signStyle(), cmp.Or(r.sign, ' '))
-		c.Line(textAt, 1+i, style, s.Shown(r.text))
+		c.Line(textAt, 1+i, style, s.Shown(r.shown(s).text))
 	}
 	if focused {
 		pane.MarkRow(c, 1+p.list.At-p.list.Top)
@@ -133,9 +133,10 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	pane.DrawHidden(c, w-1, y, p.list.Top, len(p.rows)-p.list.Top-p.height)
 
 	on := p.selected()
-	saysMore := on.isItem() || !grid.Fits(s.Shown(on.text), w-textAt-1)
+	says := on.shown(s)
+	saysMore := on.isItem() || !grid.Fits(s.Shown(says.text), w-textAt-1)
 	if isHeadline := on.rank == worstItem; saysMore && !isHeadline && y+1 < h {
-		c.Lines(1, y+1, theme.Ink, grid.Wrap(s.Shown(cmp.Or(on.detail, on.text)), w-2, h-y-1))
+		c.Lines(1, y+1, theme.Ink, grid.Wrap(s.Shown(cmp.Or(says.detail, says.text)), w-2, h-y-1))
 	}
 }
 

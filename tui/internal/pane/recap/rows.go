@@ -16,6 +16,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -26,9 +27,21 @@ type row struct {
 	sign   rune
 	text   string
 	detail string // all about an item; empty for other rows
+	plain  words  // text and detail without commands; empty where they are the same
 	lost   int    // writes, if it is a truncation
 	rank   rank
 	place  debugger.Place
+}
+
+// words are the text and the detail of a row.
+type words struct{ text, detail string }
+
+// shown returns what a row says on the screen. Where the user asks for the names to type, it has the commands.
+func (r row) shown(s *pane.Scene) words {
+	if s.Names {
+		return words{r.text, r.detail}
+	}
+	return words{cmp.Or(r.plain.text, r.text), cmp.Or(r.plain.detail, r.detail)}
 }
 
 // rank decides where the cursor begins: on the last row with the highest one.
@@ -91,6 +104,14 @@ func commandText(e periods.Event) string {
 	return e.Detail()
 }
 
+// commandWords is commandText in plain words.
+func commandWords(e periods.Event) string {
+	if grammar.IsExpiry(e.Text) && strings.HasSuffix(e.Text, grammar.ConditionMark) {
+		return e.Words.Does + ", because the fault's condition holds"
+	}
+	return e.Words.Does
+}
+
 func (r *Run) eventRows() (all []row) {
 	for _, e := range r.events {
 		text := e.String()
@@ -99,6 +120,9 @@ func (r *Run) eventRows() (all []row) {
 		}
 		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
 		is := row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
+		if e.Kind == periods.Command {
+			is.plain.text = commandWords(e)
+		}
 		if e.Kind == periods.Truncation {
 			is.lost = r.losses.at(e.Position)
 		}
@@ -122,6 +146,7 @@ var itemSigns = map[outcome.Kind]rune{outcome.Slow: theme.Slow, outcome.Lag: the
 
 // withItems adds the items to the rows of the events. One that only restates an event takes over its row.
 func (r *Run) withItems(all []row) []row {
+	onScreen := r.outcome.ForScreen()
 	for i, x := range r.outcome.Items {
 		at := slices.IndexFunc(r.events, func(e periods.Event) bool {
 			return x.Kind == outcome.Other && e.Position == x.During[0].Position && e.Kind == x.During[0].Kind
@@ -132,6 +157,7 @@ func (r *Run) withItems(all []row) []row {
 		}
 
 		all[at].detail = x.Text()
+		all[at].plain.detail = onScreen.Items[i].Text()
 		if i == 0 {
 			all[at].rank = worstItem
 		}

@@ -20,6 +20,7 @@ import (
 type Run struct {
 	outcome  outcome.Outcome
 	headline narrate.Headline
+	quoting  narrate.Headline // the headline with the commands, which a search finds
 	losses   Losses
 	events   []periods.Event
 	unlisted int                    // events that came after those
@@ -40,12 +41,14 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, 
 	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
 	r.end = end.Events()
 	r.losses = losses
-	r.headline.Text = s.Outcome.Lead()
+	r.headline.Text = s.Outcome.ForScreen().Lead()
 	if f := s.Outcome.Failure; f != nil {
 		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)
 	} else if len(s.Outcome.Items) > 0 { // the list has the other items
 		r.headline.More = narrate.JoinSentences(s.Outcome.Totals(), s.Outcome.Truncations())
 	}
+	r.quoting = r.headline
+	r.quoting.Text = s.Outcome.Lead()
 
 	first, hadLeader := s.FirstLeader()
 	isFirst := func(e periods.Event) bool { return e.Kind == first.Kind && e.Position == first.Position }

@@ -14,10 +14,12 @@ func Searchable(run *Run, s *pane.Scene) (all []search.Row) {
 		if r.lost > 0 {
 			more = append(more, r.text+". "+human.Count(r.lost, "write")+human.Pick(r.lost, " is lost", " are lost"))
 		}
-		all = append(all, search.Row{At: r.at, Place: r.place, Text: r.text, More: more})
+		plain := map[string]string{r.text: r.plain.text, r.detail: r.plain.detail}
+		all = append(all, search.Row{At: r.at, Place: r.place, Text: r.text, More: more, Plain: plain})
 	}
 
 	first := &all[firstSelected(rows)]
-	first.More = append(first.More, run.headline.Text, run.headline.More)
+	first.More = append(first.More, run.quoting.Text, run.quoting.More)
+	first.Plain[run.quoting.Text] = run.headline.Text
 	return all
 }

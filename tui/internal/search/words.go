@@ -1,0 +1,53 @@
+package search
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/states"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// eventWords says in plain words what the event at position i is: "n2 entry 3 x=1: stored". That is never empty.
+func eventWords(t *replay.Timeline, i int) string {
+	e := t.Event(i)
+	m := t.Machine(e.Machine)
+	_, isAboutCache := reasons.ParseCacheNote(&e)
+	switch {
+	case e.Type == sm.Command:
+		return narrate.ClausesOf(t, i).Does
+	case e.Type == sm.Violation, isAboutCache:
+		if text := narrate.ShowNotable(t, i); text != "" {
+			return text
+		}
+		return "the cache of a disk changes"
+	case e.Type == sm.Log, e.Type == sm.Note, m == nil: // they quote raft or the user
+		return t.Describe(i, false)
+	}
+
+	v := t.At(t.EndOfInstant(i))
+	what := operationWords(v, m)
+	switch e.Type {
+	case sm.Born:
+		return what
+	case sm.Moved, sm.Failed:
+		return what + ": " + states.Name(m.Kind(), e.State) + narrate.Colon(human.Clip(e.Text, narrate.ReasonMax))
+	case sm.Attributed:
+		if a, ok := t.At(i + 1).Of(m).Attr(e.Key); ok {
+			return what + ": " + e.Key + " is " + human.Clip(a.String(), narrate.ReasonMax)
+		}
+	case sm.Linked:
+		if cause := t.Machine(e.Other); cause != nil {
+			return what + ", caused by " + operationWords(v, cause)
+		}
+	}
+	return what + ": " + e.Type.String()
+}
+
+// operationWords names a machine like its row in a tree.
+func operationWords(v replay.View, m *replay.Machine) string {
+	return strings.TrimSpace(m.Node() + " " + labelOf(v, m))
+}
