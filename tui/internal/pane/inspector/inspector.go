@@ -114,6 +114,9 @@ func (p *page) write() {
 			p.statesOnce(m)
 		}
 		p.links(m)
+		if p.statesEnd == noColumn {
+			p.meanings(m)
+		}
 	}
 	p.y = max(p.y, p.statesEnd)
 }
@@ -138,5 +141,6 @@ func (p *page) statesColumn(m replay.MachineView) {
 	column.w -= p.w + between
 	column.c = p.c.Sub(grid.Rect{X: p.w + between, W: column.w, H: h})
 	column.states(m)
+	column.meanings(m)
 	p.statesEnd = column.y
 }
