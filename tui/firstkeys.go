@@ -56,7 +56,7 @@ func firstKeys(maps []keys.Map) keys.Map {
 }
 
 // mainJob has the keys with which you send, step, open and lose a write.
-var mainJob = []string{"w", "s", "f", "space", "[", "]", "enter", "backspace", "i", "x", "H", "X", "u"}
+var mainJob = []string{"w", "s", "f", "space", "[", "]", "enter", "backspace", "i", "x", "H", "X", "u", "U"}
 
 // withMainJobFirst moves the keys of the main job into a first map, unless a mode begins with its own keys.
 func withMainJobFirst(maps []keys.Map) []keys.Map {

@@ -36,7 +36,7 @@ func (d *Debugger) Undo(n int) (Task, error) {
 				return Failed(err)
 			}
 		}
-		said := "undid " + seen.label(actions[n-1])
+		said := "undid " + seen.undoneWords(actions[n-1])
 		if n > 1 {
 			said += " and " + human.Count(n-1, "later command")
 		}
@@ -79,7 +79,7 @@ func (d *Debugger) Redo() (Task, error) {
 		return nil, ErrUnread
 	}
 	actions := parent.actionsAfter(b.shared, 2)
-	said := "redid " + parent.label(actions[0])
+	said := "redid " + parent.undoneWords(actions[0])
 	if len(actions) > 1 {
 		return d.forkUndone(parent, actions[1], d.nextNumber(), said), d.CanFork(actions[1].before)
 	}

@@ -96,7 +96,8 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 		return node + " " + c.Variable.ShortName() + " changed", node + " restarts, and raft sets its variables anew."
 	}
 	if _, canFire := f.End.(grammar.Clear); canFire {
-		return grid.Clean(human.Clip(f.Command.String(), ruleMax)), "The fault rule ends, and what it holds continues."
+		label, _ = injected.List{f}.Label(b.View.Roster())
+		return grid.Clean(b.alias.In(human.Clip(label, ruleMax))), "The fault rule ends, and what it holds continues."
 	}
 	return "", ""
 }
@@ -131,11 +132,17 @@ func (b *builder) outlivesSender(m replay.MachineView) bool {
 
 // releaseLabel returns the label of the choice that releases an operation.
 func (b *builder) releaseLabel(m replay.MachineView) string {
+	ops := grammar.Ops{Kind: m.Kind().Model().Name(), Answers: operationOf(b.View, m) == answer}
+	if operationOf(b.View, m) == apply {
+		ops.Kind = grammar.FSM
+	}
+	what := injected.NounOf(ops)
+
 	from, to, ok := b.way(m)
 	if !ok {
-		return "release " + m.Name() + " on " + b.name(m.Node())
+		return "release " + what + " on " + b.name(m.Node())
 	}
-	label := "release " + m.Name() + " from " + b.name(from) + " to " + b.name(to)
+	label := "release " + what + " from " + b.name(from) + " to " + b.name(to)
 	if b.IsCut(from, to) {
 		label += ": heal first"
 	}

@@ -12,7 +12,7 @@ import (
 // Columns of a timer.
 const (
 	barMin, barMax = 6, 30
-	figureW        = len(" check 0.00 s")
+	figureW        = len(" timer 0.00 s")
 	contactW       = len(" * 0.00 s")
 )
 
@@ -104,9 +104,9 @@ func (a *timerAxis) drawFigure(c grid.Canvas, x, y int, t *pane.Timer) {
 	switch {
 	case t.Silent && t.Campaigns.Exact():
 		style = theme.Strong
-		x = drawSeconds(c, x+len("check "), y, style, t.Campaigns.Lo-a.now)
+		x = drawSeconds(c, x+len("timer "), y, style, t.Campaigns.Lo-a.now)
 	case t.Fires > 0:
-		x = drawSeconds(c, c.Text(x, y, style, "check "), y, style, t.Fires-a.now)
+		x = drawSeconds(c, c.Text(x, y, style, "timer "), y, style, t.Fires-a.now)
 	default:
 		const roundUp = 1e7 - 1
 		x = drawSeconds(c, x+1, y, style, max(0, t.Campaigns.Lo-a.now))

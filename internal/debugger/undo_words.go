@@ -1,0 +1,33 @@
+package debugger
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+)
+
+// undoneWords returns what to call an action after "undid" or "redid". A user who chose it from a menu has never typed its
+// command, and may not be able to read that.
+func (b *Branch) undoneWords(a action) string {
+	const clauseMax = 80 // characters
+
+	position := a.before.Events()
+	typed := b.typedAt(position)
+	truncate, _ := a.cmd.(grammar.Truncate)
+	isLoaded := position >= b.run.FirstEvent()
+
+	switch {
+	case truncate.NoWait && typed.Text == "": // the key X
+		return "the truncation"
+	case !typed.Picked || !isLoaded:
+		return b.label(a)
+	}
+
+	words := `"` + human.Clip(narrate.ClausesOf(b.run, position).Does, clauseMax) + `"`
+	if strings.Contains(typed.Text, " ; ") {
+		words += " and the rest of that choice"
+	}
+	return words
+}
