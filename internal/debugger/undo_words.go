@@ -15,14 +15,12 @@ func (b *Branch) undoneWords(a action) string {
 
 	position := a.before.Events()
 	typed := b.typedAt(position)
-	truncate, _ := a.cmd.(grammar.Truncate)
 	isLoaded := position >= b.run.FirstEvent()
-
-	switch {
-	case truncate.NoWait && typed.Text == "": // the key X
-		return "the truncation"
-	case !typed.Picked || !isLoaded:
+	if !typed.Picked || !isLoaded {
 		return b.label(a)
+	}
+	if _, isPlan := a.cmd.(grammar.Truncate); isPlan { // its event is a note with all commands of the plan
+		return a.cmd.String()
 	}
 
 	words := `"` + human.Clip(narrate.ClausesOf(b.run, position).Does, clauseMax) + `"`

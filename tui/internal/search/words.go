@@ -7,6 +7,8 @@ import (
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -17,14 +19,14 @@ func eventWords(t *replay.Timeline, i int) string {
 	m := t.Machine(e.Machine)
 	_, isAboutCache := reasons.ParseCacheNote(&e)
 	switch {
-	case e.Type == sm.Command:
+	case e.Type == sm.Command && changesCluster(recorded.At(t, i).Class):
 		return narrate.ClausesOf(t, i).Does
 	case e.Type == sm.Violation, isAboutCache:
 		if text := narrate.ShowNotable(t, i); text != "" {
 			return text
 		}
 		return "the cache of a disk changes"
-	case e.Type == sm.Log, e.Type == sm.Note, m == nil: // they quote raft or the user
+	case e.Type == sm.Log, e.Type == sm.Note, e.Type == sm.Command, m == nil: // they quote raft or the user
 		return t.Describe(i, false)
 	}
 
@@ -45,6 +47,11 @@ func eventWords(t *replay.Timeline, i int) string {
 		}
 	}
 	return what + ": " + e.Type.String()
+}
+
+// changesCluster reports whether commands of a class inject or end faults, or reconfigure the cluster. Those have plain words.
+func changesCluster(class grammar.Class) bool {
+	return class == grammar.FaultClass || class == grammar.RepairClass || class == grammar.AdminClass || class == grammar.EditClass
 }
 
 // operationWords names a machine like its row in a tree.
