@@ -108,8 +108,8 @@ func TestRulesInThePast(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
-	c.keys("{", "{", "]", "x", "N").shows("hold append n2")
-	c.hides("hold append n3")
+	c.keys("{", "{", "]", "x", "N").shows("disk writes on n2 held")
+	c.hides("disk writes on n3 held")
 }
 
 func TestPrintInThePast(t *testing.T) {

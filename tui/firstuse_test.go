@@ -32,8 +32,8 @@ func TestMenuOffersTheLateMessage(t *testing.T) {
 	t.Parallel()
 	c := sending(t).keys("x", "H", "x", "N", "c")
 	c.command("advance 3s")
-	c.keys("x").says("› 1 release append-rpc#49 from n2 to n3")
-	c.shows("It continues to n3")
+	c.keys("x").says("› 1 release AppendEntries from n2 to n3")
+	c.shows("release append-rpc#49", "It continues to n3")
 	if c.keys("enter"); len(c.at().Held()) > 0 {
 		t.Errorf("enter has not released the message:\n%s", c.screen())
 	}

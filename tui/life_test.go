@@ -77,12 +77,13 @@ func TestRowsAndBarsStayWhileATruncationIsStepped(t *testing.T) {
 
 func TestOldWriteThatOrdinaryFaultsHaveLost(t *testing.T) {
 	tier.Slow(t)
+	labels := map[string]string{"cut n1 | n2 n3": "n1 cut off", "crash n1": "n1 crashes"}
 	for fault, repair := range map[string]string{"cut n1 | n2 n3": "heal", "crash n1": "restart n1"} {
 		runtest.Compare(t, func(s *runtest.Session) {
 			c := liveCockpit(s.T, "cluster leader=n1", 120, 40, "run until leader", "advance 200ms", "delay fsm n3 by=1us",
 				"write n1 set x 1 ; step 2", fault, "advance 5s", repair, "advance 5s", "client rate=100 for=5s", "advance 6s")
-			c.types("root exec@1").shows("removes entry 3", "meanwhile", fault, "election of term 3", "AppendEntries to n1")
-			c.hides("delay fsm")
+			c.types("root exec@1").shows("removes entry 3", "meanwhile", labels[fault], "election of term 3", "AppendEntries to n1")
+			c.hides("delay fsm", "FSM.Apply on n3")
 			s.Sees(c.underCursor())
 		})
 	}
@@ -157,7 +158,7 @@ func TestResendsGiveWayToTheStory(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=1", 120, 36, "run until leader", "advance 200ms")
 	c.keys("w", "enter", "f", "w", "enter", "s", "s", "X", "enter", "f")
-	c.matches(`(?s)entry 4 x=2 \[\+2\].*removes entry 4.*meanwhile.*cut n2.*election of term 3`)
+	c.matches(`(?s)entry 4 x=2 \[\+2\].*removes entry 4.*meanwhile.*n2 cut off.*election of term 3`)
 }
 
 func TestOvertakenWriteIsCalledThat(t *testing.T) {
@@ -171,5 +172,5 @@ func TestSmallScreenHasEachTruncationAndTheCut(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=1 nodes=5", 80, 24, "run until leader", "advance 200ms")
 	c.keys("w", "enter").keys(slices.Repeat([]string{"s"}, 9)...).keys("X", "enter", "f")
-	c.matches(`n5 .*removes entry 3.*\n›n2 .*removes entry 3.*\n meanwhile.*\n +cut n2 n5 `)
+	c.matches(`n5 .*removes entry 3.*\n›n2 .*removes entry 3.*\n meanwhile.*\n +n2 and n5 cut off `)
 }

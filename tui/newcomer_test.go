@@ -38,7 +38,7 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 	const replaced = "advance 3ms ; cut n1 | n2 n3 ; run until leader n2 or leader n3 ; "
 	c = holding()
 	c.command(strings.TrimSuffix(replaced, " ; "))
-	c.keys("x").says("release append-rpc#48 from n1 to n2: heal first")
+	c.keys("x").says("release AppendEntries from n1 to n2: heal first")
 	c.keys("esc").command("release all")
 	c.says("continues, but the link is cut")
 

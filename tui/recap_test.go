@@ -67,7 +67,7 @@ func TestRecapOfALostWrite(t *testing.T) {
 	runtest.Compare(t, func(s *runtest.Session) {
 		c := newCockpit(s.T, lostWriteSource(s.T), 80, 24)
 		opened := c.screen()
-		c.matches(`(?s)★ n2.*✓ set x 1.*✓ set x 2.*◆ cut.*› +[\d.]+  ✗ set y 7.*↓ n2.*★ n[13].*◆ a fault's time is up: heal [^#]*× n2.*✓ set x 3`)
+		c.matches(`(?s)★ n2.*✓ set x 1.*✓ set x 2.*◆ n2 is cut off from n1 and n3, for 3 s.*› +[\d.]+  ✗ set y 7.*↓ n2.*★ n[13].*◆ n2 is no longer cut off from n1 and n3, because the time is up[^#]*× n2.*✓ set x 3`)
 		c.saysOutcome()
 
 		c.keys("enter").shows("set y 7 is lost")

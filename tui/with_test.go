@@ -35,7 +35,7 @@ func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "advance 100ms")
 	c.keys("x", "c").command("with leader=n1")
 	c.hides("no figures")
-	c.keys("esc", "u").shows("undid crash n1")
+	c.keys("esc", "u").shows(`undid "n1 crashes"`)
 }
 
 func TestWithRepeatsTheRolesOfAPage(t *testing.T) {

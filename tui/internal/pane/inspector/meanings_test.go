@@ -13,6 +13,9 @@ func withoutSpaces(text string) string { return strings.Join(strings.Fields(text
 
 func TestEachStateIsExplained(t *testing.T) {
 	for _, kind := range timelinetest.AllKinds() {
+		if kind.Name == timelinetest.OwnKind.Name { // a program's own kind need not explain its states
+			continue
+		}
 		s := scene(timelinetest.Walked(t, kind, timelinetest.RandomWalk(kind, 0)).View())
 		s.Selected = timelinetest.Walker
 

@@ -43,7 +43,7 @@ func TestLinesGiveWayInOrder(t *testing.T) {
 		{"n1 … removes entry 3", 3},
 		{"entry 3 x=1", 4},
 		{"meanwhile", 6},
-		{"cut n1 n2 | n3 n4 n5 healed", 6},
+		{"n1 and n2 cut off healed", 6},
 		{"election", 7},
 		{"AppendEntries to n3, n4, n5", 9},
 		{"AppendEntries to n2", 10},
@@ -122,11 +122,11 @@ func TestNoHeadingIsTheLastLine(t *testing.T) {
 
 func TestLikeFaultsShareALine(t *testing.T) {
 	for commands, want := range map[string]string{
-		"crash n2 ; crash n3":                 "crash n2, n3 active",
-		"disk n2 full ; disk n3 full":         "disk n2, n3 full active",
-		"hold append n2 ; hold append n3":     "hold append n2, n3 active",
-		"freeze n2 ; advance 1ms ; freeze n3": "freeze n3 active",
-		"crash n2 ; stop n3":                  "stop n3 active",
+		"crash n2 ; crash n3":                 "n2 and n3 crash active",
+		"disk n2 full ; disk n3 full":         "disks of n2 and n3 are full active",
+		"hold append n2 ; hold append n3":     "disk writes on n2 and n3 held active",
+		"freeze n2 ; advance 1ms ; freeze n3": "n3 frozen active",
+		"crash n2 ; stop n3":                  "n3 shuts down active",
 	} {
 		if words := wordsOf(afterCommands(t, "", commands+" ; write n1 set x 1 ; advance 100ms"), 20); !slices.Contains(words, want) {
 			t.Errorf("%s: no line is %q:\n%s", commands, want, strings.Join(words, "\n"))
