@@ -42,7 +42,7 @@ func (c *cockpit) surveyed() *outcome.Outcome {
 // saysOutcome checks that views 1 and 4 have all of the outcome, on a small and on a large screen.
 func (c *cockpit) saysOutcome() {
 	c.t.Helper()
-	want := c.scene().Shown(strings.Join(c.surveyed().Lines(1), " "))
+	want := c.scene().Shown(strings.Join(c.surveyed().ForScreen().Lines(1), " "))
 	want = strings.Join(strings.Fields(want), " ")
 	for _, size := range []tea.WindowSizeMsg{{Width: 200, Height: 50}, {Width: 80, Height: 24}} {
 		c.tell(size)

@@ -102,7 +102,7 @@ func (s Stage) layTask(t *pageText, p *page) {
 	}
 	text := "Not solved yet."
 	began, _ := p.Task.Began(s.Last.Timeline(), p.end)
-	if missing := p.Task.Missing(s.Last, began); missing != "" {
+	if missing := p.Task.MissingForScreen(s.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
 		if !p.Task.GoesBack && p.Task.Hopeless(s.Last) {
 			text = "Not solved: " + missing + ". This attempt has failed. Press `r` to start over."
