@@ -51,6 +51,9 @@ type Branch struct {
 	outline overview.Outline
 
 	lastAction lastAction
+
+	passive   int  // how many of its first commands are known to be no actions
+	hasAction bool // the command after those is one
 }
 
 var serials atomic.Int64

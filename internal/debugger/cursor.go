@@ -60,6 +60,9 @@ type Trip struct {
 	tail    *tail            // how a search continues at the end of a followed recording, or nil
 }
 
+// Stays reports whether the trip leads nowhere. It can still say why.
+func (t Trip) Stays() bool { return !t.Moves && t.Command == nil && t.Far == nil }
+
 // TripTo returns the trip straight to a moment. It passes no breakpoint, and says nothing.
 func TripTo(to Moment) Trip { return Trip{Moves: true, To: to} }
 

@@ -29,6 +29,10 @@ func (c Cursor) Followed() replay.MachineView { return c.finder().Followed(c.At)
 // Hop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop. A breakpoint ends a
 // hop that would skip its hit.
 func (c Cursor) Hop(dir int) Trip {
+	if dir > 0 && c.Moment.End { // even if a running cluster has added events that the views lack
+		return c.Edge(true)
+	}
+
 	var breaks *pass
 	if c.breakpoints != nil && c.breakpoints.Active() {
 		breaks = c.breakpoints.pass()
@@ -38,6 +42,16 @@ func (c Cursor) Hop(dir int) Trip {
 		return c.hopBack(momentAt(c.At), breaks)
 	}
 	return c.hopForward(breaks)
+}
+
+// IsNearEdge reports whether so little is left in a direction that Hop is cheap.
+func (c Cursor) IsNearEdge(dir int) bool {
+	if dir > 0 {
+		return c.Moment.End || c.At.Events() >= c.Run.Events()
+	}
+
+	_, hasEarlier := c.Part.NextVisible(c.At.Events(), -1)
+	return !hasEarlier
 }
 
 // hopForward and hopBack take nil if no breakpoint is enabled.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/window"
 	"raftscope/replay"
 )
 
@@ -46,6 +47,30 @@ func (d *Debugger) Undo(n int) (Task, error) {
 			return commit(canceled)
 		}
 	}, d.CanFork(actions[n-1].before)
+}
+
+// quickCommandsMax is how many commands one call of HasNothingToUndo reads.
+const quickCommandsMax = 200
+
+// HasNothingToUndo reports whether no command up to the moment has changed the cluster. It is false if finding out would take long.
+func (d *Debugger) HasNothingToUndo() bool {
+	b := d.current
+	if b.Whole().Long() { // its first commands are not loaded
+		return false
+	}
+
+	at := d.window.views.At
+	positions := at.Commands()
+	end := min(len(positions), b.passive+quickCommandsMax)
+	for !b.hasAction && b.passive < end {
+		i := int(positions[b.passive])
+		e := at.Timeline().Event(i)
+		_, b.hasAction = b.action(window.Command{Event: i, At: e.At, Text: e.Text})
+		if !b.hasAction {
+			b.passive++
+		}
+	}
+	return b.passive >= len(positions)
 }
 
 // lastActions returns the last n actions up to a moment, the newest one first. It fails if there are fewer.

@@ -47,7 +47,7 @@ func ClusterAt(v replay.View, rules []grammar.RuleState) Cluster {
 		InTheWay: Interference(held, rules),
 		PreVote:  !facts.OptionsOf(v).PreVoteDisabled,
 		Rules:    len(facts.Injected(v).Rules()),
-		pending:  earlier.InProgress() && !earlier.needsNewPlan(),
+		pending:  earlier.BlocksAnother(),
 	}
 }
 

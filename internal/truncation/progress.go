@@ -74,6 +74,9 @@ func (p Progress) isFinal() bool {
 	return p.Stage == Ended && (p.Fate != replay.FateLost || len(p.Holders) == 0)
 }
 
+// BlocksAnother reports whether no other truncation can be injected until this one has ended.
+func (p Progress) BlocksAnother() bool { return p.InProgress() && !p.needsNewPlan() }
+
 // needsNewPlan reports whether the truncation's own faults no longer lead to its goal.
 func (p Progress) needsNewPlan() bool {
 	if p.Fate == replay.FateUndecided {
