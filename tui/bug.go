@@ -115,24 +115,17 @@ func (m *Model) bugView() bugView {
 	return b
 }
 
-// withKeys puts the keys for a bug before the other keys of the last row.
-func (b bugView) withKeys(others []hint) []hint {
-	advice, toBug := hintFor("a"), hintFor("!")
-	if b.adviceShown() {
-		advice.does = "cause, details"
-	}
-	run, fault := hint{"space", "continue"}, hint{"6", "line at fault"}
+// keys returns the candidates for the last place of the row.
+func (b bugView) keys() []hint {
 	switch {
 	case b.seeking:
-		return hints("q")
-	case b.before:
-		return append([]hint{hintFor("s"), advice, fault, run, bothWays}, hints("x w q")...)
-	case b.after:
-		return append([]hint{advice, fault, run, bothWays}, hints("s x w q")...)
+		return []hint{hintFor("q")}
+	case b.before, b.after:
+		return []hint{hintFor("6"), {"6", "source"}}
 	case b.found:
-		return slices.Insert(others, min(2, len(others)), toBug, advice)
+		return []hint{hintFor("!")}
 	}
-	return others
+	return nil
 }
 
 // The advice stands next to the step from this size on, or below it on a screen that is only high.

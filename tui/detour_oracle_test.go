@@ -105,10 +105,10 @@ var (
 		name: "other pane",
 		holds: func(f *follower) bool {
 			hasOpenedRow := f.subject().Known() || f.sees(`client was told|Adding up the writes`) // a count of failed writes opens their list
-			return hasOpenedRow && f.sees(`backspace live view`) || f.focus() == regionExplain && f.sees(`i back`)
+			return hasOpenedRow && f.sees(`backspace live`) || f.focus() == regionExplain && f.sees(`i close`)
 		},
 		cure: func(f *follower) {
-			if f.sees(`backspace live view`) {
+			if f.sees(`backspace live`) {
 				f.tap("backspace")
 			}
 			f.enter(viewTree, regionSubject)

@@ -212,6 +212,11 @@ func (c *cockpit) footerKeys() []string {
 			row[x] = ' '
 		}
 	}
+	for _, k := range c.offered() {
+		if k.isDim { // users press these too
+			copy(row[k.from:], []rune(k.key))
+		}
+	}
 
 	examples := strings.NewReplacer("1-9", "1 9", "digit", "1", "letter", "c")
 	keys := strings.Fields(examples.Replace(string(row)))

@@ -34,7 +34,6 @@ type display struct {
 	tabbed   pane.Select // what was selected when tab left the subject
 	zoom     bool
 	looked   looked
-	pinned   keySpan // the key of the last row that the user has just clicked, or zero
 
 	presents     bool // heartbeats take the place of most words, and the figure that of the logs view
 	printsLogs   bool // the page of a lesson has asked for the logs, so the figure shows them
@@ -173,6 +172,12 @@ func (d *display) readOn(st *status) bool {
 	return sheet.ReadOn(arrange(d.shape(st, sheet)).page.H)
 }
 
+// hasMoreToRead reports whether readOn would show more rows.
+func (d *display) hasMoreToRead(st *status) bool {
+	sheet := d.sheet(st)
+	return sheet.HasMore(arrange(d.shape(st, sheet)).page.H)
+}
+
 // show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
 // change what is selected in the others.
 func (d *display) show(v view) {
@@ -259,6 +264,23 @@ func (d *display) selectCursor() {
 			d.scene.Choose(a)
 		}
 	}
+}
+
+// underCursor returns the machine that selectCursor would select, or the zero view.
+func (d *display) underCursor() replay.MachineView {
+	var cursor pane.Action
+	switch {
+	case d.focus != regionSubject:
+	case d.view == viewMessages:
+		cursor = d.focused().Enter(d.scene)
+	case d.page() == pageVoters:
+		cursor = d.panes.voters.Cursor(d.scene)
+	}
+
+	if at, ok := cursor.(pane.Select); ok {
+		return d.scene.View.Machine(at.Machine)
+	}
+	return d.scene.Machine()
 }
 
 // focused returns the pane that gets the keys.

@@ -24,7 +24,7 @@
 //   - Jobs, and the keys that wait for them: queue in queue.go.
 //   - The focus, the dialogs and the frame: display in display.go.
 //   - The regions that fit a size, from 60 by 16 on: arrange in layout.go.
-//   - The header and the last row: status in status.go.
+//   - The header and the last row: status in status.go. The keys of that row: footer_rows.go and footer_last.go.
 //   - What view 1 shows: viewPage in viewpage.go. What the user has asked for, and the stack for backspace: trail.go.
 //   - The outcome on which a recording opens: recap.go.
 //   - Going from hit to hit: hits.go. Package search finds them.
@@ -38,6 +38,8 @@
 //  2. Say in the row when it works: traits in key.go. The help and the refusals follow from that.
 //  3. Write its handler in keyhandlers.go. A key that jumps in time, like E, asks the debugger where to go. For an example, see
 //     Cursor.ToNotable in internal/debugger/notable.go.
+//  4. To offer it in the last row, add it to footer_rows.go or footer_last.go. If it can refuse, write an asker in place of the
+//     handler: see intent.go. Then it is dim whenever it would.
 //
 // Then look for keys with two meanings or none, and update the manual:
 //
@@ -51,7 +53,7 @@
 //  1. Write its pane, and create it: newPanes in display.go. If it is a pane.Mover, add it to display.move.
 //  2. Add its constant and its row to viewpage.go. The layout, the header and the headline follow from the row's traits.
 //  3. Say when it shows: display.fittingPage. A key that opens it calls display.leave and then display.pickOn, so backspace returns.
-//  4. Offer its keys in the last row: runScreen.likelyKeys in screen_run.go.
+//  4. Offer its main key in the last row: display.viewKeys in footer_last.go.
 //  5. Play it in a story, in tui/testdata/stories.
 //
 // The traits do not cover a page that opens by itself, or that changes what keys and clicks do. Such a page needs code of its own,

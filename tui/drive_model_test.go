@@ -103,6 +103,12 @@ func (c *cockpit) keyUnder(x int) string {
 	return ""
 }
 
+// offered returns the keys of the last row.
+func (c *cockpit) offered() []keySpan {
+	c.frame()
+	return slices.Clone(c.m.display.frame.keys)
+}
+
 // dialog returns the uppermost one, or nil.
 func (c *cockpit) dialog() dialog.Dialog { return c.m.display.dialogs.top() }
 
@@ -158,6 +164,9 @@ func (c *cockpit) actions() (all []string) {
 	}
 	return all
 }
+
+// branchNumber returns the number of the current branch.
+func (c *cockpit) branchNumber() int { return c.m.current().Number() }
 
 // branchesFormATree checks that the list reaches every branch, including the current one.
 func (c *cockpit) branchesFormATree() {

@@ -62,17 +62,17 @@ func TestKeysStayUnderThePointer(t *testing.T) {
 			t.Run(fmt.Sprint(size, start), func(t *testing.T) {
 				tier.SlowIf(t, i != 2 || j != 2)
 				t.Parallel()
-				for text, key := range map[string]string{"s step": "s", "f finish": "f", "[ ]": "[", "back  ": "[", "forward": "]"} {
-					c := atRisk(t).keys(strings.Fields(start)...)
-					c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-					if !strings.Contains(c.line(-1), text) || c.keyUnder(c.columnOf(text)) == "backspace" {
+				for text, widthMin := range map[string]int{"s step": 60, "f finish": 60, "[ back": 80, "] next": 120} {
+					if size[0] < widthMin {
 						continue
 					}
 
+					c := atRisk(t).keys(strings.Fields(start)...)
+					c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 					x := c.columnOf(text)
 					for click := range 40 {
 						c.clickColumn(x)
-						if got := c.keyUnder(x); got != key {
+						if got := c.keyUnder(x); got != firstWord(text) {
 							t.Fatalf("after click %d on %q, the pointer is on %q:\n%s", click+1, text, got, c.screen())
 						}
 					}

@@ -16,23 +16,23 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 	for _, size := range []struct {
 		w, h int
 		hint string
-	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 30, "i inspect"}, {200, 36, "i inspect"}} {
+	}{{60, 16, "x faults"}, {80, 24, "enter open"}, {120, 30, "enter open"}, {200, 36, "i inspect"}} {
 		c := seven(t, size.w, size.h).lookIntoRaft()
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.selected()
 		for _, keys := range [][]string{{"i"}, {"shift+tab", "shift+tab", "shift+tab"}, {"tab", "tab", "tab"}} {
-			c.keys(keys...).shows(selected.Name(), "term 2  prev ", "more lines, press j", "j k scroll")
+			c.keys(keys...).shows(selected.Name(), "term 2  prev ", "more lines, press j", "i close")
 			if n := strings.Count(c.screen(), "›"); n != 1 || c.scene().Selected != selected.ID() {
 				t.Errorf("after %v, %d rows have the cursor:\n%s", keys, n, c.screen())
 			}
 			c.keys("G").hides("more lines", "  prev ")
-			c.keys("g", "esc").hides("j k scroll")
+			c.keys("g", "esc").hides("i close")
 		}
 		c.keys("tab", "i").shows("voted for")
 		if c.keys("i"); c.focus() != regionCluster {
 			t.Errorf("i does not return to the nodes:\n%s", c.screen())
 		}
-		c.keys("3", "i").shows("j k scroll")
+		c.keys("3", "i").shows("i close")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"raftscope/internal/debugger"
 	"raftscope/tui/internal/keys"
@@ -16,7 +17,10 @@ type key struct {
 	help      string
 	is        traits
 	notOnWall error // why it never works on the wall clock, or nil
-	do        handler
+
+	// A key has one of these. If it can refuse for a reason of its own, and the last row offers it, it has ask.
+	do  handler
+	ask asker
 }
 
 // handler carries out a key.
@@ -56,18 +60,40 @@ type keyTable struct {
 func lookUp(name string, tables ...keyTable) *key {
 	for _, t := range tables {
 		for i := range t.rows {
-			for known := range strings.SplitSeq(t.rows[i].keys, " ") {
-				if known == name {
-					return &t.rows[i]
-				}
+			if hasWord(t.rows[i].keys, name) {
+				return &t.rows[i]
 			}
 		}
 	}
 	return nil
 }
 
+// hasWord reports whether a word is among some, which have blanks between them.
+func hasWord(words, word string) bool {
+	for one := range strings.SplitSeq(words, " ") {
+		if one == word {
+			return true
+		}
+	}
+	return false
+}
+
 // runKey returns the row for a key that every run has, or nil.
-func runKey(name string) *key { return lookUp(name, timeKeys, actKeys, lookKeys, rareKeys) }
+func runKey(name string) *key { return runKeysByName()[name] }
+
+// runKeysByName is an index, because each frame looks up dozens of keys.
+var runKeysByName = sync.OnceValue(func() map[string]*key {
+	tables := []keyTable{timeKeys, actKeys, lookKeys, rareKeys}
+	all := map[string]*key{}
+	for _, t := range tables {
+		for _, k := range t.rows {
+			for name := range strings.SplitSeq(k.keys, " ") {
+				all[name] = lookUp(name, tables...)
+			}
+		}
+	}
+	return all
+})
 
 // only returns the table with the rows for which works is true.
 func (t keyTable) only(works func(*key) bool) keyTable {
@@ -91,20 +117,30 @@ func (m *Model) press(k *key) {
 	if k.has(moves) {
 		m.hits.seeking = false
 	}
-	switch s := &m.scene; {
+	m.intentNow(k).do()
+}
+
+// intentNow returns what a press of a key would do. Its traits come first, and then its own function.
+func (m *Model) intentNow(k *key) intent {
+	s := &m.scene
+	refusal := k.refusal(m.dbg)
+	switch {
 	case k.has(onRequest) && m.queue.delaysCall():
-		m.do(job{idle: func() { m.press(k) }})
+		return intent{do: func() { m.do(job{idle: func() { m.press(k) }}) }}
 	case k.has(onRequest) && m.queue.busy && isCall(m.queue.job.Command):
-		m.queue.later = append(m.queue.later, k)
+		return intent{do: func() { m.queue.later = append(m.queue.later, k) }}
 	case m.bugView().seeking && !k.has(looks|ends):
-	case m.message.fail(k.refusal(m.dbg)):
+		return intent{refuses: true, do: nothing}
+	case refusal != nil:
+		return m.fails(refusal)
 	case m.display.page() == pageRecap:
-		m.pressOnRecap(k)
+		return intent{do: func() { m.pressOnRecap(k) }}
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
-		m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { k.do(m) })
-	default:
-		k.do(m)
+		return intent{do: func() {
+			m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { m.intentOf(k).do() })
+		}}
 	}
+	return m.intentOf(k)
 }
 
 // refusal says why the key does not work at the moment, or returns nil.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -22,8 +23,12 @@ func goes(trip func(debugger.Cursor) debugger.Trip) handler {
 	return func(m *Model) { m.take(trip(m.cursor())) }
 }
 
-func toward(dir int, trip func(debugger.Cursor, int) debugger.Trip) handler {
-	return func(m *Model) { m.take(trip(m.cursor(), dir)) }
+// hops is the asker for a step through the past. Under load, the next stop can be thousands of instants away.
+func hops(dir int) asker {
+	return func(m *Model) intent {
+		c := m.cursor()
+		return tripIntent(c.IsNearEdge(dir), func() debugger.Trip { return c.Hop(dir) }, m.take)
+	}
 }
 
 func prompts(text string) handler { return with((*Model).prompt, text) }
@@ -62,20 +67,50 @@ func variablesKey(m *Model) *dialog.Menu {
 	return dialog.VariableMenu(s, resolve.NodeOfVariables(s.View, cmp.Or(m.display.sourceNode(), s.Node)))
 }
 
-func stepKey(m *Model) {
-	if m.bugView().before && !m.current().AtPresent() { // the damage can be that nothing happens
-		m.take(m.cursor().ToTime(m.bug.After.Now()))
-		return
+func stepKey(m *Model) intent {
+	c := m.cursor()
+	if m.bugView().before && !c.Present { // the damage can be that nothing happens
+		return intent{do: func() { m.take(c.ToTime(m.bug.After.Now())) }}
 	}
-	m.take(m.cursor().Step())
+	return tripIntent(!c.Present && c.IsNearEdge(1), c.Step, m.take)
 }
 
-func finishKey(m *Model) {
+func finishKey(m *Model) intent {
+	c := m.cursor()
 	if m.finishesTruncation() {
-		m.afterCommands(finishKey, func() { m.finish(m.cursor().FinishTruncation(m.display.truncation.Injection)) })
-		return
+		finish := func() { m.finish(c.FinishTruncation(m.display.truncation.Injection)) }
+		again := func(m *Model) { finishKey(m).do() }
+		return intent{do: func() { m.afterCommands(again, finish) }}
 	}
-	m.finish(m.cursor().Finish())
+
+	// In the past, the trip looks for the stop at which the selection has ended. Under load, that can take long.
+	selected := m.scene.Machine()
+	endsLater := facts.IsOpen(selected) && !selected.Machine.Now().Open()
+	isCheap := c.Present || !selected.Known() || !(endsLater || m.hasLoad())
+	return tripIntent(isCheap, c.Finish, m.finish)
+}
+
+// spaceKey runs or stops the clock, or continues a scenario.
+func spaceKey(m *Model) intent {
+	s, w := m.stage(), m.walk()
+	in := intent{do: m.goOn}
+	switch {
+	case s.Answering() && (m.pace.on || !m.display.hasMoreToRead(m.status())):
+		return intent{refuses: true, do: func() { m.play(w, s.HowToAnswer()) }}
+	case s.Playing:
+		in.words = "skip"
+	case m.pace.on, m.cursor().Follows && s.End:
+		in.words = "stop"
+	case w == nil && m.isPlayedOut():
+		return m.declines(tripText(m.cursor().Edge(true)))
+	case s.Question() != nil && !s.Answering(): // the user has looked around
+		in.words = "question"
+	case s.Task() != nil, w != nil && w.Over() && s.End:
+		in.words = "run"
+	case w == nil && !m.current().AtPresent():
+		in.words = "play"
+	}
+	return in
 }
 
 // finish takes a trip to the end of what the user follows. A request that has begun meanwhile does not take its place.
@@ -96,27 +131,45 @@ func (m *Model) finish(t debugger.Trip) {
 	})
 }
 
-func notableKey(m *Model) {
+func notableKey(m *Model) intent {
 	if m.current().AtPresent() {
-		m.whenIdle(m.runToNotable) // else what an earlier command does would stop it
-		return
+		return intent{do: func() { m.whenIdle(m.runToNotable) }} // else what an earlier command does would stop it
 	}
-	m.toNotable(1)
+
+	t := m.cursor().ToNotable(1)
+	return intent{refuses: t.Stays(), do: func() { m.travel(t, m.keepRequest()) }}
 }
 
-func undoKey(m *Model) {
-	if m.agrees("u") {
-		m.undo(1, nothing)
+// undoKey waits for running commands, which can give it something to undo. So a press always tries.
+func undoKey(m *Model) intent {
+	return intent{refuses: m.dbg.HasNothingToUndo(), do: func() {
+		if m.agrees("u") {
+			m.undo(1, nothing)
+		}
+	}}
+}
+
+func adviceKey(m *Model) intent {
+	in := intent{do: func() { m.display.dialogs.open(m.bugView().advice()) }}
+	if b := m.bugView(); b.adviceShown() {
+		in.words = "details"
 	}
+	return in
 }
 
 func markKey(m *Model) {
 	m.prompt("expect " + strings.Join(describe(m.scene.View, m.scene.Node, m.scene.Machine()), " and "))
 }
 
-func inspectKey(m *Model) {
-	m.leaveQuestion()
-	m.display.inspect()
+func inspectKey(m *Model) intent {
+	in := intent{do: func() {
+		m.leaveQuestion()
+		m.display.inspect()
+	}}
+	if m.display.focus == regionExplain {
+		in.words = "close"
+	}
+	return in
 }
 
 func zoomKey(m *Model) { m.display.zoom = !m.display.zoom }
@@ -165,27 +218,47 @@ func copyKey(m *Model) {
 	m.act(pane.Copy{Text: text})
 }
 
-// holdKey holds or releases the selected operation.
-func holdKey(m *Model) {
-	m.display.selectCursor()
-	w := m.scene.Machine()
-	if !w.Known() {
-		m.message.say("no operation is selected")
-		return
+const releaseWords = "release"
+
+// holdKey holds or releases the operation under the cursor.
+func holdKey(m *Model) intent {
+	// Under load, finding what a write waits for would slow down each frame of a run.
+	isCostly := m.pace.on && m.scene.Loaded && len(m.scene.View.Held()) == 0
+	if isCostly {
+		return intent{do: func() { m.holdIntent().do() }}
 	}
-	w = holdTarget(m.scene.View, w)
-	if !w.Known() {
-		m.message.say("no message, disk write or truncation of this is in flight, so there is nothing to hold")
-		return
+	return m.holdIntent()
+}
+
+func (m *Model) holdIntent() intent {
+	selected := m.display.underCursor()
+	if !selected.Known() {
+		return m.declines("no operation is selected")
 	}
-	if !m.agrees("H") {
-		return
+
+	target := holdTarget(m.scene.View, selected)
+	if !target.Known() {
+		return m.declines("no message, disk write or truncation of this is in flight, so there is nothing to hold")
 	}
-	verb := "hold "
-	if w.IsHeld() {
-		verb = "release "
+
+	verb := "hold"
+	if target.IsHeld() {
+		verb = releaseWords
 	}
-	m.line(verb + w.Name())
+	return intent{words: verb, refuses: m.dbg.CanAct() != nil, do: func() {
+		m.display.selectCursor()
+		if m.agrees("H") {
+			m.line(verb + " " + target.Name())
+		}
+	}}
+}
+
+// holdTarget returns what H holds or releases if a machine is selected, or the zero view.
+func holdTarget(v replay.View, selected replay.MachineView) replay.MachineView {
+	if target := dialog.FaultTarget(v, selected); target.Known() || !selected.IsHeld() {
+		return target
+	}
+	return selected
 }
 
 func laterKey(m *Model) {

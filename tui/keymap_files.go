@@ -14,7 +14,7 @@ var filesKeys keyTable
 
 func init() {
 	filesKeys = keyTable{"files", []key{
-		{keys: "enter", do: filesMotion(pane.Open),
+		{keys: "enter", ask: openInFiles,
 			help: "open a server, the entries of a range, or an entry. In a recovery: keep a server, or leave it out"},
 		{keys: "backspace", do: onView(func(v *files.View) { v.Back() }),
 			help: "go back to the previous page"},
@@ -24,13 +24,13 @@ func init() {
 			help: "the same, in the other direction"},
 		{keys: "R", do: onView(func(v *files.View) { v.Recover(nil) }),
 			help: "choose the servers to keep after a lost quorum, and see what survives"},
-		{keys: "space", do: startServers,
+		{keys: "space", ask: startServers,
 			help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
 		{keys: "/", do: searchFiles,
 			help: "search the contents of all entries"},
 		{keys: "y", do: copyKey,
 			help: "copy the selection as text. In a recovery: copy peers.json"},
-		{keys: "esc", do: func(m *Model) { m.display.zoom = m.display.files.view.Close() && m.display.zoom },
+		{keys: "esc", ask: closeInFiles,
 			help: "end a search, or go back to the previous page"},
 		{keys: ":", do: prompts(""),
 			help: "type a command, like recover SERVER..."},
@@ -50,21 +50,43 @@ func init() {
 }
 
 func (m *Model) onFilesKey(name string) {
+	in := m.filesIntent(name)
+	if in.do != nil {
+		m.message.clear()
+		in.do()
+	}
+}
+
+// filesIntent returns what a key would do on the files. Its do is nil if the key is ignored.
+func (m *Model) filesIntent(name string) intent {
 	own, motion, ofRun := lookUp(name, filesKeys), pane.Motion.Verb(name), runKey(name)
-	isUnknown := own == nil && motion == "" && ofRun == nil
-	if aboutToEnd := m.display.files.starting && name != "ctrl+c"; aboutToEnd || isUnknown {
-		return
-	}
-	switch m.message.clear(); {
+	isAboutToEnd := m.display.files.starting && name != "ctrl+c"
+	switch {
+	case isAboutToEnd:
+		return intent{refuses: true}
 	case own != nil:
-		own.do(m)
+		return m.intentOf(own)
 	case motion != "":
-		filesMotion(motion)(m)
+		return intent{do: func() { filesMotion(motion)(m) }}
+	case ofRun == nil:
+		return intent{}
 	case ofRun.has(needsNoRun):
-		ofRun.do(m)
-	default:
-		m.message.say(m.display.files.noRun())
+		return m.intentOf(ofRun)
 	}
+	return m.declines(m.display.files.noRun())
+}
+
+func openInFiles(m *Model) intent {
+	return intent{refuses: m.display.files.view.Opens() == "", do: func() { filesMotion(pane.Open)(m) }}
+}
+
+func closeInFiles(m *Model) intent {
+	d := &m.display
+	closes := d.files.view.Closes()
+	return intent{words: closes, refuses: closes == "" && !d.zoom, do: func() {
+		hasClosed := d.files.view.Close()
+		d.zoom = d.zoom && hasClosed
+	}}
 }
 
 func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display.files.view) } }
@@ -88,22 +110,23 @@ func searchFiles(m *Model) {
 }
 
 // startServers ends the cockpit for a cluster that runs from the files.
-func startServers(m *Model) {
+func startServers(m *Model) intent {
 	start := m.src.Files.Start
 	keep, recovers := m.display.files.view.Kept()
 	switch {
 	case start == nil:
-		m.message.fail(errors.New("these servers cannot be started here"))
-		return
+		return m.fails(errors.New("these servers cannot be started here"))
 	case recovers && len(keep) == 0:
-		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
-		return
+		return m.fails(errors.New("no server is kept. Select one, and press enter"))
 	}
-	m.display.files.starting = true
-	m.spawn(offload(func() func() {
-		err := start(keep)
-		return func() {
-			m.display.files.starting, m.quits = false, !m.message.fail(err)
-		}
-	}))
+
+	return intent{do: func() {
+		m.display.files.starting = true
+		m.spawn(offload(func() func() {
+			err := start(keep)
+			return func() {
+				m.display.files.starting, m.quits = false, !m.message.fail(err)
+			}
+		}))
+	}}
 }

@@ -36,7 +36,7 @@ func TestStoryLoad(t *testing.T) {
 	c.keys("L").shows("20     2 MB a minute", "2,000  80 MB a minute", "2,000 and 500 reads", "client rate=200 set=1")
 	c.keys("0").shows("There is no load.")
 	c.keys("2").runFor(100 * time.Millisecond)
-	c.shows("running 1x  load 200/s", "+ - pace")
+	c.shows("running 1x  load 200/s", "space stop")
 	if calls := c.at().Calls(); calls < 10 {
 		t.Errorf("%d calls", calls)
 	}
@@ -96,7 +96,7 @@ func TestWritesOfAPeriodOnTheWallClock(t *testing.T) {
 	tier.Slow(t)
 	c := liveCockpit(t, "cluster clock=wall HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=100ms", 120, 36, "run until leader", "write leader set x 1 wait").keys("4")
 	shows := func(text string) func() bool { return func() bool { return strings.Contains(c.screen(), text) } }
-	c.until(shows("enter list writes"))
+	c.until(shows("enter open"))
 	c.keys("enter").until(shows("›set x 1"))
 	c.shows("1 write waited or was answered then.")
 }

@@ -71,13 +71,13 @@ func TestTooSmall(t *testing.T) {
 // TestFirstKeys checks that the last row and the help start with the most important keys.
 func TestFirstKeys(t *testing.T) {
 	c := newCockpit(t, sevenSource(t), 80, 24)
-	for _, w := range []int{60, 80, 120} {
+	for w, more := range map[int]string{60: "x faults", 80: "[ back  x faults  X truncate", 120: "[ back  ] next  space run"} {
 		c.tell(tea.WindowSizeMsg{Width: w, Height: 24})
-		if line := c.line(-1); !strings.HasPrefix(strings.Join(strings.Fields(line), " "), "w write s step f finish space run") || !strings.HasSuffix(strings.TrimSpace(line), "  ? help") {
+		if line := c.line(-1); !strings.HasPrefix(line, " w write  s step  f finish  "+more) || !strings.HasSuffix(strings.TrimSpace(line), "  ? help") {
 			t.Errorf("%d columns: %q", w, line)
 		}
 	}
-	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " w write   s step   f finish") {
+	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " w write  s step  f finish") {
 		t.Errorf("during a write: %q", line)
 	}
 	c.keys("?", "tab").tell(tea.WindowSizeMsg{Width: 80, Height: 60})

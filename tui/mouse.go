@@ -24,7 +24,6 @@ func (m *Model) onClick(at tea.Mouse) {
 		return
 	}
 
-	m.display.pinned = keySpan{}
 	if top := m.display.dialogs.top(); top != nil {
 		m.result(top.Click(at.X, at.Y))
 		return

@@ -61,5 +61,5 @@ func TestSeedGoesBeforeTheNamesOfViews(t *testing.T) {
 }
 
 func TestKeysIn80Columns(t *testing.T) {
-	seven(t, 80, 24).keys("w", "enter", "f").shows("[ back  i inspect")
+	seven(t, 80, 24).keys("w", "enter", "f").shows("[ back  x faults  X truncate  i inspect")
 }

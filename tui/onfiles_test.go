@@ -196,8 +196,8 @@ func TestFilesSearch(t *testing.T) {
 	}
 	c.seeing("/", "web-10", "enter", "n").shows("2 of 2", "consul-2 has entries 1504–1510")
 	c.seeing("enter", "esc", "n").shows("1 of 2")
-	c.seeing("N").shows("2 of 2")
-	c.seeing("esc").hides("next, previous hit")
+	c.seeing("N").shows("2 of 2", "n N ")
+	c.seeing("esc").hides("n N ")
 	c.seeing("esc").shows("disagree from entry 1504")
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
 
@@ -30,10 +31,54 @@ func (m *Model) onKey(name, text string) {
 		m.play(m.walk(), actions...)
 		return
 	}
-	if v := cmp.Or(d.focused().Keys().Verb(name), pane.Motion.Verb(name)); v != "" {
+	if v := d.verbOf(name); v != "" {
 		m.act(d.focused().Do(v, &m.scene))
 		return
 	}
+	if k := m.keyNamed(name); k != nil {
+		m.press(k)
+	}
+}
+
+// ask returns what onKey would do with a key while no dialog is open. It is for the last row, so its do may be nil.
+func (m *Model) ask(name string) intent {
+	d := &m.display
+	if d.onFiles() {
+		return m.filesIntent(name)
+	}
+
+	if v := d.verbOf(name); v != "" {
+		s := m.stage()
+		isForPage := s.Answering() || s.OffersNext()
+		return intent{refuses: v == pane.Open && !isForPage && d.opensNothing()}
+	}
+	if k := m.keyNamed(name); k != nil {
+		return m.intentNow(k)
+	}
+	return intent{}
+}
+
+// verbOf returns what a key means to the focused pane, or "".
+func (d *display) verbOf(name string) keys.Verb {
+	return cmp.Or(d.focused().Keys().Verb(name), pane.Motion.Verb(name))
+}
+
+// opensNothing reports whether the cursor is in a list that has no row for enter.
+func (d *display) opensNothing() bool {
+	switch {
+	case d.focus != regionSubject:
+	case d.page().has(listsMachines):
+		return d.panes.tree.Cursor(d.scene) == nil
+	case d.page() == pageLive: // it only returns what to open
+		action := d.live.Do(pane.Open, d.scene)
+		_, onlySelects := action.(pane.Select)
+		return action == nil || onlySelects
+	}
+	return false
+}
+
+// keyNamed returns the row for a key in the tables of this run, or nil.
+func (m *Model) keyNamed(name string) *key {
 	k := runKey(name)
 	if m.current().Run().Joined() {
 		k = cmp.Or(k, lookUp(name, joinedKeys))
@@ -41,9 +86,7 @@ func (m *Model) onKey(name, text string) {
 	if m.src.Bug != nil {
 		k = cmp.Or(k, lookUp(name, bugKeys))
 	}
-	if k != nil {
-		m.press(k)
-	}
+	return k
 }
 
 // result handles the result of a dialog.

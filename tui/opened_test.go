@@ -35,14 +35,13 @@ func TestOpenedDiskWrite(t *testing.T) {
 	c.shows("H release", "X truncate")
 	c.hides("enter open", "all ›")
 
-	c.keys("j", "j", "j").shows("enter open")
+	c.keys("j", "j", "j").shows("H release")
 	c.keys("enter").shows("all › set x 1 › proposal › entry 3 › disk write", "You hold n2's write of entry 3. 3 writes wait for it.",
 		"start ─▶ pending, held ●", "─▷ writing ─▷ done", "set x 1  its entry is in it", "set z 3  queued behind it", "it carries 1 entry")
-	c.hides("X truncate")
 
 	c.command("why")
 	c.matches(`set y 2 +queued behind it`)
-	c.keys("i", "j", "j", "j").shows("H release", "enter open", "backspace back", "X truncate")
+	c.keys("i", "j", "j", "j").shows("H release", "X truncate")
 	c.keys("enter").shows("set y 2 is waiting")
 	c.keys("backspace").shows("›n2  set y 2")
 

@@ -162,8 +162,6 @@ func (m *Model) goOn() {
 		m.turn(1)
 	case s.AtGoal() && !w.Over():
 		m.play(w, walk.ToEnd{}, walk.Next{})
-	case s.Answering():
-		m.play(w, s.HowToAnswer())
 	case s.Question() != nil:
 		w.LookAround(false)
 		m.display.zoom = false
@@ -414,6 +412,12 @@ func (m *Model) drawnWithSlice(msg tea.Msg, endsSlice bool) bool {
 	return endsSlice && followsKey
 }
 
+// isPlayedOut reports whether the cursor is after the last event, and neither a cluster nor another process adds more.
+func (m *Model) isPlayedOut() bool {
+	c := m.cursor()
+	return m.scene.View.Events() >= c.Part.Events() && !c.AtBorder() && !c.Follows && !c.Live
+}
+
 // onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.
 func (m *Model) onward(to debugger.Moment) bool {
 	t, here := m.dbg.Window().Part(), m.scene.View.Events()
@@ -426,7 +430,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.take(m.cursor().Resume())
 		return false
 	}
-	if here >= t.Events() && !b.Live() {
+	if m.isPlayedOut() {
 		m.pace.on = false
 		m.message.say(tripText(m.cursor().Edge(true)))
 		return false

@@ -40,14 +40,17 @@ func firstVictim(v replay.View, truncate replay.MachineView) (first replay.Machi
 	return first
 }
 
-// playAgainKey goes back to the start of the selected write, and plays until its end.
-func playAgainKey(m *Model) {
+// playAgainKey plays the selected write again.
+func playAgainKey(m *Model) intent {
 	w := playable(&m.scene)
 	if !w.Known() {
-		m.message.say("no write is selected. To play from here, press space")
-		return
+		return m.declines("no write is selected. To play from here, press space")
 	}
+	return intent{do: func() { m.playAgain(w) }}
+}
 
+// playAgain goes back to the start of a machine, and plays until its end.
+func (m *Model) playAgain(w replay.MachineView) {
 	first := facts.FirstAttempt(m.scene.View, w.Machine)
 	start := debugger.Place{Events: first.BornEvent() + 1, Operation: first.ID()}
 	if m.scene.Subject == 0 { // backspace returns to the list
@@ -63,8 +66,8 @@ func playAgainKey(m *Model) {
 // playRow plays the selected row of the recap. A fault or a note has only a moment, so the run plays on from there.
 func (m *Model) playRow() {
 	m.goToRow(func() {
-		if m.subjects().chosen != 0 && playable(&m.scene).Known() {
-			playAgainKey(m)
+		if w := playable(&m.scene); m.subjects().chosen != 0 && w.Known() {
+			m.playAgain(w)
 			return
 		}
 		m.display.pick(0)

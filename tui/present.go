@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"slices"
-
 	"raftscope/tui/internal/walk"
 )
 
@@ -64,12 +62,4 @@ func (d *display) placeFigure(s walk.Stage) {
 		d.enter(regionSubject)
 		d.looked.at = d.scene.Selection() // the user has not chosen this
 	}
-}
-
-// withFigureKeys adds the keys that leave the figure, after the most likely ones.
-func (d *display) withFigureKeys(all []hint) []hint {
-	if !d.presentsFigure() {
-		return all
-	}
-	return slices.Insert(all, min(2, len(all)), hint{"1", "tree"}, hint{"P", "leave"})
 }

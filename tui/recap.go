@@ -99,20 +99,22 @@ func (m *Model) pressOnRecap(k *key) {
 		m.goToRow(func() { m.press(k) })
 	case k.has(moves | acts | onRequest):
 		m.subjects().closeRecap(&m.scene)
-		k.do(m)
+		m.intentOf(k).do()
 	default:
-		k.do(m)
+		m.intentOf(k).do()
 	}
 }
 
-// recapKeys returns the keys for the last row of the recap.
-func (d *display) recapKeys(st *status) []hint {
-	all := st.withBranches([]hint{{"enter", "go there"}, {"R", "play it"}, {"space", "play all"}, hintFor("/")})
-	if st.Part.Joined() {
-		all = append(all, hintFor("c"))
-	}
+// recapKeys returns the candidates for the last place of the row, on the recap.
+func (d *display) recapKeys(st *status) (all []hint) {
 	if d.panes.recap.HasOtherItems() {
 		all = append(all, hint{"h l", "problems"})
+	}
+	if st.branch != "" {
+		all = append(all, hintFor("|"))
+	}
+	if st.Part.Joined() {
+		all = append(all, hintFor("c"))
 	}
 	return append(all, hintFor("q"))
 }

@@ -12,8 +12,10 @@ type mainScreen interface {
 	header(*display, *status) (string, []headerPart)
 	// draw draws everything between the first row and the last.
 	draw(*display, grid.Canvas, *status, walk.Sheet)
-	// likelyKeys returns the keys for the last row.
-	likelyKeys(*display, *status) []hint
+	// steadyKeys returns the last row for the kind of run, and those of its keys that this run never has.
+	steadyKeys(*display, *status) (row *keyRow, lacks string)
+	// neededKeys returns the candidates for the last place of that row: see footer_last.go.
+	neededKeys(*display, *status) []hint
 	// help returns the help, open at a topic or a command.
 	help(d *display, st *status, about string) *dialog.Help
 }

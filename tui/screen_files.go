@@ -115,26 +115,34 @@ func (filesScreen) help(d *display, _ *status, about string) *dialog.Help {
 	return dialog.NewFilesHelp(about, []keys.Map{filesKeys.doc(), move, look.doc(), mouse}, f.verbs().syntax())
 }
 
-func (filesScreen) likelyKeys(d *display, _ *status) (all []hint) {
-	f, view := &d.files, d.files.view
-	add := func(shown bool, key, does string) {
-		if shown {
-			all = append(all, hint{key, does})
-		}
+func (filesScreen) steadyKeys(d *display, _ *status) (row *keyRow, lacks string) {
+	if d.files.alone {
+		lacks += " 1"
 	}
-	keep, recovers := view.Kept()
-	add(view.Found(), "n N", "next, previous hit")
-	add(true, "enter", view.Opens())
-	add(view.Wide(), "h l", "more servers")
-	add(len(keep) > 0, "y", "copy peers.json")
-	add(true, "esc", view.Closes())
-	add(!recovers, "R", "recover")
-	add(f.Start != nil && (!recovers || len(keep) > 0), "space", "start copies")
-	add(!recovers, "/", "search")
-	add(!f.alone, "1", "story")
-	add(true, "tab", "next part")
-	add(!recovers, "y", "copy")
-	return append(all, hintFor("q"))
+	if d.files.Start == nil {
+		lacks += " space"
+	}
+	return &filesRow, lacks
+}
+
+func (filesScreen) neededKeys(d *display, _ *status) (all []hint) {
+	view := d.files.view
+	if view.Found() {
+		all = append(all, hint{"n N", "next, previous hit"}, hint{"n N", "hits"})
+	}
+	if opens := view.Opens(); opens != "" {
+		all = append(all, hint{"enter", opens})
+	}
+	if keep, _ := view.Kept(); len(keep) > 0 {
+		all = append(all, hint{"y", "copy peers.json"})
+	}
+	if view.Wide() {
+		all = append(all, hint{"h l", "more servers"})
+	}
+	if view.Closes() != "" {
+		all = append(all, hint{"esc", view.Closes()})
+	}
+	return append(all, openHint)
 }
 
 func (filesScreen) header(d *display, st *status) (string, []headerPart) {

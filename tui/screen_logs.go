@@ -55,21 +55,23 @@ var storyKeys = keyTable{"server logs", []key{
 	{keys: ":", help: "type a command. :save FILE writes a recording, with the findings"},
 }}.doc()
 
-func (s logsScreen) likelyKeys(d *display, st *status) []hint {
-	findings, servers := hint{"backspace", "findings"}, hint{"tab", "servers"}
-	var files hint
-	if d.files.view != nil {
-		files = hint{"2", "files"}
+func (logsScreen) steadyKeys(d *display, _ *status) (row *keyRow, lacks string) {
+	if d.files.view == nil {
+		lacks = "2"
 	}
+	return &logsRow, lacks
+}
+
+func (logsScreen) neededKeys(d *display, st *status) []hint {
 	switch {
 	case st.pace.on:
-		return s.runScreen.likelyKeys(d, st)
+		return []hint{hintFor("space"), paceKeys}
 	case d.focus == regionCluster:
-		return []hint{{"j k", "servers"}, {"enter", "only its lines"}, findings, files, hintFor("q")}
+		return []hint{{"enter", "only its lines"}, {"enter", "its lines"}}
 	case d.logged.story.Listing():
-		return []hint{{"j k", "findings"}, {"enter", "lines around it"}, files, hintFor("q"), servers, hintFor("/")}
+		return []hint{{"enter", "lines around it"}, {"enter", "its lines"}}
 	}
-	return []hint{bothWays, {"e", "next change"}, findings, files, hintFor("q"), {"t", "go to"}, hintFor("/"), servers}
+	return []hint{{"backspace", "findings"}}
 }
 
 func (logsScreen) header(_ *display, st *status) (string, []headerPart) {

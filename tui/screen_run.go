@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"slices"
-
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -28,31 +26,27 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 	sheet.Draw(c, d.layout.page)
 }
 
-func (runScreen) likelyKeys(d *display, st *status) []hint {
-	if d.page() == pageRecap {
-		return d.recapKeys(st)
+func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) {
+	switch {
+	case d.page() == pageRecap:
+		return &recapRow, ""
+	case st.bug.Exhibit != nil:
+		return &bugRow, ""
+	case st.stage.Walk.IsLesson():
+		return &lessonRow, ""
+	case st.stage.Walk != nil:
+		return &scenarioRow, ""
+	case st.Wall:
+		return &wallRow, ""
+	case st.Cluster:
+		return &clusterRow, ""
+	case st.Run.Joined():
+		return &joinedRow, ""
 	}
-	all := d.withVoterKeys(st.likelyKeys(), st)
-	all = d.withLiveKeys(st.bug.withKeys(all), st)
-	all = d.withPeriodKeys(d.withSourceKeys(all, st), st)
-	if !st.Cluster && !st.pace.on {
-		all = append(all, hintFor("O"))
-	}
-	return d.withFigureKeys(all)
+	return &recordingRow, ""
 }
 
-// withPeriodKeys adds the key that lists the writes of a period, or those that lead on from there. A lesson needs the row for its own.
-func (d *display) withPeriodKeys(all []hint, st *status) []hint {
-	switch {
-	case d.view != viewTime || d.focus != regionSubject || st.stage.Walk.IsLesson():
-		return all
-	case d.panes.times.IsOpen():
-		return slices.Insert(all, 0, hint{"enter", "open"}, hint{"backspace", "periods"})
-	case d.panes.times.IsOnPeriod():
-		return slices.Insert(all, leadingKeys(all), hint{"enter", "list writes"})
-	}
-	return all
-}
+func (runScreen) neededKeys(d *display, st *status) []hint { return d.neededKeys(st) }
 
 func (runScreen) help(d *display, st *status, about string) *dialog.Help {
 	works := func(k *key) bool {

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"raftscope/tui/internal/pane"
@@ -116,22 +115,13 @@ func (d *display) showSource(t pane.Topic) {
 	}
 }
 
-// withSourceKeys adds the keys of the source view to the last row.
-func (d *display) withSourceKeys(all []hint, st *status) []hint {
-	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Walk.IsLesson() {
-		return all
+// sourceKeys returns the candidates for the last place of the row, in the source view.
+func (d *display) sourceKeys(st *status) (all []hint) {
+	if d.view != viewSource {
+		return nil
 	}
-	if st.stage.Walk == nil && !(st.Wall && st.Present) { // here, the user steps through the code
-		all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "s" || firstWord(b.key) == "[" })
-		all = slices.Insert(all, 0, hintFor("s"), hintFor("["))
-	}
-	all = slices.DeleteFunc(all, func(b hint) bool { return b.key == "6" })
-	own := []hint{{"h l", "nodes"}, {"pgup", "scroll"}, {"enter", "stack"}}
 	if d.scene.Topic().Machine != 0 && !st.Part.Dated() && !st.Wall { // Delve repeats the run up to a move
-		own = slices.Insert(own, 2, hint{":debug", "locals"})
+		all = append(all, hint{":debug", "locals"})
 	}
-	if st.canAct && !st.Wall {
-		own = slices.Insert(own, len(own)-1, hintFor("v"))
-	}
-	return slices.Insert(all, min(2, len(all)), own...)
+	return append(all, hint{"h l", "nodes"})
 }

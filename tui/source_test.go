@@ -81,7 +81,7 @@ func TestSourceOpensOnTheCommit(t *testing.T) {
 	for _, node := range []string{"n1", "n2"} {
 		c.command("run until commit " + node + " >= 3")
 		c.keys("6").pointsAt("setCommitIndex")
-		c.shows("raft on "+node+" after this step", ":debug", "pgup")
+		c.shows("raft on "+node+" after this step", ":debug")
 		c.keys("1")
 	}
 }

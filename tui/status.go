@@ -22,7 +22,8 @@ type status struct {
 	name  string
 	seed  uint64
 
-	canAct     bool // at the moment on the screen
+	ask func(key string) intent // see Model.ask. The answer can depend on what the frame has drawn so far
+
 	last       debugger.Report
 	busy       bool   // a job is running
 	doing      string // what the user waits for, or empty
@@ -50,7 +51,7 @@ func (m *Model) status() *status {
 	b := m.current()
 	st := &status{
 		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: b.Seed(m.src.Seed),
-		canAct: m.dbg.CanAct() == nil, last: b.Report(),
+		ask: m.ask, last: b.Report(),
 		busy: m.queue.busy, doing: m.queue.doing(),
 		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,

@@ -18,17 +18,18 @@ import (
 
 // The cluster carries out a truncation by itself. The cockpit only injects it, and lets s and f follow it.
 
-// truncateKey opens the menu of truncations. Its plans are for one moment, so earlier commands run first.
-func truncateKey(m *Model) {
+// truncateKey opens the menu of truncations. Its plans are for one moment, so earlier commands run first. While a truncation is in
+// progress, the menu only says that this must finish first.
+func truncateKey(m *Model) intent {
 	if m.queue.slow() {
-		m.sayBusy()
-		return
+		return intent{refuses: true, do: m.sayBusy}
 	}
+
+	in := intent{refuses: m.display.truncation.BlocksAnother(), do: m.offerTruncations}
 	if m.queue.busy && m.current().AtPresent() && !m.runsInRealTime() {
-		m.do(job{idle: func() { m.whenLoaded(m.offerTruncations) }, holdsKeys: true})
-		return
+		in.do = func() { m.do(job{idle: func() { m.whenLoaded(m.offerTruncations) }, holdsKeys: true}) }
 	}
-	m.offerTruncations()
+	return in
 }
 
 // offerTruncations opens the menu. If the selected write is safe, it first finds a moment at which it was not.

@@ -45,12 +45,10 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			m.spawn(repaint)
 		}
 		m.display.size = size
-		m.display.pinned = keySpan{}
 	case tea.KeyPressMsg:
 		m.stats.key()
 		m.pace.lastKey = m.clock.Now()
 		m.message.key()
-		m.display.pinned = keySpan{}
 		if m.paging.stops(msg) {
 			m.giveUp()
 			m.message.say("interrupted")

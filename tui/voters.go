@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"slices"
-
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
 	"raftscope/replay"
@@ -61,25 +59,20 @@ func idOf(m replay.MachineView) sm.ID {
 	return m.ID()
 }
 
-// withVoterKeys adds the keys that lead from the table of voters to the tree, and back.
-func (d *display) withVoterKeys(all []hint, st *status) []hint {
-	isTree := d.page() == pageTree && d.subjects.wantsTreeOf(d.scene.Subject)
+// voterKeys returns the key that leads from the table of voters to a fix or to the tree, or the one that leads back.
+func (d *display) voterKeys() []hint {
+	s := d.scene
+	isOnTreesRoot := d.page() == pageTree && d.subjects.wantsTreeOf(s.Subject) && s.Selected == s.Subject
 	switch {
-	case d.focus != regionSubject, st.pace.on, st.stage.Walk.IsLesson():
-		return all
-	case isTree:
-		return slices.Insert(all, leadingKeys(all), hint{"backspace", "voters"})
+	case isOnTreesRoot:
+		return []hint{{"backspace", "voters"}, hintFor("backspace")}
 	case d.page() != pageVoters:
-		return all
-	case d.panes.voters.OnRemedy(d.scene):
-		return slices.Insert(all, leadingKeys(all), hint{"enter", "do it"})
+	case d.panes.voters.OnRemedy(s):
+		return []hint{{"enter", "do it"}}
+	case d.subjects.stall.lasts && d.panes.voters.HasRemedies(s):
+		return []hint{{"j k", "pick a fix"}, {"j k", "fixes"}}
+	case s.Subject != 0:
+		return []hint{{"enter", "tree"}}
 	}
-
-	if d.scene.Subject != 0 {
-		all = slices.Insert(all, leadingKeys(all), hint{"enter", "tree"})
-	}
-	if d.subjects.stall.lasts && d.panes.voters.HasRemedies(d.scene) {
-		all = slices.Insert(all, leadingKeys(all), hint{"j k", "pick a fix"})
-	}
-	return all
+	return nil
 }

@@ -77,7 +77,7 @@ func TestNextEventShowsTheElection(t *testing.T) {
 
 	c.keys("enter")
 	c.hides("log ends  ")
-	c.shows("backspace voters")
+	c.shows("backspace up")
 	c.keys("backspace")
 	c.shows("log ends  ")
 

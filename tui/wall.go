@@ -2,7 +2,6 @@ package tui
 
 import (
 	"errors"
-	"slices"
 	"time"
 )
 
@@ -38,8 +37,3 @@ var wallKeys = keyTable{"wall clock", []key{
 	{keys: "[", help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
 	{keys: "end", help: "return to the present, the only moment at which you can act"},
 }}.doc()
-
-// likelyWallKeys returns the keys for the last row, in the present.
-func likelyWallKeys() []hint {
-	return slices.Insert(hints("w x X L tab : /"), 4, hint{"[", "look back"})
-}

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -206,17 +205,15 @@ func (m *Model) resumeLive() {
 	m.runOrStop()
 }
 
-// withLiveKeys adds the keys that lead out of the live view, or back to it.
-func (d *display) withLiveKeys(all []hint, st *status) []hint {
+// liveKeys returns the keys that lead out of the live view, or back to it.
+func (d *display) liveKeys(st *status) []hint {
 	switch {
+	case d.page() == pageLive && d.scene.Selected == 0: // the user only watches
+		return []hint{hintFor("space"), openHint}
 	case d.page() == pageLive:
-		all = slices.DeleteFunc(all, func(b hint) bool {
-			isStep := b.key == "s" || b.key == "f"
-			return b.key == "w" || isStep && !st.truncates
-		})
-		return slices.Insert(all, min(1, len(all)), hint{"enter", "open"})
+		return []hint{openHint}
 	case st.toLive && d.view == viewTree:
-		return slices.Insert(all, 0, hint{"backspace", "live view"})
+		return []hint{{"backspace", "live view"}, {"backspace", "live"}, hintFor("backspace")}
 	}
-	return all
+	return nil
 }

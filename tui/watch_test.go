@@ -37,7 +37,7 @@ func (c *cockpit) figuresAsWords() string {
 
 func TestStoryWatchLoad(t *testing.T) {
 	c := underLoad(t, 80, 24)
-	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ The cluster gets a load of 40 writes a second", "enter open")
+	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ The cluster gets a load of 40 writes a second", "space run")
 	c.hides("Nothing new.")
 	c.says(c.figuresAsWords())
 
@@ -46,7 +46,7 @@ func TestStoryWatchLoad(t *testing.T) {
 	stopped := c.keys("k").matches(markedWrite)
 	c.command("advance 500ms")
 	c.matches(`›.* ` + stopped)
-	c.shows("slowest (frozen)", "G follows again")
+	c.shows("slowest (frozen)", "G follows again", "enter open")
 	c.hides(liveTitle)
 	if now := c.keys("G").matches(markedWrite); now == stopped || now == newest {
 		t.Errorf("the cursor has stayed on %s", now)
@@ -54,7 +54,7 @@ func TestStoryWatchLoad(t *testing.T) {
 
 	c.keys("backspace").hides(liveTitle)
 	c.keys("backspace").shows(liveTitle)
-	c.keys("w", "enter").shows("›n1  set x", "backspace live view")
+	c.keys("w", "enter").shows("›n1  set x", "backspace up")
 	c.keys("backspace").shows(liveTitle)
 	c.command("client stop")
 	c.hides(liveTitle)
@@ -129,7 +129,7 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	took := c.matches(liveTitle + ` +(\d\d\.\d ms)`)
 	write := c.keys("g").matches(`›.* ` + took + ` +(set k\d+ c1-\d+) .*n1's disk`)
 	present := c.at().Now()
-	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live view")
+	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live")
 	if w := c.selected(); w.Since() != c.at().Now() {
 		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.at().Now())
 	}

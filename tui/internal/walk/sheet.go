@@ -108,6 +108,12 @@ func (s Sheet) ReadOn(rows int) bool {
 	return more
 }
 
+// HasMore reports whether ReadOn would show another part.
+func (s Sheet) HasMore(rows int) bool {
+	_, more := s.unread(rows)
+	return more
+}
+
 // ChoiceAt returns the choice of a question at a cell of a page that has a number of rows.
 func (s Sheet) ChoiceAt(x, y, rows int) (choice int, ok bool) {
 	lines, _ := s.unread(rows)

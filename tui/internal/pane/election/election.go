@@ -102,14 +102,32 @@ func (p *Pane) moveTo(item int, s *pane.Scene) pane.Action {
 		return nil
 	}
 	p.Touch()
+
+	node, remedy := p.itemAt(item)
+	p.remedy = remedy
+	return pane.SelectNode(s.View, node)
+}
+
+// Cursor returns the same as SelectNode, but changes nothing.
+func (p *Pane) Cursor(s *pane.Scene) pane.Action {
+	at := p.sync(s)
+	if p.items() == 0 {
+		return nil
+	}
+
+	node, _ := p.itemAt(at)
+	return pane.SelectNode(s.View, node)
+}
+
+// itemAt returns the node of the nearest item, and its label if it is a remedy. There must be an item.
+func (p *Pane) itemAt(item int) (node, remedy string) {
 	item = max(0, min(item, p.items()-1))
 	if item < len(p.table.Rows) {
-		p.remedy = ""
-		return pane.SelectNode(s.View, p.table.Rows[item].Node)
+		return p.table.Rows[item].Node, ""
 	}
+
 	r := p.cures[item-len(p.table.Rows)]
-	p.remedy = r.Label
-	return pane.SelectNode(s.View, r.Node)
+	return r.Node, r.Label
 }
 
 // Enter implements pane.Pane. The election stays selected until the user moves the cursor, so that other views show it too.
