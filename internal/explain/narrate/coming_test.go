@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -72,6 +73,14 @@ var comings = []struct {
 	{"a kind of a later version", func(s *script) {
 		s.num(s.born("n1", "gadget", "idle", "", "\x1b[2Jblue"), "due", int64(s.at)+2e6)
 	}, []string{"2 gadget#4 ([2Jblue) continues."}},
+}
+
+func TestRequestOfACrashedLeaderComesNext(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster leader=n1 ; run until leader ; advance 200ms ; write n1 set x 1 ; run until n1:2/3 stored ; advance 100us ; crash n1")
+	next := narrate.Coming(run.View(), 9)
+	if len(next) != 2 || !strings.HasPrefix(next[0].Text, "Entry 3 reaches n") || next[1].At < next[0].At {
+		t.Errorf("got %v, want the arrivals on n2 and n3", next)
+	}
 }
 
 func TestComing(t *testing.T) {

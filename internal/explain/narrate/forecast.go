@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -28,7 +29,7 @@ func Coming(v replay.View, n int) []Next {
 		return recordedNext(v, n)
 	}
 	c := coming{v: v, most: n, flushes: facts.Flushes(v)}
-	pending := v.Pending()
+	pending := withOrphans(v, v.Pending())
 	if isAboutToSend(v) {
 		c.sends(pending)
 	}
@@ -51,6 +52,28 @@ func Coming(v replay.View, n int) []Next {
 		c.held(held)
 	}
 	return c.out
+}
+
+// withOrphans adds the requests that are still in flight although their senders have gone down.
+func withOrphans(v replay.View, pending []replay.Pending) []replay.Pending {
+	for _, sender := range v.Nodes() {
+		if v.Node(sender).Up {
+			continue
+		}
+		for m := range v.Recent(catalog.AppendRPC, sender, replay.NodesMax) {
+			leg := facts.TripOf(v, m).Request
+			if !m.Abandoned() || leg.Fate != facts.LegInFlight {
+				continue
+			}
+
+			at := slices.IndexFunc(pending, func(p replay.Pending) bool { return !p.Known() || p.Due > leg.Due })
+			if at < 0 {
+				at = len(pending)
+			}
+			pending = slices.Insert(pending, at, replay.Pending{Machine: m.Machine, Node: sender, Due: leg.Due})
+		}
+	}
+	return pending
 }
 
 // FirstDue returns the result of the soonest pending operation that matters.
