@@ -78,7 +78,7 @@ func TestTableStaysWhileAWriteIsSteppedAndLost(t *testing.T) {
 		want := c.keys("w", "enter").tableColumn()
 		c.keys("s", "s", "X", "enter")
 
-		for step := 0; !strings.Contains(c.screen(), "removed entry 3"); step++ {
+		for step := 0; c.truncation().InProgress(); step++ {
 			if got := c.keys("s").tableColumn(); got != want || got < 0 || step > 100 {
 				t.Fatalf("%v, step %d: the table is in column %d, and was in %d:\n%s", size, step, got, want, c.screen())
 			}
@@ -103,7 +103,7 @@ func TestEntriesThatDifferWinOverTheTable(t *testing.T) {
 
 func TestRemovedRowsAreAllOrNone(t *testing.T) {
 	t.Parallel()
-	for height, want := range map[int]int{24: 0, 36: 2} {
+	for height, want := range map[int]int{24: 0, 36: 0, 50: 2} {
 		c := liveCockpit(t, "cluster nodes=5", 120, height, "run until leader", "advance 200ms")
 		c.keys("X", "down", "enter", "down", "down", "down", "enter", "f")
 		c.matches(`n2 .*✓ 3.88 ms +× \d+ ms`)

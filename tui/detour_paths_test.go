@@ -112,7 +112,8 @@ func seesWriteTruncated(f *follower) bool {
 // seesRemovalBy reports whether a node has truncated its log, and a screen has said so.
 func (f *follower) seesRemovalBy(node string) bool {
 	v := f.at()
-	return facts.IsIn(v.Newest(catalog.Truncate, node), catalog.Done) && f.saw(node+`( and n\d)? removed`)
+	saysSo := node + `(( and n\d)? removed| has truncated| heard from n\d, it removed)`
+	return facts.IsIn(v.Newest(catalog.Truncate, node), catalog.Done) && f.saw(saysSo)
 }
 
 // seesChosenTruncation reports whether what the menu of X has promised is truncated.

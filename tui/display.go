@@ -80,7 +80,7 @@ type panes struct {
 	figure *figure.View
 }
 
-// forBranch returns new panes, which only keep the sums of the past that another branch has too.
+// forBranch returns new panes, which only keep the chosen list, and the sums of the past that another branch has too.
 func (p *panes) forBranch(run *window.Run) panes {
 	next := newPanes()
 	next.times.Inherit(p.times, run)

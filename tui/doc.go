@@ -23,7 +23,7 @@
 //
 //   - Jobs, and the keys that wait for them: queue in queue.go.
 //   - The focus, the dialogs and the frame: display in display.go.
-//   - The regions that fit a size, from 60 by 16 on: arrange in layout.go.
+//   - The regions that fit a size, from 60 by 16 on: arrange in layout.go. All trees share the frame of layout_tree.go.
 //   - The header and the last row: status in status.go. The keys of that row: footer_rows.go and footer_last.go.
 //   - What view 1 shows: viewPage in viewpage.go. What the user has asked for, and the stack for backspace: trail.go.
 //   - The outcome on which a recording opens: recap.go.

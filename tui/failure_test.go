@@ -20,7 +20,7 @@ func TestFailedTestLeadsTheScreen(t *testing.T) {
 	c := newCockpit(t, runSource(run), 100, 30)
 	c.matches(`›.*` + failure)
 	c.keys("enter").shows(failure, "At the failure, n1 led.", "write 2", "The test has failed.")
-	c.hides("write 2 took", "✓ committed", "It was safe", "clocks ±")
+	c.hides("write 2 is committed", "It took", "✓ committed", "It was safe", "clocks ±")
 	c.keys("[").hides(failure)
 	c.shows("It was safe")
 }

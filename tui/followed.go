@@ -9,7 +9,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/theme"
 )
 
 // Under load, steps stay on the open write. Package stops has the rule.
@@ -40,17 +39,15 @@ func wasOpenBeforeStep(v replay.View, m replay.MachineView) bool {
 	return m.Known() && (m.Open() || facts.LastMove(m) >= began)
 }
 
-// drawFollowed says on the lowest hairline that steps stay on a write, which may be the zero view. It returns the columns that it takes.
-func (d *display) drawFollowed(c grid.Canvas, write replay.MachineView) (width int) {
-	if len(d.layout.rules) == 0 || !write.Known() {
-		return 0
-	}
-
+// followedNotes say that steps stay on a write, the longest form first. There are none for the zero view.
+func followedNotes(write replay.MachineView) []string {
 	const labelMax = 20
-	text := " steps stay on " + grid.Clean(human.Clip(write.Label(), labelMax)) + ". For all steps, press backspace "
-	if d.size.W < widthUsual || write.Label() == "" {
-		text = " steps stay on this write. All: backspace "
+	const brief = "steps stay on this write. All: backspace"
+	switch {
+	case !write.Known():
+		return nil
+	case write.Label() == "":
+		return []string{brief}
 	}
-	c.Right(d.size.W-1, d.layout.rules[0], theme.Soft, text)
-	return grid.Width(text)
+	return []string{"steps stay on " + grid.Clean(human.Clip(write.Label(), labelMax)) + ". For all steps, press backspace", brief}
 }

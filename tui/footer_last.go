@@ -97,7 +97,7 @@ func (d *display) cursorKeys(st *status) []hint {
 	case isInTree && selected.Known() && d.panes.tree.IsOnRemoval():
 		all = []hint{{"enter", "how " + s.NodeName(selected.Node(), pane.NameMax) + " replaced it"}, {"enter", "see how"}, openHint}
 	case isOnNode && d.page() != pageVoters:
-		all = []hint{hintFor("d")}
+		all = append(st.momentKeys(), hintFor("d")) // a node stays selected for long
 	case isInList, isInLogs, isInTree && s.Selected != s.Subject:
 		all = []hint{openHint}
 	}

@@ -117,7 +117,7 @@ var (
 	logsRow = keyRow{
 		choices: []string{"[ ] e", "[ ] e 2 q", "[ ] e 2 / q", "[ ] e 2 / tab q", "[ ] e 2 / t tab q", "[ ] space e 2 / t tab q"},
 		words:   map[string]string{"e": "next change", "2": "files", "t": "go to", "tab": "servers", "space": "play"},
-		last:    len("backspace findings"),
+		last:    len("enter lines around it"),
 	}
 
 	filesRow = keyRow{

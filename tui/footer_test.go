@@ -99,7 +99,7 @@ func TestEmptyPromptShowsExamples(t *testing.T) {
 	c := seven(t, 80, 24).keys(":")
 	c.shows("write leader set x 1", "cut n1 | n2 n3", "with disk=10ms", "help write")
 	c.keys("fo").shows("forge")
-	c.keys("backspace", "backspace", "tab", "enter").shows("n1 is executing set x 1")
+	c.keys("backspace", "backspace", "tab", "enter").shows("set x 1 can still be lost", "n1 is executing it")
 }
 
 func TestTruncationMenuReachesEachNode(t *testing.T) {

@@ -21,16 +21,18 @@ type frame struct {
 	nodes int
 	seen  int // number of events at the last tick
 
-	screen   grid.Grid
-	text     string
-	regions  [regionsEnd]drawn
-	tree     drawn // next to the source
-	headline headline
-	crumbs   breadcrumbs
-	stuck    worstStuck
-	keys     []keySpan     // of the last row
-	views    [viewsEnd]int // columns of the views in the header
-	cursor   *tea.Cursor
+	screen       grid.Grid
+	text         string
+	regions      [regionsEnd]drawn
+	tree         drawn // next to the source
+	headline     headline
+	treeHeadline treeHeadline
+	notices      styledRows
+	crumbs       breadcrumbs
+	stuck        worstStuck
+	keys         []keySpan     // of the last row
+	views        [viewsEnd]int // columns of the views in the header
+	cursor       *tea.Cursor
 }
 
 // drawn is the last drawing of a pane.
@@ -61,43 +63,65 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s.files = d.onFiles()
 	s.presents = d.presents && !d.onFiles() && !d.derived()
 	s.zoom = s.zoom || s.shows.has(timeless)
-	d.frame.crumbs = d.breadcrumbs().fit(s.w - 2)
-	s.crumbs = len(d.frame.crumbs) > 0
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}
-	if !d.tooSmall() {
-		s.headline = d.headline(st.bug).height()
-		if !s.derived && s.hasCluster() { // after the headline, whose account it reuses
-			s.extra = d.panes.cluster.ExtraRows(d.scene, s.w, s.h)
-		}
-		if d.view == viewSource && s.w < widthUsual && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
-			s.headline = max(2, s.headline)
-		}
-		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
-		s.figure = d.presentsFigure()
-		if s.figure {
-			s.headline = 0
-		}
-		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
-		if view, ok := d.viewPane().(pane.Sized); ok {
-			s.lost = s.shows == pageTree && d.subjectIsRemoved()
-			s.pages = s.shows == pageTree && d.scene.ShowsPages()
-			s.good = view.GoodHeight(d.scene)
-			s.full = view.FullWidth(d.scene, s.viewHeight())
-		}
+	if d.tooSmall() {
+		return s
+	}
+
+	s.page, s.reading = len(sheet.Rows), st.stage.Reading()
+	s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
+	s.isTree = d.hasTreeFrame()
+	if s.isTree {
+		return s
+	}
+
+	s.headline = d.headline(st.bug).height()
+	if !s.derived && s.hasCluster() {
+		s.extra = d.panes.cluster.ExtraRows(d.scene, s.w)
+	}
+	if d.view == viewSource && s.w < widthUsual && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
+		s.headline = max(2, s.headline)
+	}
+	s.figure = d.presentsFigure()
+	if s.figure {
+		s.headline = 0
+	}
+	if view, ok := d.viewPane().(pane.Sized); ok {
+		s.good = view.GoodHeight(d.scene)
+		s.full = view.FullWidth()
 	}
 	return s
+}
+
+// hasTreeFrame reports whether the page on the screen has the frame of layout_tree.go.
+func (d *display) hasTreeFrame() bool { return d.page().has(framesTree) && !d.onFiles() }
+
+// layOut divides the screen, and lays out the texts whose rows depend on that.
+func (d *display) layOut(st *status, sheet walk.Sheet) {
+	d.layout = arrange(d.shape(st, sheet))
+	if d.focus != regionSubject && d.layout.region(d.focus).Empty() {
+		d.enter(regionSubject) // the selection follows the cursor
+		d.layout = arrange(d.shape(st, sheet))
+	}
+	if d.layout.earlier != d.scene.EarlierRows {
+		d.scene.EarlierRows = d.layout.earlier
+		d.scene.Touch()
+	}
+
+	d.frame.crumbs = nil
+	if d.hasTreeFrame() {
+		d.layOutTreeHeadline(st.bug)
+	}
+	d.frame.notices = d.notices()
+	d.layout.takeNotices(len(d.frame.notices))
 }
 
 // draw draws the whole screen.
 func (d *display) draw(st *status) {
 	f := &d.frame
 	f.cursor = nil
-	if tall := d.size.H >= heightStrip; tall != d.scene.Tall {
-		d.scene.Tall = tall
-		d.scene.Touch()
-	}
 	if w, h := f.screen.Size(); w != d.size.W || h != d.size.H {
 		f.screen.Resize(d.size.W, d.size.H)
 	} else if !st.waits {
@@ -117,14 +141,7 @@ func (d *display) draw(st *status) {
 		d.drawHeader(header, st)
 	default:
 		sheet := d.sheet(st)
-		if d.layout = arrange(d.shape(st, sheet)); d.focus != regionSubject && d.layout.region(d.focus).Empty() {
-			d.enter(regionSubject) // the selection follows the cursor
-			d.layout = arrange(d.shape(st, sheet))
-		}
-		if beside := d.layout.explainsBeside(); beside != d.scene.Inspected {
-			d.scene.Inspected = beside
-			d.scene.Touch()
-		}
+		d.layOut(st, sheet)
 		d.drawAll(c, st, sheet)
 	}
 	f.text = f.screen.String(&d.scene.Theme.Palette)
@@ -137,8 +154,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
 	d.screen().draw(d, c, st, sheet)
-	taken := d.drawFollowed(c, st.Followed())
-	d.drawLegend(c, d.size.W-taken)
+	d.drawStatus(c, st)
 	d.drawMessage(c, st)
 	if len(d.dialogs) > 0 {
 		d.drawDialogs(c, st, sheet)
@@ -149,12 +165,18 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 // drawRun draws everything between the timeline and the page or the keys.
 func (d *display) drawRun(c grid.Canvas, st *status) {
 	l := &d.layout
-	d.frame.crumbs.draw(c.Sub(l.crumbs))
-	d.frame.headline.draw(c.Sub(l.headline))
+	if d.hasTreeFrame() {
+		d.frame.treeHeadline.draw(c.Sub(l.headline))
+	} else {
+		d.frame.headline.draw(c.Sub(l.headline))
+	}
+	d.frame.notices.draw(c.Sub(l.notices), 1, 0)
+
+	message := l.keys.Y - len(st.message.lines(d.size)) // its first row
 	for r := range regionsEnd {
 		at := l.region(r)
 		if r == regionWords || d.page().has(timeless) {
-			at.H = max(0, at.H-len(st.message.lines(d.size)))
+			at.H = max(0, min(at.H, message-at.Y))
 		}
 		d.drawPane(&d.frame.regions[r], d.paneIn(r), at, r == d.focus && !st.stage.Answering())
 	}
@@ -173,7 +195,7 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 	l := &d.layout
 	if !d.dialogs.searching() { // dim the subject
-		for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H); y++ {
+		for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H)+l.notices.H; y++ {
 			c.Repaint(0, y, d.size.W, theme.Pale)
 		}
 	}

@@ -3,16 +3,12 @@ package tui
 import (
 	"strings"
 
-	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/outcome"
-	"raftscope/replay"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
 
-// headline is the headline of the view, laid out for the screen.
+// headline is the headline of a view without a tree, laid out for the screen.
 type headline struct {
 	from  headlineFrom
 	lines []string // of its text, at least one
@@ -21,8 +17,7 @@ type headline struct {
 	side  string   // a label at the right end, empty if there is no value
 	value []string // its value, wrapped
 
-	reason     []string       // why the subject has taken its course. It comes right after the lines
-	truncation truncationRows // below all that
+	truncation styledRows // below all that
 
 	valueWidth int // columns of the value
 	valueRow   int // its first row
@@ -48,21 +43,15 @@ func (d *display) headline(bug bugView) *headline {
 		return h
 	}
 	is := d.viewPane().Headline(d.scene)
-	if loss := d.lossHeadline(); loss != "" {
-		is.Text = loss
-		is.More = ""
-	}
 	if from.bug != "" {
 		is = narrate.Headline{Text: from.bug, More: is.Text}
 	}
-	is, isFailure := d.withTestFailure(is)
 	shown := d.scene.Shown
 	if d.onFiles() { // they have no aliases
 		shown = grid.Clean
 	}
 	*h = headline{from: from, side: shown(is.Side)}
 	h.truncation = d.truncationRows()
-	h.reason = d.reasonRows()
 	room := d.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
 		most := max(1, d.size.W/2-grid.Width(h.side))
@@ -77,7 +66,7 @@ func (d *display) headline(bug bugView) *headline {
 	if d.onFiles() { // its findings can name long paths
 		rows = max(rows, d.size.H/6)
 	}
-	isOutcome := d.page().has(timeless) || d.view == viewTime || isFailure
+	isOutcome := d.page().has(timeless) || d.view == viewTime
 	if isOutcome { // it says the same at every size
 		rows = max(rows, d.size.H/3)
 	}
@@ -97,39 +86,7 @@ func (d *display) headline(bug bugView) *headline {
 	} else if more != "" && (d.onFiles() || isOutcome) { // no explanation has it
 		h.below = grid.Wrap(more, room, rows)
 	}
-	if line := d.stuckBehindSubject(); line != "" && d.size.H >= heightLongHeadline && !d.truncation.InProgress() {
-		if len(h.reason) > 0 { // it is clear of the value
-			room = d.size.W - 2
-		}
-		h.below = grid.Wrap(shown(line), room, 2)
-	}
-	if line := d.wrongDataBehindSubject(); line != "" {
-		h.below = append(h.below, grid.Wrap(shown(line), room, 1)...)
-	}
-	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.page().has(sumsUp) && is.Text != narrate.Violation(narrate.SpelledOut(b)) {
-		if h.valueRow+len(h.value) <= h.belowRow() {
-			room = d.size.W - 2
-		}
-		h.below = grid.Wrap(shown(narrate.Violation(narrate.SpelledOut(b))), room, 2) // a later write would look like an all-clear
-	}
 	return h
-}
-
-// withTestFailure leads the tree with the failure of a test, at its moment. The headline of a write that succeeded would look like an all-clear.
-func (d *display) withTestFailure(own narrate.Headline) (_ narrate.Headline, isFailure bool) {
-	v := d.scene.View
-	if d.view != viewTree || d.page().has(sumsUp) {
-		return own, false
-	}
-	h, isFailure := outcome.FailureHeadline(v)
-	if !isFailure {
-		return own, false
-	}
-
-	if m := v.Machine(d.scene.Subject); m.Known() && m.Open() { // an operation that ended long ago would read like news
-		h.More = narrate.JoinSentences(h.More, own.Text)
-	}
-	return h, true
 }
 
 // liveRowsBelow wraps what follows the first sentence of the live view, which has some rows. Both together have at least two.
@@ -170,37 +127,8 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 	return true
 }
 
-// stuckBehindSubject returns the worst thing that is stuck at this moment, or else a large snapshot, if the tree shows
-// a call that has ended. The headline of that call would look like an all-clear.
-func (d *display) stuckBehindSubject() string {
-	v, known := d.scene.View, &d.frame.stuck
-	if d.view != viewTree || d.page().has(sumsUp) {
-		return ""
-	}
-	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {
-		return ""
-	}
-	if known.at != v {
-		*known = worstStuck{at: v}
-		if wrong := health.StateAt(v).Wrong(v).Of(health.Stuck, health.Overdue); len(wrong) > 0 {
-			known.line = "Stuck: " + wrong[0].Line + "."
-		} else if all := narrate.Shipments(v, ""); len(all) > 0 {
-			known.line = all[0] + "."
-		}
-	}
-	return known.line
-}
-
-// worstStuck is the last result of stuckBehindSubject, and the moment that it is about.
-type worstStuck struct {
-	at   replay.View
-	line string
-}
-
 // height returns the number of rows that the headline needs.
 func (h *headline) height() int { return h.truncationRow() + len(h.truncation) }
-
-func (h *headline) reasonRow() int { return max(len(h.lines), h.valueRow+len(h.value)) }
 
 func (h *headline) truncationRow() int {
 	return max(h.belowRow()+len(h.below), h.valueRow+len(h.value))
@@ -208,9 +136,6 @@ func (h *headline) truncationRow() int {
 
 // belowRow returns the first row of below. It follows a value that has rows of its own.
 func (h *headline) belowRow() int {
-	if len(h.reason) > 0 {
-		return h.reasonRow() + len(h.reason)
-	}
 	if h.valueRow >= len(h.lines) {
 		return h.valueRow + len(h.value)
 	}
@@ -232,8 +157,7 @@ func (h *headline) draw(c grid.Canvas) {
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
 	c.Lines(1, h.belowRow(), theme.Ink, h.below)
-	c.Lines(1, h.reasonRow(), theme.Ink, h.reason)
-	h.truncation.draw(c, h.truncationRow())
+	h.truncation.draw(c, 1, h.truncationRow())
 	if len(h.value) == 0 {
 		return
 	}

@@ -48,8 +48,8 @@ func BenchmarkNode200x60(b *testing.B) {
 
 func TestZoomSelectsWhatTheCursorIsOn(t *testing.T) {
 	c := seven(t, 200, 36)
-	c.keys("w", "x 1", "enter", "f", "tab").shows("voted for")
-	c.keys("z").hides("voted for")
+	c.keys("w", "x 1", "enter", "f", "tab").shows("›n1 ★")
+	c.keys("z").shows("›n1  set x 1")
 	if s := c.scene(); s.Node != "" || s.Selected != s.Subject {
 		t.Errorf("node %q and machine %d are selected", s.Node, s.Selected)
 	}
@@ -100,8 +100,8 @@ func TestFieldsOfANodeInTheLiveView(t *testing.T) {
 func TestNoOpIsNoLag(t *testing.T) {
 	t.Parallel()
 	const remark = "no-ops are never applied"
-	c := liveCockpit(t, "cluster seed=7", 200, 36, "run until commit all >= 2 ; advance 10ms").keys("tab")
+	c := liveCockpit(t, "cluster seed=7", 200, 36, "run until commit all >= 2 ; advance 10ms").keys("tab", "i")
 	c.shows("commit 2  applied 1", remark)
-	c.keys("w", "enter", "f", "tab").shows("commit 3  applied 3")
+	c.keys("i", "w", "enter", "f", "tab", "i").shows("commit 3  applied 3")
 	c.hides(remark)
 }

@@ -46,13 +46,13 @@ func TestJoinedScreens(t *testing.T) {
 
 func TestJoinedKeys(t *testing.T) {
 	c := joinedCockpit(t, "123")
-	c.openRow("the slowest write").shows("write 89 took", "consul-server-1's disk")
-	c.keys("home", "}").shows("write 1 took")
-	c.keys("}", "}", "{").shows("write 2 took")
+	c.openRow("the slowest write").shows("write 89 is committed", "It took", "consul-server-1's disk")
+	c.keys("home", "}").shows("write 1 is committed", "It took")
+	c.keys("}", "}", "{").shows("write 2 is committed", "It took")
 	c.keys("e", "e").shows("consul-server-2 starts again")
 	c.keys("e").shows("consul-server-2 has caught up")
 	c.keys("e").shows("the recorder was switched off", "last seen as follower")
-	c.keys("end", "{").shows("recording ended before write")
+	c.keys("end", "{").shows("recording ended before it was answered")
 	c.hides("✓")
 	c.keys("?", "tab", "tab", "tab", "tab").shows("one call of Raft.Apply")
 	c.hides("simulated")

@@ -16,7 +16,6 @@ const (
 	widthHuge   = 190 // the tree is next to the source
 	heightSmall = 20
 	heightTall  = dialog.HeightTall
-	heightStrip = 36 // the states of the selected row have a line of their own
 	heightHuge  = 45
 )
 
@@ -40,9 +39,14 @@ type layout struct {
 	cluster, subject, words grid.Rect
 	page                    grid.Rect // the text of a scenario, above the words
 	headline, explain       grid.Rect
-	crumbs                  grid.Rect // the path to the subject: on the hairline below the cluster, if there is one
+	crumbs                  grid.Rect // the path to the subject, on the first row of the headline
 	tree                    grid.Rect // next to the source
 	rules                   []int     // the rows of the hairlines
+	notices                 grid.Rect // below the subject
+	status                  grid.Rect // the lowest hairline, or a row above the title of a page
+
+	gap     int // the last rows of a tree's headline, which stay blank if they can
+	earlier int // rows of the words above the present
 }
 
 // shape is everything that a layout depends on.
@@ -50,19 +54,17 @@ type shape struct {
 	w, h     int
 	view     view
 	shows    viewPage
+	isTree   bool // it has the frame of layout_tree.go, and none of the next five rows
 	nodes    int
 	extra    int  // rows of the cluster besides its header and its nodes
 	headline int  // rows that the headline needs
 	full     int  // columns that the view can use; see pane.Sized
 	good     int  // rows for which the words give way
-	page     int  // rows of the text of a scenario
 	band     int  // rows that the words need, if they know it
+	page     int  // rows of the text of a scenario
 	reading  bool // there are no words below it
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
-	lost     bool // the view is the tree of a write that a truncation has removed
-	pages    bool // the view is the tree of a store call, with its transaction
-	crumbs   bool // the subject has a path
 	zoom     bool // show only the subject
 	presents bool // the words only have the present
 	figure   bool // the subject is the figure, and the words are only those of the page
@@ -71,7 +73,7 @@ type shape struct {
 	derived  bool // it comes from server logs: the servers take the place of the cluster
 }
 
-// explains reports whether the view has an explanation without being asked.
+// explains reports whether tab leads to an explanation of the view.
 func (s shape) explains() bool {
 	return s.view.hasExplanation() && !s.shows.has(explainsItself)
 }
@@ -86,8 +88,7 @@ func (s shape) hasCluster() bool {
 
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
-	growsWithNodes := s.view == viewMessages || s.shows == pageVoters
-	needsRows := s.view == viewSource || growsWithNodes && s.nodes > 3
+	needsRows := s.view == viewSource || s.view == viewMessages && s.nodes > 3
 	switch {
 	case s.shows == pageLive: // it needs the room
 		return max(2, s.h/8)
@@ -103,18 +104,16 @@ func (s shape) wordsHeight() int {
 	return 12
 }
 
-// viewHeight returns the height of the view, which does not depend on what stands next to it.
-func (s shape) viewHeight() int {
-	s.explain = false
-	return arrange(s).subject.H
-}
-
 // clusterRows returns the height that the cluster needs.
 func (s shape) clusterRows() int { return 1 + s.nodes + s.extra }
 
 // arrange returns the layout of a shape that is not too small. Blank rows give way to the rows of the cluster, and so do
 // the words below a page.
 func arrange(s shape) layout {
+	if s.isTree {
+		return arrangeTree(s)
+	}
+
 	tall := s.h >= heightTall
 	l := arrangeWith(s, tall, tall && !s.reading && !s.figure)
 	if s.derived || !s.hasCluster() || !tall {
@@ -158,12 +157,6 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	if cluster && words > wordsMin { // so the subject keeps its rows
 		words = max(wordsMin, words-s.extra)
 	}
-	if cluster && s.shows == pageTree && words > wordsMin { // and every node has a row in the table of copies
-		words = max(wordsMin, min(words, s.h-others+clusterMin-s.clusterRows()))
-	}
-	if s.pages && s.page == 0 && s.h < heightTall {
-		words = min(words, wordsMin-1)
-	}
 	if s.band > 0 {
 		words = min(words, s.band+gap)
 	}
@@ -191,37 +184,37 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	y := 2 + gap
 	if cluster {
 		room := end - y - 3*gap - 1 - s.headline - subjectMin
-		if s.pages && s.page == 0 { // the nodes scroll before the pages do
-			room -= pagesRows - subjectMin
-		}
 		l.cluster = rows(y, min(s.clusterRows(), max(clusterMin, room)))
 		y += l.cluster.H + gap
 		l.rules = append(l.rules, y)
 		y += 1 + gap
 	}
-	switch {
-	case s.crumbs && cluster:
-		l.crumbs = rows(y-1-gap, 1)
-	case s.crumbs && end-y-s.headline-gap > 1:
-		l.crumbs = rows(y, 1)
-		y++
-	}
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
 	l.takeFromWords(s.good-l.subject.H, wordsMin)
-	if s.lost {
-		l.takeFromWords(lostRows-l.subject.H, wordsMin-1)
+	l.earlier = max(0, l.words.H-nowRows) / 2
+	if words > 0 && l.page.Empty() {
+		l.status = rows(l.rules[0], 1)
 	}
 	l.divideSubject(s)
 	return l
 }
 
-// lostRows is the height of a lost write's tree with two truncations, two faults and an election. The next event gives way to these.
-const lostRows = 9
+// takeNotices gives some of the view's last rows to the notices. The view keeps three rows, or less in the lowest frames.
+func (l *layout) takeNotices(rows int) {
+	const viewMin = 3
+	height := max(l.subject.H, l.explain.H)
+	rows = min(rows, max(height-viewMin, min(height-1, 2)))
+	if rows <= 0 {
+		return
+	}
 
-// pagesRows is the height of a store call with the smallest transaction.
-const pagesRows = 9
+	l.notices = grid.Rect{Y: l.subject.Y + height - rows, W: l.keys.W, H: rows}
+	for _, part := range [...]*grid.Rect{&l.subject, &l.explain, &l.tree} {
+		part.H = max(0, part.H-rows)
+	}
+}
 
 // takeFromWords gives the view some rows of the words, but leaves them a least number.
 func (l *layout) takeFromWords(rows, least int) {
@@ -237,7 +230,6 @@ func (l *layout) takeFromWords(rows, least int) {
 
 // Widths of a view and of what stands next to it.
 const (
-	widthTree    = 160 // its bars get this much before anything stands next to it
 	widthExplain = 36
 	widthBetween = 2
 )
@@ -246,7 +238,7 @@ const (
 // that they need, and until then these do not grow beyond that. So no pane is narrower in a wider window.
 func (l *layout) divideSubject(s shape) {
 	beside := func(x, w int) grid.Rect { return grid.Rect{X: x + widthBetween, Y: l.subject.Y, W: w, H: l.subject.H} }
-	if !s.explain && !s.explains() {
+	if opensItself := s.explains() && !s.isTree; !s.explain && !opensItself {
 		if s.view == viewSource && s.w >= widthHuge && !s.zoom && !s.derived {
 			l.tree = grid.Rect{Y: l.subject.Y, W: s.w / 3, H: l.subject.H}
 			l.subject = beside(l.tree.W, s.w-l.tree.W-widthBetween)
@@ -255,10 +247,6 @@ func (l *layout) divideSubject(s shape) {
 	}
 
 	needed := max(s.full, widthUsual)
-	if s.view == viewTree {
-		needed = max(needed, widthTree)
-	}
-
 	spare := s.w - needed - widthBetween - widthExplain
 	switch {
 	case s.quiet:

@@ -15,7 +15,8 @@ func TestLayout(t *testing.T) {
 					for _, page := range []int{0, 9, 30} {
 						for _, nodes := range []int{1, 5, 9} {
 							for headline := 1; headline <= headlineRows; headline++ {
-								checkLayout(t, shape{w: w, h: h, view: view, nodes: nodes, headline: headline, page: page, zoom: zoom})
+								isTree := view == viewTree && headline == 1 // its frame ignores the headline
+								checkLayout(t, shape{w: w, h: h, view: view, isTree: isTree, nodes: nodes, headline: headline, page: page, zoom: zoom})
 							}
 						}
 					}
@@ -60,20 +61,19 @@ func checkLayout(t *testing.T, s shape) {
 	}
 }
 
-// While a lesson hides the explanation, the tree has its columns.
 func TestLessonUsesTheWidth(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 200, 36).played()
 	c.hides("exec#")
 	if w := c.layout().subject.W; w != 200 {
 		t.Errorf("the tree has %d of 200 columns", w)
 	}
-	c.keys("down").shows("apply#")
+	c.keys("down", "i").shows("apply#")
 }
 
 // A headline that fits into one row is not wrapped around the client's answer.
 func TestHeadlineStaysInOneRow(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), 80, 24).played("space", "1")
-	c.shows("set x new may still take effect, although the client got an error.", "client  error: leadership lost")
+	c.matches(`It can still be lost, or take effect\. ─+ client  error: leadership lost`)
 }
 
 // The explanation only takes columns that the view cannot use, so no pane is narrower in a wider window.
@@ -83,7 +83,7 @@ func TestWiderWindowNarrowsNoPane(t *testing.T) {
 			for _, quiet := range []bool{false, true} {
 				var narrow layout
 				for w := widthMin; w <= 300; w++ {
-					s := shape{w: w, h: 36, view: view, nodes: 3, headline: 1, full: full, quiet: quiet}
+					s := shape{w: w, h: 36, view: view, isTree: view == viewTree, nodes: 3, headline: 1, full: full, quiet: quiet}
 					checkLayout(t, s)
 					wide := arrange(s)
 					if wide.subject.W < narrow.subject.W || wide.explain.W < narrow.explain.W {
@@ -100,15 +100,15 @@ func TestWiderWindowNarrowsNoPane(t *testing.T) {
 }
 
 func TestWideScreenBelongsToTheTree(t *testing.T) {
-	for w, want := range map[int]int{120: 120, 140: 140, 160: 160, 200: 161} {
-		l := arrange(shape{w: w, h: 50, view: viewTree, nodes: 5, headline: 1})
-		if l.subject.W != want || l.cluster.W != w {
-			t.Errorf("of %d columns, the tree has %d and the board %d, want %d and all", w, l.subject.W, l.cluster.W, want)
+	for _, w := range []int{120, 140, 160, 200} {
+		l := arrange(shape{w: w, h: 50, view: viewTree, isTree: true, nodes: 5})
+		if l.subject.W != w || l.cluster.W != w {
+			t.Errorf("of %d columns, the tree has %d and the board %d", w, l.subject.W, l.cluster.W)
 		}
 	}
 
 	c := seven(t, 200, 50).keys("w", "enter", "f", "j", "j")
-	c.shows("states (ms)", "i inspect")
-	c.hides("more lines", "allowed moves", "created ─▶")
-	c.keys("i").shows("allowed moves")
+	c.shows("created ─▶", "i inspect")
+	c.hides("states (ms)")
+	c.keys("i").shows("states (ms)", "allowed moves", "└ proposal")
 }

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/theme"
 )
 
 // legend returns the fault rules behind what the screen shows.
@@ -31,20 +30,21 @@ func (d *display) legend() (legend latency.Legend) {
 	return legend
 }
 
-// drawLegend says on the lowest hairline which commands made the fault rules that the panes mention by number.
-func (d *display) drawLegend(c grid.Canvas, width int) {
-	if len(d.layout.rules) == 0 || len(d.scene.Last.Faults()) == 0 {
-		return
+// legendForms say which commands made the fault rules that the panes mention by number. Each form has one rule less.
+func (d *display) legendForms() (forms []string) {
+	if len(d.scene.Last.Faults()) == 0 {
+		return nil
 	}
+
+	const formsMax = 4
 	legend := d.legend()
 	rules := legend.Lines(d.scene.Last)
-	if len(rules) == 0 {
-		return
+	for n := len(rules); n > 0; n = min(n-1, formsMax) {
+		text := strings.Join(rules[:n], "   ")
+		if n < len(rules) {
+			text += "   :print rules"
+		}
+		forms = append(forms, grid.Clean(text))
 	}
-	const more = ":print rules"
-	room, text := width-4, strings.Join(rules, "   ")
-	for n := len(rules) - 1; n > 0 && !grid.Fits(text, room); n-- {
-		text = strings.Join(append(rules[:n], more), "   ")
-	}
-	c.Cut(1, d.layout.rules[0], room+2, theme.Soft, " "+grid.Clean(text)+" ")
+	return forms
 }

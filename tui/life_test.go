@@ -137,7 +137,7 @@ func TestRetriedWriteKeepsItsEarlierCopies(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 40, "run until leader", "advance 200ms")
 	c.types("write n1 set x 1 retry ; step 2 ; isolate n1 ; run until told exec@2 error ; root exec@last").shows("attempt 1  ✓ n1's disk", "retrying")
-	c.types("run until answered").matches(`(?s)✓ committed.*set x 1 \d attempts.*attempt 1 leadership lost.*attempts 2–\d`)
+	c.types("run until answered").matches(`(?s)is committed.*set x 1 \d attempts.*attempt 1 leadership lost.*attempts 2–\d.*✓ committed`)
 }
 
 func TestStripSaysWhenAnEntryWasStoredAndCommitted(t *testing.T) {
@@ -172,5 +172,6 @@ func TestSmallScreenHasEachTruncationAndTheCut(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=1 nodes=5", 80, 24, "run until leader", "advance 200ms")
 	c.keys("w", "enter").keys(slices.Repeat([]string{"s"}, 9)...).keys("X", "enter", "f")
-	c.matches(`n5 .*removes entry 3.*\n›n2 .*removes entry 3.*\n meanwhile.*\n +n2 and n5 cut off `)
+	c.matches(`n5 .*removes entry 3.*\n›n2 .*removes entry 3.*\n +meanwhile`)
+	c.shows("n2 and n5 were cut off from n1, n3 and n4.")
 }

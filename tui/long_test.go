@@ -364,7 +364,7 @@ func TestLongLiveRunGoesBackAndActsThere(t *testing.T) {
 	}
 	c.collectUntil("the first timeline", func() bool { return first.Value() == nil })
 	c.shows("In the last 15 s, ", "0 failed in 30 s")
-	if c.keys("home", "}", "f").shows("PAST", "set first 1 took"); c.at().Timeline() == c.run() {
+	if c.keys("home", "}", "f").shows("PAST", "set first 1 is committed", "It took "); c.at().Timeline() == c.run() {
 		t.Error("the past is in the newest timeline")
 	}
 	line("goto 5s ; crash n2")

@@ -36,7 +36,7 @@ func TestLoseTheWriteAtEveryStep(t *testing.T) {
 				t.Errorf("the write is safe: %t\n%s", isSafe, c.screen())
 			}
 
-			c.keys("enter").stepThrough().shows("set x 1 is lost: n1 removed entry 3")
+			c.keys("enter").stepThrough().shows("set x 1 is lost.", "removes entry 3")
 			c.hasTruncated(write)
 			if writes := len(c.at().ByKind(catalog.Exec)); writes != 1 {
 				t.Errorf("there are %d writes", writes)
@@ -81,7 +81,7 @@ func TestTwoOfFourCopiesAreSafe(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=4 leader=n1", 120, 36, "run until leader", "advance 100ms", "cut n1 n2 | n3 n4")
 	c.command("set x 1 ; advance 20ms")
 
-	if !regexp.MustCompile(`✓ sent.*✓ safe at .*○ majority 2/4`).MatchString(c.screen()) {
+	if !regexp.MustCompile(`(?s)is safe, but not committed yet.*✓ sent ── ✓ safe ── ○ majority`).MatchString(c.screen()) {
 		t.Errorf("it is not safe before its majority:\n%s", c.screen())
 	}
 	if fate := c.at().Outcome(c.subject().Machine).Fate; fate != replay.FateUndecided {

@@ -40,7 +40,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 func TestRulesInTheMenu(t *testing.T) {
 	c := liveCockpit(t, "cluster", 200, 60, "run until leader", "crash append n1 after count=1", "hold append n3", "drop message all>all p=0.1", "clear 3")
 	c.keys("x")
-	for _, want := range []string{"1  crash append n1 after count=1", "2  hold append n3", "0  end all these"} {
+	for _, want := range []string{"1  crash after disk write on n1", "2  disk writes on n3 held", "0  end all these"} {
 		if n := strings.Count(c.screen(), want); n != 1 {
 			t.Errorf("%q is there %d times:\n%s", want, n, c.screen())
 		}

@@ -192,6 +192,7 @@ func (m *Model) look() {
 	}
 	m.follow()
 	m.followTruncation()
+	m.foldLessonPages()
 	m.display.placeFigure(m.stage())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
 	m.timers.onlyRead = m.current().OnlyRead()

@@ -45,7 +45,7 @@ func TestSlowWriteIn80Columns(t *testing.T) {
 	}
 	c.keys("enter")
 	c.matches(`waits for write of entries \d+ to \d+ ◆ +·`)
-	c.matches(`\. +client  ok|\n +client  ok`)
+	c.matches(`is committed\..* ─+ client  ok`)
 }
 
 func TestSeedGoesBeforeTheNamesOfViews(t *testing.T) {

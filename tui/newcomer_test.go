@@ -16,8 +16,8 @@ func settled(t *testing.T) *cockpit {
 func TestEachWriteHasItsOwnValue(t *testing.T) {
 	c := settled(t).keys("w", "enter", "f", "w")
 	c.shows("enter runs write leader set x 2")
-	c.keys("backspace", "7", "enter").shows("is executing set x 7")
-	c.keys("f", "w", "right", "0", "enter").shows("is executing set x 30")
+	c.keys("backspace", "7", "enter").shows("set x 7 can still be lost")
+	c.keys("f", "w", "right", "0", "enter").shows("set x 30 can still be lost")
 }
 
 // People hold a message, get rid of its sender, and expect the message to wait.

@@ -24,7 +24,7 @@ var notations = map[string]*regexp.Regexp{
 // Each of these may stand where it has a notation.
 var (
 	fraction   = regexp.MustCompile(`majority \d/\d`)
-	ruleLegend = regexp.MustCompile(`─ rule \d+: .*`)
+	ruleLegend = regexp.MustCompile(`(─ |  )rule \d+: .*`)
 
 	// A menu shows what to type for the selected choice, and then what that does.
 	menuCommand = regexp.MustCompile(`(?m)^   [a-z].*\S(   | *\n   )([A-Z]|n\d).*|^── .*#\d+.*`)

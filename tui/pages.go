@@ -20,6 +20,14 @@ func (m *Model) stage() walk.Stage {
 	}
 }
 
+// foldLessonPages keeps bbolt's pages out of a tree that a lesson has opened to show something else.
+func (m *Model) foldLessonPages() {
+	if folds := m.stage().HasOpened(m.scene.Subject); folds != m.scene.FoldsPages {
+		m.scene.FoldsPages = folds
+		m.scene.Touch()
+	}
+}
+
 // author returns who has given the command that starts now. What the user types during a page waits until that has run.
 func (m *Model) author() debugger.Author {
 	switch w := m.walk(); {

@@ -108,14 +108,14 @@ func TestFollowedWriteOfRecording(t *testing.T) {
 	if got := c.onRow("cut ").keys("enter", "f").stopFrame(); got != lost {
 		t.Errorf("f ends at %+v, want %+v", got, lost)
 	}
-	c.keys("]").shows("is executing set x 3")
+	c.keys("]").shows("set x 3 can still be lost", "is executing it")
 
 	c.keys("O").onRow("set x 1").keys("R").shows("playing 4/s")
 	if !c.subject().Open() {
 		t.Error("the write does not play from its start")
 	}
 	c.until(func() bool { return !c.running() })
-	c.shows("set x 1 took", "R replay")
+	c.shows("set x 1 is committed", "It took ", "R replay")
 
 	c.keys("t", "12", "enter").shows("event 12. For the time, type 12s")
 }
@@ -123,7 +123,7 @@ func TestFollowedWriteOfRecording(t *testing.T) {
 func TestFinishStaysOnOverlappedWrite(t *testing.T) {
 	c := beforeStops(t, "cluster", []string{"w enter s s w enter f"}).replayed(120, 36).keys("esc")
 	c.jump(c.run().View().Exec(1).BornEvent() + 1)
-	c.keys("f").shows("set x 1 took")
+	c.keys("f").shows("set x 1 is committed", "It took ")
 }
 
 func TestPlayTruncationOfLongRun(t *testing.T) {

@@ -80,7 +80,8 @@ func TestFirstPageFollowsCover(t *testing.T) {
 func TestRemovedEntriesStay(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	for _, size := range [][2]int{{80, 24}, {100, 30}, {200, 50}} {
+	seven(t, 80, 24).keys("X", "3", "f", "enter").matches(`\n n1 .*× removed 3–5`) // there is no spare row
+	for _, size := range [][2]int{{100, 30}, {200, 50}} {
 		c := seven(t, size[0], size[1]).keys("X", "3", "f", "enter")
 		c.matches(`\n n1 .*\n +removed +×t2 demo=\d +×t2 demo=\d +×t2 demo=\d`)
 

@@ -11,7 +11,7 @@ func TestWriteCannotTakeEffectBeforeItIsLost(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys("w", "enter", "s", "s", "X", "enter")
 
-	for _, verdict := range []string{"set x 1 may still take effect", "set x 1 can no longer take effect", "set x 1 is lost"} {
+	for _, verdict := range []string{"set x 1 can still be lost, or take effect", "set x 1 can no longer take effect", "set x 1 is lost"} {
 		for i := 0; i < stepsMax && !strings.Contains(c.screen(), verdict); i++ {
 			c.keys("s")
 		}

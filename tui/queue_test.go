@@ -90,7 +90,7 @@ func TestKeysWaitForTheirRequest(t *testing.T) {
 	c.press("f", "[")
 	c.shows("PAST")
 	c.press("end")
-	c.resume(work).shows("set y 2 took")
+	c.resume(work).shows("set y 2 is committed", "It took ")
 }
 
 // What is typed ahead ends like what is typed slowly: a key means the request before it, even if that is still waiting.
@@ -102,7 +102,7 @@ func TestKeysWaitForAQueuedRequest(t *testing.T) {
 		c.submit("write leader set y 2")
 		c.press("f")
 
-		c.resume(work).shows("set y 2 took")
+		c.resume(work).shows("set y 2 is committed", "It took ")
 	}
 }
 

@@ -81,7 +81,7 @@ func TestRecapOfALostWrite(t *testing.T) {
 		click := tea.MouseClickMsg{X: 20, Y: strings.Count(above, "\n"), Button: tea.MouseLeft}
 		c.update(click)
 		c.tell(click)
-		c.shows("set x 1 took")
+		c.shows("set x 1 is committed", "It took ")
 		c.keys("backspace").matches(`›.*set x 1`)
 		c.keys("l").matches(`›.*set y 7`)
 
@@ -157,7 +157,7 @@ func TestRecapYieldsToAChosenMoment(t *testing.T) {
 		followed.Follow = true
 		for _, src := range []Source{followed, openedSource(s.T, runtest.Resumed, ownFile)} {
 			c := newCockpit(s.T, src, 80, 24)
-			c.shows("set x 3 took")
+			c.shows("set x 3 is committed", "It took ")
 			c.hides(onRecap)
 			c.keys("O").matches(`›.*set y 7`)
 		}

@@ -52,12 +52,15 @@ type stopFrame struct {
 }
 
 // bandRows matches the present, its other rows, and the time and text of the line after it.
-var bandRows = regexp.MustCompile(`● now +(.*)(?:\n {13}\S.*)*(?:\n +(next|\+\S+ \S+)  (.*))?`)
+var bandRows = regexp.MustCompile(`● now +(.*)(?:\n {13}\S.*)*(?:\n\n? +(next|\+\S+ \S+)  +(.*?)(?: \(in (\S+ \S+)\)(\..*))?\n)?`)
 
 // band returns empty texts under load, when the band has a digest instead.
 func (c *cockpit) band() (now, when, next string) {
 	if m := bandRows.FindStringSubmatch(c.screen()); m != nil {
-		return strings.TrimSpace(m[1]), m[2], strings.TrimSpace(m[3])
+		if m[4] != "" {
+			m[2] = "+" + m[4]
+		}
+		return strings.TrimSpace(m[1]), m[2], strings.TrimSpace(m[3] + m[5])
 	}
 	return "", "", ""
 }

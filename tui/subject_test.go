@@ -38,9 +38,10 @@ func TestNewestSubject(t *testing.T) {
 func TestSelectedNodeRestarts(t *testing.T) {
 	c := seven(t, 200, 36)
 	c.command("crash n1")
-	c.keys("tab").shows("›n1", "n1 crashed.")
+	c.keys("tab").shows("›n1")
+	c.keys("i").shows("n1 crashed.")
 	c.command("restart n1")
-	c.shows("›n1", "n1 is waiting for a leader.")
+	c.shows("n1 is waiting for a leader.")
 }
 
 // Looking at the other views does not change what is selected in the tree. Moving their cursor does.
@@ -60,9 +61,9 @@ func TestRootOfLaterMachine(t *testing.T) {
 	c := newCockpit(t, runSource(s.Timeline()), 120, 36)
 	first, last := s.Timeline().View().Exec(1), s.Timeline().View().Exec(2)
 	c.keys("home").command("root " + first.Name())
-	c.shows("set x 1 took ")
+	c.shows("set x 1 is committed", "It took ")
 	c.keys("home").command("root " + last.Name())
-	c.shows("n3 is executing set x 2")
+	c.shows("set x 2 can still be lost", "n3 is executing it")
 	c.keys("home").command("root exec#999")
 	c.shows("there is no exec#999")
 }
@@ -76,11 +77,11 @@ func TestSlowWriteOfRecording(t *testing.T) {
 	opened := c.at().Events()
 	c.keys("4").shows("3 writes: ", "the whole recording", "enter list writes")
 	c.keys("enter").shows("›set b 2", "backspace periods")
-	c.keys("enter").shows("set b 2 took ")
+	c.keys("enter").shows("set b 2 is committed", "It took ")
 	c.keys("backspace").shows("›set b 2", "backspace periods")
 	c.keys("backspace").shows("3 writes: ", "the whole recording", "enter list writes")
 	c.keys("G", "k", "k").shows("›set b 2")
-	c.keys("enter").shows("set b 2 took ")
+	c.keys("enter").shows("set b 2 is committed", "It took ")
 	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.at().Events() != ended {
 		t.Errorf("the clock is after %d events, and the write ended after %d", c.at().Events(), ended)
 	}

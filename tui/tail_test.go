@@ -119,7 +119,7 @@ func TestNewWriteReplacesAHit(t *testing.T) {
 
 	f.submit("c")
 	f.growTo(f.whole.Now())
-	f.shows("write 3 took")
+	f.shows("write 3 is committed", "It took ")
 }
 
 func TestSilentServerIsNamed(t *testing.T) {

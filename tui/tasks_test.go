@@ -63,7 +63,7 @@ func TestStoryNameTheCauseOfTheSlowestWrite(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.withLoad().types("delay append n1 by=80ms count=1 ; advance 1s")
 		write := c.keys("g").matches(markedWrite)
-		c.keys("enter").shows(write + " took")
+		c.keys("enter").shows(write+" is committed", "It took ")
 		c.says("n1's disk, delayed by rule 1")
 	})
 }
@@ -86,7 +86,7 @@ func TestStoryReadARejectedMessage(t *testing.T) {
 // A new leader wins between the crash and the delivery.
 func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
-		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j").shows("›        ├ AppendEntries to n3")
+		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j", "j").shows("›        └ AppendEntries to n3")
 		request := c.keys("H").selected().Name()
 		c.types("crash n1").says("stays held until it is released")
 		c.types("elect n2 ; run until leader n2 ; advance 100ms ; print held").shows(request)

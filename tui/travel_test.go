@@ -126,7 +126,7 @@ func TestFinishFindsTheFate(t *testing.T) {
 	tier.Slow(t)
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "run until idle", "cut n1 | n2 n3")
 	c.command("write n1 set x 1")
-	c.keys("f").shows("may still take effect")
+	c.keys("f").shows("can still be lost, or take effect")
 	c.keys("f").shows("set x 1 is lost")
 	c.keys("e")
 	if c.busy() || strings.Contains(c.line(0), "esc stops") {

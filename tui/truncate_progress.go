@@ -15,7 +15,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// One line below the headline shows how far a truncation has come, and then its result:
+// One line shows how far a truncation has come, and then its result. A tree has it in the status line, and other views below their headline:
 //
 //	◆ losing set x 1   ✓ cut n2 off ── ● new leader ── ○ rival entry ── ○ heal ── ○ n2 removes entry 3
 
@@ -69,24 +69,6 @@ func findingFor(v replay.View, p truncation.Progress) string {
 	return ""
 }
 
-// truncationRows are the rows about a truncation.
-type truncationRows [][]styledText
-
-type styledText struct {
-	style grid.Style
-	text  string
-}
-
-func (rows truncationRows) draw(c grid.Canvas, top int) {
-	w, _ := c.Size()
-	for y, row := range rows {
-		x := 1
-		for _, part := range row {
-			x = c.Cut(x, top+y, w-x, part.style, part.text)
-		}
-	}
-}
-
 // subjectIsRemoved reports whether the truncation has removed the entry of the subject.
 func (d *display) subjectIsRemoved() bool {
 	return d.truncation.Removal.Operation != 0 && d.subjectIsLost()
@@ -107,61 +89,56 @@ func (d *display) subjectIsLost() bool {
 	return term == p.Term && p.Entries.Has(index)
 }
 
-// lossHeadline returns the result of a truncation if the tree shows one of its writes, or "". The usual headline would only repeat it.
-func (d *display) lossHeadline() string {
+// truncationRows lays out the progress and the news, for a view without a tree.
+func (d *display) truncationRows() styledRows {
 	p := d.truncation
-	if p.Hindrance != nil || d.page() != pageTree || !d.subjectIsRemoved() || facts.IsRetried(d.scene.View.Machine(d.scene.Subject)) {
-		return ""
+	switch {
+	case d.page().has(timeless) || d.onFiles():
+		return nil
+	case p.InProgress():
+		return append(styledRows{d.progressRow(p.Progress, d.size.W-2)}, d.truncationNews()...)
 	}
-	if isOneOfMany := p.Loaded && p.Call != d.scene.Subject; isOneOfMany {
-		return ""
-	}
-	return string(theme.Removed) + " " + p.Result()
+	return d.truncationNews()
 }
 
-// truncationRows lays out the progress or the result, and below it what is in the way.
-func (d *display) truncationRows() (rows truncationRows) {
+// truncationNews lays out the result of a truncation, and what is in its way.
+func (d *display) truncationNews() (rows styledRows) {
 	p := d.truncation
 	isSubject := p.Call != 0 && p.Call == d.scene.Subject
 	isRemoval := d.scene.Subject != 0 && (d.scene.Subject == p.Removal.Request || d.scene.Subject == p.Removal.Operation)
 	showsRemoval := isRemoval && d.page() == pageTree && p.Hindrance == nil
-	if !(p.isNews || isSubject) || showsRemoval || d.lossHeadline() != "" || d.page().has(timeless) || d.onFiles() {
+	if !(p.isNews || isSubject) || showsRemoval {
 		return nil
 	}
 
-	sign := styledText{theme.Ink, "  "}
+	sign := faultSign
 	text := p.Trouble(p.finding)
 	if p.finding != "" && len(p.Hindrance.Faults) > 0 && len(grid.Wrap(text, d.size.W-4, headlineRows+1)) > headlineRows {
 		text = p.Trouble("") // the command at its end must stay
 	}
 
-	subject := d.scene.View.Machine(d.scene.Subject)
-	headlineHasLoss := d.page() == pageTree && d.subjectIsLost() && facts.Is(subject, catalog.Exec) && !subject.Open() && !facts.IsRetried(subject)
+	isWrite := facts.Is(d.scene.View.Machine(d.scene.Subject), catalog.Exec)
+	verdictHasLoss := d.page() == pageTree && isWrite && d.subjectIsLost() && d.scene.Verdict().Is == facts.VerdictLost
 	switch {
 	case p.InProgress():
-		rows = append(rows, d.progressRow(p.Progress))
-	case headlineHasLoss:
+	case verdictHasLoss:
+		sign = lostSign
 		text = strings.TrimSpace(p.OtherLosses() + " " + text)
 	default:
 		sign = resultSign(p.Fate)
 		text = strings.TrimSpace(p.Result() + " " + text)
 	}
 	if text == "" {
-		return rows
+		return nil
 	}
-
-	for _, line := range grid.Wrap(d.scene.Shown(text+d.wayOn(p.Progress)), d.size.W-4, headlineRows) {
-		rows = append(rows, []styledText{sign, {theme.Ink, line}})
-		sign.text = "  "
-	}
-	return rows
+	return rows.with(sign, d.scene.Shown(text+d.wayOn(p.Progress)), d.size.W, headlineRows)
 }
 
 func resultSign(fate string) styledText {
 	if facts.IsCommitted(fate) {
-		return styledText{theme.Good, string(theme.Done) + " "}
+		return goodSign
 	}
-	return styledText{theme.Bad, string(theme.Removed) + " "}
+	return lostSign
 }
 
 // wayOn names the key that gets a truncation back on its way, if its own faults no longer do.
@@ -173,9 +150,9 @@ func (d *display) wayOn(p truncation.Progress) string {
 	return ""
 }
 
-// progressRow returns the line of stages. Without room, it leaves out the links, then the finished stages, and then those
+// progressRow returns the line of stages for w columns. Without room, it leaves out the links, then the finished stages, and then those
 // before the last one. Crashes decide the fate, and nobody expects them. So their stage goes last, after the final one.
-func (d *display) progressRow(p truncation.Progress) []styledText {
+func (d *display) progressRow(p truncation.Progress, w int) []styledText {
 	link := " " + strings.Repeat(string(theme.Shaft), 2) + " "
 	first, last := truncation.Cutting, truncation.Healing
 	hasCrashes := len(p.Crashed) > 0
@@ -192,7 +169,7 @@ func (d *display) progressRow(p truncation.Progress) []styledText {
 		}
 
 		switch {
-		case width <= d.size.W-2:
+		case width <= w:
 			return row
 		case link != "  ":
 			link = "  "

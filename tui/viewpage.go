@@ -28,6 +28,7 @@ const (
 	explainsItself                        // it needs no explanation next to it
 	sumsUp                                // its headline is about the cluster, so it already says what is wrong
 	restless                              // its headline changes without a key, and the rows below must stay where they are
+	framesTree                            // it has the frame of layout_tree.go
 	timeless                              // it is about no single moment, so it covers the cluster and the words
 )
 
@@ -37,10 +38,10 @@ var viewPages = [pagesEnd]struct {
 	is   pageTraits
 	pane func(*display) pane.View
 }{
-	pageTree:   {"", listsMachines, func(d *display) pane.View { return d.panes.tree }},
-	pageLists:  {"", listsMachines, func(d *display) pane.View { return d.panes.tree }},
+	pageTree:   {"", listsMachines | framesTree, func(d *display) pane.View { return d.panes.tree }},
+	pageLists:  {"", listsMachines | framesTree, func(d *display) pane.View { return d.panes.tree }},
 	pageLive:   {"live", explainsItself | sumsUp | restless, func(d *display) pane.View { return d.live }},
-	pageVoters: {"", explainsItself, func(d *display) pane.View { return d.panes.voters }},
+	pageVoters: {"", explainsItself | framesTree, func(d *display) pane.View { return d.panes.voters }},
 	pageRecap:  {"list", explainsItself | sumsUp | timeless, func(d *display) pane.View { return d.panes.recap }},
 	pageStory:  {"story", explainsItself, func(d *display) pane.View { return d.logged.story }},
 	pageFigure: {"", 0, func(d *display) pane.View { return d.panes.figure }},

@@ -129,7 +129,7 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	took := c.matches(liveTitle + ` +(\d\d\.\d ms)`)
 	write := c.keys("g").matches(`›.* ` + took + ` +(set k\d+ c1-\d+) .*n1's disk`)
 	present := c.at().Now()
-	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live")
+	c.keys("enter").shows("PAST", write+" is committed", "It took "+took, "n1's disk, delayed by rule 1", "backspace live")
 	if w := c.selected(); w.Since() != c.at().Now() {
 		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.at().Now())
 	}

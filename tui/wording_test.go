@@ -19,8 +19,8 @@ func TestFirstScreenExplainsNoOpsOnce(t *testing.T) {
 func TestDurationsHaveAUnit(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 200, 60, "run until leader ; advance 200ms")
 	c.command("root replication@last")
-	c.says("heartbeat-interval 100 ms")
-	c.keys("5").command("filter kind:replication")
+	c.keys("i").says("heartbeat-interval 100 ms")
+	c.keys("i", "5").command("filter kind:replication")
 	c.shows("heartbeat-interval=100.000ms")
 }
 

@@ -1,17 +1,18 @@
-package injected
+package injected_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 )
 
 var threeNodes = []string{"n1", "n2", "n3"}
 
-func faultsOf(t *testing.T, line string) (all List) {
+func faultsOf(t *testing.T, line string) (all injected.List) {
 	t.Helper()
 	for text := range strings.SplitSeq(line, " ; ") {
 		command := grammar.Recorded(text)
@@ -19,7 +20,7 @@ func faultsOf(t *testing.T, line string) (all List) {
 			t.Fatalf("cannot parse %q", text)
 		}
 		rule, _ := command.(grammar.Fault)
-		all = append(all, Fault{Origin: faultlist.Origin{Command: command, Ops: rule.Ops}})
+		all = append(all, injected.Fault{Origin: faultlist.Origin{Command: command, Ops: rule.Ops}})
 	}
 	return all
 }
@@ -68,13 +69,13 @@ func TestEveryFaultHasALabel(t *testing.T) {
 		at := slices.IndexFunc(examples, func(text string) bool { return strings.HasPrefix(text, verb.Name) })
 		faults := faultsOf(t, examples[at])
 		label, _ := faults.Label(threeNodes)
-		if label == faults[0].Command.String() || len(label) > LabelWidth {
+		if label == faults[0].Command.String() || len(label) > injected.LabelWidth {
 			t.Errorf("%s has the label %q. Give it a few plain words in phraseOf", examples[at], label)
 		}
 	}
 
 	for _, kind := range slices.Concat(grammar.MessageKinds(), grammar.DiskKinds()) {
-		if _, ok := operationNouns[kind]; !ok {
+		if injected.NounOf(grammar.Ops{Kind: kind}) == "" {
 			t.Errorf("operationNouns lacks %s", kind)
 		}
 	}

@@ -91,9 +91,11 @@ func (l *Logs) FirstConflict() (index uint64) {
 	return index
 }
 
-// FirstUnequal is FirstConflict, but also counts the entries that a node lacks, unless its log is empty.
-func (l *Logs) FirstUnequal() uint64 {
-	index := l.FirstConflict()
+// FirstUnequal is the lower one of FirstConflict and FirstMissing.
+func (l *Logs) FirstUnequal() uint64 { return lowest(l.FirstConflict(), l.FirstMissing()) }
+
+// FirstMissing returns the first index that a node lacks although its log is not empty, or 0.
+func (l *Logs) FirstMissing() (index uint64) {
 	for n := range l.eachNode {
 		if last := n.Last(); 0 < last && last < l.Last {
 			index = lowest(index, last+1)

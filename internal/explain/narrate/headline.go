@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -46,7 +47,10 @@ const sentenceMax = 300 // characters of a text from elsewhere, within a sentenc
 // finding is a headline with its explanation.
 type finding struct {
 	Headline
-	Sequel   string // a sentence that findingOf adds to Text, once that has its suffix
+	Fate     string  // the beginning of Text, if that only repeats the verdict; see CourseOf
+	Where    string  // More, if that only repeats the table of copies
+	Since    sm.Time // when the wait in Text began, or 0
+	Sequel   string  // a sentence that findingOf adds to Text, once that has its suffix
 	Why      string
 	Lead     string             // stands before the reason, and Why after it
 	Call     replay.MachineView // whose reason explains it, or the zero view
@@ -54,6 +58,7 @@ type finding struct {
 	Broken   *rules.Violation   // that the headline states, or nil
 	Shutdown bool               // it begins with a shutdown that hangs
 	Absent   bool               // it names the voters without which there is no majority
+	Stalled  bool               // no request that could make the majority is in flight, and Since dates that whole wait
 	Located  bool               // it names the message or the disk that a majority waits for
 }
 
@@ -105,7 +110,12 @@ func Explain(v replay.View, m *replay.Machine) string {
 
 func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
 	w := v.Of(m)
-	f := withStuck(v, kindFinding(v, w, path), w)
+	return completed(v, kindFinding(v, w, path), w)
+}
+
+// completed adds to the finding of a machine what matters more, or besides.
+func completed(v replay.View, f finding, w replay.MachineView) finding {
+	f = withStuck(v, f, w)
 	if d, ok := detourOf(v, w); ok {
 		f = withDetour(f, d)
 	}

@@ -105,7 +105,7 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 		if blame.Explains(v, m) { // the reason has it
 			cause = ""
 		}
-		return found(what+" failed. Nothing was stored", cause, next)
+		return onlyFate(found(what+" failed. Nothing was stored", cause, next))
 	}
 	f := fateFinding(v, what, o)
 	if o.Stored == catalog.StoredYes { // the error is the state machine's
@@ -143,13 +143,13 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		}
 		return withRisk(v, found(what+" was applied"+but), o.Entry)
 	case replay.FateCommitted:
-		return found(what+" is committed"+but, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost."))
+		return onlyFate(found(what+" is committed"+but, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost.")))
 	case replay.FateTruncated:
 		if state == catalog.Truncated {
-			return found(what + " is lost. " + node + " removed its " + index)
+			return lostBecause(what, node+" removed its "+index)
 		}
 	case replay.FateUnknown:
-		return found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
+		return onlyFate(found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+"."))
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
@@ -160,10 +160,18 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		case facts.CannotTakeEffect:
 			f = found(what+" "+prospectWords[p], whyNoEffect(v, o.Entry))
 		}
-		f.More = whereStored(v, o.Entry)
-		return f
+		f.Where = whereStored(v, o.Entry)
+		f.More = f.Where
+		return onlyFate(f)
 	}
-	return found(what + " is lost. No log has its " + index + " anymore")
+	return lostBecause(what, "No log has its "+index+" anymore")
+}
+
+// lostBecause says that a request is lost, and in a second sentence what proves that.
+func lostBecause(what, proof string) finding {
+	f := onlyFate(found(what + " is lost"))
+	f.Text += " " + human.Sentence(proof)
+	return f
 }
 
 // lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.
@@ -173,7 +181,7 @@ func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 	if other := v.CommittedInstead(entry); other != nil {
 		_, instead, _ = other.Position()
 	}
-	f := found(what + " is lost. Another entry " + itoa(instead) + " is committed")
+	f := lostBecause(what, "Another entry "+itoa(instead)+" is committed")
 	_, nodes := facts.AccountOf(v, entry).Holders()
 	n, old := len(nodes), "the old entry "+itoa(instead)
 	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."

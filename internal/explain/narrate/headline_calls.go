@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"strconv"
 
 	"raftscope/internal/base/human"
@@ -49,7 +50,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case !o.Answered:
 		f = callWaits(v, m, what, path)
 	case o.Told == catalog.ToldOK && o.IsGone():
-		f = found(what + " is lost, although the client was told ok")
+		f = onlyFate(found(what + " is lost, although the client was told ok"))
 	case o.Told == catalog.ToldOK:
 		f = withRisk(v, succeeded(v, m, what, o, path), o.Entry)
 	default:
@@ -97,7 +98,11 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 	case catalog.Transfer:
 		return transferWaits(v, m, what)
 	}
-	return withWait(writeWaits(v, m, what), what, latency.Last(path))
+
+	wait := latency.Last(path)
+	f := withWait(writeWaits(v, m, what), what, wait)
+	f.Since = cmp.Or(f.Since, wait.From)
+	return f
 }
 
 // writeWaits says how far a write has got, and what must happen next.
@@ -225,6 +230,10 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	}
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
+	f.Stalled = f.Absent || group[0].Stage == facts.Resending
+	if f.Stalled { // the wait is for the majority, whatever the leader has tried since
+		_, f.Since, _ = entry.Entered(catalog.EntryStored)
+	}
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
 	f.More = q.have(q.Stored) + " stored it"
 	switch needs := strconv.Itoa(q.Needs); {

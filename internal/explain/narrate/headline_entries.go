@@ -22,7 +22,9 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		return found(what+" is committed, but "+node+" has not begun to apply it", strings.TrimSpace(safe))
 	}
 	if !first.Known() || first.Machine == entry.Machine {
-		return found(what+" is committed. "+node+" is applying it"+ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
+		f := onlyFate(found(what+" is committed", safe+"Once "+node+" has applied it, the client is told ok."))
+		f.Text += " " + human.Sentence(node+" is applying it"+ByUser(entry))
+		return f
 	}
 	f := found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
 		safe+node+" applies entries in order, and answers once it has applied this one.")

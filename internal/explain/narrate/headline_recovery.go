@@ -67,5 +67,5 @@ func lostInRecovery(what string, o replay.Outcome, node string) finding {
 	if o.Told == catalog.ToldOK {
 		text += ", although the client was told ok"
 	}
-	return found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+node+", no member of the cluster has it.")
+	return onlyFate(found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+node+", no member of the cluster has it."))
 }

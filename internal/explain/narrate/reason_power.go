@@ -43,7 +43,7 @@ func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
 	}
 	f.Text = called(write) + lost + ", after a power cut on " + List(nodes) + human.Pick(len(nodes), ", whose disk", ", whose disks") + " did not sync."
 	f.More = ""
-	return f
+	return onlyFate(f)
 }
 
 // withForgotten adds what a power cut has done to the entry. ok is false if it has only acted as a crash.

@@ -28,7 +28,7 @@ func (s *Screen) faultRows() (all []faultRow) {
 		if strings.HasPrefix(r.label, "election") {
 			break
 		}
-		parts := faultRowParts.FindStringSubmatch(r.text)
+		parts := faultRowParts.FindStringSubmatch(strings.Replace(r.text, "meanwhile: ", "", 1))
 		if parts == nil {
 			all = append(all, faultRow{label: oneLine(r.text)})
 			continue

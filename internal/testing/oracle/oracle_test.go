@@ -23,9 +23,7 @@ func TestImportsNothingOfRaftscope(t *testing.T) {
 const lostView = `      1           3       x=1 stored  removed
  n1   t1 config  ~t2 x=1  ◆ disk write held
  n2   t1 config   t2 x=1  ✓ 3.00 ms   ○ still has it
-────────────────────────────────────────────────────────────
- set x 1 is lost.             client  error: leadership
-                                      lost
+ × set x 1 is lost. ─────── client  error: leadership lost
  Only n2 stored it. n1's disk write was held. n2 was cut
  off. n2 stepped down. n3 became leader.
                             state    0 ms
@@ -47,11 +45,12 @@ timeline
 const fineView = `      x=1 so far
  n1   ● writing
  n2   ✓ applied 9.00 ms
-────────────────────────────────────────────────────────────
- set x 1 took 9.00 ms.        client  ok
+ ✓ set x 1 is committed. ─────── client  ok
+   It took 9.00 ms.
                             state    0 ms
 ›n2  set x 1                done
  n1  └ disk write           held
+─ ✓ sent ───────────────────────────────────────────────────
 `
 
 var success = Control{{{applied, answerOK, 9 * time.Millisecond}}}
@@ -130,7 +129,7 @@ func forgottenTrial() *Trial {
 	t.Faults = []Fault{{Line: "crash n2 power"}}
 	return t.replace(
 		"° cached 3.00 ms  °t2 x=1", "× power cut 20.0 ms", "cached       applied", "             lost",
-		"took 9.00 ms.", "is lost. n2 stopped syncing. n2 lost power.",
+		"is committed", "is lost", "It took 9.00 ms.", "n2 stopped syncing. n2 lost power.",
 	)
 }
 
@@ -177,6 +176,7 @@ func TestChecks(t *testing.T) {
 		"sentence for each node":            lostTrial().replace("n2 stepped down.", "n1 was frozen. n3 was frozen."),
 		"wrong side is cut off":             lostTrial().replace("n2 was cut", "n1 was cut"),
 		"wrong fate":                        lostTrial().replace("is lost", "was applied"),
+		"no verdict":                        lostTrial().replace("is lost", "has failed"),
 		"broken promise":                    lostTrial().replace("is lost", "will take effect"),
 		"wrong answer":                      fineTrial().replace("client  ok", "client  no answer yet"),
 		"wrong time":                        fineTrial().replace("9.00", "9.50"),
@@ -203,7 +203,7 @@ func TestChecks(t *testing.T) {
 		"table does not say why":        lostTrial().replace("◆ disk write held", "○"),
 
 		"wrong durability in the table":     cachedTrial().replace("° cached 3.00", "✓ applied 9.00"),
-		"safe without a durable majority":   cachedTrial().replace("ok\n", "ok\n ✓ safe\n"),
+		"safe without a durable majority":   cachedTrial().replace("✓ sent", "✓ safe"),
 		"wrong cached entries on the board": cachedTrial().replace("°t2", " t2"),
 		"wrong cached copies in the tree":   cachedTrial().replace("applied", "applied ✓"),
 		"wrong lost copies in the tree":     forgottenTrial().replace("  lost", "  applied"),

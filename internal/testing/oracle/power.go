@@ -83,7 +83,7 @@ func (w *write) forget(node string, at time.Duration) {
 	}
 }
 
-var safeWords = regexp.MustCompile(`✓ safe|was safe at|will take effect|can(not| no longer) be lost`)
+var safeWords = regexp.MustCompile(`✓ safe|was safe at|is safe, (but|and)|will take effect|can(not| no longer) be lost`)
 
 func safeButCached(s *scene) string {
 	durable := slices.DeleteFunc(s.write.holders.sorted(), s.write.isCachedOn)

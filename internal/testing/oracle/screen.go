@@ -10,15 +10,14 @@ import (
 // Only this file and screen_table.go know the layout:
 //
 //	 n2 ★ leader  term 2   t2 x=1                            the board
-//	──────────────────────────────────────────────────
-//	 set x 1 is lost.   client  error: leadership lost       prose, and the answer
-//	 n2 was cut off.                                         prose
-//	 ✓ n2's disk ── ○ sent                                   milestones
+//	 × set x 1 is lost. ─── client  error: leadership lost   the verdict, and the answer
+//	   n2 was cut off.                                       prose
 //	                     state      0 ms
 //	›n2  set x 1         failed     ▆▆▆✗                     the tree
 //	 meanwhile
 //	     cut n2 | n1 n3  healed       ◆··◆
-//	──────────────────────────────────────────────────
+//	 ✗ Stuck: n3 is 81 entries behind.                       notices: more prose, or the board's faults
+//	─ ✓ n2's disk ── ○ sent ──────────────────────────       milestones, or the states of the selected row
 
 // Screen is the visible text of a screen, in parts.
 type Screen struct {
@@ -38,10 +37,15 @@ type Screen struct {
 type row struct{ node, label, state, text string }
 
 var (
-	hairline     = regexp.MustCompile(`(?m)^(─| all › ).*$`) // the first may have the path to the subject
+	hairline     = regexp.MustCompile(`(?m)^─.*$`)
+	boardLine    = regexp.MustCompile(`^(.n\d [ ★✗] | +removed | ◆ .*: |$)`)
 	axisLine     = regexp.MustCompile(`^(.*  )state(  |$)`)
-	answerLabel  = regexp.MustCompile(`^(.*  )client  `)
-	milestoneRow = regexp.MustCompile(`^ *[✓○°×] `)
+	answerLabel  = regexp.MustCompile(`^(.*─ )client  `)
+	titleLine    = regexp.MustCompile(`^ all › .*|^ [✓○°×✗?] |─`)
+	noticeLine   = regexp.MustCompile(`^ [✓×✗◆…] `)
+	faultNotice  = regexp.MustCompile(`^ ◆ (n\d|all nodes)[^.]*: `)
+	milestoneRow = regexp.MustCompile(`^─ (attempt \d+  )?[✓○°×] `)
+	legend       = regexp.MustCompile(`^ +rule \d+: `)
 	tableRow     = regexp.MustCompile(`^\W*(voter|fix|election of) `)
 	stuckReport  = regexp.MustCompile(`(?s)Stuck: .*?(\n\n|$)`)
 	judgedState  = regexp.MustCompile(`\b(failed|rejected|active)( |$)`)
@@ -50,10 +54,21 @@ var (
 
 // ReadView takes view 1 apart.
 func ReadView(text string) Screen {
-	parts := append(hairline.Split(text, -1), "")
-	s := Screen{Text: text, board: parts[0], body: parts[1], table: readTable(parts[0])}
+	s := Screen{Text: text}
+	if status := hairline.FindAllStringIndex(text, -1); status != nil {
+		last := status[len(status)-1]
+		if line := text[last[0]:last[1]]; milestoneRow.MatchString(line) {
+			s.milestones = line
+		}
+		text = text[:last[0]]
+	}
 
-	top := strings.Split(s.body, "\n")
+	board, top := cutBoard(strings.Split(text, "\n"))
+	top, notices := cutNotices(top)
+	s.board = strings.Join(board, "\n")
+	s.table = readTable(s.board)
+	s.body = strings.Join(top, "\n")
+
 	if axis := slices.IndexFunc(top, axisLine.MatchString); axis >= 0 {
 		s.readRows(top[axis+1:], utf8.RuneCountInString(axisLine.FindStringSubmatch(top[axis])[1]))
 		top = top[:axis]
@@ -61,21 +76,46 @@ func ReadView(text string) Screen {
 	if table := slices.IndexFunc(top, tableRow.MatchString); table >= 0 {
 		top = top[:table]
 	}
-	s.Answer = cutAnswer(top)
 
 	prose := ""
-	for _, line := range top {
-		switch {
-		case milestoneRow.MatchString(line):
-			s.milestones += line
-		case strings.Contains(line, "─▶"): // the states of the selected row
-		default:
-			prose += strings.TrimSpace(line) + "\n"
+	if len(top) > 0 {
+		s.Answer = cutAnswer(&top[0])
+		top[0] = titleLine.ReplaceAllString(top[0], "")
+		prose = strings.Join(top, "\n") + "\n"
+	}
+	for _, notice := range notices {
+		if faultNotice.MatchString(notice) {
+			s.board += "\n" + notice
+		} else {
+			prose += noticeLine.ReplaceAllString(notice, "") + "\n\n"
 		}
 	}
 	s.Prose = oneLine(prose)
 	s.account = oneLine(stuckReport.ReplaceAllString(prose, ""))
 	return s
+}
+
+func cutBoard(lines []string) (board, rest []string) {
+	end := max(0, slices.IndexFunc(lines, boardRow.MatchString))
+	for end < len(lines) && boardLine.MatchString(lines[end]) {
+		end++
+	}
+	return lines[:end], lines[end:]
+}
+
+// cutNotices returns each notice as one line. The first line is the verdict, which has a sign too.
+func cutNotices(lines []string) (above, notices []string) {
+	for i, line := range lines {
+		switch {
+		case i > 0 && noticeLine.MatchString(line):
+			notices = append(notices, line)
+		case len(notices) > 0:
+			notices[len(notices)-1] += line
+		default:
+			above = append(above, line)
+		}
+	}
+	return above, notices
 }
 
 // ReadOutcome takes the screen of O apart.
@@ -86,24 +126,14 @@ func ReadOutcome(text string) Screen {
 	return Screen{Text: text, Prose: oneLine(lines[len(lines)-1]), body: parts[1]}
 }
 
-// cutAnswer removes the client's answer from the right end of some lines, and returns it.
-func cutAnswer(lines []string) string {
-	first := slices.IndexFunc(lines, answerLabel.MatchString)
-	if first < 0 {
+// cutAnswer removes the client's answer from the right end of a line, and returns it.
+func cutAnswer(line *string) string {
+	label := answerLabel.FindStringSubmatch(*line)
+	if label == nil {
 		return ""
 	}
-	label := answerLabel.FindStringSubmatch(lines[first])
-	answer := lines[first][len(label[0]):]
-	lines[first] = label[1]
-
-	for i := first + 1; i < len(lines); i++ {
-		left, right := splitAt(lines[i], utf8.RuneCountInString(label[0]))
-		if !strings.HasSuffix(left, "    ") {
-			break
-		}
-		lines[i] = left
-		answer += " " + right
-	}
+	answer := (*line)[len(label[0]):]
+	*line = label[1]
 	return oneLine(answer)
 }
 
@@ -113,11 +143,18 @@ func (s *Screen) readRows(lines []string, stateColumn int) {
 	node := "" // a row only names its node if the row above has another
 
 	for _, line := range lines {
+		if legend.MatchString(line) {
+			continue
+		}
 		if strings.HasPrefix(line, " meanwhile") {
 			section = &s.meanwhile
 			continue
 		}
+		if strings.Contains(line, "meanwhile: ") { // it had no room for the heading
+			section = &s.meanwhile
+		}
 		left, right := splitAt(line, stateColumn)
+		left = strings.Replace(left, "meanwhile: ", "", 1)
 		margin, label := splitAt(left, nodeColumns)
 		name := strings.Trim(margin, " ›")
 		if nodeName.MatchString(name) {

@@ -20,6 +20,7 @@ var screenChecks = []check{
 // writeChecks apply to the sentences about a write that is the subject.
 var writeChecks = []check{
 	{"wrong fate", wrongFate},
+	{"no verdict", noVerdict},
 	{"broken promise", brokenPromise},
 	{"wrong answer", wrongAnswer},
 	{"wrong time", wrongTime},
@@ -101,9 +102,20 @@ func wrongFate(s *scene) string {
 	return failIf(claim != "", "%q, but it is %s", claim, s.write.Fate)
 }
 
-var promise = regexp.MustCompile(`will take effect|✓ safe`)
+var verdict = regexp.MustCompile(`^(set \w \d|It) (was never stored|can still be lost|is safe|is (not )?committed|can no longer take effect|is lost)`)
+
+// A violation takes the place of the verdict. So does a stall, which breaks an invariant too.
+func noVerdict(s *scene) string {
+	isAboutViolation := strings.Contains(s.Prose, "invariant") || strings.Contains(s.Prose, "stalled")
+	return failIf(!verdict.MatchString(s.Prose) && !isAboutViolation, "%.40s", s.Prose)
+}
+
+var promise = regexp.MustCompile(`will take effect|✓ safe|set \w \d is safe|It is safe|was safe at`)
 
 func brokenPromise(s *scene) string {
+	if strings.Contains(s.Prose, "can no longer take effect") && s.end.writes[s.write.number].isCommitted {
+		return "can no longer take effect"
+	}
 	if w := s.end.writes[s.write.number]; w.Fate != lost && w.Fate != neverStored && !w.isTakenBack() {
 		return ""
 	}
@@ -121,7 +133,7 @@ func wrongAnswer(s *scene) string {
 	return failIf(!strings.HasPrefix(s.Answer, want), "got %q, expected %q", s.Answer, want)
 }
 
-var took = regexp.MustCompile(`set \w \d took ([\d.]+) (\S?s)`)
+var took = regexp.MustCompile(`(?:set \w \d|It) took ([\d.]+) (\S?s)`)
 
 func wrongTime(s *scene) string {
 	found := took.FindStringSubmatch(s.Prose)
@@ -134,13 +146,13 @@ func wrongTime(s *scene) string {
 }
 
 var (
-	countOfCopies = regexp.MustCompile(`(\d) nodes? ha\w+ stored it|○ majority (\d)/`)
+	countOfCopies = regexp.MustCompile(`(\d) nodes? ha\w+ stored it`)
 	onlyHolders   = regexp.MustCompile(`Only ((?:n\d|, | and )+) (?:has |have )?stored`)
 )
 
 func wrongCopies(s *scene) string {
 	for _, found := range countOfCopies.FindAllStringSubmatch(s.said(), -1) {
-		if n := number(found[1] + found[2]); n < len(s.write.holders)-s.formerVoters() || n > len(s.write.holders) {
+		if n := number(found[1]); n < len(s.write.holders)-s.formerVoters() || n > len(s.write.holders) {
 			return fmt.Sprintf("%q, but the holders are %v", found[0], s.write.holders.sorted())
 		}
 	}

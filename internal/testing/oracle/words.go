@@ -91,11 +91,11 @@ var fateClaims = []struct {
 	words *regexp.Regexp
 	fates []string
 }{
-	{regexp.MustCompile(`(set \w \d|and) (is|are|was|were) lost|× lost|[(,] ?(\d )?lost[,)]`), []string{lost}},
-	{regexp.MustCompile(`set \w \d (was|were) applied|applied anyway|✓ applied`), []string{applied}},
-	{regexp.MustCompile(`set \w \d is committed|✓ committed`), []string{committed, applied}},
+	{regexp.MustCompile(`(set \w \d|It|and) (is|are|was|were) lost|× lost|[(,] ?(\d )?lost[,)]`), []string{lost}},
+	{regexp.MustCompile(`(set \w \d|It) (was|were) applied|applied anyway|✓ applied`), []string{applied}},
+	{regexp.MustCompile(`(set \w \d|It) is committed|✓ committed`), []string{committed, applied}},
 	{regexp.MustCompile(`Nothing was stored|(was |were |○ |\d |\()never stored([.,)]| ─|  |$)`), []string{neverStored}},
-	{regexp.MustCompile(`may still take|will take effect|○ committed`), []string{undecided}},
+	{regexp.MustCompile(`may still take|will take effect|○ committed|not committed yet|can no longer take effect|(set \w \d|It) can still be lost`), []string{undecided}},
 }
 
 // falseFate returns words of a text that are true of none of the writes, or "".

@@ -31,6 +31,22 @@ func WrapInto(lines []string, text string, w, most int) []string {
 	return append(lines, text)
 }
 
+// Clip returns a clean text that is at most w columns wide, and ends in an ellipsis if some of it had to go.
+func Clip(text string, w int) string {
+	if Fits(text, w) {
+		return text
+	}
+
+	used := 0
+	for i, r := range text {
+		used += RuneWidth(r)
+		if used >= w {
+			return text[:i] + string(Ellipsis)
+		}
+	}
+	return text
+}
+
 // Fits reports whether a clean text is at most w columns wide. Unlike Width, it stops when it
 // knows.
 func Fits(text string, w int) bool {

@@ -9,3 +9,22 @@ func TestWrapKeepsUnits(t *testing.T) {
 		}
 	}
 }
+
+func TestClipCountsColumns(t *testing.T) {
+	for _, c := range []struct {
+		text string
+		w    int
+		want string
+	}{
+		{"error", 5, "error"},
+		{"error", 4, "err…"},
+		{"日本語", 6, "日本語"},
+		{"日本語", 5, "日本…"},
+		{"日本語", 4, "日…"},
+		{"error", -3, "…"},
+	} {
+		if got := Clip(c.text, c.w); got != c.want {
+			t.Errorf("Clip(%q, %d) = %q, want %q", c.text, c.w, got, c.want)
+		}
+	}
+}

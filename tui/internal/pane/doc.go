@@ -34,6 +34,8 @@
 //     last command causes. It stays until the user opens something else. No fault takes the screen from a write whose fate is open.
 //   - There is one cursor, and every key acts on its row. A step in time never moves it to another thing.
 //   - Pictures are above, words below, and keys in the last row. Hairlines separate the regions, and nothing has a box.
+//   - While the user steps, the frame holds still. The rows that a step changes have the color of "now".
+//   - Each fact has one owner: the board has the copies, the verdict the risk, the tree the causes, and "now" the step.
 //   - The sign ● marks the same moment in the timeline, in the tree and in the words.
 //   - What does not matter now is hidden, like idle nodes and heartbeats without an effect.
 //   - Nothing is shown without evidence. An entry in a server's files only looks committed if the files prove it.

@@ -158,9 +158,11 @@ func TestPassingFaults(t *testing.T) {
 func TestFaultOfHiddenNode(t *testing.T) {
 	s := sceneAt(t, run(t, ledByN1+"delay fsm n2 by=1ms\nfreeze n3\ndisk n4 full\ntimeouts n5 x2\n"), "")
 	g := grid.New(80, 4)
-	new(cluster.Pane).Draw(g.All(), s, false)
-	for _, words := range []string{"slow FSM", "frozen", "disk full", "timeouts x2"} {
-		if !strings.Contains(oneLine(g), words) {
+	p := new(cluster.Pane)
+	below := p.Overflow(s, 80, 4)
+	p.Draw(g.All(), s, false)
+	for _, words := range []string{"slow FSM", "frozen", "n4: disk full", "n5: timeouts x2"} {
+		if !strings.Contains(oneLine(g)+below, words) {
 			t.Errorf("%q is hidden:\n%s", words, g.Plain())
 		}
 	}

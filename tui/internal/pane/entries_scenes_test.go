@@ -67,7 +67,7 @@ func sceneAt(t testing.TB, tl *replay.Timeline, when string) *pane.Scene {
 // drawnCluster returns the cluster region, in as many rows as it asks for.
 func drawnCluster(s *pane.Scene, w int) *grid.Grid {
 	p := new(cluster.Pane)
-	g := grid.New(w, 1+len(s.View.Roster())+p.ExtraRows(s, w, 36))
+	g := grid.New(w, 1+len(s.View.Roster())+p.ExtraRows(s, w))
 	p.Draw(g.All(), s, true)
 	return g
 }

@@ -45,8 +45,8 @@ type View interface {
 // Sized is a view that says how much room it can use. The explanation only takes the columns beyond that, so it never makes
 // the view show less.
 type Sized interface {
-	// FullWidth returns the width from which on a view of that height cuts or leaves out no words.
-	FullWidth(s *Scene, height int) int
+	// FullWidth returns the width from which on the view cuts or leaves out no words.
+	FullWidth() int
 	// GoodHeight returns the height for which the words below the view give up rows, or 0.
 	GoodHeight(s *Scene) int
 }
@@ -119,6 +119,7 @@ type Mover interface {
 func (s *Scene) Move() {
 	s.paths, s.described = [2]Path{}, description{}
 	s.reason = Reason{}
+	s.verdict = Verdict{}
 	clear(s.disks[:])
 	s.Touch()
 }

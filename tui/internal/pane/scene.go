@@ -43,10 +43,11 @@ type Scene struct {
 
 	Notes notes.List // of this branch; they do not change Version
 
-	Inspected  bool // the states of the selection stand next to the view
-	Tall       bool // the screen has rows to spare
+	EarlierRows int // of the words, above the present
+
+	FoldsPages bool // a lesson has opened the subject, and is not about bbolt
 	Guided     bool // the pages of a lesson or a scenario choose the subject
-	Truncating bool // the progress of a truncation stands above the view
+	Truncating bool // a truncation is in progress
 
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
 
@@ -93,6 +94,7 @@ type Scene struct {
 	described description
 	reason    Reason
 	copies    Copies
+	verdict   Verdict
 }
 
 // Machine returns the selected machine at the scene's moment.

@@ -22,7 +22,7 @@ const (
 var darkLooks = [stylesEnd]lipgloss.Style{
 	Soft: ink("#9ca7b6"), Line: ink("#454f5d"), Pale: ink("#3b4654"),
 	Disk: ink("#5aa2ea"), CPU: ink("#ffcf7d"), Net: ink("#6fcf97"), Chart: ink("#4fb3bf"), Spike: ink("#ff9e64"),
-	Bad: ink("#ff7a70"), Good: ink("#5fd38d"), Past: on("#1a1400", "#ffb454"), Found: plain.Underline(true),
+	Change: ink("#ffcf7d").Bold(true), Bad: ink("#ff7a70"), Good: ink("#5fd38d"), Past: on("#1a1400", "#ffb454"), Found: plain.Underline(true),
 	Keyword: ink("#c792ea"), Literal: ink("#80ed99"),
 	Term1: ink("#8ecae6"), Term2: ink("#ffb703"), Term3: ink("#c792ea"), Term4: ink("#80ed99"), Term5: ink("#ff8fab"), Term6: ink("#d4d4aa"),
 	Box1: on("#e8ecf1", "#1d3f52"), Box2: on("#e8ecf1", "#5f4a17"), Box3: on("#e8ecf1", "#44305f"),
@@ -33,7 +33,7 @@ var darkLooks = [stylesEnd]lipgloss.Style{
 var lightLooks = [stylesEnd]lipgloss.Style{
 	Soft: ink("#525c69"), Line: ink("#b9c1cb"), Pale: ink("#c3ccd7"),
 	Disk: ink("#1f5fa8"), CPU: ink("#b36b00"), Net: ink("#2f7d4c"), Chart: ink("#2a8f9c"), Spike: ink("#cc5f14"),
-	Bad: ink("#b3261e"), Good: ink("#1b7f4b"), Past: on("#ffffff", "#a65b00"), Found: plain.Underline(true),
+	Change: ink("#9a5400").Bold(true), Bad: ink("#b3261e"), Good: ink("#1b7f4b"), Past: on("#ffffff", "#a65b00"), Found: plain.Underline(true),
 	Keyword: ink("#7b3fa0"), Literal: ink("#197a47"),
 	Term1: ink("#1f6f99"), Term2: ink("#8f6200"), Term3: ink("#7b3fa0"), Term4: ink("#197a47"), Term5: ink("#a81e55"), Term6: ink("#5c5c2e"),
 	Box1: on("#1a1f26", "#aed6ec"), Box2: on("#1a1f26", "#fde0a0"), Box3: on("#1a1f26", "#cdb4e4"),
@@ -43,6 +43,7 @@ var lightLooks = [stylesEnd]lipgloss.Style{
 
 var plainLooks = [stylesEnd]lipgloss.Style{
 	Line: plain.Faint(true), Pale: plain.Faint(true), Down: plain.Faint(true), Past: plain.Reverse(true), Found: plain.Underline(true),
+	Change: plain.Reverse(true),
 }
 
 var plain = lipgloss.NewStyle()

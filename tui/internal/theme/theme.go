@@ -21,6 +21,7 @@ const (
 	Good                      // the sign for success
 	Chart                     // the columns of a chart over time; a timer
 	Spike                     // those that are much higher than usual; a timer that ends in an election
+	Change                    // what the newest step has changed
 	Past                      // the chip that says that you are looking at the past
 	Found                     // a hit of a search
 	Keyword                   // of Go, in the source

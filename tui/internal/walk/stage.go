@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Stage is a walk at the moment on the screen.
@@ -71,6 +72,15 @@ func (s Stage) Reading() bool {
 // OnlyNodes reports whether the page that the learner reads is about nothing but the nodes.
 func (s Stage) OnlyNodes() bool {
 	return s.Reading() && s.Walk.pages[s.Walk.shown(s.View.Events())].show.Nodes
+}
+
+// HasOpened reports whether a machine is the subject of the lesson's page on the screen, and not one that the learner has opened.
+func (s Stage) HasOpened(subject sm.ID) bool {
+	w := s.Walk
+	if !w.IsLesson() || len(w.pages) == 0 {
+		return false
+	}
+	return w.busy || w.pages[w.shown(s.View.Events())].subject == subject
 }
 
 // Skip goes to the next page of a lesson without an answer or a solution. now means that the cluster stands at

@@ -27,7 +27,7 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 		n.leaveOut(lay.table.On(n.Name), lay.doingW)
 	}
 	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
-	if lay.timers {
+	if lay.timers && (!lay.hasTable() || p.showsHeartbeats || n.countsDown()) {
 		p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
 	}
 	if n.below {

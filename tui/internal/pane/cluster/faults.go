@@ -20,10 +20,13 @@ const (
 // table its columns, so it becomes a note.
 func (n *node) reservedMax(w int) int {
 	most := max(min(doingWMin, w/3)-2, w/4)
-	if afterTable := w - narrowEnd; n.wantsTable && afterTable >= cutMin && n.WrongFrom == 0 {
+	switch afterTable := w - narrowEnd; {
+	case !n.wantsTable || n.WrongFrom > 0:
+		return most
+	case afterTable >= cutMin:
 		return min(most, afterTable)
 	}
-	return most
+	return min(most, max(cutMin, w-furthestEnd))
 }
 
 // differsW returns the columns for the text that says that a node's state differs. It comes before the faults.
@@ -85,9 +88,9 @@ func (n *node) drawFaults(c grid.Canvas, x, y int) int {
 	return x + 2
 }
 
-// faultNotes returns the rows for the faults that stand in no node's row: "n1 and n2: slow disk; n3: timeouts x2". shown
+// faultNotes returns the text for the faults that stand in no node's row: "n1 and n2: slow disk; n3: timeouts x2". shown
 // has the nodes with a row, and is nil if all have one.
-func (p *Pane) faultNotes(w int, shown []int) []string {
+func (p *Pane) faultNotes(w int, shown []int) string {
 	var faults []string
 	var nodes [][]string // for each fault
 	for i := range p.nodes {
@@ -105,10 +108,6 @@ func (p *Pane) faultNotes(w int, shown []int) []string {
 			nodes[at] = append(nodes[at], n.Short)
 		}
 	}
-	if len(faults) == 0 {
-		return nil
-	}
-
 	for i, names := range nodes {
 		who := human.JoinAnd(names)
 		if len(names) == len(p.nodes) && len(names) > 1 {
@@ -116,7 +115,14 @@ func (p *Pane) faultNotes(w int, shown []int) []string {
 		}
 		faults[i] = who + ": " + faults[i]
 	}
-	return grid.Wrap(strings.Join(faults, "; "), w-signW-2, notesMax)
+	return strings.Join(faults, "; ")
+}
+
+func wrapNotes(notes string, w int) []string {
+	if notes == "" {
+		return nil
+	}
+	return grid.Wrap(notes, w-signW-2, notesMax)
 }
 
 // drawNotes draws the notes below the last node.

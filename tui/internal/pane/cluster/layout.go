@@ -1,7 +1,10 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -35,6 +38,9 @@ const (
 	contentsFrom = 8  // how many of the newest entries decide that
 )
 
+// hasRoles reports whether the roles have a column on a screen of w columns. The text of a page talks about them.
+func (p *Pane) hasRoles(w int) bool { return w >= widthRoles || p.isGuided }
+
 // arrangeRoles returns the layout up to the first cell.
 func (p *Pane) arrangeRoles(roles bool) layout {
 	l := &p.logs
@@ -61,13 +67,12 @@ func (p *Pane) arrangeRoles(roles bool) layout {
 func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 	l := &p.logs
 	least := p.replaced() + 1
-	unequal := l.FirstUnequal()
+	unequal, onlyLags := p.difference(s)
 	need := uint64(0)
 	if unequal > 0 {
 		unequal = max(unequal, least)
 		need = l.Last + 1 - min(unequal, l.Last+1)
 	}
-	onlyLags := l.FirstConflict() == 0
 	p.contentsW = l.ContentsW(l.Last, contentsFrom, pane.ContentsMin, contentsMax)
 
 	lay, n := p.usual(w, s.Heartbeats, least)
@@ -101,6 +106,17 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 	p.lay = lay
 }
 
+// difference returns the first index at which the logs differ, or 0. onlyLags means that no two have different entries there.
+// An entry that a node has removed counts too, but not against the table, which has that removal itself.
+func (p *Pane) difference(s *pane.Scene) (first uint64, onlyLags bool) {
+	l := &p.logs
+	hasRival := func(n logdiff.Node) bool { return n.Differs > 0 || n.Diverges > 0 }
+	if wantsTable(s) && !slices.ContainsFunc(l.Nodes, hasRival) {
+		return l.FirstMissing(), true
+	}
+	return l.FirstUnequal(), l.FirstConflict() == 0
+}
+
 // hasTraffic reports whether other writes keep coming. Real servers do not wait for the user.
 func hasTraffic(s *pane.Scene) bool { return s.Loaded || s.View.Timeline().Partial() }
 
@@ -126,7 +142,7 @@ func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay layout, n uin
 	if w >= widthLong {
 		contents = 9
 	}
-	lay = p.arrangeRoles(w >= widthRoles)
+	lay = p.arrangeRoles(p.hasRoles(w))
 	lay.cellW = p.cellW(contents)
 
 	after := min(doingWMin, w/3)
@@ -153,7 +169,7 @@ func (p *Pane) squeezed(w int, need, least uint64) (lay layout, n uint64) {
 	onlyTerm := max(p.logs.CellW(0), grid.Digits(p.logs.Last)+2)
 	end := w - p.reserved(w) - 2
 	for _, cellW := range [...]int{p.cellW(len("config")), onlyTerm} {
-		for _, roles := range [...]bool{w >= widthRoles, false} {
+		for _, roles := range [...]bool{p.hasRoles(w), p.isGuided} {
 			lay = p.arrangeRoles(roles)
 			lay.cellW = cellW
 			n = p.fit(&lay, end-p.rolesW(&lay), least)

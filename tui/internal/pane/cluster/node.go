@@ -36,6 +36,8 @@ type node struct {
 // read reads the nodes. Under load, it only reads their states, at the moment of the scene's figures.
 func (p *Pane) read(s *pane.Scene) {
 	p.nodes = p.nodes[:0]
+	p.isGuided = s.Guided
+	p.showsHeartbeats = s.Heartbeats
 	if underLoad(s) {
 		p.readUnderLoad(s)
 		return
@@ -86,57 +88,48 @@ func (n *node) blame(op replay.MachineView) {
 	n.doing = ""
 }
 
-// leaveOut drops the words for what the node's row of the table says. That may be nil. It also drops words that need more
-// than the w columns after the table, because "waiting for n1 or n3" is wrong without its end.
+// countsDown reports whether a node's timer will start the next election at a known time. Next to a table, other timers only distract.
+func (n *node) countsDown() bool {
+	return !n.timer.Candidate && n.timer.Campaigns.Exact() && len(n.Faults) == 0
+}
+
+// leaveOut drops the words for what a node is doing, if it has a row of the table. That may be nil. The tree shows the work.
 func (n *node) leaveOut(row *copies.Row, w int) {
 	if row == nil {
 		return
 	}
-	if row.Tells(n.op) || !grid.Fits(n.doing, w) {
+	if isWork := n.op != nil && n.doing != narrate.Campaigning; isWork || !grid.Fits(n.doing, w) {
 		n.doing = ""
 	}
 	n.isRemovalTold = n.Recalled != nil && n.Truncated.First == n.Truncated.Last
 }
 
-// divideRows divides the rows below the header among the nodes, their removed entries and the notes about faults. A note
-// matters more than a node's row, but one node always has one.
-func (p *Pane) divideRows(w, rows int, at string, removed int) {
-	for notes := 0; ; notes++ {
-		p.choose(rows-removed-notes, at)
-		p.notes = p.faultNotes(w, p.shown)
-		if len(p.notes) <= notes || rows-removed-notes <= 1 {
-			break
-		}
+// divideRows divides the rows below the header. The nodes come first, then the notes about faults, and then the removed entries.
+// It returns the notes if they have no room.
+func (p *Pane) divideRows(s *pane.Scene, w, rows int, at string) (overflow string) {
+	p.choose(rows, at)
+	spare := rows - len(p.shown)
+
+	notes := p.faultNotes(w, p.shown)
+	p.notes = wrapNotes(notes, w)
+	if len(p.notes) > spare {
+		p.notes = nil
+		overflow = notes
 	}
 
+	// A single one of several removals would look like the only one.
+	showsRemovals := !underLoad(s) && len(pane.TruncationsOf(s)) <= spare-len(p.notes)
 	y := 1
 	for _, i := range p.shown {
 		n := &p.nodes[i]
 		n.y = y
-		n.below = n.Recalled != nil && removed > 0
+		n.below = n.Recalled != nil && showsRemovals
 		y++
 		if n.below {
 			y++
 		}
 	}
-}
-
-// removedRows returns how many of some rows have removed entries. The subject's own truncation always gets one. The removals of a
-// write get a row each or none, because a single one would look like the only removal.
-func (p *Pane) removedRows(s *pane.Scene, w, rows int) int {
-	all := len(pane.TruncationsOf(s))
-	if all == 0 || underLoad(s) {
-		return 0
-	}
-
-	others := 1
-	if s.Copies().Entry != nil {
-		others = len(p.nodes) + len(p.faultNotes(w, nil))
-	}
-	if others+all > rows {
-		return 0
-	}
-	return all
+	return overflow
 }
 
 // choose decides which nodes have a row if there is only room for some: the one at the cursor, the one whose truncation is

@@ -19,22 +19,18 @@ type Pane struct {
 	lay   layout
 	axis  timerAxis
 
-	contentsW int // that the newest entries need
+	showsHeartbeats bool // see pane.Scene.Heartbeats
+	isGuided        bool // see pane.Scene.Guided
+	contentsW       int  // that the newest entries need
 
 	measured measured
 }
 
-// measured is the last result of ExtraRows, and what it depends on.
+// measured says for which scene the nodes were read, so that the questions about a frame and its drawing share one reading.
 type measured struct {
 	view    replay.View
 	version uint64
-	w       int
-	rows    int
-
-	isFresh bool // the nodes are still as it has read them, so the drawing that follows can use them
 }
-
-func (m *measured) isOf(s *pane.Scene) bool { return m.view == s.View && m.version == s.Version }
 
 // Move implements pane.Mover.
 func (p *Pane) Move(*replay.Timeline) {
@@ -42,26 +38,34 @@ func (p *Pane) Move(*replay.Timeline) {
 	p.measured = measured{}
 }
 
-// othersH is how many rows of the screen a lost write needs besides those of the nodes.
-const othersH = 19
+// measure reads the nodes, unless it has done that since the last drawing.
+func (p *Pane) measure(s *pane.Scene) {
+	if now := (measured{s.View, s.Version}); p.measured != now {
+		p.read(s)
+		p.measured = now
+	}
+}
 
-// ExtraRows returns how many rows the pane needs on a screen of some size, besides its header and a row for each node.
-func (p *Pane) ExtraRows(s *pane.Scene, w, h int) int {
-	rows := len(pane.TruncationsOf(s))
-
-	// Each removal of a write also takes a row of its tree, and the table has them all.
-	isCrowded := rows > 0 && s.Copies().Entry != nil && othersH+len(s.Copies().Rows)+2*rows > h
-	if isCrowded || underLoad(s) {
-		rows = 0
+// ExtraRows returns how many rows the pane can use on a screen of w columns, besides its header and a row for each node.
+func (p *Pane) ExtraRows(s *pane.Scene, w int) int {
+	rows := 0
+	if !underLoad(s) {
+		rows = len(pane.TruncationsOf(s))
 	}
 	if len(s.View.Faults()) == 0 {
 		return rows
 	}
-	if !p.measured.isOf(s) || p.measured.w != w {
-		p.read(s)
-		p.measured = measured{s.View, s.Version, w, len(p.faultNotes(w, nil)), true}
+	p.measure(s)
+	return rows + len(wrapNotes(p.faultNotes(w, nil), w))
+}
+
+// Overflow returns the notes about faults if they have no room in a pane of some size. They never take the row of a node.
+func (p *Pane) Overflow(s *pane.Scene, w, h int) string {
+	if len(s.View.Faults()) == 0 {
+		return ""
 	}
-	return rows + p.measured.rows
+	p.measure(s)
+	return p.divideRows(s, w, h-1, p.at(s).node)
 }
 
 // Draw implements pane.Pane.
@@ -70,13 +74,11 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if w <= 0 || h <= 0 {
 		return
 	}
-	if !p.measured.isFresh || !p.measured.isOf(s) {
-		p.read(s)
-	}
-	p.measured.isFresh = false
-
+	p.measure(s)
 	at := p.at(s)
-	p.divideRows(w, h-1, at.node, p.removedRows(s, w, h-1))
+	p.divideRows(s, w, h-1, at.node)
+	p.measured = measured{} // drawing changes the nodes
+
 	if underLoad(s) {
 		p.drawLoad(c, s, focused, at.node)
 		return

@@ -6,8 +6,8 @@ import (
 )
 
 // The table has a usual place that does not depend on what it says, so that it stays there while the user steps. It only moves for
-// the entries that differ, and for faults. If that is not enough, it loses its minor columns, then the roles go, then it shrinks
-// to one column, and then it goes itself.
+// the entries that differ, and for faults. If that is not enough, it loses its minor columns, then the roles go, and then it shrinks
+// to one column. Only entries that differ displace it.
 
 // Columns around the table.
 const (
@@ -16,6 +16,7 @@ const (
 	afterTableW = 20 // for faults, votes and timers
 	wholeTimerW = 2*barMin + figureW + contactW + 1
 	narrowEnd   = 63 // of the usual table, after a short log without roles
+	furthestEnd = 48 // of the table with one column
 	usualCellW  = 12
 	placesStep  = 4 // entries, by which the table moves on a wide screen
 )
@@ -55,7 +56,7 @@ func (p *Pane) addTable(w int, s *pane.Scene, plain *layout, keeps, least uint64
 	}
 
 	for _, form := range tableForms {
-		lay := p.arrangeRoles(form.hasRoles)
+		lay := p.arrangeRoles(form.hasRoles || p.isGuided)
 		lay.cellW = cellW
 		lay.table = t
 		if form.w > furthestW {

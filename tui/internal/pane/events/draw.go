@@ -128,7 +128,7 @@ func (cols columns) drawWhat(c grid.Canvas, s *pane.Scene, e *sm.Event, i int) {
 }
 
 // FullWidth implements pane.Sized. It has room for all but the longest lines of raft's log.
-func (*Events) FullWidth(*pane.Scene, int) int { return 120 }
+func (*Events) FullWidth() int { return 120 }
 
 // GoodHeight implements pane.Sized.
 func (*Events) GoodHeight(*pane.Scene) int { return 0 }

@@ -42,7 +42,7 @@ func (p *View) read(s *pane.Scene) {
 }
 
 // FullWidth implements pane.Sized. The logs make room for an explanation.
-func (*View) FullWidth(*pane.Scene, int) int { return 0 }
+func (*View) FullWidth() int { return 0 }
 
 // GoodHeight implements pane.Sized. Who can win only matters more than the narration while the user looks at it.
 func (p *View) GoodHeight(*pane.Scene) int {

@@ -136,6 +136,7 @@ func (r *Run) eventRows() (all []row) {
 	if r.unlisted > 0 && len(all) > 0 {
 		rest := all[len(all)-1]
 		rest.sign = grid.Ellipsis
+		rest.plain = words{}
 		rest.text = "the list lacks the last " + human.Count(r.unlisted, "event") + ". Go here, and press e for each"
 		all = append(all, rest)
 	}

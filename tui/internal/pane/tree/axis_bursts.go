@@ -28,7 +28,11 @@ const burstUsual = sm.Time(8 * time.Millisecond)
 
 // storyAxis returns the axis for the lines of the body.
 func (t *Tree) storyAxis(s *pane.Scene) axis {
-	plain := newAxis(t.v, t.rows)
+	rows := t.rows
+	if whole := t.whole.rows[:t.whole.own]; len(whole) > 0 && !t.request.isRetried() { // folding changes no scale
+		rows = whole
+	}
+	plain := newAxis(t.v, rows)
 	if !t.request.exists() && t.rows[0].Kind().Ordinary() != catalog.Entry {
 		return plain
 	}
@@ -52,8 +56,8 @@ func (g *grower) storySpan() (from, end sm.Time, settled bool) {
 	end = facts.EndOf(g.v, root.Machine)
 	if q := &g.request; q.exists() {
 		from = q.Attempts[0].Born()
-		end = max(from+q.Took, q.progress.Committed.At, q.renewed)
-		if q.Pending || q.progress.Fate == replay.FateUndecided || q.progress.Fate == replay.FateLost {
+		end = max(from+q.Took, q.Progress.Committed.At, q.renewed)
+		if q.Pending || q.Progress.Fate == replay.FateUndecided || q.Progress.Fate == replay.FateLost {
 			end = facts.Forever
 		}
 	}
@@ -116,6 +120,11 @@ func (t *Tree) activityOf(s *pane.Scene, from, to sm.Time) activity {
 
 		if l.kind != neighborLine {
 			all.addMachine(t.v, l.machine)
+		}
+		for _, m := range l.inside {
+			if l.kind == rowLine && facts.UsesDisk(m) {
+				all.addMachine(t.v, m)
+			}
 		}
 		for _, stretch := range t.pathAt(s, i) {
 			if stretch.OwnClass() == latency.Disk {

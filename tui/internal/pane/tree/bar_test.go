@@ -92,7 +92,9 @@ func (d drawing) checkMessage(y int, m replay.MachineView) string {
 		case theme.Shaft:
 			isTrue = isTrue && (!isAnswered || slices.ContainsFunc(work(v, m, latency.Network), touches))
 		}
-		if !isTrue {
+
+		endsTry := func(try replay.MachineView) bool { return !try.Open() && d.isNear(cell, try.Since()) }
+		if isTry := (r == theme.Failed || r == theme.Refused) && slices.ContainsFunc(d.Tries[y], endsTry); !isTrue && !isTry {
 			return fmt.Sprintf("%q in cell %d is not what happened then", r, cell)
 		}
 	}

@@ -31,14 +31,15 @@ type caption struct {
 	marks  string // that the user caused a fault here, and that the link is inferred
 	folded int    // rows that are folded below it
 
-	remark     remark
-	state      string
-	hasMoved   bool // to another state, at the moment on the screen. A birth counts too
-	ending     latency.Ending
-	isFound    bool // by a search
-	isCommand  bool // its name gives way to the axis
-	isMishap   bool // the remark says what went wrong with a message or a copy
-	isDeciding bool // this disk write made the majority
+	remark        remark
+	state         string
+	hasMoved      bool // to another state, in the newest step. A birth counts too
+	hasNewsInside bool // a machine that is folded into it has
+	ending        latency.Ending
+	isFound       bool // by a search
+	isCommand     bool // its name gives way to the axis
+	isMishap      bool // the remark says what went wrong with a message or a copy
+	isDeciding    bool // this disk write made the majority
 }
 
 // remark is what follows a name, in a long and in a brief form. Each can be empty.
@@ -62,8 +63,8 @@ const (
 // majorityRemark follows the disk write that made the majority.
 const majorityRemark = string(theme.Back) + " majority"
 
-// captionOf returns the caption of a row. before is the view before the moment on the screen.
-func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
+// captionOf returns the caption of a row.
+func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	label := t.labels.of(s, r.MachineView)
 	c := caption{depth: r.Depth, name: label.What, folded: hidden(r), state: stateOf(t.v, r.MachineView)}
 	if r.Fault().Verb != "" || r.IsHeld() {
@@ -73,14 +74,10 @@ func (t *Tree) captionOf(s *pane.Scene, r *row, before replay.View) caption {
 		c.marks += narrate.InferredMark
 	}
 	c.isFound = !s.Found.Empty() && s.Found.Machine(r.MachineView)
-	c.isDeciding = r.Machine == t.request.progress.Decider
+	c.isDeciding = r.Machine == t.request.Progress.Decider
+	c.hasMoved = t.step.changes(r.MachineView)
 
 	caching := facts.CachingOf(t.v, r.MachineView).State
-	if r.Since() == t.v.Now() || r.Abandoned() || caching == reasons.Forgotten {
-		was := before.Of(r.Machine)
-		c.hasMoved = !was.Known() || stateOf(before, was) != c.state
-	}
-
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
 	source, briefSource := r.Source()
@@ -124,8 +121,11 @@ func (t *Tree) showsTracedRemoval(m replay.MachineView) bool {
 	return facts.Is(m, catalog.DqliteEntry) && m.Removed() && t.axis.has(m.Since())
 }
 
-// repeatsError reports whether a row is a proposal that has failed like the write above it.
+// repeatsError reports whether the error of a row stands above it: that of a request next to its verdict, and that of its proposal.
 func (t *Tree) repeatsError(r *row) bool {
+	if q := &t.request; q.Is != facts.NoVerdict && r.Machine == q.Last().Machine && r.Depth == 0 {
+		return r.Failed()
+	}
 	return r.Parent >= 0 && facts.Is(r.MachineView, catalog.Apply) && r.Failed() && r.Reason() == t.rows[r.Parent].Reason()
 }
 
@@ -183,7 +183,10 @@ func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 // detailOf says what a row is about, unless the row above has said so.
 func (t *Tree) detailOf(s *pane.Scene, r *row) remark {
 	detail := t.labels.of(s, r.MachineView).Detail
-	isRepeated := r.Parent >= 0 && strings.HasSuffix(t.labels.of(s, t.rows[r.Parent].MachineView).What, detail)
+	says := func(m *replay.Machine) bool {
+		return m != nil && strings.HasSuffix(t.labels.of(s, t.v.Of(m)).What, detail)
+	}
+	isRepeated := r.Parent >= 0 && (says(t.rows[r.Parent].Machine) || r.Entry != r.Machine && says(r.Entry)) // the entry may be folded
 	switch kind := r.Kind().Model(); {
 	case isRepeated && kind != catalog.Meta: // "entry 6", "disk write entry 6"
 		return remark{}
@@ -266,24 +269,35 @@ func (c *caption) foldSign(brackets bool) string {
 
 // move returns what stands before the state of a machine that has just moved.
 func (c *caption) move() string {
-	if !c.hasMoved {
+	if !c.hasMoved && !c.hasNewsInside {
 		return ""
 	}
 	return string(theme.MovedTo) + " "
 }
 
-// draw draws a caption on a canvas of one row.
-func (c *caption) draw(in grid.Canvas) {
+// span is the columns from one up to another.
+type span struct{ from, to int }
+
+// draw draws a caption on a canvas of one row, and returns where its fold sign is.
+func (c *caption) draw(in grid.Canvas) (fold span) {
 	end, _ := in.Size()
 	nameStyle, stateStyle := theme.Ink, theme.Soft
 	if c.move() != "" {
-		nameStyle, stateStyle = theme.Strong, theme.Strong
+		nameStyle = theme.Strong
 	}
+	if c.hasMoved {
+		stateStyle = theme.Change
+	}
+	foldStyle := theme.Soft
+	if c.hasNewsInside && !c.hasMoved { // the arrow is about those rows, and not about the state
+		foldStyle = theme.Change
+	}
+
 	state := grid.Width(c.state)
 	last := end - state - min(1, state) // the column after the other words
 
 	x := c.indent()
-	x = in.Cut(x, 0, last-x-grid.Width(c.marks), nameStyle, c.name)
+	x = in.Cut(x, 0, last-x-grid.Width(c.marks)-grid.Width(c.move()), nameStyle, c.name)
 	if c.isFound {
 		in.Mark(c.indent(), 0, x-c.indent(), theme.Found|grid.Underline)
 	}
@@ -291,12 +305,15 @@ func (c *caption) draw(in grid.Canvas) {
 
 	is := c.fit(last-x, end-stateWidth-1-x)
 	x = c.drawRemark(in, x, is.remark, is.remarkWidth)
-	x = in.Text(x, 0, theme.Soft, is.fold)
+	fold.from = x + 1
+	x = in.Text(x, 0, foldStyle, is.fold)
+	fold.to = x
 
 	// The state keeps its column, unless the words before it need the room.
 	x = min(max(x+1+grid.Width(is.move), end-stateWidth), end-state)
-	in.Right(x, 0, theme.Soft, is.move)
+	in.Right(x, 0, theme.Change, is.move)
 	in.Text(x, 0, stateStyle, c.state)
+	return fold
 }
 
 // extras are the words between the name and the state that have room.
@@ -325,6 +342,14 @@ func (c *caption) fit(room, spare int) (is extras) {
 	}
 	is.fold = c.foldSign(false)
 
+	const brackets = "[]"
+	if c.remark.isMinor && c.folded > 0 {
+		if !take(brackets) {
+			return is
+		}
+		is.fold = c.foldSign(true)
+	}
+
 	take(c.remarkLead())
 	shortest := cmp.Or(c.remark.brief, c.remark.long)
 	switch {
@@ -336,8 +361,7 @@ func (c *caption) fit(room, spare int) (is extras) {
 	}
 	is.remarkWidth = min(grid.Width(is.remark), room)
 
-	const brackets = len("[]")
-	if is.remark == c.remark.long && is.remarkWidth+brackets <= spare {
+	if is.remark == c.remark.long && is.remarkWidth+len(brackets) <= spare {
 		is.fold = c.foldSign(true)
 	}
 	return is

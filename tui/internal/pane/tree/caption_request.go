@@ -15,13 +15,13 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// lineCaption returns the caption of a line of the body. before is the view before the moment on the screen.
-func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
+// lineCaption returns the caption of a line of the body.
+func (t *Tree) lineCaption(s *pane.Scene, l *line) caption {
 	switch l.kind {
 	case rowLine:
 		r := t.rows[l.row]
 		r.MachineView = l.machine
-		c := t.captionOf(s, &r, before)
+		c := t.captionOf(s, &r)
 		t.relate(s, l, &c)
 		t.countTries(l, &c)
 		if t.skips[r.Machine] {
@@ -29,7 +29,7 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 		}
 		return c
 	case callLine:
-		return t.callCaption(s, before)
+		return t.callCaption(s)
 	case waitLine:
 		return waitCaption(s, l.wait)
 	case faultLine:
@@ -37,12 +37,15 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line, before replay.View) caption {
 		if s.Names {
 			name, _ = faultsName(l.faults)
 		}
-		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].State.String(), isCommand: true}
+		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].State.String(), isCommand: true, hasMoved: t.isNews(l)}
 	case blankLine, headingLine:
 		return caption{}
 	}
 
-	c := t.captionOf(s, &row{MachineView: l.machine, Depth: l.depth, Parent: -1}, before)
+	c := t.captionOf(s, &row{MachineView: l.machine, Depth: l.depth, Parent: -1})
+	if l.kind == storyLine && facts.IsMessage(l.machine) && !c.remark.matters { // its cause says what it is about
+		c.remark = remark{}
+	}
 	if l.kind == neighborLine {
 		c.remark = cmp.Or(relationRemark(l.neighbor, t.labels.of(s, t.rows[0].MachineView).What), c.remark)
 	}
@@ -125,9 +128,9 @@ func relationRemark(n *meanwhile.Neighbor, root string) remark {
 }
 
 // callCaption returns the caption of a request with several attempts.
-func (t *Tree) callCaption(s *pane.Scene, before replay.View) caption {
+func (t *Tree) callCaption(s *pane.Scene) caption {
 	q := &t.request
-	c := t.captionOf(s, &row{MachineView: q.Last(), Parent: -1, Omitted: t.rows[0].Omitted}, before)
+	c := t.captionOf(s, &row{MachineView: q.Last(), Parent: -1, Omitted: t.rows[0].Omitted})
 	c.remark = remark{long: human.Count(len(q.Attempts), "attempt")}
 	if q.Pending && !q.Last().Open() {
 		c.state = "retrying"

@@ -62,11 +62,3 @@ func layOut(s *pane.Scene, w int, need widths) columns {
 	c.took = c.bar + c.barW + tookWidth
 	return c
 }
-
-// fullWidth returns the width from which on the captions no longer grow.
-func fullWidth(s *pane.Scene, need widths) int {
-	if need.isRequest {
-		return max(usualWidth, fixedWidth(s)+max(labelUsual, need.brief)+barUsual)
-	}
-	return max(usualWidth, fixedWidth(s)+max(labelUsual, need.long)+barUsual)
-}

@@ -28,7 +28,7 @@ func (t *Tree) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	t.drawLines(c, s, t.size.H, t.list.Top, focused)
 }
 
-// drawLines draws the progress, the axis, the lines from top on, and the strip. height decides which of these have room.
+// drawLines draws the axis, and the lines from top on. height decides whether the axis has room.
 func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused bool) {
 	w, h := c.Size()
 	if len(t.rows) == 0 {
@@ -39,12 +39,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 	}
 	cols := layOut(s, w, t.need)
 	t.axis.fit(t.v, cols.barW)
-	if t.stripRows(height) > 0 {
-		t.drawStrip(c.Rows(h-1, 1), s)
-		h -= t.stripRows(height)
-	}
-	t.drawTop(c.Rows(0, t.topRows(height)), s, height)
-	t.drawHead(c.Rows(0, h), cols, height, top)
+	t.drawHead(c, cols, height, top)
 
 	node := ""
 	steps := t.transaction.columns(w)
@@ -82,14 +77,15 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	}
 
 	_, h := c.Size()
-	y := t.topRows(height)
+	const y = 0
 	if lines, room := t.lines(), h-t.head(height); lines > room {
 		rows := fmt.Sprintf("rows %d–%d of %d", top+1, min(lines, top+room), lines)
 		withOthers := rows + ", " + human.Count(len(t.request.neighbors), "other write")
 		if t.hidesNeighbors() && !t.request.crowded && grid.Fits(withOthers, cols.labelW-stateWidth-1) {
 			rows = withOthers
 		}
-		c.Text(cols.label, y, theme.Soft, rows)
+		x := c.Text(cols.label, y, theme.Soft, rows)
+		c.Cut(x+1, y, cols.label+cols.labelW-stateWidth-x-2, theme.Change, t.newsOutside(top, room))
 	} else {
 		c.Cut(cols.label, y, cols.labelW-stateWidth-1, theme.Soft, t.otherWrites())
 	}
@@ -100,6 +96,20 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	if t.showsNode() {
 		t.drawLane(c, cols, &t.axis, y+1)
 	}
+}
+
+// newsOutside says on which side of the visible lines the step has changed others. It is empty if it has not.
+func (t *Tree) newsOutside(top, visible int) string {
+	for at := range t.captions {
+		switch {
+		case t.captions[at].move() == "":
+		case at < top:
+			return t.captions[at].move() + "above"
+		case at >= top+visible:
+			return t.captions[at].move() + "below"
+		}
+	}
+	return ""
 }
 
 // otherWrites counts the writes that overlap with the root, if not all of them have a line.
@@ -115,7 +125,13 @@ func (t *Tree) otherWrites() string {
 }
 
 func (t *Tree) hidesNeighbors() bool {
-	return len(t.request.neighbors) > 0 && !slices.ContainsFunc(t.body, func(l line) bool { return l.kind == neighborLine })
+	hidden := len(t.request.neighbors)
+	for i := range t.body {
+		if t.body[i].kind == neighborLine {
+			hidden--
+		}
+	}
+	return hidden > 0
 }
 
 // nodeAt returns where the work of a line is done, or "".
@@ -134,12 +150,13 @@ func (t *Tree) nodeAt(at int) string {
 func (t *Tree) drawLine(c grid.Canvas, s *pane.Scene, cols columns, y, at int) {
 	words := c.Sub(grid.Rect{X: cols.label, Y: y, W: cols.labelW, H: 1})
 	drawGuides(words, t.captions[at].depth, t.guides[at])
-	t.captions[at].draw(words)
+	fold := t.captions[at].draw(words)
+	t.foldSigns[at] = span{cols.label + fold.from, cols.label + fold.to}
 
 	switch l := &t.body[at]; l.kind {
 	case blankLine:
 	case headingLine:
-		c.Text(1, y, theme.Soft, "meanwhile")
+		c.Text(1, y, theme.Soft, storyHeading)
 	case waitLine:
 		t.drawWait(c, cols, y, l.wait)
 	case faultLine:
@@ -187,6 +204,7 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 	default:
 		b.states(m, end)
 	}
+	t.drawInside(&b, &t.body[line])
 
 	if t.body[line].kind == neighborLine && m.Born() < a.from && cols.barW > 0 {
 		c.Rune(cols.bar-1, y, theme.Soft, grid.Ellipsis)
@@ -208,8 +226,15 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 		}
 		return
 	}
-	if hasDuration := motion != replay.NeverMoved && took > 0 && !isAged(m, a.from); hasDuration {
+
+	// Running clocks on all rows would change the whole column at each step.
+	hasOwnClock := t.body[line].depth == 0 || pane.IsWrite(m) || m.IsHeld()
+	switch {
+	case motion == replay.NeverMoved || took == 0 || isAged(m, a.from):
+	case !m.Open() || hasOwnClock:
 		c.Right(cols.took, y, theme.Ink, a.took(took))
+	case facts.UsesDisk(m) || facts.IsMessage(m):
+		c.Right(cols.took, y, theme.Soft, a.took(took))
 	}
 }
 
@@ -302,12 +327,13 @@ func (t *Tree) next(r replay.MachineView, parts []latency.Stretch) (due sm.Time)
 	if p, ok := t.v.PendingOf(current); ok {
 		return p.Due
 	}
-	at := t.find(current)
+	rows := t.whole.rows
+	at := slices.IndexFunc(rows, func(r row) bool { return r.Machine == current })
 	if at < 0 {
 		return 0
 	}
-	for i := at; i < len(t.rows) && (i == at || t.rows[i].Depth > t.rows[at].Depth); i++ {
-		if p, ok := t.v.PendingOf(t.rows[i].Machine); ok {
+	for i := at; i < len(rows) && (i == at || rows[i].Depth > rows[at].Depth); i++ {
+		if p, ok := t.v.PendingOf(rows[i].Machine); ok {
 			due = max(due, p.Due)
 		}
 	}

@@ -13,20 +13,26 @@ type Geometry struct {
 	Column   func(sm.Time) int
 	Folded   bool
 	Alike    map[int][]replay.MachineView // all machines of a shared row
+	Tries    map[int][]replay.MachineView // the other messages to the peer of a row
+	Inside   map[int][]replay.MachineView // what is folded into a row
 	AxisRow  int
 	Rows     map[int]replay.MachineView // by y
 }
 
 func (t *Tree) Geometry(s *pane.Scene) Geometry {
 	cols := layOut(s, t.size.W, t.need)
-	g := Geometry{X: cols.bar, W: cols.barW, From: t.axis.from, To: t.axis.to, AxisRow: t.topRows(t.size.H), Rows: map[int]replay.MachineView{}}
+	g := Geometry{X: cols.bar, W: cols.barW, From: t.axis.from, To: t.axis.to, Rows: map[int]replay.MachineView{}}
 	g.Alike = map[int][]replay.MachineView{}
+	g.Tries = map[int][]replay.MachineView{}
+	g.Inside = map[int][]replay.MachineView{}
 	g.Column = t.axis.column
 	g.Folded = t.axis.folding.isFolded()
 	for line := t.list.Top; line < min(t.treeLines(), t.list.Top+t.window()); line++ {
 		if l := t.body[line]; l.machine.Known() && l.kind != callLine && !(t.request.isRetried() && l.depth == 1) {
 			g.Rows[t.head(t.size.H)+line-t.list.Top] = l.machine
 			g.Alike[t.head(t.size.H)+line-t.list.Top] = l.alike
+			g.Tries[t.head(t.size.H)+line-t.list.Top] = l.tries
+			g.Inside[t.head(t.size.H)+line-t.list.Top] = l.inside
 		}
 	}
 	return g

@@ -29,8 +29,10 @@ func (l *failedList) read(v replay.View) {
 	}
 }
 
-// Inherit takes what the tree of another branch has added up of a run.
+// Inherit takes what the tree of another branch has added up of a run, and which list the user has chosen there.
 func (t *Tree) Inherit(from *Tree, run *window.Run) {
+	t.roots.group = from.roots.group
+	t.roots.diskOf = from.roots.diskOf
 	t.roots.failed.scan = from.roots.failed.scan.In(run)
 }
 

@@ -2,200 +2,355 @@ package tree
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
-// In a low pane, the lines of a request give way in this order. Those without a number are pinned (pins.go).
+// A tree first makes all its lines, and then fits them into the pane. A follower has one row, or all of them:
 //
-//	   set x 1
-//	4  └ proposal
-//	9    └ entry 3
-//	6      ├ disk write
-//	5      ├ AppendEntries to n4
-//	3      │ └ stores entry 3
-//	       └ removes entry 3
-//	2
-//	8  meanwhile
-//	8  cut n2 n4 | n1 n3 n5
-//	7  election of term 3
-//	1  └ entry 3 no-op
+//	set x 1
+//	└ proposal
+//	  └ entry 3
+//	    ├ disk write
+//	    ├ AppendEntries to n1 [+3]     folded: its bar has n1's disk write
+//	    └ AppendEntries to n3          it has arrived first, so it unfolds first
+//	      └ stores entry 3
+//	        ├ entry 3
+//	        └ disk write
 //
-// 1 and 2 only get lines that are left over, so they never move the tree. 7 and 8 scroll out of the pane.
+// If that is too high with all followers folded, more lines give way by their worth. What the user has unfolded scrolls instead.
 
-// room says what a request's tree can afford.
-type room struct {
-	detail    detail
-	neighbors neighborRoom
-
-	skipsHandlers bool // of the followers
-	skipsProposal bool
-}
-
-type neighborRoom uint8
-
-const (
-	listed     neighborRoom = iota
-	displacing              // they take the lines of the messages off the critical path
-	counted                 // they have no lines
-)
-
-// rooms are tried in this order.
-var rooms = [...]room{
-	{detail: full},
-	{detail: focused},
-	{detail: brief},
-	{detail: brief, skipsHandlers: true},
-	{detail: focused, neighbors: displacing},
-	{detail: brief, neighbors: displacing, skipsHandlers: true},
-	{detail: brief, neighbors: counted, skipsHandlers: true},
-	{detail: brief, neighbors: counted, skipsHandlers: true, skipsProposal: true},
-}
-
-// growRequest is growInto for a request.
-func (g *grower) growRequest(height int, root replay.MachineView) {
-	needsWalk := true
-	for _, room := range rooms {
-		if room.neighbors == displacing && len(g.request.neighbors) == 0 {
-			continue
-		}
-
-		if needsWalk || room.detail != g.detail {
-			g.walkAttempts(root, room.detail)
-			g.addPinned()
-		}
-		if g.isDrawn {
-			g.thinOut(room)
-		}
-		needsWalk = room.neighbors == displacing
-
-		g.listRequest(room.neighbors)
-		if spare := height - g.lines() - g.storyLines() - g.linesToCome(); spare >= 0 {
-			g.listStory(spare)
-			return
-		}
-	}
-
-	g.squeeze(height)
-	g.listStory(0)
-}
-
-// thinOut removes the rows that a room cannot afford.
-func (g *grower) thinOut(room room) {
-	if room.neighbors == displacing && g.waited != nil {
-		g.leaveOutIf(func(r *row) bool { return facts.IsMessage(r.MachineView) && r.Shown == 0 && !g.staysOpen(r) })
-	}
-	if room.skipsHandlers {
-		g.leaveOut(catalog.AppendFollower)
-	}
-
-	// The sentences above the pane change its height from step to step. All rows would move if the proposal depended on that.
-	if g.isBeingLost() {
-		room.skipsProposal = !g.screen.isTall
-	}
-	if room.skipsProposal {
-		g.leaveOut(catalog.Apply)
-	}
-}
-
-// isBeingLost reports whether a truncation in progress can still remove the request's entry.
-func (g *grower) isBeingLost() bool {
-	return g.screen.hasProgress && !facts.IsCommitted(g.request.progress.Fate)
-}
-
-// linesToCome returns how many lines a truncation in progress will add. They are kept free, so that no row moves while the user steps.
-func (g *grower) linesToCome() int {
-	q := &g.request
-	switch {
-	case !g.isBeingLost():
-		return 0
-	case len(q.story.Elections) == 0:
-		return q.untouched + 1
-	}
-	return q.untouched
-}
-
-// worth orders the lines of the briefest tree. The least gives way first.
+// worth orders the lines that give way. The least goes first.
 type worth uint8
 
 const (
-	worthInner  worth = iota // a wait, or a step between the entry and a follower's disk
-	worthDone                // a message that has its answer
-	worthLost                // a message that gets none
-	worthDisk                // a disk write that is done
-	worthActive              // a message or a disk write in flight, or a disk write that has failed
-	worthEntry               // it outranks the story, like those that follow
-	worthPinned
+	worthSpare    worth = iota // it only gets a row that is left over
+	worthRival                 // the election above it has its work, and no row moves for it
+	worthNeighbor              // another write
+	worthInner                 // a proposal, or an entry that the logs show too
+	worthWait
+	worthDisk // a disk write that is done
+	worthLost // a message that gets no answer
+	worthStory
+	worthHeading
+	worthEntry
+	worthMessage // also a disk write that is in flight, or has failed
+	worthNews    // a message or a line of the story that the step has changed. Also the entry of a lost write
+	worthKept    // it never gives way
 )
 
-func (g *grower) worthOf(l *line) worth {
-	if l.kind == waitLine && !g.pins.has(g.v.Of(l.wait.Operation())) {
-		return worthInner
-	}
-	r := &g.rows[l.row]
-	isAttempt := g.request.isRetried() && r.Depth == 1
-	if l.kind != rowLine || r.Parent < 0 || isAttempt || g.mustStay(r) {
-		return worthPinned
-	}
+// storyReserve is how many rows the followers leave to a story: a blank one, and one for its newest message.
+const storyReserve = 2
 
-	m := l.machine
-	madeMajority := facts.IsCommitted(g.request.progress.Fate) && (m.Machine == g.waited || m.Machine == g.request.progress.Decider)
-	isSendersCopy := facts.Is(m, catalog.Entry) && g.waited != nil && m.Node() == g.waited.Node()
-	leadsToEntry := g.rows[r.Parent].Entry == nil
-	switch {
-	case madeMajority, isSendersCopy, leadsToEntry:
-		return worthEntry
-	case !facts.IsMessage(m) && !facts.IsDisk(m):
-		return worthInner
-	case facts.IsMessage(m) && latency.Unanswered(g.v, m):
-		return worthLost
-	case m.Open(), facts.IsDisk(m) && m.Failed():
-		return worthActive
-	case facts.IsMessage(m):
-		return worthDone
-	}
-	return worthDisk
+// fitting is the choice of the lines for a height.
+type fitting struct {
+	*grower
+	worths []worth // by line
+	isOut  []bool
+	spare  int // rows; negative while it is too high
 }
 
-// squeeze removes lines from the briefest tree, until the pinned rows and the story fit. A tree without those scrolls instead.
-func (g *grower) squeeze(height int) {
-	hasPins := slices.ContainsFunc(g.rows, func(r row) bool { return g.pins.has(r.MachineView) && r.Machine != g.pins.selection })
-	if !g.isDrawn || !hasPins && g.storyLines() == 0 {
+// fit removes the lines that have no room.
+func (g *grower) fit(height int) {
+	f := fitting{grower: g, worths: make([]worth, len(g.body)), isOut: make([]bool, len(g.body)), spare: height - g.lines()}
+	isWanted, unfolded := g.wantedRows()
+	for at := range g.body {
+		f.worths[at] = g.worthOf(&g.body[at], isWanted)
+		if f.worths[at] == worthSpare {
+			f.leaveOut(at)
+		}
+	}
+
+	f.foldFollowers(isWanted)
+	f.squeeze(unfolded)
+	f.spendSpare()
+	g.keepLines(f.isOut)
+}
+
+func (f *fitting) leaveOut(at int) {
+	if !f.isOut[at] {
+		f.isOut[at] = true
+		f.spare++
+	}
+}
+
+func (f *fitting) bringBack(at int) {
+	f.isOut[at] = false
+	f.spare--
+}
+
+// wantedRows reports for each row whether it is pinned, or the user has asked for it. Unfolding a row brings back all that its
+// sign counts. That ends at a message, which has a sign of its own. unfolded counts those rows.
+func (g *grower) wantedRows() (isWanted []bool, unfolded int) {
+	isWanted = make([]bool, len(g.rows))
+	for i := 1; i < len(g.rows); i++ {
+		parent := g.rows[i].Parent
+		_, isUnfolded := g.folds[g.rows[parent].Machine]
+		isWanted[i] = isUnfolded || isWanted[parent] && !facts.IsMessage(g.rows[parent].MachineView)
+		if isWanted[i] {
+			unfolded++
+		}
+	}
+
+	for i := range g.rows {
+		_, isAsked := g.folds[g.rows[i].Machine]
+		isWanted[i] = isWanted[i] || i == 0 || isAsked || g.pins.has(g.rows[i].MachineView)
+	}
+	return isWanted, unfolded
+}
+
+// follower is a message with the lines that fold into it.
+type follower struct {
+	row, line int
+	inner     []int
+}
+
+// foldFollowers folds all messages, and unfolds those that fit in the order of their arrival. So a later one folds no earlier one.
+func (f *fitting) foldFollowers(isWanted []bool) {
+	var all []follower
+	for at := range f.body {
+		l := &f.body[at]
+		if l.kind != rowLine || isWanted[l.row] {
+			continue
+		}
+		message := f.messageAbove(l.row)
+		if message == 0 {
+			continue
+		}
+
+		i := slices.IndexFunc(all, func(x follower) bool { return x.row == message })
+		if i < 0 {
+			i = len(all)
+			all = append(all, follower{row: message, line: f.lineOf(message)})
+		}
+		all[i].inner = append(all[i].inner, at)
+		f.leaveOut(at)
+	}
+
+	reserve := 0
+	if !f.request.story.IsEmpty() {
+		reserve = storyReserve
+	}
+	arrival := func(x follower) int { return f.body[x.inner[0]].machine.BornEvent() }
+	slices.SortFunc(all, func(a, b follower) int { return cmp.Compare(arrival(a), arrival(b)) })
+	for _, x := range all {
+		if f.isOut[x.line] || f.spare-len(x.inner) < reserve {
+			continue
+		}
+		for _, at := range x.inner {
+			f.bringBack(at)
+		}
+	}
+}
+
+// messageAbove returns the row of the nearest message that has caused a row. It is 0 if there is none below the root.
+func (g *grower) messageAbove(row int) int {
+	for row > 0 {
+		row = g.rows[row].Parent
+		if facts.IsMessage(g.rows[row].MachineView) {
+			break
+		}
+	}
+	return row
+}
+
+func (g *grower) worthOf(l *line, isWanted []bool) worth {
+	switch {
+	case l.kind == callLine, l.kind == rowLine && isWanted[l.row], l.kind != rowLine && g.pins.has(l.machine):
+		return worthKept
+	case l.kind == rowLine:
+		return g.worthOfRow(l)
+	case l.kind == waitLine && g.pins.has(g.v.Of(l.wait.Operation())):
+		return worthKept
+	case l.kind == waitLine:
+		return worthWait
+	case l.kind == neighborLine && !g.request.isLoaded:
+		return worthNeighbor
+	case l.kind == neighborLine, l.kind == blankLine, l.kind == storyLine && facts.IsMessage(l.machine):
+		return worthSpare
+	case l.kind == headingLine:
+		return worthHeading
+	case l.kind == storyLine && l.depth > 0:
+		return worthRival
+	case g.isNews(l):
+		return worthNews
+	}
+	return worthStory
+}
+
+// worthOfRow only lets rows of the write path give way. A tree of other rows scrolls.
+func (g *grower) worthOfRow(l *line) worth {
+	r := &g.rows[l.row]
+	parent := &g.rows[r.Parent]
+	m := l.machine
+
+	isEntry := r.Kind().Ordinary() == catalog.Entry
+	isBroadcast := facts.IsMessage(m) && (parent.Entry != nil || facts.Is(parent.MachineView, catalog.Election))
+	isOwnWork := facts.IsDisk(m) && (parent.Entry != nil || facts.Is(parent.MachineView, catalog.Election))
+	switch {
+	case r.Kind().Ordinary() == catalog.Apply && r.Shown > 0 && !r.InferredLink:
+		return worthInner
+	case isEntry && facts.Truncation(g.v, parent.MachineView).Known():
+		return worthInner
+	case isEntry && g.request.Progress.IsGone() && m.Machine == g.request.Progress.Entry:
+		return worthNews
+	case isEntry && g.request.exists():
+		return worthEntry
+	case isBroadcast && g.isNews(l):
+		return worthNews
+	case isBroadcast && latency.Unanswered(g.v, m):
+		return worthLost
+	case isBroadcast, isOwnWork && (m.Open() || m.Failed()):
+		return worthMessage
+	case isOwnWork:
+		return worthDisk
+	}
+	return worthKept
+}
+
+// squeeze removes lines until only some rows scroll. Among equals, the line that has rested longest goes first.
+func (f *fitting) squeeze(scrolling int) {
+	if f.spare+scrolling >= 0 {
 		return
 	}
 
-	gone := g.leastLines(height)
-	g.leaveOutIf(func(r *row) bool {
-		return slices.ContainsFunc(gone, func(l line) bool { return l.machine == r.MachineView || slices.Contains(l.alike, r.MachineView) })
+	var order []int
+	for at := range f.body {
+		if !f.isOut[at] && f.worths[at] < worthKept {
+			order = append(order, at)
+		}
+	}
+	lastMove := func(at int) int {
+		if m := f.body[at].machine; m.Known() {
+			return facts.LastMove(m)
+		}
+		return math.MaxInt // a fault outlasts the election that it has caused
+	}
+	slices.SortStableFunc(order, func(a, b int) int {
+		return cmp.Or(cmp.Compare(f.worths[a], f.worths[b]), cmp.Compare(lastMove(a), lastMove(b)))
 	})
 
-	waits := slices.DeleteFunc(slices.Clone(g.body), func(l line) bool {
-		return l.kind != waitLine || slices.ContainsFunc(gone, func(other line) bool { return other.wait == l.wait })
-	})
-	g.listRows()
-	g.body = slices.Insert(g.body, 1, waits...)
-	g.listNeighbors(counted)
+	heading := f.lineOfKind(headingLine)
+	for _, at := range order {
+		if f.spare+scrolling < 0 && f.body[at].isOfStory() && f.isLastOfStory(at) { // it can do without its heading
+			f.leaveOut(heading)
+		}
+		if f.spare+scrolling < 0 {
+			f.leaveOut(at)
+		}
+	}
 }
 
-// leastLines returns the lines that must go. Among equals, the lower ones go first.
-func (g *grower) leastLines(height int) []line {
-	lines := slices.Clone(g.body)
-	slices.Reverse(lines)
-	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Compare(g.worthOf(&a), g.worthOf(&b)) })
-	below := func(w worth) int { return slices.IndexFunc(lines, func(l line) bool { return g.worthOf(&l) >= w }) }
+// isLastOfStory reports whether all other lines below the heading have given way.
+func (f *fitting) isLastOfStory(at int) bool {
+	for other := range f.body {
+		if other != at && f.body[other].isOfStory() && !f.isOut[other] {
+			return false
+		}
+	}
+	return true
+}
 
-	excess := g.lines() - height
-	if forStory := below(worthEntry) - excess; forStory >= storyMin {
-		excess += min(forStory, g.storyLines())
+// lineOfKind returns the first line of a kind, or -1.
+func (g *grower) lineOfKind(kind lineKind) int {
+	return slices.IndexFunc(g.body, func(l line) bool { return l.kind == kind })
+}
+
+// spendSpare gives the rows that are left over to the news of the story, then to the blank line, and then to the others.
+func (f *fitting) spendSpare() {
+	blank := f.lineOfKind(blankLine)
+	isStoryCut := false
+	for at, w := range f.worths {
+		isStoryCut = isStoryCut || f.isOut[at] && blank >= 0 && at > blank && w > worthSpare
 	}
 
-	most := below(worthPinned)
-	if excess > most { // it scrolls anyway
-		most = below(worthEntry)
+	spend := func(isNext func(*line) bool) {
+		for at := range f.body {
+			l := &f.body[at]
+			hasPlace := l.kind == neighborLine || !isStoryCut
+			if f.spare > 0 && f.isOut[at] && f.worths[at] == worthSpare && hasPlace && isNext(l) {
+				f.bringBack(at)
+			}
+		}
 	}
-	return lines[:max(0, min(excess, most))]
+	if blank >= 0 && f.spare >= storyReserve && !isStoryCut { // it would come and go with each message
+		f.bringBack(blank)
+	}
+	spend(func(l *line) bool { return l.kind == storyLine && f.isNews(l) })
+	spend(func(*line) bool { return true })
+}
+
+// keepLines removes some lines, and their rows. The effects of such a row move up, and its cause counts it as folded.
+func (g *grower) keepLines(isOut []bool) {
+	if !slices.Contains(isOut, true) {
+		return
+	}
+
+	isGone := make([]bool, len(g.rows))
+	for at, l := range g.body {
+		if l.kind != rowLine || !isOut[at] {
+			continue
+		}
+		isGone[l.row] = true
+		for _, m := range l.alike {
+			isGone[g.find(m.Machine)] = true
+		}
+	}
+	moved := g.keepRows(isGone)
+
+	kept := g.body[:0]
+	hasElection := true
+	for at, l := range g.body {
+		switch {
+		case l.kind != storyLine:
+		case l.depth == 0:
+			hasElection = !isOut[at]
+		case !hasElection: // it is selected, and would seem to hang on the line above
+			l.depth = 0
+		}
+
+		if isOut[at] {
+			continue
+		}
+		if l.kind == rowLine {
+			l.row = moved[l.row]
+			l.depth = g.rows[l.row].Depth
+		}
+		kept = append(kept, l)
+	}
+	g.body = kept
+}
+
+// keepRows returns where each row is now, or else its nearest cause.
+func (g *grower) keepRows(isGone []bool) (moved []int) {
+	all := slices.Clone(g.rows)
+	moved = make([]int, len(all))
+	g.rows = g.rows[:1]
+	for i := 1; i < len(all); i++ {
+		r := all[i]
+		cause := &all[r.Parent]
+		r.Parent = moved[r.Parent]
+		parent := &g.rows[r.Parent]
+		if isGone[i] {
+			parent.Omitted++
+			parent.Shown += r.Shown - 1
+			moved[i] = r.Parent
+			continue
+		}
+
+		// Everybody expects a proposal and an entry between a request and its messages.
+		isFollower := facts.IsMessage(r.MachineView) && !facts.IsMessage(parent.MachineView)
+		isExpected := isFollower || cause.Kind().Ordinary() == catalog.Apply
+		if parent.Machine != cause.Machine && !isExpected {
+			g.skips[r.Machine] = true
+		}
+		r.Depth = parent.Depth + 1
+		moved[i] = len(g.rows)
+		g.rows = append(g.rows, r)
+	}
+	return moved
 }

@@ -21,9 +21,6 @@ func afterCommands(t *testing.T, options, commands string) *pane.Scene {
 // wordsOf returns the words of the lines of a pane with room for so many.
 func wordsOf(s *pane.Scene, lines int) (words []string) {
 	d := drawingOf(s, 120, lines+1)
-	for h := lines + 2; h-1-(d.AxisRow+1) < lines; h++ {
-		d = drawingOf(s, 120, h)
-	}
 	for y := range lines {
 		text := strings.NewReplacer("├", "", "└", "", "│", "", "→", "").Replace(d.text(d.AxisRow+1+y, 1, d.X-1))
 		words = append(words, strings.Join(strings.Fields(text), " "))
@@ -42,16 +39,16 @@ func TestLinesGiveWayInOrder(t *testing.T) {
 		{"n2 … removes entry 3", 3},
 		{"n1 … removes entry 3", 3},
 		{"entry 3 x=1", 4},
-		{"meanwhile", 6},
-		{"n1 and n2 cut off healed", 6},
-		{"election", 7},
+		{"AppendEntries to n2", 5},
+		{"meanwhile: n1 and n2 cut off", 6},
+		{"meanwhile\nn1 and n2 cut off healed", 7},
+		{"election", 8},
 		{"AppendEntries to n3, n4, n5", 9},
-		{"AppendEntries to n2", 10},
+		{"disk write", 10},
 		{"proposal", 11},
-		{"n2 … entry 3", 12},
-		{"stores entry 3", 14},
+		{"no-op", 12},
 		{"\n\nmeanwhile", 13},
-		{"no-op", 16},
+		{"stores entry 3", 17},
 	} {
 		before := strings.Join(wordsOf(s, c.from-1), "\n")
 		after := strings.Join(wordsOf(s, c.from), "\n")

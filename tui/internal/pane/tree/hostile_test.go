@@ -104,7 +104,7 @@ func TestManyEffects(t *testing.T) {
 	}
 	tl := timelinetest.Of(t, sc.Events)
 	p, s := tree.New(), scene(tl.View(), tl.View().Machine(root).Machine)
-	const head = 2 // the progress and the axis
+	const head = 1 // the axis
 	for _, rows := range []int{25, 125, 225} {
 		if got := strings.Count(p.Copy(s), "\n") - head; got != rows {
 			t.Errorf("%d rows, expected %d", got, rows)

@@ -27,6 +27,11 @@ type line struct {
 	wait     *latency.WaitRow
 	neighbor *meanwhile.Neighbor
 	faults   injected.List // of a faultLine. They are alike
+
+	// See folded.go.
+	inside        []replay.MachineView // that are folded into it
+	tries         []replay.MachineView // other messages to its peer
+	hasNewsInside bool                 // the step has changed one of either
 }
 
 type lineKind uint8
@@ -71,7 +76,7 @@ const together = sm.Time(time.Millisecond)
 
 // lineToShare returns the line of an earlier row that has failed like this one, or nil.
 func (g *grower) lineToShare(r *row) *line {
-	if g.apart || g.screen.hasNames || r.Shown > 0 || r.Machine == g.pins.selection {
+	if g.apart || g.hasNames || r.Shown > 0 || r.Machine == g.pins.selection {
 		return nil
 	}
 
@@ -100,7 +105,8 @@ func (g *grower) failedAlike(a, b *row) bool {
 	}
 
 	tries := g.request.setbacks.tries
-	isBroadcast := a.Subject() != b.Subject() && b.Born()-a.Born() < together && tries[a.Machine] == tries[b.Machine]
+	apart := max(a.Born(), b.Born()) - min(a.Born(), b.Born())
+	isBroadcast := a.Subject() != b.Subject() && apart < together && tries[a.Machine] == tries[b.Machine]
 	return isBroadcast && g.lostAlike(a.MachineView, b.MachineView)
 }
 

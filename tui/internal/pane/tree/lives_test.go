@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane/tree"
 )
@@ -36,15 +35,7 @@ func TestTreesAcrossLives(t *testing.T) {
 
 				for after := 1; write.BornEvent()+after < run.Events(); after += 8 + after/4 {
 					then := run.At(run.EndOfInstant(write.BornEvent() + after))
-					tall := scene(then, write)
-					tall.Tall = true // or a comparison with another write can take the line
-					line, _, _ := strings.Cut(draw(tree.New(), tall, 160, 14), "\n")
-					if then.Outcome(write).Fate == replay.FateTruncated && tall.Reason().Words.Full != "" && !strings.Contains(line, "✓") {
-						continue // the reason takes the place of the progress
-					}
-					if o := then.Outcome(write); o.Told == catalog.ToldOK && o.Fate == replay.FateApplied && strings.Contains(line, "It was safe at") {
-						continue // it has all check marks
-					}
+					line := statusOf(scene(then, write), (*tree.Tree).DrawMarks)
 					if !strings.Contains(line, "client") || disorder.MatchString(line) {
 						t.Fatalf("%s after %d events: %s", write.Name(), then.Events(), line)
 					}
@@ -66,8 +57,9 @@ crash n2
 restart n2
 elect n2
 advance 1s`).View()
-	screen := draw(tree.New(), scene(v, v.Exec(1).Machine), 100, 10)
-	for _, want := range []string{"✓ sent", "reloaded", "AppendEntries to n1", "disk write ◀ majority"} {
+	s := scene(v, v.Exec(1).Machine)
+	screen := draw(tree.New(), s, 100, 10) + statusOf(s, (*tree.Tree).DrawMarks)
+	for _, want := range []string{"✓ sent", "reloaded", "AppendEntries to n1 ◀ majority"} {
 		if !strings.Contains(screen, want) {
 			t.Errorf("the screen lacks %q:\n%s", want, screen)
 		}

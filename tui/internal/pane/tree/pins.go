@@ -116,9 +116,6 @@ func (g *grower) addPinned() {
 	}
 
 	for _, m := range g.pins.all {
-		if g.detail == focused {
-			g.hang(g.v.Of(g.pins.removes[m.Machine]))
-		}
 		g.hang(m)
 	}
 }

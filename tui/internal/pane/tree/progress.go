@@ -1,10 +1,11 @@
 package tree
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/explain/testfail"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -14,24 +15,22 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// progressLine shows how far a write has got:
+// progressLine has the check marks of a write:
 //
-//	✓ n2's disk ── ✓ sent ── ✓ majority 2/3 at 7.51 ms ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
+//	✓ n2's disk ── ✓ sent ── ✓ majority ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
 type progressLine []stop
 
 // stop is a place on that line.
 type stop struct {
-	sign        sign
-	who, name   string
-	count, when string
-	at          sm.Time // when it was reached; 0 if that is unknown
+	sign      sign
+	who, name string
+	at        sm.Time // when it was reached; 0 if that is unknown
 }
 
 // How much a line says. Each level adds to the one before it.
 const (
-	withWhen = iota
+	withNames = iota
 	withClient
-	withCount
 	withLinks
 )
 
@@ -43,9 +42,27 @@ var (
 	removed = sign{theme.Removed, theme.Bad}
 )
 
-// progressLineOf words the progress of a write that began at a time. It reuses the memory of a line.
-func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began sm.Time) progressLine {
-	line = line[:0]
+// DrawMarks draws the check marks of the root on a canvas of one row. It reports false if it has none, or they have no room.
+func (t *Tree) DrawMarks(c grid.Canvas, s *pane.Scene) bool {
+	q := s.Verdict()
+	if !q.HasProgress {
+		return false
+	}
+	if _, fails := testfail.At(s.View); fails && q.Progress.Told == catalog.ToldOK {
+		return false // next to a test's failure, they would look like an all-clear
+	}
+
+	line := progressLineOf(s, &q.Progress)
+	if len(q.Attempts) > 1 {
+		w, _ := c.Size()
+		x := c.Text(0, 0, theme.Soft, fmt.Sprintf("attempt %d  ", q.Furthest))
+		c = c.Sub(grid.Rect{X: x, W: w - x, H: 1})
+	}
+	return line.draw(c, s.View.Now())
+}
+
+func progressLineOf(s *pane.Scene, p *facts.Progress) progressLine {
+	line := make(progressLine, 0, 8)
 	add := func(name string, m facts.Milestone) *stop {
 		line = append(line, stop{sign: notYet, name: name, at: m.At})
 		added := &line[len(line)-1]
@@ -80,7 +97,6 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 			add("sent", p.Sent)
 		}
 		majority := add("majority", p.Majority)
-		majority.count, majority.when = majorityWords(p, began)
 		switch {
 		case !p.Majority.Reached || p.Safe.Reached:
 		case p.HasLostMajority:
@@ -92,7 +108,7 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 		if p.IsGone() {
 			add("lost", facts.Milestone{}).sign = removed
 		} else {
-			line = line.withSafe(p, began)
+			line = line.withSafe(p)
 			addUnlessForgotten("committed", p.Committed, facts.IsCommitted(p.Fate))
 			addUnlessForgotten("applied", p.Applied, p.Fate == replay.FateApplied)
 		}
@@ -108,7 +124,7 @@ func progressLineOf(line progressLine, s *pane.Scene, p *facts.Progress, began s
 }
 
 // withSafe adds the point of no return to a line that ends with the majority. It adds nothing if the risk is unknown.
-func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine {
+func (line progressLine) withSafe(p *facts.Progress) progressLine {
 	if p.Risk == facts.UnknownRisk {
 		return line
 	}
@@ -116,11 +132,6 @@ func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine
 	safe := stop{sign: notYet, name: "safe", at: p.Safe.At}
 	if p.Safe.Reached {
 		safe.sign = reached
-	} else if line[len(line)-1].sign == cached {
-		safe.count = ": only cached"
-	}
-	if p.Safe.At > 0 && p.Safe.At != p.Majority.At {
-		safe.when = " " + human.Duration(p.Safe.At-began)
 	}
 
 	// Half of the voters can block an election, so with an even number of them it comes first. Figure 8 is the exception.
@@ -133,18 +144,6 @@ func (line progressLine) withSafe(p *facts.Progress, began sm.Time) progressLine
 		at--
 	}
 	return slices.Insert(line, at, safe)
-}
-
-// majorityWords says how many voters have the entry, and since when they are a majority. Each is empty if the events do not say.
-func majorityWords(p *facts.Progress, began sm.Time) (count, when string) {
-	if p.Majority.At > 0 {
-		when = " " + human.Duration(p.Majority.At-began)
-	}
-	isUnderWay := !p.Majority.Reached && !p.IsGone()
-	if when != "" || isUnderWay {
-		count = " " + strconv.Itoa(p.Copies) + "/" + strconv.Itoa(p.Voters)
-	}
-	return count, when
 }
 
 // link returns what stands between two stops.
@@ -162,38 +161,36 @@ func (s stop) title(level int) string {
 	return s.name
 }
 
-// words returns what follows the name of a stop.
-func (s stop) words(level int) string {
-	switch {
-	case s.when == "":
-		return s.count
-	case level >= withCount:
-		return s.count + " at" + s.when
-	}
-	return s.when
-}
-
-// width returns the columns that the line takes, with its margin.
+// width returns the columns that the line takes.
 func (line progressLine) width(level int) int {
-	w := 1 + grid.Width(link(level))*(len(line)-1)
+	w := grid.Width(link(level)) * (len(line) - 1)
 	for _, s := range line {
-		w += 2 + grid.Width(s.title(level)) + grid.Width(s.words(level))
+		w += 2 + grid.Width(s.title(level))
 	}
 	return w
 }
 
-// draw draws as much as fits into the first row. What was reached just now stands out.
-func (line progressLine) draw(c grid.Canvas, now sm.Time) {
+// stopsMin is how many stops a line keeps if it leaves out those to come.
+const stopsMin = 3
+
+// draw draws as much as fits into the first row. What was reached just now stands out. It reports false if too little fits.
+func (line progressLine) draw(c grid.Canvas, now sm.Time) bool {
 	w, _ := c.Size()
 	level := withLinks
-	for level > withWhen && line.width(level) > w {
+	for level > withNames && line.width(level) > w {
 		level--
 	}
 	for line.width(level) > w && line.impliesFirst() {
 		line = line[1:]
 	}
+	for line.width(level) > w && line[len(line)-1].sign == notYet && len(line) > stopsMin {
+		line = line[:len(line)-1]
+	}
+	if line.width(level) > w {
+		return false
+	}
 
-	x := 1
+	x := 0
 	for i, s := range line {
 		if i > 0 {
 			x = c.Text(x, 0, theme.Line, link(level))
@@ -206,8 +203,8 @@ func (line progressLine) draw(c grid.Canvas, now sm.Time) {
 		}
 		x = s.sign.draw(c, x, 0)
 		x = c.Text(x+1, 0, style, s.title(level))
-		x = c.Text(x, 0, style, s.words(level))
 	}
+	return true
 }
 
 // impliesFirst reports whether the write has reached the second stop, so that the first one says nothing new.

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
 
@@ -20,21 +19,16 @@ import (
 //	└ attempt 2
 //	meanwhile                the faults and elections that have decided its course
 type request struct {
-	facts.Call // without attempts if the root is no request
-
-	progress    facts.Progress
-	furthest    int // the number of the attempt that has made it
-	hasProgress bool
+	pane.Verdict // without attempts if the root is no request
 
 	waits     []latency.WaitRow
 	story     meanwhile.Story
 	neighbors []meanwhile.Neighbor
 	crowded   bool // more writes overlap than those
+	isLoaded  bool // they come and go, so they stand below the request, and only get spare rows
 
-	storyLines []line
-	setbacks   setbacks
-	untouched  int     // copies that no truncation has tried to remove
-	renewed    sm.Time // when the last node stored its entry again, after a power cut
+	setbacks setbacks
+	renewed  sm.Time // when the last node stored its entry again, after a power cut
 
 	joined []row // memory for the rows of all attempts
 }
@@ -51,24 +45,18 @@ func (q *request) isRetried() bool { return len(q.Attempts) > 1 }
 
 // read gathers the facts about a root, and pins what has happened to its entries.
 func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
-	*q = request{joined: q.joined}
-	if !pane.IsWrite(root) && !facts.Is(root, catalog.ConfigChange) {
+	*q = request{Verdict: *s.Verdict(), joined: q.joined}
+	if !q.exists() || !s.Filter.Empty() {
 		return
 	}
 
 	v := s.View
-	q.Call = facts.CallOf(v, root.Machine)
-	q.progress, q.furthest, q.hasProgress = facts.ProgressOfCall(v, q.Call)
-	if !s.Filter.Empty() {
-		return
-	}
-
 	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason)
-	q.storyLines = linesOfStory(&q.story, v.Roster())
 	q.readAccounts(s, pinned)
 	if !q.isRetried() && pane.IsWrite(root) {
 		q.waits = s.Path(root).Waits
 		q.neighbors, q.crowded = meanwhile.Neighbors(v, root, neighborsMax)
+		q.isLoaded = q.crowded || s.Loaded
 	}
 }
 
@@ -90,18 +78,15 @@ func (q *request) readAccounts(s *pane.Scene, pinned *pins) {
 			if c.Renewal != nil {
 				q.renewed = max(q.renewed, c.Renewal.Stored.At)
 			}
-			if c.Holds() && len(c.Removals) == 0 {
-				q.untouched++
-			}
 		}
 	}
 }
 
 // walkAttempts sets the rows. If there are several attempts, the first row stands for all, and each has its tree below that.
-func (g *grower) walkAttempts(root replay.MachineView, detail detail) {
+func (g *grower) walkAttempts(root replay.MachineView) {
 	q := &g.request
 	if !q.isRetried() {
-		g.walkFrom(root, detail)
+		g.walkFrom(root)
 		return
 	}
 
@@ -112,10 +97,10 @@ func (g *grower) walkAttempts(root replay.MachineView, detail detail) {
 		switch {
 		case !hasEntry && len(q.Attempts)-i > attemptsMax:
 			q.joined[0].Omitted++
-		case !hasEntry && !asked && !attempt.Open() && !g.screen.hasNames: // its error says it all
+		case !hasEntry && !asked && !attempt.Open() && !g.hasNames: // its error says it all
 			q.joined = append(q.joined, row{MachineView: attempt, Depth: 1})
 		default:
-			g.walkFrom(attempt, detail)
+			g.walkFrom(attempt)
 			q.graft(g.rows)
 		}
 	}
@@ -133,34 +118,26 @@ func (q *request) graft(tree []row) {
 	q.joined[base].Parent = 0
 }
 
-// listRequest makes the lines above the story.
-func (g *grower) listRequest(neighbors neighborRoom) {
+// listRequest adds the lines that have no rows: the waits, the other writes and the story.
+func (g *grower) listRequest() {
 	q := &g.request
-	g.listRows()
-
 	for i, wait := range slices.Backward(q.waits) {
 		if !g.isFolded(g.rows[0].Machine) && !g.explains(&wait) {
 			g.body = slices.Insert(g.body, 1, line{kind: waitLine, depth: 1, wait: &q.waits[i]})
 		}
 	}
-	g.listNeighbors(neighbors)
-}
 
-// listNeighbors adds the other writes.
-func (g *grower) listNeighbors(room neighborRoom) {
-	q := &g.request
 	above := 0
 	for i, n := range q.neighbors {
 		l := line{kind: neighborLine, machine: n.Write, neighbor: &q.neighbors[i]}
-		switch {
-		case room == counted && !g.pins.has(n.Write):
-		case n.Earlier:
+		if n.Earlier && !q.isLoaded {
 			g.body = slices.Insert(g.body, above, l)
 			above++
-		default:
+		} else {
 			g.body = append(g.body, l)
 		}
 	}
+	g.listStory()
 }
 
 // explains reports whether other lines show what a write has waited for. Otherwise only a line of its own leads there.

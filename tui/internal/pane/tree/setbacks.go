@@ -77,7 +77,7 @@ func (s *setbacks) isRepeat(m *replay.Machine) bool {
 func (t *Tree) countTries(l *line, c *caption) {
 	r := &t.rows[l.row]
 	n := t.request.setbacks.tries[r.Machine]
-	if n < 2 || t.screen.hasNames {
+	if n < 2 || t.hasNames {
 		return
 	}
 	if _, isUnfolded := t.folds[t.rows[r.Parent].Machine]; isUnfolded {

@@ -11,15 +11,23 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/tree"
 )
 
+// statusOf returns what a tree puts into the status line.
+func statusOf(s *pane.Scene, part func(*tree.Tree, grid.Canvas, *pane.Scene) bool) string {
+	shown := tree.New()
+	draw(shown, s, 100, 40)
+	line := grid.New(400, 1)
+	part(shown, line.All(), s)
+	return line.Plain()
+}
+
 // stripOf returns the states that the strip of a scene says were visited.
 func stripOf(s *pane.Scene) (visited []string) {
-	s.Tall = true
-	lines := strings.Split(strings.TrimRight(draw(tree.New(), s, 400, 40), "\n"), "\n")
-	strip := strings.TrimSpace(lines[len(lines)-1])
+	strip := strings.TrimSpace(statusOf(s, (*tree.Tree).DrawStates))
 	strip = strip[strings.LastIndex(strip, "  ")+1:]
 	strip, _, _ = strings.Cut(strip, "─▷")
 	for part := range strings.SplitSeq(strip, "─▶") {

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/meanwhile"
-	"raftscope/internal/faultlist"
 	"raftscope/replay"
 )
 
@@ -18,9 +17,16 @@ import (
 //	n1 and n3 crash
 //	election of term 3
 //	└ entry 3 no-op          how the last election leads to the request's entry
+//	  └ AppendEntries to n2
 
-// storyMin is the least of a story that is worth showing: the heading and one line.
-const storyMin = 2
+const storyHeading = "meanwhile"
+
+func (l *line) isOfStory() bool { return l.kind == faultLine || l.kind == storyLine }
+
+// beginsStory reports whether a line is the first one of a story that has no room for its heading.
+func (g *grower) beginsStory(at int) bool {
+	return g.body[at].isOfStory() && !g.body[at-1].isOfStory() && g.body[at-1].kind != headingLine
+}
 
 // linesOfStory returns the heading, the faults and the elections, or nil.
 func linesOfStory(story *meanwhile.Story, roster []string) []line {
@@ -81,65 +87,72 @@ func faultsName(alike injected.List) (name string, differences int) {
 	return strings.Join(merged, " "), differences
 }
 
-// storyLines returns how many lines the story needs.
-func (g *grower) storyLines() int {
-	q := &g.request
-	pinned := g.pinnedInStory()
-
-	// How a write was committed matters more than what has delayed it. A disk without syncs is only there for a loss.
-	isOnlyDelayed := facts.IsCommitted(q.progress.Fate) && !q.Attempts[0].Failed() && len(q.story.Faults.Of(faultlist.NoSync)) == 0
-	if g.detail == brief && isOnlyDelayed && len(pinned) == 0 && !slices.ContainsFunc(q.story.Elections, g.pins.has) {
-		return 0
+// storyRoots returns the machines of the story that have trees.
+func (q *request) storyRoots() []replay.MachineView {
+	if !q.story.Rival.Known() {
+		return q.story.Elections
 	}
-	return len(q.storyLines) + len(pinned)
+	return append([]replay.MachineView{q.story.Rival}, q.story.Elections...)
 }
 
-// pinnedInStory returns the pinned machines that lead from the last election to the request's entry. The story moves on to
-// the next message at each step, but not from under the cursor.
-func (g *grower) pinnedInStory() (pinned []replay.MachineView) {
+// listStory adds the story, with a line for each peer of its newest election or rival entry.
+func (g *grower) listStory() {
 	story := &g.request.story
-	if len(story.Elections) == 0 {
-		return nil
-	}
-
-	election := story.Elections[len(story.Elections)-1]
-	isInStory := func(l replay.Link) bool {
-		return l.Machine == election.Machine || story.Rival.Known() && l.Machine == story.Rival.Machine
-	}
-	for _, m := range g.pins.all {
-		if g.find(m.Machine) < 0 && (m == story.Message || slices.ContainsFunc(m.Causes(), isInStory)) {
-			pinned = append(pinned, m)
-		}
-	}
-	return pinned
-}
-
-// listStory adds the story. It spends spare lines on a blank one above it, and then on the effects of the last election.
-func (g *grower) listStory(spare int) {
-	if g.storyLines() == 0 {
+	if story.IsEmpty() {
 		return
 	}
-	if spare > 0 {
-		g.body = append(g.body, line{kind: blankLine})
-		spare--
+	g.body = append(g.body, line{kind: blankLine})
+	g.body = append(g.body, linesOfStory(story, g.v.Roster())...)
+	if len(story.Elections) == 0 {
+		return
 	}
-	g.body = append(g.body, g.request.storyLines...)
 
-	story := &g.request.story
-	effects := g.pinnedInStory()
-	for _, m := range [...]replay.MachineView{story.Rival, story.Message} {
-		if m.Known() && spare > 0 && !slices.Contains(effects, m) {
-			effects = append(effects, m)
-			spare--
-		}
-	}
-	slices.SortFunc(effects, func(a, b replay.MachineView) int { return a.BornEvent() - b.BornEvent() })
-
+	sender := story.Elections[len(story.Elections)-1]
+	isOver := !sender.Open()
 	depth := 1
-	for _, m := range effects {
+	if story.Rival.Known() {
+		g.body = append(g.body, line{kind: storyLine, depth: depth, machine: story.Rival})
+		sender = story.Rival
+		isOver = g.request.Progress.Fate != replay.FateUndecided
+		depth++
+	}
+	for _, m := range g.messagesOf(sender, isOver) {
 		g.body = append(g.body, line{kind: storyLine, depth: depth, machine: m})
-		if m == story.Rival {
-			depth++
+	}
+}
+
+// messagesOf returns one message of a machine to each peer. Once it has done its part, it leaves out those that no longer matter.
+func (g *grower) messagesOf(sender replay.MachineView, isOver bool) (all []replay.MachineView) {
+	rank := func(m replay.MachineView) int {
+		switch {
+		case g.pins.has(m): // the story moves on at each step, but not from under the cursor
+			return 3
+		case g.whole.hasNews[m.Machine]:
+			return 2
+		case m == g.request.story.Message:
+			return 1
+		}
+		return 0
+	}
+	add := func(m replay.MachineView) {
+		if !facts.IsMessage(m) || isOver && rank(m) == 0 {
+			return
+		}
+		switch i := slices.IndexFunc(all, func(other replay.MachineView) bool { return peerOf(other) == peerOf(m) }); {
+		case i < 0:
+			all = append(all, m)
+		case rank(m) >= rank(all[i]):
+			all[i] = m
 		}
 	}
+
+	rows := g.whole.rows
+	for _, r := range rows[g.whole.own:] {
+		if r.Parent >= 0 && rows[r.Parent].Machine == sender.Machine {
+			add(r.MachineView)
+		}
+	}
+	add(g.request.story.Message)
+	slices.SortFunc(all, byPeer(g.v.Roster()))
+	return all
 }

@@ -2,6 +2,7 @@ package tree
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -26,6 +27,7 @@ import (
 type strip struct {
 	machine replay.MachineView
 	title   string
+	fields  string // after the states
 	visits  []states.Visit
 	skipped bool // there were earlier visits
 	onward  []sm.State
@@ -42,16 +44,30 @@ type strip struct {
 // visitsMax limits a strip. A node can change its role any number of times.
 const visitsMax = 12
 
-// drawStrip draws the strip of the line under the cursor. A write has its milestones instead.
-func (t *Tree) drawStrip(c grid.Canvas, s *pane.Scene) {
+// fieldsWidth is the width of a screen from which the strip of an AppendEntries has its fields.
+const fieldsWidth = 120
+
+// DrawStates draws the strip of the line under the cursor on a canvas of one row. It reports false if there is none. A request has its
+// check marks instead.
+func (t *Tree) DrawStates(c grid.Canvas, s *pane.Scene) bool {
+	if s.Subject == 0 {
+		return false
+	}
+	t.prepare(s)
+	if len(t.rows) == 0 {
+		return false
+	}
 	m := t.v.Of(t.machineAt(t.list.At))
-	if isRequest := t.request.hasProgress && t.list.At == t.lineOf(0); isRequest || !m.Known() {
-		return
+	if isRequest := t.request.HasProgress && t.list.At == t.lineOf(0); isRequest || !m.Known() {
+		return false
 	}
 
 	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
 	_, st.isForgotten = facts.ForgottenAt(t.v, m)
 	st.zero = t.axis.from
+	if t.size.W >= fieldsWidth {
+		st.fields = fieldsOf(m)
+	}
 	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero || t.showsTracedRemoval(m)
 	for visit := range states.Visits(t.v, m) {
 		if len(st.visits) == visitsMax {
@@ -61,14 +77,35 @@ func (t *Tree) drawStrip(c grid.Canvas, s *pane.Scene) {
 	}
 
 	w, _ := c.Size()
-	for st.width(s) > w-1 {
+	for st.width(s) > w {
 		if !st.shorten() {
 			break
 		}
 	}
 
-	x := 1
+	x := 0
 	st.each(s, func(style grid.Style, text string) { x = c.Cut(x, 0, w-x, style, text) })
+	return true
+}
+
+// fieldsOf returns what a follower checks in an AppendEntries, as far as that is recorded. It is empty for other machines.
+func fieldsOf(m replay.MachineView) string {
+	term := m.Number(catalog.AttrTerm)
+	if !facts.Is(m, catalog.AppendRPC) || term == 0 {
+		return ""
+	}
+
+	fields := fmt.Sprint("term ", term)
+	if index := m.Number(catalog.AttrPrevIndex); index > 0 {
+		fields += fmt.Sprint(", after entry ", index)
+	}
+	if previous := m.Number(catalog.AttrPrevTerm); previous > 0 {
+		fields += fmt.Sprint(" of term ", previous)
+	}
+	if commit, isRecorded := m.Attr(catalog.AttrCommit); isRecorded {
+		fields += fmt.Sprint(", commit index ", commit.Num)
+	}
+	return fields
 }
 
 func (st *strip) skipFirst() {
@@ -165,6 +202,9 @@ func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
 	for _, next := range st.onward {
 		arrow(theme.Soft, string(theme.Untaken)+" ")
 		put(theme.Soft, stateName(m, next))
+	}
+	if st.fields != "" {
+		put(theme.Ink, "   "+st.fields)
 	}
 }
 

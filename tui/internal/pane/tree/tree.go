@@ -4,8 +4,8 @@
 // bars share one axis (bar.go), so you see what happened at once, and what waited for what. A bar names its states, and a
 // strip lists those of the selected row (strip.go). The axis folds long pauses (axis_fold.go).
 //
-// A write has its progress above the tree (progress.go), and shares the screen with what has decided its course (request.go).
-// In a low pane, its rows give way (height.go), except for those that matter most (pins.go).
+// A write has check marks (progress.go), and shares the screen with what has decided its course (request.go). In a low pane,
+// rows fold into their causes (height.go, folded.go), except for those that matter most (pins.go).
 // A truncation has the lost writes below it (lost.go), and a disk operation its transaction (transaction.go), its waiters and its
 // entries (disk.go).
 package tree
@@ -87,16 +87,16 @@ func (t *Tree) Scan(s *pane.Scene) pane.Step {
 	return s.Pages.Toward(s.View, s.View.Machine(s.Subject))
 }
 
-// head returns how many rows the progress, the axis and the lane of a disk take in a view of that height.
+// head returns how many rows the axis and the lane of a disk take in a view of that height.
 func (t *Tree) head(height int) int {
 	if t.showsNode() {
-		return t.topRows(height) + 2*axisRows(height)
+		return 2 * axisRows(height)
 	}
-	return t.topRows(height) + axisRows(height)
+	return axisRows(height)
 }
 
 // window returns the number of visible rows.
-func (t *Tree) window() int { return max(1, t.size.H-t.head(t.size.H)-t.stripRows(t.size.H)) }
+func (t *Tree) window() int { return max(1, t.size.H-t.head(t.size.H)) }
 
 // sync makes the rows for the scene, and moves the list's cursor to the selected machine.
 func (t *Tree) sync(s *pane.Scene) {
@@ -181,7 +181,7 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 			return nil
 		}
 		if hidden(r) > 0 {
-			t.folds[r.Machine] = r.Shown + childrenAdd
+			t.unfold(r)
 			return nil
 		}
 		if r.Shown > 0 {
@@ -210,6 +210,8 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	}
 	return t.selected()
 }
+
+func (t *Tree) unfold(r *row) { t.folds[r.Machine] = r.Shown + childrenAdd }
 
 // opens returns what enter opens in a line. For the removal of the root's entry, that is the request that has replaced the entry.
 func (t *Tree) opens(line int) *replay.Machine {
@@ -246,8 +248,8 @@ func (t *Tree) Origin(s *pane.Scene) []*replay.Machine {
 	return chain
 }
 
-// Click implements pane.Pane.
-func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
+// Click implements pane.Pane. A click on the sign of folded rows also unfolds them.
+func (t *Tree) Click(x, y int, s *pane.Scene) pane.Action {
 	t.Touch()
 	if s.Subject == 0 {
 		return t.roots.click(y, s)
@@ -261,6 +263,11 @@ func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
 		at = t.lineOf(0)
 	}
 	t.list.At = at
+
+	isOnSign := at < len(t.foldSigns) && t.foldSigns[at].from <= x && x < t.foldSigns[at].to
+	if isOnSign && t.isRow(at) {
+		t.unfold(&t.rows[t.rowAt(at)])
+	}
 	return t.selected()
 }
 
@@ -291,7 +298,7 @@ func (t *Tree) Copy(s *pane.Scene) string {
 		return t.roots.copy(s)
 	}
 	t.prepare(s)
-	g := grid.New(copyWidth, min(t.lines(), copyRows)+t.head(copyRows)+t.stripRows(copyRows))
+	g := grid.New(copyWidth, min(t.lines(), copyRows)+t.head(copyRows))
 	t.drawLines(g.All(), s, copyRows, 0, false)
 	return g.Plain()
 }

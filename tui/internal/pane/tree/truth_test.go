@@ -89,13 +89,13 @@ func TestReasonsAreNotCut(t *testing.T) {
 			if cut.MatchString(got) {
 				t.Fatalf("a reason is cut:\n%s", got)
 			}
-			if v.Of(write).Failed() && strings.Contains(selectedRow.FindString(got), "leadership lost") {
+			if v.Of(write).Failed() && strings.Contains(got, ": dropped") {
 				failed++
 			}
 		}
 	})
 	if failed < 2 {
-		t.Errorf("only %d trees say that the leadership was lost", failed)
+		t.Errorf("only %d trees say why a message has failed", failed)
 	}
 }
 

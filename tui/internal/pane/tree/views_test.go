@@ -44,7 +44,7 @@ func TestViewsAgree(t *testing.T) {
 			writes := v.ByKind(catalog.Exec)
 			for _, root := range slices.Concat(writes[:min(len(writes), 6)], v.ByKind(catalog.Truncate)) {
 				want := inText(t, v, root, latency.TreeWaits(v, root))
-				if got, want := onScreen(v, root), inText(t, v, facts.FirstAttempt(v, root), nil); !slices.Equal(got, want) {
+				if got, want := onScreen(v, root), inText(t, v, facts.FirstAttempt(v, root), nil); !hasSameRows(got, want) {
 					t.Errorf("the screen has\n%v, the text\n%v", got, want)
 				}
 				if got := onPage(page, root); root.Kind().Model() == catalog.Exec && !slices.Equal(got, want) {
@@ -56,6 +56,11 @@ func TestViewsAgree(t *testing.T) {
 			}
 		})
 	}
+}
+
+// hasSameRows ignores the order, because the screen has the followers in that of the nodes.
+func hasSameRows(a, b []string) bool {
+	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
 // TestWaitOpens: a wait has a row in every view. On the screen, it opens the operation that blocked the write.

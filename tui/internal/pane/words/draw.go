@@ -10,9 +10,10 @@ import (
 
 // Columns of the band.
 const (
+	labelAt = 3
 	whenEnd = 11
 	textAt  = 13
-	textMax = 100 // the present wraps here, since longer lines are hard to read
+	textMax = 140 // the present wraps here, since longer lines are hard to read
 )
 
 // shown is everything that the lines depend on.
@@ -24,6 +25,7 @@ type shown struct {
 	refused  int  // number of refused commands
 	now      sm.Time
 	w, h     int
+	earlier  int // rows above the present
 	hurried  bool
 	focused  bool        // the present then keeps its last clauses, even if the next step has no row
 	stepped  sm.ID       // see pane.Scene.Stepped
@@ -38,30 +40,34 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	p.update(s, min(textMax, w-textAt-1), h, focused)
 	p.unfold(focused)
-	y, cursor := -p.top, 0
+	cursor := 0
 	for i := range p.lines {
 		l, style := &p.lines[i], theme.Soft
-		if p.shown.hurried && l.when != nowLabel {
+		y := l.y - p.top
+		switch {
+		case p.shown.hurried && l.when != nowLabel:
 			style = theme.Ink
 			c.Right(whenEnd, y, theme.Soft, l.when)
-		} else if i == p.now {
-			style = theme.Strong
-			c.Rune(1, y, style, theme.Now)
-			c.Text(3, y, style, l.when)
-		} else {
+		case i == p.now:
+			style = theme.Ink
+			c.Rune(1, y, theme.Change, theme.Now)
+			c.Text(labelAt, y, theme.Change, l.when)
+		case l.when == nextLabel:
+			c.Text(labelAt, y, style, l.when)
+		default:
 			c.Right(whenEnd, y, style, l.when)
 		}
 		if i == p.now+p.cursor {
 			cursor = y
 		}
-		y = c.Lines(textAt, y, style, l.rows)
+		c.Lines(textAt, y, style, l.rows)
 	}
 	if focused {
 		pane.MarkRow(c, cursor)
 	}
 }
 
-// unfold wraps the line under the cursor, so that you can read all of it, and scrolls to it.
+// unfold wraps the line under the cursor, so that you can read all of it, and scrolls to it. It gives each line its row.
 func (p *Pane) unfold(focused bool) {
 	rows, now := 0, 0  // now: the end of the present
 	begin, end := 0, 0 // of the line under the cursor
@@ -73,10 +79,13 @@ func (p *Pane) unfold(focused bool) {
 				l.rows = fit(l.text, p.shown.w, p.shown.h)
 			}
 		}
+
+		l.y = max(rows, l.place)
+		rows = l.y + len(l.rows)
 		if i == p.now+p.cursor {
-			begin, end = rows, rows+len(l.rows)
+			begin, end = l.y, rows
 		}
-		if rows += len(l.rows); i == p.now {
+		if i == p.now {
 			now = rows
 		}
 	}
@@ -94,7 +103,7 @@ func (p *Pane) update(s *pane.Scene, w, h int, focused bool) {
 	if s.Hurried && !s.Runs {
 		paused = s.View
 	}
-	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.Hurried, focused, s.Stepped(), paused}
+	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.EarlierRows, s.Hurried, focused, s.Stepped(), paused}
 	if p.shown == from {
 		return
 	}

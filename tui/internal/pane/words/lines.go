@@ -21,6 +21,7 @@ type line struct {
 	text     string   // clean
 	rows     []string // text, as it is drawn
 	unfolded bool     // it has all its rows, although it is not the present
+	place, y int      // its own row, and the one that it has got. An unfolded line pushes the others down
 	machine  *replay.Machine
 	at       sm.Time
 	part     narrate.InstantPart // what it describes, unless it comes next
@@ -36,6 +37,7 @@ const (
 
 	commandSign = string(theme.Fault) + " "
 	nowLabel    = "now"
+	nextLabel   = "next"
 	nothingNew  = "Nothing new."
 )
 
@@ -129,18 +131,22 @@ func needsLine(c recorded.Command) bool {
 	return !isPlan && !c.Refused && c.Class != grammar.WaitClass
 }
 
-// story returns the lines for a number of rows, and which one is the present. The present may take
-// several rows. Two earlier lines and one that comes next have room next to it, more if the band is
-// high.
+// nowRows is how many rows the present has, whether it needs them or not. So the next step keeps its row too.
+const nowRows = 2
+
+// story returns the lines for a number of rows, and which one is the present. That is always in the same row.
 func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 	v := s.View
+	above := min(s.EarlierRows, h-1)
+	h -= above
+
 	write := p.followed(v)
 	p.isFiltered = write.Known()
 	var earlier []line
 	if write.Known() {
-		earlier = p.pastOfWrite(s, max(2, h/2)+1)
+		earlier = p.pastOfWrite(s, above+1)
 	} else {
-		earlier = past(s, max(2, h/2)+1, p.lines)
+		earlier = past(s, above+1, p.lines)
 	}
 
 	present := line{when: nowLabel, text: nothingNew, at: v.Now()}
@@ -162,37 +168,48 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 			present.rows = shorter
 		}
 	}
-	room := h - len(present.rows)
-	lines, rows := make([]line, 0, h+1), make([]string, 0, h+1) // a frame must not allocate much
-	row := func(text string) []string {
-		rows = append(rows, text)
-		return rows[len(rows)-1:]
-	}
-	earlier = earlier[:max(0, min(len(earlier), max(2, h/2), room-1))]
-	for _, l := range slices.Backward(earlier) {
+	present.place = above
+
+	lines := make([]line, 0, above+h)
+	earlier = earlier[:min(len(earlier), above)]
+	for i, l := range slices.Backward(earlier) {
 		if l.when = "just now"; l.at < v.Now() {
 			l.when = "−" + human.Duration(v.Now()-l.at)
 		}
-		l.rows = row(l.text)
+		l.rows = []string{l.text}
+		l.place = above - 1 - i
 		lines = append(lines, l)
 	}
 	lines = append(lines, present)
+
+	used := max(len(present.rows), min(nowRows, h-1))
 	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
-	for _, n := range p.coming(s, after, w, room-len(earlier)) {
+	for _, n := range p.coming(s, after, w, h-used) {
 		text := s.Alias.In(n.Text)
 		if text == present.text && n.At == 0 { // both say what the write waits for
 			continue
 		}
-		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
-		switch {
+
+		l := line{text: text, rows: []string{text}, place: above + used, machine: n.Machine, at: n.At}
+		timed := withDelay(text, n.At-v.Now())
+		switch isFirst := len(lines) == len(earlier)+1; {
+		case isFirst && n.At > v.Now() && grid.Fits(timed, w):
+			l.when = nextLabel
+			l.rows[0] = timed
 		case n.At > v.Now():
 			l.when = "+" + human.Duration(n.At-v.Now())
-		case len(lines) == len(earlier)+1 && !isHeld(after, n):
-			l.when = "next"
+		case isFirst && !isHeld(after, n):
+			l.when = nextLabel
 		}
 		lines = append(lines, l)
 	}
 	return lines, len(earlier)
+}
+
+// withDelay says in the first sentence of a text when it happens.
+func withDelay(text string, delay sm.Time) string {
+	step, remark, _ := strings.Cut(text+" ", ". ")
+	return strings.TrimSpace(strings.TrimSpace(step) + " (in " + human.Duration(delay) + "). " + remark)
 }
 
 // fit breaks a sentence into at most h rows. If it is too long, it leaves out the last clauses, which

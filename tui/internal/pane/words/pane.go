@@ -81,9 +81,8 @@ func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
 
 // Click implements pane.Pane.
 func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
-	y += p.top
-	for i := range p.lines {
-		if y -= len(p.lines[i].rows); y < 0 {
+	for i, l := range p.lines {
+		if row := y + p.top - l.y; 0 <= row && row < len(l.rows) {
 			return p.Wheel(i-p.now-p.cursor, s)
 		}
 	}

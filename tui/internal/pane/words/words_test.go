@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 }
 
 func scene(v replay.View) *pane.Scene {
-	return &pane.Scene{View: v, Last: v.Timeline().View(), Theme: theme.New(theme.Dark), Alias: pane.NewAliases(v.Nodes())}
+	return &pane.Scene{View: v, Last: v.Timeline().View(), Theme: theme.New(theme.Dark), Alias: pane.NewAliases(v.Nodes()), EarlierRows: 2}
 }
 
 // shown returns what a pane draws at the sizes that the cockpit gives it.
@@ -36,6 +36,7 @@ func shown(s *pane.Scene) string {
 	var b strings.Builder
 	for _, size := range []struct{ w, h int }{{80, 5}, {120, 5}, {200, 12}, {60, 3}} {
 		g := grid.New(size.w, size.h)
+		s.EarlierRows = (size.h - 2) / 2
 		new(words.Pane).Draw(g.All(), s, true)
 		fmt.Fprintf(&b, "== %dx%d\n%s", size.w, size.h, g.Plain())
 	}
@@ -110,7 +111,7 @@ func TestCursor(t *testing.T) {
 		t.Errorf("the cursor begins on %q", present)
 	}
 	coming, _ := p.Do(pane.Down, s).(pane.Select)
-	if got := draw(); !strings.HasPrefix(got, "+") || p.Do(pane.Open, s) != (pane.Subject{Machine: coming.Machine}) {
+	if got := draw(); !strings.HasPrefix(got, "next  ") || p.Do(pane.Open, s) != (pane.Subject{Machine: coming.Machine}) {
 		t.Errorf("below is %q with the machine %d", got, coming.Machine)
 	}
 	p.Do(pane.Up, s)

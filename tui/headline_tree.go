@@ -1,0 +1,277 @@
+package tui
+
+import (
+	"cmp"
+	"strings"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// treeHeadline is what stands above a tree, in the rows that its frame has for that:
+//
+//	○ set x 1 can still be lost. ─────────────────────── client  no answer yet
+//	  It is waiting for a majority, but n2 is cut off.
+//
+// Other subjects have their headline in place of the verdict. It moves below the hairline if that has the path to the subject.
+type treeHeadline struct {
+	from headlineFrom
+
+	crumbs      breadcrumbs
+	sign        styledText // zero unless the title is a verdict
+	title       []string
+	titleRow    int
+	side, value string
+	body        []string
+	rest        string // of the title and the body, for the notices
+}
+
+// statement is a treeHeadline before it is laid out. Its texts are clean.
+type statement struct {
+	narrate.Headline // More is left out if it has no room
+
+	sign     styledText
+	verdicts []string // the forms of the title, the longest first. Without any, Text is the title
+	detail   string   // it must follow the title
+	reason   narrate.Reason
+}
+
+var (
+	goodSign   = styledText{theme.Good, string(theme.Done)}
+	openSign   = styledText{theme.Spike, string(theme.NotYet)}
+	lostSign   = styledText{theme.Bad, string(theme.Removed)}
+	failedSign = styledText{theme.Bad, string(theme.Failed)}
+)
+
+var verdictSigns = [...]styledText{
+	facts.VerdictNeverStored:      failedSign,
+	facts.VerdictAtRisk:           openSign,
+	facts.VerdictSafe:             goodSign,
+	facts.VerdictCommitted:        goodSign,
+	facts.VerdictCached:           {theme.Spike, string(theme.Cached)},
+	facts.VerdictNoEffect:         lostSign,
+	facts.VerdictLost:             lostSign,
+	facts.VerdictUncommitted:      openSign,
+	facts.VerdictCommittedAtRisk:  openSign,
+	facts.VerdictCommittedInDoubt: openSign,
+	facts.VerdictUnrecorded:       {theme.Soft, string(theme.Unknown)},
+}
+
+// statement returns what to say about the subject. bug is the headline of a bug, or empty.
+func (d *display) statement(bug string) statement {
+	s := d.scene
+	failure, isFailure := outcome.FailureHeadline(s.View)
+
+	st, hasVerdict := statement{}, false
+	if bug == "" && !isFailure { // a write that has succeeded would look like an all-clear
+		st, hasVerdict = d.verdict()
+	}
+	if !hasVerdict {
+		st.Headline = d.viewPane().Headline(s)
+	}
+	if d.page() == pageTree {
+		st.reason = s.Reason().Words
+	}
+
+	switch subject := s.View.Machine(s.Subject); {
+	case isFailure && facts.IsOpen(subject):
+		st.detail = narrate.JoinSentences(failure.More, cmp.Or(bug, st.Text))
+		st.Headline = narrate.Headline{Text: failure.Text}
+	case isFailure: // an operation that ended long ago would read like news
+		st.detail = failure.More
+		st.Headline = narrate.Headline{Text: failure.Text}
+	case bug != "":
+		st.Headline = narrate.Headline{Text: bug, More: st.Text}
+	}
+
+	for _, text := range [...]*string{&st.Text, &st.More, &st.Side, &st.Value, &st.detail, &st.reason.Full, &st.reason.Plain, &st.reason.Brief} {
+		*text = s.Shown(*text)
+	}
+	return st
+}
+
+// verdict returns the statement about a request. ok is false if the subject has no verdict.
+func (d *display) verdict() (st statement, ok bool) {
+	s := d.scene
+	is := s.Verdict()
+	if d.page() != pageTree || is.Is == facts.NoVerdict {
+		return st, false
+	}
+
+	request := s.View.Machine(s.Subject)
+	st.Headline, ok = narrate.CourseOf(s.View, request, s.Path(request).Stretches)
+	if !ok {
+		return statement{}, false
+	}
+
+	st.sign = verdictSigns[is.Is]
+	for _, form := range narrate.VerdictForms(is.Call, is.Is, &is.Progress) {
+		st.verdicts = append(st.verdicts, s.Shown(form))
+	}
+	st.detail = st.Text
+	if reasonTellsAll := is.Is == facts.VerdictLost && s.Reason().Words.Full != ""; reasonTellsAll {
+		st.detail = ""
+		st.More = ""
+	}
+	return st, true
+}
+
+// layOutTreeHeadline brings the frame's treeHeadline up to date.
+func (d *display) layOutTreeHeadline(bug bugView) {
+	h := &d.frame.treeHeadline
+	at := d.layout.headline
+	from := headlineFrom{d.drawnFrom(d.viewPane(), at, d.layout.gap > 0), bug.headline(d.view)}
+	if h.from != from {
+		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap)
+		h.from = from
+	}
+
+	d.frame.crumbs = h.crumbs
+	if len(h.crumbs) > 0 {
+		d.layout.crumbs = grid.Rect{Y: at.Y, W: at.W, H: 1}
+	}
+}
+
+// dashesMin is the least that remains of the hairline, with a blank on each side.
+const dashesMin = 4
+
+// layOut fits a statement into some rows. Only what must be said takes the last ones, which are the gap.
+func (st statement) layOut(crumbs breadcrumbs, w, rows, gap int) treeHeadline {
+	h := treeHeadline{sign: st.sign, side: st.Side, value: st.Value}
+	titles := st.verdicts
+	if titles == nil {
+		titles = []string{st.Text}
+	}
+
+	width := w - 1 - h.indent()
+	hairline := width - dashesMin
+	for len(titles) > 1 && !grid.Fits(titles[0], hairline-h.sideWidth()) {
+		titles = titles[1:]
+	}
+	title := titles[0]
+
+	// The inspector has the whole error.
+	beside := grid.Width(title)
+	if st.verdicts == nil || len(crumbs) > 0 {
+		beside = min(crumbs.width(), w/3)
+	}
+	if lacks := beside + h.sideWidth() - hairline; lacks > 0 && h.value != "" {
+		h.value = grid.Clip(h.value, grid.Width(h.value)-lacks)
+	}
+
+	h.title = grid.Wrap(title, width, 0)
+	fitsBelow := len(h.title) < rows
+	switch {
+	case len(crumbs) > 0 && (fitsBelow || h.value != ""):
+		h.crumbs = crumbs.fit(hairline - h.sideWidth())
+		h.titleRow = 1
+	case grid.Fits(title, hairline-h.sideWidth()):
+	case fitsBelow || h.value != "":
+		h.titleRow = 1
+	}
+
+	left := rows - h.titleRow - len(h.title)
+	if left < 0 {
+		h.title, h.rest = overflow(h.title, rows-h.titleRow)
+		h.rest = narrate.JoinSentences(h.rest, st.detail, st.reason.Brief)
+		return h
+	}
+	h.body, h.rest = st.body(width, left-gap, left)
+	return h
+}
+
+// body returns the longest text that fits the usual rows. The shortest has little but the faults, so it may take all rows, and more.
+func (st statement) body(w, usual, all int) (lines []string, rest string) {
+	shortest := narrate.JoinSentences(st.detail, st.reason.Brief)
+	lines = grid.Wrap(shortest, w, 0)
+	if shortest == "" {
+		lines = nil
+	}
+	if len(lines) > all {
+		if detail := grid.Wrap(st.detail, w, 0); st.detail != "" && len(detail) <= all {
+			return detail, st.reason.Brief
+		}
+		if gist, _, _ := strings.Cut(st.detail, ": "); all > 0 && gist != st.detail && st.reason.Brief == "" && grid.Fits(gist, w-1) {
+			return []string{gist + "."}, "" // the rest of the sentence would stand below the tree
+		}
+		return overflow(lines, all)
+	}
+
+	usual = max(usual, len(lines))
+	for _, text := range [...]string{
+		narrate.JoinSentences(st.detail, st.More, st.reason.Full),
+		narrate.JoinSentences(st.detail, st.reason.Full),
+		narrate.JoinSentences(st.detail, st.reason.Plain),
+		narrate.JoinSentences(st.detail, st.More, st.reason.Brief),
+	} {
+		if longer := grid.Wrap(text, w, 0); len(longer) <= usual {
+			return longer, ""
+		}
+	}
+	return lines, ""
+}
+
+// overflow keeps the sentences that fit some rows, and returns the others. It only divides a sentence that is too long by itself.
+func overflow(lines []string, rows int) (kept []string, rest string) {
+	kept = lines[:rows]
+	rest = strings.Join(lines[rows:], " ")
+	for y := rows - 1; y >= 0; y-- {
+		if end := strings.LastIndex(kept[y]+" ", ". "); end >= 0 {
+			rest = narrate.JoinSentences(strings.TrimSpace(kept[y][end+1:]), strings.Join(lines[y+1:], " "))
+			kept[y] = kept[y][:end+1]
+			return kept[:y+1], rest
+		}
+	}
+
+	if rows > 0 {
+		kept[rows-1] += string(grid.Ellipsis)
+	}
+	return kept, rest
+}
+
+// indent returns the column of the texts.
+func (h *treeHeadline) indent() int {
+	if h.sign.text == "" {
+		return 1
+	}
+	return 3
+}
+
+func (h *treeHeadline) sideWidth() int {
+	if h.value == "" {
+		return 0
+	}
+	return grid.Width(h.side) + 2 + grid.Width(h.value)
+}
+
+func (h *treeHeadline) draw(c grid.Canvas) {
+	w, _ := c.Size()
+	end := w
+	if h.value != "" {
+		end = w - 2 - h.sideWidth()
+		x := c.Text(end+1, 0, theme.Soft, h.side)
+		c.Text(x+2, 0, theme.Strong, h.value)
+	}
+
+	begin := 0
+	if h.titleRow == 0 && h.title[0] != "" {
+		begin = h.indent() + grid.Width(h.title[0]) + 1
+	}
+	if interrupts := h.titleRow == 0 && len(h.title) > 1; !interrupts {
+		c.Fill(begin, 0, end-begin, theme.Line, theme.Shaft)
+	}
+	if len(h.crumbs) > 0 {
+		h.crumbs.draw(c.Sub(grid.Rect{W: end, H: 1}))
+	}
+
+	c.Text(1, h.titleRow, h.sign.style|grid.Strong, h.sign.text)
+	for y, line := range h.title {
+		c.Text(h.indent(), h.titleRow+y, theme.Strong, line)
+	}
+	for y, line := range h.body {
+		c.Text(h.indent(), h.titleRow+len(h.title)+y, theme.Ink, line)
+	}
+}

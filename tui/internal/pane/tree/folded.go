@@ -1,0 +1,243 @@
+package tree
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// A machine without a line belongs to its nearest cause with one. That line draws its disk work, and carries its change mark.
+// So a step that changes the tree always marks a line:
+//
+//	AppendEntries to n4 disk writing [+3]   → delivered   ───▶▆▆▁▁
+
+// step is the newest step at a moment.
+type step struct {
+	before, after replay.View
+	hasPowerCuts  bool
+}
+
+// stepAt returns a step without events if time has passed since the last one.
+func stepAt(v replay.View) step {
+	t := v.Timeline()
+	s := step{before: t.AtTime(v.Now() - 1), after: v, hasPowerCuts: len(facts.PowerCuts(v)) > 0}
+	if s.before.Events() >= v.Events() {
+		return s
+	}
+
+	if began, _ := narrate.Bounds(t, v.Events()-1); began < s.before.Events() { // on a real clock, it has many times
+		s.before = t.At(began)
+	}
+	return s
+}
+
+// changes reports whether the step has begun a machine, or given it another state. That may be the zero view.
+func (s *step) changes(m replay.MachineView) bool {
+	if !m.Known() {
+		return false
+	}
+
+	// A crash and a power cut change a machine without an event of its own.
+	events := m.Events()
+	hasEvent := len(events) > 0 && int(events[len(events)-1]) >= s.before.Events()
+	if !hasEvent && !m.Abandoned() && !s.hasPowerCuts {
+		return false
+	}
+	was := s.before.Of(m.Machine)
+	return !was.Known() || stateOf(s.before, was) != stateOf(s.after, m)
+}
+
+// wholeTrees are the trees of the root and of its story, without folds.
+type wholeTrees struct {
+	walk    replay.TreeWalk
+	rows    []row                    // one tree after the other
+	own     int                      // how many of them the root has
+	hasNews map[*replay.Machine]bool // the step has changed it, or something below it
+}
+
+// read walks the trees of some roots, and then those of the story.
+func (w *wholeTrees) read(s *step, roots, story []replay.MachineView) {
+	if w.hasNews == nil {
+		w.hasNews = map[*replay.Machine]bool{}
+	}
+	clear(w.hasNews)
+	w.rows = w.rows[:0]
+	w.walk.Place = w.place
+
+	for _, root := range roots {
+		w.add(root)
+	}
+	w.own = len(w.rows)
+	for _, root := range story {
+		w.add(root)
+	}
+
+	for _, r := range slices.Backward(w.rows) {
+		if !w.hasNews[r.Machine] && !s.changes(r.MachineView) {
+			continue
+		}
+		w.hasNews[r.Machine] = true
+		if r.Parent >= 0 {
+			w.hasNews[w.rows[r.Parent].Machine] = true
+		}
+	}
+}
+
+func (w *wholeTrees) add(root replay.MachineView) {
+	base := len(w.rows)
+	w.walk.Walk(root)
+	for _, r := range w.walk.Rows {
+		if r.Parent >= 0 {
+			r.Parent += base
+		}
+		w.rows = append(w.rows, r)
+	}
+}
+
+func (w *wholeTrees) place(at int, m replay.MachineView, newer int) replay.Placement {
+	cause := w.walk.Rows[at].MachineView
+	isNextAttempt := pane.IsWrite(m) && m.Kind() == cause.Kind() // it has its own walk
+	isTooOld := newer >= childrenMax && !facts.SpreadsEntry(cause, m) && !facts.IsDisk(m)
+	if isNextAttempt || isTooOld || len(w.rows)+len(w.walk.Rows) >= 2*rowsMax {
+		return replay.PlaceOmit
+	}
+	return replay.PlaceRow
+}
+
+// isNews reports whether the step has changed what a line stands for, or something below that.
+func (g *grower) isNews(l *line) bool {
+	if l.kind == faultLine {
+		f := &l.faults[0]
+		return f.From == g.v.Now() || f.To == g.v.Now()
+	}
+	hasNews := func(m replay.MachineView) bool { return g.whole.hasNews[m.Machine] }
+	return hasNews(l.machine) || slices.ContainsFunc(l.alike, hasNews)
+}
+
+// adopt gives each machine without a line to its owner. Another try goes to the line of its peer.
+func (g *grower) adopt() {
+	lines := make(map[*replay.Machine]*line, len(g.body))
+	for at := range g.body {
+		l := &g.body[at]
+		lines[l.machine.Machine] = l
+		for _, m := range l.alike {
+			lines[m.Machine] = l
+		}
+	}
+
+	all := g.whole.rows
+	owners := make([]*line, len(all))
+	isOfTry := make([]bool, len(all))
+	for i := range all {
+		r := &all[i]
+		owners[i] = lines[r.Machine]
+		if owners[i] != nil || r.Parent < 0 {
+			continue
+		}
+
+		owner := owners[r.Parent]
+		isOfTry[i] = isOfTry[r.Parent]
+		if other := g.lineOfPeer(r, lines); other != nil {
+			owner = other
+			owner.tries = append(owner.tries, r.MachineView)
+			isOfTry[i] = true
+		}
+		if owner == nil {
+			continue
+		}
+
+		owners[i] = owner
+		owner.hasNewsInside = owner.hasNewsInside || g.step.changes(r.MachineView)
+		if !isOfTry[i] {
+			owner.inside = append(owner.inside, r.MachineView)
+		}
+	}
+}
+
+// lineOfPeer returns the line of another message with the same cause, kind and receiver, or nil.
+func (g *grower) lineOfPeer(r *row, lines map[*replay.Machine]*line) *line {
+	if !facts.IsMessage(r.MachineView) {
+		return nil
+	}
+	for _, other := range g.whole.rows[r.Parent+1:] {
+		if other.Parent < r.Parent {
+			break
+		}
+		isAlike := other.Parent == r.Parent && other.Kind() == r.Kind() && peerOf(other.MachineView) == peerOf(r.MachineView)
+		if isAlike && lines[other.Machine] != nil {
+			return lines[other.Machine]
+		}
+	}
+	return nil
+}
+
+// addInside adds to a caption what the machines in its line are doing.
+func (t *Tree) addInside(l *line, c *caption) {
+	c.hasMoved = c.hasMoved || slices.ContainsFunc(l.alike, t.step.changes)
+	c.hasNewsInside = l.hasNewsInside
+	if c.folded > 0 {
+		c.folded = max(c.folded, len(l.inside))
+	}
+	if !facts.IsMessage(l.machine) || c.remark.matters {
+		return
+	}
+
+	for _, m := range l.inside {
+		switch {
+		case m.Machine == t.request.Progress.Decider:
+			c.isDeciding = true
+			c.remark = remark{long: majorityRemark, isMinor: true}
+		case c.hasMoved || !t.step.changes(m):
+		case facts.IsDisk(m):
+			c.remark = remark{long: "disk " + stateOf(t.v, m), isMinor: true}
+		case facts.Is(m, catalog.Entry):
+			c.remark = remark{long: "entry " + stateOf(t.v, m), isMinor: true}
+		}
+	}
+}
+
+// drawInside draws the work of the machines in a line, wherever its own bar only waits.
+func (t *Tree) drawInside(b *bar, l *line) {
+	setbacks := &t.request.setbacks
+	for _, m := range l.tries {
+		x := b.a.column(m.Since())
+		isCounted := setbacks.tries[l.machine.Machine] > 1 && setbacks.isRepeat(m.Machine) // in its state
+		if isCounted && b.a.has(m.Since()) && b.c.HasOnly(x, 0, 1, ' ', theme.Edge) {
+			ending, _ := latency.EndingOf(t.v, m)
+			endSign(m, ending).draw(b.c, x, 0)
+		}
+	}
+
+	for _, m := range l.inside {
+		// An entry only names its states, and its own disk write says more.
+		isOwn := facts.Is(l.machine, catalog.Entry) && m.Node() == l.machine.Node() && facts.Is(m, catalog.Append)
+		if facts.IsDisk(m) && b.a.has(m.Born()) && (isOwn || facts.IsMessage(l.machine)) {
+			t.drawFoldedDisk(b, m, isOwn)
+		}
+	}
+}
+
+func (t *Tree) drawFoldedDisk(b *bar, m replay.MachineView, covers bool) {
+	_, took := latency.BarMotion(t.v, m)
+	latency.BarSpans(m, m.Born()+took, nil, func(s latency.BarSpan) {
+		if s.Class != latency.Disk || s.To == s.From {
+			return
+		}
+		from := b.a.column(s.From)
+		for x := from; x < max(from+1, b.a.column(s.To)); x++ {
+			if covers || b.c.HasOnly(x, 0, 1, ' ', theme.Waiting, theme.Edge) {
+				pane.DrawBar(b.c, x, 0, 1, latency.Disk)
+			}
+		}
+	})
+
+	if p, ok := t.v.PendingOf(m.Machine); ok && m.Open() && p.Due > t.v.Now() {
+		b.ahead(p.Due, latency.Disk)
+	}
+}
