@@ -16,6 +16,9 @@ func eachNode(s sentence) (r Reading) {
 	if len(p.links) > 0 && !ofCluster || repeatsNode(p.sides[0]) {
 		return r
 	}
+	if isRule := s.verb == "crash" && p.kind != ""; isRule && len(p.sides[0]) > 1 { // "crash append n1 n2 after"
+		return faultRule(s)
+	}
 	if p.kind != "" && s.verb == "add" { // the error must be about this word, and not about the node
 		p.rest = append(p.rest, p.kind)
 	} else if p.kind != "" {
