@@ -37,21 +37,22 @@ func (f Mark) Words(name func(node string) string) string {
 // noun returns the word for the operations that a fault hits.
 func (f Mark) noun() string {
 	slows := f.Verb == grammar.Hold || f.Verb == grammar.Delay
+	kind := NounOf(grammar.Ops{Kind: f.Kind})
 	switch {
 	case f.Answers && f.Kind == grammar.AnyMessage:
 		return "answers"
 	case f.Answers:
-		return f.Kind + " answers"
+		return kind + " answers"
 	case f.Kind == grammar.AnyMessage && (slows || f.Verb == grammar.Fail):
 		return "network"
 	case f.Kind == grammar.AnyMessage:
 		return "messages"
 	case f.Kind == grammar.FSM:
 		return "FSM"
-	case f.Kind == catalog.Append.Name() && slows:
-		return grammar.AnyDisk
+	case f.Kind == grammar.AnyDisk, f.Kind == catalog.Append.Name() && slows:
+		return "disk"
 	}
-	return f.Kind
+	return kind
 }
 
 // links returns which links of its node a fault is about. It is empty for all of them, and for none.

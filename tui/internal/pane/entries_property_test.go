@@ -56,14 +56,14 @@ var lastingFaults = []struct{ line, words, end string }{
 	{"cut n4 > n3", "cannot reach n3", "heal"},
 	{"bandwidth n1 > n2 1Mbit", "1Mbit to n2", ""},
 	{"hold snapshot n2", "snapshot held", "clear all"},
-	{"hold vote-rpc all>n5", "vote-rpc from all held", "clear all"},
-	{"fail truncate n3", "truncate fails", "clear all"},
+	{"hold vote-rpc all>n5", "vote request from all held", "clear all"},
+	{"fail truncate n3", "truncation fails", "clear all"},
 	{"drop heartbeat n1>n4 p=0.1", "drops heartbeat to n4", "clear all"},
 	{"delay message n3>all by=1ms ; delay message all>n3 by=1ms", "slow network", "clear all"},
 	{"delay disk all by=1ms", "slow disk", "clear all"},
 	{"delay fsm n2 by=1ms", "slow FSM", "clear all"},
-	{"duplicate append-rpc n1>n2", "duplicates append-rpc to n2", "clear all"},
-	{"reorder prevote-rpc n2>n1", "reorders prevote-rpc to n1", "clear all"},
+	{"duplicate append-rpc n1>n2", "duplicates AppendEntries to n2", "clear all"},
+	{"reorder prevote-rpc n2>n1", "reorders pre-vote to n1", "clear all"},
 	{"corrupt fsm n4 skip=100", "corrupts FSM", "clear all"},
 	{"crash snapshot n4 before", "crashes at snapshot", "clear all"},
 	{"freeze n5", "frozen", "thaw n5"},
@@ -136,7 +136,7 @@ func TestActiveFaultsAreVisible(t *testing.T) {
 func TestPassingFaults(t *testing.T) {
 	tier.Slow(t)
 	for _, test := range []struct{ before, after, words string }{
-		{"drop append-rpc n1>n2 count=1", "write n1 set x 1 wait ; advance 15s", "drops append-rpc to n2"},
+		{"drop append-rpc n1>n2 count=1", "write n1 set x 1 wait ; advance 15s", "drops AppendEntries to n2"},
 		{"delay append n2 by=1s count=1 ; write n1 set x 1 wait ; advance 50ms", "advance 2s", "slow disk"},
 		{"write n1 set x 1 ; run until append-rpc@n1 sent ; hold append-rpc@n1 ; advance 20ms", "release all ; advance 1ms", "held"},
 		{"delay disk n2 by=1ms for=100ms", "advance 200ms", "slow disk"},
