@@ -64,9 +64,14 @@ func (b *builder) reachedVoters(leader string, voters []string, except string) i
 const needSnapshotKey = "Z"
 
 // needSnapshot offers to leave a follower so far behind that it needs a snapshot. For the leader, it picks a follower.
-func (b *builder) needSnapshot(name string) Item {
-	leader, _ := b.leader()
+func (b *builder) needSnapshot(g group) Item {
 	it := Item{Key: needSnapshotKey, Label: "make it need a snapshot"}
+	if !g.isOne() {
+		return onlyForOne(g, it, "This is planned for a single follower.")
+	}
+
+	name := g.first()
+	leader, _ := b.leader()
 	if i := slices.IndexFunc(b.Roster(), func(n string) bool { return b.whyNoSnapshot(n) == "" }); name == leader && i >= 0 {
 		name = b.Roster()[i]
 		it.Label = "make " + b.name(name) + " need a snapshot"

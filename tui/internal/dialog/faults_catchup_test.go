@@ -21,7 +21,8 @@ func TestNeedSnapshot(t *testing.T) {
 	} {
 		s := startCluster(t, "cluster leader=n1")
 		carryOut(t, s, "run until leader", lines)
-		it := (&builder{View: s.Timeline().View()}).needSnapshot("n3")
+		b := &builder{View: s.Timeline().View()}
+		it := b.needSnapshot(b.group("n3"))
 		if possible != (it.Refused == "") {
 			t.Fatalf("after %s: %+v", lines, it)
 		} else if !possible {

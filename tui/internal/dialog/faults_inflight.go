@@ -45,7 +45,7 @@ func (b *builder) operation(m, selected replay.MachineView) []Page {
 // a letter does the same whether or not something is in flight.
 func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column) {
 	_, entry, _ := selected.Position()
-	all := NewMenu(b.node(node, entry))
+	all := b.nodeMenu(node, entry)
 	name := b.name(node)
 
 	for _, common := range [...]struct{ key, verb string }{{"c", "crash"}, {"p", "partition"}, {"r", "restart"}, {"s", "shut down"}, {"z", "freeze"}} {
@@ -55,7 +55,7 @@ func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column
 			c.Items = append(c.Items, it)
 		}
 	}
-	c.Items = append(c.Items, Item{Key: "N", Label: "all faults on " + name + "…", Effect: "Lists the faults of the node, its network and its disk.", Menu: all})
+	c.Items = append(c.Items, Item{Key: "N", Label: "all faults on " + name + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: all})
 	return c
 }
 

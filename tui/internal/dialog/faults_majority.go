@@ -10,25 +10,43 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// without says whether a majority is left once a node no longer takes part. If not, it says
-// who else is missing: "So is n3, so no majority is left." also is how the node is missing:
+// without says whether a majority is left once some nodes no longer take part. If not, it says
+// who else is missing: "So is n3, so no majority is left." also is how the nodes are missing:
 // cut off, down or frozen.
-func (b *builder) without(node string, also missing) string {
+func (b *builder) without(g group, also missing) string {
 	_, members := b.leader()
 	voters := members.Voters
 	if len(voters) == 0 {
 		voters = b.Nodes()
 	}
-	others := slices.DeleteFunc(slices.Clone(voters), func(n string) bool { return n == node })
+
+	others := except(voters, g.nodes)
 	if len(others) == len(voters) {
-		return b.name(node) + " has no vote, so the others do not need it."
+		return g.say("NODE has no vote, so the others do not need it.", "They have no vote, so the others do not need them.")
 	}
-	if left := b.largestGroup(others); len(left) >= majority.Of(len(voters)) {
-		if b.NewestLeader() == node {
-			return b.names(left) + " can elect a new leader."
-		}
-		return b.names(left) + " still have a majority."
+
+	leader := b.NewestLeader()
+	hitsLeader := slices.Contains(g.nodes, leader)
+	needed := majority.Of(len(voters))
+	if left := b.largestGroup(others); len(left) >= needed {
+		return b.majorityOf(left, hitsLeader)
 	}
+	if own := b.largestGroup(except(voters, others)); also == cutOff && len(own) >= needed { // a cut keeps the links within a side
+		return b.majorityOf(own, leader != "" && !hitsLeader)
+	}
+	return b.noMajority(others, also)
+}
+
+// majorityOf says what the nodes that have a majority can do.
+func (b *builder) majorityOf(nodes []string, needsLeader bool) string {
+	if needsLeader {
+		return b.names(nodes) + " can elect a new leader."
+	}
+	return b.names(nodes) + human.Pick(len(nodes), " still has", " still have") + " a majority."
+}
+
+// noMajority says why the other voters are too few.
+func (b *builder) noMajority(others []string, also missing) string {
 	how := map[missing][]string{}
 	for _, n := range others {
 		if why := b.missing(n); why != "" {
@@ -80,9 +98,11 @@ func (b *builder) isolated(node string) bool {
 	return len(others) > 0 && !slices.ContainsFunc(others, func(n string) bool { return !b.IsCut(n, node) || !b.IsCut(node, n) })
 }
 
-// others returns all nodes but one.
-func (b *builder) others(node string) []string {
-	return slices.DeleteFunc(slices.Clone(b.Roster()), func(n string) bool { return n == node })
+// others returns all nodes but some.
+func (b *builder) others(nodes ...string) []string { return except(b.Roster(), nodes) }
+
+func except(all, some []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(n string) bool { return slices.Contains(some, n) })
 }
 
 // largestGroup returns the most nodes that one of them can work with, itself included.

@@ -30,7 +30,7 @@ func FaultMenu(s *pane.Scene) *Menu {
 	if nodes := s.View.Roster(); name == "" && len(nodes) > 0 {
 		name = nodes[0]
 	}
-	return NewMenu(b.node(name, entry))
+	return b.nodeMenu(name, entry)
 }
 
 // builder makes the items of one moment.
@@ -97,7 +97,7 @@ func able(it Item, n grammar.Node) Item {
 func (b *builder) forApp(all []Item) []Item {
 	cluster := grammar.Cluster{App: b.Timeline().App()}
 	return slices.DeleteFunc(all, func(it Item) bool {
-		return cluster.App != "" && cluster.Refuses(grammar.Recorded(it.Command)) != nil
+		return cluster.App != "" && cluster.Refuses(it.does) != nil
 	})
 }
 

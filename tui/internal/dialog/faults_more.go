@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
 )
 
@@ -47,52 +46,106 @@ func (b *builder) members(name string) Page {
 	}
 }
 
-// more returns the rarer faults of a node, and faults on all nodes.
-func (b *builder) more(name string) Page {
-	is, n := b.state(name), b.name(name)
-	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
-	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
+// more returns the rarer faults of some nodes, and shortcuts for all nodes.
+func (b *builder) more(g group) Page {
+	name := g.first()
+	is := b.state(name)
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
-	rule := slowed(grammar.FSM, name)
-	report := once(catalog.Append.Name(), name, grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true})
-	failed := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Fail, With: "EIO"})
-	wrong := once(grammar.FSM, name, grammar.Fault{Verb: grammar.Corrupt})
-	node := []Item{
-		editItem("K", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
-		editItem("y", "slow FSM", rule, n+" needs 20 ms longer to apply an entry."),
-		item("f", "fail next apply", failed, "The data of "+n+" lacks the next command. Raft ignores the error, and continues."),
-		item("x", "corrupt next apply", wrong, n+" stores a wrong value for the next command. Raft does not notice."),
-		item("J", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
-		able(editItem("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is),
-		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is),
-		able(editItem("@", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is),
-		b.recover(name),
-		{Key: "v", Label: "set a variable of raft…", Effect: "Break one of raft's rules on " + n + ", and see what it is for.", Menu: NewMenu(b.variables(name))},
+	address := able(editItem("@", "give it a new address", moved, g.name+" listens there from its next start. The others still use the old one."), is)
+	variable := Item{Key: "v", Label: "set a variable of raft…", Effect: "Break one of raft's rules on " + g.name + ", and see what it is for.", Menu: NewMenu(b.variables(name))}
+
+	var all []Item
+	for _, build := range []func(group) Item{scaleTimeouts, slowFSM, failApply, corruptApply, reportError, forgeLog, deleteFiles} {
+		all = append(all, b.onEach(g, build))
 	}
-	if others := b.others(name); len(others) > 0 {
-		thin := grammar.Bandwidth{Left: []string{name}, Right: others, Rate: 1e6}
-		node = append(node, editItem("B", "limit its bandwidth", thin, "Each link of "+n+" carries 1 Mbit per second."))
+	all = append(all,
+		onlyForOne(g, address, "Each node needs its own address."),
+		b.onEach(g, b.recover),
+		onlyForOne(g, variable, "Each node has its own values."),
+	)
+	if len(b.others(name)) > 0 {
+		all = append(all, b.limitBandwidth(g))
 	}
-	if is.Queue {
-		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
+	if g.has(b.hasQueue) {
+		all = append(all, b.onEach(g, b.closeQueue))
 	}
-	allUp := !slices.ContainsFunc(b.Roster(), func(o string) bool { return !b.up(o) || b.Node(o).Stopping })
-	hold := grammar.Fault{Verb: grammar.Hold, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: cond.AllNodes}, Chance: 1}
-	slow := slowed(grammar.AnyDisk, cond.AllNodes)
-	return Page{Title: "more faults on " + n, Columns: []Column{
-		{Name: "node", Items: b.forApp(node)},
-		{Name: "all nodes", Items: []Item{
-			refuse(item("S", "start all nodes", grammar.Start{}, "All nodes that are not running start."), allUp, "All nodes are already running."),
-			item("H", "hold every write", hold, "No node can store entries until you release them."),
-			editItem("W", "slow disks", slow, "Every disk operation takes 20 ms longer."),
-		}},
+
+	return Page{Title: "more faults on " + g.name, Columns: []Column{
+		{Name: "node", Items: b.forApp(all)},
+		{Name: "all nodes", Items: b.shortcuts()},
 	}}
 }
 
-// recover returns the recovery of a node as the only voter.
-func (b *builder) recover(name string) Item {
-	c, is, n := grammar.Recover{Nodes: []string{name}, Peers: []string{name}}, b.Node(name), b.name(name)
-	it := able(editItem("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name))
+// shortcuts returns choices of the first page, as they are if all nodes are chosen.
+func (b *builder) shortcuts() []Item {
+	all := b.allNodes()
+
+	start := b.restart(all)
+	start.Key = "S"
+	start.Label = "start all nodes"
+
+	slow := b.onEach(all, slowDisk)
+	slow.Key = "W"
+
+	return []Item{start, b.holdWrites(all), slow}
+}
+
+func scaleTimeouts(g group) Item {
+	effect := g.say("NODE waits twice as long before it starts an election.", "NODE wait twice as long before they start an election.")
+	return editItem("K", g.say("scale its timeouts", "scale their timeouts"), grammar.Timeouts{Node: g.word(), Factor: 2}, effect)
+}
+
+func slowFSM(g group) Item {
+	effect := g.say("NODE needs 20 ms longer to apply an entry.", "NODE need 20 ms longer to apply an entry.")
+	return editItem("y", "slow FSM", slowed(grammar.FSM, g), effect)
+}
+
+func failApply(g group) Item {
+	rule := once(grammar.FSM, g, grammar.Fault{Verb: grammar.Fail, With: "EIO"})
+	return item("f", "fail next apply", rule, "The data of "+g.name+" lacks the next command. Raft ignores the error, and continues.")
+}
+
+func corruptApply(g group) Item {
+	rule := once(grammar.FSM, g, grammar.Fault{Verb: grammar.Corrupt})
+	return item("x", "corrupt next apply", rule, g.say("NODE stores", "NODE store")+" a wrong value for the next command. Raft does not notice.")
+}
+
+func reportError(g group) Item {
+	rule := once(catalog.Append.Name(), g, grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true})
+	effect := g.say("The next entries are on the disk of NODE, but its raft is told that they are not.",
+		"The next entries are on the disks of NODE, but raft is told that they are not.")
+	return item("J", "store next entries, but report an error", rule, effect)
+}
+
+func forgeLog(g group) Item {
+	effect := g.say("NODE gets a log with entries of terms 1, 1 and 2, instead of its own.", "NODE get a log with entries of terms 1, 1 and 2, instead of their own.")
+	return editItem("F", "write a new log", grammar.Forge{Nodes: g.nodes, Terms: []uint64{1, 1, 2}}, effect)
+}
+
+func deleteFiles(g group) Item {
+	effect := g.say("NODE starts with an empty disk, like a new node.", "NODE start with empty disks, like new nodes.")
+	return item("E", g.say("delete its files", "delete their files"), grammar.Forge{Nodes: g.nodes, Empty: true}, effect)
+}
+
+func (b *builder) hasQueue(node string) bool { return b.state(node).Queue }
+
+func (b *builder) closeQueue(g group) Item {
+	c := grammar.DiskQueue{Node: g.word(), Op: grammar.QueueClose}
+	it := item("Q", g.say("close its disk queue", "close their disk queues"), c, "What has not begun fails. Then "+g.name+" can start again.")
+	return refuse(it, !g.has(b.hasQueue), g.name+" has no open queue.")
+}
+
+// recover returns the recovery of some nodes as the only voters.
+func (b *builder) recover(g group) Item {
+	effect := g.say("NODE becomes the only voter, and its whole log counts as committed.", "NODE become the only voters, and their whole logs count as committed.")
+	it := editItem("V", g.say("recover it", "recover them")+" (peers.json)", grammar.Recover{Nodes: g.nodes, Peers: g.nodes}, effect)
+	if !g.isOne() {
+		return it
+	}
+
+	name, n := g.first(), g.name
+	is := b.Node(name)
+	it = able(it, b.state(name))
 	_, unreadable := facts.BadDisk(b.View, name)
 	log := b.lastLoaded(name)
 	lacks := slices.ContainsFunc(strings.Split(unreadable, ", "), func(text string) bool {

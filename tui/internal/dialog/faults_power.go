@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"fmt"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
@@ -14,28 +15,69 @@ const (
 	powerCutKey = "!"
 )
 
-// stopSyncing offers to let a node's disk skip its syncs.
-func (b *builder) stopSyncing(name string, is grammar.Node) Item {
-	n := b.name(name)
-	effect := fmt.Sprintf("Writes on %s get fast, but stay in a cache for up to %.0f s. Then this menu can cut its power.", n, grammar.DefaultFlush.Seconds())
-	it := item(noSyncKey, "stop syncing", grammar.Disk{Node: name, State: grammar.DiskNoSync}, effect)
-	it = refuse(it, is.NoSync, "The disk of "+n+" has already stopped syncing.")
+func (b *builder) skipsSyncs(node string) bool { return b.state(node).NoSync }
+
+// stopSyncing offers to let disks skip their syncs.
+func (b *builder) stopSyncing(g group) Item {
+	effect := fmt.Sprintf("Writes on %s get fast, but stay in a cache for up to %.0f s. Then this menu can cut %s power.",
+		g.name, grammar.DefaultFlush.Seconds(), g.say("its", "their"))
+	it := item(noSyncKey, "stop syncing", grammar.Disk{Node: g.word(), State: grammar.DiskNoSync}, effect)
+	it = refuse(it, b.skipsSyncs(g.first()), "The disk of "+g.name+" has already stopped syncing.")
 	return refuse(it, b.Timeline().WallClock(), "On the wall clock, the disks are real, and always sync.")
 }
 
-// cutPower offers a power cut for a node whose disk does not sync.
-func (b *builder) cutPower(name string, is grammar.Node) Item {
-	n := b.name(name)
-	cut, _ := facts.PowerCutNow(b.View, name)
+// cutPower offers a power cut.
+func (b *builder) cutPower(g group) Item {
+	return item(powerCutKey, g.say("cut its power", "cut their power"), grammar.PowerCut(g.word(), b.Roster()), b.powerCutEffect(g))
+}
 
-	effect := n + " crashes, and loses " + lossOf(cut) + "."
-	if !is.Up && !is.Queue {
-		effect = n + " stays down, and loses " + lossOf(cut) + "."
+func (b *builder) powerCutEffect(g group) string {
+	if !g.has(b.skipsSyncs) {
+		return g.say("The disk of NODE syncs", "The disks of NODE sync") + ", so this is only a crash. To lose writes, first press " + noSyncKey + "."
 	}
+	if !g.isOne() {
+		return g.say("NODE loses power. ", "NODE lose power. ") + b.lossesOf(g)
+	}
+
+	if is := b.state(g.first()); !is.Up && !is.Queue {
+		return g.name + " stays down, and loses " + b.powerLoss(g.first())
+	}
+	return g.name + " crashes, and loses " + b.powerLoss(g.first())
+}
+
+// lossesOf says what a power cut takes from several nodes. Those that lose the same share a sentence.
+func (b *builder) lossesOf(g group) string {
+	var losses []string
+	losers := map[string][]string{}
+	for _, node := range g.nodes {
+		loss := b.powerLoss(node)
+		if losers[loss] == nil {
+			losses = append(losses, loss)
+		}
+		losers[loss] = append(losers[loss], node)
+	}
+	if len(losses) == 1 {
+		return "Each one loses " + losses[0]
+	}
+
+	var all []string
+	for _, loss := range losses {
+		all = append(all, b.group(losers[loss]...).say("NODE loses ", "Each of NODE loses ")+loss)
+	}
+	return strings.Join(all, " ")
+}
+
+// powerLoss ends a sentence that says what a node loses in a power cut.
+func (b *builder) powerLoss(node string) string {
+	if !b.skipsSyncs(node) {
+		return "nothing that it has stored: its disk syncs."
+	}
+
+	cut, _ := facts.PowerCutNow(b.View, node)
 	if back, ok := cut.Revived(); ok && cut.Cache.IsDirty {
-		effect += " It gets its old " + back.Entries() + " back."
+		return lossOf(cut) + ". It gets its old " + back.Entries() + " back."
 	}
-	return item(powerCutKey, "cut its power", grammar.PowerCut(name, b.Roster()), effect)
+	return lossOf(cut) + "."
 }
 
 // lossOf lists what a power cut takes.

@@ -12,7 +12,7 @@ import (
 
 // choice returns the item with a key in a node's menu, or the zero Item.
 func choice(v replay.View, node, key string) Item {
-	menu := NewMenu((&builder{View: v}).node(node, 0))
+	menu := (&builder{View: v}).nodeMenu(node, 0)
 	if i := menu.find(key); i >= 0 {
 		return menu.items()[i]
 	}

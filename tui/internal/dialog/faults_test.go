@@ -72,7 +72,7 @@ func everything(v replay.View) (all []Item) {
 		if log := v.Log(n); len(log) > 0 {
 			_, entry, _ = log[len(log)/2].Position()
 		}
-		add(b.node(n, entry), b.members(n), b.more(n), b.variables(n))
+		add(b.nodePage(b.group(n), entry), b.members(n), b.more(b.group(n)), b.variables(n))
 	}
 	return slices.DeleteFunc(all, func(it Item) bool {
 		isPlan := strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey || it.Key == addBySnapshotKey

@@ -57,6 +57,17 @@ func wrongValue(v raftvar.Variable, n replay.NodeState) uint64 {
 	return 0
 }
 
+// expireTimers is timeout for any number of nodes.
+func (b *builder) expireTimers(g group) Item {
+	is := b.state(g.first())
+	if g.isOne() {
+		return b.timeout(g.first(), is)
+	}
+
+	c := grammar.Timeout{Node: g.word(), Election: is.Role == catalog.Candidate}
+	return item("t", "expire their timers", c, "The timers of "+g.name+" expire. Each one that has a vote starts an election.")
+}
+
 // timeout offers to make the timer of a follower or a candidate expire.
 func (b *builder) timeout(name string, is grammar.Node) Item {
 	n := b.name(name)

@@ -10,7 +10,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 	s := startCluster(t, "cluster")
 	carryOut(t, s, "run until leader ; run until idle ; write leader set x 1 ; run until kind:append-rpc state:sent")
 	b, seen := &builder{View: s.Timeline().View()}, map[string]bool{}
-	for _, it := range append(everything(b.View), b.nodeItems("n1")...) { // everything leaves out the plans
+	for _, it := range append(everything(b.View), b.nodeItems(b.group("n1"))...) { // everything leaves out the plans
 		seen[grammar.VerbIn(it.Command).Name] = true
 	}
 	for _, v := range grammar.Verbs() {
@@ -27,7 +27,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 func TestMenuEndsAThinLink(t *testing.T) {
 	s := startCluster(t, "cluster")
 	carryOut(t, s, "run until leader ; bandwidth n1 > n2 1Mbit")
-	columns := (&builder{View: s.Timeline().View()}).node("n1", 0).Columns
+	columns := (&builder{View: s.Timeline().View()}).nodeMenu("n1", 0).pages[0].Columns
 	if got := columns[len(columns)-1].Items[0].Command; got != "bandwidth n1 > n2 none" {
 		t.Errorf("the first active fault ends with %q", got)
 	}

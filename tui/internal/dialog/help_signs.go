@@ -24,6 +24,7 @@ var signs = []helpBlock{
 		{string(theme.Resigned), theme.Ink, "a leader stepped down"},
 		{string(theme.Fault), theme.Strong, "you did this: cut, held, frozen, slow"},
 		{string(theme.Slow), theme.Spike, "in a long run: writes were much slower than usual"},
+		{strings.TrimSpace(checkedBox), theme.Strong, "in the menu of faults: a node that they hit. Choose with tab and space, or press * for all"},
 		{string(grid.Ellipsis), theme.Soft, "text is cut here. The explanation has all of it"},
 	}},
 	{head: "nodes and logs", entries: []helpEntry{

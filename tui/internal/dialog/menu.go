@@ -24,7 +24,7 @@ type Item struct {
 
 	remark string           // see alignRemarks
 	times  func(n int) Item // what the digits choose while it is marked; may be nil
-	does   grammar.Command  // what Command says, if that is a single fault; else nil
+	does   grammar.Command  // what Command says, if that is a single fault; else nil. Its node may be a list: see group.word
 }
 
 // Column is a group of choices under a heading.
@@ -55,6 +55,7 @@ type Menu struct {
 	page  int
 	at    int   // the marked item
 	from  *Menu // the menu that opened this one
+	boxes nodeBoxes
 
 	top   int // first visible row of the choices
 	laid  menuLaid
@@ -83,11 +84,15 @@ func NewMenu(pages ...Page) *Menu {
 
 // turn shows the next page, or the previous one if by is -1. The cursor stays on the same action.
 func (d *Menu) turn(by int) {
-	key := ""
-	if len(d.items()) > 0 {
-		key = d.items()[d.at].Key
+	d.show((d.page+by+len(d.pages))%len(d.pages), d.markedKey())
+}
+
+// markedKey returns the key of the marked choice, or "".
+func (d *Menu) markedKey() string {
+	if len(d.items()) == 0 {
+		return ""
 	}
-	d.show((d.page+by+len(d.pages))%len(d.pages), key)
+	return d.items()[d.at].Key
 }
 
 // show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
@@ -119,6 +124,10 @@ func (d *Menu) Key(key, _ string) Result {
 	}
 	if n, err := strconv.Atoi(key); err == nil && n > 0 && d.takesCount() {
 		return d.count(n)
+	}
+	if v := boxKeys.Verb(key); v != "" && d.boxes.exist() {
+		d.onBoxKey(v)
+		return Result{}
 	}
 	switch v := cmp.Or(menuKeys.Verb(key), pane.Motion.Verb(key)); v {
 	case "do":
@@ -180,11 +189,17 @@ func (d *Menu) press(i int) Result {
 	return Result{}
 }
 
-// Click implements Dialog. It chooses an item. A click above the menu closes it.
+// Click implements Dialog. It chooses an item, or toggles a node. A click above the menu closes it.
 func (d *Menu) Click(x, y int) Result {
 	if y < d.drawn.top {
 		return Result{Close: true}
 	}
+	if box := d.boxes.boxAt(x, y); box >= 0 {
+		d.boxes.at = box
+		d.toggleBox(box)
+		return Result{}
+	}
+
 	at := d.drawn.items
 	if !at.Contains(x, y) {
 		return Result{}
@@ -200,6 +215,8 @@ func (d *Menu) Click(x, y int) Result {
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
 	switch {
+	case d.boxes.exist():
+		return &boxMenuKeys
 	case len(d.pages) > 1:
 		return &menuKeys
 	case d.takesCount() && d.items()[d.at].Refused != "":
@@ -233,4 +250,7 @@ var refusedKeys = keys.Map{Name: menuKeys.Name, Bindings: onePageKeys.Bindings[2
 type menuDrawn struct {
 	top   int       // row of the title
 	items grid.Rect // the choices
+
+	size [2]int // of the screen
+	rows int    // that the menu has asked for
 }

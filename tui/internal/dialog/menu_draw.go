@@ -30,6 +30,7 @@ const (
 	rowBy     = 2          // the gap between choices in a row
 	footRows  = 5          // the most for a command, and for its effect
 	footGap   = 3          // between them
+	footUsual = 3          // the rows that most commands need with their effect
 )
 
 func (c *Column) width() int {
@@ -154,22 +155,58 @@ func (it *Item) foot(w int) (lines []footLine) {
 // Draw implements Dialog.
 func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	p := &d.pages[d.page]
-	sw, _ := c.Size()
+	sw, sh := c.Size()
 	if w := sw - 2; d.laid.w != w {
 		d.laid = layMenu(p, w)
 	}
-	scopes := min(len(d.pages)-1, 1) * 2
-	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), scopes+d.laid.rows+1+d.laid.foot)
-	d.drawn = menuDrawn{top: area.Y - 1}
-	if scopes > 0 {
+
+	head, gap := d.headRows(sh)
+	above := head + gap
+	body := above + d.laid.rows + 1
+	rows := body + d.laid.foot
+	size := [2]int{sw, sh}
+	if d.boxes.exist() && d.drawn.size == size { // the boxes must not move away from the mouse
+		rows = max(d.drawn.rows, body+min(d.laid.foot, footUsual))
+	}
+	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), rows)
+	d.drawn = menuDrawn{top: area.Y - 1, size: size, rows: rows}
+
+	if d.boxes.exist() {
+		d.boxes.draw(c, grid.Rect{X: area.X, Y: area.Y, W: area.W, H: min(head, area.H)})
+	} else if head > 0 {
 		d.drawScopes(in)
 	}
-	room := max(0, area.H-scopes-1-d.laid.foot)
-	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + scopes, W: area.W, H: room}
-	d.drawItems(in.Rows(scopes, room))
-	d.drawFoot(in.Sub(grid.Rect{X: indent, Y: area.H - d.laid.foot, W: area.W - indent, H: d.laid.foot}))
+
+	foot := d.footHeight(area.H - body)
+	room := max(0, area.H-above-1-foot)
+	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + above, W: area.W, H: room}
+	d.drawItems(in.Rows(above, room))
+	d.drawFoot(in.Sub(grid.Rect{X: indent, Y: area.H - foot, W: area.W - indent, H: foot}))
 	hidden(c, area, d.top, room, d.laid.rows)
 	return 0, 0, false
+}
+
+// footHeight returns the rows for the command and its effect, if the choices leave some spare ones. Blank rows that only a
+// long command needs must not hide choices.
+func (d *Menu) footHeight(spare int) int {
+	marked := 0
+	if items := d.items(); len(items) > 0 {
+		marked = len(items[d.at].foot(d.laid.w - indent))
+	}
+	return min(d.laid.foot, max(spare, marked, footUsual))
+}
+
+// headRows returns how many rows say what the choices act on, and how many blank ones follow them.
+func (d *Menu) headRows(sh int) (head, gap int) {
+	switch {
+	case d.boxes.exist() && sh >= HeightTall:
+		return d.boxes.height(d.laid.w, sh), 1
+	case d.boxes.exist():
+		return d.boxes.height(d.laid.w, sh), 0
+	case len(d.pages) > 1:
+		return 1, 1
+	}
+	return 0, 0
 }
 
 // drawScopes draws what the choices act on, and what tab changes that to.

@@ -1,0 +1,172 @@
+package dialog
+
+import (
+	"slices"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/theme"
+)
+
+// nodeBoxes is the row of check boxes that says which nodes a menu acts on. The last box stands for all of them. A menu without
+// that row has the zero value.
+type nodeBoxes struct {
+	names   []string // clean
+	checked []bool   // for each node. Copies of a menu share it, so it is replaced and never changed
+	first   int      // the node that was checked when the menu opened
+	at      int      // the box at the cursor
+
+	pageFor func(checked []bool) Page
+	drawn   []grid.Rect // each box on the screen; empty if it is hidden
+}
+
+// Every letter and every digit has a meaning already. These keys are the usual ones for check boxes.
+var boxKeys = keyMap(menuKeys.Name, nil,
+	bind("next", "next node", "tab"),
+	bind("previous", "", "shift+tab"),
+	bind("toggle", "add/remove", "space"),
+	bind("all", "all nodes", "*"),
+)
+
+// boxMenuKeys are the keys of a menu with nodeBoxes. Those that a narrow screen needs most come first.
+var boxMenuKeys = keyMap(menuKeys.Name, boxKeys.Bindings,
+	bind("close", "close", "esc"),
+	bind("choose", "choose", "letter"),
+	bind("do", "do it", "enter"),
+	bind("edit", "edit the command", ":"),
+)
+
+const (
+	checkedBox   = "[x] "
+	uncheckedBox = "[ ] "
+	allBox       = "all"
+)
+
+// newNodeMenu returns a menu whose page depends on the nodes that the user checks. At first, that is one of them.
+func newNodeMenu(names []string, first int, pageFor func(checked []bool) Page) *Menu {
+	boxes := nodeBoxes{names: names, first: first, at: first, pageFor: pageFor}
+	boxes.checkOnly(first)
+
+	menu := NewMenu(pageFor(boxes.checked))
+	menu.boxes = boxes
+	return menu
+}
+
+func (r *nodeBoxes) exist() bool { return len(r.names) > 0 }
+
+func (r *nodeBoxes) checkOnly(node int) {
+	r.checked = make([]bool, len(r.names))
+	r.checked[node] = true
+}
+
+func (r *nodeBoxes) isChecked(box int) bool {
+	if box < len(r.names) {
+		return r.checked[box]
+	}
+	return !slices.Contains(r.checked, false)
+}
+
+// toggle checks or unchecks a box. Unchecking all nodes returns to the first one, because nobody wants none.
+func (r *nodeBoxes) toggle(box int) {
+	switch {
+	case box < len(r.names):
+		r.checked = slices.Clone(r.checked)
+		r.checked[box] = !r.checked[box]
+	case r.isChecked(box):
+		r.checkOnly(r.first)
+	default:
+		r.checked = slices.Repeat([]bool{true}, len(r.names))
+	}
+}
+
+// onBoxKey carries out a verb of boxKeys.
+func (d *Menu) onBoxKey(v keys.Verb) {
+	all := len(d.boxes.names)
+	switch v {
+	case "next":
+		d.boxes.at = (d.boxes.at + 1) % (all + 1)
+	case "previous":
+		d.boxes.at = (d.boxes.at + all) % (all + 1)
+	case "toggle":
+		d.toggleBox(d.boxes.at)
+	case "all":
+		d.toggleBox(all)
+	}
+}
+
+// toggleBox changes the nodes of a menu. The cursor stays on the same action.
+func (d *Menu) toggleBox(box int) {
+	key := d.markedKey()
+	d.boxes.toggle(box)
+	d.pages = []Page{d.boxes.pageFor(d.boxes.checked)}
+	d.show(0, key)
+}
+
+// boxAt returns the box at a position on the screen, or -1.
+func (r *nodeBoxes) boxAt(x, y int) int {
+	return slices.IndexFunc(r.drawn, func(at grid.Rect) bool { return at.Contains(x, y) })
+}
+
+func (r *nodeBoxes) label(box int) string {
+	if box < len(r.names) {
+		return r.names[box]
+	}
+	return allBox
+}
+
+// lay places the boxes in rows of w columns, and returns the number of rows. The last column stays free for an ellipsis.
+func (r *nodeBoxes) lay(w int) (all []grid.Rect, rows int) {
+	x, y := 0, 0
+	for box := range len(r.names) + 1 {
+		wide := indent + len(checkedBox) + grid.Width(r.label(box))
+		if x > 0 && x+wide >= w {
+			x = 0
+			y++
+		}
+		all = append(all, grid.Rect{X: x, Y: y, W: wide, H: 1})
+		x += wide
+	}
+	return all, y + 1
+}
+
+// height returns how many rows the boxes get on a screen of sh rows. Many long names must leave room for the choices.
+func (r *nodeBoxes) height(w, sh int) int {
+	const share = 4
+	_, rows := r.lay(w)
+	return min(rows, max(1, bandMax(sh)/share))
+}
+
+// draw draws the boxes into a part of the screen. If they need more rows, it shows those around the cursor.
+func (r *nodeBoxes) draw(screen grid.Canvas, area grid.Rect) {
+	c := screen.Sub(area)
+	all, rows := r.lay(area.W)
+	top := max(0, min(all[r.at].Y-area.H/2, rows-area.H))
+
+	r.drawn = make([]grid.Rect, len(all))
+	for box, at := range all {
+		y := at.Y - top
+		if y < 0 || y >= area.H {
+			continue
+		}
+		r.drawBox(c, box, at.X, y)
+		r.drawn[box] = grid.Rect{X: area.X + at.X, Y: area.Y + y, W: at.W, H: 1}
+	}
+
+	if top > 0 {
+		c.Rune(area.W-1, 0, theme.Soft, grid.Ellipsis)
+	}
+	if top+area.H < rows {
+		c.Rune(area.W-1, area.H-1, theme.Soft, grid.Ellipsis)
+	}
+}
+
+func (r *nodeBoxes) drawBox(c grid.Canvas, box, x, y int) {
+	if box == r.at {
+		c.Rune(x+indent-1, y, theme.Ink, theme.Cursor)
+	}
+	if r.isChecked(box) {
+		c.Text(x+indent, y, theme.Strong, checkedBox+r.label(box))
+	} else {
+		c.Text(x+indent, y, theme.Soft, uncheckedBox+r.label(box))
+	}
+}

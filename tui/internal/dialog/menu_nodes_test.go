@@ -1,0 +1,92 @@
+package dialog
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+func TestKeysChooseNodes(t *testing.T) {
+	s := startCluster(t, "cluster nodes=5 leader=n1")
+	carryOut(t, s, settled, "freeze n5")
+	scene := pane.Scene{View: s.Timeline().View()}
+
+	for keys, want := range map[string]string{
+		"c":                         "crash n1",
+		"tab c":                     "crash n1",
+		"space tab space c":         "crash n2",
+		"tab space p":               "cut n1 n2 | n3 n4 n5",
+		"down tab space enter":      "cut n1 n2 > n3 n4 n5",
+		"* c":                       "crash all",
+		"shift+tab space c":         "crash all",
+		"* space c":                 "crash n2 n3 n4 n5",
+		"tab space * * c":           "crash n1",
+		"tab space M x":             "corrupt fsm n1 n2 count=1",
+		"tab space M esc c":         "crash n1 n2",
+		"tab space 1":               "thaw n5",
+		"space 1":                   "thaw n5",
+		"space c":                   "",
+		"tab tab tab tab tab tab c": "crash n1",
+	} {
+		got, _ := press(t, FaultMenu(&scene), strings.Fields(keys)...).Action.(pane.Command)
+		if got.Line != want {
+			t.Errorf("%s runs %q, want %q", keys, got.Line, want)
+		}
+	}
+}
+
+func TestOperationLeadsToTheNodes(t *testing.T) {
+	s := startCluster(t, "cluster leader=n1")
+	carryOut(t, s, settled, "write n1 set x 1 ; run until kind:append state:writing")
+	v := s.Timeline().View()
+
+	for keys, want := range map[string]string{"N * c": "crash all", "N * esc c": "crash n1", "N * esc N c": "crash n1"} {
+		menu := FaultMenu(&pane.Scene{View: v, Selected: v.Exec(1).ID()})
+		if got, _ := press(t, menu, strings.Fields(keys)...).Action.(pane.Command); got.Line != want {
+			t.Errorf("%s runs %q, want %q", keys, got.Line, want)
+		}
+	}
+}
+
+// clickOn clicks on a text of a dialog that is drawn in ASCII, and reports whether it is there.
+func clickOn(d Dialog, size [2]int, text string) bool {
+	g := grid.New(size[0], size[1])
+	g.ASCII = theme.ASCII
+	d.Draw(g.All())
+
+	for y, line := range strings.Split(g.Plain(), "\n") {
+		if x := strings.Index(line, text); x >= 0 {
+			d.Click(x, y)
+			return true
+		}
+	}
+	return false
+}
+
+func TestMouseReachesEveryBox(t *testing.T) {
+	pageFor := func([]bool) Page { return someMenu().pages[0] }
+	for _, format := range []string{"n%d", "consul-server-%d"} {
+		var names []string
+		for len(names) < 9 {
+			names = append(names, fmt.Sprintf(format, len(names)+1))
+			for _, size := range sizes {
+				menu := newNodeMenu(names, 0, pageFor)
+				for _, name := range names[1:] {
+					if !clickOn(menu, size, uncheckedBox+name) {
+						t.Fatalf("%d nodes at %v: %s has no box", len(names), size, name)
+					}
+				}
+				if !clickOn(menu, size, checkedBox+allBox) {
+					t.Errorf("%d nodes at %v: not all are checked", len(names), size)
+				}
+				if screen := shownAt(menu, size[0], size[1], nil); !strings.Contains(screen, "partition it") {
+					t.Errorf("the boxes hide the marked choice:\n%s", screen)
+				}
+			}
+		}
+	}
+}
