@@ -65,6 +65,18 @@ func (v View) copyOn(node string, entry *Machine) MachineView {
 	return MachineView{}
 }
 
+func (t asWindow) FirstCopy(events int, entry sm.ID) (first sm.ID) {
+	m := t.Machine(entry)
+	if m == nil || !m.isRaftEntry() {
+		return 0
+	}
+
+	for c := range t.At(events).eachCopy(m) {
+		first = c.ID()
+	}
+	return first
+}
+
 func (t asWindow) CopyOn(events int, node string, entry sm.ID) sm.ID {
 	if c := t.At(events).copyOn(node, t.Machine(entry)); c.Known() {
 		return c.ID()

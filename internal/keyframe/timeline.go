@@ -53,6 +53,8 @@ type Window interface {
 	Loss(events int, message sm.ID) reasons.Loss
 	// CopyOn returns a node's newest copy of an entry within a number of events, or 0.
 	CopyOn(events int, node string, entry sm.ID) sm.ID
+	// FirstCopy returns the oldest copy of an entry on any node within a number of events, or 0.
+	FirstCopy(events int, entry sm.ID) sm.ID
 	// Departure returns when and how the node of an entry's copy has lost that entry, within a number of events. It follows the
 	// copy through restarts. If the node has got the entry again, that newer copy has a departure of its own.
 	Departure(events int, entry sm.ID) reasons.Departure

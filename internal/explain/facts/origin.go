@@ -26,7 +26,8 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 		if _, index, ok := m.Position(); ok {
 			about = catalog.Range{First: index, Last: index}
 		}
-		if Is(m, catalog.AppendFollower) && hasRemoved(v, m, preferred) {
+		isAboutNewEntry := about != catalog.Range{} // that belongs to the rival, whatever it has replaced
+		if Is(m, catalog.AppendFollower) && !isAboutNewEntry && hasRemoved(v, m, preferred) {
 			m = v.Machine(preferred)
 		} else {
 			m = mainCause(v, m, about, preferred)
