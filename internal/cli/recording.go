@@ -191,11 +191,7 @@ func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, e
 }
 
 func (r *recording) viewAtTime(ctx context.Context, asked time.Duration) (replay.View, error) {
-	until := asked
-	if asked%time.Microsecond == 0 {
-		until += time.Microsecond - 1 // times are printed to the microsecond, so include all of it
-	}
-	v, err := r.run.AtTime(ctx, sm.Time(until))
+	v, err := r.run.AtTime(ctx, window.ShownUntil(sm.Time(asked)))
 	return v.Later(sm.Time(asked)), err
 }
 

@@ -3,11 +3,11 @@ package debugger
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -108,10 +108,7 @@ func (c Cursor) ToTime(at sm.Time) Trip {
 }
 
 func (c Cursor) toLoadedTime(at sm.Time) Trip {
-	v := c.Part.AtTime(at)
-	if time.Duration(at)%time.Microsecond == 0 { // times are shown to the microsecond, so include all of it
-		v = c.Part.AtTime(at + sm.Time(time.Microsecond) - 1)
-	}
+	v := c.Part.AtTime(window.ShownUntil(at))
 	if v.Now() < at && at < c.End.Now() {
 		return Trip{Moves: true, To: Moment{Events: v.Events(), Later: at}}
 	}

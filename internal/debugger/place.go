@@ -5,9 +5,10 @@ import (
 	"raftscope/sm"
 )
 
-// Place is where a summary of a run points to: its end, a note, or else the moment after some events. It need not be loaded.
+// Place is where a summary of a run points to: its end, a note, a time, or else the moment after some events. It need not be loaded.
 type Place struct {
 	IsEnd bool
+	At    sm.Time // 0 unless it is a time
 
 	IsNote bool
 	Note   notes.Note
@@ -23,6 +24,8 @@ func (c Cursor) ToPlace(p Place) Trip {
 	switch {
 	case p.IsEnd:
 		return TripTo(Moment{End: true})
+	case p.At > 0:
+		return c.ToTime(p.At)
 	case p.IsNote:
 		return c.ToNote(p.Note)
 	case !c.Has(p.Events):

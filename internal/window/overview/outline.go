@@ -106,10 +106,14 @@ func (o *Outline) Cells(s Scale) []Cell {
 		}
 	}
 	for x := range o.shown {
-		fillUpTo(columnOf(anchor{x.At, x.Instants}, o.end, s.Width))
+		if s.To > 0 && x.At > s.To {
+			break
+		}
+
+		fillUpTo(s.column(anchor{x.At, x.Instants}))
 		if x.Mark == 0 {
 			turn = *x
-		} else if x.outweighs(&most) {
+		} else if x.At >= s.From && x.outweighs(&most) {
 			most = *x
 		}
 	}
@@ -136,7 +140,7 @@ func (o *Outline) Column(s Scale, at sm.Time) int {
 		to = o.anchors[i]
 	}
 	instants := from.instants + int(share(at-from.at, to.at-from.at)*float64(to.instants-from.instants))
-	return columnOf(anchor{at, instants}, anchorOf(s.Run), s.Width)
+	return s.column(anchor{at, instants})
 }
 
 // Time returns the middle of a column, to the millisecond if that is in the column too.

@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Scale divides a run into columns. Much can happen in a millisecond, and nothing in a second. So
@@ -11,6 +12,8 @@ import (
 type Scale struct {
 	Run   replay.View // up to the newest event
 	Width int         // number of columns, at least 1
+
+	From, To sm.Time // if To is set, the columns divide only this time, and evenly
 }
 
 // The parts of a position that come from the time and from the number of instants.
@@ -20,7 +23,26 @@ const (
 )
 
 // Column returns the column of a moment. The end of the run is in the last one.
-func (s Scale) Column(v replay.View) int { return columnOf(anchorOf(v), anchorOf(s.Run), s.Width) }
+func (s Scale) Column(v replay.View) int { return s.column(anchorOf(v)) }
+
+func (s Scale) column(moment anchor) int {
+	if s.To > 0 {
+		return s.ColumnAt(moment.at)
+	}
+	return columnOf(moment, anchorOf(s.Run), s.Width)
+}
+
+// ColumnAt returns the column of a time between From and To. Other times are in the first or the last one.
+func (s Scale) ColumnAt(at sm.Time) int {
+	return int(share(at-s.From, s.To-s.From)*float64(s.Width-1) + 0.5)
+}
+
+// TimeAt is the inverse of ColumnAt, to the microsecond.
+func (s Scale) TimeAt(column int) sm.Time {
+	const microsecond = 1e3
+	passed := sm.Time(float64(s.To-s.From) * share(column, s.Width-1))
+	return s.From + passed/microsecond*microsecond
+}
 
 func columnOf(moment, end anchor, width int) int {
 	place := timePart*share(moment.at, end.at) + instantPart*share(moment.instants, end.instants)
