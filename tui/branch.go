@@ -19,7 +19,8 @@ type branch struct {
 	subjects subjects
 	clients  health.Clients
 
-	stops stops.Finder
+	stops      stops.Finder
+	canLoseNew perMoment[bool] // entries, by a truncation
 
 	unreadable error // why the list of branches could not read it, or nil
 
@@ -54,7 +55,7 @@ func (m *Model) walk() *walk.Walk { return m.branch().walk }
 func (b *branch) inherit(from *branch) {
 	b.subjects = subjects{opened: min(from.subjects.opened, b.of.Run().Events())}
 	if from.subjects.wantsOverview() {
-		b.subjects.asked = from.subjects.uncovered()
+		b.subjects.asked = from.subjects.asked
 	}
 	if from.walk != nil {
 		b.walk = from.walk.Until(b.of.End())

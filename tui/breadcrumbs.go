@@ -11,6 +11,8 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/tree"
+	"raftscope/tui/internal/place"
 	"raftscope/tui/internal/theme"
 )
 
@@ -37,7 +39,7 @@ func (d *display) breadcrumbs() breadcrumbs {
 		return nil
 	}
 	s := d.scene
-	chain := d.panes.tree.Origin(s)
+	chain := s.Origin()
 	subject := s.View.Machine(s.Subject)
 	if len(chain) < 2 && !isEntry(subject) && !facts.UsesDisk(subject) {
 		return nil
@@ -113,21 +115,14 @@ func (m *Model) openCrumb(id sm.ID) {
 		m.act(pane.Subject{Machine: id})
 		return
 	}
-	m.showLists(m.display.panes.tree.ListMain)
+	m.showList(tree.MainList())
 }
 
-// showLists shows the list of subjects that choose turns to, and remembers the way back.
-func (m *Model) showLists(choose func()) {
+// showList shows a list of subjects.
+func (m *Model) showList(l tree.Listing) {
 	m.message.clear()
 	m.leaveQuestion()
-
-	d := &m.display
-	here := d.here()
-	choose()
-	if d.page() != pageLists || d.panes.tree.Listing() != here.listing {
-		d.subjects.leaveAt(d.scene, here)
-	}
-	m.showOverview(pageLists)
+	m.goTo(m.display.here().Overview(place.Page(pageLists), l))
 }
 
 // parentKey opens the step of the path before the subject.
@@ -137,22 +132,28 @@ func parentKey(m *Model) {
 		return
 	}
 	var parent sm.ID
-	if chain := m.display.panes.tree.Origin(&m.scene); len(chain) > 1 {
+	if chain := m.scene.Origin(); len(chain) > 1 {
 		parent = chain[len(chain)-2].ID()
 	}
 	m.openCrumb(parent)
 }
 
 // diskKey lists the disk operations of the selected node, or of the node of what is selected.
-func diskKey(m *Model) {
-	if m.display.derived() {
-		m.message.say("server logs do not show disk operations")
-		return
+func diskKey(m *Model) intent {
+	d := &m.display
+	if d.derived() {
+		return m.declines("server logs do not show disk operations")
 	}
-	m.display.selectCursor()
+
 	node := cmp.Or(m.scene.Node, m.scene.View.NewestLeader())
-	if selected := m.scene.Machine(); selected.Known() {
+	if selected := d.underCursor(); selected.Known() {
 		node = selected.Node()
 	}
-	m.showLists(func() { m.display.panes.tree.ListDisk(node) })
+
+	list := tree.DiskList(node)
+	isShown := d.page() == pageLists && d.focus == regionSubject && d.panes.tree.Listing() == list
+	return intent{refuses: isShown, do: func() {
+		d.selectCursor()
+		m.showList(list)
+	}}
 }

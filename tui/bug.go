@@ -11,6 +11,7 @@ import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/place"
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
@@ -60,7 +61,8 @@ func (m *Model) showBug() {
 	m.whenIdle(func() {
 		m.switchTo(m.bug.branch)
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
-		m.display.view, m.subjects().trail = viewTree, nil
+		m.display.view = viewTree
+		*m.history() = place.History{}
 		m.look()
 		m.line(m.src.Bug.Show)
 	})

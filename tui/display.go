@@ -17,6 +17,7 @@ import (
 	"raftscope/tui/internal/pane/times"
 	"raftscope/tui/internal/pane/tree"
 	"raftscope/tui/internal/pane/words"
+	"raftscope/tui/internal/place"
 	"raftscope/tui/internal/theme"
 )
 
@@ -30,15 +31,11 @@ type display struct {
 	size     grid.Rect
 	view     view
 	focus    region
-	left     region      // where the cursor returns to from the explanation
-	tabbed   pane.Select // what was selected when tab left the subject
 	zoom     bool
-	looked   looked
 
-	presents     bool // heartbeats take the place of most words, and the figure that of the logs view
-	printsLogs   bool // the page of a lesson has asked for the logs, so the figure shows them
-	beforeFigure view // to return to
-	tabbing      bool // the last key has moved the cursor to another region
+	presents   bool // heartbeats take the place of most words, and the figure that of the logs view
+	printsLogs bool // the page of a lesson has asked for the logs, so the figure shows them
+	tabbing    bool // the last key has moved the cursor to another region
 
 	panes   panes
 	live    pane.View // the pane of the watch, which outlasts a switch of branches
@@ -54,16 +51,13 @@ type display struct {
 }
 
 func newDisplay(s *pane.Scene, u *subjects, live pane.View, opt Options) display {
-	d := display{scene: s, subjects: u, live: live, view: viewTree, beforeFigure: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
+	d := display{scene: s, subjects: u, live: live, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
 	if opt.ASCII {
 		d.frame.screen.ASCII = theme.ASCII
 	}
 	d.chooseTheme(opt.Theme)
 	return d
 }
-
-// looked is what was selected before a view was shown, and what its cursor was at then.
-type looked struct{ before, at pane.Select }
 
 // panes are the parts of the screen.
 type panes struct {
@@ -77,6 +71,7 @@ type panes struct {
 	tree   *tree.Tree
 	voters *election.Pane
 	recap  *recap.Pane
+	events *events.Events
 	figure *figure.View
 }
 
@@ -89,7 +84,7 @@ func (p *panes) forBranch(run *window.Run) panes {
 }
 
 func newPanes() panes {
-	t, c, periods := tree.New(), &cluster.Pane{}, &times.Pane{}
+	t, c, periods, all := tree.New(), &cluster.Pane{}, &times.Pane{}, events.New()
 	return panes{
 		pages:   [viewsEnd]viewPage{viewTree: pageLists},
 		figure:  &figure.View{},
@@ -98,8 +93,9 @@ func newPanes() panes {
 		voters:  election.New(t),
 		times:   periods,
 		recap:   &recap.Pane{},
+		events:  all,
 		regions: [regionsEnd]pane.Pane{regionCluster: c, regionExplain: &inspector.Explain{}, regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: periods, viewEvents: events.New(), viewSource: &code.Pane{}},
+		views:   [viewsEnd]pane.View{viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: periods, viewEvents: all, viewSource: &code.Pane{}},
 	}
 }
 
@@ -164,7 +160,7 @@ func (d *display) showsTimers() bool {
 }
 
 // picked moves the cursor to a new subject, because it shows what is selected.
-func (d *display) picked() { d.focus, d.looked = regionSubject, looked{} }
+func (d *display) picked() { d.focus = regionSubject }
 
 // readOn shows the next rows of a page that is too long for the screen. It returns false if there are none.
 func (d *display) readOn(st *status) bool {
@@ -178,45 +174,27 @@ func (d *display) hasMoreToRead(st *status) bool {
 	return sheet.HasMore(arrange(d.shape(st, sheet)).page.H)
 }
 
-// show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
-// change what is selected in the others.
-func (d *display) show(v view) {
-	if d.scene.Selection() == d.looked.at {
-		d.scene.Choose(d.looked.before)
-	}
-	before := d.scene.Selection()
-	d.view, d.zoom = v, false
-	d.printsLogs = false
-	d.blame(v == viewSource)
-	d.enter(regionSubject)
-	d.looked = looked{before, d.scene.Selection()}
-}
-
 // moveFocus moves the cursor to the next region from top to bottom, or to the previous one if by is -1. From the subject, a
 // series of tabs begins at the top, because people look for the nodes first.
 func (d *display) moveFocus(by int, st *status) {
 	if d.page().has(timeless) { // it covers the other regions
-		d.subjects.closeRecap(d.scene)
+		d.subjects.uncover(d.scene)
 	}
 	s := d.shape(st, d.sheet(st))
 	s.explain = false
 	l, to := arrange(s), d.focus
-	if d.focus == regionSubject {
-		d.tabbed = d.scene.Selection()
-		if by > 0 && !d.tabbing && !l.cluster.Empty() {
-			to = regionsEnd - 1
-		}
+	if d.focus == regionSubject && by > 0 && !d.tabbing && !l.cluster.Empty() {
+		to = regionsEnd - 1
 	}
 	d.tabbing = true
 	for range regionsEnd {
 		to = (to + region(by) + regionsEnd) % regionsEnd
 		explains := to == regionExplain && s.explains() && !s.quiet
-		if (explains || to == regionSubject) && d.tabbed.Machine != 0 {
-			d.scene.Choose(d.tabbed) // on its way, the cursor has selected other things
-			d.tabbed = pane.Select{}
+		if was := d.selectionBeside(); (explains || to == regionSubject) && was.Machine != 0 {
+			d.scene.Choose(was) // on its way, the cursor has selected other things
 		}
 		if explains {
-			d.left, d.focus = regionSubject, to
+			d.focus = to
 			return
 		}
 		if !l.region(to).Empty() && !(d.derived() && to == regionWords) { // there, the band has the keys of the subject
@@ -230,7 +208,10 @@ func (d *display) moveFocus(by int, st *status) {
 func (d *display) inspect() {
 	switch {
 	case d.focus == regionExplain:
-		d.focus = d.left
+		d.focus = regionSubject
+		if was, ok := d.subjects.history.Beside(place.InOtherPane); ok {
+			d.focus = region(was.Pane)
+		}
 	case !d.onFiles() && d.page() != pageStory:
 		d.selectCursor()
 		d.inspectSelection()
@@ -240,9 +221,7 @@ func (d *display) inspect() {
 // inspectSelection moves the cursor into the explanation of what is selected.
 func (d *display) inspectSelection() {
 	d.blame(false)
-	if d.focus != regionExplain {
-		d.left, d.focus = d.focus, regionExplain
-	}
+	d.focus = regionExplain
 }
 
 // enter moves the cursor into a region, and selects what it is on.

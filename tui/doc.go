@@ -25,7 +25,8 @@
 //   - The focus, the dialogs and the frame: display in display.go.
 //   - The regions that fit a size, from 60 by 16 on: arrange in layout.go. All trees share the frame of layout_tree.go.
 //   - The header and the last row: status in status.go. The keys of that row: footer_rows.go and footer_last.go.
-//   - What view 1 shows: viewPage in viewpage.go. What the user has asked for, and the stack for backspace: trail.go.
+//   - What view 1 shows: viewPage in viewpage.go. What the user has asked for: wish.go.
+//   - Moving to a place, and back: place.go. Package place has the history. The time range: zoom.go.
 //   - The outcome on which a recording opens: recap.go.
 //   - Going from hit to hit: hits.go. Package search finds them.
 //   - Moving through a long run: paging in pager.go.
@@ -52,12 +53,12 @@
 //
 //  1. Write its pane, and create it: newPanes in display.go. If it is a pane.Mover, add it to display.move.
 //  2. Add its constant and its row to viewpage.go. The layout, the header and the headline follow from the row's traits.
-//  3. Say when it shows: display.fittingPage. A key that opens it calls display.leave and then display.pickOn, so backspace returns.
+//  3. Say when it shows: display.fittingPage. A key that opens it calls Model.goTo. Backspace then returns by itself.
 //  4. Offer its main key in the last row: display.viewKeys in footer_last.go.
 //  5. Play it in a story, in tui/testdata/stories.
 //
 // The traits do not cover a page that opens by itself, or that changes what keys and clicks do. Such a page needs code of its own,
-// as in voters.go and recap.go, and cases in the handlers and in trail.go.
+// as in voters.go and recap.go, and cases in the handlers.
 //
 // # Add a command to the cockpit
 //

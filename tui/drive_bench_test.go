@@ -61,7 +61,7 @@ func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, aga
 		m := New(tb.Context(), runSource(t), Options{Theme: "dark"})
 		m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
 		m.opening, m.pace.on = false, true
-		m.subjects().asked = noPage
+		m.subjects().isCovered = false
 		var at, changed time.Duration
 		var taken resumeMsg
 		frame := func() {

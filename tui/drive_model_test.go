@@ -59,6 +59,7 @@ func (c *cockpit) act(a pane.Action) { c.begin(c.actWithoutWork(a)) }
 // actWithoutWork is pressWithoutWork for an action.
 func (c *cockpit) actWithoutWork(a pane.Action) tea.Cmd {
 	return c.deliver(resumeMsg(func() {
+		c.m.depart()
 		c.m.message.clear()
 		c.m.act(a)
 	}))

@@ -39,15 +39,15 @@ func wasOpenBeforeStep(v replay.View, m replay.MachineView) bool {
 	return m.Known() && (m.Open() || facts.LastMove(m) >= began)
 }
 
-// followedNotes say that steps stay on a write, the longest form first. There are none for the zero view.
-func followedNotes(write replay.MachineView) []string {
+// followedNotes say that steps stay on a write, the longest form first. There are none for the zero view. key leaves it.
+func followedNotes(write replay.MachineView, key string) []string {
 	const labelMax = 20
-	const brief = "steps stay on this write. All: backspace"
+	brief := "steps stay on this write. All: " + key
 	switch {
 	case !write.Known():
 		return nil
 	case write.Label() == "":
 		return []string{brief}
 	}
-	return []string{"steps stay on " + grid.Clean(human.Clip(write.Label(), labelMax)) + ". For all steps, press backspace", brief}
+	return []string{"steps stay on " + grid.Clean(human.Clip(write.Label(), labelMax)) + ". For all steps, press " + key, brief}
 }

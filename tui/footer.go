@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -50,7 +51,7 @@ func (d *display) placeKeys(spans []keySpan, st *status, width int) []keySpan {
 	row, lacks := d.screen().steadyKeys(d, st)
 	spans, last := row.place(spans, room, lacks)
 	for i := range spans {
-		spans[i].take(st.ask(spans[i].key))
+		spans[i].ask(st)
 	}
 
 	for _, h := range d.screen().neededKeys(d, st) {
@@ -59,7 +60,7 @@ func (d *display) placeKeys(spans []keySpan, st *status, width int) []keySpan {
 		}
 
 		k := keySpan{hint: h, from: last}
-		k.take(st.ask(h.key))
+		k.ask(st)
 		k.to = last + hintWidth(k.hint)
 		if k.to <= room.end {
 			return append(spans, k, help)
@@ -105,12 +106,27 @@ type keySpan struct {
 	hint
 	from, to int
 	isDim    bool
+	dimHalf  string // of a pair like "{ }", the only key that would refuse; or empty
 }
 
-// take shows what the key would do.
-func (k *keySpan) take(in intent) {
-	k.does = cmp.Or(in.words, k.does)
-	k.isDim = in.refuses
+// ask shows what the key would do.
+func (k *keySpan) ask(st *status) {
+	first, second, isPair := strings.Cut(k.key, " ")
+	in := st.ask(first)
+	if !isPair {
+		k.does = cmp.Or(in.words, k.does)
+		k.isDim = in.refuses
+		return
+	}
+
+	switch other := st.ask(second); {
+	case in.refuses && other.refuses:
+		k.isDim = true
+	case in.refuses:
+		k.dimHalf = first
+	case other.refuses:
+		k.dimHalf = second
+	}
 }
 
 // dimKey is the style of a key that would refuse. It stays readable in all themes. Without colors, it is faint and not bold.
@@ -124,4 +140,8 @@ func (k keySpan) draw(c grid.Canvas) {
 
 	x := c.Text(k.from, 0, name, k.key)
 	c.Text(x+1, 0, words, k.does)
+	if k.dimHalf != "" {
+		before, _, _ := strings.Cut(k.key, k.dimHalf)
+		c.Text(k.from+grid.Width(before), 0, dimKey, k.dimHalf)
+	}
 }

@@ -98,7 +98,7 @@ func (d *display) cursorKeys(st *status) []hint {
 		all = []hint{{"enter", "how " + s.NodeName(selected.Node(), pane.NameMax) + " replaced it"}, {"enter", "see how"}, openHint}
 	case isOnNode && d.page() != pageVoters:
 		all = append(st.momentKeys(), hintFor("d")) // a node stays selected for long
-	case isInList, isInLogs, isInTree && s.Selected != s.Subject:
+	case isInList, isInLogs, isInTree && s.Selected != s.Subject && !d.panes.tree.IsOnOwnEntry(s):
 		all = []hint{openHint}
 	}
 
@@ -119,7 +119,7 @@ func (st *status) momentKeys() (all []hint) {
 
 // spareKeys returns the keys for a last place that neither the cursor nor the moment needs.
 func (d *display) spareKeys(st *status) (all []hint) {
-	hasWayBack := len(d.subjects.trail) > 0 || len(d.frame.crumbs) > 0
+	hasWayBack := d.subjects.history.Len() > 0 || len(d.frame.crumbs) > 0
 	if hasWayBack && d.page().has(listsMachines) {
 		all = append(all, hintFor("backspace"))
 	}

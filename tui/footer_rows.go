@@ -79,7 +79,8 @@ var (
 	}
 
 	recapRow = keyRow{
-		choices: []string{"enter R space", "enter R space /", "enter R space / q"},
+		choices: []string{"enter R space", "enter R space /", "enter R space / z", "enter R space / z q"},
+		widths:  map[string]int{"z": len("z " + wholeRunWords)},
 		words:   map[string]string{"enter": "go there", "R": "play it", "space": "play all"},
 	}
 

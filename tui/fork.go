@@ -128,7 +128,8 @@ func (m *Model) followBranch() {
 	m.hits = m.hits.onBranch(to.of.End())
 	m.changed = lastChange{}
 	m.pace.on, m.opening, m.queue.later = false, false, nil
-	m.display.subjects, m.display.looked = &to.subjects, looked{}
+	from.subjects.history.Stay()
+	m.display.subjects = &to.subjects
 	m.display.panes = m.display.panes.forBranch(to.of.Whole())
 	m.paging.reset()
 	m.watch.pane.Follow()

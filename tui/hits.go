@@ -20,7 +20,7 @@ import (
 type hits struct {
 	list    *search.List // nil: no search
 	problem string       // why the text cannot be searched for
-	began   *place       // nil unless the move comes from the search line
+	line    *searchLine  // nil unless the move comes from the search line
 
 	from  search.Spot
 	dir   int
@@ -39,20 +39,15 @@ type hits struct {
 	part *replay.Timeline // what the list has read last; nil while it rests
 }
 
-// place is what the screen showed when the search line opened.
-type place struct {
-	moment   debugger.Moment
-	spot     search.Spot
-	wish     wish
-	selected pane.Select
-	trail    trail
-	list     *search.List
+// searchLine is the search as it was when its line opened. The history has the place.
+type searchLine struct {
+	spot search.Spot
+	list *search.List
 }
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
-	u := m.subjects()
-	m.hits = &hits{list: m.hits.list, dir: 1, began: &place{m.current().Moment(), m.spot(), u.wish, m.scene.Selection(), u.trail, m.hits.list}}
+	m.hits = &hits{list: m.hits.list, dir: 1, line: &searchLine{m.spot(), m.hits.list}}
 	m.pace.on = false
 	m.display.dialogs.open(dialog.NewSearch("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
 }
@@ -67,10 +62,10 @@ func (m *Model) spot() search.Spot {
 
 // searchFor goes to the first hit of the search line, from where that was opened. Without a text, it only goes back there.
 func (m *Model) searchFor(text string) {
-	h := &hits{began: m.hits.began, from: m.spot(), dir: 1}
-	if h.began != nil { // else the branch has changed meanwhile
-		h.from = h.began.spot
-		h.list = h.began.list
+	h := &hits{line: m.hits.line, from: m.spot(), dir: 1}
+	if h.line != nil { // else the branch has changed meanwhile
+		h.from = h.line.spot
+		h.list = h.line.list
 	}
 
 	q, err := search.Parse(m.current().Run(), text)
@@ -84,26 +79,21 @@ func (m *Model) searchFor(text string) {
 		h.problem = wrong.Message()
 	}
 	m.hits = h
-	m.returnToPlace(h.began)
+	m.leaveHits(h)
 	m.showMatches()
 }
 
-// returnToPlace undoes what the search line has shown. p may be nil.
-func (m *Model) returnToPlace(p *place) {
-	if p == nil {
-		return
+// leaveHits undoes what the search line has shown.
+func (m *Model) leaveHits(h *hits) {
+	if began, ok := m.history().Left(); ok && h.line != nil {
+		m.returnTo(began)
 	}
-	m.dbg.Travel(debugger.TripTo(p.moment))
-	m.restoreSubject(p)
-	m.look()
-	m.whenLoaded(func() { m.scene.Choose(p.selected) })
 }
 
-// restoreSubject forgets the subjects of the hits that the user has passed while typing. p may be nil.
-func (m *Model) restoreSubject(p *place) {
-	if p != nil {
-		m.subjects().wish = p.wish
-		m.subjects().trail = p.trail
+// forgetHits forgets the subjects of the hits that the user has passed while typing.
+func (m *Model) forgetHits(h *hits) {
+	if began, ok := m.history().Left(); ok && h.line != nil {
+		m.subjects().wish = wishOf(began.Place)
 		m.scene.Touch()
 	}
 }
@@ -271,7 +261,7 @@ func (m *Model) tryMove(h *hits) {
 	h.answer = answer
 	if !h.hasHit() {
 		if hasStayed := h.moment == m.current().Moment(); hasStayed {
-			m.returnToPlace(h.began)
+			m.leaveHits(h)
 		}
 		return
 	}
@@ -288,10 +278,9 @@ func (m *Model) isFinal() bool { return m.current().IsRecording() && !m.src.Foll
 
 // showRow goes to the place of a row of the outcome.
 func (m *Model) showRow(h *hits, row search.Row) {
-	m.restoreSubject(h.began)
-	m.subjects().closeRecap(&m.scene)
+	m.forgetHits(h)
 	m.display.pick(0)
-	m.travel(m.cursor().ToPlace(row.Place), func() { m.arrive(h, m.scene.Shown(row.Words())) })
+	m.travel(m.cursor().ToPlace(row.Place), func() { m.reachHit(h, m.scene.Shown(row.Words())) })
 }
 
 // loadEvent goes to an event. The list has often just loaded it.
@@ -312,20 +301,18 @@ func (m *Model) loadEvent(h *hits) {
 // showEvent goes to an event that is loaded.
 func (m *Model) showEvent(h *hits) {
 	t, i := m.dbg.Window().Part(), h.hit.Event
-	m.restoreSubject(h.began)
+	m.forgetHits(h)
 	m.goToEvent(i)
 	if m.display.view != viewEvents { // the others show what an event has caused at once
 		m.jump(narrate.EndOfStep(t, i))
 		m.look()
 	}
-	if m.display.view == viewEvents || !m.display.showNewTerm(i) {
-		m.display.showSelected()
-	}
-	m.arrive(h, search.Words(t, h.list.Meaning().Filter, i, m.hitUnit()))
+	m.display.openHit(i)
+	m.reachHit(h, search.Words(t, h.list.Meaning().Filter, i, m.hitUnit()))
 }
 
-// arrive ends a move at its hit.
-func (m *Model) arrive(h *hits, what string) {
+// reachHit ends a move at its hit.
+func (m *Model) reachHit(h *hits, what string) {
 	m.look()
 	h.moment = m.current().Moment()
 	h.what = what
@@ -365,7 +352,7 @@ func (m *Model) searchStep() pane.Step {
 		err := r.Run(ctx)
 		return func() error {
 			if err != nil {
-				*h = hits{began: h.began, problem: err.Error(), said: err.Error()} // scan shows the error
+				*h = hits{line: h.line, problem: err.Error(), said: err.Error()} // scan shows the error
 				return err
 			}
 			h.list.Add(r)

@@ -15,10 +15,18 @@ type asker func(*Model) intent
 
 // intentOf returns the intent of a key's own function, whatever its traits say.
 func (m *Model) intentOf(k *key) intent {
+	in := intent{do: func() { k.do(m) }}
 	if k.ask != nil {
-		return k.ask(m)
+		in = k.ask(m)
 	}
-	return intent{do: func() { k.do(m) }}
+
+	if step := in.do; k.has(steps) {
+		in.do = func() {
+			m.arrive()
+			step()
+		}
+	}
+	return in
 }
 
 // declines is the intent that only shows a text.

@@ -27,11 +27,12 @@ type key struct {
 type handler func(*Model)
 
 // traits say when a key or a command works, and what must happen first.
-type traits uint16
+type traits uint32
 
 const (
 	looks       traits = 1 << iota // it only changes the view, so the message stays
 	moves                          // it is about time, so it ends a search, and the rest of a line is for the new moment
+	steps                          // backspace does not undo it
 	ends                           // it even works while a scenario runs toward a bug
 	needsNoRun                     // it also works on the files of servers
 	stopsClock                     // on the wall clock, it only works in the past
@@ -134,7 +135,7 @@ func (m *Model) intentNow(k *key) intent {
 	case refusal != nil:
 		return m.fails(refusal)
 	case m.display.page() == pageRecap:
-		return intent{do: func() { m.pressOnRecap(k) }}
+		return m.intentOnRecap(k)
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
 		return intent{do: func() {
 			m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { m.intentOf(k).do() })

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -85,8 +85,8 @@ func finishKey(m *Model) intent {
 
 	// In the past, the trip looks for the stop at which the selection has ended. Under load, that can take long.
 	selected := m.scene.Machine()
-	endsLater := facts.IsOpen(selected) && !selected.Machine.Now().Open()
-	isCheap := c.Present || !selected.Known() || !(endsLater || m.hasLoad())
+	endsLater := selected.Known() && c.Part.At(debugger.Ended(c.Part, selected.Machine)).Now() > c.At.Now()
+	isCheap := c.Present || !endsLater
 	return tripIntent(isCheap, c.Finish, m.finish)
 }
 
@@ -101,6 +101,10 @@ func spaceKey(m *Model) intent {
 		in.words = "skip"
 	case m.pace.on, m.cursor().Follows && s.End:
 		in.words = "stop"
+	case w == nil && m.isAtEndOfRange():
+		return intent{words: "play", do: m.playRange}
+	case w == nil && m.current().AtPresent() && m.queue.blocked():
+		in.refuses = m.queue.doing() != "" // a command that is over in a moment would only make it flicker
 	case w == nil && m.isPlayedOut():
 		return m.declines(tripText(m.cursor().Edge(true)))
 	case s.Question() != nil && !s.Answering(): // the user has looked around
@@ -172,8 +176,6 @@ func inspectKey(m *Model) intent {
 	return in
 }
 
-func zoomKey(m *Model) { m.display.zoom = !m.display.zoom }
-
 func interruptKey(m *Model) {
 	if !m.interrupt() {
 		m.quit()
@@ -191,20 +193,25 @@ func writeKey(m *Model) {
 }
 
 // closeKey ends the first of these that is active: a running command, a search, the inspector, the
-// recap, a zoom, a look at the past.
+// recap, a zoom, a look at the past. Otherwise it is like backspace.
 func closeKey(m *Model) {
+	hasWayBack := m.history().Len() > 0 && !m.display.derived()
 	switch {
 	case m.interrupt():
 	case m.hits.list != nil || !m.scene.Found.Empty() || !m.scene.Filter.Empty():
 		m.setFilter(replay.Filter{})
 	case m.display.focus == regionExplain:
 		m.display.inspect()
+	case m.display.page() == pageRecap && hasWayBack:
+		m.back()
 	case m.display.page() == pageRecap:
-		m.subjects().closeRecap(&m.scene)
+		m.subjects().uncover(&m.scene)
 	case m.display.zoom:
 		m.display.zoom = false
 	case !m.current().IsRecording() && !m.current().Moment().End:
 		m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
+	case hasWayBack:
+		m.back()
 	}
 }
 
@@ -222,21 +229,17 @@ const releaseWords = "release"
 
 // holdKey holds or releases the operation under the cursor.
 func holdKey(m *Model) intent {
-	// Under load, finding what a write waits for would slow down each frame of a run.
-	isCostly := m.pace.on && m.scene.Loaded && len(m.scene.View.Held()) == 0
-	if isCostly {
-		return intent{do: func() { m.holdIntent().do() }}
-	}
-	return m.holdIntent()
-}
-
-func (m *Model) holdIntent() intent {
 	selected := m.display.underCursor()
 	if !selected.Known() {
 		return m.declines("no operation is selected")
 	}
 
-	target := holdTarget(m.scene.View, selected)
+	s := &m.scene
+	if t, last := s.View.Timeline(), s.View.Events()-1; !m.current().AtPresent() && !narrate.EndsStep(t, last) {
+		s = &pane.Scene{View: t.At(narrate.EndOfStep(t, last))} // a branch can only begin after the step
+	}
+
+	target := holdTarget(s, s.View.Of(selected.Machine))
 	if !target.Known() {
 		return m.declines("no message, disk write or truncation of this is in flight, so there is nothing to hold")
 	}
@@ -254,17 +257,24 @@ func (m *Model) holdIntent() intent {
 }
 
 // holdTarget returns what H holds or releases if a machine is selected, or the zero view.
-func holdTarget(v replay.View, selected replay.MachineView) replay.MachineView {
-	if target := dialog.FaultTarget(v, selected); target.Known() || !selected.IsHeld() {
+func holdTarget(s *pane.Scene, selected replay.MachineView) replay.MachineView {
+	if target := dialog.FaultTarget(s, selected); target.Known() || !selected.IsHeld() {
 		return target
 	}
 	return selected
 }
 
-func laterKey(m *Model) {
-	if a := m.stage().Skip(m.current().AtPresent()); a != nil {
-		m.play(m.walk(), a)
-		return
+func earlierKey(m *Model) intent {
+	isOnFirstPage := m.walk() != nil && m.walk().IsOnFirstPage(m.scene.View.Events())
+	return intent{refuses: isOnFirstPage, do: func() { m.turn(-1) }}
+}
+
+func laterKey(m *Model) intent {
+	s := m.stage()
+	if m.current().AtPresent() && s.CanSkip() {
+		return intent{do: func() { m.play(m.walk(), s.Skip()) }}
 	}
-	m.turn(1)
+
+	isOnLastPage := s.Walk != nil && s.End && s.Walk.IsOnLastPage(s.View.Events())
+	return intent{refuses: isOnLastPage, do: func() { m.turn(1) }}
 }

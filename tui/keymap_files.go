@@ -34,7 +34,7 @@ func init() {
 			help: "end a search, or go back to the previous page"},
 		{keys: ":", do: prompts(""),
 			help: "type a command, like recover SERVER..."},
-		{keys: "z", do: zoomKey,
+		{keys: "z", do: func(m *Model) { m.display.toggleZoom() },
 			help: "hide the words at the bottom, or show them again"},
 		{keys: "n", do: onView(func(v *files.View) { v.Next(1) }),
 			help: "go to the next hit"},

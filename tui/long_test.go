@@ -258,7 +258,7 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 		t.Fatalf("the time bar is %s", string(bar))
 	}
 	c.tell(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
-	isThere(c)
+	c.shows("It took 310 ms") // the mark is a row of the outcome
 	for _, x := range []int{20, 100, 60} {
 		if c.tell(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft}); []rune(c.line(y))[x] != theme.Now {
 			t.Errorf("after a click on column %d, the time bar is %s", x, c.line(y))

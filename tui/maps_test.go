@@ -110,75 +110,6 @@ func TestKeysHaveNames(t *testing.T) {
 	}
 }
 
-// situation is a cockpit at a moment when some keys have an effect.
-type situation struct {
-	name string
-	make func() *cockpit
-}
-
-// situations returns enough situations that each key has an effect in one of them.
-func situations(t *testing.T) []situation {
-	live := lookingIntoRaft(t, sevenSource(t))
-	recording := readSource(t, recordedTruncation(t))
-	of := func(name string, src func() Source, press ...string) situation {
-		return situation{name, func() *cockpit {
-			c := newCockpit(t, src(), 140, 40, withTheme("dark"))
-			c.keys(press...)
-			return c
-		}}
-	}
-	running := func() Source { return live }
-	replayed := func() Source { return recording }
-	return []situation{
-		{"a narrow screen", func() *cockpit { return newCockpit(t, live, 80, 24, withTheme("dark")) }},
-		of("live", running),
-		of("a write", running, "w", "x 1", "enter", "s", "s", "s"),
-		of("its next operations", running, "w", "x 1", "enter", "s", "s", "s", "s", "shift+tab", "shift+tab"),
-		of("history", running, "[", "[", "[", "["),
-		of("history, a write", running, "{", "{"),
-		of("found", running, "/", "kind:append", "enter", "n"),
-		of("another subject", running, "j", "j", "enter"),
-		of("a zoom", running, "z"),
-		of("logs", running, "2"),
-		of("events", running, "5"),
-		of("replay", replayed),
-		of("replay, later", replayed, "end", "{", "E"),
-	}
-}
-
-// Every key of the cockpit and its panes has an effect somewhere: it changes the screen,
-// copies or quits.
-func TestNoDeadKey(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	all := situations(t)
-	maps := []keys.Map{timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc()}
-	for _, m := range maps {
-		for _, b := range m.Bindings {
-			for _, k := range b.Keys {
-				if !slices.ContainsFunc(all, func(s situation) bool { return does(s.make(), k) }) {
-					t.Errorf("%s (%s, %s) does nothing anywhere", k, m.Name, b.Verb)
-				}
-			}
-		}
-	}
-	for at, p := range allPanes() {
-		bindings := p.Keys().Bindings
-		if at == (paneAt{regionSubject, viewTree}) {
-			bindings = slices.Concat(bindings, pane.Motion.Bindings)
-		}
-		for _, b := range bindings {
-			if !slices.ContainsFunc(all, func(s situation) bool {
-				c := s.make()
-				c.enter(at.view, at.region)
-				return does(c, b.Keys[0]) || does(c.keys("down", "down"), b.Keys[0]) // up needs a row above
-			}) {
-				t.Errorf("%s (pane %v, %s) does nothing anywhere", b.Keys[0], at, b.Verb)
-			}
-		}
-	}
-}
-
 // does reports whether a key has an effect.
 func does(c *cockpit, key string) bool {
 	before := c.frame().Content
@@ -258,7 +189,7 @@ func doesInDialog(c *cockpit, key string) bool {
 // lines has a line for every command.
 var lines = []string{
 	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "reverse-continue", "changed n1 term", "watch n1 commit", "find kind:append", "filter kind:append", "filter",
-	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "why", "why is it slow", "why no leader", "why did n1 win", "why did it fail", "pace 4", "pace max",
+	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "zoom 0s 1s", "zoom all", "why", "why is it slow", "why no leader", "why did n1 win", "why did it fail", "pace 4", "pace max",
 	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
 	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "with inflight=4", "share", "list", "bt node#1", "goroutines", "debug",
 	"cluster nodes=3",

@@ -107,13 +107,16 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if b.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
 		if src.opensOnRecap() {
-			m.subjects().asked = pageRecap
+			m.subjects().isCovered = true
 		}
 	} else {
 		m.subjects().opened = b.Run().Events()
 	}
 	m.look()
 	m.display.enter(regionSubject)
+	if src.OpenTo > 0 && src.OpenAt != nil && !m.display.derived() {
+		m.openInRange(pane.Range{From: *src.OpenAt, To: src.OpenTo})
+	}
 	m.message.say(src.Notice)
 	if src.Servers != nil {
 		m.message.keepFor(noticeShown)
@@ -171,7 +174,7 @@ func (m *Model) look() {
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Touch()
 	}
-	s.Unmoved = s.Mode == pane.Replay && (b.Moment() == m.placed || m.subjects().asked == pageRecap)
+	s.Unmoved = s.Mode == pane.Replay && (b.Moment() == m.placed || m.subjects().isCovered)
 	if now := s.End.Now(); (s.Mode != pane.Replay || m.src.Follow) && now != m.display.frame.now {
 		m.display.frame.now = now
 		s.Touch()

@@ -12,6 +12,8 @@ import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/tree"
+	"raftscope/tui/internal/place"
 )
 
 // onKey passes a key to the uppermost dialog, else to the page, else to the focused pane, else to the tables of keys.
@@ -32,12 +34,21 @@ func (m *Model) onKey(name, text string) {
 		return
 	}
 	if v := d.verbOf(name); v != "" {
-		m.act(d.focused().Do(v, &m.scene))
+		m.doVerb(v)
 		return
 	}
 	if k := m.keyNamed(name); k != nil {
 		m.press(k)
 	}
+}
+
+// doVerb passes a verb to the focused pane.
+func (m *Model) doVerb(v keys.Verb) {
+	action := m.display.focused().Do(v, &m.scene)
+	if _, opens := action.(pane.Subject); !opens && v != pane.Open { // even if the moment or the list follows the cursor
+		m.history().Stay()
+	}
+	m.act(action)
 }
 
 // ask returns what onKey would do with a key while no dialog is open. It is for the last row, so its do may be nil.
@@ -117,7 +128,7 @@ func (m *Model) act(a pane.Action) {
 		m.display.blame(true)
 	case pane.Subject:
 		m.message.clear()
-		m.openSubject(a.Machine)
+		m.openRow(a.Machine)
 	case pane.Visit:
 		m.message.clear()
 		if m.display.page() == pageLive {
@@ -125,18 +136,18 @@ func (m *Model) act(a pane.Action) {
 		}
 		m.visit(a)
 	case pane.ListFailed:
-		m.display.leave()
-		m.subjects().ask(&m.scene, pageLists)
-		m.display.view = viewTree
-		m.display.panes.tree.ListFailed()
-		m.follow()
-		m.scene.Choose(pane.Select{Machine: a.Machine})
+		to := m.display.here().Overview(place.Page(pageLists), tree.FailedList())
+		to.Cursor.Is = place.Given
+		to.Cursor.Selected = pane.Select{Machine: a.Machine}
+		m.goTo(to)
 	case pane.GoTo:
 		m.jump(a.Events)
 	case pane.GoToRow:
 		m.goToRow(nothing)
 	case pane.GoToTime:
 		m.take(m.cursor().ToTime(a.At))
+	case pane.GoToPlace:
+		m.take(m.cursor().ToPlace(a.Place))
 	case pane.GoToIncident:
 		m.take(m.cursor().ToIncident(a.Incident))
 	case pane.Find:
@@ -166,15 +177,6 @@ func (m *Model) act(a pane.Action) {
 	case pane.Truncate:
 		m.chooseTruncation(a)
 	}
-}
-
-// show shows a view, unless that needs a run and there are only files.
-func (m *Model) show(v view) {
-	if m.display.files.alone && v != viewLogs {
-		m.message.say(m.display.files.noRun())
-		return
-	}
-	m.display.show(v)
 }
 
 // clipMax is the largest number of bytes to copy. Terminals accept 100,000 characters of

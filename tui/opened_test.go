@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 )
@@ -84,8 +85,11 @@ func TestPathAfterARestart(t *testing.T) {
 	c.command("clear all ; advance 100ms ; crash n1 ; restart n1 ; advance 100ms")
 
 	c.keys("tab", "l", "enter").shows("all › set ", "AppendEntries to n1")
-	if c.subject().Number(catalog.AttrLoaded) == 0 {
-		t.Errorf("%s is not from n1's second life", c.subject().Name())
+	if c.selected().Number(catalog.AttrLoaded) == 0 {
+		t.Errorf("%s is not from n1's second life", c.selected().Name())
+	}
+	if c.subject().Node() == "n1" || !replay.SameEntry(c.subject().Machine, c.selected().Machine) {
+		t.Errorf("the root is %s, want the leader's copy", c.subject().Name())
 	}
 }
 

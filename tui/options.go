@@ -48,6 +48,7 @@ type Source struct {
 	Load    func(ctx context.Context) error
 	Loading func() load.Progress
 	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
+	OpenTo  sm.Time  // if it is set, the screen is limited to the time from OpenAt up to it
 	// OpenOn is used instead of OpenAt, once the recording is read. It may be nil.
 	OpenOn *debugger.Place
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.

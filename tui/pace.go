@@ -222,7 +222,7 @@ func (m *Model) runOrStop() {
 		m.sayBusy()
 		return
 	}
-	m.subjects().closeRecap(&m.scene)
+	m.subjects().uncover(&m.scene)
 	m.pace.suit(m.playsLoad())
 	first := m.pace.start(b.AtPresent(), hurry{})
 	if m.stage().Task() != nil && b.AtPresent() {
@@ -435,6 +435,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.message.say(tripText(m.cursor().Edge(true)))
 		return false
 	}
+	to, endsRange := m.withinRange(to)
 	play := m.dbg.Play
 	if m.pace.recaps {
 		play = m.dbg.PlayScripted
@@ -448,7 +449,10 @@ func (m *Model) onward(to debugger.Moment) bool {
 	if m.dbg.Travel(trip); m.dbg.HasEnabledBreakpoint() { // it may have ignored a hit
 		m.showBreaks()
 	}
-	if b.Moment().End && !b.IsRecording() {
+	if endsRange {
+		m.message.say("the range ends here")
+	}
+	if endsRange || b.Moment().End && !b.IsRecording() {
 		m.pace.on = false
 		return false
 	}

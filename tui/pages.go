@@ -146,20 +146,14 @@ func (m *Model) showPage(a walk.Action) {
 			m.message.say(string(a))
 		}
 	case walk.Show:
-		if a.Source != (pane.Topic{}) {
-			m.display.showSource(a.Source)
-			return
-		}
-		if a.Logs || m.display.presentsFigure() {
-			m.display.showFigure(m.stage(), a.Logs)
-		} else if m.display.view != viewTree {
-			m.show(viewTree)
-		}
+		m.browse(func() { m.showViewOfPage(a) })
 	case walk.Open:
-		keep := m.keepFigure()
-		m.subjects().awaited = awaited{}
-		m.openSubject(a.Machine)
-		keep()
+		m.browse(func() {
+			keep := m.keepFigure()
+			m.subjects().awaited = awaited{}
+			m.openSubject(a.Machine)
+			keep()
+		})
 	case walk.Await:
 		m.subjects().awaited = awaited{catalog.Election, a.Events}
 	case walk.ToEnd:
@@ -172,6 +166,17 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()
 		m.quits = true
+	}
+}
+
+func (m *Model) showViewOfPage(a walk.Show) {
+	switch {
+	case a.Source != (pane.Topic{}):
+		m.showSource(a.Source)
+	case a.Logs || m.display.presentsFigure():
+		m.showFigure(a.Logs)
+	case m.display.view != viewTree:
+		m.show(viewTree)
 	}
 }
 

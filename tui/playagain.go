@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
@@ -49,17 +50,30 @@ func playAgainKey(m *Model) intent {
 	return intent{do: func() { m.playAgain(w) }}
 }
 
-// playAgain goes back to the start of a machine, and plays until its end.
-func (m *Model) playAgain(w replay.MachineView) {
+// goToRequest goes back to the start of a machine, or of the first attempt of a write. It calls then with that.
+func (m *Model) goToRequest(w replay.MachineView, then func(first sm.ID)) {
 	first := facts.FirstAttempt(m.scene.View, w.Machine)
 	start := debugger.Place{Events: first.BornEvent() + 1, Operation: first.ID()}
-	if m.scene.Subject == 0 { // backspace returns to the list
-		m.display.leave()
-	}
 	m.travel(m.cursor().ToPlace(start), func() {
 		m.look()
+		then(start.Operation)
+	})
+}
+
+// playAgain goes back to the start of a machine, and plays until its end.
+func (m *Model) playAgain(w replay.MachineView) {
+	m.goToRequest(w, func(first sm.ID) {
 		m.runOrStop()
-		m.pace.plays = start.Operation
+		m.pace.plays = first
+	})
+}
+
+// stepRow begins to step the write of the recap's selected row.
+func (m *Model) stepRow() {
+	m.goToRow(func() {
+		if w := playable(&m.scene); w.Known() {
+			m.goToRequest(w, func(sm.ID) {})
+		}
 	})
 }
 

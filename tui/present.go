@@ -13,29 +13,37 @@ func presentKey(m *Model) {
 	switch {
 	case !m.walk().HasFigure():
 	case d.presents:
-		d.beforeFigure = d.view
-		d.showFigure(m.stage(), d.printsLogs)
+		m.showFigure(d.printsLogs)
 	case d.page() == pageFigure && !d.printsLogs:
-		d.show(d.beforeFigure)
+		m.show(m.viewBeforeFigure())
 	}
+}
+
+func (m *Model) viewBeforeFigure() view {
+	for at := range m.history().Waypoints() {
+		if viewPage(at.Shown.Page) != pageFigure {
+			return view(at.View)
+		}
+	}
+	return viewTree
 }
 
 // showFigure shows the figure. printsLogs means that the page of a lesson has asked for the logs.
-func (d *display) showFigure(s walk.Stage, printsLogs bool) {
+func (m *Model) showFigure(printsLogs bool) {
+	d := &m.display
 	if d.page() != pageFigure {
-		d.show(viewLogs)
+		m.show(viewLogs)
 	}
 	d.printsLogs = printsLogs
-	d.placeFigure(s)
+	d.placeFigure(m.stage())
 }
 
-// keepFigure returns a function that brings a presented figure back, if a page has opened a subject in the meantime.
+// keepFigure returns a function that brings a presented figure back, unless the user has left it in the meantime.
 func (m *Model) keepFigure() func() {
-	presents, opened := m.display.presentsFigure(), len(m.subjects().trail)
+	presents, moves := m.display.presentsFigure(), m.history().Len()
 	return func() {
-		if trail := m.subjects().trail; presents && len(trail) > opened {
-			m.subjects().trail = trail[:opened] // the user has not left the figure, so there is nothing to go back to
-			m.display.showFigure(m.stage(), false)
+		if presents && m.display.presents && m.history().Len() == moves && !m.display.presentsFigure() {
+			m.showFigure(false)
 		}
 	}
 }
@@ -60,6 +68,5 @@ func (d *display) placeFigure(s walk.Stage) {
 	d.turnTo(viewLogs, wanted)
 	if d.view == viewLogs && d.focus == regionSubject {
 		d.enter(regionSubject)
-		d.looked.at = d.scene.Selection() // the user has not chosen this
 	}
 }

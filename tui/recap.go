@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/tui/internal/pane"
 )
@@ -15,13 +14,6 @@ func (s *Source) opensOnRecap() bool {
 	return !isPlaced && !s.Follow && !s.Return && s.Lesson == nil && s.Bug == nil && s.Files == nil && s.Cover == nil
 }
 
-// closeRecap uncovers view 1, and remembers the way back.
-func (u *subjects) closeRecap(s *pane.Scene) {
-	if u.asked == pageRecap {
-		u.leaveAt(s, stop{wish: wish{asked: pageRecap}, view: viewTree})
-	}
-}
-
 // awaitsEnd reports whether the rest of a recording is still to come. The outcome of its first part would mislead.
 func (m *Model) awaitsEnd() bool {
 	return m.current().IsRecording() && m.dbg.Reading() && !m.src.Follow
@@ -31,7 +23,7 @@ func (m *Model) awaitsEnd() bool {
 func (m *Model) followRecap() (isPending bool) {
 	d := &m.display
 	if d.page() == pageRecap && d.focus != regionSubject { // a command has put the cursor behind it
-		d.subjects.closeRecap(d.scene)
+		d.subjects.uncover(d.scene)
 	}
 	if d.page() != pageRecap {
 		return false
@@ -41,7 +33,7 @@ func (m *Model) followRecap() (isPending bool) {
 		return true
 	}
 
-	run, percent, err := d.panes.times.Whole(d.scene.End)
+	run, percent, err := d.panes.times.Outcome(d.scene)
 	d.panes.recap.Show(d.scene, run, pane.AddingUp(percent, err))
 	return run == nil && err == nil
 }
@@ -53,56 +45,47 @@ func recapKey(m *Model) {
 	case m.walk().IsLesson():
 		m.message.say("these pages need view 1. To see what has happened so far, press 4")
 	default:
-		if d.subjects.asked != pageRecap {
-			d.leave()
-		}
-		m.openRecap()
-		d.show(viewTree)
+		d.zoom = false
+		m.goTo(d.here().Outcome())
 	}
-}
-
-// openRecap covers view 1, and stops what would change it behind the user's back.
-func (m *Model) openRecap() {
-	m.pace.on = false
-	m.watch.resumes = false
-	m.subjects().awaited = awaited{}
-	m.subjects().ask(&m.scene, pageRecap)
 }
 
 // goToRow leaves the recap for the moment of its selected row, and calls then there. Summaries still cover the whole recording.
 func (m *Model) goToRow(then sequel) {
-	u := m.subjects()
 	m.message.clear()
-	m.display.leave()
-	u.trail.top().from = new(m.current().Moment())
+	to := m.display.panes.recap.Choose()
+	m.depart() // a click has only just chosen the row to return to
 
 	m.display.pick(0)
-	m.travel(m.cursor().ToPlace(m.display.panes.recap.Choose()), func() {
+	m.travel(m.cursor().ToPlace(to), func() {
 		m.placed = m.current().Moment()
 		m.look()
 		then()
 	})
 }
 
-// pressOnRecap carries out a key of the cockpit. One that needs a selection acts on the row. One that needs a moment uncovers it.
-func (m *Model) pressOnRecap(k *key) {
+// intentOnRecap returns what a key of the cockpit would do there. One that needs a selection acts on the row. One that needs a moment
+// uncovers it.
+func (m *Model) intentOnRecap(k *key) intent {
 	switch {
 	case k == runKey("space"):
-		m.display.pick(0)
-		m.travel(debugger.TripTo(debugger.Moment{}), func() {
-			m.look()
-			m.runOrStop()
-		})
+		return intent{do: func() {
+			m.display.pick(0)
+			m.playRange()
+		}}
 	case k == runKey("R"):
-		m.playRow()
+		return intent{do: m.playRow}
+	case k == runKey("s") && m.display.panes.recap.IsOnWrite():
+		return intent{do: m.stepRow}
 	case k.has(onSelected):
-		m.goToRow(func() { m.press(k) })
+		return intent{do: func() { m.goToRow(func() { m.press(k) }) }}
 	case k.has(moves | acts | onRequest):
-		m.subjects().closeRecap(&m.scene)
-		m.intentOf(k).do()
-	default:
-		m.intentOf(k).do()
+		return intent{do: func() {
+			m.subjects().uncover(&m.scene)
+			m.intentOf(k).do()
+		}}
 	}
+	return m.intentOf(k)
 }
 
 // recapKeys returns the candidates for the last place of the row, on the recap.

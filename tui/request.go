@@ -58,12 +58,12 @@ func (m *Model) heldRequest() replay.MachineView {
 	}
 
 	v := m.scene.View
-	isIncidental := m.current().IsRecording() && m.subjects().chosen != m.scene.Subject // it only is the newest one
+	isIncidental := !m.current().AtPresent() && m.subjects().chosen != m.scene.Subject // it only is the newest one
 	if m.scene.Subject == 0 || isIncidental || m.isGuided() || v.Timeline().Joined() {
 		return replay.MachineView{}
 	}
 
-	path := m.display.panes.tree.Origin(&m.scene)
+	path := m.scene.Origin()
 	if len(path) == 0 {
 		return replay.MachineView{}
 	}

@@ -25,7 +25,8 @@ func (d *display) derived() bool { return d.logged.story != nil }
 // showDerived replaces the panes that need all events of a run.
 func (d *display) showDerived() {
 	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
-	d.subjects.asked = noPage // the findings take the place of the recap
+	d.subjects.isCovered = false // the findings take the place of the recap
+	d.setRange(pane.Range{})
 	d.placePage()
 	p := &d.panes
 	p.regions[regionCluster] = d.logged.servers

@@ -20,6 +20,8 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 	if untouched := d.view == viewTree && d.focus == regionSubject && d.scene.Selected == d.scene.Subject; untouched && st.stage.OnlyNodes() && !d.layout.cluster.Empty() {
 		d.drawPane(&d.frame.regions[regionCluster], d.panes.regions[regionCluster], d.layout.cluster, false)
 	} else {
+		d.panes.timeline.Outcome = d.panes.times.Marks(d.scene)
+		d.panes.timeline.IsTimeless = d.page().has(timeless)
 		d.panes.timeline.Draw(c.Sub(d.layout.timeline), d.scene)
 		d.drawRun(c, st)
 	}

@@ -105,13 +105,13 @@ func (m *Model) askSource() {
 }
 
 // showSource shows the source view for a node or a machine.
-func (d *display) showSource(t pane.Topic) {
-	d.show(viewSource)
-	if d.blame(false); t.Node != "" {
-		d.scene.Choose(pane.SelectNode(d.scene.View, t.Node))
-		d.looked.at = d.scene.Selection() // the next view is about the subject again
+func (m *Model) showSource(t pane.Topic) {
+	m.show(viewSource)
+	m.display.blame(false)
+	if t.Node != "" {
+		m.scene.Choose(pane.SelectNode(m.scene.View, t.Node))
 	} else {
-		d.pick(t.Machine)
+		m.display.pick(t.Machine)
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 func (d *display) drawStatus(c grid.Canvas, st *status) {
 	line := c.Sub(d.layout.status)
 	w, _ := line.Size()
-	followed := followedNotes(st.Followed())
+	followed := followedNotes(st.Followed(), d.leavingKey())
 
 	// The states are what the user has just asked for, so only the check marks make room.
 	used := 0

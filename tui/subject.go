@@ -6,19 +6,19 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/voters"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/story"
+	"raftscope/tui/internal/place"
 )
 
 // subjects decides what the subject of a branch is: what the user chose or caused, or else the newest request.
 type subjects struct {
 	wish
-	trail trail
+	history place.History
 
 	offered offered
 	stall   stall
@@ -128,8 +128,8 @@ func (u *subjects) await(s *pane.Scene) bool {
 	return selects
 }
 
-// follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil. See Model.replayedSubject for replayed.
-func (u *subjects) follow(s *pane.Scene, logs *story.Story, replayed func() sm.ID) {
+// follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil. See Model.causedSubject for caused.
+func (u *subjects) follow(s *pane.Scene, logs *story.Story, caused func() sm.ID) {
 	if s.Node != "" { // each life of a node is another machine
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
@@ -139,7 +139,7 @@ func (u *subjects) follow(s *pane.Scene, logs *story.Story, replayed func() sm.I
 	case chosen != 0:
 		id = chosen
 	default:
-		id = cmp.Or(replayed(), u.newest(s, logs))
+		id = cmp.Or(caused(), u.newest(s, logs))
 	}
 	showSubject(s, id)
 }
@@ -173,9 +173,14 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 		}
 		return w.ID()
 	}
-	if e := v.Newest(catalog.Election, ""); e.Known() && e.BornEvent() >= u.opened {
+
+	since := 0
+	if s.Mode == pane.Live { // the first screen says what you can do, and not how the leader was elected
+		since = u.opened
+	}
+	if e := v.Newest(catalog.Election, ""); e.Known() && e.BornEvent() >= since {
 		// A loser can begin last. Once it has given up, the winner matters more.
-		if won := v.Newest(catalog.Election, v.NewestLeader()); !e.Open() && won.Known() && won.BornEvent() >= u.opened {
+		if won := v.Newest(catalog.Election, v.NewestLeader()); !e.Open() && won.Known() && won.BornEvent() >= since {
 			return won.ID()
 		}
 		return e.ID()
@@ -185,21 +190,30 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 
 // pick makes a machine the subject and selects it.
 func (u *subjects) pick(s *pane.Scene, id sm.ID) {
-	u.closeRecap(s)
-	u.wish = wish{chosen: id}
-	u.cameWithJump = false
-	u.awaited = awaited{}
-	u.offered = offered{}
+	u.want(s, wish{chosen: id})
 	s.Choose(pane.Select{Machine: id})
-	if s.Subject != id {
-		s.Subject = id
+	s.Subject = id
+	u.liftCopy(s)
+}
+
+// liftCopy replaces a chosen copy of an entry with the root of that entry's tree. The copy stays selected.
+func (u *subjects) liftCopy(s *pane.Scene) {
+	root := idOf(facts.RootOf(s.View, s.View.Machine(u.chosen)))
+	if root == 0 || root == u.chosen {
+		return
+	}
+
+	if s.Subject == u.chosen {
+		s.Subject = root
 		s.Touch()
 	}
+	u.chosen = root
 }
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
-	if m.dbg.Window().Lacks(m.neededSubject()) && m.subjects().uncovered() != pageVoters {
+	m.subjects().liftCopy(&m.scene) // it may only just have been loaded
+	if m.dbg.Window().Lacks(m.neededSubject()) && m.subjects().asked != pageVoters {
 		m.followAwaited() // it replaces the subject, so it need not wait for that one's tree
 	}
 	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
@@ -228,7 +242,7 @@ func (m *Model) follow() {
 		return
 	}
 	m.followAwaited()
-	m.subjects().follow(&m.scene, m.display.logged.story, m.replayedSubject)
+	m.subjects().follow(&m.scene, m.display.logged.story, m.causedSubject)
 }
 
 // followCursor selects what the cursor of view 1 is on. The tree gives any part of its story a row. But the user can go back to before
@@ -298,7 +312,7 @@ func (d *display) pickOn(p viewPage, id sm.ID) {
 	d.placePage()
 }
 
-// openSubject makes a machine the subject, shows the tree, and remembers the way back.
+// openSubject makes a machine the subject, and shows its tree.
 func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
@@ -307,33 +321,35 @@ func (m *Model) openSubject(id sm.ID) {
 		m.display.logged.story.ShowLines()
 		return
 	}
-	opensTree := m.display.page() == pageVoters && s.Subject == id
-	if m.display.view == viewTree && s.Subject == id && !opensTree {
-		m.subjects().closeRecap(s)
+	if m.display.view == viewTree && s.Subject == id {
+		m.subjects().uncover(s)
+		s.Choose(pane.Select{Machine: id})
 		return
 	}
-	m.display.leave()
-	m.display.view = viewTree
-	m.subjects().stall.lasts = voters.IsStalled(s.View) // one that began behind another page must not replace this choice
-	if opensTree {
-		m.display.pickOn(pageTree, id)
-	} else {
-		m.display.pick(id)
+	m.goTo(m.display.here().Opening(id, place.Page(noPage)))
+}
+
+// openRow opens the machine of a row. That of the voters is the election, so it leads to its tree.
+func (m *Model) openRow(id sm.ID) {
+	if m.display.page() == pageVoters && m.scene.Subject == id {
+		m.goTo(m.display.here().Opening(id, place.Page(pageTree)))
+		return
 	}
+	m.openSubject(id)
 }
 
 // visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
 func (m *Model) visit(a pane.Visit) {
-	id, from, whole := a.Machine, m.current().Moment(), m.scene.Unmoved || m.current().Moment().End
-	m.display.leave()
+	whole := m.scene.Unmoved || m.current().Moment().End
 	open := func() {
-		if t := m.dbg.Window().Part(); t.Machine(id) != nil && !t.View().Machine(id).Open() {
-			m.subjects().trail.top().from = &from
-			m.travelFor(m.cursor().MomentAfter(debugger.Ended(t, t.Machine(id))), whole)
+		t := m.dbg.Window().Part()
+		op := t.View().Machine(a.Machine)
+		if op.Known() && (!op.Open() || op.BornEvent() >= m.scene.View.Events()) {
+			m.travelFor(m.cursor().MomentAfter(debugger.Ended(t, op.Machine)), whole)
 		}
-		m.display.view = viewTree
-		m.display.pick(id)
+		m.goTo(m.display.here().Opening(a.Machine, place.Page(noPage)))
 	}
+
 	if a.Event > 0 && !m.cursor().Has(a.Event+1) {
 		m.take(m.cursor().Visit(debugger.LoadBeyond(m.current().Whole(), a.Event, 1), open))
 	} else {
@@ -354,7 +370,6 @@ func (d *display) showSelected() {
 	w := d.scene.Machine()
 	isBelowVoters := d.panes.pages[viewTree] == pageVoters && w.Known() && w.ID() != d.scene.Subject
 	if isBelowVoters && w.Kind().Model() != catalog.Node && isBelow(w, d.scene.Subject) { // only the tree has a row for it
-		d.leave()
 		d.pickOn(pageTree, d.scene.Subject)
 		d.scene.Choose(pane.Select{Machine: w.ID()})
 	}

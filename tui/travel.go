@@ -76,7 +76,7 @@ func (m *Model) moveTo(to debugger.Moment) { m.move(debugger.TripTo(to)) }
 // move is moveTo for a trip, which may count hits on its way.
 func (m *Model) move(t debugger.Trip) {
 	m.opening = false
-	m.subjects().closeRecap(&m.scene)
+	m.subjects().uncover(&m.scene)
 	m.walk().Moved()
 	if m.current().Moment() != t.To {
 		m.pace.on = false

@@ -27,7 +27,7 @@ func TestExplanationScrolls(t *testing.T) {
 // The list of subjects marks what is selected, and enter opens it.
 func TestListOfSubjects(t *testing.T) {
 	c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), 120, 36)
-	c.keys("end", "backspace", "backspace") // the first one returns to the recap
+	c.keys("end", "p")
 	c.shows("n1 is the leader.", "The last call was set x 20.", "›n1  set x 20")
 	c.keys("g")
 	c.shows("›n3  removes entries 4–6")

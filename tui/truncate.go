@@ -25,11 +25,22 @@ func truncateKey(m *Model) intent {
 		return intent{refuses: true, do: m.sayBusy}
 	}
 
-	in := intent{refuses: m.display.truncation.BlocksAnother(), do: m.offerTruncations}
+	in := intent{refuses: m.display.truncation.BlocksAnother() || m.hasNothingToLose(), do: m.offerTruncations}
 	if m.queue.busy && m.current().AtPresent() && !m.runsInRealTime() {
 		in.do = func() { m.do(job{idle: func() { m.whenLoaded(m.offerTruncations) }, holdsKeys: true}) }
 	}
 	return in
+}
+
+// hasNothingToLose reports whether the menu would have no write to offer, and no node that can lose new entries. While the clock runs,
+// a plan for each frame would cost too much.
+func (m *Model) hasNothingToLose() bool {
+	stake, hasStake := dialog.StakeAt(&m.scene)
+	isGone := stake.Fate == replay.FateNeverStored || replay.Outcome{Fate: stake.Fate}.IsGone()
+	if hasStake && !isGone || m.timePasses() || m.queue.busy {
+		return false
+	}
+	return !m.branch().canLoseNew.of(m.scene.View, dialog.CanLoseNewEntries)
 }
 
 // offerTruncations opens the menu. If the selected write is safe, it first finds a moment at which it was not.

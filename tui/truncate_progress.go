@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -89,6 +90,20 @@ func (d *display) subjectIsLost() bool {
 	return term == p.Term && p.Entries.Has(index)
 }
 
+// subjectHasLostEntry reports whether the subject is a part of a write that the truncation is about.
+func (d *display) subjectHasLostEntry() bool {
+	v, p := d.scene.View, d.truncation
+	return slices.ContainsFunc(d.scene.Origin(), func(m *replay.Machine) bool {
+		stake, _ := facts.StakeOf(v, v.Of(m))
+		if stake.Entry == nil {
+			return m.ID() == p.Call
+		}
+
+		term, index, _ := stake.Entry.Position()
+		return term == p.Term && p.Entries.Has(index)
+	})
+}
+
 // truncationRows lays out the progress and the news, for a view without a tree.
 func (d *display) truncationRows() styledRows {
 	p := d.truncation
@@ -107,7 +122,8 @@ func (d *display) truncationNews() (rows styledRows) {
 	isSubject := p.Call != 0 && p.Call == d.scene.Subject
 	isRemoval := d.scene.Subject != 0 && (d.scene.Subject == p.Removal.Request || d.scene.Subject == p.Removal.Operation)
 	showsRemoval := isRemoval && d.page() == pageTree && p.Hindrance == nil
-	if !(p.isNews || isSubject) || showsRemoval {
+	showsOtherTree := d.page() == pageTree && !p.InProgress() && !isSubject && !isRemoval && !d.subjectHasLostEntry()
+	if !(p.isNews || isSubject) || showsRemoval || showsOtherTree {
 		return nil
 	}
 

@@ -33,6 +33,10 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg, tea.MouseMsg:
 		m.src.Pool.Yield()
 	}
+	switch msg.(type) {
+	case tea.KeyPressMsg, tea.MouseClickMsg:
+		m.depart()
+	}
 
 	stale := m.display.frame.stale // an earlier change is not drawn yet
 	m.display.frame.stale = true
@@ -92,6 +96,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.page()
 	m.followCursor()
 	fillsIn := m.followRecap()
+	if !m.isOnItsWay() {
+		m.arrive()
+	}
 	m.awaitsFile = m.awaitsFile && (m.dbg.Reading() || fillsIn && !m.current().Whole().Long())
 	if !m.queue.busy { // a plan may have hidden the task until now
 		m.checkGoal()

@@ -93,11 +93,6 @@ func selectMachine(m *Model, id sm.ID) {
 	m.display.showSelected()
 }
 
-func zoomCommand(m *Model, then sequel) {
-	zoomKey(m)
-	then()
-}
-
 func paceCommand(m *Model, speed prompt.Pace) {
 	m.pace.set(speed)
 	m.settings.forgetPace()

@@ -41,7 +41,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 	const sought, filter = `kind:append writing or "a;b # c"`, `node:n2 append#57 slow>5ms not leader n1 text:"a;b"`
 	tried := map[string]bool{}
 	for line, want := range map[string]any{
-		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "zoom": nil, "reverse-continue": nil,
+		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "reverse-continue": nil,
 		"save run.rsc": debugger.SaveRequest{File: "run.rsc"}, `save "a b;c" force`: debugger.SaveRequest{File: "a b;c", Force: true},
 		`save "force"`: debugger.SaveRequest{File: "force"}, `save "all" all force`: debugger.SaveRequest{File: "all", All: true, Force: true},
 		"why": prompt.Question{}, "why so slow": prompt.Question{Topic: prompt.Slowness, Words: []string{"so", "slow"}},
@@ -54,7 +54,9 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"root exec#12": exec, "root entry n2:2/5": entry, "select entry n2:2/5": entry,
 		"undo": grammar.Undo{Pos: first, N: 1}, "undo 3": grammar.Undo{Pos: first, N: 3},
 		"branch 2": prompt.Branch{Number: 2}, "branch 2 drop": prompt.Branch{Number: 2, Drop: true},
-		"diff": 0, "diff 3": 3, "with net=1ms..2ms inflight=3": "net=1ms..2ms inflight=3",
+		"zoom": prompt.Zoom{}, "zoom all": prompt.Zoom{IsAll: true},
+		"zoom 41 43.5s": prompt.Zoom{From: prompt.Place{Form: prompt.AtTime, Time: 41e9}, To: prompt.Place{Form: prompt.AtTime, Time: 43.5e9}},
+		"diff":          0, "diff 3": 3, "with net=1ms..2ms inflight=3": "net=1ms..2ms inflight=3",
 		"notes": prompt.Notes{}, "notes 2": prompt.Notes{Number: 2}, "notes 2 delete": prompt.Notes{Number: 2, Delete: true},
 		`notes 2 edit "n1's “vote”; # \"b\""`: prompt.Notes{Number: 2, Text: `n1's “vote”; # "b"`},
 		"run back until leader n1":            cond.Leader{Node: "n1"}, "changed n2 term": target{node: "n2", field: replay.FieldTerm},
@@ -207,7 +209,8 @@ func TestErrorsOfCommands(t *testing.T) {
 		{"theme drak", 7, `unknown word "drak". Did you mean "dark"?`}, {"pace 0", 6, `got "0", expected 1 to 1000 steps per second, 0.0001x to 1000x of real time, or max`}, {"pace", 5, "or max"},
 		{"pace 0x", 6, "0.0001x to"}, {"pace 1001x", 6, "to 1000x"}, {"pace -1x", 6, "real time"}, {"pace NaNx", 6, "real time"}, {"pace 1e2x", 6, "real time"},
 		{"pace 0.5", 6, "real time"}, {"pace x", 6, "real time"}, {"pace 1.2.3x", 6, "real time"},
-		{"zoom x", 6, `got "x", expected nothing more`}, {"help wrte", 6, `unknown word "wrte". Did you mean "write"?`}, {"help write now", 12, `got "now", expected nothing more`},
+		{"zoom x", 6, `got "x", expected the start of a range like 41s, or all`}, {"zoom 1s -2s", 9, `expected the end of the range`},
+		{"zoom all 2s", 10, `got "2s", expected nothing more`}, {"help wrte", 6, `unknown word "wrte". Did you mean "write"?`}, {"help write now", 12, `got "now", expected nothing more`},
 		{"quit\x1b", 5, "control character"}, {`"quit"`, 1, "a command"}, {`qu"it"`, 3, "a space before the double quote"},
 	} {
 		got, err := promptParser().Line(1, tt.text)

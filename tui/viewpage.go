@@ -54,7 +54,7 @@ func (d *display) page() viewPage { return d.pageOf(d.view) }
 
 // pageOf returns the page that the key of a view shows.
 func (d *display) pageOf(v view) viewPage {
-	if v == viewTree && d.subjects.asked == pageRecap {
+	if v == viewTree && d.subjects.isCovered {
 		return pageRecap
 	}
 	return d.panes.pages[v]
@@ -89,7 +89,7 @@ func (d *display) fittingPage() viewPage {
 		return pageStory
 	case s.Traffic != nil:
 		return pageLive
-	case u.uncovered() == pageVoters:
+	case u.asked == pageVoters:
 		return pageVoters
 	case s.Subject == 0:
 		return pageLists

@@ -18,8 +18,8 @@ type stall struct {
 
 // followStall keeps the stall up to date, and reports whether it decides the subject. takesOver says whether it may replace that.
 func (u *subjects) followStall(s *pane.Scene, takesOver func() bool) bool {
-	if u.asked == pageRecap { // the clock is paused while it is open
-		return u.uncovered() == pageVoters
+	if u.isCovered { // the clock is paused meanwhile
+		return u.asked == pageVoters
 	}
 
 	was := u.stall
@@ -64,7 +64,7 @@ func (d *display) voterKeys() []hint {
 	s := d.scene
 	isOnTreesRoot := d.page() == pageTree && d.subjects.wantsTreeOf(s.Subject) && s.Selected == s.Subject
 	switch {
-	case isOnTreesRoot:
+	case isOnTreesRoot && d.returnsTo(pageVoters):
 		return []hint{{"backspace", "voters"}, hintFor("backspace")}
 	case d.page() != pageVoters:
 	case d.panes.voters.OnRemedy(s):

@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
+	"raftscope/tui/internal/place"
 )
 
 // figuresEvery is the shortest real time between two changes of the figures while the clock runs.
@@ -57,7 +58,7 @@ func (w *watch) movePane(to *replay.Timeline) {
 func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 	u, s := d.subjects, d.scene
 	lacksSubject := !u.wantsOverview() && u.shownChoice(s) == 0
-	on := s.Loaded && (u.uncovered() == pageLive || lacksSubject)
+	on := s.Loaded && (u.asked == pageLive || lacksSubject)
 	showsCharts := on && d.view == viewTree
 	isFlooded := s.Loaded && runs && !staysOnWrite
 	hurried := showsCharts || isFlooded || races
@@ -76,7 +77,7 @@ func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 		}
 		return false
 	}
-	if u.asked == pageLive {
+	if u.asked == pageLive && !u.isCovered {
 		u.wish = wish{}
 	}
 	u.awaited = awaited{} // the charts show what a fault does
@@ -189,7 +190,7 @@ func (m *Model) playsLoad() bool {
 
 // show returns to the live view, because new load has begun.
 func (w *watch) show(d *display) {
-	d.subjects.trail = nil
+	d.subjects.history = place.History{}
 	w.pane.Follow()
 	d.pick(0)
 }

@@ -12,6 +12,7 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/logs"
+	"raftscope/tui/internal/place"
 	"raftscope/tui/internal/prompt"
 )
 
@@ -127,18 +128,14 @@ func electionFor(v replay.View, topic prompt.Topic, node string) replay.MachineV
 // searchedMax is among how many of the newest machines of a kind why looks.
 const searchedMax = 10_000
 
-// openVoters shows the table of an election, and remembers the way back. For 0, it shows the voters of a cluster without a leader.
+// openVoters shows the table of an election. For 0, it shows the voters of a cluster without a leader.
 func (m *Model) openVoters(election sm.ID) {
-	d := &m.display
-	if d.page() != pageVoters || election != 0 && election != m.scene.Subject {
-		d.leave()
-	}
-	d.view = viewTree
+	page := noPage
 	if election == 0 {
-		d.pickOn(pageVoters, idOf(voters.Campaign(m.scene.View)))
-	} else {
-		d.pick(election)
+		page = pageVoters
+		election = idOf(voters.Campaign(m.scene.View))
 	}
+	m.goTo(m.display.here().Opening(election, place.Page(page)))
 }
 
 // explainFailure explains what is selected if that has failed, or else the newest call that has. node is empty for that of any node.

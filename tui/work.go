@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/tui/internal/pane"
 )
 
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
@@ -41,6 +42,8 @@ func (m *Model) command(c grammar.Command, j job) {
 
 // do runs a job, after the waiting ones.
 func (m *Model) do(j job) {
+	m.arrive() // what a job changes is no move of the user
+
 	task := j.task
 	switch {
 	case m.queue.busy:
@@ -105,6 +108,9 @@ func (m *Model) onTask(commit taskMsg) {
 func (m *Model) onDone(j job, r debugger.Result) {
 	m.showBreaks()
 	m.look()
+	if m.current().Moment().End && !m.scene.Range.Has(m.scene.View.Now()) { // the run has left it
+		m.display.setRange(pane.Range{})
+	}
 	if r.Err == nil {
 		m.finished(grammar.Plain(j.Command), r.From)
 		if m.display.size.H < heightTall && !grammar.AboutBreakpoints(j.Command) { // else the words confirm it

@@ -127,7 +127,7 @@ func (in *runFiles) canBeginAgain(err error, t *replay.Timeline) bool {
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
 // is read. src has the first message, and says where it opens.
 func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Source) (err error) {
-	if src.OpenAt, err = in.opening(ctx, p.s.err); err != nil {
+	if err := in.placeOpening(ctx, p.s.err, &src); err != nil {
 		return err
 	}
 	if in.worst {
@@ -234,20 +234,26 @@ func (in *runFiles) openAtEnd(ctx context.Context, follow bool) (l *window.Reade
 	return l, func() replay.View { return cmp.Or(tail, l.Run().Newest()).View() }, err
 }
 
-// opening returns the time of --from, or else of --to. It is nil without them, and if the join of servers leaves the rest out.
-func (in *runFiles) opening(ctx context.Context, progress io.Writer) (*sm.Time, error) {
+// placeOpening makes src open at --from, or else at --to. With both, they are its range. A run that is followed has no end, and the
+// join of servers leaves the rest out by itself.
+func (in *runFiles) placeOpening(ctx context.Context, progress io.Writer, src *tui.Source) error {
 	if !in.cutsLater() {
-		return nil, nil
+		return nil
 	}
 	r, err := in.index(ctx, window.Options{}, progress, (*window.Reader).Read) // a time can count from the end
 	if err != nil {
-		return nil, err
+		return err
 	}
+
 	at, to, err := in.cut.offsets(ctx, r.run)
-	if in.cut.from.text == "" {
+	switch {
+	case in.cut.from.text == "":
 		at = to
+	case in.cut.to.text != "" && at < to && !src.Follow:
+		src.OpenTo = sm.Time(to)
 	}
-	return new(sm.Time(max(0, at))), err
+	src.OpenAt = new(sm.Time(max(0, at)))
+	return err
 }
 
 // openOnWorst adds up a run, and makes src open where its outcome points to.

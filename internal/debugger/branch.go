@@ -52,8 +52,8 @@ type Branch struct {
 
 	lastAction lastAction
 
-	passive   int  // how many of its first commands are known to be no actions
-	hasAction bool // the command after those is one
+	passive   int  // how many of its first events are known to have no action
+	hasAction bool // the event after those is one
 }
 
 var serials atomic.Int64

@@ -49,6 +49,14 @@ func canMove(w replay.MachineView) bool {
 // fateMax is how long finish waits for the fate of a write, in virtual time.
 const fateMax = 30 * time.Second
 
+// pauseAhead is pauseOf for a machine that may have ended already. Then the exact stop does not matter, and is costly under load.
+func (c Cursor) pauseAhead(m *replay.Machine, end int) int {
+	if end <= c.At.Events() {
+		return end
+	}
+	return c.pauseOf(m, end)
+}
+
 // Finish advances until the selected machine has finished. If it is a write whose client has an
 // error already, that is when its entry is committed or lost.
 func (c Cursor) Finish() Trip {
@@ -69,13 +77,13 @@ func (c Cursor) Finish() Trip {
 		return c.follow(w.ID(), Cursor.Finish)
 	}
 	if ok {
-		events = c.pauseOf(w.Machine, events)
+		events = c.pauseAhead(w.Machine, events)
 	}
 	if ok && events <= c.At.Events() {
 		if !c.hasEnd() && c.Part.View().Outcome(w.Machine).Fate == replay.FateUndecided {
 			return c.beyond(1, nil, Cursor.Finish)
 		}
-		events = c.pauseOf(w.Machine, Ended(c.Part, w.Machine))
+		events = c.pauseAhead(w.Machine, Ended(c.Part, w.Machine))
 	}
 
 	switch {

@@ -49,28 +49,23 @@ func (d *Debugger) Undo(n int) (Task, error) {
 	}, d.CanFork(actions[n-1].before)
 }
 
-// quickCommandsMax is how many commands one call of HasNothingToUndo reads.
-const quickCommandsMax = 200
-
-// HasNothingToUndo reports whether no command up to the moment has changed the cluster. It is false if finding out would take long.
+// HasNothingToUndo reports whether no command up to the moment has changed the cluster. It reads each command only once.
 func (d *Debugger) HasNothingToUndo() bool {
-	b := d.current
-	if b.Whole().Long() { // its first commands are not loaded
-		return false
-	}
+	b, at := d.current, d.window.views.At
+	if !b.hasAction && b.passive < at.Events() {
+		all := window.Commands(at, b.passive)
+		first := slices.IndexFunc(all, func(c window.Command) bool {
+			_, isAction := b.action(c)
+			return isAction
+		})
 
-	at := d.window.views.At
-	positions := at.Commands()
-	end := min(len(positions), b.passive+quickCommandsMax)
-	for !b.hasAction && b.passive < end {
-		i := int(positions[b.passive])
-		e := at.Timeline().Event(i)
-		_, b.hasAction = b.action(window.Command{Event: i, At: e.At, Text: e.Text})
-		if !b.hasAction {
-			b.passive++
+		b.passive = at.Events()
+		if first >= 0 {
+			b.passive = all[first].Event
+			b.hasAction = true
 		}
 	}
-	return b.passive >= len(positions)
+	return b.passive >= at.Events()
 }
 
 // lastActions returns the last n actions up to a moment, the newest one first. It fails if there are fewer.

@@ -12,12 +12,17 @@ import (
 // Awaited returns the operations that a client's call is waiting for, as its headline says. The one
 // that should end first comes first.
 func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
-	m := v.Of(call)
-	if !facts.IsOpen(m) {
+	if !facts.IsOpen(v.Of(call)) {
 		return nil
 	}
+	return AwaitedOn(v, call, latency.Path(v, call))
+}
+
+// AwaitedOn is Awaited for an open call whose critical path is known.
+func AwaitedOn(v replay.View, call *replay.Machine, path []latency.Stretch) []replay.MachineView {
+	m := v.Of(call)
 	var all []replay.MachineView
-	if s := latency.Last(latency.Path(v, call)); isBlocked(s) {
+	if s := latency.Last(path); isBlocked(s) {
 		if op := v.Of(s.Operation()); facts.IsOpen(op) {
 			return append(all, op)
 		}

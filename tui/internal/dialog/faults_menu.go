@@ -18,7 +18,7 @@ func FaultMenu(s *pane.Scene) *Menu {
 	b := &builder{View: s.View, alias: s.Alias}
 	name, entry := s.Node, uint64(0)
 	if m := s.Machine(); name == "" && m.Known() {
-		if o := FaultTarget(s.View, m); o.Known() {
+		if o := FaultTarget(s, m); o.Known() {
 			return NewMenu(b.operation(o, m)...)
 		}
 		name = m.Node()

@@ -7,16 +7,18 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
 // FaultTarget returns the operation in flight that a machine stands for: the machine itself, a truncation of its entry, or the first one
 // that it is waiting for. It is the zero view if there is none.
-func FaultTarget(v replay.View, m replay.MachineView) replay.MachineView {
+func FaultTarget(s *pane.Scene, m replay.MachineView) replay.MachineView {
+	v := s.View
 	if operationOf(v, m) != noOperation {
 		return m
 	}
 
-	awaited := awaitedBy(v, m)
+	awaited := awaitedBy(s, m)
 	if awaited.Known() && awaited.IsHeld() { // the key that has held it must release it
 		return awaited
 	}
@@ -54,18 +56,19 @@ func removalInFlight(v replay.View, m replay.MachineView) replay.MachineView {
 }
 
 // awaitedBy returns the first operation in flight that a machine is waiting for, or the zero view.
-func awaitedBy(v replay.View, m replay.MachineView) replay.MachineView {
+func awaitedBy(s *pane.Scene, m replay.MachineView) replay.MachineView {
+	v := s.View
 	switch {
 	case !m.Known() || !m.Open() || m.Kind().Model() == catalog.Node:
 		return replay.MachineView{}
 	case m.Kind().Model() == catalog.Apply: // it waits for the same as its call
 		for _, l := range m.Causes() {
 			if call := v.Of(l.Machine); call.Known() && catalog.IsCall(call.Kind().Model()) {
-				return awaitedBy(v, call)
+				return awaitedBy(s, call)
 			}
 		}
 	case catalog.IsCall(m.Kind().Model()):
-		for _, o := range narrate.Awaited(v, m.Machine) {
+		for _, o := range awaitedByCall(s, m) {
 			if operationOf(v, o) != noOperation {
 				return o
 			}
@@ -74,6 +77,14 @@ func awaitedBy(v replay.View, m replay.MachineView) replay.MachineView {
 	}
 	left := effectsMax
 	return caused(v, m, &left)
+}
+
+// awaitedByCall uses the scene's critical path of a write, because each frame asks.
+func awaitedByCall(s *pane.Scene, call replay.MachineView) []replay.MachineView {
+	if pane.IsWrite(call) {
+		return narrate.AwaitedOn(s.View, call.Machine, s.Path(call).Stretches)
+	}
+	return narrate.Awaited(s.View, call.Machine)
 }
 
 // effectsMax is how many effects caused looks at.

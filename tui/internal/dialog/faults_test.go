@@ -63,7 +63,7 @@ func everything(v replay.View) (all []Item) {
 		}
 	}
 	for _, p := range v.Pending() {
-		if m := FaultTarget(v, v.Of(p.Machine)); m.Known() {
+		if m := FaultTarget(&pane.Scene{View: v}, v.Of(p.Machine)); m.Known() {
 			add(b.operation(m, m)...)
 		}
 	}

@@ -58,6 +58,12 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 	return menu
 }
 
+// CanLoseNewEntries reports whether the menu has a plan for that, on any node.
+func CanLoseNewEntries(v replay.View) bool {
+	_, err := truncation.PlanFor(truncation.ClusterAt(v, facts.StandingRules(v)), grammar.Truncate{Entries: 1, NoWait: true})
+	return err == nil
+}
+
 // nodeChoice opens a menu that has new entries on each node.
 func (b *builder) nodeChoice() Item {
 	var items []Item

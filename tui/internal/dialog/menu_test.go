@@ -132,7 +132,7 @@ func TestWriteStandsForItsTruncation(t *testing.T) {
 		row  replay.MachineView
 		node string
 	}{{v.Exec(1), "n2"}, {v.Newest(catalog.Apply, "n1"), "n2"}, {v.Entry("n1", term, index), "n1"}, {v.Entry("n2", term, index), "n2"}} {
-		if got := FaultTarget(v, c.row); !got.Known() || got.Machine != v.Newest(catalog.Truncate, c.node).Machine {
+		if got := FaultTarget(&pane.Scene{View: v}, c.row); !got.Known() || got.Machine != v.Newest(catalog.Truncate, c.node).Machine {
 			t.Errorf("%s does not stand for the truncation on %s", c.row.Name(), c.node)
 		}
 	}

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
@@ -20,27 +21,29 @@ type (
 		Machine sm.ID
 		Node    string
 	}
-	// Subject makes a machine the subject and selects it. The cockpit shows the tree, and
-	// remembers the way back.
+	// Subject makes a machine the subject and selects it. The cockpit shows the tree.
 	Subject struct{ Machine sm.ID }
 	// Visit is Subject, and also moves to the moment at which the machine ended, or its fate was
-	// decided. The way back restores the moment.
+	// decided.
 	Visit struct {
 		Machine sm.ID
 		Event   int // at which it ended, for one that may not be loaded; else 0
 	}
-	// ListFailed shows the list of all failed writes, with the cursor on one, and remembers the way back.
+	// ListFailed shows the list of all failed writes, with the cursor on one.
 	ListFailed struct{ Machine sm.ID }
 	// Blame shows the line at fault in the source view, until the next Select.
 	Blame struct{}
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
 
-	// GoToRow moves to the selected row of the list of what happened, and remembers the way back.
+	// GoToRow moves to the selected row of the list of what happened.
 	GoToRow struct{}
 
 	// GoToTime moves to a time.
 	GoToTime struct{ At sm.Time }
+
+	// GoToPlace moves to where a row of the outcome leads.
+	GoToPlace struct{ debugger.Place }
 
 	// GoToIncident moves to the end of an incident's instant, and makes what it is about the subject.
 	GoToIncident struct{ overview.Incident }
@@ -88,6 +91,7 @@ func (Blame) action()        {}
 func (GoTo) action()         {}
 func (GoToRow) action()      {}
 func (GoToTime) action()     {}
+func (GoToPlace) action()    {}
 func (GoToIncident) action() {}
 func (Find) action()         {}
 func (Command) action()      {}

@@ -15,7 +15,8 @@
 //   - find_index.go filters the loaded events for a list, in short slices, so that the screen never waits: [MatchIndex].
 //   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its
 //     [Answer] never changes, and drawing it needs no I/O.
-//   - timeline.go draws the whole run in the second row of the screen.
+//   - scan.go and range.go add up a run or its [Range] in the background.
+//   - timeline*.go draw the run in the second row of the screen.
 //   - program.go starts Bubble Tea in the same way for every screen.
 //
 // # Add a view

@@ -39,6 +39,8 @@ type Scan[T Sum[T]] struct {
 	marks  []mark[T] // ascending
 	result *mark[T]  // nil until there is one
 	err    error
+
+	ranged *rangeScan[T] // of the newest range, or nil
 }
 
 // mark is the sum up to a moment.

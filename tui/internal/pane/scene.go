@@ -49,7 +49,8 @@ type Scene struct {
 	Guided     bool // the pages of a lesson or a scenario choose the subject
 	Truncating bool // a truncation is in progress
 
-	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
+	Range   Range // that the user has chosen, or the zero value
+	Unmoved bool  // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
 	Lag     sm.Time         // how much older, once a person would notice; else 0. It does not change Version
@@ -70,6 +71,7 @@ type Scene struct {
 	Silent map[string]sm.Time // by node: since when a followed server has recorded nothing
 
 	Subject  sm.ID  // the root of the tree; 0: none
+	Request  sm.ID  // where the last Origin began; it does not change Version
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
 
@@ -125,15 +127,15 @@ func (s *Scene) Listed() replay.Filter {
 
 // Summed is Covered for the whole run. If that is long, its timeline can be another one than that of View.
 func (s *Scene) Summed() replay.View {
-	if s.Unmoved {
+	if s.Unmoved || s.Range.IsSet() {
 		return s.End
 	}
 	return s.View
 }
 
-// Covered returns the moment up to which summaries count.
+// Covered returns the moment up to which summaries count, unless the Range ends them earlier.
 func (s *Scene) Covered() replay.View {
-	if s.Unmoved {
+	if s.Unmoved || s.Range.IsSet() {
 		return s.Last
 	}
 	return s.View

@@ -15,11 +15,15 @@ import (
 
 // Timeline shows who led when, what failed, and what the user did. The zero value is ready.
 type Timeline struct {
+	Outcome    *Marks // replaces the marks of the outline, as far as it reaches; may be nil
+	IsTimeless bool   // the screen is about no moment, so no part of the run is still to come
+
 	run   *replay.Timeline
 	short *overview.Outline // of run
 	long  *overview.Outline // takes the place of both; may be nil
 	left  int               // the first column of the line
 	scale overview.Scale    // of the last drawing, which is what clicks are about
+	marks []*Mark           // by column; nil without an Outcome
 }
 
 // start is the label at the left end.
@@ -28,8 +32,12 @@ const start = " 0 s "
 // Draw draws the row.
 func (p *Timeline) Draw(c grid.Canvas, s *Scene) {
 	w, _ := c.Size()
-	end := TimelineEnd(s.End)
-	p.draw(c, s, len(start), w-len(start)-grid.Width(end)-2, start, end)
+	begin, end := start, TimelineEnd(s.End)
+	if r := s.Range; r.IsSet() {
+		begin = " " + human.Rounded(r.From, 3) + " "
+		end = human.Rounded(r.To, 3) + " of " + end
+	}
+	p.draw(c, s, len(begin), w-len(begin)-grid.Width(end)-2, begin, end)
 }
 
 // DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
@@ -49,7 +57,7 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	} else if p.run != t {
 		p.run, p.short = t, new(overview.Outline)
 	}
-	p.long, p.left, p.scale = s.Outline, left, overview.Scale{Run: s.End, Width: width}
+	p.long, p.left, p.scale = s.Outline, left, overview.Scale{Run: s.End, Width: width, From: s.Range.From, To: s.Range.To}
 	if p.scale.Width <= 0 {
 		return
 	}
@@ -57,21 +65,73 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
 	cells, now := cmp.Or(p.long, p.short).Cells(p.scale), p.scale.Column(s.View)
+	bright := now
+	if p.IsTimeless {
+		bright = width
+	}
+
+	outlined := p.spreadOutcome(s)
 	for x, cell := range cells {
+		if x < outlined {
+			cell.Mark = 0
+		}
 		style, sign := signOf(cell)
+		if x > bright && cell.Mark == 0 {
+			style = theme.Line
+		}
 		line.Rune(x, 0, style, sign)
 	}
-	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
-	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
+	for x, m := range p.marks {
+		if m != nil {
+			line.Rune(x, 0, m.Style, m.Sign)
+		}
+	}
+
+	if s.Fork.Timeline() != nil && s.Range.Has(s.Fork.Now()) { // just before the first thing that happened in the branch
 		line.Rune(max(0, p.column(s.Fork)-1), 0, theme.Strong, theme.Fork)
 	}
 	for _, n := range s.Notes {
-		if n.Seq <= s.End.Seq() { // else it is not loaded yet
+		if isLoaded := n.Seq <= s.End.Seq(); isLoaded && s.Range.Has(n.At) {
 			line.Rune(p.column(n.In(s.End)), 0, theme.Strong, theme.Note)
 		}
 	}
-	line.Rune(now, 0, theme.Strong, theme.Now)
-	drawNames(line, cells, now, s.Alias)
+	if !p.IsTimeless {
+		line.Rune(now, 0, theme.Strong, signOfMoment(s))
+	}
+	drawNames(line, cells, bright, s.Alias)
+}
+
+// spreadOutcome sets the marks, and returns the column from which on the outcome knows nothing.
+func (p *Timeline) spreadOutcome(s *Scene) (unknown int) {
+	p.marks = nil
+	if p.Outcome == nil {
+		return 0
+	}
+
+	p.marks = p.Outcome.spread(s.Range, p.IsTimeless, p.scale.Width, p.columnAt)
+	if p.Outcome.Until >= cmp.Or(s.Range.To, s.End.Now()) {
+		return p.scale.Width
+	}
+	return p.columnAt(p.Outcome.Until)
+}
+
+// signOfMoment points to the moment if that is outside the range.
+func signOfMoment(s *Scene) rune {
+	switch now := s.View.Now(); {
+	case s.Range.Has(now):
+		return theme.Now
+	case now < s.Range.From:
+		return theme.Back
+	}
+	return theme.Head
+}
+
+// columnAt returns the column of a time.
+func (p *Timeline) columnAt(at sm.Time) int {
+	if p.long != nil {
+		return p.long.Column(p.scale, at)
+	}
+	return p.scale.Column(p.run.AtTime(at).Later(at))
 }
 
 // column returns the column of a view, whose timeline may lack the events around it.
@@ -137,8 +197,12 @@ func (p *Timeline) Click(x int) Action {
 	switch x -= p.left; {
 	case p.scale.Width <= 0:
 		return nil
+	case p.scale.To > 0:
+		return GoToTime{At: p.scale.TimeAt(x)}
 	case p.long == nil:
 		return GoTo{Events: p.scale.At(x).Events()}
+	case 0 <= x && x < len(p.marks) && p.marks[x] != nil:
+		return GoToPlace{p.marks[x].Place}
 	}
 	switch incident, marked := p.long.Marked(x); {
 	case marked:

@@ -92,3 +92,45 @@ func parseTime(text string) (Place, bool) {
 	p.Time = sm.Time(d)
 	return p, err == nil
 }
+
+// Zoom is the argument of the command zoom. The zero value means that it has none.
+type Zoom struct {
+	IsAll    bool
+	From, To Place // AtTime or AtDayTime
+}
+
+// ReadZoom reads two times, the word all, or nothing.
+func ReadZoom(r *grammar.Reader) (z Zoom) {
+	switch {
+	case LacksArgument(r):
+	case r.Accept("all", "the whole run again"):
+		z.IsAll = true
+	default:
+		z.From = readTime(r, "the start of a range like 41s, or all")
+	}
+
+	if z.From.Form != 0 && r.Err == nil {
+		z.To = readTime(r, "the end of the range, like 43s")
+	}
+	return z
+}
+
+// readTime reads a time of the run. A bare number is in seconds, as in columns.
+func readTime(r *grammar.Reader, expected string) Place {
+	w := r.Peek()
+	r.OfferFree(w, words.Times)
+	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
+		r.Take()
+		return Place{Form: AtDayTime, Day: day}
+	}
+
+	p, ok := parseTime(w.Text)
+	if !ok && strings.Trim(w.Text, "0123456789") == "" {
+		p, ok = parseTime(w.Text + "s")
+	}
+	if !ok || w.Quoted || p.Form != AtTime {
+		r.Fail(w, expected)
+	}
+	r.Take()
+	return p
+}

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"raftscope/internal/base/keysearch"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -13,16 +12,9 @@ import (
 
 // Reading checks some events for a list. [List.Plan] makes it, any goroutine can Run it, and [List.Add] takes the result.
 type Reading struct {
-	// Part has the events, unless the reading needs no timeline. If it Loads, only Run sets this.
-	Part  *replay.Timeline
-	Loads bool
-
-	meaning  Meaning
-	version  int
-	end      replay.View
-	start    int // the position that it must read
-	dir      int
-	from, to int // around start; Run may narrow them
+	pass
+	meaning Meaning
+	version int
 
 	matches, firsts []int
 	meetsRoutine    bool // see matcher.sampleHasWords
@@ -42,7 +34,7 @@ func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timel
 		return nil
 	}
 	start, _ := l.around(from.Event, dir, func(n int) uint64 { return ^l.read.word(n) })
-	r := &Reading{meaning: l.Meaning(), version: l.version, end: end, start: start, dir: dir, to: l.events}
+	r := &Reading{pass: pass{end: end, start: start, dir: dir, to: l.events}, meaning: l.Meaning(), version: l.version}
 
 	size := min(max(l.read.size, readingMin), readingMax)
 	if r.meaning.Kind == Key {
@@ -58,31 +50,6 @@ func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timel
 		r.choosePart(append([]*replay.Timeline{end.Timeline()}, loaded...))
 	}
 	return r
-}
-
-func (r *Reading) narrow(from, to int) {
-	r.from = max(r.from, from)
-	r.to = min(r.to, to)
-}
-
-// choosePart takes the first timeline that answers for the start as the whole run does.
-func (r *Reading) choosePart(loaded []*replay.Timeline) {
-	for _, t := range loaded {
-		if t == nil {
-			continue
-		}
-
-		to := t.Events()
-		if to < r.end.Events() { // its last instant may continue
-			to, _ = narrate.Bounds(t, to-1)
-		}
-		if window.Own(t) <= r.start && r.start < to {
-			r.Part = t
-			r.narrow(window.Own(t), to)
-			return
-		}
-	}
-	r.Loads = true
 }
 
 // Run checks the events. It fails like window.Run.Load.
@@ -112,20 +79,6 @@ func (r *Reading) Run(ctx context.Context) error {
 		}
 		r.meetsRoutine = m.sampleHasWords(i)
 	}
-	return nil
-}
-
-func (r *Reading) load(ctx context.Context) error {
-	t, err := window.RunOf(r.end.Timeline()).Beyond(ctx, r.start, r.dir)
-	if err != nil {
-		return err
-	}
-	if t.Events() <= r.start {
-		return window.ErrStale
-	}
-
-	r.Part = t
-	r.narrow(window.Own(t), t.Events())
 	return nil
 }
 

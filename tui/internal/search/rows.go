@@ -15,6 +15,7 @@ type Row struct {
 	At    sm.Time
 	Place debugger.Place
 	Text  string
+	Topic string   // another word for what it is about, or empty
 	More  []string // what else the screen says about it
 
 	Plain map[string]string // the screen's words for those of the texts that quote a command
@@ -33,7 +34,7 @@ func rowsWith(words string, all []Row, shown func(string) string) []Row {
 
 	var byText, byMore []Row
 	for _, r := range all {
-		if hasThem(r.Text) {
+		if hasThem(r.Text) || hasThem(r.Topic) {
 			byText = append(byText, r)
 		} else if i := slices.IndexFunc(r.More, hasThem); i >= 0 {
 			r.Text = r.More[i]

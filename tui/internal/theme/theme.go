@@ -2,6 +2,7 @@ package theme
 
 import (
 	"strings"
+	"sync"
 
 	"charm.land/lipgloss/v2"
 
@@ -68,8 +69,25 @@ const (
 // Names returns the values of --theme.
 func Names() []string { return []string{Auto, Dark, Light, None} }
 
-// New returns a theme by name. Auto counts as dark.
+// New returns a theme by name. Auto counts as dark. The caller must not change it.
 func New(name string) *Theme {
+	switch name {
+	case Light:
+		return lightTheme()
+	case None:
+		return plainTheme()
+	}
+	return darkTheme()
+}
+
+// Building a theme takes milliseconds.
+var (
+	darkTheme  = sync.OnceValue(func() *Theme { return build(Dark) })
+	lightTheme = sync.OnceValue(func() *Theme { return build(Light) })
+	plainTheme = sync.OnceValue(func() *Theme { return build(None) })
+)
+
+func build(name string) *Theme {
 	t := &Theme{}
 	looks, pick := &darkLooks, plain.Background(lipgloss.Color(darkPick))
 	shade := on(darkShadeInk, darkShade)

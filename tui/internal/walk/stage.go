@@ -83,20 +83,23 @@ func (s Stage) HasOpened(subject sm.ID) bool {
 	return w.busy || w.pages[w.shown(s.View.Events())].subject == subject
 }
 
-// Skip goes to the next page of a lesson without an answer or a solution. now means that the cluster stands at
-// the moment on the screen. It returns nil in the past, and on the last page.
-func (s Stage) Skip(now bool) Action {
-	switch w := s.Walk; {
-	case !w.IsLesson() || w.Over() || !now:
+// CanSkip reports whether a lesson waits for something that the learner may skip at the present.
+func (s Stage) CanSkip() bool {
+	w := s.Walk
+	return w.IsLesson() && !w.Over() && (s.Question() != nil || s.Task() != nil || s.waiting() != nil || w.stepwise)
+}
+
+// Skip returns the action that skips it.
+func (s Stage) Skip() Action {
+	switch {
 	case s.Question() != nil:
 		return Answer{}
 	case s.Task() != nil:
 		return Skip{}
-	case s.waiting() != nil || w.stepwise:
-		w.stepwise = false
-		return Next{}
 	}
-	return nil
+
+	s.Walk.stepwise = false
+	return Next{}
 }
 
 // Confirm returns what to say after a learner's command whose effect is not visible yet. For others, it is empty.

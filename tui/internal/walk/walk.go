@@ -208,3 +208,9 @@ func (w *Walk) Turn(events, dir int) []Action {
 	}
 	return []Action{Revisit{p.moment(), p.subject}}
 }
+
+// IsOnFirstPage reports whether no page is before the one that a moment shows.
+func (w *Walk) IsOnFirstPage(events int) bool { return w.shown(events) <= 0 }
+
+// IsOnLastPage reports whether no page after the one that a moment shows has begun.
+func (w *Walk) IsOnLastPage(events int) bool { return w.shown(events)+1 >= w.at }

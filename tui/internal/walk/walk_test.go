@@ -101,7 +101,7 @@ func TestQuestionThenTask(t *testing.T) {
 	all, _ := d.stage().Key("enter")
 	d.do(all...)
 	d.want(t, "step 4; failed expect last n1 = 7")
-	if d.do(d.stage().Skip(true)); d.stage().Task() == nil || result.Pages != 3 {
+	if d.do(d.stage().Skip()); d.stage().Task() == nil || result.Pages != 3 {
 		t.Fatalf("after %d pages, the page is: %s", result.Pages, d.text())
 	}
 	d.do(d.Solve(Solve)...)

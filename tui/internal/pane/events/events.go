@@ -83,6 +83,18 @@ func (p *Events) follow(s *pane.Scene) {
 	}
 }
 
+// Bookmark returns the position of the event under the cursor.
+func (p *Events) Bookmark() int { return p.list.at }
+
+// Return puts the cursor on a bookmark, if its event is loaded.
+func (p *Events) Return(event int, s *pane.Scene) {
+	p.follow(s)
+	if t := p.list.t; t.FirstEvent() <= event && event < t.Events() {
+		p.list.goTo(event)
+		p.Touch()
+	}
+}
+
 // newest returns the last event. After a whole instant, it prefers one that moved a machine, and
 // most of all the selected one. In the middle of an instant, the user has chosen the last event.
 func (p *Events) newest(s *pane.Scene) int {

@@ -6,11 +6,13 @@ package recap
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/grammar/notes"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -26,11 +28,31 @@ type Pane struct {
 	run    *Run
 	events int
 	notes  notes.List
+	within pane.Range
 
 	rows   []row
 	list   pane.List
-	height int  // of the list, as last drawn
-	moved  bool // the user has chosen a row, so the cursor stays on it
+	height int      // of the list, as last drawn
+	chosen Bookmark // the cursor stays on this row when the list fills in
+}
+
+// Bookmark is a row that the user has chosen. With the zero value, the cursor is on the one that matters most.
+type Bookmark struct {
+	place debugger.Place
+	text  string
+}
+
+func (r row) bookmark() Bookmark { return Bookmark{r.place, r.text} }
+
+// Bookmark returns that of the list.
+func (p *Pane) Bookmark() Bookmark { return p.chosen }
+
+// Return goes to a bookmark, as soon as the list has its row.
+func (p *Pane) Return(b Bookmark) {
+	if b != p.chosen {
+		p.chosen = b
+		p.setRows(p.rows)
+	}
 }
 
 // Show keeps the list up to date. While run is nil, the headline is pending, and only the rows that need no survey are there.
@@ -44,28 +66,29 @@ func (p *Pane) Show(s *pane.Scene, run *Run, pending narrate.Headline) {
 		p.Touch()
 	}
 
-	if isCurrent := p.rows != nil && run == p.run && s.End.Events() == p.events && slices.Equal(s.Notes, p.notes); isCurrent {
+	isSameRun := p.rows != nil && run == p.run && s.End.Events() == p.events
+	if isSameRun && s.Range == p.within && slices.Equal(s.Notes, p.notes) {
 		return
 	}
 	p.run = run
 	p.events = s.End.Events()
 	p.notes = slices.Clone(s.Notes)
-	p.setRows(rowsOf(run, s.End, s.Notes))
+	p.within = s.Range
+	p.setRows(rowsOf(run, s.End, s.Notes, s.Range))
 }
 
 // leadIn is how many rows above the first selected one are in sight. They often led to it.
 const leadIn = 5
 
 func (p *Pane) setRows(all []row) {
-	was := p.selected()
 	p.rows = all
 	p.Touch()
 
-	if p.moved {
-		if i := slices.IndexFunc(all, func(r row) bool { return r.place == was.place && r.text == was.text }); i >= 0 {
+	if p.chosen != (Bookmark{}) {
+		if i := slices.IndexFunc(all, func(r row) bool { return r.bookmark() == p.chosen }); i >= 0 {
 			p.list.At = i
 		}
-		p.list.At = min(p.list.At, len(all)-1)
+		p.list.At = max(0, min(p.list.At, len(all)-1))
 		return
 	}
 
@@ -92,9 +115,24 @@ func (p *Pane) selected() row {
 
 // Choose returns the place of the selected row. The cursor then stays on that row when the list fills in.
 func (p *Pane) Choose() debugger.Place {
-	p.moved = true
+	p.chosen = p.selected().bookmark()
 	return p.selected().place
 }
+
+// aroundInstant is how much a row without a duration shows on each side.
+const aroundInstant = sm.Time(500 * time.Millisecond)
+
+// RowRange returns the time of the selected row.
+func (p *Pane) RowRange() pane.Range {
+	on := p.selected()
+	if on.span.IsSet() {
+		return on.span
+	}
+	return pane.RangeAround(on.at-aroundInstant, on.at+aroundInstant)
+}
+
+// IsOnWrite reports whether the selected row stands for a single write.
+func (p *Pane) IsOnWrite() bool { return p.selected().isWrite }
 
 // HasOtherItems reports whether the outcome has more items than the one in the headline.
 func (p *Pane) HasOtherItems() bool { return p.run != nil && len(p.run.outcome.Items) > 1 }
@@ -161,7 +199,7 @@ func (p *Pane) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 	default:
 		p.list.Do(v, len(p.rows), p.height)
 	}
-	p.moved = true
+	p.chosen = p.selected().bookmark()
 	p.Touch()
 	return nil
 }
@@ -190,7 +228,7 @@ func (p *Pane) Click(_, y int, _ *pane.Scene) pane.Action {
 // Wheel implements pane.Pane.
 func (p *Pane) Wheel(lines int, _ *pane.Scene) pane.Action {
 	p.list.Wheel(lines, len(p.rows), max(1, p.height))
-	p.moved = true
+	p.chosen = p.selected().bookmark()
 	p.Touch()
 	return nil
 }

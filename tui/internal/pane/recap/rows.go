@@ -22,15 +22,18 @@ import (
 
 // row is one thing that happened.
 type row struct {
-	at     sm.Time
-	order  int // within its instant
-	sign   rune
-	text   string
-	detail string // all about an item; empty for other rows
-	plain  words  // text and detail without commands; empty where they are the same
-	lost   int    // writes, if it is a truncation
-	rank   rank
-	place  debugger.Place
+	at       sm.Time
+	span     pane.Range // of a row that lasts for a time
+	order    int        // within its instant
+	sign     rune
+	text     string
+	detail   string // all about an item; empty for other rows
+	plain    words  // text and detail without commands; empty where they are the same
+	isWrite  bool   // its place has one
+	isOutage bool
+	lost     int // writes, if it is a truncation
+	rank     rank
+	place    debugger.Place
 }
 
 // words are the text and the detail of a row.
@@ -50,6 +53,7 @@ type rank int
 const (
 	ordinary rank = iota
 	endOfRun
+	singleWrite
 	tracedTruncation
 	serverMark // if a flight recorder wrote the files, the trouble is just before it
 	worstItem
@@ -73,18 +77,27 @@ func (r row) signStyle() grid.Style {
 	return theme.Ink
 }
 
-// rowsOf returns at least one row, in the order of time. run is nil until it is added up.
-func rowsOf(run *Run, end replay.View, noted notes.List) (all []row) {
-	if run != nil {
-		all = slices.Concat(run.withItems(run.eventRows()), run.writeRows(), run.failureRows())
-	}
-	all = append(all, serverRows(end)...)
+// rows returns those that come from the survey, in no order.
+func (r *Run) rows() []row {
+	return slices.Concat(r.withItems(r.eventRows()), r.writeRows(), r.failureRows())
+}
+
+// rowsOf returns at least one row, in the order of time. run is that of the range, and nil until it is added up.
+func rowsOf(run *Run, end replay.View, noted notes.List, within pane.Range) (all []row) {
+	all = serverRows(end)
 	for _, n := range noted {
 		all = append(all, row{at: n.At, order: afterEvents, sign: theme.Note, text: n.Text, place: debugger.Place{Note: n, IsNote: true}})
 	}
+	all = slices.DeleteFunc(all, func(r row) bool { return !within.Has(r.at) })
+	if run != nil {
+		all = append(run.rows(), all...)
+	}
 	slices.SortStableFunc(all, func(a, b row) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
 
-	return append(all, row{at: end.Now(), text: "the end of the run", rank: endOfRun, place: debugger.Place{IsEnd: true}})
+	if within.IsSet() && within.To < end.Now() {
+		return append(all, row{at: within.To, span: within, text: "the end of the range", rank: endOfRun, place: debugger.Place{At: within.To}})
+	}
+	return append(all, row{at: end.Now(), span: within, text: "the end of the run", rank: endOfRun, place: debugger.Place{IsEnd: true}})
 }
 
 var eventSigns = map[periods.Kind]rune{
@@ -169,11 +182,14 @@ func (r *Run) withItems(all []row) []row {
 func (r *Run) itemRow(x outcome.Item) row {
 	is := row{at: x.From, order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
 	is.place = debugger.Place{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
+	is.span = pane.RangeAround(x.From, x.To)
+	is.isOutage = x.Kind == outcome.Stall
 	if x.Kind == outcome.Stuck { // its words are about the end
 		is.at = x.To
 	}
 	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.Write) bool { return standsFor(x, w) }) {
 		is.order = r.writes[x.Operation].began
+		is.isWrite = true
 	}
 	if x.Kind == outcome.Failed && len(x.Writes) > 0 {
 		is.place.Events = cmp.Or(r.settled(x.Writes[0]), x.Events)
@@ -212,7 +228,10 @@ func (r *Run) writeRows() (all []row) {
 		}
 		sign, answer := answerOf(w)
 		place := debugger.Place{Events: w.Events, Operation: sm.ID(w.Operation.ID)}
-		all = append(all, row{at: w.From, order: r.writes[w.Operation].began, sign: sign, text: w.Name + ": " + answer, place: place})
+		all = append(all, row{
+			at: w.From, span: pane.RangeAround(w.From, w.To), order: r.writes[w.Operation].began,
+			sign: sign, text: w.Name + ": " + answer, rank: singleWrite, place: place, isWrite: true,
+		})
 	}
 	return all
 }
@@ -237,7 +256,7 @@ func serverRows(end replay.View) (all []row) {
 	if w := end.SlowestWrite(); w.Known() {
 		answered, _, _ := w.Entered(w.State())
 		text := "the slowest write that succeeded: " + human.Duration(w.Since()-w.Born())
-		all = append(all, row{at: w.Born(), order: w.BornEvent(), sign: theme.Done, text: text, place: debugger.Place{Events: answered + 1, Operation: w.ID()}})
+		all = append(all, row{at: w.Born(), order: w.BornEvent(), sign: theme.Done, text: text, place: debugger.Place{Events: answered + 1, Operation: w.ID()}, isWrite: true})
 	}
 
 	if j := end.Timeline().Join(); j != nil {

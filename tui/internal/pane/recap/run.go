@@ -14,6 +14,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
 // Run is what the list needs of a survey. It never changes, and has no timeline.
@@ -26,6 +27,7 @@ type Run struct {
 	unlisted int                    // events that came after those
 	writes   map[cond.Ref]positions // if there is only a handful
 	end      int                    // the number of events
+	marks    pane.Marks
 
 	requests map[cond.Ref]debugger.Place // the end of the request behind each truncation of a trace
 }
@@ -64,14 +66,20 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, 
 	for _, w := range s.Outcome.Writes {
 		writes = append(writes, w.Operation)
 	}
-	return r, window.VisitMachines(ctx, end, writes, func(v replay.View, write *replay.Machine) {
+	err := window.VisitMachines(ctx, end, writes, func(v replay.View, write *replay.Machine) {
 		is := positions{began: facts.FirstAttempt(v, write).BornEvent()}
 		if event, ok := v.Decided(v.Outcome(write)); ok {
 			is.decided = event
 		}
 		r.writes[write.Ref()] = is
 	})
+
+	r.marks = marksOf(r.rows(), end.Now())
+	return r, err
 }
+
+// Marks returns the rows for the timeline.
+func (r *Run) Marks() *pane.Marks { return &r.marks }
 
 // Events returns how many events are added up.
 func (r *Run) Events() int { return r.end }

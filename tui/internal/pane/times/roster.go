@@ -20,7 +20,6 @@ type roster struct {
 	period   periods.Period
 	sentence string
 	isLast   bool // it also has what happened at its end
-	from     mark // where the cursor returns to
 
 	isRead bool
 	isNews bool // it is read, and the pane has yet to select a write
@@ -30,7 +29,7 @@ type roster struct {
 // open lists the writes of a period of the table.
 func (p *Pane) open(period *periods.Period) {
 	isLast := period == &p.table.Periods[len(p.table.Periods)-1]
-	p.opened = &roster{period: *period, sentence: p.table.Sentence(period), isLast: isLast, from: p.mark()}
+	p.opened = &roster{period: *period, sentence: p.table.Sentence(period), isLast: isLast}
 	p.cursor = 0
 	p.list = pane.List{}
 	p.moved = true
@@ -38,19 +37,6 @@ func (p *Pane) open(period *periods.Period) {
 
 // IsOpen reports whether the pane lists the writes of a period.
 func (p *Pane) IsOpen() bool { return p.opened != nil }
-
-// Back returns from the writes of a period to the table. It reports false if the pane is there already.
-func (p *Pane) Back() bool {
-	if p.opened == nil {
-		return false
-	}
-	from := p.opened.from
-	p.opened = nil
-	p.list = pane.List{}
-	p.restore(from)
-	p.Touch()
-	return true
-}
 
 // step returns the step that finds the writes, in the run up to a view.
 func (r *roster) step(v replay.View) pane.Step {

@@ -102,11 +102,12 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 			if i == len(table.Periods)-1 {
 				span.To++
 			}
+			onPeriod := p.Bookmark()
 			got, want := listed(p, s), writesIn(run[1].View(), span)
 			if !slices.Equal(got, want) || len(got) < period.OK+period.Failed+period.Open {
 				t.Errorf("%s: %s\n got %v\nwant %v", name, table.Sentence(&period), got, want)
 			}
-			if !p.Back() || p.Copy(s) != table.Sentence(&period) {
+			if p.Return(onPeriod, s); p.IsOpen() || p.Copy(s) != table.Sentence(&period) {
 				t.Errorf("%s: back from %v, the cursor is on %q", name, span, p.Copy(s))
 			}
 			p.Do(pane.Down, s)
@@ -126,12 +127,13 @@ func TestPeriodShowsErrorsAndWaits(t *testing.T) {
 		for i := 0; i < 8 && !regexp.MustCompile(c.row).MatchString(drawn(p, s, 140, 80)); i++ {
 			p.Do(pane.Down, s)
 		}
-		before := drawn(p, s, 140, 80)
+		before, table := drawn(p, s, 140, 80), p.Bookmark()
 		p.Do(pane.Open, s)
 		work(p, s)
-		if text := drawn(p, s, 140, 80); !regexp.MustCompile(c.list).MatchString(text) || !p.Back() {
+		if text := drawn(p, s, 140, 80); !regexp.MustCompile(c.list).MatchString(text) || !p.IsOpen() {
 			t.Errorf("the row %s does not list %s:\n%s\n%s", c.row, c.list, before, text)
 		}
+		p.Return(table, s)
 	}
 }
 

@@ -45,3 +45,36 @@ func (p *Pane) Whole(end replay.View) (_ *recap.Run, percent int, err error) {
 	percent, _ = p.scan.Progress(end)
 	return nil, percent, p.scan.Err()
 }
+
+// ScanOutcome returns the next step toward Outcome.
+func (p *Pane) ScanOutcome(s *pane.Scene) pane.Step {
+	if s.Range.IsSet() {
+		return p.scan.Covering(s)
+	}
+	return p.ScanWhole(s.End)
+}
+
+// Outcome is Whole for the range of a scene, if that has one.
+func (p *Pane) Outcome(s *pane.Scene) (_ *recap.Run, percent int, err error) {
+	if !s.Range.IsSet() {
+		return p.Whole(s.End)
+	}
+
+	ranged, percent, err := p.scan.Covered(s)
+	if ranged == nil {
+		return nil, percent, err
+	}
+	return ranged.recap, percent, nil
+}
+
+// Marks returns the rows for the timeline, or nil if no outcome is known. That of the whole run comes first, because a range may
+// have nothing with which to compare its slow writes.
+func (p *Pane) Marks(s *pane.Scene) *pane.Marks {
+	if whole, _, _ := p.Whole(s.End); whole != nil && whole.Marks().Until >= s.Range.To {
+		return whole.Marks()
+	}
+	if ranged, _, _ := p.Outcome(s); ranged != nil {
+		return ranged.Marks()
+	}
+	return nil
+}

@@ -20,6 +20,7 @@ func axisRows(height int) int {
 // axis maps time to columns. All bars of a tree share one.
 type axis struct {
 	from, to sm.Time
+	zero     sm.Time // from which its labels count; never after from
 	unit     human.Unit
 	one      sm.Time // of the unit
 
@@ -80,7 +81,7 @@ func isAged(m replay.MachineView, from sm.Time) bool {
 
 // axisOf returns an axis for a time.
 func axisOf(from, length sm.Time) axis {
-	a := axis{from: from, to: from + length, one: 1e6}
+	a := axis{from: from, to: from + length, zero: from, one: 1e6}
 	if length >= 10e9 {
 		a.one = 1e9
 	}
@@ -109,13 +110,13 @@ func (a *axis) shows(v replay.View, m replay.MachineView) bool {
 	return m.Born() <= a.to && m.Born()+took >= a.from
 }
 
-// offset says where a machine is that the axis does not show: "at 510 ms".
+// offset says where a machine is that the axis does not show: "at 510 ms", or "1.49 s earlier" than its start.
 func (a *axis) offset(v replay.View, m replay.MachineView) string {
 	if m.Born() > a.to {
-		return "at " + human.Duration(m.Born()-a.from)
+		return "at " + human.Duration(m.Born()-a.zero)
 	}
 	_, took := latency.BarMotion(v, m)
-	return "at −" + human.Duration(a.from-m.Born()-took)
+	return human.Duration(a.from-m.Born()-took) + " earlier"
 }
 
 // round returns the shortest round time that is not shorter than d. So the bars do not move at every step.

@@ -39,10 +39,10 @@ func (a *axis) draw(c grid.Canvas, x int) {
 
 // label returns the shortest label of a burst.
 func (a *axis) label(from sm.Time) string {
-	if from == a.from {
+	if from == a.zero {
 		return "0 " + a.unit.Name
 	}
-	return a.unit.Text(from - a.from)
+	return a.unit.Text(from - a.zero)
 }
 
 func (a *axis) drawSegment(c grid.Canvas, s segment, until sm.Time) {
@@ -52,7 +52,7 @@ func (a *axis) drawSegment(c grid.Canvas, s segment, until sm.Time) {
 	}
 
 	label := a.label(s.from)
-	if long := label + " " + a.unit.Name; s.from > a.from && len(long) <= s.w {
+	if long := label + " " + a.unit.Name; s.from > a.zero && len(long) <= s.w {
 		label = long
 	}
 	free := c.Text(s.x, 0, theme.Soft, label) + 1
@@ -71,13 +71,14 @@ func (a *axis) drawTicks(c grid.Canvas, s segment, until sm.Time, free int) {
 	}
 
 	var b [24]byte
-	for at := (s.from - a.from + step - 1) / step * step; at <= until-a.from; at += step {
+	first := (s.from - a.zero + step - 1) / step * step
+	for at := first; at <= until-a.zero; at += step {
 		text := append(strconv.AppendFloat(b[:0], float64(at)/float64(a.one), 'f', -1, 64), ' ')
-		if at == 0 {
+		if at == first && s.from == a.from {
 			text = append(append(text, a.unit.Name...), ' ')
 		}
 
-		x := a.column(a.from + at)
+		x := a.column(a.zero + at)
 		coversNow := a.now >= 0 && x <= a.now+1 && x+len(text) > a.now
 		if !coversNow && x >= free && x+len(text) <= s.x+s.w+1 {
 			free = c.Text(x, 0, theme.Soft, string(text))

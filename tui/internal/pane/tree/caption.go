@@ -104,7 +104,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 		c.remark = reasonRemark(s, r.MachineView, why)
 		c.isMishap = facts.IsMessage(r.MachineView)
 	case t.showsTracedRemoval(r.MachineView):
-		when := "at " + human.Duration(r.Since()-t.axis.from)
+		when := "at " + human.Duration(r.Since()-t.axis.zero)
 		c.remark = remark{long: "removed " + when, brief: when, matters: true}
 	case !t.axis.shows(t.v, r.MachineView):
 		when := t.axis.offset(t.v, r.MachineView)
@@ -186,7 +186,9 @@ func (t *Tree) detailOf(s *pane.Scene, r *row) remark {
 	says := func(m *replay.Machine) bool {
 		return m != nil && strings.HasSuffix(t.labels.of(s, t.v.Of(m)).What, detail)
 	}
-	isRepeated := r.Parent >= 0 && (says(t.rows[r.Parent].Machine) || r.Entry != r.Machine && says(r.Entry)) // the entry may be folded
+	parentSaysIt := r.Parent >= 0 && says(t.rows[r.Parent].Machine)
+	entrySaysIt := r.Entry != r.Machine && says(r.Entry) // that row may be folded
+	isRepeated := parentSaysIt || entrySaysIt
 	switch kind := r.Kind().Model(); {
 	case isRepeated && kind != catalog.Meta: // "entry 6", "disk write entry 6"
 		return remark{}
@@ -413,7 +415,7 @@ func (l labels) of(s *pane.Scene, m replay.MachineView) narrate.Label {
 		return old.Label
 	}
 	if is.names {
-		is.Label = narrate.Label{What: human.Clip(m.Name(), copyWidth), Detail: human.Clip(m.About(), copyWidth)}
+		is.Label = namesOf(m)
 	} else {
 		is.Label = narrate.LabelOf(s.View, m.Machine)
 	}
@@ -423,4 +425,9 @@ func (l labels) of(s *pane.Scene, m replay.MachineView) narrate.Label {
 	}
 	l[m.Machine] = is
 	return is.Label
+}
+
+// namesOf returns the label with the name that commands use.
+func namesOf(m replay.MachineView) narrate.Label {
+	return narrate.Label{What: human.Clip(m.Name(), copyWidth), Detail: human.Clip(m.About(), copyWidth)}
 }

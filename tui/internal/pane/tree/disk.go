@@ -170,17 +170,4 @@ func (g *grower) foldAt(line int) string {
 	return ""
 }
 
-// ListDisk makes the list of all subjects show the disk operations of a node.
-func (t *Tree) ListDisk(node string) {
-	t.roots.group = diskGroup
-	t.roots.diskOf = node
-	t.Touch()
-}
-
-// ListMain makes it show its first group.
-func (t *Tree) ListMain() {
-	t.roots.group = 0
-	t.Touch()
-}
-
 var diskGroup = slices.IndexFunc(groups[:], func(g group) bool { return g.name == "disk" })

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/window"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -16,16 +15,17 @@ import (
 type failedList struct {
 	pane.Failures
 	percent int // of the run that is read
+	err     error
 
 	scan pane.Scan[pane.Failures]
 }
 
-func (l *failedList) read(v replay.View) {
-	if l.scan.Near(v) {
-		l.Failures, l.percent = *l.scan.Result(), 100
-	} else {
-		l.Failures = pane.Failures{}
-		l.percent, _ = l.scan.Progress(v)
+func (l *failedList) read(s *pane.Scene) {
+	var sum *pane.Failures
+	sum, l.percent, l.err = l.scan.Covered(s)
+	l.Failures = pane.Failures{}
+	if sum != nil {
+		l.Failures = *sum
 	}
 }
 
@@ -40,7 +40,7 @@ func (l *failedList) headline() (h narrate.Headline) {
 	n := l.Len()
 	switch {
 	case l.percent < 100:
-		return pane.AddingUp(l.percent, l.scan.Err())
+		return pane.AddingUp(l.percent, l.err)
 	case n == 0:
 		return narrate.Headline{Text: "No write has failed."}
 	case n > l.Listed():
@@ -48,12 +48,6 @@ func (l *failedList) headline() (h narrate.Headline) {
 	}
 	h.Text = human.Count(n, "write") + " failed: " + l.Counts.String() + "."
 	return h
-}
-
-// ListFailed chooses the failed writes as the list that shows without a subject.
-func (t *Tree) ListFailed() {
-	t.roots.group = failedGroup
-	t.Touch()
 }
 
 // fateWidth is the width of the column for the fate.

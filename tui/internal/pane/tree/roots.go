@@ -3,11 +3,8 @@ package tree
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -15,6 +12,7 @@ import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/search"
 	"raftscope/tui/internal/theme"
 )
 
@@ -56,24 +54,31 @@ type roots struct {
 	fresh  bool // nothing has been written, and the user has not asked for another list
 	kinds  merged
 	failed failedList
+	found  foundList
+	sifts  bool // found takes the place of kinds
 	window []*replay.Machine
-	labels labels
 }
-
-// filteredMax is how many of the newest machines a filter checks.
-const filteredMax = 1000
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
 func (r *roots) sync(s *pane.Scene) {
-	r.list.At = 0
 	if r.group != diskGroup {
 		r.diskOf = ""
 	}
-	if r.group == failedGroup {
-		r.failed.read(s.Summed())
-		r.list.At, r.fresh = max(0, r.failed.Find(s.Selected)), false
-	} else {
-		r.readKinds(s)
+	r.sifts = r.group != failedGroup && (!s.Filter.Empty() || s.Range.IsSet())
+	r.fresh = r.group == 0 && !r.sifts && !s.View.LastExec().Known() && !isTrace(s.View)
+
+	r.list.At = 0
+	switch {
+	case r.group == failedGroup:
+		r.failed.read(s)
+		r.list.At = max(0, r.failed.Find(s.Selected))
+	case r.sifts:
+		r.found.read(s, search.Selection{Filter: s.Filter, Kinds: r.kindsAt(s.End), Node: r.diskOf, From: s.Range.From, To: s.Range.To})
+		if at, ok := search.Find(r.found.rows, s.Selected); ok {
+			r.list.At = at
+		}
+	default:
+		r.readKinds(s.View)
 		if m := s.Covered().Machine(s.Selected); m.Known() {
 			r.list.At = max(0, r.kinds.find(m.Machine))
 		}
@@ -81,31 +86,46 @@ func (r *roots) sync(s *pane.Scene) {
 	r.list.Fit(r.size(), r.rows())
 }
 
+// scan returns the step that the list needs next.
+func (r *roots) scan(s *pane.Scene) pane.Step {
+	r.sync(s)
+	switch {
+	case r.group == failedGroup:
+		return r.failed.scan.Covering(s)
+	case r.sifts:
+		return r.found.step(s)
+	}
+	return pane.Step{}
+}
+
 func (r *roots) size() int {
-	if r.group == failedGroup {
+	switch {
+	case r.group == failedGroup:
 		return r.failed.Listed()
+	case r.sifts:
+		return len(r.found.rows)
 	}
 	return r.kinds.size()
 }
 
-func (r *roots) readKinds(s *pane.Scene) {
-	written, isTrace := s.View.LastExec().Known(), s.View.Timeline().Traced() || !s.View.Timeline().HasRoles()
-	r.fresh = r.group == 0 && s.Filter.Empty() && !written && !isTrace
-	r.kinds = r.kinds[:0]
-	kinds := groups[r.group].kinds
-	if r.group == 0 && isTrace && !written {
-		kinds = raftOfDqlite
+func isTrace(v replay.View) bool { return v.Timeline().Traced() || !v.Timeline().HasRoles() }
+
+// kindsAt returns the kinds of the group, or nil for all.
+func (r *roots) kindsAt(v replay.View) []*sm.Kind {
+	if r.group == 0 && isTrace(v) && !v.LastExec().Known() {
+		return raftOfDqlite
 	}
+	return groups[r.group].kinds
+}
+
+func (r *roots) readKinds(v replay.View) {
+	r.kinds = r.kinds[:0]
+	kinds := r.kindsAt(v)
 	if kinds == nil {
-		r.kinds = append(r.kinds, s.View.Machines())
+		r.kinds = append(r.kinds, v.Machines())
 	}
 	for _, k := range kinds {
-		r.kinds = append(r.kinds, s.View.ByKindOn(k, r.diskOf))
-	}
-	if !s.Filter.Empty() {
-		hits := slices.DeleteFunc(r.kinds.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })
-		slices.Reverse(hits)
-		r.kinds = append(r.kinds[:0], hits)
+		r.kinds = append(r.kinds, v.ByKindOn(k, r.diskOf))
 	}
 }
 
@@ -124,7 +144,7 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if r.group == failedGroup {
 		return r.failed.headline()
 	}
-	if r.group == 0 && s.Filter.Empty() {
+	if r.group == 0 && !r.sifts {
 		return narrate.HeadlineOf(s.View, nil)
 	}
 	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
@@ -134,8 +154,8 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if s.View.Timeline().FirstEvent() > 0 {
 		h.More = "The list is complete " + pane.Loaded(s.View) + "."
 	}
-	if !s.Filter.Empty() {
-		h.More = "The filter checks the newest " + human.Thousands(filteredMax) + "."
+	if r.sifts {
+		h.More = r.found.scope(s)
 	}
 	return h
 }
@@ -147,6 +167,12 @@ func (r *roots) selected() pane.Action {
 			return pane.Select{Machine: w.Machine}
 		}
 		return nil
+	}
+	if r.sifts && r.size() == 0 {
+		return nil
+	}
+	if r.sifts {
+		return pane.Select{Machine: r.found.rows[r.list.At].ID}
 	}
 	for _, m := range r.kinds.slice(nil, r.list.At, 1) {
 		return pane.Select{Machine: m.ID()}
@@ -167,16 +193,25 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Fold:
 		return r.turn(len(groups)-1, s)
 	case pane.Open:
-		if at, ok := r.selected().(pane.Select); ok && r.group == failedGroup {
-			w, _ := r.failed.At(r.list.At)
-			return w.Visit
-		} else if ok {
-			return pane.Subject{Machine: at.Machine}
-		}
-		return nil
+		return r.open(s)
 	}
 	r.list.Do(v, r.size(), r.rows())
 	return r.selected()
+}
+
+// open returns what enter does. An operation that has not begun yet can only be opened at a later moment.
+func (r *roots) open(s *pane.Scene) pane.Action {
+	at, ok := r.selected().(pane.Select)
+	switch {
+	case !ok:
+		return nil
+	case r.group == failedGroup:
+		w, _ := r.failed.At(r.list.At)
+		return w.Visit
+	case r.sifts && !s.View.Machine(at.Machine).Known():
+		return pane.Visit{Machine: at.Machine, Event: r.found.rows[r.list.At].Row.lastMove}
+	}
+	return pane.Subject{Machine: at.Machine}
 }
 
 // turn changes the group.
@@ -214,7 +249,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	r.height = h
 	r.sync(s)
 	shown := max(0, min(r.rows(), r.size()-r.list.Top))
-	if r.group != failedGroup {
+	if r.group != failedGroup && !r.sifts {
 		r.window = r.kinds.slice(r.window[:0], r.list.Top, shown)
 	}
 	cols := rootColumns{label: nodeColumn(s)}
@@ -235,10 +270,14 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		c.Right(cols.took, head-1, theme.Soft, "took (ms)")
 	}
 	for i := range shown {
-		if r.group == failedGroup {
+		switch {
+		case r.group == failedGroup:
 			r.drawFailed(c, s, cols, head+i, r.list.Top+i)
-		} else {
-			r.drawRow(c, s, cols, head+i, s.View.Of(r.window[i]))
+		case r.sifts:
+			r.found.rows[r.list.Top+i].Row.draw(c, s, cols, head+i)
+		default:
+			row := rootRowOf(s.View, s.View.Of(r.window[i]))
+			row.draw(c, s, cols, head+i)
 		}
 		if focused && r.list.Top+i == r.list.At {
 			pane.MarkRow(c, head+i)
@@ -249,7 +288,9 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		drawOffers(c, head+shown+1, s, leader)
 	case r.fresh && shown == 0:
 		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
-	case shown == 0 && (r.group != failedGroup || r.failed.percent == 100):
+	case shown == 0 && r.sifts && !r.found.isSearching():
+		c.Text(1, head, theme.Soft, "none")
+	case shown == 0 && !r.sifts && (r.group != failedGroup || r.failed.percent == 100):
 		c.Text(1, head, theme.Soft, "nothing yet")
 	}
 }
@@ -304,40 +345,4 @@ func (r *roots) drawGroups(c grid.Canvas) {
 		}
 		x = c.Text(x, 0, style, groups[i].name) + 2
 	}
-}
-
-func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m replay.MachineView) {
-	w, _ := c.Size()
-	c.Cut(1, y, cols.label-2, theme.Strong, s.NodeName(m.Node(), cols.label))
-	l := r.labels.of(s, m)
-	end := cols.began - 11
-	x := c.Cut(cols.label, y, end-cols.label, theme.Ink, l.What)
-	if end-x > 3 {
-		c.Cut(x+1, y, end-x-1, theme.Soft, l.Detail)
-	}
-	var b [24]byte
-	c.Right(cols.began, y, theme.Soft, string(strconv.AppendFloat(b[:0], float64(m.Born())/1e9, 'f', 3, 64)))
-	motion, took := s.View.Motion(m)
-	if motion != replay.NeverMoved {
-		c.Right(cols.took, y, theme.Ink, human.UnitOf(1e6).Text(took))
-	}
-	x = cols.ended
-	text := m.StateName()
-	if !m.Open() || m.IsHeld() {
-		ending, why := latency.EndingOf(s.View, m)
-		ended := endSign(m, ending)
-		if ending == latency.BarHeld {
-			ended, why = sign{theme.Fault, theme.Strong}, catalog.AttrHeld
-		}
-		if ending == latency.BarRemoved {
-			why, _ = pane.ToldOfEntry(s.View, m)
-		}
-		ended.draw(c, x, y)
-		x += signWidth
-		text = cmp.Or(m.Text(catalog.AttrTold), why, m.Reason())
-		if ended.mark != theme.Done {
-			text = cmp.Or(text, strings.ToLower(m.StateName()))
-		}
-	}
-	c.Cut(x, y, w-x, theme.Soft, grid.CleanFor(text, w))
 }

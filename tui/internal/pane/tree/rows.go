@@ -63,11 +63,35 @@ func (g *grower) grow(s *pane.Scene, height int) {
 	g.fill(s, root, height)
 
 	// The selection only counts if it has no line, so moving the cursor moves no row.
-	if selected := s.Machine(); root.Known() && selected.Known() && s.Node == "" && g.findLine(selected.Machine) < 0 {
+	selected := s.Machine()
+	if !root.Known() || !selected.Known() || s.Node != "" {
+		return
+	}
+	wanted := g.withSelection(root, selected)
+	if slices.ContainsFunc(wanted, func(m replay.MachineView) bool { return g.findLine(m.Machine) < 0 }) {
 		g.pins.selection = selected.Machine
-		g.pins.add(selected)
+		for _, m := range wanted {
+			g.pins.add(m)
+		}
 		g.fill(s, root, height)
 	}
+}
+
+// withSelection returns the machines that need a line if one is selected. In the tree of an entry, a copy and its disk write only
+// come together.
+func (g *grower) withSelection(root, selected replay.MachineView) []replay.MachineView {
+	if facts.Is(root, catalog.Entry) && g.filter.Empty() {
+		entry := selected
+		if !replay.SameEntry(root.Machine, selected.Machine) {
+			entry = facts.CopyOn(g.v, selected.Node(), root.Machine)
+		}
+		if entry.Known() {
+			if stored := facts.WithItsDiskWrite(g.v, entry); slices.Contains(stored, selected) {
+				return stored
+			}
+		}
+	}
+	return []replay.MachineView{selected}
 }
 
 // read gathers the facts that do not depend on the height.

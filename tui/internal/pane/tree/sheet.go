@@ -48,6 +48,7 @@ func (t *Tree) prepare(s *pane.Scene) {
 		t.axis = workAxis(t.v, t.rows)
 	} else {
 		t.axis = t.storyAxis(s)
+		t.axis.zero = min(t.axis.from, s.Zero(t.rows[0].MachineView).Born())
 	}
 	t.lost.word(s)
 

@@ -64,7 +64,7 @@ func (t *Tree) DrawStates(c grid.Canvas, s *pane.Scene) bool {
 
 	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
 	_, st.isForgotten = facts.ForgottenAt(t.v, m)
-	st.zero = t.axis.from
+	st.zero = t.axis.zero
 	if t.size.W >= fieldsWidth {
 		st.fields = fieldsOf(m)
 	}

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -32,7 +31,6 @@ type Tree struct {
 	list   pane.List
 	onLine bool      // the user has moved the cursor to its line, although an earlier one may have the same machine
 	size   grid.Rect // when last drawn
-	origin sm.ID     // where the last path began; see Origin
 	labels labels
 	roots  roots
 
@@ -60,7 +58,7 @@ func (t *Tree) Move(to *replay.Timeline) {
 	r := &t.roots
 	t.sheet = sheet{}
 	t.labels = labels{}
-	*r = roots{labels: labels{}, group: r.group, diskOf: r.diskOf, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}}
+	*r = roots{group: r.group, diskOf: r.diskOf, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}, found: foundList{sieve: r.found.sieve}}
 }
 
 // Headline implements pane.View.
@@ -78,8 +76,8 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 
 // Scan implements pane.Scanner.
 func (t *Tree) Scan(s *pane.Scene) pane.Step {
-	if v := s.Summed(); s.Subject == 0 && t.roots.group == failedGroup {
-		return t.roots.failed.scan.Toward(v)
+	if s.Subject == 0 {
+		return t.roots.scan(s)
 	}
 	if !s.ShowsPages() {
 		return pane.Step{}
@@ -101,7 +99,7 @@ func (t *Tree) window() int { return max(1, t.size.H-t.head(t.size.H)) }
 // sync makes the rows for the scene, and moves the list's cursor to the selected machine.
 func (t *Tree) sync(s *pane.Scene) {
 	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
-		t.Origin(s) // keys can follow each other without a frame
+		s.Origin() // keys can follow each other without a frame
 		t.arrange(s, root)
 	}
 	t.of = sheetOf{}
@@ -221,6 +219,12 @@ func (t *Tree) opens(line int) *replay.Machine {
 	return t.machineAt(line)
 }
 
+// IsOnOwnEntry reports whether the cursor is on a copy of the entry that is open. It has no other tree.
+func (t *Tree) IsOnOwnEntry(s *pane.Scene) bool {
+	root := facts.RootOf(s.View, s.Machine())
+	return root.Known() && root.ID() == s.Subject
+}
+
 // IsOnRemoval reports whether the cursor is on a truncation that hangs below its entry.
 func (t *Tree) IsOnRemoval() bool {
 	return t.isRow(t.list.At) && t.isRemoval(&t.rows[t.rowAt(t.list.At)])
@@ -228,7 +232,7 @@ func (t *Tree) IsOnRemoval() bool {
 
 // cause makes the cause of the root the subject.
 func (t *Tree) cause(s *pane.Scene) pane.Action {
-	if chain := t.Origin(s); len(chain) > 1 {
+	if chain := s.Origin(); len(chain) > 1 {
 		return pane.Subject{Machine: chain[len(chain)-2].ID()}
 	}
 	for _, l := range t.rows[0].Causes() { // such as an earlier attempt
@@ -237,15 +241,6 @@ func (t *Tree) cause(s *pane.Scene) pane.Action {
 		}
 	}
 	return nil
-}
-
-// Origin is facts.Origin for the subject. From a batch, it leads back to the write that the user has come from.
-func (t *Tree) Origin(s *pane.Scene) []*replay.Machine {
-	chain := facts.Origin(s.View, s.View.Machine(s.Subject), t.origin)
-	if len(chain) > 0 {
-		t.origin = chain[0].ID()
-	}
-	return chain
 }
 
 // Click implements pane.Pane. A click on the sign of folded rows also unfolds them.

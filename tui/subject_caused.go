@@ -12,7 +12,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// In a live run, each command can change the subject. A replay applies the same rules to the recorded commands:
+// Each command can change the subject. Where the user has chosen none, the same rules apply to the commands so far, live, in the past
+// and in a replay:
 //
 //	write leader set x 1    the write
 //	crash n1                still the write. If that had succeeded, the election takes over once it begins
@@ -69,10 +70,10 @@ func (c *lastCause) add(t *replay.Timeline, event int) {
 	}
 }
 
-// replayedSubject returns the subject that commands gave the live run at this moment, or 0 if that is just the newest request.
-func (m *Model) replayedSubject() sm.ID {
+// causedSubject returns the subject that the commands up to this moment have given the run, or 0 if that is just the newest request.
+func (m *Model) causedSubject() sm.ID {
 	v, b := m.scene.View, m.branch()
-	if !m.current().IsRecording() || m.isGuided() || len(v.Commands()) == 0 {
+	if m.isGuided() || len(v.Commands()) == 0 {
 		return 0
 	}
 

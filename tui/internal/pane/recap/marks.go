@@ -1,0 +1,44 @@
+package recap
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/sm"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// markSigns are the signs that the timeline takes from the rows, the most important one first. It has the leaders itself.
+var markSigns = []rune{theme.Removed, theme.Failed, theme.Slow, theme.Unknown, theme.Resigned, theme.Fault, theme.Done, theme.NotYet}
+
+// marksOf returns the marks for the rows of a run with some end.
+func marksOf(rows []row, until sm.Time) pane.Marks {
+	marks := pane.Marks{Until: until}
+	for _, r := range rows {
+		if !slices.Contains(markSigns, r.sign) {
+			continue
+		}
+
+		m := pane.Mark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place}
+		m.IsRoutine = r.sign == theme.Done || r.sign == theme.NotYet
+		switch {
+		case r.isOutage:
+			m.Rest = theme.Outage
+		case r.sign == theme.Slow:
+			m.Rest = theme.Slow
+		}
+		if m.Rest != 0 {
+			m.To = max(r.at, r.span.To)
+		}
+		if r.signStyle() == theme.Ink { // on the line, it would look like a leader
+			m.Style = theme.Strong
+		}
+		marks.All = append(marks.All, m)
+	}
+
+	slices.SortStableFunc(marks.All, func(a, b pane.Mark) int {
+		return cmp.Compare(slices.Index(markSigns, a.Sign), slices.Index(markSigns, b.Sign))
+	})
+	return marks
+}

@@ -1,0 +1,60 @@
+package search
+
+import (
+	"context"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/window"
+	"raftscope/replay"
+)
+
+// pass is some events that are read in one go, with the timeline that has them.
+type pass struct {
+	// Part has the events, unless the reading needs no timeline. If it Loads, only Run sets this.
+	Part  *replay.Timeline
+	Loads bool
+
+	end      replay.View
+	start    int // the position that it must read
+	dir      int
+	from, to int // around start; loading may narrow them
+}
+
+func (p *pass) narrow(from, to int) {
+	p.from = max(p.from, from)
+	p.to = min(p.to, to)
+}
+
+// choosePart takes the first timeline that answers for the start as the whole run does.
+func (p *pass) choosePart(loaded []*replay.Timeline) {
+	for _, t := range loaded {
+		if t == nil {
+			continue
+		}
+
+		to := t.Events()
+		if to < p.end.Events() { // its last instant may continue
+			to, _ = narrate.Bounds(t, to-1)
+		}
+		if window.Own(t) <= p.start && p.start < to {
+			p.Part = t
+			p.narrow(window.Own(t), to)
+			return
+		}
+	}
+	p.Loads = true
+}
+
+func (p *pass) load(ctx context.Context) error {
+	t, err := window.RunOf(p.end.Timeline()).Beyond(ctx, p.start, p.dir)
+	if err != nil {
+		return err
+	}
+	if t.Events() <= p.start {
+		return window.ErrStale
+	}
+
+	p.Part = t
+	p.narrow(window.Own(t), t.Events())
+	return nil
+}

@@ -1,0 +1,216 @@
+package tui
+
+import (
+	"raftscope/internal/explain/voters"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/place"
+)
+
+// The user moves through goTo. Update tells the history where each input begins and ends, so no handler has to.
+
+// here returns the place that is on the screen.
+func (d *display) here() place.Place {
+	u, p := d.subjects, &d.panes
+	cursor := place.Cursor{
+		Selected: d.scene.Selection(), Pane: int(d.focus), Depth: d.focus.depth(),
+		Tree: p.tree.Arrangement(), Times: p.times.Bookmark(), Outcome: p.recap.Bookmark(), Event: p.events.Bookmark(),
+	}
+	return place.Place{
+		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Page: place.Page(u.asked), IsCovered: u.isCovered},
+		Via: d.scene.Request, List: p.tree.Listing(), Range: d.scene.Range, Cursor: cursor,
+	}
+}
+
+func wishOf(p place.Place) wish {
+	return wish{chosen: p.Wish.Chosen, asked: viewPage(p.Wish.Page), isCovered: p.Wish.IsCovered}
+}
+
+func (r region) depth() place.Depth {
+	switch r {
+	case regionSubject:
+		return place.InView
+	case regionExplain:
+		return place.InInspector
+	}
+	return place.InOtherPane
+}
+
+// goTo shows a place at the current moment.
+func (m *Model) goTo(to place.Place) {
+	d, u, s := &m.display, m.subjects(), &m.scene
+	if w := wishOf(to); w != u.wish || to.Cursor.Is == place.Given {
+		u.want(s, w)
+		u.stall.lasts = voters.IsStalled(s.View) // one that began behind another page must not replace this choice
+	}
+	if u.isCovered { // nothing may change behind the user's back
+		m.pace.on = false
+		m.watch.resumes = false
+	}
+
+	d.view = view(to.View)
+	d.focus = regionSubject
+	d.setRange(to.Range)
+	d.panes.tree.List(to.List)
+	d.panes.times.Return(to.Cursor.Times, s)
+	d.panes.recap.Return(to.Cursor.Outcome)
+	s.Request = to.Via
+	s.Choose(to.Cursor.Selected)
+	m.look()
+
+	m.whenLoaded(func() { d.placeCursor(to.Cursor) })
+}
+
+// placeCursor moves the cursor. A new subject may have taken the selection along meanwhile.
+func (d *display) placeCursor(c place.Cursor) {
+	switch c.Is {
+	case place.Free:
+		d.enter(regionSubject)
+	case place.Given:
+		d.scene.Choose(c.Selected)
+	case place.Kept:
+		d.focus = region(c.Pane)
+		d.scene.Choose(c.Selected)
+		d.panes.tree.Restore(c.Tree)
+		if d.view == viewEvents {
+			d.panes.events.Return(c.Event, d.scene)
+		}
+	}
+}
+
+// waypoint returns the place that is on the screen, with its moment.
+func (m *Model) waypoint() place.Waypoint {
+	moment := m.current().Moment()
+	return place.Waypoint{
+		Place: m.display.here(), Shown: place.Shown{Page: place.Page(m.display.page()), Subject: m.scene.Subject},
+		Moment: moment, Unmoved: moment == m.placed, Events: m.scene.End.Events(), Searches: m.hits.list != nil,
+	}
+}
+
+func (m *Model) history() *place.History { return &m.subjects().history }
+
+// depart begins an input.
+func (m *Model) depart() {
+	if !m.isInDialogOfMove() {
+		m.history().Leave(m.waypoint())
+	}
+}
+
+// isInDialogOfMove reports whether keys belong to the input that has opened their dialog. That holds for the search line, and for a
+// dialog that has uncovered view 1. Both have stopped the clock. Behind other dialogs, time can change the place.
+func (m *Model) isInDialogOfMove() bool {
+	from, _ := m.history().Left()
+	return m.display.dialogs.searching() || m.display.dialogs.top() != nil && from.Wish.IsCovered
+}
+
+// arrive ends an input. What follows is no move of the user.
+func (m *Model) arrive() {
+	if from, ok := m.history().Left(); ok {
+		m.leaveRange(from)
+		m.history().Arrive(m.waypoint())
+	}
+}
+
+// isOnItsWay reports whether the last input still leads somewhere.
+func (m *Model) isOnItsWay() bool {
+	return m.isInDialogOfMove() || m.hits.seeking || m.paging.waiting()
+}
+
+// browse makes a move that the page of a lesson has asked for, as if the user had made it.
+func (m *Model) browse(move func()) {
+	m.depart()
+	move()
+	m.arrive()
+}
+
+// back returns to the previous waypoint. From the first one, it goes to the overview.
+func (m *Model) back() {
+	m.message.clear() // it was about the subject
+
+	d := &m.display
+	if d.derived() {
+		m.jump(d.showFindings(m.current().Run()))
+		return
+	}
+
+	switch to, ok := m.history().Back(m.waypoint()); {
+	case ok:
+		if hidesRow := view(to.View) == viewEvents && !to.Searches; hidesRow { // there, a search filters the list
+			m.hits = &hits{dir: 1}
+			m.showMatches()
+		}
+		m.returnTo(to)
+	case d.page() == pageLive:
+		m.showOverview(pageLists)
+	default:
+		m.showOverview(pageLive)
+	}
+}
+
+// showOverview shows a page without a subject.
+func (m *Model) showOverview(p viewPage) {
+	here := m.display.here()
+	m.goTo(here.Overview(place.Page(p), here.List))
+}
+
+// returnTo shows a waypoint as the user left it.
+func (m *Model) returnTo(to place.Waypoint) {
+	if to.Moment != m.current().Moment() {
+		m.travelFor(to.Moment, to.Unmoved)
+	}
+	m.display.blame(false)
+	m.goTo(to.Place)
+
+	m.whenLoaded(func() {
+		isReplaced := m.scene.Subject != to.Shown.Subject && !to.Wish.IsCovered // by the rule, because time has passed since
+		if isReplaced && to.Wish.Page != place.Page(pageVoters) {
+			m.goTo(insistingOn(to))
+		}
+	})
+}
+
+// insistingOn returns the place of a waypoint, with a wish for what was shown there.
+func insistingOn(s place.Waypoint) place.Place {
+	s.Wish = place.Wish{Chosen: s.Shown.Subject}
+	if s.Shown.Subject == 0 {
+		s.Wish.Page = place.Page(pageLive)
+	}
+	return s.Place
+}
+
+// show shows a view, unless that needs a run and there are only files. The cursor moves to it.
+func (m *Model) show(v view) {
+	d := &m.display
+	if d.files.alone && v != viewLogs {
+		m.message.say(d.files.noRun())
+		return
+	}
+
+	d.zoom = false
+	d.printsLogs = false
+	d.blame(v == viewSource)
+	m.goTo(d.here().Showing(int(v), m.history().Chosen(m.scene.Selection())))
+}
+
+// returnsTo reports whether backspace shows a page.
+func (d *display) returnsTo(p viewPage) bool {
+	to, ok := d.subjects.history.Last()
+	if !ok {
+		return p == pageLive && d.scene.Loaded
+	}
+	return viewPage(to.Shown.Page) == p && (p != pageLive || d.scene.Loaded)
+}
+
+// leavingKey returns the key that leaves the subject for a page without one, and keeps the moment.
+func (d *display) leavingKey() string {
+	to, ok := d.subjects.history.Last()
+	if !ok || to.Way == place.Open && to.Shown.Subject == 0 {
+		return "backspace"
+	}
+	return "p"
+}
+
+// selectionBeside returns what was selected in the view when the cursor left it for another pane.
+func (d *display) selectionBeside() pane.Select {
+	was, _ := d.subjects.history.Beside(place.InView)
+	return was.Selected
+}
