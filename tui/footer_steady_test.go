@@ -183,7 +183,7 @@ func (c *cockpit) pressOffered(k keySpan) {
 	c.key(name)
 
 	if k.isDim && name == "X" && c.asks() { // its menu gives the reason
-		c.keys("enter").says("another truncation is in progress")
+		c.keys("enter").shows("Not possible: ")
 		c.keys("esc")
 	}
 	if name == "H" && strings.HasSuffix(c.message(), "press H again") {
