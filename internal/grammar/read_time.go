@@ -50,10 +50,18 @@ func (r *Reader) step() Command {
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
 	for _, e := range habit.Events {
-		r.suggest(r.Peek(), e.Name, e.Doc)
+		if !r.script.completing || r.script.canHappen(e) {
+			r.suggest(r.Peek(), e.Name, e.Doc)
+		}
 	}
 	b.Cond = r.conditionAndOptions(r.breakOptions(&b))
 	return b
+}
+
+// canHappen reports whether the run has the kinds of operations that an event is about.
+func (s *script) canHappen(e habit.Event) bool {
+	_, err := cond.Parse(1, e.Condition(), s.scope)
+	return err == nil
 }
 
 // watch reads NODE FIELD [once] [ignore=N].

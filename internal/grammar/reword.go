@@ -169,8 +169,13 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
 		}
 
 		e.Column = columnOf(e.Word, typed, end, understood)
-		if lacksValue := e.Word == `""`; lacksValue && stopsAtEnding {
+		switch option, isTyped := unfinishedOption(typed); {
+		case e.Word != `""`:
+		case stopsAtEnding:
 			e.Column = end
+		case isTyped && e.Problem == "":
+			e.Column = option.Column + len([]rune(option.Label+option.Text))
+			e.Problem = option.Label + option.Text + " needs " + e.Expected
 		}
 		switch {
 		case isCockpitVerb:
@@ -191,6 +196,16 @@ func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
 		refusal.Expected += forExample + r.Example // not even the first argument fits
 	}
 	return refusal
+}
+
+// unfinishedOption returns the first option that has no value, like "for=".
+func unfinishedOption(typed []words.Word) (_ words.Word, ok bool) {
+	for _, w := range typed[1:] {
+		if !w.Quoted && strings.HasSuffix(w.Label+w.Text, "=") {
+			return w, true
+		}
+	}
+	return words.Word{}, false
 }
 
 // columnOf returns where a text was typed, from a column on, or 0. A missing word is at the end.

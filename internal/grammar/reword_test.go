@@ -103,3 +103,18 @@ func TestRolesFitTheCommand(t *testing.T) {
 		t.Errorf("without a leader: got %v, %v", all, err)
 	}
 }
+
+func TestUnfinishedOptionAfterAGroupIsNamed(t *testing.T) {
+	for line, want := range map[string]string{
+		"disk all nosync flush=":   "flush= needs a duration",
+		"disk n1 n2 nosync flush=": "flush= needs a duration",
+		"crash all for=":           "for= needs a duration",
+		"crash n1 n2 for=":         "for= needs a duration",
+	} {
+		_, err := ParseLine(1, line)
+		wrong, ok := errors.AsType[*Error](err)
+		if !ok || !strings.HasPrefix(wrong.Message(), want) || wrong.Column != len(line)+1 {
+			t.Errorf("%s: got %v, want %q at its end", line, err, want)
+		}
+	}
+}

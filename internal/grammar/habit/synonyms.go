@@ -188,6 +188,9 @@ var topics = newTable([]row{
 // Event is something that happens in a run, and has a plain name.
 type Event struct{ Name, Doc, condition, otherNames string }
 
+// Condition returns what the event stands for.
+func (e Event) Condition() string { return e.condition }
+
 // Events are those that break and run until know by name.
 var Events = []Event{
 	{"election", "a node becomes a candidate", "kind:node state:candidate", "elections|elect|candidate|campaign, election timeout|starts|start, new|leader election"},
