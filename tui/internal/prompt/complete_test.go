@@ -202,6 +202,9 @@ func FuzzComplete(f *testing.F) {
 		f.Add(line, len(line))
 	}
 	f.Add("cluster nodes=1 s0ed=", 9) // the = already follows the completed word
+	for _, line := range []string{"b ", "break ", "disk all nosync ", "crash n1 n2 "} {
+		f.Add(line, len(line))
+	}
 	s := run(f)
 	f.Fuzz(func(t *testing.T, line string, cursor int) {
 		if len(line) > 300 {
@@ -235,7 +238,16 @@ func wrongAt(p grammar.Parser, line string) error {
 	if err == nil || asError(err).Column > len([]rune(line)) || strings.Contains(asError(err).Word, "=") {
 		return nil
 	}
+	if isAdvice := asError(err).Unfinished && asError(err).Problem != ""; isAdvice && goesOn(p, line) {
+		return nil
+	}
 	return err
+}
+
+// goesOn reports whether the grammar accepts all words of a line, and expects more. Advice has the column of its verb, so it does not tell.
+func goesOn(p grammar.Parser, line string) bool {
+	_, err := p.Complete(line + " ")
+	return err != nil && asError(err).Column > len([]rune(line))
 }
 
 func TestKindIsOnlyOfferedIfOneFits(t *testing.T) {
