@@ -20,6 +20,7 @@ type dormant struct {
 	number int
 	origin Origin // of the file
 	stored Report // as the branch's last process has left it
+	eager  bool   // it is for [Debugger.Wake]
 
 	awake atomic.Pointer[cluster] // nil until it has started
 }

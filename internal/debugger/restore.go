@@ -45,6 +45,9 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 			b.forkFrom(parent, s.Fork)
 			b.undone = s.Undone && parent.mayActAfter(b.shared)
 		}
+		if _, isDormant := other.process.(*dormant); isDormant {
+			b.unreported = s.Cluster.Unreported
+		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
 		b.stored = storedAs(s, d.missingIndex(s.Parent) >= 0)
 	}

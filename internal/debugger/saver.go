@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"sync"
@@ -33,7 +32,7 @@ type Saver struct {
 	IsOriginal func(path string) bool // reports an input that must not be replaced, such as an archive. It may be nil
 
 	busy    sync.Mutex  // held while it works
-	says    []string    // how to open each file
+	says    []lastLine  // how to open each file
 	known   []knownFile // only a task uses it, once the debugger is open
 	remarks []string    // about overwritten files; a task adds them, and its commit takes them
 
@@ -108,7 +107,7 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	}
 
 	s.work.savedTo(path)
-	s.saved(human.Advice("Saved. "+howToOpen(work, s.Redacts())) + human.ShellWord(path))
+	s.recommend(path, human.Advice("Saved. "+howToOpen(work, s.Redacts()))+human.ShellWord(path))
 	return nil
 }
 
@@ -315,7 +314,7 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path st
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
 	}
-	p.saved(p.payloadWarning("The scenario") + human.Advice("Saved. To run the scenario, type: raftscope run ") + human.ShellWord(path))
+	p.recommend(path, p.payloadWarning("The scenario")+human.Advice("Saved. To run the scenario, type: raftscope run ")+human.ShellWord(path))
 	return left, nil
 }
 
@@ -353,20 +352,4 @@ func (s *Saver) nameLost(why string, lost save.Inventory) {
 	s.busy.Lock()
 	defer s.busy.Unlock()
 	s.saved(fmt.Sprintf("%s: %s.", why, lost))
-}
-
-func (s *Saver) saved(line string) {
-	if !slices.Contains(s.says, line) {
-		s.says = append(s.says, line)
-	}
-}
-
-// ListSaved says what was saved, because the messages of the cockpit are gone when it ends. It waits for work that
-// was interrupted, so that this can remove its files.
-func (s *Saver) ListSaved(w io.Writer) {
-	s.busy.Lock()
-	defer s.busy.Unlock()
-	for _, line := range s.says {
-		fmt.Fprintln(w, line)
-	}
 }

@@ -1,6 +1,7 @@
 package debugger
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/grammar/notes"
@@ -73,8 +74,12 @@ func (b *Branch) snapshotOfRun() save.Branch {
 // storedCluster returns what the branch needs to open without a process, or nil if it cannot continue.
 func (b *Branch) storedCluster() *save.Cluster {
 	switch {
-	case !b.HasReport():
+	case b.IsRecording():
 		return b.stored.Cluster
+	case b.unreported:
+		known := *cmp.Or(b.stored.Cluster, &save.Cluster{})
+		known.Unreported = true
+		return &known
 	case !b.Live():
 		return nil
 	}

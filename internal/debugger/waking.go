@@ -55,12 +55,18 @@ func (r *Restoration) Dormant(pool *Pool, j *engine.Journal) Process {
 	}
 
 	pool.opt.Origin = Origin(r.file.Header) // nothing has shown yet that this build repeats the run
-	return &dormant{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}}
+	return &dormant{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}, eager: true}
 }
 
 // HasReport reports whether Report has the rules and breakpoints of the branch's cluster. Those in a file do not count for the
 // recorded branch, because a command may have been running.
 func (b *Branch) HasReport() bool { return !b.IsRecording() && !b.unreported }
+
+// awaitsWaking reports whether it has the process from [Restoration.Dormant], and no report from that.
+func (b *Branch) awaitsWaking() bool {
+	p, isDormant := b.process.(*dormant)
+	return isDormant && p.eager && b.unreported
+}
 
 // takeFirstReport takes the report of a cluster that has woken, if the branch has none yet.
 func (b *Branch) takeFirstReport() {
@@ -73,7 +79,7 @@ func (b *Branch) takeFirstReport() {
 // Wake starts the cluster of the process from [Restoration.Dormant] in the background. Call it once, before any command. The task
 // only waits for that, so it may run next to others. It is nil if there is no such process.
 func (d *Debugger) Wake() Task {
-	i := slices.IndexFunc(d.branches, func(b *Branch) bool { return b.unreported })
+	i := slices.IndexFunc(d.branches, (*Branch).awaitsWaking)
 	if i < 0 {
 		return nil
 	}

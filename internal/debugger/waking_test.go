@@ -105,3 +105,32 @@ func TestRunThatDoesNotWakeLosesNothing(t *testing.T) {
 		t.Errorf("the copy is of release %q, and has the notes %v", got, u.d.Notes())
 	}
 }
+
+// A file of raftscope run says nothing about its cluster, and that has not reported yet when the user saves.
+func TestSaveWhileTheClusterWakes(t *testing.T) {
+	tier.Slow(t)
+	u := savedTree(t)
+	u.d.Switch(u.d.branches[0])
+	u.must(save.Write(t.Context(), "plain.rsc", u.d.current.End(), save.Options{}))
+	u.enter("advance 100ms")
+	want := u.digest(u.d.current.End())
+
+	u.must(u.resume("plain.rsc"))
+	if !u.d.current.awaitsWaking() {
+		t.Fatal("the cluster has started")
+	}
+	u.take(u.d.Cursor().Jump(500))
+	u.enter("crash n1")
+	u.saveAs("forked.rsc")
+
+	u.must(u.resume("forked.rsc"))
+	u.wake()
+	u.goTo(u.d.branches[0])
+	if !u.d.current.AtPresent() {
+		u.take(TripTo(Moment{End: true}))
+	}
+	u.enter("advance 100ms")
+	if b := u.d.current; !b.HasReport() || u.digest(b.End()) != want {
+		t.Errorf("branch %d has not continued: %+v", b.number, b.report)
+	}
+}

@@ -64,6 +64,9 @@ type Branch struct {
 type Cluster struct {
 	Rules  []grammar.RuleState `json:"rules,omitempty"`
 	Breaks []breaks.State      `json:"breaks,omitempty"`
+
+	// Unreported means that the cluster was still waking. The branch can continue, but the other fields may be outdated.
+	Unreported bool `json:"unreported,omitempty"`
 }
 
 // clean makes the texts from a file safe to print.
