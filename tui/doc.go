@@ -21,7 +21,8 @@
 //
 // [Model] passes each message to a part, and carries out what that returns.
 //
-//   - Jobs, and the keys that wait for them: queue in queue.go.
+//   - What runs in the background, which keys wait for it, and what esc stops: background.go. Package background has the rules.
+//   - Jobs, which run one after the other: queue in queue.go.
 //   - The focus, the dialogs and the frame: display in display.go.
 //   - The regions that fit a size, from 60 by 16 on: arrange in layout.go. All trees share the frame of layout_tree.go.
 //   - The header and the last row: status in status.go. The keys of that row: footer_rows.go and footer_last.go.

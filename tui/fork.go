@@ -125,7 +125,7 @@ func (m *Model) followBranch() {
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 		RealTime: s.RealTime,
 	}
-	m.hits = m.hits.onBranch(to.of.End())
+	m.setHits(m.hits.onBranch(to.of.End()))
 	m.changed = lastChange{}
 	m.pace.on, m.opening, m.queue.later = false, false, nil
 	from.subjects.history.Stay()

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/tui/internal/background"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/recap"
@@ -28,7 +29,7 @@ type hits struct {
 	then  sequel    // called at the hit; may be nil
 	since time.Time // when the move began
 
-	seeking bool
+	move    *background.Task // see seeking
 	answer  search.Answer
 	hit     search.Spot
 	moment  debugger.Moment // at which the move began, and then that of its hit
@@ -47,7 +48,7 @@ type searchLine struct {
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
-	m.hits = &hits{list: m.hits.list, dir: 1, line: &searchLine{m.spot(), m.hits.list}}
+	m.setHits(&hits{list: m.hits.list, dir: 1, line: &searchLine{m.spot(), m.hits.list}})
 	m.pace.on = false
 	m.display.dialogs.open(dialog.NewSearch("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
 }
@@ -78,7 +79,7 @@ func (m *Model) searchFor(text string) {
 	if wrong, ok := errors.AsType[*words.Error](err); ok {
 		h.problem = wrong.Message()
 	}
-	m.hits = h
+	m.setHits(h)
 	m.leaveHits(h)
 	m.showMatches()
 }
@@ -166,23 +167,52 @@ func (h *hits) onBranch(end replay.View) *hits {
 	return &hits{list: search.NewList(h.list.Query(), end), dir: 1}
 }
 
+// seeking reports whether the move still waits for its hit.
+func (h *hits) seeking() bool { return h.move.Runs() }
+
+// setHits replaces the move.
+func (m *Model) setHits(h *hits) {
+	m.hits.move.End()
+	m.hits = h
+}
+
 // seek begins a move.
 func (m *Model) seek(h *hits) {
-	h.seeking = true
 	h.since = m.clock.Now()
 	h.moment = m.current().Moment()
 	h.part = m.hits.part
-	m.hits = h
+	m.setHits(h)
+	h.move = m.work.Start(m.ctx, background.Rules{Hold: m.holdForHit, Stopped: m.stopSearch, Left: m.withdrawProgress})
+
 	m.pace.on = false
 	m.followSearch()
+}
+
+// stopSearch ends the search at the user's request.
+func (m *Model) stopSearch() {
+	m.withdrawProgress()
+	m.setFilter(replay.Filter{})
+}
+
+// withdrawProgress removes the message of a move that has ended without an answer.
+func (m *Model) withdrawProgress() {
+	if m.message.text == m.hits.said {
+		m.message.clear()
+	}
 }
 
 // searchHold is how long keys wait for a hit. They are meant for it, but the user must be able to leave a slow search.
 const searchHold = time.Second
 
-// awaitsHit reports whether keys wait for a hit.
-func (m *Model) awaitsHit() bool {
-	return m.hits.seeking && !m.display.dialogs.searching() && m.clock.Now().Sub(m.hits.since) < searchHold
+// holdForHit says whether keys wait for a hit.
+func (m *Model) holdForHit() background.Hold {
+	switch took := m.clock.Now().Sub(m.hits.since); {
+	case !m.hits.seeking() || m.display.dialogs.searching() || took >= searchHold:
+		return background.Free
+	case took <= busyShown:
+		return background.Brief
+	}
+	return background.Stoppable
 }
 
 // hitUnit returns what counts as a hit. Only view 5 can show single events.
@@ -202,7 +232,7 @@ func (m *Model) countsMatches() bool {
 func (m *Model) wantsHits() bool {
 	h := m.hits
 	showsCount := h.hasHit() && (m.display.dialogs.searching() || h.said == m.message.text)
-	return h.list != nil && (h.seeking || showsCount || m.countsMatches())
+	return h.list != nil && (h.seeking() || showsCount || m.countsMatches())
 }
 
 // followSearch acts on what the list has found by now.
@@ -216,10 +246,10 @@ func (m *Model) followSearch() {
 
 	m.updateList(h.list)
 	m.showMatches()
-	if h.seeking {
+	if h.seeking() {
 		m.tryMove(h)
 	}
-	if m.awaitsHit() {
+	if m.holdForHit() != background.Free {
 		m.frames() // the keys must not wait for the end of a long step
 	}
 }
@@ -227,7 +257,7 @@ func (m *Model) followSearch() {
 // updateList gives a list what it needs besides its readings.
 func (m *Model) updateList(l *search.List) {
 	s := &m.scene
-	keepsUp := m.isFinal() || m.countsMatches() && l.IsDecided() && !m.hits.seeking
+	keepsUp := m.isFinal() || m.countsMatches() && l.IsDecided() && !m.hits.seeking()
 	if keepsUp && l.IsComplete() && l.Events() < s.End.Events() {
 		l.Grow(s.End)
 	}
@@ -256,7 +286,7 @@ func (m *Model) tryMove(h *hits) {
 		return
 	}
 
-	h.seeking = false
+	h.move.End()
 	h.hit = hit
 	h.answer = answer
 	if !h.hasHit() {
@@ -352,6 +382,7 @@ func (m *Model) searchStep() pane.Step {
 		err := r.Run(ctx)
 		return func() error {
 			if err != nil {
+				h.move.End()
 				*h = hits{line: h.line, problem: err.Error(), said: err.Error()} // scan shows the error
 				return err
 			}
@@ -365,7 +396,7 @@ func (m *Model) searchStep() pane.Step {
 // setFilter shows only matching events, and searches for them. An empty filter shows all again.
 func (m *Model) setFilter(f replay.Filter) {
 	m.scene.Filter = f
-	m.hits = &hits{dir: 1}
+	m.setHits(&hits{dir: 1})
 	if !f.Empty() {
 		m.hits.list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
 		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")

@@ -12,7 +12,7 @@ import (
 // tellHits updates the message about a move. It never replaces another message, or one that a key has removed.
 func (m *Model) tellHits() {
 	h, g := m.hits, &m.message
-	hasNews := h.seeking || h.answer != search.Unknown || h.problem != ""
+	hasNews := h.seeking() || h.answer != search.Unknown || h.problem != ""
 	isReplaced := h.said != "" && h.said != g.text
 	if !hasNews || isReplaced || m.display.dialogs.searching() {
 		return
@@ -42,7 +42,7 @@ const whatMax = 200
 // aboutHits says what the search has found. It also says what happened there, because not every event changes the picture.
 func (m *Model) aboutHits() string {
 	switch h := m.hits; {
-	case h.seeking:
+	case h.seeking():
 		return m.searchProgress()
 	case h.answer == search.Unknown:
 		return h.problem

@@ -116,7 +116,7 @@ func (m *Model) press(k *key) {
 		m.message.clear()
 	}
 	if k.has(moves) {
-		m.hits.seeking = false
+		m.hits.move.End() // also if it stays, as at the end of the run
 	}
 	m.intentNow(k).do()
 }

@@ -122,7 +122,7 @@ func startServers(m *Model) intent {
 
 	return intent{do: func() {
 		m.display.files.starting = true
-		m.spawn(offload(func() func() {
+		m.upkeep(offload(func() func() {
 			err := start(keep)
 			return func() {
 				m.display.files.starting, m.quits = false, !m.message.fail(err)

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/tui/internal/background"
 )
 
 // smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
@@ -29,10 +30,11 @@ func (m *Model) load() {
 		return
 	}
 	if m.src.Loading != nil && !m.src.Follow {
-		size := m.src.Loading().Size
-		m.awaitsFile = 0 < size && size <= smallRecording
+		if size := m.src.Loading().Size; 0 < size && size <= smallRecording {
+			m.firstRead = m.work.Start(m.ctx, background.Rules{Hold: holding(background.Brief)})
+		}
 	}
-	m.spawn(offload(func() func() {
+	m.upkeep(offload(func() func() {
 		err := m.src.Load(m.ctx)
 		return func() { m.onLoaded(err) }
 	}))

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/pages"
 	"raftscope/replay"
 	"raftscope/replay/load"
+	"raftscope/tui/internal/background"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/walk"
@@ -33,6 +34,7 @@ type Model struct {
 	changed lastChange
 
 	bug      bugPlace
+	work     background.Owner[whereabouts]
 	queue    queue
 	pace     pace
 	watch    watch
@@ -56,10 +58,9 @@ type Model struct {
 	opening  bool            // move to the first leader of a recording once it is loaded
 	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
-	typed      []tea.Msg          // see typeAhead
-	checked    debugger.Saved     // the result of the last check
-	stopCheck  context.CancelFunc // nil unless files are being checked: see whenChecked
-	awaitsFile bool               // a small recording is being read
+	typed     []tea.Msg        // see typeAhead
+	checked   debugger.Saved   // the result of the last check
+	firstRead *background.Task // runs while keys wait for a small recording
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.

@@ -13,6 +13,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/background"
 )
 
 // paging loads the parts of a long run that the debugger's window needs. If the moment is not loaded, the screen and the keys wait
@@ -24,21 +25,22 @@ type paging struct {
 	part   *replay.Timeline // the window's, as far as the panes know
 	trip   debugger.Trip    // its Far is the leg that comes next, or nil
 
-	job   *loadJob  // nil: none
-	since time.Time // when the user began to wait; zero if the user does not
-	legs  int       // how many jobs that has taken
+	job   *loadJob         // nil: none
+	wait  *background.Task // runs while the user waits
+	since time.Time        // when that began
+	legs  int              // how many jobs that has taken
 	next  []func()
 }
 
 // loadJob is a load in the background.
 type loadJob struct {
-	cancel context.CancelFunc
-	ahead  bool // nobody waits for it
-	far    bool // it is a leg of the trip
+	task  *background.Task
+	ahead bool // nobody waits for it
+	far   bool // it is a leg of the trip
 }
 
 // waiting reports whether the user waits for a load.
-func (p *paging) waiting() bool { return !p.since.IsZero() }
+func (p *paging) waiting() bool { return p.wait.Runs() }
 
 // doing says so in the header, once that takes a while.
 func (p *paging) doing() string {
@@ -51,16 +53,18 @@ func (p *paging) doing() string {
 	return "loading, esc stops"
 }
 
-// stops reports whether a key cancels the load. Until the header offers that, esc is meant for what follows.
-func (p *paging) stops(key tea.KeyPressMsg) bool {
-	k := key.String()
-	return p.waiting() && (k == "ctrl+c" || k == "esc" && p.doing() != "")
+// hold says whether the header offers to stop the load.
+func (p *paging) hold() background.Hold {
+	if p.doing() == "" {
+		return background.Brief
+	}
+	return background.Stoppable
 }
 
 // stop cancels the job.
 func (p *paging) stop() {
 	if p.job != nil {
-		p.job.cancel()
+		p.job.task.End()
 		p.job = nil
 	}
 }
@@ -68,6 +72,7 @@ func (p *paging) stop() {
 // reset cancels the load, and forgets what has waited for it.
 func (p *paging) reset() {
 	p.stop()
+	p.wait.End()
 	*p = paging{clock: p.clock, window: p.window, part: p.part}
 }
 
@@ -129,7 +134,8 @@ func (m *Model) page() {
 	p := &m.paging
 	for !p.waits(m.neededSubject()) && len(p.next) > 0 {
 		next := p.next[0]
-		p.since, p.next = time.Time{}, p.next[1:]
+		p.next = p.next[1:]
+		p.wait.End()
 		next()
 		m.look()
 	}
@@ -137,13 +143,14 @@ func (m *Model) page() {
 	case waits && (p.job == nil || p.job.ahead):
 		if p.legs++; !p.waiting() {
 			p.since, p.legs = m.clock.Now(), 1
+			p.wait = m.work.Start(m.ctx, background.Rules{Hold: p.hold, Stopped: m.stopLoading})
 		}
 		m.startLeg(false)
 		m.frames()
 	case waits:
 	case p.waiting():
 		p.stop()
-		p.since = time.Time{}
+		p.wait.End()
 		m.page()
 	case p.job != nil:
 	case p.window.NearsBorder(m.pace.on), p.window.Lacks(m.defaultRequest()):
@@ -171,6 +178,12 @@ func (m *Model) onLeg(job *loadJob, t debugger.Trip) {
 		m.look()
 		t.Then()
 	}
+}
+
+// stopLoading is giveUp at the user's request.
+func (m *Model) stopLoading() {
+	m.giveUp()
+	m.message.say("interrupted")
 }
 
 // giveUp returns to what is on the screen, and drops all that has waited for a load.
@@ -213,15 +226,14 @@ func (m *Model) startLeg(ahead bool) {
 	}
 
 	p.stop()
-	ctx, cancel := context.WithCancel(m.ctx)
-	job := &loadJob{cancel, ahead, p.trip.Far != nil}
+	job := &loadJob{ahead: ahead, far: p.trip.Far != nil}
 	p.job = job
-	m.spawn(offload(func() func() {
+	job.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
 		trip := leg(ctx)
-		return func() {
+		return func(bool) {
 			if m.onLeg(job, trip); m.current().Whole().Long() {
 				m.spawn(collect)
 			}
 		}
-	}))
+	})
 }

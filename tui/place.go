@@ -90,6 +90,7 @@ func (m *Model) history() *place.History { return &m.subjects().history }
 
 // depart begins an input.
 func (m *Model) depart() {
+	m.work.Input()
 	if !m.isInDialogOfMove() {
 		m.history().Leave(m.waypoint())
 	}
@@ -112,7 +113,7 @@ func (m *Model) arrive() {
 
 // isOnItsWay reports whether the last input still leads somewhere.
 func (m *Model) isOnItsWay() bool {
-	return m.isInDialogOfMove() || m.hits.seeking || m.paging.waiting()
+	return m.isInDialogOfMove() || m.hits.seeking() || m.paging.waiting()
 }
 
 // browse makes a move that the page of a lesson has asked for, as if the user had made it.
@@ -135,7 +136,7 @@ func (m *Model) back() {
 	switch to, ok := m.history().Back(m.waypoint()); {
 	case ok:
 		if hidesRow := view(to.View) == viewEvents && !to.Searches; hidesRow { // there, a search filters the list
-			m.hits = &hits{dir: 1}
+			m.setHits(&hits{dir: 1})
 			m.showMatches()
 		}
 		m.returnTo(to)

@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
+	"raftscope/tui/internal/background"
 )
 
 // queueMax is how many commands may wait for a running one.
@@ -58,7 +59,8 @@ type queue struct {
 	stopped bool // the user has interrupted the job, which may finish anyway
 	job     job
 	result  debugger.Result // of its command
-	cancel  context.CancelFunc
+	running *background.Task
+	asked   int // how many jobs, including those that have ended
 	since   time.Time
 	meter   progress.Meter
 	waiting []job
@@ -84,10 +86,22 @@ func (q *queue) hasStage() bool {
 // forking reports whether a branch is starting.
 func (q *queue) forking() bool { return q.busy && q.job.forks }
 
-// holdsKeys reports whether keys must wait for a job.
-func (q *queue) holdsKeys() bool {
-	return q.busy && (q.job.holdsKeys || slices.ContainsFunc(q.waiting, func(j job) bool { return j.holdsKeys }))
+// hold says whether keys must wait for the running job, or for a later one.
+func (q *queue) hold() background.Hold {
+	holdsKeys := q.job.holdsKeys || slices.ContainsFunc(q.waiting, func(j job) bool { return j.holdsKeys })
+	switch {
+	case q.job.forks:
+		return background.Switching
+	case !holdsKeys:
+		return background.Free
+	case q.doing() == "":
+		return background.Brief
+	}
+	return background.Stoppable
 }
+
+// stop notes that the user has interrupted the job.
+func (q *queue) stop() { q.stopped = true }
 
 // commanding reports whether a command is running, which will add events.
 func (q *queue) commanding() bool { return q.busy && q.job.task == nil }
@@ -125,12 +139,12 @@ func (q *queue) next() (j job, ok bool) {
 
 // start runs the task of a job, whose result is a taskMsg.
 func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
-	ctx, cancel := context.WithCancel(progress.With(ctx, &q.meter))
-	q.busy, q.job, q.cancel, q.since = true, j, cancel, q.clock.Now()
-	return guarded(func() tea.Msg {
-		defer cancel()
-		return taskMsg(task(ctx))
-	})
+	q.busy = true
+	q.job = j
+	q.since = q.clock.Now()
+
+	ctx = progress.With(ctx, &q.meter)
+	return guarded(func() tea.Msg { return taskMsg(task(ctx)) })
 }
 
 // settle returns the keys that have waited for the command, unless another one has followed it.

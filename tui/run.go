@@ -80,7 +80,7 @@ type panicMsg struct{ err error }
 
 // inBackground does work while the user goes on. It calls then if that succeeds, and else shows the error.
 func (m *Model) inBackground(work func(context.Context) error, then sequel) {
-	m.spawn(offload(func() func() {
+	m.upkeep(offload(func() func() {
 		err := work(m.ctx)
 		return func() {
 			if !m.message.fail(err) {

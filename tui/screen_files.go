@@ -68,7 +68,7 @@ func (m *Model) readFiles() {
 		return
 	}
 	for _, job := range d.files.view.Jobs(m.ctx) {
-		m.spawn(offload(job))
+		m.upkeep(offload(job))
 	}
 	if !d.dialogs.searching() && d.onFiles() {
 		if text, err := d.files.view.News(); !m.message.fail(err) {

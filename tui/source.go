@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"raftscope/tui/internal/background"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/code"
 )
@@ -13,9 +14,9 @@ const peekEvery = 250 * time.Millisecond
 
 // peeking is the newest question about the source.
 type peeking struct {
-	asked  pane.Question
-	when   time.Time
-	cancel context.CancelFunc // nil once it is answered
+	asked pane.Question
+	when  time.Time
+	task  *background.Task
 }
 
 // due reports whether a question must be asked now. A running clock would outdate each one before its answer, so it waits for that.
@@ -23,15 +24,7 @@ func (p *peeking) due(q pane.Question, runs bool, now time.Time) bool {
 	if q.Topic != p.asked.Topic || q.Change != p.asked.Change || q.At.Timeline() != p.asked.At.Timeline() {
 		return true
 	}
-	return q.At != p.asked.At && (!runs || p.cancel == nil && now.Sub(p.when) >= peekEvery)
-}
-
-// stop cancels the question, if it is still open.
-func (p *peeking) stop() {
-	if p.cancel != nil {
-		p.cancel()
-		p.cancel = nil
-	}
+	return q.At != p.asked.At && (!runs || !p.task.Runs() && now.Sub(p.when) >= peekEvery)
 }
 
 // showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
@@ -74,7 +67,7 @@ func (c *lastChange) question(d *display) pane.Question {
 func (m *Model) askSource() {
 	p, s := &m.peeking, &m.scene
 	if !m.display.showsSource() {
-		p.stop()
+		p.task.End()
 		if p.asked = (pane.Question{}); s.Source != nil {
 			s.Source = nil
 			s.Touch()
@@ -88,20 +81,18 @@ func (m *Model) askSource() {
 	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window().Covers(back.To) && !s.Hurried && !m.current().Run().WallClock() {
 		q.Before = back.To.In(s.View.Timeline())
 	}
-	p.stop()
-	ctx, cancel := context.WithCancel(m.ctx)
-	*p = peeking{q, m.clock.Now(), cancel}
+	p.task.End()
+	*p = peeking{asked: q, when: m.clock.Now()}
 	target := m.src.Target
-	m.spawn(offload(func() func() {
+	p.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
 		answer := pane.Peek(ctx, target, q)
-		return func() {
-			if ctx.Err() == nil {
-				p.stop()
+		return func(canceled bool) {
+			if !canceled {
 				s.Source = answer
 				s.Touch()
 			}
 		}
-	}))
+	})
 }
 
 // showSource shows the source view for a node or a machine.

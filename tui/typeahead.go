@@ -1,40 +1,54 @@
 package tui
 
-import tea "charm.land/bubbletea/v2"
+import (
+	tea "charm.land/bubbletea/v2"
 
-// Keys are meant for the screen that the user expects. So they wait while a branch starts, a moment loads, a small recording is read,
-// saved files are checked, a search begins, or a truncation is planned or injected.
+	"raftscope/tui/internal/background"
+)
+
+// Keys are meant for the screen that the user expects. So they wait for the tasks that bring one: see background.Hold.
 
 // typedMax is how many keys may wait.
 const typedMax = 1000
 
-// typeAhead keeps input for the screen that is coming. It returns false if the message must not wait.
-func (m *Model) typeAhead(msg tea.Msg) bool {
-	if isNext := len(m.typed) == 0; m.awaitsFile && !m.dbg.Reading() && isNext {
-		m.awaitsFile = mayNeedRows(msg)
+// overtakes reports whether a key is for the task that other keys wait for. Until the screen offers that, esc is meant for what follows.
+func (m *Model) overtakes(key tea.KeyPressMsg) bool {
+	switch hold := m.work.Hold(); key.String() {
+	case "ctrl+c":
+		return hold >= background.Brief
+	case "esc":
+		return hold >= background.Stoppable
+	}
+	return false
+}
+
+// stopsWait carries out a key that overtakes, whichever dialog is open. It returns false if the key has stopped nothing.
+func (m *Model) stopsWait(key tea.KeyPressMsg) bool {
+	if !m.overtakes(key) {
+		return false
 	}
 
-	forks := m.queue.forking()
-	plans := m.queue.holdsKeys()
-	if !forks && !plans && !m.paging.waiting() && !m.awaitsHit() && !m.awaitsFile && m.stopCheck == nil {
+	m.typed = nil // they were for another screen. A d among them would answer the question about quitting
+	return m.interrupt()
+}
+
+// typeAhead keeps input for the screen that is coming. It returns false if the message must not wait.
+func (m *Model) typeAhead(msg tea.Msg) bool {
+	if isNext := len(m.typed) == 0; m.firstRead.Runs() && !m.dbg.Reading() && isNext && !mayNeedRows(msg) {
+		m.firstRead.End()
+	}
+
+	hold := m.work.Hold()
+	if hold == background.Free {
 		return false
 	}
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
-		k := msg.String()
-		if k == "ctrl+c" { // it overtakes the waiting keys, and a d among them would answer the question about quitting
-			m.typed = nil
-		}
-		if m.stopCheck != nil && (k == "esc" || k == "ctrl+c") { // what is not found by then counts as unsaved
-			m.stopCheck()
-			return true
-		}
-		offersStop := plans && m.queue.doing() != ""
-		if cancels := k == "esc" && (forks || offersStop || m.paging.stops(msg)); cancels || k == "ctrl+c" || k == "ctrl+z" {
+		if m.overtakes(msg) || msg.String() == "ctrl+z" {
 			return false
 		}
 	case tea.MouseMsg:
-		if forks { // it points at the old branch
+		if hold == background.Switching {
 			return true
 		}
 		if n := len(m.typed); n > 0 && isDrag(msg) && isDrag(m.typed[n-1]) { // only the end of a drag matters

@@ -32,6 +32,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg.(type) {
 	case tea.KeyPressMsg, tea.MouseMsg:
 		m.src.Pool.Yield()
+		m.work.Input()
 	}
 	switch msg.(type) {
 	case tea.KeyPressMsg, tea.MouseClickMsg:
@@ -53,10 +54,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.stats.key()
 		m.pace.lastKey = m.clock.Now()
 		m.message.key()
-		if m.paging.stops(msg) {
-			m.giveUp()
-			m.message.say("interrupted")
-		} else {
+		if !m.stopsWait(msg) {
 			m.onKey(msg.String(), msg.Text)
 		}
 	case tea.PasteMsg:
@@ -92,6 +90,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.restore()
 	m.look()
+	m.work.Follow(m.whereabouts())
 	m.followSearch()
 	m.page()
 	m.followCursor()
@@ -99,7 +98,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if !m.isOnItsWay() {
 		m.arrive()
 	}
-	m.awaitsFile = m.awaitsFile && (m.dbg.Reading() || fillsIn && !m.current().Whole().Long())
+	if readsOn := m.dbg.Reading() || fillsIn && !m.current().Whole().Long(); !readsOn {
+		m.firstRead.End()
+	}
 	if !m.queue.busy { // a plan may have hidden the task until now
 		m.checkGoal()
 	}
@@ -107,7 +108,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.resumeLive()
 	m.askSource()
 	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
-		m.spawn(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
+		m.upkeep(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
 	m.readInBackground(endsSlice)
 	m.prepare()
@@ -134,10 +135,10 @@ func (m *Model) readInBackground(endsSlice bool) {
 	mayStart := endsSlice || !m.runsInSlices()
 	m.scan(mayStart)
 	if mayStart {
-		m.spawn(m.watch.takeFigures(&m.scene))
+		m.upkeep(m.watch.takeFigures(&m.scene))
 	}
 	if endsSlice && m.runsInSlices() && m.scans.of == nil {
-		m.spawn(m.watch.readAhead(&m.scene))
+		m.upkeep(m.watch.readAhead(&m.scene))
 	}
 }
 

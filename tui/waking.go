@@ -20,7 +20,7 @@ func (m *Model) wake() {
 		return
 	}
 
-	m.spawn(offload(func() func() {
+	m.upkeep(offload(func() func() {
 		commit := task(m.ctx)
 		return func() { m.onWoken(commit) }
 	}))

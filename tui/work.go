@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/tui/internal/background"
 	"raftscope/tui/internal/pane"
 )
 
@@ -43,6 +44,7 @@ func (m *Model) command(c grammar.Command, j job) {
 // do runs a job, after the waiting ones.
 func (m *Model) do(j job) {
 	m.arrive() // what a job changes is no move of the user
+	m.queue.asked++
 
 	task := j.task
 	switch {
@@ -66,7 +68,8 @@ func (m *Model) do(j job) {
 		m.pace.slices = timeSlices{} // the command may make the cluster much busier
 		m.pace.step = stepStart{}
 	}
-	m.spawn(m.queue.start(m.ctx, j, task))
+	m.queue.running = m.work.Start(m.ctx, background.Rules{Hold: m.queue.hold, Stopped: m.queue.stop})
+	m.spawn(m.queue.start(m.queue.running.Context(), j, task))
 	m.frames()
 }
 
@@ -74,6 +77,7 @@ func (m *Model) do(j job) {
 func (m *Model) onTask(commit taskMsg) {
 	j := m.queue.job
 	m.queue.busy = false
+	m.queue.running.End()
 	m.message.jobEnded()
 	said, err := commit(m.queue.stopped)
 	if isNew := m.branches[m.current()] == nil; isNew && j.from != nil {
@@ -208,20 +212,6 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 	if w := m.scene.View.LastExec(); isCall(cmd) && b.Moment().End && w.Known() {
 		m.display.pick(w.ID())
 	}
-}
-
-// interrupt stops whatever is running. It returns false if nothing was.
-func (m *Model) interrupt() bool {
-	on := m.queue.busy || m.pace.on || m.dbg.AwaitsStop()
-	if m.dbg.AwaitsStop() {
-		m.leaveTail()
-	}
-	if m.queue.busy {
-		m.queue.cancel()
-		m.queue.stopped = true
-	}
-	m.halt()
-	return on
 }
 
 // halt drops the waiting commands and ends a run.

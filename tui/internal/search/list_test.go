@@ -1,6 +1,7 @@
 package search
 
 import (
+	"errors"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -191,5 +192,22 @@ write leader set invoice-4711 paid ; truncate entries=2 ; advance 10s`)
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*end.Events()), "ns/event")
 		})
+	}
+}
+
+// A command can continue the last instant while a reading runs, and change its sentence.
+func TestReadingOfAShorterRunIsIgnored(t *testing.T) {
+	events := recordertest.Workload(200)
+	run := timelinetest.Of(t, events[:100])
+	l := listOf(t, "kind:exec", run.View())
+	r := l.Plan(Spot{Event: -1}, 1, run.View())
+	if err := errors.Join(r.Run(t.Context()), run.Append(events[100:])); err != nil {
+		t.Fatal(err)
+	}
+
+	l.Grow(run.View())
+	l.Add(r)
+	if l.Percent() > 0 {
+		t.Errorf("%d%% count as read", l.Percent())
 	}
 }
