@@ -77,6 +77,9 @@ func (d *Branches) Set(all []Branch) {
 	d.set(rows)
 }
 
+// Selected returns the number of the branch at the cursor.
+func (d *Branches) Selected() int { return d.all[d.cursor.At].Number }
+
 // SetWrites changes what one branch says about its writes.
 func (d *Branches) SetWrites(number int, writes string) {
 	i := slices.IndexFunc(d.all, func(b Branch) bool { return b.Number == number })

@@ -28,9 +28,6 @@ func (b *builder) nodeMenu(name string, entry uint64) *Menu {
 				chosen = append(chosen, node)
 			}
 		}
-		if len(chosen) == 0 {
-			return b.pageWithoutNode(name)
-		}
 		return b.nodePage(b.group(chosen...), entry)
 	})
 }
@@ -44,18 +41,6 @@ func (b *builder) nodePage(g group, entry uint64) Page {
 		p.First = b.likeliestKey(p, g.first())
 	}
 	return p
-}
-
-// pageWithoutNode is what the user sees between unchecking one node and checking another. It has the choices of a node, so that
-// nothing moves.
-func (b *builder) pageWithoutNode(name string) Page {
-	columns := b.faultColumns(b.group(name), 0)
-	for _, c := range columns {
-		for i, it := range c.Items {
-			c.Items[i] = impossible(it, "Choose a node first, with tab and space.")
-		}
-	}
-	return b.withActive(Page{Title: "faults", About: "no node is chosen", Columns: columns})
 }
 
 func (b *builder) faultColumns(g group, entry uint64) []Column {

@@ -196,7 +196,8 @@ func (d *Menu) Click(x, y int) Result {
 	}
 	if box := d.boxes.boxAt(x, y); box >= 0 {
 		d.boxes.at = box
-		d.toggleBox(box)
+		d.boxes.toggle(box)
+		d.showChosenNodes()
 		return Result{}
 	}
 

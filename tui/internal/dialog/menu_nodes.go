@@ -66,6 +66,19 @@ func (r *nodeBoxes) isChecked(box int) bool {
 	return !slices.Contains(r.checked, false)
 }
 
+// chosen returns the nodes that the menu acts on. If none is checked, it is the box at the cursor, as in a file manager.
+func (r *nodeBoxes) chosen() []bool {
+	if slices.Contains(r.checked, true) {
+		return r.checked
+	}
+
+	chosen := make([]bool, len(r.names))
+	for node := range chosen {
+		chosen[node] = r.at == node || r.at == len(r.names)
+	}
+	return chosen
+}
+
 // toggle checks or unchecks a box. Unchecking all nodes returns to the first one, because nobody wants none.
 func (r *nodeBoxes) toggle(box int) {
 	switch {
@@ -82,23 +95,27 @@ func (r *nodeBoxes) toggle(box int) {
 // onBoxKey carries out a verb of boxKeys.
 func (d *Menu) onBoxKey(v keys.Verb) {
 	all := len(d.boxes.names)
+	before := d.boxes.chosen()
 	switch v {
 	case "next":
 		d.boxes.at = (d.boxes.at + 1) % (all + 1)
 	case "previous":
 		d.boxes.at = (d.boxes.at + all) % (all + 1)
 	case "toggle":
-		d.toggleBox(d.boxes.at)
+		d.boxes.toggle(d.boxes.at)
 	case "all":
-		d.toggleBox(all)
+		d.boxes.toggle(all)
+	}
+
+	if !slices.Equal(d.boxes.chosen(), before) {
+		d.showChosenNodes()
 	}
 }
 
-// toggleBox changes the nodes of a menu. The cursor stays on the same action.
-func (d *Menu) toggleBox(box int) {
+// showChosenNodes shows the page for other nodes. The cursor stays on the same action.
+func (d *Menu) showChosenNodes() {
 	key := d.markedKey()
-	d.boxes.toggle(box)
-	d.pages = []Page{d.boxes.pageFor(d.boxes.checked)}
+	d.pages = []Page{d.boxes.pageFor(d.boxes.chosen())}
 	d.show(0, key)
 }
 

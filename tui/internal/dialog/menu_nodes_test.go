@@ -29,7 +29,9 @@ func TestKeysChooseNodes(t *testing.T) {
 		"tab space M esc c":         "crash n1 n2",
 		"tab space 1":               "thaw n5",
 		"space 1":                   "thaw n5",
-		"space c":                   "",
+		"space c":                   "crash n1",
+		"space tab c":               "crash n2",
+		"space shift+tab c":         "crash all",
 		"tab tab tab tab tab tab c": "crash n1",
 	} {
 		got, _ := press(t, FaultMenu(&scene), strings.Fields(keys)...).Action.(pane.Command)
