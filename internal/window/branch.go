@@ -27,38 +27,58 @@ type BranchOptions struct {
 //
 // Branch fails like Events, with ErrDisk, or with the error of an option.
 func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Roller, error) {
-	b := &brancher{Roller: NewRoller(opt.RollerOptions), fork: v, reached: opt.Reached}
+	run := RunOf(v.Timeline())
+	events := func(ctx context.Context, from, to int, do func([]sm.Event) error) error {
+		return Events(ctx, v.Timeline().At(to), from, do)
+	}
+	r, err := branchFrom(ctx, parentRun{run.now(), events}, v.Events(), opt)
+	if err != nil {
+		return nil, err
+	}
+
+	run.learnFrom(r.run)
+	return r, nil
+}
+
+// parentRun is what a branch needs of the run that it begins in.
+type parentRun struct {
+	state
+	between func(ctx context.Context, from, to int, do func([]sm.Event) error) error // two positions
+}
+
+// branchFrom is Branch after a number of events.
+func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptions) (*Roller, error) {
+	b := &brancher{Roller: NewRoller(opt.RollerOptions), parent: parent, fork: fork, reached: opt.Reached}
 	if err := b.AddKinds(opt.Kinds); err != nil {
 		return nil, err
 	}
 
-	parent := RunOf(v.Timeline())
 	if opt.Branches && opt.Retired == nil {
-		if err := b.inherit(ctx, parent.now()); err != nil {
+		if err := b.inherit(ctx, parent.state); err != nil {
 			return nil, err
 		}
 	}
 
-	err := b.read(ctx, b.taken, v.Events(), func(events []sm.Event) error { return cmp.Or(b.AppendPart(events), b.Store()) })
+	err := b.read(ctx, b.taken, fork, func(events []sm.Event) error { return cmp.Or(b.AppendPart(events), b.Store()) })
 	if err != nil {
 		return nil, err
 	}
 	b.EndInstant()
 	b.publish()
-	parent.learnFrom(b.run)
 	return b.Roller, nil
 }
 
 // brancher brings a new roller to a moment of another run.
 type brancher struct {
 	*Roller
-	fork    replay.View
+	parent  parentRun
+	fork    int // events
 	reached func(sm.Time) error
 }
 
 // read calls do with the parent's events between two positions.
 func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) error) error {
-	return Events(ctx, b.fork.Timeline().At(to), from, func(events []sm.Event) error {
+	return b.parent.between(ctx, from, to, func(events []sm.Event) error {
 		if err := do(events); err != nil || b.reached == nil {
 			return err
 		}
@@ -71,7 +91,7 @@ func (b *brancher) inherit(ctx context.Context, parent state) error {
 	// One at the fork itself will not do. The branch may add to its instant, and its rules may have seen time pass after it.
 	h := parent.heritage
 	all := h.savepointsFor(b.run.size, b.run.now().kinds)
-	n := sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork.Events() })
+	n := sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork })
 	if n == 0 {
 		return nil
 	}
@@ -83,7 +103,7 @@ func (b *brancher) inherit(ctx context.Context, parent state) error {
 	b.run.change(func(s *state) { s.digests = parent.digestsUpTo(from.events) })
 
 	windows := from.closes
-	if windows < len(h.closes) && h.closes[windows].Events < b.fork.Events() { // the savepoint's own one
+	if windows < len(h.closes) && h.closes[windows].Events < b.fork { // the savepoint's own one
 		windows++
 	}
 	b.shareWindows(h, windows)

@@ -21,7 +21,7 @@
 //	|-- shared windows --|-- run-up --|-- checked again --|-- its own events
 //	                  keyframe    savepoint              fork
 //
-// A recording can grow again, as the same run: see reopen.go.
+// A recording can grow again, as the same run: see reopen.go. A [Shelf] keeps a run without any timeline.
 //
 // The cluster's process has a roller too, which is often far behind. With [Roller.Skip], it borrows the past from the main process.
 //

@@ -39,18 +39,30 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 		_, failed := w.Write(frame)
 		err = cmp.Or(err, failed)
 	}
-	if v.Events() > 0 {
-		enc := recorder.NewEncoder(&w)
-		for events := range v.BatchesFrom(from) {
-			for i := 0; i < len(events) && err == nil; i++ {
-				err = enc.Add(&events[i])
-			}
-		}
-		err = cmp.Or(err, enc.Flush())
+	if err == nil && v.Events() > 0 {
+		err = w.writeEvents(v, from)
 	}
 	if err != nil {
 		return cmp.Or(w.failed, err)
 	}
+	s.take(w)
+	return nil
+}
+
+// spoolEvents returns a scratch that only has the events of a view from a position on.
+func spoolEvents(v replay.View, from int) (*scratch, error) {
+	w := scratchWriter{scratch: &scratch{file: new(Spool)}}
+	if err := w.writeEvents(v, from); err != nil {
+		return nil, cmp.Or(w.failed, err)
+	}
+
+	s := &scratch{file: w.file} // without the packer's buffers
+	s.take(w)
+	return s, nil
+}
+
+// take makes the frames of a writer readable, as the next window.
+func (s *scratch) take(w scratchWriter) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.size = w.end
@@ -62,7 +74,6 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 			s.keyframes = append(s.keyframes, frame)
 		}
 	}
-	return nil
 }
 
 // prefix returns a scratch that shares the first n windows, and continues in a file of its own.
@@ -83,6 +94,19 @@ type scratchWriter struct {
 	end     int64
 	written []wire.Located
 	failed  error
+}
+
+// writeEvents writes the events of a view from a position on.
+func (w *scratchWriter) writeEvents(v replay.View, from int) error {
+	enc := recorder.NewEncoder(w)
+	for events := range v.BatchesFrom(from) {
+		for i := range events {
+			if err := enc.Add(&events[i]); err != nil {
+				return err
+			}
+		}
+	}
+	return enc.Flush()
 }
 
 // Write implements io.Writer for one whole frame.
