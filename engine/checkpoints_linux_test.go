@@ -139,7 +139,7 @@ func TestCopyContinues(t *testing.T) {
 		t.Errorf("the copy has %d open files, expected %d", got, want)
 	}
 	s.Close()
-	next, err := s.Reopen(t.Context())
+	next, err := s.Stored().Continue(t.Context(), s.Now(), s.opt)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func loopForever(t *testing.T, inCopy bool) {
 	if inCopy {
 		s.Close()
 		var err error
-		if s, err = s.Reopen(t.Context()); err != nil || s.Skipped() == 0 {
+		if s, err = s.Stored().Continue(t.Context(), s.Now(), s.opt); err != nil || s.Skipped() == 0 {
 			t.Fatal("no copy:", err)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"raftscope/sm"
 )
 
-// Stored is a run whose events come from a file. It needs no process until it continues.
+// Stored is a run that has its events, but needs no process until it continues.
 type Stored struct {
 	run    *window.Run
 	events *window.Roller // nil while they are only in the file
@@ -31,6 +31,29 @@ func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) erro
 
 // BranchStored is ReadStored for a run that shares the events of another one up to a view. read passes only the later ones.
 func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+	opt, end := copying(ctx, "reading the shared past", past.Now(), kinds)
+	events, err := window.Branch(ctx, past, opt)
+	end()
+	if err != nil {
+		return nil, err
+	}
+	return fillStored(events, kinds, read)
+}
+
+// LoadStored returns the run on a shelf. doing names that work for the user. It fails like window.Branch.
+func LoadStored(ctx context.Context, doing string, shelf *window.Shelf) (*Stored, error) {
+	opt, end := copying(ctx, doing, shelf.End().At, shelf.Kinds())
+	defer end()
+
+	events, err := shelf.Load(ctx, opt)
+	if err != nil {
+		return nil, err
+	}
+	return &Stored{run: events.Run(), events: events, kinds: shelf.Kinds()}, nil
+}
+
+// copying returns the options for a branch that begins at a time. It shows the progress until end is called.
+func copying(ctx context.Context, doing string, until sm.Time, kinds []sm.KindSpec) (_ window.BranchOptions, end func()) {
 	var guard memory.Guard
 	var copied atomic.Int64
 	reached := func(at sm.Time) error {
@@ -38,13 +61,13 @@ func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, re
 		return guard.Check(0)
 	}
 
-	end := progress.Show(ctx, "reading the shared past", func() float64 { return float64(copied.Load()) / float64(max(1, past.Now())) })
-	events, err := window.Branch(ctx, past, window.BranchOptions{RollerOptions: SessionOptions{}.rolling(), Kinds: kinds, Reached: reached})
-	end()
-	if err != nil {
-		return nil, err
-	}
-	return fillStored(events, kinds, read)
+	end = progress.Show(ctx, doing, func() float64 { return float64(copied.Load()) / float64(max(1, until)) })
+	return window.BranchOptions{RollerOptions: SessionOptions{}.rolling(), Kinds: kinds, Reached: reached}, end
+}
+
+// Stored returns the run of a session that is closed.
+func (s *Session) Stored() *Stored {
+	return &Stored{run: s.Run(), events: s.events, kinds: KindSpecs()}
 }
 
 // OpenStored returns the run of a recording, and reads nothing. end must have its last event. ok is false if only Resume can

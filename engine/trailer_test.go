@@ -219,7 +219,7 @@ func TestTrailerChangesBranches(t *testing.T) {
 	}
 
 	parent.Close()
-	reopened, err := parent.Reopen(t.Context())
+	reopened, err := parent.Stored().Continue(t.Context(), parent.Now(), parent.opt)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 
 // All work in the background is a task of Model.work. Package background has the rules.
 
-// whereabouts is what a result is asked for.
-type whereabouts struct {
+// askedFor is what a result is asked for.
+type askedFor struct {
 	branch *debugger.Branch
 	dialog dialog.Dialog // nil for the search line, which belongs to its search
 
@@ -28,13 +28,13 @@ type whereabouts struct {
 }
 
 // HasScreenOf implements background.Place.
-func (w whereabouts) HasScreenOf(other whereabouts) bool {
+func (w askedFor) HasScreenOf(other askedFor) bool {
 	return w.branch == other.branch && w.dialog == other.dialog
 }
 
-func (m *Model) whereabouts() whereabouts {
+func (m *Model) standpoint() askedFor {
 	at := m.waypoint()
-	w := whereabouts{
+	w := askedFor{
 		branch: m.current(), moment: at.Moment, view: at.View, wish: at.Wish, span: at.Range, selected: at.Cursor.Selected,
 		jobs: m.queue.asked,
 	}

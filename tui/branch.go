@@ -29,6 +29,15 @@ type branch struct {
 
 	writes    perMoment[string]             // what became of them
 	allWrites pane.Scan[rundiff.WriteTally] // the same for all of a long run
+
+	unloadedWrites string // the same while it is unread; empty if they are not counted
+}
+
+// forgetRun drops all that would keep the run of an unread branch in memory.
+func (b *branch) forgetRun(writes string) {
+	b.stops = stops.Finder{Subject: b.stops.Subject}
+	b.allWrites = pane.Scan[rundiff.WriteTally]{}
+	b.unloadedWrites = writes
 }
 
 // branches has the screen's state for the branches that it has shown or listed.
@@ -64,13 +73,22 @@ func (b *branch) inherit(from *branch) {
 
 // perMoment keeps the last result of work that looks at a whole run.
 type perMoment[T any] struct {
+	known  bool
 	events int
 	value  T
 }
 
 func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
-	if p.events != v.Events() {
-		p.events, p.value = v.Events(), work(v)
+	if !p.known || p.events != v.Events() {
+		*p = perMoment[T]{known: true, events: v.Events(), value: work(v)}
 	}
 	return p.value
+}
+
+// ifAt returns the result for a moment, or zero if the last one is for another.
+func (p *perMoment[T]) ifAt(v replay.View) (value T) {
+	if p.events == v.Events() {
+		return p.value
+	}
+	return value
 }

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"context"
 	"errors"
 	"fmt"
 
@@ -9,7 +8,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 )
 
@@ -45,69 +43,6 @@ func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth i
 	return rows
 }
 
-// writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
-func (b *branch) writesText() string {
-	if b.of.Unread() {
-		return "not read yet"
-	}
-	if b.countWrites().Of == nil && b.allWrites.Err() == nil && b.allWrites.Result() != nil {
-		return b.allWrites.Result().String()
-	}
-	return b.writes.of(b.of.End(), rundiff.Writes)
-}
-
-// countWrites returns the next step toward the writes of a long branch.
-func (b *branch) countWrites() pane.Step {
-	if !b.of.Whole().Long() {
-		return pane.Step{}
-	}
-	return b.allWrites.Toward(b.of.End())
-}
-
-// startAtParent lets a count of writes that has not begun skip the past that the parent has counted.
-func (all branches) startAtParent(b *debugger.Branch) {
-	if count := &all.of(b).allWrites; b.Parent() != nil && !count.HasBegun() {
-		*count = all.of(b.Parent()).allWrites.In(b.Whole())
-	}
-}
-
-// scanBranches returns the next step for the list of branches, if that is open. It shows what is counted so far.
-func (m *Model) scanBranches() (step pane.Step) {
-	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
-	if !isOpen {
-		return step
-	}
-
-	step = m.readForList()
-	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() && b.Whole().Long() }) {
-		list.SetWrites(b.Number(), m.branches.of(b).writesText())
-		if step.Of == nil {
-			m.branches.startAtParent(b)
-			step = m.branches.of(b).countWrites()
-		}
-	}
-	return step
-}
-
-// readForList returns the step that reads the next unread branch, and fills in its row.
-func (m *Model) readForList() pane.Step {
-	unread := m.dbg.Those(func(b *debugger.Branch) bool { return b.Unread() && m.branches.of(b).unreadable == nil })
-	if len(unread) == 0 {
-		return pane.Step{}
-	}
-
-	b := m.branches.of(unread[0])
-	task := m.dbg.Read(b.of)
-	return pane.Step{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
-		commit := task(ctx)
-		return func() error {
-			_, b.unreadable = commit(false)
-			m.updateBranchList()
-			return nil
-		}
-	}}
-}
-
 // updateBranchList updates the list of branches, if that is open.
 func (m *Model) updateBranchList() {
 	if list, isOpen := m.display.dialogs.top().(*dialog.Branches); isOpen {
@@ -120,7 +55,7 @@ func (m *Model) unreadText(number int) string {
 	if b, err := m.dbg.Branch(number); err == nil && m.branches.of(b).unreadable != nil {
 		return human.Sentence(human.Capital(m.branches.of(b).unreadable.Error()))
 	}
-	return "Reading the branches. You can already choose one."
+	return "Reading the branch. You can already choose it."
 }
 
 // branchName returns the current branch as the header of a screen shows it. It is empty if there is only one.

@@ -58,14 +58,15 @@ func (m *Model) showBug() {
 		m.message.say("no branch has the damage")
 		return
 	}
-	m.whenIdle(func() {
+	show := func() {
 		m.switchTo(m.bug.branch)
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
 		m.display.view = viewTree
 		*m.history() = place.History{}
 		m.look()
 		m.line(m.src.Bug.Show)
-	})
+	}
+	m.whenIdle(func() { m.whenRead(show, m.bug.branch) })
 }
 
 // offerCulprit lets the source view show the line at fault at the two moments around the damage, and the changes to raft.

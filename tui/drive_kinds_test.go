@@ -93,14 +93,17 @@ func must(t testing.TB, err error) {
 
 // investigation describes all branches, notes and breakpoints. It reads the unread branches.
 func (c *cockpit) investigation() (text string) {
-	if c.hasUnreadBranch() {
-		c.tell(resumeMsg(func() { c.m.whenRead(nothing, c.m.dbg.Branches()...) }))
-	}
-
 	for _, b := range c.m.dbg.Branches() {
-		digest, err := window.Digest(c.t.Context(), b.End())
-		must(c.t, err)
-		text += fmt.Sprintf("branch %d has %d events, the digest %s and the notes %v\n", b.Number(), b.Run().Events(), digest, b.Notes())
+		describe := func() {
+			digest, err := window.Digest(c.t.Context(), b.End())
+			must(c.t, err)
+			text += fmt.Sprintf("branch %d has %d events, the digest %s and the notes %v\n", b.Number(), b.Run().Events(), digest, b.Notes())
+		}
+		if b.Unread() {
+			c.tell(resumeMsg(func() { c.m.whenRead(describe, b) }))
+		} else {
+			describe()
+		}
 	}
 	return text + fmt.Sprintf("on branch %d, with the breakpoints %v\n", c.m.current().Number(), c.m.dbg.Snapshot().Main().Breaks)
 }

@@ -183,7 +183,9 @@ func (c *cockpit) pressOffered(k keySpan) {
 	c.key(name)
 
 	if k.isDim && name == "X" && c.asks() { // its menu gives the reason
-		c.keys("enter").shows("Not possible: ")
+		if menu := c.screen(); !strings.Contains(menu, "Not possible: ") {
+			c.t.Fatalf("X is dim on\n%s\nbut opens\n%s", screen, menu)
+		}
 		c.keys("esc")
 	}
 	if name == "H" && strings.HasSuffix(c.message(), "press H again") {

@@ -34,7 +34,7 @@ type Model struct {
 	changed lastChange
 
 	bug      bugPlace
-	work     background.Owner[whereabouts]
+	work     background.Owner[askedFor]
 	queue    queue
 	pace     pace
 	watch    watch
@@ -58,8 +58,9 @@ type Model struct {
 	opening  bool            // move to the first leader of a recording once it is loaded
 	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
-	typed     []tea.Msg        // see typeAhead
-	checked   debugger.Saved   // the result of the last check
+	typed     []tea.Msg      // see typeAhead
+	checked   debugger.Saved // the result of the last check
+	unloading *background.Task
 	firstRead *background.Task // runs while keys wait for a small recording
 }
 

@@ -90,7 +90,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.restore()
 	m.look()
-	m.work.Follow(m.whereabouts())
+	m.work.Follow(m.standpoint())
 	m.followSearch()
 	m.page()
 	m.followCursor()
@@ -112,6 +112,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	m.readInBackground(endsSlice)
 	m.prepare()
+	m.unload()
 	m.keep()
 	m.reopenAtPresent()
 	if m.quits {

@@ -57,13 +57,8 @@ func branchesCommand(m *Model, then sequel) {
 }
 
 func diffCommand(m *Model, number int, then sequel) {
-	other, _ := m.dbg.Branch(number) // Compare has the same error
-	if number == 0 || other == m.current() {
-		other = m.dbg.Relative()
-	}
-
 	pair := func() (debugger.Comparison, error) { return m.dbg.Compare(number) }
-	m.whenRead(func() { m.compare(pair, then) }, other)
+	m.whenRead(func() { m.compare(pair, then) }, m.dbg.Compared(number))
 }
 
 // onMachine is the action that shows a machine. If that is born later, it goes to when the machine had ended.

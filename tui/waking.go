@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"raftscope/internal/debugger"
@@ -53,18 +52,16 @@ func (m *Model) wakingText() string {
 	return ""
 }
 
-// whenRead calls then once some branches are read. Any of them may be nil. Keys wait meanwhile, and esc stops.
-func (m *Model) whenRead(then sequel, all ...*debugger.Branch) {
-	i := slices.IndexFunc(all, func(b *debugger.Branch) bool { return b != nil && b.Unread() })
-	if i < 0 {
+// whenRead calls then once a branch is read, which may be nil. Keys wait meanwhile, and esc stops.
+func (m *Model) whenRead(then sequel, b *debugger.Branch) {
+	if b == nil || !b.Unread() {
 		then()
 		return
 	}
 
-	b := all[i]
 	next := func() {
 		m.updateBranchList()
-		m.whenRead(then, all[i+1:]...)
+		then()
 	}
 	m.whenIdle(func() {
 		if !b.Unread() { // the list of branches was quicker

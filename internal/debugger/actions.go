@@ -88,16 +88,25 @@ func (b *Branch) actionsAfter(events, n int) (all []action) {
 }
 
 // BeganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
-// It is empty until both are read.
+// It is empty if that needs a run which is unread: the branch's own, or else that of its parent.
 func (b *Branch) BeganWith(name string) string {
-	if b.Unread() || b.parent != nil && b.parent.Unread() {
-		return ""
+	if b.IsRecording() && (b.stored.Cluster == nil || b.parent == nil) {
+		return "the recording " + name
+	}
+	return b.firstDifference()
+}
+
+// firstDifference is BeganWith for a branch that began in a cockpit.
+func (b *Branch) firstDifference() string {
+	if b.Unread() {
+		return b.beganWith
 	}
 
 	own, all := b.actionsAfter(b.shared, 1), b.run.View().Commands()
+	needsParent := b.shared == 0 || b.undone && b.again == 0 && len(own) == 0
 	switch {
-	case b.IsRecording() && (b.stored.Cluster == nil || b.parent == nil):
-		return "the recording " + name
+	case b.parent != nil && b.parent.Unread() && needsParent:
+		return b.beganWith
 	case b.parent == nil && len(all) > 0:
 		return b.run.Event(int(all[0])).Text
 	case b.parent != nil && b.shared == 0:

@@ -22,6 +22,8 @@ type Branch struct {
 	number int              // unique, and higher than that of parent
 	run    *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
 	unread *unread          // not nil while run is nil
+	shelf  *window.Shelf    // has its events as of the last Unload; may be nil
+	opened bool             // the investigation began with it
 	serial int64            // see save.Branch.Serial
 	report Report           // the newest one; zero for a recording
 	moment Moment           // only moveTo changes it
@@ -29,6 +31,8 @@ type Branch struct {
 
 	parent *Branch // nil for a root. Otherwise it is among Debugger.branches
 	began  sm.Time // when it left its parent
+
+	beganWith string // what firstDifference returned before it or its parent was unloaded; may be empty
 
 	notes    notes.List // all notes on its moments, including those that it has in common with others
 	refusals []int      // the positions of the commands that the cluster has refused

@@ -49,9 +49,13 @@ func (d *Debugger) remove(b *Branch) {
 	}
 	for _, child := range d.Children(b) {
 		child.parent, child.undone = b.parent, child.undone && b.empty() // only then does the new parent have the undone action
+		if b.shared < child.shared || child.shared == 0 {
+			child.beganWith = ""
+		}
 		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
 	}
 	d.branches = d.Those(func(other *Branch) bool { return other != b })
+	d.recent = slices.DeleteFunc(d.recent, func(other *Branch) bool { return other == b })
 	d.orphan(b.number)
 	if b.process != nil {
 		d.pool.Drop(b.process)
@@ -79,6 +83,7 @@ func (d *Debugger) Switch(to *Branch) {
 	if d.current.empty() || d.current.onTrial {
 		d.takeBack(d.current)
 	}
+	d.noteShown(to)
 	d.current, d.window = to, newWindow(to)
 	d.window.Look()
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"raftscope/engine"
@@ -17,14 +16,13 @@ import (
 
 // cluster runs the commands of one branch in its session. It implements Process.
 type cluster struct {
-	session atomic.Pointer[engine.Session] // wake replaces it
-	record  *recording                     // nil: the run is not recorded
-	using   func(*cluster)                 // called before each command
+	session *engine.Session
+	record  *recording     // nil: the run is not recorded
+	using   func(*cluster) // called before each command
 
-	mu     sync.Mutex // held while a command runs, and by end
-	dead   *Death
-	asleep bool
-	ended  bool
+	mu    sync.Mutex // held while a command runs, and by end
+	dead  *Death
+	ended bool
 
 	unfollow func() // see follow; guarded by mu
 
@@ -33,8 +31,7 @@ type cluster struct {
 }
 
 func newCluster(s *engine.Session, record *recording) *cluster {
-	c := &cluster{record: record, using: func(*cluster) {}, unfollow: func() {}}
-	c.session.Store(s)
+	c := &cluster{session: s, record: record, using: func(*cluster) {}, unfollow: func() {}}
 	c.report(nil)
 	c.last.Stop = nil // of a command that the user has not run here
 	c.follow()
@@ -48,13 +45,13 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 	defer c.mu.Unlock()
 	c.unfollow()
 	defer c.follow()
-	if err := c.wake(ctx); err != nil {
+	if c.ended {
 		r := c.State()
-		r.Err, r.Interrupted = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil
+		r.Err, r.Interrupted = fmt.Errorf("this branch cannot continue: %w", context.Canceled), ctx.Err() != nil
 		r.Refused, r.TimedOut, r.Stop = false, false, nil
 		return r
 	}
-	s := c.session.Load()
+	s := c.session
 	if grammar.Waits(cmd) {
 		c.record.start(ctx, s)
 	}
@@ -68,7 +65,7 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 // follow keeps the timeline and the report of a cluster on the wall clock up to date between commands.
 // The session belongs to it until unfollow returns.
 func (c *cluster) follow() {
-	s := c.session.Load()
+	s := c.session
 	if !s.Timeline().WallClock() || c.dead != nil || c.ended || c.State().Full {
 		return
 	}
@@ -89,29 +86,6 @@ func (c *cluster) follow() {
 	}
 }
 
-// sleep ends the cluster's process. The next command starts another one.
-func (c *cluster) sleep() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.asleep = c.dead == nil && !c.ended
-	c.session.Load().Close() // if its folder stays, the next run removes it
-}
-
-func (c *cluster) wake(ctx context.Context) error {
-	if c.ended {
-		return context.Canceled
-	}
-	if !c.asleep {
-		return nil
-	}
-	s, err := c.session.Load().Reopen(ctx)
-	if err == nil {
-		c.session.Store(s)
-		c.asleep = false
-	}
-	return err
-}
-
 // State implements Process.
 func (c *cluster) State() Report {
 	c.state.Lock()
@@ -120,27 +94,27 @@ func (c *cluster) State() Report {
 }
 
 // Now implements Process.
-func (c *cluster) Now() sm.Time { return c.session.Load().Now() }
+func (c *cluster) Now() sm.Time { return c.session.Now() }
 
 // endAfter is how long end waits for an interrupted command before it kills the cluster.
 const endAfter = 2 * time.Second
 
 // end interrupts the running command and closes the session.
 func (c *cluster) end() error {
-	c.session.Load().Interrupt()
-	kill := time.AfterFunc(endAfter, c.session.Load().Kill)
+	c.session.Interrupt()
+	kill := time.AfterFunc(endAfter, c.session.Kill)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.unfollow()
 	kill.Stop()
-	c.asleep, c.ended = false, true
-	return c.session.Load().Close()
+	c.ended = true
+	return c.session.Close()
 }
 
 // report returns the result of a command. After a refused command, or if memory or the disk is full, the cluster
 // stays as it is. After any other error, it is dead.
 func (c *cluster) report(err error) Report {
-	status := c.session.Load().Status()
+	status := c.session.Status()
 	r := Report{
 		Rules: status.Rules, Breaks: status.Breaks, Stop: status.Stop,
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
@@ -181,7 +155,7 @@ func (c *cluster) die(err error) {
 		return
 	}
 	c.dead = &Death{Reason: human.OneLine(err)}
-	if d := c.session.Load().Death(); d != nil {
+	if d := c.session.Death(); d != nil {
 		c.dead.Reason, c.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
 	}
 }

@@ -90,7 +90,7 @@ func TestLiveIsInterrupted(t *testing.T) {
 // The reason for the death of a cluster stays available.
 func TestLiveDies(t *testing.T) {
 	l, do := startLive(t, "cluster nodes=3")
-	l.session.Load().Kill()
+	l.session.Kill()
 	first := do("run until leader")
 	if first.Err == nil || !errors.Is(first.Err, engine.ErrDied) || first.Dead == nil || first.Dead.Reason != "signal: killed" {
 		t.Fatalf("a debuggee that was killed: %+v, %+v", first, first.Dead)
@@ -108,7 +108,7 @@ func TestLiveEndsWhileItRuns(t *testing.T) {
 	l, _ := startLive(t, "cluster nodes=3")
 	done := make(chan Report)
 	go func() { done <- l.Do(context.Background(), grammar.Advance{Duration: grammar.DurationMax}) }()
-	for l.session.Load().Timeline().Now() == 0 {
+	for l.session.Timeline().Now() == 0 {
 		time.Sleep(time.Millisecond)
 	}
 	if err := l.end(); err != nil {

@@ -21,17 +21,24 @@ type Comparison struct {
 	Unfair   []string // paragraphs that say why the runs are different experiments. A client shows them in place of any figures
 }
 
+// Compared returns the branch that Compare pairs the current one with, or nil if that fails.
+func (d *Debugger) Compared(number int) *Branch {
+	other, _ := d.Branch(cmp.Or(number, d.current.number))
+	if other == d.current {
+		return d.Relative()
+	}
+	return other
+}
+
 // Compare pairs the current branch with another one. For its own number or zero, that is its nearest relative.
 func (d *Debugger) Compare(number int) (Comparison, error) {
-	b := d.current
-	a, err := d.Branch(cmp.Or(number, b.number))
-	switch {
-	case err != nil:
+	if _, err := d.Branch(cmp.Or(number, d.current.number)); err != nil {
 		return Comparison{}, err
-	case len(d.branches) == 1:
+	}
+
+	a, b := d.Compared(number), d.current
+	if a == nil {
 		return Comparison{}, ErrOneBranch
-	case a == b:
-		a = d.Relative()
 	}
 	if a.Unread() {
 		return Comparison{}, ErrUnread

@@ -30,7 +30,7 @@ type Config struct {
 	Return bool // also restore the view, the current branch and the moments
 }
 
-// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time, besides those of Read and Wake.
+// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time, besides those of Read, Unload and Wake.
 type Debugger struct {
 	branches    []*Branch // by number. There are 1 to save.BranchesMax
 	current     *Branch   // one of branches. No other one is empty
@@ -40,6 +40,9 @@ type Debugger struct {
 	givenNotes  notes.List // that need no saving
 	view        int        // the client's, which is only stored
 	reading     bool       // the client still reads the recording
+
+	recent       []*Branch // see RecentMax. The last one is current
+	cannotUnload bool      // the disk has failed since the last switch
 
 	pool      *Pool
 	saver     *Saver
@@ -82,7 +85,13 @@ func New(c Config) *Debugger {
 		b.MarkReproducible()
 	}
 	d.current, d.window = b, newWindow(b)
+	d.branches[0].opened = true
 	d.restoreBranches(c.Saved, c.Return)
+
+	for _, read := range d.Those(func(b *Branch) bool { return !b.Unread() }) {
+		d.noteShown(read)
+	}
+	d.noteShown(b)
 	return d
 }
 

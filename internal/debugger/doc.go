@@ -33,6 +33,7 @@
 // A saved file has the events of every branch, and a [Restoration] reads them without a cluster. It only runs the [Journal] of a
 // branch whose events are damaged, or that an older release has saved. If that fails, the branch is missing, but keeps its notes.
 // A large file opens before its other branches are read, and before its cluster runs: see unread.go and waking.go.
+// A branch that the user has left becomes unread again: see unload.go.
 //
 // A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user. Two rules give
 // that, and neither trusts what the debugger remembers: a [Check] reads the files to tell what is saved, and package replace

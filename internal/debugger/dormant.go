@@ -9,10 +9,11 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
-// dormant is the Process of a branch whose events come from a file. It starts a cluster for the first command, unless
+// dormant is the Process of a branch that comes from a file, or was unloaded. It starts a cluster for the first command, unless
 // [Debugger.Wake] has done so.
 type dormant struct {
 	pool   *Pool
@@ -21,13 +22,18 @@ type dormant struct {
 	origin Origin // of the file
 	stored Report // as the branch's last process has left it
 	eager  bool   // it is for [Debugger.Wake]
+	hasRun bool   // an earlier cluster of this cockpit has run for the branch
+
+	record *recording    // may be nil
+	shelf  *window.Shelf // for closing that
+	end    runEnd        // likewise
 
 	awake atomic.Pointer[cluster] // nil until it has started
 }
 
 func newDormant(pool *Pool, events *engine.Stored, b save.Branch, origin Origin) *dormant {
 	stored := Report{At: b.End.At, Rules: b.Cluster.Rules, Breaks: b.Cluster.Breaks}
-	return &dormant{pool: pool, events: events, number: b.Number, origin: origin, stored: stored}
+	return &dormant{pool: pool, events: events, number: b.Number, origin: origin, stored: stored, record: pool.recording(b.Number)}
 }
 
 // Do implements Process.
@@ -68,11 +74,13 @@ func (d *dormant) wake(ctx context.Context) error {
 }
 
 func (d *dormant) start(ctx context.Context) error {
-	s, err := d.events.Continue(ctx, d.stored.At, d.pool.SessionOptions())
+	opt := d.pool.SessionOptions()
+	opt.Out = d.record.sink()
+	s, err := d.events.Continue(ctx, d.stored.At, opt)
 	if err != nil {
 		return err
 	}
-	p, err := d.pool.add(s, d.pool.recording(d.number))
+	p, err := d.pool.add(s, d.record)
 	if err != nil {
 		return err
 	}
@@ -111,5 +119,5 @@ func clusterIn(p Process) *cluster {
 // OnlyRead reports whether its events come from a recording, and no cluster has run for it.
 func (b *Branch) OnlyRead() bool {
 	d, isDormant := b.process.(*dormant)
-	return b.IsRecording() || isDormant && d.awake.Load() == nil
+	return b.IsRecording() || isDormant && !d.hasRun && d.awake.Load() == nil
 }

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 )
 
@@ -109,12 +110,12 @@ func TestCommandTriesAgainAfterAFailedWaking(t *testing.T) {
 
 // A short run is one timeline, and a woken cluster brings another one. The past must come from that too.
 func TestWindowFollowsAWokenCluster(t *testing.T) {
-	u, _ := resumedTree(t)
-	u.goTo(u.d.branches[0])
-	work := u.d.Snapshot().Only(1)
-	t.Setenv("RAFTSCOPE_WINDOW", "20000")
-	whole := u.whole(u.d.current).View()
-	u.must(save.Write(t.Context(), "short.rsc", whole, save.Options{Investigation: work}))
+	tier.Slow(t)
+	u := savedTree(t)
+	windowtest.Tiny(t, 20_000)
+	short := newUser(t, 7)
+	short.enter("client rate=20 set=1 ; advance 3s")
+	short.saveAs("short.rsc")
 
 	u.must(u.resume("short.rsc"))
 	u.take(u.d.Cursor().Jump(500))

@@ -60,7 +60,7 @@ var slowTasks = []slowTask{
 	{"undo", "repeating the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.Undo(1) }},
 	{"fork", "repeating the run", (*user).goAnywhere, func(d *Debugger) (Task, error) { return d.Fork(d.window.views.At) }},
 	{"with", "repeating the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.With("disk=5ms", new(Comparison)) }},
-	{"a closed branch", "repeating the run", func(u *user) { clusterIn(u.d.current.process).sleep() }, advances},
+	{"an unloaded branch", "repeating the run", func(u *user) { u.reload() }, advances},
 	{"a stored branch", "repeating the run", func(u *user) {
 		u.saveAndResume()
 		u.d.Switch(u.d.branches[0])

@@ -16,7 +16,7 @@ func TestKeptLongRunHasAnIndex(t *testing.T) {
 	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
 	l, do := startLive(t, "cluster")
-	s, saver := l.session.Load(), new(Saver)
+	s, saver := l.session, new(Saver)
 	saver.work.take(save.InvestigationOf(s.Timeline().View()))
 	a := &kept.Copy{Path: filepath.Join(t.TempDir(), "run.rsc"), From: saver, BytesMax: kept.BytesMax}
 	for _, line := range []string{"run until leader", "client rate=20 set=1", "advance 10s", "advance 5s"} {

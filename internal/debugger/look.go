@@ -64,7 +64,7 @@ func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, c := range p.all {
-		if c.session.Load().Run() == window.RunOf(run) {
+		if c.session.Run() == window.RunOf(run) {
 			return c
 		}
 	}
@@ -77,5 +77,5 @@ func (c *cluster) present(name string) (source.Node, error) {
 	defer c.mu.Unlock()
 	c.unfollow()
 	defer c.follow()
-	return c.session.Load().Present(name)
+	return c.session.Present(name)
 }

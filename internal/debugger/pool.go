@@ -20,10 +20,6 @@ import (
 	"raftscope/replay"
 )
 
-// ProcessesMax is how many branches keep their processes, which take 15 to 150 MB each. The others
-// get a new one when they run a command.
-const ProcessesMax = 3
-
 // Options say how the clusters of a pool run.
 type Options struct {
 	Base   string // relative paths of commands begin here
@@ -33,7 +29,7 @@ type Options struct {
 	Refuse func(at replay.View) error // says why the commands up to a moment may not run again; may be nil
 }
 
-// Pool has the clusters of an investigation, one for each branch. It limits the number of processes, and records each branch.
+// Pool has the clusters of an investigation, one for each branch. It records each branch.
 //
 // Its life is [NewPool], [Pool.Adopt] unless the user opens a recording, [Pool.Close] and [Pool.Settle].
 type Pool struct {
@@ -49,6 +45,7 @@ type Pool struct {
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
+	resting  []*dormant // those whose recordings have started
 	closed   bool
 	broken   error        // why the first incomplete recording has ended early
 	recorded []*recording // of the stopped clusters, except the first one
@@ -105,16 +102,16 @@ func (p *Pool) add(s *engine.Session, record *recording) (Process, error) {
 	closed := p.closed
 	if !closed {
 		p.all = append(p.all, c)
+		p.resting = slices.DeleteFunc(p.resting, func(d *dormant) bool { return d.record == record })
 	}
 	p.mu.Unlock()
 	if closed {
-		return nil, errors.Join(context.Canceled, c.end(), record.close(s.Timeline().View(), save.Investigation{}))
+		return nil, errors.Join(context.Canceled, c.end(), record.close(endOf(s.Timeline().View()), save.Investigation{}))
 	}
-	p.use(c)
 	return c, nil
 }
 
-// use notes that a cluster is about to run, and ends the process that was not used for longest.
+// use notes that a cluster is about to run.
 func (p *Pool) use(c *cluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -123,9 +120,13 @@ func (p *Pool) use(c *cluster) {
 		return
 	}
 	p.all = append(slices.Delete(p.all, i, i+1), c)
-	if old := len(p.all) - 1 - ProcessesMax; old >= 0 {
-		p.stopping.Go(crash.Guard(p.all[old].sleep))
-	}
+}
+
+// isUsedLast reports whether a process has the cluster that has run the last command.
+func (p *Pool) isUsedLast(of Process) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.all) > 0 && p.all[len(p.all)-1] == clusterIn(of)
 }
 
 // Check says why no branch can begin at a moment, or returns nil.
@@ -192,6 +193,10 @@ func (p *Pool) Drop(dropped Process) {
 		p.stop(p.all[i], save.Investigation{})
 		p.all = slices.Delete(p.all, i, i+1)
 	}
+	if i := p.restingIndex(dropped); i >= 0 {
+		p.stopResting(p.resting[i], save.Investigation{})
+		p.resting = slices.Delete(p.resting, i, i+1)
+	}
 }
 
 // stop ends a cluster and its recording in the background, and adds an investigation to that.
@@ -199,23 +204,30 @@ func (p *Pool) Drop(dropped Process) {
 func (p *Pool) stop(c *cluster, work save.Investigation) {
 	p.stopping.Go(crash.Guard(func() {
 		c.end()
-		run := c.session.Load().Run()
-		var attached save.Investigation
-		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return b.HasRun() && window.RunOf(b.Run.Timeline()) == run }); i >= 0 && c.record.name() != "" {
-			work.Recorded = work.Branches[i].Number
-			if c.record.branch > 0 { // only the file that the user has named brings back all branches
-				work = work.Only(work.Recorded)
-			}
-			attached = p.Options(work).Investigation
-		}
-		err := c.record.close(run.Newest().View(), attached)
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.broken = cmp.Or(p.broken, err)
-		if r := c.record; r != nil && r.file != nil && r.branch > 0 && r.file.isInPlace() {
-			p.recorded = append(p.recorded, r)
-		}
+		run := c.session.Run()
+		isRecorded := func(b save.Branch) bool { return b.HasRun() && window.RunOf(b.Run.Timeline()) == run }
+		p.closeRecording(c.record, endOf(run.Newest().View()), work, isRecorded)
 	}))
+}
+
+// closeRecording closes a recording, which may be nil. It adds the investigation if that has the recorded branch.
+func (p *Pool) closeRecording(r *recording, end runEnd, work save.Investigation, isRecorded func(save.Branch) bool) {
+	var attached save.Investigation
+	if i := slices.IndexFunc(work.Branches, isRecorded); i >= 0 && r.name() != "" {
+		work.Recorded = work.Branches[i].Number
+		if r.branch > 0 { // only the file that the user has named brings back all branches
+			work = work.Only(work.Recorded)
+		}
+		attached = p.withJournals(work)
+	}
+	err := r.close(end, attached)
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.broken = cmp.Or(p.broken, err)
+	if r != nil && r.file != nil && r.branch > 0 && r.file.isInPlace() {
+		p.recorded = append(p.recorded, r)
+	}
 }
 
 // Death returns how the cluster that was used last has died, or nil.
@@ -236,7 +248,10 @@ func (p *Pool) Close() error {
 	for _, c := range p.all {
 		p.stop(c, work)
 	}
-	p.all, p.closed = nil, true
+	for _, d := range p.resting {
+		p.stopResting(d, work)
+	}
+	p.all, p.resting, p.closed = nil, nil, true
 	p.mu.Unlock()
 	p.ahead.Close()
 	p.looker.Close()

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"sync"
+	"sync/atomic"
 
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
@@ -150,6 +151,8 @@ type recording struct {
 	mu   sync.Mutex
 	err  error // what stopped it
 	seen bool  // broken has returned err
+
+	closed atomic.Bool
 }
 
 // recording returns the recording of a branch, or nil if the pool records nothing. It has not started: a later branch without a
@@ -210,6 +213,20 @@ func (r *recording) fail(err error) {
 	r.err = err
 }
 
+// sink returns where a new cluster must continue the recording, or nil.
+func (r *recording) sink() sm.Sink {
+	if r == nil || r.file == nil {
+		return nil
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.err != nil {
+		return nil
+	}
+	return r.file
+}
+
 // name returns the path of the file, or nothing before it has started.
 func (r *recording) name() string {
 	if r == nil || !r.started {
@@ -250,15 +267,31 @@ func (r *recording) isIntact() bool {
 	return intact && r.file.Err() == nil && r.file.isInPlace()
 }
 
+// runEnd is what a recording gets last.
+type runEnd struct {
+	view   replay.View // for the index; may be zero
+	ending []sm.Event
+	at     sm.Time
+}
+
+func endOf(run replay.View) runEnd { return runEnd{view: run, ending: run.Ending(), at: run.Now()} }
+
 // close adds the ending of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
-func (r *recording) close(run replay.View, work save.Investigation) (err error) {
+// Later calls do nothing.
+func (r *recording) close(end runEnd, work save.Investigation) (err error) {
 	if r == nil {
 		return nil
 	}
+	if wasClosed := r.closed.Swap(true); wasClosed {
+		return nil
+	}
+
 	if r.file != nil {
-		r.file.Index(run)
-		r.file.Take(run.Ending()) // the file keeps its error
-		r.file.SetEnd(run.Now())
+		if end.view.Timeline() != nil {
+			r.file.Index(end.view)
+		}
+		r.file.Take(end.ending) // the file keeps its error
+		r.file.SetEnd(end.at)
 		if len(work.Branches) > 0 {
 			err = r.file.writer.Attach(context.Background(), work)
 		}

@@ -166,10 +166,20 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 
 	b.Run = run
 	other.lost = 0
-	if b.Recording {
-		pool.Drop(p)
-	} else {
+	isDead := p.State().Dead != nil
+	if isDead && !b.Recording { // it has no process, and its report says why
 		other.process = p
+		return
+	}
+
+	c := p.(*cluster)
+	c.end() // a file can have many such branches
+	pool.Drop(c)
+	if !b.Recording {
+		b.Cluster = &save.Cluster{}
+		other.process = &dormant{
+			pool: pool, events: c.session.Stored(), number: b.Number, stored: c.State(), hasRun: true, record: pool.recording(b.Number),
+		}
 	}
 }
 

@@ -24,11 +24,12 @@ type Check struct {
 
 // checked is a branch at the start of a Check.
 type checked struct {
-	branch   *Branch // only for its identity, because its fields can change meanwhile
-	stored   save.Branch
-	stories  []story
-	recorded bool     // according to its last report
-	cluster  *cluster // may be nil
+	branch     *Branch // only for its identity, because its fields can change meanwhile
+	stored     save.Branch
+	stories    []story
+	recorded   bool       // according to its last report
+	record     *recording // may be nil
+	recordedIn string
 }
 
 // Saved is the result of a Check. Its methods are for the goroutine that owns the Debugger.
@@ -51,7 +52,7 @@ func (d *Debugger) CheckFiles() Check {
 	for _, b := range d.branches {
 		c.branches = append(c.branches, checked{
 			branch: b, stored: c.work.Branch(b.number), stories: b.stories,
-			recorded: b.report.Recorded(), cluster: clusterIn(b.process),
+			recorded: b.report.Recorded(), record: recordingOf(b.process), recordedIn: b.report.Recording,
 		})
 	}
 	return c
@@ -71,9 +72,7 @@ func (c Check) IsQuick() bool {
 		paths = append(paths, opened.Path)
 	}
 	for _, b := range c.branches {
-		if b.cluster != nil {
-			paths = append(paths, b.cluster.State().Recording)
-		}
+		paths = append(paths, b.recordedIn)
 	}
 
 	var bytes int64
@@ -120,7 +119,7 @@ func (c Check) Run(ctx context.Context) Saved {
 		s.events[b.branch] = max(events, b.eventsUpTo(last))
 		s.unmarked[b.branch] = !hasMarks
 
-		if b.recorded && (b.cluster == nil || b.cluster.record.isIntact()) {
+		if b.recorded && (b.record == nil || b.record.isIntact()) {
 			s.recorded[b.branch] = true
 			s.notes = s.notes.With(b.stored.Notes...) // the recording gets them when it is closed
 			s.outdated = false

@@ -170,7 +170,7 @@ func (s *Saver) onlyAnnotates(work save.Investigation) bool {
 	}
 
 	return slices.EqualFunc(work.Branches, s.annotated.Branches, func(ours, stored save.Branch) bool {
-		return ours.Number == stored.Number && (!ours.HasRun() || s.isStored(ours))
+		return ours.Number == stored.Number && (!ours.HasEvents() || s.isStored(ours))
 	})
 }
 
@@ -284,16 +284,21 @@ func (s *Saver) Origin(b save.Branch) save.Options {
 
 // Options implements kept.Source. It reads all events of the other branches.
 func (s *Saver) Options(work save.Investigation) save.Options {
-	work = s.Allowed(work)
-	work.Branches = slices.Clone(work.Branches)
+	work = s.withJournals(work)
+	opt := s.Origin(work.Main())
+	opt.Investigation = work
+	return opt
+}
+
+// withJournals returns what a file gets of an investigation.
+func (s *Saver) withJournals(work save.Investigation) save.Investigation {
+	work = s.Allowed(work).Clone()
 	for i, b := range work.Branches {
 		if b.Number != work.Recorded && b.HasRun() {
 			work.Branches[i].Journal = journalText(b.Run)
 		}
 	}
-	opt := s.Origin(work.Main())
-	opt.Investigation = work
-	return opt
+	return work
 }
 
 // Story writes a run as a scenario. It returns the marks that it has left out.

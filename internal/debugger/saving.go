@@ -54,8 +54,6 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		return nil, fmt.Errorf("%s: this run cannot be saved", c)
 	case d.incomplete() && !c.IsStory():
 		return nil, fmt.Errorf("%s: %w", c, errLoading)
-	case c.All && slices.ContainsFunc(d.branches, (*Branch).Unread):
-		return nil, ErrUnread
 	}
 	all := d.filesFor(c)
 	for _, s := range all {
@@ -72,7 +70,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		}
 		return func(bool) (string, error) {
 			rememberStories(all)
-			text, incomplete := savedText(all, c, d.saver.Redacts())
+			text, incomplete := savedText(all, c)
 			if text != "" {
 				for _, remark := range d.saver.remarks {
 					text = human.Sentence(text) + " " + remark
@@ -98,6 +96,9 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 		if c.All || s.story || d.saver.Redacts() {
 			s.work, s.only = work.Only(b.number), b.number
 		}
+		if b.Unread() && c.All {
+			s.read = d.reader(b)
+		}
 		switch hasFile := b.IsRecording() && len(b.notes) == 0 && !s.story; {
 		case c.All && hasFile && len(d.branches) > 1:
 		case c.All:
@@ -112,12 +113,19 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 
 // write writes one file. It is a part of a task.
 func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err error) {
+	work, err := s.withRun(ctx)
+	if err != nil {
+		return err
+	}
+	s.events = work.Main().Run.Events()
+	s.advice = howToOpen(work, d.saver.Redacts())
+
 	force := c.Force || d.saver.owns(s.path, s.only)
 	if s.story {
-		s.left, err = d.pool.Story(ctx, s.work.Main().Run, s.marks, s.path, force)
+		s.left, err = d.pool.Story(ctx, work.Main().Run, s.marks, s.path, force)
 		s.sum = sumOf(s.path)
 	} else {
-		err = d.saver.Save(ctx, s.work, s.path, force)
+		err = d.saver.Save(ctx, work, s.path, force)
 	}
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
 		return Exists(s.path, c.String())
@@ -151,6 +159,27 @@ type saving struct {
 	story  bool              // the file gets a scenario
 	left   []Mark            // that the scenario lacks
 	sum    [sha256.Size]byte // of the scenario
+
+	read   reader // nil unless the branch is unread
+	events int    // of the file
+	advice string // see howToOpen
+}
+
+// withRun returns the work with the run of its recorded branch. An unread one stays so, because all of them would not fit.
+func (s *saving) withRun(ctx context.Context) (save.Investigation, error) {
+	if s.read == nil {
+		return s.work, nil
+	}
+	events, err := s.read(ctx)
+	if err != nil {
+		return save.Investigation{}, err
+	}
+
+	work := s.work.Clone()
+	only := &work.Branches[0]
+	*only = only.WithoutEvents()
+	only.Run = events.Timeline().View().Later(only.End.At)
+	return work, nil
 }
 
 // rememberStories tells the branches of their new scenarios. A Check cannot find a run in a scenario, but it sees any change.
@@ -162,7 +191,7 @@ func rememberStories(all []saving) {
 
 		b := s.branch
 		b.newMarks = min(b.newMarks, len(b.marks)-len(s.marks))
-		b.stories = append(b.stories, story{path: s.path, sum: s.sum, events: s.work.Main().Run.Events(), marks: len(s.marks)})
+		b.stories = append(b.stories, story{path: s.path, sum: s.sum, events: s.events, marks: len(s.marks)})
 	}
 }
 
@@ -178,7 +207,7 @@ func howToOpen(work save.Investigation, redacted bool) string {
 }
 
 // savedText returns what to say about new files. It fails if marks are missing there.
-func savedText(all []saving, c SaveRequest, redacted bool) (text string, err error) {
+func savedText(all []saving, c SaveRequest) (text string, err error) {
 	var paths []string
 	var left []Mark
 	for _, s := range all {
@@ -197,7 +226,7 @@ func savedText(all []saving, c SaveRequest, redacted bool) (text string, err err
 	case all[0].story:
 		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
 	default:
-		text = "saved. " + howToOpen(all[0].work, redacted) + paths[0]
+		text = "saved. " + all[0].advice + paths[0]
 	}
 	return text, err
 }

@@ -26,6 +26,8 @@ import (
 //
 // Branches 1 and 2 have their places in the tree, get notes, and can be dropped. A save copies their events from the file. To go to
 // branch 2, a client calls Read. That shares the past of branch 3 up to its fork, and takes only the rest from the file.
+//
+// A branch that the user has left becomes unread too: see unload.go.
 
 // ErrUnread means that the client must call [Debugger.Read] first.
 var ErrUnread = errors.New("the branch is not read yet")
@@ -44,7 +46,7 @@ func mayStayUnread(b save.Branch) bool {
 
 var forgesFromFile = regexp.MustCompile(`forge.* from=`)
 
-// Unread reports whether its events are only in a file. Then it has no Run, End, Whole or ForkPoint, and cannot be the current one.
+// Unread reports whether its events are only on disk. Then it has no Run, End, Whole or ForkPoint, and cannot be the current one.
 func (b *Branch) Unread() bool { return b.unread != nil }
 
 // Events returns how many events it has, read or not.
@@ -73,21 +75,48 @@ func (b *Branch) momentAt(events int, at sm.Time) notes.Moment {
 
 // Read returns the task that reads an unread branch. It may run next to other tasks. If it fails, the branch stays as it is.
 func (d *Debugger) Read(b *Branch) Task {
-	stored := b.unread.Branch
-	past := d.longestPast(b)
+	read := d.reader(b)
+	was := b.unread
 	return func(ctx context.Context) Commit {
-		events, err := readAfter(ctx, past, stored)
+		events, err := read(ctx)
 		if err != nil {
-			return Failed(plainError(fmt.Errorf("cannot read branch %d: %w", stored.Number, err)))
+			return Failed(err)
 		}
 
 		return func(bool) (string, error) {
-			if b.Unread() { // else another task was quicker
+			if b.unread == was { // else another task was quicker
 				d.giveRun(b, events)
 			}
 			return "", nil
 		}
 	}
+}
+
+// reader gives the run of an unread branch. It may run on any goroutine.
+type reader func(context.Context) (*engine.Stored, error)
+
+func (d *Debugger) reader(b *Branch) reader {
+	stored := b.unread.Branch
+	if stored.Shelf != nil {
+		return func(ctx context.Context) (*engine.Stored, error) {
+			events, err := engine.LoadStored(ctx, fmt.Sprint("reading branch ", stored.Number), stored.Shelf)
+			return events, readError(stored, err)
+		}
+	}
+
+	past := d.longestPast(b)
+	return func(ctx context.Context) (*engine.Stored, error) {
+		events, err := readAfter(ctx, past, stored)
+		return events, readError(stored, err)
+	}
+}
+
+// readError names the branch in an error, which may be nil.
+func readError(b save.Branch, err error) error {
+	if err == nil {
+		return nil
+	}
+	return plainError(fmt.Errorf("cannot read branch %d: %w", b.Number, err))
 }
 
 // longestPast returns the most events that an unread branch can take from one that is read.
@@ -144,7 +173,8 @@ func (d *Debugger) giveRun(b *Branch, events *engine.Stored) {
 	} else {
 		b.becomeRecording()
 	}
-	if d.restoring == nil { // else Restore does it
+	isFromFile := stored.Shelf == nil
+	if isFromFile && d.restoring == nil { // else it has kept its marks and its moment, or Restore does it
 		b.restore(stored.Branch, stored.returns)
 	}
 	for _, child := range d.Children(b) {

@@ -174,7 +174,7 @@ func (u *user) resume(path string) error {
 	if err != nil {
 		return err
 	}
-	j, err := Origin(r.file.Header).Journal(end.Later(r.saved.Main().End.At))
+	j, err := Origin(r.file.Header).Journal(end.Later(max(r.saved.Main().End.At, end.Now())))
 	if err != nil {
 		return err
 	}

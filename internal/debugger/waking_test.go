@@ -112,6 +112,7 @@ func TestSaveWhileTheClusterWakes(t *testing.T) {
 	u := savedTree(t)
 	u.d.Switch(u.d.branches[0])
 	u.must(save.Write(t.Context(), "plain.rsc", u.d.current.End(), save.Options{}))
+	u.must(u.resume("plain.rsc"))
 	u.enter("advance 100ms")
 	want := u.digest(u.d.current.End())
 

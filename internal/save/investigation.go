@@ -11,12 +11,13 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 const (
-	// BranchesMax is how many branches a cockpit can have. Each one keeps its newest events in memory.
+	// BranchesMax is how many branches a cockpit can have.
 	BranchesMax = 99
 
 	investigationVersion  = 1
@@ -52,9 +53,10 @@ type Branch struct {
 	Misfits []Misfit       `json:"misfits,omitempty"`
 	Cluster *Cluster       `json:"cluster,omitempty"` // nil if it had no running one, and in files up to 0.5.0
 
-	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
-	Journal []byte      `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
-	Serial  int64       `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
+	Run     replay.View   `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
+	Shelf   *window.Shelf `json:"-"` // its events, if a cockpit has unloaded its run
+	Journal []byte        `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
+	Serial  int64         `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
 
 	stored  *stored // its events in a file, or nil
 	written uint64  // the number of its last event in that file, if that is after End
@@ -151,6 +153,7 @@ func (b Branch) inPlaceOf(other Branch) Branch {
 // WithoutEvents returns the branch with nothing but its journal to give its events.
 func (b Branch) WithoutEvents() Branch {
 	b.Run = replay.View{}
+	b.Shelf = nil
 	b.stored = nil
 	return b
 }

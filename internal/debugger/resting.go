@@ -1,0 +1,71 @@
+package debugger
+
+import (
+	"context"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/base/crash"
+	"raftscope/internal/save"
+)
+
+// The recording of a branch outlasts its cluster. The next cluster appends to it, or else the pool closes it.
+
+// rest ends the cluster of a branch that becomes unread, if it has one. It returns the process that takes its place.
+func (p *Pool) rest(b *Branch) *dormant {
+	d := &dormant{
+		pool: p, number: b.number, stored: b.report, record: recordingOf(b.process), hasRun: !b.OnlyRead(),
+		shelf: b.shelf, end: runEnd{ending: b.run.View().Ending(), at: b.run.View().Now()},
+	}
+	if old, ok := b.process.(*dormant); ok && !d.hasRun {
+		d.origin = old.origin
+	}
+	if w := p.waking.Load(); w.isOf(b.process) {
+		p.waking.Store(nil) // it has succeeded, and would keep the run
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if i := slices.Index(p.all, clusterIn(b.process)); i >= 0 {
+		c := p.all[i]
+		p.all = slices.Delete(p.all, i, i+1)
+		p.stopping.Go(crash.Guard(func() { c.session.Close() })) // no command runs. If its folder stays, the next run removes it
+	}
+	if i := p.restingIndex(b.process); i >= 0 {
+		p.resting = slices.Delete(p.resting, i, i+1)
+	}
+	if d.record.name() != "" {
+		p.resting = append(p.resting, d)
+	}
+	return d
+}
+
+// restingIndex returns the position of a process in Pool.resting, or -1. The caller must hold the lock.
+func (p *Pool) restingIndex(of Process) int {
+	return slices.IndexFunc(p.resting, func(d *dormant) bool { return Process(d) == of })
+}
+
+// stopResting is stop for a process without a cluster.
+func (p *Pool) stopResting(d *dormant, work save.Investigation) {
+	p.stopping.Go(crash.Guard(func() {
+		end := d.end
+		needsIndex := d.record.branch == 0 && d.shelf.Long() // the readers of the other files build their own
+		if needsIndex {
+			if events, err := engine.LoadStored(context.Background(), "indexing", d.shelf); err == nil {
+				end.view = events.Timeline().View()
+			}
+		}
+		p.closeRecording(d.record, end, work, func(b save.Branch) bool { return b.Number == d.number })
+	}))
+}
+
+// recordingOf returns the recording of a process, or nil.
+func recordingOf(p Process) *recording {
+	switch p := p.(type) {
+	case *cluster:
+		return p.record
+	case *dormant:
+		return p.record
+	}
+	return nil
+}

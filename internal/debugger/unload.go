@@ -1,0 +1,112 @@
+package debugger
+
+import (
+	"context"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"raftscope/internal/save"
+	"raftscope/internal/window"
+)
+
+// A branch takes a process, and up to three windows of events. So one that the user has left becomes unread, like one from a file:
+//
+//	           Unload                    Read                     a command
+//	running  ─────────▶  unread        ───────▶  dormant        ───────────▶  running
+//	                     on a shelf              has its run
+
+// RecentMax is how many of the branches that were shown last stay as they are.
+const RecentMax = 3
+
+// releaseAfter is how long the closing session and the autosave can still have the run of an unloaded branch.
+const releaseAfter = time.Second
+
+// noteShown makes a branch the most recent one.
+func (d *Debugger) noteShown(b *Branch) {
+	d.recent = append(slices.DeleteFunc(d.recent, func(other *Branch) bool { return other == b }), b)
+	d.recent = slices.Delete(d.recent, 0, max(0, len(d.recent)-RecentMax))
+	d.cannotUnload = false
+}
+
+// Spare returns the branches that the client should unload, unless it needs them.
+func (d *Debugger) Spare() []*Branch {
+	if d.cannotUnload || d.restoring != nil || d.pool == nil {
+		return nil
+	}
+	return d.Those(d.isSpare)
+}
+
+func (d *Debugger) isSpare(b *Branch) bool {
+	if b.Unread() || slices.Contains(d.recent, b) {
+		return false
+	}
+
+	isForRedo := b == d.current.parent
+	decidesStatus := b.report.Dead != nil || d.pool.isUsedLast(b.process) // see Pool.Death
+	isInItsFile := b.opened && (b.OnlyRead() || b.unreported)             // the file's reader keeps that run anyway
+	return !isForRedo && !decidesStatus && !isInItsFile && b.run.View().Missing() == 0
+}
+
+// Unload returns the task that makes a spare branch unread, and ends its process. It may run next to other tasks. If it fails, the
+// branch stays as it is, and none is spare until the user has switched again.
+func (d *Debugger) Unload(b *Branch) Task {
+	b.followRun()
+	end := b.End()
+	shared := d.longestShelf(b)
+	return func(context.Context) Commit {
+		shelf, err := window.Shelve(end, shared)
+		if err != nil {
+			return func(bool) (string, error) {
+				d.cannotUnload = true
+				return "", plainError(err)
+			}
+		}
+
+		journal := journalText(end)
+		return func(canceled bool) (string, error) {
+			b.shelf = shelf
+			if !canceled && slices.Contains(d.Spare(), b) && b.End() == end {
+				d.takeRun(b, journal)
+			}
+			return "", nil
+		}
+	}
+}
+
+// longestShelf returns the most events of a branch that are on a shelf already. That may be its own earlier one.
+func (d *Debugger) longestShelf(b *Branch) (longest window.Shared) {
+	for _, other := range d.branches {
+		if other.shelf == nil {
+			continue
+		}
+
+		shared := min(b.sharedWith(other), other.shelf.End().Events)
+		if shared > longest.Events {
+			longest = window.Shared{Shelf: other.shelf, Events: shared}
+		}
+	}
+	return longest
+}
+
+// takeRun is the opposite of giveRun. The branch's shelf must have all its events.
+func (d *Debugger) takeRun(b *Branch, journal []byte) {
+	for _, related := range append(d.Children(b), b) {
+		related.beganWith = related.firstDifference()
+	}
+
+	stored := b.snapshotOfRun()
+	if !b.IsRecording() {
+		b.process = d.pool.rest(b)
+	}
+
+	b.unread = &unread{Branch: save.Branch{
+		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, Shelf: b.shelf, Journal: journal,
+	}}
+	b.run = nil
+	b.outline = Branch{}.outline
+
+	if !window.AreFew(stored.End.Seq) { // an idle program hardly collects garbage
+		time.AfterFunc(releaseAfter, debug.FreeOSMemory)
+	}
+}

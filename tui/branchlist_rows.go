@@ -1,0 +1,133 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/explain/rundiff"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
+)
+
+// The list of branches fills in its rows in the background, one at a time. Each branch that it has read for that is unloaded again,
+// and only the texts stay.
+
+// writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
+func (b *branch) writesText() string {
+	counted := b.countedWrites()
+	if b.of.Unread() || counted != "" {
+		return cmp.Or(counted, "not read yet")
+	}
+	return b.writes.of(b.of.End(), rundiff.Writes)
+}
+
+// countedWrites is writesText if all writes of the branch are counted, and else empty.
+func (b *branch) countedWrites() string {
+	switch {
+	case b.of.Unread():
+		return b.unloadedWrites
+	case !b.of.Whole().Long():
+		return b.writes.ifAt(b.of.End())
+	case b.countWrites().Of != nil:
+		return ""
+	case b.allWrites.Err() != nil:
+		return b.writes.of(b.of.End(), rundiff.Writes)
+	}
+	return b.allWrites.Result().String()
+}
+
+// countWrites returns the next step toward the writes of a long branch.
+func (b *branch) countWrites() pane.Step { return b.allWrites.Toward(b.of.End()) }
+
+// neededByList returns the branches whose runs the list needs now, the most urgent one first.
+func (m *Model) neededByList() (all []*debugger.Branch) {
+	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
+	if !isOpen {
+		return nil
+	}
+
+	if compared := m.dbg.Compared(list.Selected()); compared != nil {
+		all = append(all, compared)
+	}
+	for _, b := range slices.Insert(m.dbg.Branches(), 0, m.current()) { // the others begin with its count
+		if missing := m.neededByRow(b); len(missing) > 0 {
+			return append(all, missing...)
+		}
+	}
+	return all
+}
+
+// neededByRow returns the branches whose runs the row of one still needs.
+func (m *Model) neededByRow(b *debugger.Branch) []*debugger.Branch {
+	row := m.branches.of(b)
+	lacksBeginning := b.BeganWith(m.src.Name) == ""
+	isShort := !b.Unread() && !b.Whole().Long() // it is counted at once
+	switch {
+	case row.unreadable != nil:
+	case lacksBeginning && b.Unread():
+		return []*debugger.Branch{b}
+	case lacksBeginning && b.Parent() != nil && m.branches.of(b.Parent()).unreadable == nil && b.Parent().Unread():
+		return []*debugger.Branch{b, b.Parent()}
+	case !isShort && row.countedWrites() == "":
+		return []*debugger.Branch{b}
+	}
+	return nil
+}
+
+// scanBranches returns the next step for the list of branches, if that is open. It shows what is counted so far.
+func (m *Model) scanBranches() pane.Step {
+	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
+	if !isOpen {
+		return pane.Step{}
+	}
+	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() && b.Whole().Long() }) {
+		list.SetWrites(b.Number(), m.branches.of(b).writesText())
+	}
+
+	for _, b := range m.neededByList() {
+		if step := m.stepForRow(m.branches.of(b)); step.Of != nil {
+			return step
+		}
+	}
+	return pane.Step{}
+}
+
+// stepForRow returns the step that reads a branch or counts its writes. It is zero if neither is due.
+func (m *Model) stepForRow(b *branch) pane.Step {
+	switch {
+	case b.unreadable != nil:
+		return pane.Step{}
+	case b.of.Unread():
+		return m.readForList(b)
+	case !b.of.Whole().Long():
+		return pane.Step{}
+	}
+
+	if !b.allWrites.HasBegun() {
+		b.allWrites = m.countedRelative(b.of).allWrites.In(b.of.Whole())
+	}
+	return b.countWrites()
+}
+
+// countedRelative returns a branch whose count of writes may have some of the past of another one.
+func (m *Model) countedRelative(of *debugger.Branch) *branch {
+	if parent := m.branches[of.Parent()]; parent != nil && parent.allWrites.HasBegun() {
+		return parent
+	}
+	return m.branch()
+}
+
+// readForList returns the step that reads a branch, and fills in its row.
+func (m *Model) readForList(b *branch) pane.Step {
+	task := m.dbg.Read(b.of)
+	return pane.Step{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
+		commit := task(ctx)
+		return func() error {
+			_, b.unreadable = commit(false)
+			m.updateBranchList()
+			return nil
+		}
+	}}
+}

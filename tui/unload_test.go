@@ -1,0 +1,75 @@
+package tui
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+	"weak"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
+	"raftscope/replay"
+)
+
+func (c *cockpit) readBranches() int {
+	return len(c.m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() }))
+}
+
+// triedWrites returns a cockpit that has undone some writes, and the timelines of the branches that it has left.
+func triedWrites(t *testing.T, writes int) (c *cockpit, left []weak.Pointer[replay.Timeline]) {
+	c = seven(t, 120, 36).types("client rate=20 set=1 ; advance 2s")
+	for range writes {
+		c.types("set a 1 ; advance 100ms").keys("2", "3", "4", "5", "1", "[", "end")
+		left = append(left, weak.Make(c.m.current().Run()))
+		c.keys("u")
+	}
+	return c, left
+}
+
+func TestLeftBranchesLeaveTheMemory(t *testing.T) {
+	for name, size := range map[string]int{"short": 0, "long": 1000} {
+		t.Run(name, func(t *testing.T) {
+			tier.SlowIf(t, size > 0)
+			if size > 0 {
+				windowtest.Tiny(t, size)
+			}
+			c, left := triedWrites(t, 7)
+
+			c.keys("|", "up", "up", "up", "up", "up")
+			if text := c.dialogText(); strings.Contains(text, "not read yet") || strings.Count(text, "set a 1") < 6 {
+				t.Errorf("the list is incomplete:\n%s", text)
+			}
+			c.keys("esc")
+
+			runtime.GC()
+			for i, run := range left[1:5] { // the source has the first one
+				if run.Value() != nil {
+					t.Errorf("branch %d is still in memory", i+2)
+				}
+			}
+			if read := c.readBranches(); read != debugger.RecentMax {
+				t.Errorf("%d branches are read", read)
+			}
+		})
+	}
+}
+
+func TestEveryWayToALeftBranch(t *testing.T) {
+	tier.Slow(t)
+	t.Chdir(t.TempDir())
+	for _, line := range []string{"branch 2", "branch 2 ; advance 10ms", "branch 3 ; undo ; redo", "diff 2", "save all.rsc all", "branch 2 drop"} {
+		t.Run(line, func(t *testing.T) {
+			c, _ := triedWrites(t, 6)
+			c.types(line)
+			if strings.Contains(c.message(), "not read") || strings.Contains(c.message(), "cannot") {
+				t.Errorf("it says %q", c.message())
+			}
+
+			c.rest()
+			if read := c.readBranches(); read > debugger.RecentMax+2 || c.m.current().Unread() {
+				t.Errorf("%d branches are read", read)
+			}
+		})
+	}
+}
