@@ -150,6 +150,7 @@ func TestClaims(t *testing.T) {
 		"a quarter of a zone":    {"20700 a campaigns 2; 20700 a leads; 9 b misses a; 9 b campaigns 3", "another time zone", ""},
 		"a full disk":            {works + "; 5 a ERROR failed to commit logs: error=full; 5 a follows", "could not store entries", ""},
 		"unequal silences":       {"5 a waits b 0.5s; 5 a waits c 1.4s; 5 a quits", "500 ms or more", ""},
+		"a growing silence":      {"5 a waits c 1s; 6 a waits c 2s; 7 a waits c 2.9s", "had not answered for up to 2.9 s", "or more"},
 		"a short burst":          {"0 a appends b EOF; 0 a appends b EOF; 0 a appends b EOF", "a failed 3 times", ""},
 		"a candidate comes back": {"0 a refuses b c; 1 c pipes b", "a has 1 like", "refused"},
 		"snapshots fail":         {strings.Repeat(`0 a ERROR failed to send snapshot to: peer=b error=EOF; `, 3) + "1 a snapshots", "Sending a snapshot to b failed 3 times", ""},

@@ -226,7 +226,7 @@ func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
 func noAnswer(silent events) string {
 	longest := longestSilence(silent)
 	return fmt.Sprintf("%s led, and logged %s that %s had not answered%s.", writersIn(silent), human.Times(silent.lines()), peersIn(silent),
-		sayIf(longest > 0, " for "+human.Lasting(longest)+sayIf(silent.lines() > 1, " or more")))
+		sayIf(longest > 0, " for "+sayIf(silent.lines() > 1, "up to ")+human.Lasting(longest)))
 }
 
 func longestSilence(lines events) (d time.Duration) {
