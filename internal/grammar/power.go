@@ -18,7 +18,8 @@ const (
 )
 
 const (
-	// DefaultFlush is how long Linux lets a page stay dirty (vm.dirty_expire_centisecs).
+	// DefaultFlush is the age at which Linux makes a dirty page due (vm.dirty_expire_centisecs). Its flusher writes the page in
+	// the next round, by default up to 5 s later.
 	DefaultFlush = 30 * time.Second
 
 	// flushMin limits the cost of a run: the cluster copies raft.db after each flush.

@@ -64,6 +64,7 @@ func TestWords(t *testing.T) {
 		{"", "write n1 set x " + strings.Repeat("v", 15_000) + " wait", catalog.Append, "grow from 32 KiB to 64 KiB", "twice"},
 		{"", "crash last-vote-term n1 after ; elect n2 ; advance 50ms", catalog.Meta, "a vote for n1 in term 3", "n2"},
 		{"", "disk n1 nosync ; " + written + written, catalog.Append, "4 KiB  entries 1–2\nThis is only in the cache", "fdatasync"},
+		{"file-size=on", "disk n1 nosync ; write n1 set x " + strings.Repeat("y", 4000) + " wait", catalog.Append, "NoGrowSync", "fdatasync"},
 		{"", "disk n1 nosync ; hold append n1 ; " + written, catalog.Append, "will write 12 KiB and not sync", "fdatasync"},
 		{"", "disk n1 nosync ; " + written + "disk n1 heal", catalog.Append, "durable now", "fdatasync"},
 		{"", "disk n1 nosync ; " + written + "crash n1 power", catalog.Append, "A power cut has taken this back", "fdatasync"},

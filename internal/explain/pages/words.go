@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/fsutil"
@@ -57,6 +58,9 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 		willSync = " and not sync"
 		s.Notes = append([]string{cacheNotes[facts.DurabilityOf(v, op)], mildestCase}, s.Notes...)
 	}
+	if r.Durable != nil && t.Grows() {
+		s.Notes = slices.Insert(s.Notes, 1, noGrowSync)
+	}
 	if w.isPending {
 		s.Summary = fmt.Sprintf("Not done yet: bbolt will write %s%s.", bytes, willSync)
 		s.Brief = "not done yet (repeated from events)"
@@ -86,6 +90,8 @@ func (w wording) purpose() string {
 }
 
 const mildestCase = "Here, a power cut takes the whole cache. A real one can also damage the file."
+
+const noGrowSync = "This assumes NoGrowSync too. With only NoSync, bbolt syncs when the file grows."
 
 // cacheNotes say what has become of a transaction without syncs.
 var cacheNotes = map[facts.Durability]string{
