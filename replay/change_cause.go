@@ -2,6 +2,7 @@ package replay
 
 import (
 	"slices"
+	"sort"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -38,12 +39,34 @@ func (v View) CauseSince(before View, node string, fields []Field) MachineView {
 			for k := v.Events() - 1; k >= before.Events(); k-- {
 				e := v.t.Event(k)
 				if m := v.Machine(e.Machine); m.Known() && m.Node() == node && m.model() == kind && e.Type != sm.Attributed {
-					return v.askedBy(m)
+					return v.causeOfMove(m, f)
 				}
 			}
 		}
 	}
 	return MachineView{}
+}
+
+// causeOfMove returns what made a machine change a field. A follower applies an entry because of the request with the commit index,
+// which is often a later one than that with the entry.
+func (v View) causeOfMove(m MachineView, f Field) MachineView {
+	asker := v.askedBy(m)
+	if f != FieldApplied || m.model() != catalog.Entry || v.Node(m.Node()).Role == catalog.Leader {
+		return asker
+	}
+
+	now := v.Node(m.Node())
+	first := v.t.FirstEvent()
+	committed := first + sort.Search(v.Events()-first, func(i int) bool {
+		then := v.t.At(first + i + 1).Node(m.Node())
+		return then.Life == now.Life && then.Commit >= now.Applied
+	})
+	if committed == v.Events() {
+		return MachineView{}
+	}
+
+	instant := v.t.At(min(v.t.EndOfInstant(committed), v.Events()))
+	return instant.CauseSince(v.t.At(committed+1).beforeStep(), m.Node(), []Field{FieldCommit})
 }
 
 // serves are the links from what a node was asked to do, to its work for that.

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"strings"
 	"testing"
 
 	"raftscope/engine"
@@ -35,4 +36,20 @@ func TestStoryWithWatch(t *testing.T) {
 	j := byHand(t, "cluster leader=n1", []string{"watch n2 commit", "run", "write n1 set x 1", "run"}, engine.SessionOptions{})
 	text, _ := saved(t, j, nil, engine.SessionOptions{})
 	matchAll(t, text, "set x 1\nrun until changed n2 commit\n")
+}
+
+func TestFollowerAppliesBecauseOfTheCommitIndex(t *testing.T) {
+	needsRepeatableRuns(t)
+	causeOf := func(field string) string {
+		text, _, err := runText(t, "cluster leader=n1 apply=5ms\nrun until leader ; advance 1s\nwrite n1 set x 1 wait ; watch n2 "+field+" ; run", Options{})
+		_, cause, isNamed := strings.Cut(text, ", because of ")
+		if err != nil || !isNamed {
+			t.Fatalf("an error (%v), or no cause in:\n%s", err, text)
+		}
+		return strings.Fields(cause)[0]
+	}
+
+	if got, want := causeOf("applied"), causeOf("commit"); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
 }
