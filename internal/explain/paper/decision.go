@@ -14,6 +14,7 @@ type reason struct {
 	heartbeat catalog.RefusalCause   // in the answer to its heartbeat
 	stepDown  facts.StepDownCause    // as a leader
 	timer     bool                   // it campaigns, and nobody has told it to
+	preVote   bool                   // its election has timed out before the real vote
 	nextIndex bool                   // a user has set that, and no pipeline ignores it
 }
 
@@ -51,6 +52,10 @@ func decisionAt(before, after replay.View, event int) decision {
 	case facts.Is(m, catalog.Election) && e.Type == sm.Born:
 		d.timer = m.Number(catalog.AttrTimeoutNow) == 0 && !facts.IsForcedTimeout(after, m)
 
+	case facts.Is(m, catalog.Election):
+		d.preVote = facts.IsIn(m, catalog.TimedOut) && facts.RoundOf(m) == catalog.PreVoteRPC
+		d.term = after.Node(e.Node).Term
+
 	case facts.Is(m, catalog.Heartbeat) && facts.IsIn(m, catalog.Rejected):
 		r := catalog.ParseRefusal(m.Text(catalog.AttrReason))
 		d.heartbeat = r.Cause
@@ -75,11 +80,21 @@ func (d decision) deniesDueVote() bool {
 		return false
 	}
 
+	if isUp := func(voter string) bool { return v.Node(voter).Up }; !v.Quorum(d.peer).Majority(isUp) { // it would lose in the paper too
+		return false
+	}
+
 	// If only its lease has silenced the leader, the paper's voter would still get heartbeats, and refuse too.
 	leader := v.Node(v.Node(d.node).Leader)
 	s, _ := facts.LastStepDown(v, leader.Name)
 	wouldBeHeard := s.Cause == facts.LeaseExpired && leader.Up && !leader.Frozen && !v.IsCut(leader.Name, d.node)
 	return !wouldBeHeard
+}
+
+// lacksLeader reports whether a majority is out of the candidate's reach, and nobody leads. Only then do all terms stay as they are.
+func (d decision) lacksLeader() bool {
+	q := d.after.Quorum(d.node)
+	return d.after.NewestLeader() == "" && !q.Majority(q.Reaches)
 }
 
 func (d decision) keepsTerm() bool { return d.after.Node(d.node).Term < d.term }

@@ -73,6 +73,11 @@ var Differences = []Difference{
 		Raft:     "It first asks whether a majority would vote for it, unless PreVoteDisabled is set.",
 		Source:   knownbugs.Source{File: "raft.go", Line: 297, Code: "r.preElectSelf()"},
 		Scenario: "disruptive-prevote",
+		shownBy: sign{
+			reason: reason{preVote: true},
+			onlyIf: decision.lacksLeader,
+			note:   "{node} stayed in term {term}, because no majority granted its pre-vote. In the Raft paper, each campaign raises the term.",
+		},
 	},
 	{
 		Subject:  "votes under a leader",

@@ -21,7 +21,7 @@ type sign struct {
 
 func (s sign) fits(d decision) bool { return s.reason == d.reason && (s.onlyIf == nil || s.onlyIf(d)) }
 
-// Seen collects the first proof of each difference in a run. It leaves out those that every run has, like the pre-vote.
+// Seen collects the first proof of each difference in a run. It leaves out those that every run has, like the first term.
 type Seen struct{ all []sighting }
 
 type sighting struct {

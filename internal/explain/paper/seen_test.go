@@ -35,6 +35,8 @@ func TestNotes(t *testing.T) {
 		"a paused leader":   {plain + led + "freeze n1 fully ; advance 1050ms ; timeout n2 ; advance 30ms", "n3 refused n2 because of a leader"},
 		"of an old log":     {plain + led + "cut n1 | n2 ; set x 1 wait ; " + late, ""},
 		"of the winner":     {plain + led + "crash n1 ; advance 500ms ; restart n1 ; advance 550ms ; timeout n2 ; advance 30ms ; expect leader n2", ""},
+		"no majority":       {"cluster nodes=5" + led + "crash n1 n2 n3 ; advance 6s", "stayed in term 2, because no majority granted its pre-vote"},
+		"rising terms":      {plain + " nodes=5" + led + "crash n1 n2 n3 ; advance 6s", ""},
 		"a forced timeout":  {"cluster ElectionTimeout=10s\ntimeout n1 ; run until leader", ""},
 		"a low nextIndex":   {"cluster inflight=1" + led + "corrupt raft n1 nextIndex[n2]=1 ; advance 200ms", ""},
 		"a pipeline's next": {"cluster" + led + "corrupt raft n1 nextIndex[n2]=10 ; advance 200ms", ""},
