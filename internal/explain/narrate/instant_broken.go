@@ -49,6 +49,7 @@ func (s *scene) describeRunEvents() {
 	for i := range s.events {
 		e := &s.events[i]
 		switch {
+		case e.Type == sm.Violation && s.repeatsLoss(e):
 		case e.Type == sm.Violation:
 			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e, s.reader))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
@@ -63,6 +64,13 @@ func (s *scene) describeRunEvents() {
 			s.say(rankUser, "note: ", clipReason(e.Text))
 		}
 	}
+}
+
+// repeatsLoss reports whether a violation of the catalog is only the removal of an entry whose loss has been told.
+func (s *scene) repeatsLoss(e *sm.Event) bool {
+	entry := s.after.Machine(e.Machine)
+	isRemoved := facts.Is(entry, catalog.Entry) && facts.IsIn(entry, catalog.Truncated)
+	return isRemoved && s.before.CountBroken(rules.AcknowledgedWrite) > 0
 }
 
 func (s *scene) describeTestFailure() {
