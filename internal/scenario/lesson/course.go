@@ -59,7 +59,13 @@ func CourseEntries(text string) (names []string) {
 var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|[“„]([^“”]+)[“”]|(\S+))\s*(.*)$`)
 
 // entry is a line of a course that names a lesson.
-type entry struct{ name, title string }
+type entry struct {
+	name, title string
+	isOfPaper   bool
+}
+
+// paperMark is the comment that sets Lesson.IsOfPaper.
+const paperMark = "paper"
 
 // readings returns a line as it was saved, because a file's name can have any characters, and then tidied if that differs.
 // A comment has none.
@@ -70,8 +76,8 @@ func readings(line string) (all []entry) {
 	}
 	for _, text := range []string{strings.TrimSpace(line), tidy} {
 		found := courseLine.FindStringSubmatch(text)
-		title, _, _ := strings.Cut(" "+plaintext.TidyString(found[4]), " #")
-		all = append(all, entry{found[1] + found[2] + found[3], strings.TrimSpace(title)})
+		title, comment, _ := strings.Cut(" "+plaintext.TidyString(found[4]), " #")
+		all = append(all, entry{found[1] + found[2] + found[3], strings.TrimSpace(title), strings.TrimSpace(comment) == paperMark})
 	}
 	return slices.Compact(all)
 }
@@ -108,6 +114,7 @@ func ParseCourse(file, text string, open func(name string) (*grammar.File, error
 			return nil, fmt.Errorf("%s:%d: %s is empty, expected a lesson", file, i+1, f.Name)
 		}
 		l.Title = cmp.Or(entries[0].title, l.Title)
+		l.IsOfPaper = entries[0].isOfPaper
 		c.Lessons = append(c.Lessons, l)
 	}
 	if len(c.Lessons) == 0 {

@@ -14,6 +14,7 @@ type Lesson struct {
 	File      *grammar.File
 	Name      string // of the file, without its folder and .txt
 	Title     string // the question that the scenario begins with, or empty
+	IsOfPaper bool   // its course says that it teaches the Raft paper, and not only this library
 	Pages     []Page
 	Intro     int // how many paragraphs of the first page stand above the cluster line, and so are about the whole scenario
 	Questions []*Question

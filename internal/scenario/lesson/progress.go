@@ -159,6 +159,7 @@ func (p Progress) Keep(l *Lesson, r Result) {
 // Its results stay under the old key, where that release finds them too.
 var reworded = map[string]string{
 	"election bb33719c":      "election a775182e",
+	"figure8 0f608cb2":       "figure8 ff69921d",
 	"match-index 791fbc7f":   "match-index 9b54aa1a",
 	"members 4d7ef017":       "members e9caa440",
 	"no-return e813c013":     "no-return ce0757f3",

@@ -139,7 +139,7 @@ func (d *Course) drawLessons(c grid.Canvas, top int) {
 	var names, titles, results int
 	for i, l := range d.course.Lessons {
 		names = max(names, min(nameMax, grid.Width(grid.Clean(l.Name))))
-		titles = max(titles, grid.Width(grid.Clean(l.Title)))
+		titles = max(titles, grid.Width(titleOf(l)))
 		results = max(results, len(d.results[i].Summary(l)))
 	}
 	x := nameColumn + names + 2
@@ -150,7 +150,7 @@ func (d *Course) drawLessons(c grid.Canvas, top int) {
 		}
 		c.Right(nameColumn-2, y, theme.Soft, strconv.Itoa(top+y+1))
 		c.Cut(nameColumn, y, names, theme.Strong, grid.Clean(l.Name))
-		c.Line(x, y, theme.Ink, grid.Clean(l.Title))
+		c.Line(x, y, theme.Ink, titleOf(l))
 		summary, at := r.Summary(l), x+titles+2
 		if at+results >= w {
 			summary = r.Brief(l)
@@ -159,6 +159,13 @@ func (d *Course) drawLessons(c grid.Canvas, top int) {
 			c.Text(at, y, theme.Soft, summary)
 		}
 	}
+}
+
+func titleOf(l *lesson.Lesson) string {
+	if l.IsOfPaper {
+		return grid.Clean(l.Title) + " (paper)"
+	}
+	return grid.Clean(l.Title)
 }
 
 // String returns the list as plain text.

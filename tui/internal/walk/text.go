@@ -102,7 +102,10 @@ func (s Stage) layTask(t *pageText, p *page) {
 	}
 	text := "Not solved yet."
 	began, _ := p.Task.Began(s.Last.Timeline(), p.end)
-	if missing := p.Task.MissingForScreen(s.Last, began); missing != "" {
+	hasOnlyGoneBack := p.Task.GoesBack && began >= s.Last.Events()
+	if hasOnlyGoneBack { // the goal is about what the learner does next
+		text += " Go back further, or continue from here."
+	} else if missing := p.Task.MissingForScreen(s.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
 		if !p.Task.GoesBack && p.Task.Hopeless(s.Last) {
 			text = "Not solved: " + missing + ". This attempt has failed. Press `r` to start over."
