@@ -19,6 +19,9 @@ func noun[N int | uint64](n N, thing string) string {
 	if stem, ok := strings.CutSuffix(thing, "ry"); ok {
 		return stem + "ries"
 	}
+	if strings.HasSuffix(thing, "sh") {
+		return thing + "es"
+	}
 	return thing + "s"
 }
 

@@ -161,7 +161,7 @@ func causeOf(s *Survey) Cause {
 
 	switch {
 	case s.Outcome.Counts.All() == 0:
-		return Cause{Kind: noWrites, Text: "There were no writes."}
+		return Cause{Kind: noWrites, Text: s.Outcome.Totals()}
 	case s.Writes.Finished() == 0:
 		return Cause{Kind: noWrites, Text: "No write has finished."}
 	}

@@ -34,7 +34,7 @@ func TestOutcomeBeginsWithTheHarm(t *testing.T) {
 		{"write at risk", "cut n1; write n1 set y 7 wait", `set y 7 failed with .* may still be applied`},
 		{"leader without clients", "cut n1; advance 900ms", `^At .* n1 stepped down: its lease .* That came after "cut n1 `},
 		{"flapping", "client rate=15 set=1 retry=on; advance 1s; drop heartbeat all>all for=9s; drop append-rpc all>all for=9s; advance 13s",
-			`^No write succeeded for (9|1\d)\.\d+ s, .* after "drop heartbeat .*" and "drop append-rpc .* its lease .* series of \d+ such step-downs`},
+			`^No write succeeded for (9|1\d)\.\d+ s, .* after "drop heartbeat .*" and "drop append-rpc .* its lease .* \d+ more step-downs followed`},
 		{"crash that ends before any timer fires", load + "crash n1 n3; advance 500ms; restart n3; advance 5s", `^No write succeeded for .* after the crash of the leader n1\.`},
 		{"crashes", load + "crash n1 n3; advance 4s; restart n3; advance 5s", `^No write succeeded for .* after the crash of n3 and the leader n1\.`},
 		{"repaired fault", load + "delay append n3 by=1ms; advance 1s; clear 1; advance 1s; crash n1; advance 5s", `s, after the crash of the leader n1\.`},

@@ -28,7 +28,7 @@ func TextOf(v replay.View, x Incident) string {
 func changeText(v replay.View, c LeaderChange) string {
 	text := c.Old + " led"
 	if c.Ending != "" {
-		text = "the leader " + c.Old + " " + string(c.Ending) + " at " + moment(v, c.From)
+		text = "the leader " + c.Old + " " + ended(v, c.Ending, c.From)
 	}
 
 	switch {
@@ -41,11 +41,19 @@ func changeText(v replay.View, c LeaderChange) string {
 }
 
 func downtimeText(v replay.View, d Downtime) string {
-	text := d.Node + " " + string(d.Ending) + " at " + moment(v, d.From)
+	text := d.Node + " " + ended(v, d.Ending, d.From)
 	if d.Back {
 		text += ", and restarted at " + moment(v, d.To)
 	}
 	return text
+}
+
+// ended words an ending. The recording of a real server ends before its crash.
+func ended(v replay.View, how Ending, at sm.Time) string {
+	if how == Crashed && v.Timeline().Joined() {
+		return string(how) + " after " + moment(v, at)
+	}
+	return string(how) + " at " + moment(v, at)
 }
 
 // IncidentJSON is an incident with its words.

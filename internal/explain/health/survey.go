@@ -73,7 +73,8 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	}
 
 	s.locateViolation(p.View)
-	if err := s.calls.Add(ctx, p, s.log.Events); err != nil {
+	addLoss := func(ok periods.Sample) { s.sheet.AddLoss(ok, &s.log) }
+	if err := s.calls.Add(ctx, p, s.log.Events, addLoss); err != nil {
 		return err
 	}
 
@@ -147,6 +148,7 @@ type State struct {
 	At         sm.Time // see stuck.End
 	Violations []rules.Violation
 	Diverged   []string // see knownbugs.Diverged
+	Split      Split
 	Stuck      []stuck.Item
 	Overdue    int // writes that have waited for longer than the cluster's latencies explain
 
@@ -161,6 +163,9 @@ type State struct {
 func StateAt(v replay.View) State {
 	end := stuck.End(v)
 	s := State{At: end.Now(), Violations: v.BrokenRules(), Diverged: knownbugs.Diverged(v), Stuck: stuck.At(end)}
+	if len(s.Diverged) == 0 {
+		s.Split = splitAt(v, s.Violations)
+	}
 	if !facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
 		return s
 	}

@@ -74,6 +74,9 @@ func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation
 	if len(s.Diverged) > 0 {
 		all.add(v, WrongData, s.wrongData(v))
 	}
+	if len(s.Split.Nodes) > 0 {
+		all.add(v, WrongData, "the data on "+human.JoinAnd(s.Split.Nodes)+" differs from that on "+s.Split.From)
+	}
 	for _, x := range stuck.Joined(s.Stuck) {
 		all.add(v, Stuck, x.Line).Stuck = x
 	}

@@ -50,6 +50,9 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 		return s.violation(v)
 	case WrongData:
 		x.Kind = outcome.WrongData
+		if nodes := s.Split.Nodes; len(nodes) > 0 {
+			x.Operation = refOf(v.Newest(catalog.Node, nodes[0]).Machine)
+		}
 		for _, node := range v.Roster() {
 			if d, ok := v.Diverged(node); ok && x.Operation.ID == 0 {
 				x.Operation = cond.Ref{Form: cond.ByID, Kind: catalog.Entry.Name(), ID: uint64(d.Entry)}

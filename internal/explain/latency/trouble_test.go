@@ -47,14 +47,14 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 		c.Servers[0].Start()
 		c.Sleep(15 * time.Second)
 	})
-	slowSays(t, run.View(), `^ +[\d.]+  the leader n1 crashes$`, `no leader.*3 got "node is not the leader"$`, `^ +[\d.]+  n[23] wins term \d`,
+	slowSays(t, run.View(), `^ +[\d.]+  the leader n1 crashes after this moment$`, `no leader.*3 got "node is not the leader"$`, `^ +[\d.]+  n[23] wins term \d`,
 		`^ +[\d.]+  n1 starts$`, `^node is not the leader +3  never stored$`)
 	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
 	if len(changes) != 1 || len(downtimes) != 1 {
 		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
 	slowSays(t, run.AtTime(changes[0].From-1), `!crashes|no leader`)
-	slowSays(t, run.AtTime(changes[0].To-1), `the leader n1 crashes$`, `!starts|n[23] wins`)
+	slowSays(t, run.AtTime(changes[0].To-1), `the leader n1 crashes after this moment$`, `!starts|n[23] wins`)
 	if before := downtimesOf(run.AtTime(downtimes[0].CaughtUp - 1)); !before[0].Behind {
 		t.Errorf("n1 is not behind before it has caught up: %+v", before)
 	}
@@ -145,7 +145,7 @@ func TestSaysWhyASlowFollowerMatters(t *testing.T) {
 			c.Servers[1].Start()
 			c.Sleep(15 * time.Second)
 		})
-		slowSays(t, run.View(), `  n2 crashes$`, reason, `!no leader`)
+		slowSays(t, run.View(), `  n2 crashes after this moment$`, reason, `!no leader`)
 	}
 }
 

@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -33,14 +32,16 @@ type Calls struct {
 	examples examples
 
 	// These are complete after the last part.
-	few       []Write
-	lost      tally
-	lostBy    blame.Causes // of the first handful
-	oldest    cond.Ref     // of the writes that still wait
-	end       sm.Time
-	events    int
-	isPartial bool
-	test      *TestEnd
+	few        []Write
+	lost       tally
+	lostBy     blame.Causes // of the first handful
+	oldest     cond.Ref     // of the writes that still wait
+	oldestBorn sm.Time
+	end        sm.Time
+	events     int
+	isPartial  bool
+	isTrace    bool
+	test       *TestEnd
 }
 
 // tally counts some calls.
@@ -58,8 +59,9 @@ func (t *tally) add(call replay.MachineView) {
 	t.count++
 }
 
-// Add adds the next part. events are those of the table up to its end. It fails like window.Scan.
-func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event) error {
+// Add adds the next part. events are those of the table up to its end. After the last part, onLoss gets the ok of each write that
+// is lost. Add fails like window.Scan.
+func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, onLoss func(periods.Sample)) error {
 	if !c.isBegun {
 		c.isBegun = true
 		c.from = p.From
@@ -90,7 +92,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event) 
 	if err := c.answers.finish(ctx, p.View); err != nil {
 		return err
 	}
-	return c.finish(ctx, p.View)
+	return c.finish(ctx, p.View, onLoss)
 }
 
 func (c *Calls) note(first *replay.Machine) {
@@ -99,15 +101,17 @@ func (c *Calls) note(first *replay.Machine) {
 	}
 }
 
-func (c *Calls) finish(ctx context.Context, end replay.View) error {
+func (c *Calls) finish(ctx context.Context, end replay.View, onLoss func(periods.Sample)) error {
 	c.end = end.Now()
 	c.events = end.Events()
 	c.isPartial = end.Missing() > 0 || end.Timeline().Partial()
+	c.isTrace = end.Timeline().Traced()
 
 	for _, first := range latency.OpenCalls(end) {
 		c.note(first)
 		if c.oldest.ID == 0 || uint64(first.ID()) < c.oldest.ID {
 			c.oldest = first.Ref()
+			c.oldestBorn = first.Born()
 		}
 	}
 
@@ -124,43 +128,11 @@ func (c *Calls) finish(ctx context.Context, end replay.View) error {
 		}
 	}
 
-	if !mayHaveLost(end) {
-		return nil
-	}
-	return facts.EachFinal(ctx, end, c.from, acknowledged, func(v replay.View, write *replay.Machine) {
-		final := end
-		if v.Events() == end.Events() { // in a long run, only this one has the rivals of the write
-			final = v
-		}
-		if !facts.IsTakenBack(v, final, write) {
-			return
-		}
+	return eachLost(ctx, end, c.from, func(v replay.View, write replay.MachineView) {
 		if c.lost.count < Handful {
-			c.lostBy = blame.Join(c.lostBy, blame.Loss(v, v.Of(write)))
+			c.lostBy = blame.Join(c.lostBy, blame.Loss(v, write))
 		}
-		c.lost.add(v.Of(write))
+		c.lost.add(write)
+		onLoss(c.lost.last)
 	})
-}
-
-// mayHaveLost reports whether it is worth reading a run again. Most edits of a node's files lose nothing. One that does breaks
-// an invariant as soon as there is a leader, and until then the lost writes are the newest.
-func mayHaveLost(end replay.View) bool {
-	if !facts.MayUnsettle(end) {
-		return false
-	}
-
-	isSafety := func(broken rules.Violation) bool { return !rules.IsLiveness(broken.Rule) }
-	isGone := func(write *replay.Machine) bool { return end.Outcome(write).IsGone() }
-	return end.Newest(catalog.UserRestore, "").Known() || end.NewestLeader() == "" ||
-		slices.ContainsFunc(end.BrokenRules(), isSafety) || slices.ContainsFunc(acknowledged(window.OnlyPart(end)), isGone)
-}
-
-// acknowledged returns the writes that were told ok in a part, in that order.
-func acknowledged(p window.Part) (all []*replay.Machine) {
-	for _, exec := range facts.FinishedWrites(p.View, p.From) {
-		if facts.StatusOf(p.View, exec) == calls.OK {
-			all = append(all, exec)
-		}
-	}
-	return all
 }

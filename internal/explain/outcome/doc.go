@@ -8,7 +8,7 @@
 //
 //  1. After lost data and violations, items are ordered by what clients have suffered: see rank.go.
 //  2. An item only quotes the events of the table that package blame links to its examples. That is no proof that the run
-//     would be healthy without them, so they are worded with "after", never with "because".
+//     would be healthy without them, so they are worded with "after", never with "because". None is later than the harm.
 //  3. A group is counted. If its members differ, the words say "mostly" or give a count.
 //  4. A run with a handful of writes names them, and has no medians or percentages.
 //  5. The cleanup of a test is no item, see testend.go. A failed test also has an outcome up to its failure, see failure.go.

@@ -92,6 +92,34 @@ func (r *Run) slowestOf(p *periods.Period) periods.Sample {
 	return p.Slowest
 }
 
+// slowSpan returns the time of the writes in a slow period. The limits of a row are estimates, so it only keeps those at an event.
+func (r *Run) slowSpan(p *periods.Period, linked []periods.Event) latency.Span {
+	writes := latency.Span{From: r.Calls.oldestBorn, To: r.Calls.end}
+	if slowest := r.slowestOf(p); p.OK > 0 && !p.IsStall() {
+		writes = latency.Span{From: p.FirstOK.At - p.FirstOK.Took, To: p.LastOK.At}
+	} else if slowest.Exists() {
+		writes = latency.Span{From: slowest.At - slowest.Took, To: slowest.At}
+	}
+
+	isObserved := func(at sm.Time) bool {
+		return at == r.Calls.end || slices.ContainsFunc(r.Table.Events, func(e periods.Event) bool { return e.At == at })
+	}
+	span := p.Span
+	if !isObserved(span.From) {
+		span.From = writes.From
+	}
+	if !isObserved(span.To) {
+		span.To = writes.To
+	}
+
+	// A row can begin with a few healthy writes.
+	if len(linked) > 0 && linked[0].At < span.From+(span.To-span.From)/5 {
+		span.From = max(span.From, linked[0].At)
+	}
+	span.From = min(span.From, span.To)
+	return span
+}
+
 // isBetweenBatches reports whether a stall is one of many in a row of slow writes. A very slow disk answers them in bursts.
 func (r *Run) isBetweenBatches(stall periods.Period) bool {
 	const many = 3
@@ -119,34 +147,13 @@ func (r *Run) restates(row *periods.Period, stalls []periods.Period) bool {
 	for _, stall := range stalls {
 		stalled += max(0, row.Overlap(stall.Span))
 		soon := stall.To + periods.StallMin
-		isDraining := row.To <= soon || row.From <= soon && row.Waits[0].Resource == latency.OnRetry
+		hasItsWrites := row.From+row.Took()/2-row.Median() <= stall.To
+		isDraining := hasItsWrites || row.To <= soon || row.From <= soon && row.Waits[0].Resource == latency.OnRetry
 		if row.From >= stall.From && isDraining {
 			return true
 		}
 	}
 	return stalled > row.Took()/2 || stalled > 0 && !r.Table.IsSlow(row.Median())
-}
-
-// lost returns the item for the acknowledged writes that were lost. Its time is that of the first event that shows a loss.
-func (r *Run) lost() []Item {
-	lost := r.Calls.lost
-	if lost.count == 0 {
-		return nil
-	}
-
-	at := r.Calls.end
-	showsLoss := func(e periods.Event) bool {
-		return e.At >= lost.last.At && (e.Kind == periods.Restore || e.Kind == periods.Violation)
-	}
-	if i := slices.IndexFunc(r.Table.Events, showsLoss); i >= 0 {
-		at = r.Table.Events[i].At
-	}
-
-	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, Causes: r.Calls.lostBy}
-	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.first).Operation}
-	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
-	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })
-	return []Item{x}
 }
 
 // oddities returns the items that the answers to writes do not show.

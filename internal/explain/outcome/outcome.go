@@ -59,9 +59,11 @@ type Outcome struct {
 
 	busiest string // restates the row with the most writes
 	isReal  bool   // the run is from real servers
+	isTrace bool   // of dqlite
 
 	unread        string // see unreadIn
 	lacksRefusals bool   // its writes are inferred from their entries
+	mayLackWrites bool   // the last moments of a leader are not recorded
 }
 
 // Item is one harm.
@@ -95,6 +97,17 @@ type Item struct {
 	longest   sm.Time // Slow, without Writes: the time of the slowest one
 	isTail    bool    // Slow: most writes were quick
 	isPartial bool    // Stall: there can be writes that are not recorded
+}
+
+// Moment returns the time that the words of an item are about.
+func (x *Item) Moment() sm.Time {
+	switch x.Kind {
+	case Stuck:
+		return x.To
+	case Lag: // its span only has the limits of rows
+		return x.Period.Behind[0].At
+	}
+	return x.From
 }
 
 // Place is where a view shows an item best.
@@ -135,7 +148,9 @@ func Of(r Run) Outcome {
 	o.Counts.Rejected = r.Calls.program.rejected
 	o.Test = r.Calls.test
 	o.unread = r.Calls.answers.unread
+	o.isTrace = r.Calls.isTrace
 	o.lacksRefusals = s.Inferred > 0
+	o.mayLackWrites = o.Test == nil && slices.ContainsFunc(o.Events, func(e periods.Event) bool { return e.Led && e.IsAbrupt })
 	if p := r.Table.Busiest(); p != nil && len(o.Writes) == 0 {
 		o.busiest = r.Table.Sentence(p)
 	}
@@ -154,11 +169,19 @@ func Of(r Run) Outcome {
 	o.Items = append(o.Items, r.lags(o.Items)...)
 
 	for i := range o.Items {
-		r.quote(&o.Items[i])
+		x := &o.Items[i]
+		linked := r.linkedTo(x)
+		if x.Kind == Slow && len(x.Writes) == 0 {
+			x.Span = r.slowSpan(&x.Period, linked)
+		}
+		x.quote(linked)
 	}
 	o.Items = append(o.Items, r.unquoted(o.Items)...)
 	if o.Test != nil {
 		o.Items = o.Test.withoutCleanup(o.Items)
+	}
+	if o.HasHarm() {
+		o.Items = slices.DeleteFunc(o.Items, Item.looksLikeCause)
 	}
 	r.rank(o.Items)
 	return o

@@ -4,13 +4,12 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/blame"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 )
 
-// quote sets After and During to the events that are linked to an item.
-func (r *Run) quote(x *Item) {
+// linkedTo returns the events that are linked to an item, in order.
+func (r *Run) linkedTo(x *Item) []periods.Event {
 	known := &r.Calls.examples
 	found := []blame.Causes{x.Causes}
 	for _, e := range known.all {
@@ -31,7 +30,7 @@ func (r *Run) quote(x *Item) {
 			found = append(found, blame.Causes{e.Position})
 		}
 	}
-	x.divide(r.eventsOf(blame.Join(found...)))
+	return r.eventsOf(blame.Join(found...))
 }
 
 // eventsOf returns the events of the table for some causes and their roots.
@@ -80,8 +79,8 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 // includes reports whether an event is a part of an item's harm.
 func (x *Item) includes(e periods.Event) bool {
 	switch x.Kind {
-	case Lost, Violation: // later violations mostly follow from earlier ones
-		return e.Kind == periods.Violation && (e.At == x.From || e.At < x.From && !e.IsRepairable)
+	case Lost, Violation:
+		return e.Kind == periods.Violation && e.At == x.From
 	case Stall:
 		endsLeadership := e.Led && e.Kind != periods.Unrecorded
 		return endsLeadership && x.From <= e.At && e.At <= x.To
@@ -89,20 +88,20 @@ func (x *Item) includes(e periods.Event) bool {
 	return false
 }
 
-// divide sorts the linked events into those before the moment that an item's words name, and the others.
-func (x *Item) divide(linked []periods.Event) {
-	shown := x.From
+// quote sets After and During. An event that is later than the harm has not caused it, whatever links the two.
+func (x *Item) quote(linked []periods.Event) {
+	begins := x.From
+	ends := x.To
 	switch {
-	case x.Kind == Lost:
-		shown = facts.Forever
+	case x.Kind == Lag:
+		begins = x.Moment()
+		ends = begins
 	case x.Kind == Stuck, len(x.Writes) > 0: // the words are about the end
-		shown = x.To
-	case len(linked) > 0 && linked[0].At < x.From+(x.To-x.From)/5: // the start of a period is an estimate
-		shown = max(shown, linked[0].At)
+		begins = x.To
 	}
 
-	x.After = where(linked, func(e periods.Event) bool { return e.At <= shown })
-	x.During = linked[len(x.After):]
+	x.After = where(linked, func(e periods.Event) bool { return e.At <= begins })
+	x.During = where(linked, func(e periods.Event) bool { return begins < e.At && e.At <= ends })
 }
 
 // unquoted returns items for the crashes, step-downs and errors that no item quotes.
@@ -129,6 +128,16 @@ func (r *Run) unquoted(items []Item) (all []Item) {
 		all = append(all, x)
 	}
 	return all
+}
+
+// looksLikeCause reports whether an item only has injected crashes or step-downs. Next to a harm, it would read as its cause.
+func (x Item) looksLikeCause() bool {
+	if x.Kind != Other {
+		return false
+	}
+	e := x.During[0]
+	isInjectedCrash := e.Kind == periods.Crash && isPlain(e) && !e.IsOfServer
+	return isInjectedCrash || e.Kind == periods.StepDown
 }
 
 // panickedBefore reports whether an item is a panic in the life that a crash ends.

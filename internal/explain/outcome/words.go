@@ -71,12 +71,15 @@ func (o *Outcome) Headline() string {
 // Totals counts the writes in a sentence, and says what became of the failed ones.
 func (o *Outcome) Totals() string {
 	c := o.Counts
+	isAllRead := !o.lacksRefusals && !o.mayLackWrites && o.unread == ""
 	switch {
 	case c.All() == 0 && o.isReal && o.Test == nil:
 		return "These recordings have no write. Only the leader records writes."
+	case c.All() == 0 && o.isTrace: // it can still have proposals
+		return "The trace has no SQL statement."
 	case c.All() == 0:
 		return "There were no writes."
-	case c.OK == c.All() && !o.lacksRefusals && o.unread == "" && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
+	case c.OK == c.All() && isAllRead && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
 
@@ -98,6 +101,9 @@ func (o *Outcome) Totals() string {
 	add(c.Pending, "pending")
 
 	text := human.Count(c.All(), "write") + ": " + strings.Join(parts, ", ") + "."
+	if o.mayLackWrites {
+		text = "At least " + text
+	}
 	if o.lacksRefusals {
 		text += " Refused writes are not recorded."
 	}

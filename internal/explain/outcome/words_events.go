@@ -129,18 +129,27 @@ func (x Item) sentenceOf(alike []periods.Event) string {
 		}
 	}
 
-	text := human.Sentence("At " + moment(e.At) + ", " + clause)
-	if len(alike) > len(first) {
-		plural := plurals[e.Kind]
-		if e.IsPowerCut {
-			plural = "power cuts"
-		}
-		text += " That began a series of " + human.Thousands(len(alike)) + " such " + plural + "."
+	preposition := "At "
+	if e.Kind == periods.Crash && e.IsAbrupt {
+		preposition = "After "
 	}
-	return text
+	return narrate.JoinSentences(human.Sentence(preposition+moment(e.At)+", "+clause), repeats(alike[len(first):]))
 }
 
-// Truncations words those of a trace of dqlite, or returns "". A trace rarely shows whose writes they took, so no item has them.
+// repeats counts some events that are like an earlier one. It is empty if there are none.
+func repeats(alike []periods.Event) string {
+	if len(alike) == 0 {
+		return ""
+	}
+
+	noun := eventNouns[alike[0].Kind]
+	if alike[0].IsPowerCut {
+		noun = "power cut"
+	}
+	return human.Count(len(alike), "more "+noun) + " followed."
+}
+
+// Truncations words the last one in a trace of dqlite, or returns "". A trace rarely shows whose writes they took, so no item has them.
 func (o *Outcome) Truncations() string {
 	all := where(o.Events, func(e periods.Event) bool { return e.IsTraced && e.Kind == periods.Truncation })
 	if len(all) == 0 {
@@ -148,11 +157,7 @@ func (o *Outcome) Truncations() string {
 	}
 
 	last := all[len(all)-1]
-	text := "At " + moment(last.At) + ", a truncation removed " + last.Removed() + " from " + human.Clean(last.Node) + "'s log."
-	if len(all) > 1 {
-		text += " It followed " + human.Count(len(all)-1, "other truncation") + "."
-	}
-	return text
+	return "At " + moment(last.At) + ", a truncation removed " + last.Removed() + " from " + human.Clean(last.Node) + "'s log."
 }
 
 // lostPower returns a clause for the power cuts of one instant.
@@ -174,8 +179,8 @@ func unsyncedNodes(commands []periods.Event) string {
 	return human.JoinAnd(slices.Compact(all))
 }
 
-// plurals has a noun for several events of a kind.
-var plurals = map[periods.Kind]string{
-	periods.Crash: "crashes", periods.Stop: "shutdowns", periods.StepDown: "step-downs", periods.Deadlock: "deadlocks",
-	periods.Failure: "failures", periods.Command: "commands",
+// eventNouns has one for each kind.
+var eventNouns = map[periods.Kind]string{
+	periods.Crash: "crash", periods.Stop: "shutdown", periods.StepDown: "step-down", periods.Deadlock: "deadlock",
+	periods.Failure: "failure", periods.Command: "command",
 }

@@ -89,7 +89,7 @@ func (x Item) harm() string {
 		if len(x.Writes) > 0 {
 			return names(x.Writes) + was(x.Count) + " acknowledged and then lost"
 		}
-		return human.Count(x.Count, "acknowledged write") + was(x.Count) + " lost"
+		return LostClause(x.Count)
 	case Answers:
 		return x.Subject.what() + " returned " + narrate.Contrast(x.Responses)
 	case Stall:
@@ -108,7 +108,7 @@ func (x Item) harm() string {
 	case StaleReads:
 		return human.Count(x.Count, "stale read") + " returned old data " + when(x.Span)
 	case Lag:
-		return human.Capital(when(x.Span)) + ", " + x.Period.LagClause()
+		return x.Period.LagClause()
 	case Other:
 		return x.sentenceOf(x.During)
 	}
@@ -211,12 +211,8 @@ func stallDetails(p *periods.Period) (all []string) {
 	const most = 60 // percent. The figures of a stall lack its ends
 	if shares := p.Shares(); len(shares) > 0 && shares[0].Percent >= most && p.Leaderless < p.Took()/2 && p.Waited() >= p.Took()/2 {
 		if s := shares[0]; s.Resource != latency.OnRetry && s.Resource != latency.OnElection {
-			return append(all, "Writes mostly waited for "+s.Name()+".") // errors can be those of other clients
+			all = append(all, "Writes mostly waited for "+s.Name()+".")
 		}
-	}
-
-	if len(p.Errors) > 0 && p.Errors[0].Error != "" {
-		all = append(all, "The most frequent error was "+periods.Quote(p.Errors[0].Error)+".")
 	}
 	return all
 }

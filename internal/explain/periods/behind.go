@@ -66,7 +66,7 @@ func (p *pen) addLags(v replay.View, leader string) {
 		}
 		if entries := facts.LagOf(v, leader, node).Entries(); entries > 0 {
 			in, _ := p.at(v.Now())
-			in.addLag(Lag{node, int(entries)})
+			in.addLag(Lag{node, int(entries), v.Now()})
 		}
 	}
 }

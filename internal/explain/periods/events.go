@@ -52,6 +52,9 @@ type Event struct {
 	IsPlanned bool     // it is a command or a crash of an injected truncation
 	IsTraced  bool     // it is a Truncation or a Failure in a trace of dqlite
 
+	IsOfServer bool // it is the Crash of a real server
+	IsAbrupt   bool // it is a Crash or an Unrecorded, and the server's last moments are missing
+
 	Effect      Effect
 	Text        string
 	Term, Index uint64
@@ -324,6 +327,8 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		reason := then.Of(life.Machine).Text(catalog.AttrReason)
 		crash := catalog.ParseCrash(reason)
 		e.IsPowerCut = crash.Cause == catalog.CrashPower
+		e.IsOfServer = then.Timeline().Joined()
+		e.IsAbrupt = reasons.EndsAbruptly(reason)
 		if crash.IsPanic() {
 			e.Text = reason
 			e.postscript = facts.TamperingBeforePanic(then, then.Of(life.Machine)).Postscript()
@@ -333,6 +338,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		e.isStep = life.Born() == e.At
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded
+		e.IsAbrupt = reasons.EndsAbruptly(then.Of(life.Machine).Text(catalog.AttrReason))
 	case e.Led && state != catalog.Leader:
 		e.Kind = StepDown
 		e.Why, _ = facts.StepDownAfter(then, e.Node, event)

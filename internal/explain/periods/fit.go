@@ -59,10 +59,13 @@ const (
 	unnoticed severity = iota
 	troubled
 	stalled
+	damaged
 )
 
 func (p *Period) severity() severity {
 	switch {
+	case p.LostLater > 0:
+		return damaged
 	case p.IsStall():
 		return stalled
 	case p.Slow || p.Failed+p.Retried+p.Never+p.FailedReads > 0:

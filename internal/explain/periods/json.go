@@ -16,6 +16,7 @@ type PeriodJSON struct {
 	latency.Span
 	OK          int                `json:"ok"`
 	Failed      int                `json:"failed"`
+	LostLater   int                `json:"lost_later,omitempty"`
 	Retried     int                `json:"retried,omitempty"`
 	Twice       int                `json:"applied_twice,omitempty"`
 	Errors      []ErrorCount       `json:"errors,omitempty"`
@@ -44,7 +45,7 @@ func (t *Table) JSON() JSON {
 		p := &t.Periods[i]
 		row := PeriodJSON{
 			Span: p.Span, OK: p.OK, Failed: p.Failed, Retried: p.Retried, Twice: p.Twice, Errors: p.Errors,
-			Reads: p.Reads, FailedReads: p.FailedReads,
+			LostLater: p.LostLater, Reads: p.Reads, FailedReads: p.FailedReads,
 			Median: p.Median(), P99: p.P99(), InFlight: p.InFlight(), Leaderless: p.Leaderless, Behind: p.Behind,
 		}
 		if t.HasCauses {

@@ -161,6 +161,9 @@ func (t *Table) Columns() []Column {
 		{Header: "ok", Of: func(c Cells) string { return c.OK }},
 		{Header: "failed", Of: func(c Cells) string { return c.Failed }},
 	}
+	if has(func(p *Period) bool { return p.LostLater > 0 }) {
+		all = append(all, Column{Header: "lost later", Of: func(c Cells) string { return c.LostLater }})
+	}
 	if has(func(p *Period) bool { return p.Retried > 0 }) {
 		all = append(all, Column{Header: "retried", Of: func(c Cells) string { return c.Retried }})
 	}

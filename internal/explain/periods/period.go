@@ -25,6 +25,7 @@ type Period struct {
 // Counts are the figures of a period that need no critical paths.
 type Counts struct {
 	OK, Failed int          // the final answers to writes
+	LostLater  int          // those of the OK that are lost at the end of the run
 	Retried    int          // errors after which the client tried again
 	Never      int          // writes that raft left without an answer when it shut down
 	Twice      int          // writes with a final answer that had been applied more than once by then
@@ -51,8 +52,9 @@ const errorsMax = 16
 
 // Lag is how many entries a follower lacked.
 type Lag struct {
-	Node    string `json:"node"`
-	Entries int    `json:"entries"`
+	Node    string  `json:"node"`
+	Entries int     `json:"entries"`
+	At      sm.Time `json:"-"` // when it first lacked that many
 }
 
 // Took returns the length of the period.
@@ -93,6 +95,7 @@ func (p *Period) IsIdle() bool {
 func (c *Counts) add(other *Counts) {
 	c.OK += other.OK
 	c.Failed += other.Failed
+	c.LostLater += other.LostLater
 	c.Retried += other.Retried
 	c.Never += other.Never
 	c.Twice += other.Twice
@@ -123,10 +126,17 @@ func (c *Counts) addError(e ErrorCount) {
 }
 
 func (c *Counts) addLag(lag Lag) {
-	if i := slices.IndexFunc(c.Behind, func(other Lag) bool { return other.Node == lag.Node }); i >= 0 {
-		c.Behind[i].Entries = max(c.Behind[i].Entries, lag.Entries)
-	} else {
-		c.Behind = append(c.Behind, Lag{detached(lag.Node), lag.Entries})
+	i := slices.IndexFunc(c.Behind, func(other Lag) bool { return other.Node == lag.Node })
+	if i < 0 {
+		lag.Node = detached(lag.Node)
+		c.Behind = append(c.Behind, lag)
+		return
+	}
+
+	peak := &c.Behind[i]
+	if lag.Entries > peak.Entries || lag.Entries == peak.Entries && lag.At < peak.At {
+		peak.Entries = lag.Entries
+		peak.At = lag.At
 	}
 }
 

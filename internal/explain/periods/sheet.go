@@ -223,6 +223,12 @@ func (p *pen) Answered(a latency.Answered) {
 	}
 }
 
+// AddLoss notes that a write is lost, given its ok.
+func (s *Sheet) AddLoss(ok Sample, log *Log) {
+	p := &pen{sheet: s, log: log}
+	p.sliceOf(ok, true).LostLater++
+}
+
 // sliceOf returns the slice of an answer. If events share its time, their order decides. An answer between two of them has no slice
 // of its own. Then a success counts before the later one, and an error after the earlier one.
 func (p *pen) sliceOf(answer Sample, isOK bool) *slice {

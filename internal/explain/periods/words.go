@@ -83,7 +83,7 @@ const briefest sm.Time = 500e3
 type Cells struct {
 	When                  string // in seconds
 	OK, Failed, Retried   string
-	Reads                 string
+	LostLater, Reads      string
 	Median, InFlight      string
 	Behind                string // the follower that lacked most entries, if that is more than usual
 	Waits, Leader, Errors string
@@ -93,6 +93,7 @@ type Cells struct {
 func (t *Table) CellsOf(p *Period) Cells {
 	c := Cells{When: Seconds(p.From) + "–" + Seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
 	c.InFlight = inFlight(p)
+	c.LostLater = human.Thousands(p.LostLater)
 	c.Retried = human.Thousands(p.Retried)
 	c.Reads = human.Thousands(p.Reads)
 	if p.FailedReads > 0 {
@@ -321,6 +322,9 @@ func (e Event) words() string {
 	case Crash:
 		if e.IsPowerCut {
 			return who + " loses power" + narrate.Around(", and forgets ", e.Outage.Forgotten(), "")
+		}
+		if e.IsAbrupt {
+			return who + " crashes after this moment"
 		}
 		return who + " crashes" + narrate.Around(": ", text, "")
 	case Unrecorded:

@@ -159,7 +159,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"Nodes disagreed about committed data.", "A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
 		},
 		{
-			scenario("restart-replay"), "At 1.168 s, n1 crashed. That began a series of 3 such crashes.",
+			scenario("restart-replay"), "At 1.168 s, n1 crashed. 2 more crashes followed.",
 			[]string{"1.368 n1 crashes; n1 starts", "7 writes: all ok"}, "1 snapshot failed",
 		},
 		{

@@ -73,20 +73,20 @@ func ending(e Ending) (state sm.State, reason string) {
 	case ShutDown:
 		return catalog.NodeStopped, ""
 	case Died:
-		return catalog.NodeCrashed, "the process ended without a shutdown, and its last moments are not recorded"
+		return catalog.NodeCrashed, reasons.EndsInDeath
 	}
 	return catalog.NodeUnseen, whyUnseen[e]
 }
 
 // whyUnseen has the reasons for the endings after which a server may have run on.
 var whyUnseen = map[Ending]string{
-	Unknown: "its recording ends here",
-	Silent:  "its recording ends here, and it no longer answers",
+	Unknown: reasons.EndsUnknown,
+	Silent:  reasons.EndsInSilence,
 	Off:     "the recorder was switched off",
 	Closed:  "the recorder was closed while raft was running",
 	Sampled: catalog.SampledOut,
-	Dropped: "the recorder dropped what follows, because its disk was slow or failed",
-	Missing: "what follows is damaged, or in another file",
+	Dropped: reasons.EndsDropped,
+	Missing: reasons.EndsMissing,
 	Long:    "raftscope forgets the older entries of a long log to save memory, and continues at once",
 }
 

@@ -180,13 +180,10 @@ func (r *Run) withItems(all []row) []row {
 }
 
 func (r *Run) itemRow(x outcome.Item) row {
-	is := row{at: x.From, order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
+	is := row{at: x.Moment(), order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
 	is.place = debugger.Place{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
 	is.span = pane.RangeAround(x.From, x.To)
 	is.isOutage = x.Kind == outcome.Stall
-	if x.Kind == outcome.Stuck { // its words are about the end
-		is.at = x.To
-	}
 	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.Write) bool { return standsFor(x, w) }) {
 		is.order = r.writes[x.Operation].began
 		is.isWrite = true

@@ -1,0 +1,95 @@
+package outcome
+
+import (
+	"context"
+	"slices"
+
+	"raftscope/internal/base/calls"
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// CountLost returns how many acknowledged writes are lost at a moment. It may read the whole run, and fails like window.Scan.
+func CountLost(ctx context.Context, end replay.View) (count int, err error) {
+	err = eachLost(ctx, end, 0, func(replay.View, replay.MachineView) { count++ })
+	return count, err
+}
+
+// LostClause words a result of CountLost.
+func LostClause(count int) string {
+	return human.Count(count, "acknowledged write") + was(count) + " lost"
+}
+
+// eachLost calls do with the lost writes that were told ok from a position on, in that order.
+func eachLost(ctx context.Context, end replay.View, from int, do func(replay.View, replay.MachineView)) error {
+	if !mayHaveLost(end) {
+		return nil
+	}
+
+	return facts.EachFinal(ctx, end, from, acknowledged, func(v replay.View, write *replay.Machine) {
+		final := end
+		if v.Events() == end.Events() { // in a long run, only this one has the rivals of the write
+			final = v
+		}
+		if facts.IsTakenBack(v, final, write) {
+			do(v, v.Of(write))
+		}
+	})
+}
+
+// mayHaveLost reports whether it is worth reading a run again. Most edits of a node's files lose nothing. One that does breaks
+// an invariant as soon as there is a leader, and until then the lost writes are the newest.
+func mayHaveLost(end replay.View) bool {
+	if !facts.MayUnsettle(end) {
+		return false
+	}
+
+	isSafety := func(broken rules.Violation) bool { return !rules.IsLiveness(broken.Rule) }
+	isGone := func(write *replay.Machine) bool { return end.Outcome(write).IsGone() }
+	return end.Newest(catalog.UserRestore, "").Known() || end.NewestLeader() == "" ||
+		slices.ContainsFunc(end.BrokenRules(), isSafety) || slices.ContainsFunc(acknowledged(window.OnlyPart(end)), isGone)
+}
+
+// acknowledged returns the writes that were told ok in a part, in that order.
+func acknowledged(p window.Part) (all []*replay.Machine) {
+	for _, exec := range facts.FinishedWrites(p.View, p.From) {
+		if facts.StatusOf(p.View, exec) == calls.OK {
+			all = append(all, exec)
+		}
+	}
+	return all
+}
+
+// lost returns the item for the acknowledged writes that were lost.
+func (r *Run) lost() []Item {
+	lost := r.Calls.lost
+	if lost.count == 0 {
+		return nil
+	}
+
+	at := r.timeOfLoss()
+	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, Causes: r.Calls.lostBy}
+	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.first).Operation}
+	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
+	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })
+	return []Item{x}
+}
+
+// timeOfLoss returns the time of the first event that shows the loss, or else the end. A write that has only lost its majority
+// can survive, so the faults that follow may still decide its fate.
+func (r *Run) timeOfLoss() sm.Time {
+	for _, e := range r.Table.Events {
+		showsLoss := e.Kind == periods.Restore || e.Kind == periods.Violation && !e.IsRepairable
+		if showsLoss && e.At >= r.Calls.lost.last.At {
+			return e.At
+		}
+	}
+	return r.Calls.end
+}
