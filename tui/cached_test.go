@@ -38,3 +38,14 @@ func TestFigureNamesWhatEachPageDid(t *testing.T) {
 	}
 	c.matches(`n1, n2 append +n2 loses power`)
 }
+
+func TestLiveViewCountsWhatAPowerCutLost(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 200ms")
+	c.command("disk all nosync ; client rate=10 set=1 ; advance 2s")
+	c.hides("were lost")
+
+	c.command("crash all power for=1s ; advance 5s")
+	c.matches(`\d\d acknowledged writes were lost\. Press O to see why\.`)
+	c.hides("lost their majority")
+}

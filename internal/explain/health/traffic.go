@@ -31,6 +31,7 @@ type Traffic struct {
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
 
+	Lost      int      // acknowledged writes, in the whole run
 	Wrong     Findings // see State.Wrong. A violation is spelled out for the screen
 	Shipments []string // see narrate.Shipments
 
@@ -89,7 +90,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 		f.ByFate = w.failures.Since(v, min(max(w.t.FirstEvent(), w.t.AtTime(w.slots[0].start-1).Events()), v.Events()))
 		w.addReasons(f)
 	}
-	f.Wrong = StateAt(v).wrong(v, narrate.SpelledOut)
+	w.addWrong(f)
 	f.Shipments = narrate.Shipments(v, "")
 	f.Present = presentOf(&f.Table)
 	f.Sentence = f.sentence()

@@ -58,6 +58,7 @@ type slotWindow struct {
 
 	log      periods.Log
 	logged   struct{ from, to int } // the events that it has read
+	lost     lostWrites
 	failures facts.FailureTracker
 	examples [len(facts.FailedWrites{})]example
 
@@ -93,6 +94,9 @@ func (w *TrafficWindow) move(to *replay.Timeline) {
 	} else {
 		next.logged.from = first
 	}
+	if w.t != nil && window.SameRun(w.t, to) {
+		next.lost = w.lost
+	}
 	w.slotWindow = next
 }
 
@@ -118,10 +122,14 @@ func eventsBefore(v replay.View, slot int) int {
 // IsQuick reports whether At has so few writes to trace that a key may wait for it.
 func (w *TrafficWindow) IsQuick(v replay.View) bool {
 	const writesMax, eventsPerWrite = 200, 40
+	const countsPerTrace = 20 // counting a lost write is that much quicker than tracing one
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	unread := len(v.Unfinished(catalog.Exec)) * eventsPerWrite
+	if w.lost.isStale(v) {
+		unread += v.Events() / countsPerTrace
+	}
 	oldest, newest := slotsAt(v)
 	for n := oldest; n <= newest; n++ {
 		from := max(eventsBefore(v, n), v.Timeline().FirstEvent())

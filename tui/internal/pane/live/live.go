@@ -166,7 +166,7 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	return r
 }
 
-// Headline implements pane.View. It is the outage or the newest period, with the worst thing that is wrong.
+// Headline implements pane.View. It is the outage or the newest period, after lost writes and the worst thing that is wrong.
 func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	f := s.Traffic
 	if f.Unread {
@@ -174,6 +174,9 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	}
 
 	all := newsOf(f)
+	if f.Lost > 0 {
+		all = slices.Insert(all, 0, string(theme.Failed)+" "+f.LossWords()+" Press O to see why.")
+	}
 	for _, shipment := range f.Shipments {
 		all = append(all, shipment+".")
 	}

@@ -1,0 +1,90 @@
+package health
+
+import (
+	"context"
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/outcome"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// lostWrites has the last result of outcome.CountLost. That reads the whole run, so it is only repeated if the count can have changed.
+// The zero value is ready.
+type lostWrites struct {
+	count   int
+	basis   lossBasis
+	isKnown bool
+}
+
+// lossBasis has what changes when an acknowledged write is lost.
+type lossBasis struct {
+	leader       string
+	term         uint64
+	restore      sm.ID
+	restoreState sm.State
+
+	violations, faults, truncations, installs int
+
+	unsettledAt int // the number of events, while two nodes lead
+}
+
+func lossBasisOf(v replay.View) lossBasis {
+	b := lossBasis{leader: v.NewestLeader(), violations: len(v.BrokenRules()), faults: len(v.Faults())}
+	b.term = v.Node(b.leader).Term
+	b.truncations = v.Count(catalog.Truncate, catalog.Done)
+	b.installs = v.Count(catalog.Install, catalog.Done)
+	if restore := v.Newest(catalog.UserRestore, ""); restore.Known() {
+		b.restore = restore.ID()
+		b.restoreState = restore.State()
+	}
+
+	isRival := func(node string) bool { return node != b.leader && v.Node(node).Role == catalog.Leader }
+	if slices.ContainsFunc(v.Nodes(), isRival) {
+		b.unsettledAt = v.Events()
+	}
+	return b
+}
+
+// isStale reports whether at must read the run.
+func (l *lostWrites) isStale(v replay.View) bool {
+	return facts.MayUnsettle(v) && (!l.isKnown || l.basis != lossBasisOf(v))
+}
+
+// at returns the count at a moment. If the run cannot be read, it returns 0, and the violation stays in the headline.
+func (l *lostWrites) at(v replay.View) int {
+	if !facts.MayUnsettle(v) {
+		return 0
+	}
+
+	if l.isStale(v) {
+		count, err := outcome.CountLost(context.Background(), v)
+		if err != nil {
+			return 0
+		}
+		*l = lostWrites{count: count, basis: lossBasisOf(v), isKnown: true}
+	}
+	return l.count
+}
+
+// addWrong sets Traffic.Lost and Traffic.Wrong. The count of lost writes says more than the violation that announces them.
+func (w *TrafficWindow) addWrong(f *Traffic) {
+	state := StateAt(f.View)
+	f.Lost = w.lost.at(f.View)
+	if f.Lost > 0 && len(state.Violations) > 0 && firstOf(state.Violations).Rule == rules.AcknowledgedWrite {
+		state.Violations = nil
+	}
+	f.Wrong = state.wrong(f.View, narrate.SpelledOut)
+}
+
+// LossWords returns the outcome's sentence for the Lost writes, or "".
+func (f *Traffic) LossWords() string {
+	if f.Lost == 0 {
+		return ""
+	}
+	return outcome.LostClause(f.Lost) + "."
+}
