@@ -55,6 +55,11 @@ const (
 
 // TestCrawl walks through the rows of every view, opens them, and checks the laws of crawl_laws_test.go at each place. Each probe
 // plays its keys in a new cockpit, so none sees what another one has done.
+//
+// The slow tier crawls one replayed write, and ".ci/long crawl" visits every scene in every way. This crawls one scene in one way,
+// and logs the cells of each law:
+//
+//	go test ./tui -v -run TestCrawl/lost/past -crawl
 func TestCrawl(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()

@@ -14,7 +14,14 @@ import (
 const detourStride = 53
 
 // On each path of the manual, the user presses each key of the last row, at each position. The goal is then reached, or the screen
-// shows why not. With -v, each case prints its excuses.
+// shows why not. If the screen has an excuse, such as a held disk write, the test removes that obstacle, and the goal must follow.
+// Only an excuse like the user's own undo ends a case without the goal. After every key, what the screen says about the write's
+// answer and fate must agree with the events. detour_oracle_test.go has these checks.
+//
+// Some keys give two cases: the user cancels or accepts a dialog, stops the clock or lets it run, and keeps an undo or redoes it.
+// The quick tier runs a sample, and the slow tier runs all cases. This presses esc after eight keys, and prints the keys and excuses:
+//
+//	go test ./tui -v -run TestDetours/truncate-f/8-esc
 func TestDetours(t *testing.T) {
 	for _, p := range keyPaths {
 		t.Run(p.name, func(t *testing.T) {

@@ -22,6 +22,10 @@ import (
 var sessionSeeds = flag.Int("session-seeds", 8, "how many sessions TestEveryKindOfRun plays on each kind of run")
 
 // The same keys must give the same facts, whether a run is whole or in windows. In the end, a saved file has all of the session.
+//
+// After each input, both runs must have the same branches, notes, moment and state of the nodes. The cockpit must also give the same
+// message, dialog and tree of a write. Servers' recordings and a trace of dqlite only get the inputs that read.
+// The debugger's TestModel plays such sessions without the cockpit.
 func TestEveryKindOfRun(t *testing.T) {
 	for i, kind := range runtest.Kinds {
 		input := kind.Source(t)

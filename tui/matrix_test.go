@@ -24,6 +24,26 @@ var (
 
 // The user steps a write, and injects each fault at each step. The screens must then say what became of the write, and why.
 // Package oracle has the checks.
+//
+// Each case is a cell. It reads view 1 after 20 ms, after 5 s, and 5 s after the fault's end. Then it presses O. The faults come from
+// the menus of x and from the grammar. TestMatrixHasEveryFault fails if a verb or a choice has neither a cell nor a stated reason.
+// The cells have these dimensions:
+//
+//	base                              3 nodes at 120x36. Each fault at each step up to the answer, and at one or more later steps
+//	five-nodes, 80x24, three-writes   200 cells each, with every form of fault
+//	X                                 "X enter" at each step and after the finished write, in the four setups above
+//	candidates                        one follower times out at each step, and then its election timer expires
+//	power, power-80x24                disks with nosync. One, two or all nodes lose power, at each step and after the finished write
+//	power-pairs                       the same disks, with a power cut and a random fault
+//	pairs                             two random faults, up to 600 ms apart
+//
+// The quick tier runs each kind of fault and each dimension, and the slow tier runs each form of fault. A failure prints its keys,
+// and -v prints the counts of each check.
+//
+//	go test ./tui -run TestMatrix/base/s05/cut_n2                       # cuts after five steps
+//	go test ./tui -v -run 'TestMatrix$' -matrix-report /tmp/all.jsonl   # all cells, with their findings and screens
+//	go test ./tui -v -run 'TestMatrix$' -matrix-failed /tmp/all.jsonl   # the cells that failed
+//	go test ./tui -v -run 'TestMatrix$/pairs' -matrix-seed 2 -matrix-pairs 300
 func TestMatrix(t *testing.T) {
 	t.Parallel()
 	if *matrixFailed != "" || *matrixMaterial != "" {

@@ -54,6 +54,11 @@ var ways = []way{
 
 // The same moment of the same run must read the same, however you reach it. This needs no oracle, and so it cannot find
 // what is wrong in every way. ways_allowed_test.go has the exceptions.
+//
+// Each seeded run has five moments. At each, the test compares views 1 to 4, the inspector, the fault menu and the output of commands.
+// The full tier has a run for each form of fault in TestMatrix. This reads one run in one way, and prints the run's commands:
+//
+//	go test ./tui -v -run TestEveryWay/seed-7/second-read
 func TestEveryWay(t *testing.T) {
 	forms := wayForms(t)
 	for i := range cmp.Or(*waySeeds, len(forms)) {

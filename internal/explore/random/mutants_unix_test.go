@@ -44,6 +44,21 @@ const (
 // the first violation that no known bug explains, and that unchanged raft does not repeat:
 //
 //	go test ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2,old-term
+//
+// Package mutant negates or drops each condition in raft's protocol. A fixed seed splits these 584 mutants into sets of 40.
+// docs/dev/figures.md is about the second set, so never tune the search to it. Other sets can flatter the search, which is tuned to
+// the first set and to 16 other mutants.
+//
+// A mutant counts as harmful if the search finds it within 12 s. A cluster that dies, hangs or exceeds 3 GiB counts as found.
+// The times include the run on unchanged raft. For each other mutant, a language model read raft's source and judged whether it can
+// break safety, liveness or a promise of raft's API. testdata/survivors.txt has these model-labelled mutants, each with its reason.
+//
+// The search misses these harmful mutants:
+//
+//	configuration.go:201:6:drop   It needs a server without an ID, and no command adds one.
+//	raft.go:1157:5:drop           It needs a backup that is cut short, and no command restores one.
+//	raft.go:1905:26:drop          A follower's store must keep a snapshot and report an error, which the search does not cause in time.
+//	raft.go:1462:37:drop          It widens the race of falling-term, which the search does not hit.
 func TestMutants(t *testing.T) {
 	if *inChild {
 		fmt.Println(untilNew(t))

@@ -5,6 +5,12 @@
 // the entry was applied anyway. In the control, the client got ok. So the screen must not call the write lost, and one of its
 // sentences must have words for the cut.
 //
+// A trial is material if its faults have an effect: a node's data is wrong, or a write gets another fate or answer, or takes half as
+// long again. A sentence must then name the cause. causes.go decides which faults that means, and shift.go exempts those that only
+// shift the timing. A fault counts as named if a sentence has its words from words.go, so read the screens of new sentences yourself.
+//
+// The screen may only show a copy as durable, or a write as safe, if the events agree. They must also prove the table of copies.
+//
 // To add a check, write a function in view.go, table.go, rows.go, power.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
 package oracle
 

@@ -332,7 +332,15 @@ func evidenceSeeds() (seeds []uint64) {
 }
 
 // TestLessEvidenceGivesWeakerClaims takes levels, servers, beginnings and ends away from the logs of runs with random timeouts.
-// A claim may become unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must show every win, and tell most of the time.
+// A claim may become unknown, but never false, and a healthy run never gets a problem. As a control, the whole logs must show every win,
+// and tell who leads for 60 % of the time.
+//
+// The timeouts range from a fifth to ten times raft's defaults. A claim must have been true within the time that raft needs to notice
+// a fault, which is 4 s by default. The test also reads the logs as if each server that went down had panicked. Go prints no timestamp
+// with a panic, so the reader must infer when it happened.
+//
+// If a new seed finds a false claim, remove that inference, and add the seed to hardTimedSeeds. Read the run first: the test takes
+// every claim of failing replication for false, but a follower can really keep rejecting entries.
 func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 	tier.Slow(t)
 	if race.Enabled {
