@@ -12,4 +12,21 @@
 //
 // It never guesses. If events are lost, a log is forged, or the contents of a snapshot are
 // unknown, it counts the case as undecided and reports no violation.
+//
+// # What the rules allow
+//
+// Rule.Doc and Rule.Beyond have the terms of each rule. These cases look like violations, and are none:
+//
+//   - Two nodes lead at once, in different terms.
+//   - A leader compacts its log, or Raft.Restore discards entries and acknowledged writes on purpose.
+//   - Entries that an installed snapshot or a restore has replaced stay on disk, and differ from those of other nodes.
+//   - An entry whose write or removal returned an error is on disk, or is missing.
+//   - The same members are in another order, as when each server bootstraps with itself first. Addresses are not compared.
+//   - A node's configuration is a list of peers, as in versions 0 to 2 of raft's protocol. If a recording lacks an entry's members,
+//     its index and type are enough.
+//   - A server's address passes to another server. A vote still counts for the server that requested it.
+//   - A server that may be wiped forgets its votes (downtime.go).
+//
+// The rules assume that requests come from raft. A test that forges a request can make a node truncate a committed entry,
+// which violates the rule catalogue.
 package rules

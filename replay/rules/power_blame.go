@@ -18,6 +18,15 @@ import (
 //	9 s  the data of n1 differs       names it too: since that election, the cluster has two histories
 //
 // Without the cut at 4 s, neither would name a cut, and raft would be to blame.
+//
+// A violation names all cuts that have the first of these links to it. Not every link fits every rule: see finding.links.
+//
+//  1. The node has lost the entry that the violation is about, and has not got it again.
+//  2. The node has voted or stored entries in the violation's term, and its forgotten term or vote could have prevented that.
+//  3. The node had removed the entry that the violation is about, and the cut has brought it back.
+//  4. The cut has already left the cluster with two histories: a second leader in a term, a leader without a committed entry, or an
+//     entry with a lower term than the snapshot before it. That also explains later panics and wrong reads.
+//  5. The node is involved in the violation, and has not caught up since its cut.
 
 // powerCut follows a node that has lost its cache.
 type powerCut struct {
@@ -38,7 +47,7 @@ type powerCut struct {
 	reported []string // the rules that it broke, with their causes
 }
 
-// cutsMax is how many power cuts the rules remember.
+// cutsMax is how many power cuts the rules remember. They forget the harmless ones first.
 const cutsMax = 128
 
 // addCut needs the log that the node had before.
