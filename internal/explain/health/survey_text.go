@@ -121,7 +121,7 @@ func (s *Survey) explaining() string {
 		switch worst.Period.Waits[0].Resource {
 		case latency.OnDisk, latency.OnDiskRate:
 			return w.DisksText()
-		case latency.OnApply, latency.OnApplyQueue, latency.OnFullQueue, latency.OnSnapshot:
+		case latency.OnApply, latency.OnApplyQueue, latency.OnReplay, latency.OnFullQueue, latency.OnSnapshot:
 			return w.StateMachinesText()
 		}
 	}

@@ -47,6 +47,7 @@ const (
 	OnAddress                        // the leader has a wrong address for a follower
 	OnRetransmission                 // a cut has lost a request or its answer, and TCP has not sent it again yet
 	OnVariable                       // a user has set a variable of the leader to a value at which raft stops
+	OnReplay                         // the state machine of a leader that has restarted, while it applies its old entries again
 	resources
 )
 
@@ -88,6 +89,7 @@ var resourceWords = [resources]struct {
 
 	OnRetransmission: {"TCP retransmission", "TCP's retransmission timer for @", Waiting},
 	OnVariable:       {"changed variable", "@'s changed variable", Waiting},
+	OnReplay:         {"FSM queue", "@'s log replay", Waiting}, // programs rely on that name
 }
 
 // String returns the name of a resource in JSON.

@@ -9,7 +9,15 @@ import (
 
 // fsm adds a wait for a node's state machine, which has earlier work all that time.
 func (t *tracer) fsm(node string, from, to sm.Time, via ...Blocker) {
-	t.applies(OnApplyQueue.at(node), from, to, t.then(via, StateMachine{node}))
+	via = t.then(via, StateMachine{node})
+	if until := t.replayEnd(node, from); from < until {
+		t.applies(OnReplay.at(node), from, min(to, until), via)
+		if to <= until {
+			return
+		}
+		from = until
+	}
+	t.applies(OnApplyQueue.at(node), from, to, via)
 }
 
 // applies adds a wait for the calls of the state machine of c's node: FSM.Restore, FSM.Snapshot and FSM.Apply.
@@ -62,6 +70,7 @@ func (t *tracer) entries(c Cause, from, to sm.Time, via []Blocker) {
 		t.faults(call.entry, from, end, func(from, to sm.Time, fault []Blocker) {
 			op := operation(call.entry, to-from)
 			op.Entries = call.entries
+			op.replays = from < t.replayEnd(c.Node, from)
 			t.wait(c, from, to, t.then(t.then(via, op), fault...)...)
 		})
 		from = end

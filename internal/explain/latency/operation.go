@@ -21,6 +21,7 @@ type Operation struct {
 	took     sm.Time            // of Machine
 	ends     [2]*replay.Machine // the first and the last of several
 	later    bool               // the entries come after that of the write
+	replays  bool               // of entries: their node has found them on its disk after a restart
 	captures bool               // of a snapshot: it is in FSM.Snapshot, and not on the disk
 }
 
@@ -47,7 +48,7 @@ func (op Operation) latest() *replay.Machine { return cmp.Or(op.ends[1], op.Mach
 func (op Operation) alike(b Blocker) bool {
 	other, ok := b.(Operation)
 	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node() &&
-		(op.Entries.Last == 0) == (other.Entries.Last == 0)
+		(op.Entries.Last == 0) == (other.Entries.Last == 0) && op.replays == other.replays
 }
 
 func (op Operation) merge(b Blocker) Blocker {
@@ -112,6 +113,9 @@ func (op Operation) words() (doing, noun string) { return op.wordsAfter(op.Machi
 
 // workOnEntries names an operation that is about a range of entries. It returns "" for all others.
 func (op Operation) workOnEntries() string {
+	if op.replays {
+		return "replay"
+	}
 	if op.kind() == catalog.Entry {
 		return "FSM.Apply"
 	}
@@ -136,6 +140,9 @@ func (op Operation) wordsAfter(its string) (doing, noun string) {
 
 	switch op.kind() {
 	case catalog.Entry:
+		if op.replays {
+			return "replaying " + op.entries() + " after a restart", its + op.workOnEntries() + " of " + op.entries()
+		}
 		return "applying " + op.entries(), its + op.workOnEntries() + " of " + op.entries()
 	case catalog.Snapshot:
 		if op.captures {

@@ -164,7 +164,7 @@ func (e evidence) checkPath(write *replay.Machine) {
 
 		then := evidence{e.t, e.Timeline().AtTime(s.From + s.Took/2)}
 		isApplying := func(entry *replay.Machine) bool { return facts.IsIn(then.Of(entry), catalog.Applying) }
-		if s.Cause.Resource == latency.OnApplyQueue || s.Cause.Resource == latency.OnFullQueue {
+		if s.Cause.Resource == latency.OnApplyQueue || s.Cause.Resource == latency.OnReplay || s.Cause.Resource == latency.OnFullQueue {
 			then.require(slices.ContainsFunc(then.Log(s.Cause.Node), isApplying), s.Sentence())
 		}
 		if b, ok := s.Root().(latency.Variable); ok {

@@ -26,12 +26,8 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		f.Text += " " + human.Sentence(node+" is applying it"+ByUser(entry))
 		return f
 	}
-	f := found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
+	return found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
 		safe+node+" applies entries in order, and answers once it has applied this one.")
-	if first.Life() > 1 && first.Number(catalog.AttrLoaded) != 0 {
-		f.More = "It is replaying its log after a restart."
-	}
-	return f
 }
 
 // afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".

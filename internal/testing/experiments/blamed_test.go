@@ -110,6 +110,7 @@ var kindsBehind = map[latency.Resource][]kind{
 	latency.OnRestore:    {slowDisk, diskRate},
 	latency.OnApply:      fsmFaults,
 	latency.OnApplyQueue: fsmFaults,
+	latency.OnReplay:     fsmFaults,
 	latency.OnFullQueue:  fsmFaults,
 	latency.OnSnapshot:   {slowCapture},
 	latency.OnNetwork:    {slowLink, lossyLink, farNetwork},
