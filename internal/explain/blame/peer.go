@@ -139,8 +139,7 @@ func resetBy(v replay.View, request replay.MachineView, peer string) Causes {
 
 // unsent returns what keeps a leader from sending entries to a peer.
 func (w wait) unsent(peer string) Causes {
-	isIdle := len(w.Progress(w.node, peer).Requests) == 0 // a request that has left needs no read
-	if _, ok := latency.UnreadableFor(w.View, w.node, peer); ok && isIdle {
+	if facts.LackOf(w.View, w.node, peer).Cause == facts.LackUnreadableEntry {
 		return badDisk(w.View, w.node, grammar.DiskUnreadable)
 	}
 

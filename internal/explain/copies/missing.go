@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -12,8 +11,9 @@ import (
 
 // missing says why a node has not stored the entry, and is not writing it.
 //
-// The furthest setback counts. If a node crashed while writing the entry, and a cut has swallowed ten resends since, then the
-// crash is the news. Among requests that have not arrived, a held one comes first, because one key lets it go on.
+// What would stop the leader's next request counts first, and then the furthest setback. If a node crashed while writing an entry
+// that is lost now, then the crash is the news, even if a cut has swallowed ten resends since.
+// Among requests that have not arrived, a held one comes first, because one key lets it go on.
 func (r *reader) missing() Cell {
 	underWay, isUnderWay := r.underWay()
 	isOnlyRequest := isUnderWay && len(r.Requests) == 0 && len(r.Tries) == 1 // only its sender has given up
@@ -24,7 +24,7 @@ func (r *reader) missing() Cell {
 	case !hasGotFurther && (underWay.Status == Held || isOnlyRequest):
 		return underWay
 	case hasSetback:
-		return setback
+		return r.unlessOutdated(setback)
 	case !isUnderWay && r.isOutside():
 		return Cell{Status: Pending, Detail: NoMember}
 	case r.v.Unseen(r.Node), r.hasGap(), r.v.Timeline().Traced():
@@ -62,12 +62,12 @@ func (r *reader) underWay() (_ Cell, ok bool) {
 		case facts.IsOpen(handler):
 			return Cell{Status: Working, Detail: Queued, Op: handler}, true
 		case fate == facts.LegHeld:
-			return Cell{Status: Held, Detail: NotArrived, Cause: r.holderOf(r.v, request), Op: request}, true
+			return Cell{Status: Held, Detail: NotArrived, Cause: facts.HolderOf(r.v, request), Op: request}, true
 		case fate != facts.LegInFlight:
 		case facts.OptionsOf(r.v).Retransmits() && r.v.IsCut(request.Node(), r.Node): // TCP keeps trying
-			return Cell{Status: Stopped, Detail: NotArrived, Cause: CutLink, Op: request}, true
+			return Cell{Status: Stopped, Detail: NotArrived, Cause: facts.LackCut, Op: request}, true
 		case request.Fault().Verb == catalog.FaultDelayed:
-			return Cell{Status: Working, Detail: InFlight, Cause: Delayed, Op: request}, true
+			return Cell{Status: Working, Detail: InFlight, Cause: facts.LackDelayed, Op: request}, true
 		default:
 			return Cell{Status: Working, Detail: InFlight, Op: request}, true
 		}
@@ -81,20 +81,12 @@ func (r *reader) underWay() (_ Cell, ok bool) {
 	return Cell{}, false
 }
 
-// holderOf tells a hold of the request itself from a freeze at one of its ends.
-func (r *reader) holderOf(v replay.View, request replay.MachineView) Cause {
-	switch {
-	case request.Fault().Verb == catalog.FaultHeld:
-	case v.Node(r.Node).Frozen:
-		return NodeFrozen
-	case v.Node(request.Node()).Frozen:
-		return SenderFrozen
-	}
-	return HeldUp
-}
-
 func (r *reader) furthestSetback() (_ Cell, ok bool) {
 	for _, s := range slices.Backward(r.Setbacks) {
+		if s.Last.HasEnded(r.v) && r.sender() != "" { // without a sender, it still says why the entry never came
+			continue
+		}
+
 		switch s.Kind {
 		case facts.CrashedWriting, facts.DiskError:
 			return r.failedWrite(), true
@@ -133,111 +125,89 @@ func (r *reader) unhandled(s facts.Setback) Cell {
 
 	cell := stoppedBy(s, NotTaken)
 	if handler.Abandoned() {
-		cell.Cause = NodeDown
+		cell.Cause = facts.LackDown
 	}
 	return cell
 }
 
+// sender returns the leader if it has the entry, and so must bring it to this node. Otherwise, it returns "".
+func (r *reader) sender() string {
+	leader := r.v.NewestLeader()
+	if r.isLost || leader == "" || leader == r.Node {
+		return ""
+	}
+
+	term, index, _ := r.entry.Position()
+	inLog, _ := facts.TermAt(r.v, leader, index)
+	if r.isCommitted || inLog == term {
+		return leader
+	}
+	return ""
+}
+
+// unlessOutdated returns the cell of a setback, unless something else would stop the leader's next request.
+func (r *reader) unlessOutdated(setback Cell) Cell {
+	sender := r.sender()
+	if sender == "" || setback.Status != Stopped {
+		return setback
+	}
+
+	lack := facts.LackOf(r.v, sender, r.Node)
+	tellsOfCrash := setback.Detail == CrashedWriting || setback.Cause == facts.LackDown
+	switch {
+	case !lack.Cause.Lasts(), lack.Cause == facts.LackDown && tellsOfCrash:
+		return setback
+	case setback.Detail == NotArrived:
+		setback.Cause = lack.Cause
+		return setback
+	}
+	return lacking(Blocked, lack)
+}
+
 // causeOfLosses prefers the newest loss. But the end of a sender, or of its pipeline, says less than what began the series.
-func (r *reader) causeOfLosses(s facts.Setback) Cause {
-	last := r.causeOfLoss(s.Last.Op)
-	if last == NoCause || last == TimedOut || last == SenderDown || last == BrokenConnection {
-		return cmp.Or(r.causeOfLoss(s.First.Op), last)
+func (r *reader) causeOfLosses(s facts.Setback) facts.LackCause {
+	last := facts.CauseOfLoss(r.v, s.Last.Op)
+	isSymptom := slices.Contains([]facts.LackCause{facts.NoLack, facts.LackTimeout, facts.LackLeaderDown, facts.LackConnection}, last)
+	isOneSeries := s.First.HasEnded(r.v) == s.Last.HasEnded(r.v)
+	if isSymptom && isOneSeries {
+		return cmp.Or(facts.CauseOfLoss(r.v, s.First.Op), last)
 	}
 	return last
 }
 
-// causeOfLoss returns why a request has not arrived.
-func (r *reader) causeOfLoss(request replay.MachineView) Cause {
-	leg := facts.TripOf(r.v, request).Request
-	then := facts.At(r.v, max(leg.From, leg.To-1))
-	fault := request.Fault().Verb
-	reason, _, _ := request.Failure()
-	disconnect := catalog.ParseDisconnect(reason).Cause
-	failure := catalog.ParseFailure(reason)
-	_, isAstray := request.Detour()
-
-	switch {
-	case fault == catalog.FaultDropped:
-		return Dropped
-	case leg.Loss.Cause == reasons.CutLink:
-		return CutLink
-	case isAstray, disconnect == catalog.PeerUnknown:
-		return WrongAddress
-	case leg.Fate == facts.ReceiverDown, disconnect == catalog.PeerWentDown:
-		return NodeDown
-	case leg.Fate == facts.LegDropped:
-		return BrokenConnection
-	case len(request.Holds()) > 0:
-		return r.holderOf(then, request)
-	case fault == catalog.FaultDelayed:
-		return Delayed
-	case then.IsCut(request.Node(), r.Node): // TCP has kept trying, or the wall clock does not say when it met the cut
-		return CutLink
-	case request.Abandoned():
-		return SenderDown
-	case disconnect != 0, failure == catalog.FailPipelineClosed, failure == catalog.FailConnectionClosed:
-		return BrokenConnection
-	case catalog.IsTimeout(reason):
-		return TimedOut
-	}
-	return NoCause
-}
-
-// unsent returns the cell of a node to which no request with the entry is known.
+// unsent returns the cell of a node to which no request with the entry is on its way, or has failed in this term.
 func (r *reader) unsent() Cell {
-	sender := r.entry.Node()
+	origin := r.entry.Node()
 	hasAllRequests := facts.RecordsOf(r.v.Timeline()).Arrivals && !r.v.Timeline().Internal().LacksTree(r.entry.ID())
-	if !hasAllRequests || r.Node == sender || r.Sent.Reached {
+	if !hasAllRequests || r.Node == origin {
 		return Cell{Status: Pending}
 	}
 
 	s, isOverdue := r.Setback(facts.NotSent)
-	then := r.v
-	if r.isLost {
-		then = r.v.Timeline().At(max(s.First.Event, r.entry.BornEvent()) + 1)
-	} else if r.isCommitted { // every later leader has it
-		sender = cmp.Or(r.v.NewestLeader(), sender)
-	}
-
-	switch {
+	switch sender := r.sender(); {
+	case r.Sent.Reached && sender != "": // only in an earlier term
+		return lacking(Blocked, facts.LackOf(r.v, sender, r.Node))
+	case r.Sent.Reached:
+		return Cell{Status: Pending}
+	case isOverdue && r.isLost:
+		then := r.v.Timeline().At(max(s.First.Event, r.entry.BornEvent()) + 1)
+		return lacking(NotSent, facts.LackOf(then, origin, r.Node))
 	case isOverdue:
-		return r.overdue(then, sender)
+		return lacking(NotSent, facts.LackOf(r.v, cmp.Or(sender, origin), r.Node))
 	case r.isLost:
 		return Cell{Status: Pending, Detail: NotSent}
 	}
 	return Cell{Status: Pending}
 }
 
-// overdue says what stands between a sender that has the entry and this node.
-func (r *reader) overdue(v replay.View, sender string) Cell {
-	isToThisNode := func(request replay.MachineView) bool {
-		from, to, _ := request.Ends()
-		return from == sender && to == r.Node
+// lacking returns the cell for a lack. The fate of a request with other entries is not this entry's, which only waits for that.
+func lacking(d Detail, lack facts.Lack) Cell {
+	switch lack.Cause {
+	case facts.LackLost, facts.LackFailure:
+		lack.Cause = lack.Wait
+		return lacking(d, lack)
+	case facts.NoLack, facts.LackBusyDisk, facts.LackFullQueue, facts.LackSnapshotRead, facts.LackSnapshot, facts.LackBackoff, facts.LackAnswer:
+		return Cell{Status: Pending, Detail: d, Cause: lack.Cause}
 	}
-
-	cell := Cell{Status: Stopped, Detail: NotSent}
-	absence := facts.AbsenceOf(v, sender, r.Node)
-	wait, isPaused := v.Paused(r.Node)
-	switch {
-	case !v.Node(sender).Up:
-		cell.Cause = SenderDown
-	case absence.IsCut():
-		cell.Cause = CutLink
-	case absence == facts.Down:
-		cell.Cause = NodeDown
-	case absence == facts.Frozen:
-		cell.Cause = NodeFrozen
-	case absence == facts.Misplaced:
-		cell.Cause = WrongAddress
-	case isPaused && !wait.Stuck && wait.Leader == sender:
-		cell.Status = Pending
-		cell.Cause = Backoff
-	case slices.ContainsFunc(v.Unfinished(catalog.AppendRPC), isToThisNode):
-		cell.Status = Pending
-		cell.Cause = EarlierRequest
-	default:
-		cell.Status = Pending
-	}
-	return cell
+	return Cell{Status: Stopped, Detail: d, Cause: lack.Cause}
 }

@@ -147,7 +147,7 @@ func (r *reader) committed() Cell {
 	return r.unreached()
 }
 
-// unanswered returns what keeps the news of a stored copy from the leader. It is overcome once that knows, or another node leads.
+// unanswered returns what keeps the news of a stored copy from the leader. It is overcome once that knows, or a later term has a leader.
 func (r *reader) unanswered() Cell {
 	for _, request := range r.Requests {
 		if request.IsHeld() && request.StateName() == catalog.Answered {
@@ -164,7 +164,7 @@ func (r *reader) unanswered() Cell {
 	if s, ok := r.Setback(facts.DiskError); ok && s.Last.Op == r.Write {
 		return stoppedBy(s, WrittenAnyway)
 	}
-	if s, ok := r.Setback(facts.AnswerLost); ok && (leader == "" || leader == s.Last.Op.Node()) {
+	if s, ok := r.Setback(facts.AnswerLost); ok && !s.Last.HasEnded(r.v) {
 		return stoppedBy(s, AnswerLost)
 	}
 	return r.unreached()

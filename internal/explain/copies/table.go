@@ -55,7 +55,7 @@ const (
 type Cell struct {
 	Status Status
 	Detail Detail
-	Cause  Cause // of NotSent, InFlight, NotArrived and NotTaken
+	Cause  facts.LackCause // of NotSent, Blocked, InFlight, NotArrived and NotTaken
 
 	At    sm.Time            // when it was Reached, Cached or Forgotten; 0 if the events do not say
 	Op    replay.MachineView // that is at work, is held or has failed; may be the zero view

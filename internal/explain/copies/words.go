@@ -1,7 +1,6 @@
 package copies
 
 import (
-	"cmp"
 	"strconv"
 	"time"
 
@@ -9,7 +8,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/sm"
 )
 
@@ -22,6 +20,7 @@ const (
 	NotRecorded
 	NoMember
 	NotSent
+	Blocked // earlier tries no longer matter
 	InFlight
 	NotArrived
 	RequestFailed // the source does not record whether it has arrived
@@ -52,35 +51,8 @@ const (
 	detailsEnd
 )
 
-// Cause says what has kept a request from a node.
-type Cause uint8
-
-// The causes.
-const (
-	NoCause Cause = iota
-	CutLink
-	Dropped
-	Delayed
-	HeldUp
-	TimedOut
-	BrokenConnection
-	WrongAddress
-	NodeDown
-	NodeFrozen
-	SenderDown
-	SenderFrozen
-	Backoff
-	EarlierRequest // the sender still waits for its answer
-)
-
 var (
 	stageNames = [...]string{"arrived", "stored", "confirmed", "committed", "applied", "removed"}
-
-	causeWords = [...]string{
-		CutLink: "cut link", Dropped: "dropped", Delayed: "delayed", HeldUp: "message held", BrokenConnection: "connection broke",
-		WrongAddress: "wrong address", NodeDown: "it was down", NodeFrozen: "it was frozen", SenderDown: "sender went down",
-		SenderFrozen: "sender frozen", Backoff: "leader backs off", EarlierRequest: "it owes an answer", TimedOut: "timed out",
-	}
 
 	detailWords = [detailsEnd][]string{
 		NotRecorded:     {"not recorded"},
@@ -103,8 +75,6 @@ var (
 	}
 
 	heldWords = [detailsEnd]string{Writing: "disk write held", Answering: "answer held", Applying: "apply held", Removing: "removal held"}
-
-	errorWords = map[string]string{"EIO": "I/O error", "ENOSPC": "disk full", "EROFS": "disk read-only"}
 )
 
 func (s Stage) String() string { return stageNames[s] }
@@ -151,6 +121,8 @@ func (t *Table) Words(c Cell) []string {
 	switch c.Detail {
 	case NotSent:
 		return withCause(not+"sent", c.Cause)
+	case Blocked:
+		return withCause("not stored", c.Cause)
 	case InFlight:
 		return withCause("on its way", c.Cause)
 	case NotArrived:
@@ -160,9 +132,7 @@ func (t *Table) Words(c Cell) []string {
 	case RequestFailed:
 		return withTries("request failed", c.Tries)
 	case WriteError, RemovalError:
-		reason, _, _ := c.Op.Failure()
-		name := grammar.ErrorNameIn(reason)
-		return withTries(cmp.Or(errorWords[name], name, "disk error"), c.Tries)
+		return withTries(narrate.DiskErrorLabel(c.Op), c.Tries)
 	case ApplyError:
 		return []string{"apply failed", "failed"}
 	}
@@ -209,11 +179,12 @@ func since(d sm.Time) string {
 	return human.Duration(d)
 }
 
-func withCause(what string, c Cause) []string {
-	if c == NoCause {
+func withCause(what string, c facts.LackCause) []string {
+	why := narrate.LackLabel(c)
+	if why == "" {
 		return []string{what}
 	}
-	return []string{what + ": " + causeWords[c], causeWords[c]}
+	return []string{what + ": " + why, why}
 }
 
 func withTries(what string, tries int) []string {

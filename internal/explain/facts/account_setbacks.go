@@ -47,6 +47,12 @@ const (
 // SpoilsData reports whether the setback leaves the FSM with other data than its log leads to.
 func (s Setback) SpoilsData() bool { return s.Kind == FailedApply || s.Kind == WrongApply }
 
+// HasEnded reports whether the setback belongs to a request of an earlier term than the present leader's. That leader sends its own
+// requests, so the evidence no longer says why a node lacks one of its entries.
+func (e Evidence) HasEnded(v replay.View) bool {
+	return Is(e.Op, catalog.AppendRPC) && isBefore(e.Op, v.Node(v.NewestLeader()).Term)
+}
+
 // IsSpoiled reports whether an apply of the entry has failed on the node, or had a wrong result.
 func (c *Copy) IsSpoiled() bool { return slices.ContainsFunc(c.Setbacks, Setback.SpoilsData) }
 

@@ -64,7 +64,6 @@ type Oversized struct {
 	recorded.Payload
 	Entries  int
 	Deadline time.Duration
-	Limit    int // MaxAppendEntries
 }
 
 // OversizedFor returns the next batch for a follower, if it can never meet its deadline.
@@ -86,7 +85,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	options, _ := SettingsOf(v, leader)
 	b = Oversized{
 		Request: r, Payload: recorded.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
-		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout, Limit: options.MaxAppendEntries,
+		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout,
 	}
 	roundTrip := 2 * options.Net.Lo
 	return b, b.Entries > 0 && roundTrip < b.Deadline && b.Time()+roundTrip > b.Deadline

@@ -11,6 +11,7 @@
 // Most causes take one derivation and one sentence. Every view then has them.
 //
 //   - For a slow write, follow the steps in internal/explain/latency/doc.go.
+//   - For a follower that lacks entries, change LackOf in lack.go and lackClause in internal/explain/narrate/words_lack.go.
 //   - For a step-down, change StepDownAfter in stepdown.go and whyStepsDown in internal/explain/narrate/stepdown.go.
 //   - For a client's error, change ErrorOf in callerror.go and whyError in internal/explain/narrate/headline_errors.go.
 //   - For a blocked main goroutine, change BlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.

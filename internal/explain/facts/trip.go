@@ -24,6 +24,8 @@ type Leg struct {
 	From, To sm.Time      // when the message left, and when it met its fate. That is the present while it is in flight or held
 	Due      sm.Time      // of a message in flight; 0 if unknown
 	Loss     reasons.Loss // why it was dropped
+
+	Refusal catalog.DisconnectCause // of ReceiverDown. The node itself may run, at another address or in a new life
 }
 
 // LegFate says how far a message has got.
@@ -50,7 +52,7 @@ func (t Trip) IsLost() bool { return t.Request.Fate.IsLost() || t.Answer.Fate.Is
 
 // IsLike reports whether two trips have the same fates.
 func (t Trip) IsLike(other Trip) bool {
-	return t.Request.Fate == other.Request.Fate && t.Answer.Fate == other.Answer.Fate
+	return t.Request.Fate == other.Request.Fate && t.Answer.Fate == other.Answer.Fate && t.Request.Refusal == other.Request.Refusal
 }
 
 // TripOf returns the trip of a message of any kind.
@@ -139,7 +141,7 @@ func (f flight) leg() Leg {
 			return Leg{Fate: LegDropped, From: f.left, To: max(at, f.left), Loss: loss}
 		}
 		if at, isRefused := f.refusal(pending.Due); isRefused {
-			return Leg{Fate: ReceiverDown, From: f.left, To: at}
+			return Leg{Fate: ReceiverDown, From: f.left, To: at, Refusal: f.refusalCause(at)}
 		}
 	}
 
@@ -201,6 +203,22 @@ func (f flight) refusal(due sm.Time) (at sm.Time, isRefused bool) {
 
 	then := At(f.v, due-1)
 	return due, isRefused || !then.Node(f.to).Up && !then.IsCut(f.from, f.to)
+}
+
+// refusalCause returns why nobody took a request at a time. A wrong address comes first, because it also stops the retries.
+func (f flight) refusalCause(at sm.Time) catalog.DisconnectCause {
+	err, _, _ := f.m.Failure()
+	cause := catalog.ParseDisconnect(err).Cause
+	then := At(f.v, at)
+	_, isAstray := then.Detour(f.from, f.to)
+
+	switch isUp := then.Node(f.to).Up; {
+	case isUp && (isAstray || cause == catalog.PeerUnknown):
+		return catalog.PeerUnknown
+	case isUp && cause == catalog.PeerRestarted:
+		return cause
+	}
+	return catalog.PeerDown
 }
 
 // isOverdue reports whether the message should have reached its receiver by now. On the wall clock, it may just be late.

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"cmp"
 	"time"
 
 	"raftscope/internal/base/majority"
@@ -45,15 +44,25 @@ func VotersOf(v replay.View, leader string) (all []Voter, needed int) {
 			needed--
 			continue
 		}
-		x := Voter{Node: name, Match: v.Progress(leader, name).Match, Absence: AbsenceOf(v, leader, name)}
-		if wait, ok := v.Paused(name); ok && wait.Leader == leader {
-			if x.BacksOff = true; wait.Stuck {
-				x.Absence = cmp.Or(x.Absence, Deadlocked)
-			}
+
+		lack := LinkLack(v, leader, name)
+		x := Voter{Node: name, Match: v.Progress(leader, name).Match, Absence: lack.Absence, BacksOff: lack.Wait == LackBackoff}
+		if lack.Cause == LackDeadlock {
+			x.Absence = Deadlocked
+			x.BacksOff = true
 		}
 		all = append(all, x)
 	}
 	return all, needed
+}
+
+// IsNewVoter reports whether a peer only has a vote by a change of members that its leader has not committed yet.
+func IsNewVoter(v replay.View, leader, peer string) bool {
+	newest, committed := v.Members(leader)
+	if newest == nil || committed == nil || !IsOpen(v.Newest(catalog.ConfigChange, leader)) {
+		return false
+	}
+	return newest.Of(peer) == replay.Voter && committed.Of(peer) != replay.Voter
 }
 
 // Compare puts the voter first that is likely to answer first.

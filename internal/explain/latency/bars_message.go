@@ -91,6 +91,10 @@ func (p Part) EndsWithArrival(v replay.View) bool {
 // LossWords says how a trip was lost, in a long and in a brief form. They are not cleaned.
 func LossWords(trip facts.Trip) (long, brief string) {
 	switch {
+	case trip.Request.Refusal == catalog.PeerUnknown:
+		return "wrong address", "wrong address"
+	case trip.Request.Refusal == catalog.PeerRestarted:
+		return "receiver restarted", "restarted"
 	case trip.Request.Fate == facts.ReceiverDown:
 		return "receiver down", "down"
 	case trip.Answer.Fate == facts.ReceiverCrashed:

@@ -2,8 +2,7 @@ package latency
 
 import (
 	"cmp"
-	"maps"
-	"slices"
+	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
@@ -98,47 +97,31 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 	facts.Overlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
 }
 
-// Bytes are the payloads of one or more operations. They never change, so stretches can share them.
+// Bytes are the payload of an operation. They never change, so stretches can share them.
+//
+// Several operations only have their rate. A sum of their sizes would count each retry in full, even one that timed out halfway.
 type Bytes struct {
-	op      sm.ID
+	op      sm.ID // 0 for several
 	payload recorded.Payload
-	parts   [2]*Bytes // of a sum, which has no operation of its own
 }
 
-// plus returns a sum. Either side may be nil.
+// plus returns what is true of both. Either side may be nil.
 func (b *Bytes) plus(more *Bytes) *Bytes {
-	if b == nil || more == nil {
+	switch {
+	case b == nil || more == nil:
 		return cmp.Or(b, more)
+	case b.op == more.op && b.op != 0:
+		return b
+	case b.payload.Rate != more.payload.Rate || b.payload.Began != more.payload.Began:
+		return &Bytes{}
 	}
-	return &Bytes{parts: [2]*Bytes{b, more}}
+	return &Bytes{payload: recorded.Payload{Rate: b.payload.Rate, Began: b.payload.Began, OnDisk: b.payload.OnDisk}}
 }
 
-// collect finds each operation once, even if it is in several stretches.
-func (b *Bytes) collect(all map[sm.ID]recorded.Payload) {
-	for ; b.parts[0] != nil; b = b.parts[0] {
-		b.parts[1].collect(all)
-	}
-	all[b.op] = b.payload
-}
+// String returns "20 MB at 80Mbit", or "at 80Mbit" for several operations. It is empty if these had different rates.
+func (b *Bytes) String() string { return strings.TrimSpace(b.payload.String()) }
 
-// String returns "20 MB at 80Mbit". It has no rate if the operations had different ones.
-func (b *Bytes) String() string {
-	all := map[sm.ID]recorded.Payload{}
-	b.collect(all)
-	payloads := slices.Collect(maps.Values(all))
-
-	sum := payloads[0]
-	for _, p := range payloads[1:] {
-		sum.Size = cmp.Or(sum.Arrived, sum.Size) + cmp.Or(p.Arrived, p.Size)
-		sum.Arrived = 0
-		if p.Rate != sum.Rate || p.Began != sum.Began {
-			sum.Rate = 0
-		}
-	}
-	return sum.String()
-}
-
-// bytesOf adds up the bytes of the stretches that keep accepts. It returns nil if they have none.
+// bytesOf joins the bytes of the stretches that keep accepts. It returns nil if they have none.
 func bytesOf(path []Stretch, keep func(Stretch) bool) (sum *Bytes) {
 	for _, s := range path {
 		if keep(s) {
@@ -148,9 +131,9 @@ func bytesOf(path []Stretch, keep func(Stretch) bool) (sum *Bytes) {
 	return sum
 }
 
-// inParentheses returns " (15 MB at 100Mbit)", or "" for nil.
+// inParentheses returns " (15 MB at 100Mbit)", or "" if there is nothing to say.
 func inParentheses(p *Bytes) string {
-	if p == nil {
+	if p == nil || p.String() == "" {
 		return ""
 	}
 	return " (" + p.String() + ")"

@@ -30,16 +30,17 @@ func requestNoun(op Operation) string {
 		return "the snapshot"
 	case op.Entries.Last == 0:
 		return "an update of the commit index"
-	case op.Count > 1:
-		return strconv.Itoa(op.Count) + " requests with " + op.entries()
+	case op.Count > 1: // each can have other entries
+		return strconv.Itoa(op.Count) + " requests"
 	}
 	return "the request with " + op.entries()
 }
 
 // Replication is the leader's goroutine for one peer, while it waits for the answer to a request.
 type Replication struct {
-	Peer string
-	Does Work
+	Peer  string
+	Does  Work
+	IsNew bool // the peer is just becoming a voter, and has to catch up
 }
 
 // Work is why a Replication sends a request.
@@ -54,8 +55,14 @@ const (
 	SendsSnapshot             // the peer needs entries that the leader has compacted
 )
 
+func (w Work) catchesUp() bool { return w == CatchesUp || w == SendsSnapshot }
+
 // Noun implements Blocker.
 func (r Replication) Noun() string {
+	if r.IsNew {
+		return "the new voter " + Replication{Peer: r.Peer, Does: r.Does}.Noun()
+	}
+
 	switch r.Does {
 	case Delivers:
 		return r.Peer + "'s answer"

@@ -183,7 +183,7 @@ func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Bloc
 		t.add(OnPeer.at(r.peer), true, from, to, nil)
 	default:
 		if len(via) == 0 {
-			via = t.then(nil, Replication{r.peer, Delivers})
+			via = t.then(nil, Replication{Peer: r.peer, Does: Delivers})
 		}
 		t.wait(OnPeer.at(r.peer), from, to, t.then(via, r.operation(to-from), Unexplained{})...)
 	}

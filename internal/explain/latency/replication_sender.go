@@ -4,10 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strconv"
-	"strings"
 	"time"
-	"unicode"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
@@ -65,6 +62,7 @@ func (t *tracer) sender(l link, unsent bool, from, to sm.Time) {
 // round is the state of a replication between two of its requests.
 type round struct {
 	link
+	at      sm.Time
 	machine replay.MachineView // the replication at that time; the zero view if it is not recorded
 	state   string
 	last    *replay.Machine // the newest request, or nil
@@ -76,7 +74,7 @@ type round struct {
 }
 
 func (t *tracer) roundAt(l link, at sm.Time) round {
-	u := round{link: l, next: forever}
+	u := round{link: l, at: at, next: forever}
 	n := facts.BornBy(l.requests, at)
 	if n < len(l.requests) {
 		u.next = l.requests[n].Born()
@@ -145,6 +143,15 @@ func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 	return to
 }
 
+// replicating returns the blocker for the work of a round.
+func (t *tracer) replicating(u round, does Work) Replication {
+	r := Replication{Peer: u.peer, Does: does}
+	if t.explains && does.catchesUp() {
+		r.IsNew = facts.IsNewVoter(t.at(u.at), u.leader, u.peer)
+	}
+	return r
+}
+
 // oneAtATime returns why a replication without a pipeline sends the request that it waits for (replicateTo).
 func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
 	if !t.explains {
@@ -152,15 +159,15 @@ func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
 	}
 	switch m := t.v.Of(u.oldest); {
 	case m.Kind().Model() == catalog.InstallRPC:
-		return []Blocker{Replication{u.peer, SendsSnapshot}}
+		return []Blocker{t.replicating(u, SendsSnapshot)}
 	case m.StateName() == catalog.Rejected && t.failure(t.request(u.oldest)).Cause == LogDiffers:
-		return []Blocker{Replication{u.peer, StepsBack}}
+		return []Blocker{t.replicating(u, StepsBack)}
 	case !unsent:
 		return nil
 	case facts.LeftEntries(t.v, u.oldest):
-		return []Blocker{Replication{u.peer, CatchesUp}}
+		return []Blocker{t.replicating(u, CatchesUp)}
 	}
-	return []Blocker{Replication{u.peer, Unpipelined}}
+	return []Blocker{t.replicating(u, Unpipelined)}
 }
 
 // behindFull is trip for a write that did not fit into the requests so far. It waits for many ordinary round trips, so the size
@@ -244,22 +251,20 @@ func (t *tracer) preparing(u round, from, to sm.Time) {
 	if !t.virtual() && u.until-from <= promptly || from == to {
 		t.add(OnReplication.at(u.peer), true, from, to, nil)
 	} else {
-		t.unrecorded(u.link, from, to, t.then(nil, Replication{u.peer, Unpipelined}))
+		t.unrecorded(u.link, from, to, t.then(nil, t.replicating(u, Unpipelined)))
 	}
 }
 
 // idle adds a wait for a replication that has no request in flight.
 func (t *tracer) idle(u round, from, to sm.Time) {
-	then := t.at(from)
-	unreadable, cannotRead := UnreadableFor(then, u.leader, u.peer)
-	blockage := facts.SendBlockage(then, u.leader, u.peer)
+	lack := facts.SendLack(t.at(from), u.leader, u.peer)
 	switch {
 	case facts.IsReading(u.machine):
 		t.reading(u, from, to)
-	case cannotRead: // no timer matters while the next try is bound to fail
-		t.wait(OnDisk.at(u.leader), from, to, unreadable)
-	case blockage.Exists():
-		t.wait(OnVariable.at(u.leader), from, to, Variable(blockage))
+	case lack.Cause == facts.LackUnreadableEntry: // no timer matters while the next try is bound to fail
+		t.wait(OnDisk.at(u.leader), from, to, Unreadable{u.leader, lack.Index})
+	case lack.Cause == facts.LackVariable:
+		t.wait(OnVariable.at(u.leader), from, to, Variable(lack.Blockage))
 	case u.state == catalog.Backoff:
 		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
@@ -273,7 +278,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 
 // reading adds a wait for a leader that reads a snapshot before it sends it.
 func (t *tracer) reading(u round, from, to sm.Time) {
-	via := t.then(nil, Replication{u.peer, SendsSnapshot}, SnapshotRead{u.leader, u.peer})
+	via := t.then(nil, t.replicating(u, SendsSnapshot), SnapshotRead{u.leader, u.peer})
 	p, read := facts.PayloadOf(t.v, u.machine), from
 	if !u.machine.IsHeld() {
 		read = u.machine.Since() + sm.Time(p.Time())
@@ -285,29 +290,6 @@ func (t *tracer) reading(u round, from, to sm.Time) {
 		via = t.then(via, Fault{f.Held(), f.By})
 	}
 	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(OnDisk.at(u.leader), from, to, via...) })
-}
-
-// UnreadableFor returns an entry that the next request to a peer needs, and the leader's disk cannot read. It needs the one before its own.
-func UnreadableFor(v replay.View, leader, peer string) (u Unreadable, ok bool) {
-	_, indexes := v.BadDisk(leader)
-	for _, word := range strings.FieldsFunc(indexes, func(r rune) bool { return !unicode.IsDigit(r) }) {
-		if index, _ := strconv.ParseUint(word, 10, 64); willRead(v, leader, peer, index) {
-			return Unreadable{leader, index}, true
-		}
-	}
-	return u, false
-}
-
-// willRead reports whether a leader must read an entry of its log to bring a peer up to date.
-func willRead(v replay.View, leader, peer string, index uint64) bool {
-	next := v.Progress(leader, peer).Next
-	log := v.LogSpan(leader)
-	if _, sendsSnapshot := facts.GapBefore(v, leader, next); sendsSnapshot && index > next {
-		next = log.Snapshot + 1
-	}
-
-	needsItsTerm := index+1 == next && index != log.Snapshot
-	return needsItsTerm || next <= index && index <= log.Last
 }
 
 // woken reports whether the leader has stored entries since a replication last had a result. That wakes it (triggerCh).

@@ -21,7 +21,7 @@ func TestViewsReadOneSum(t *testing.T) {
 		{"bytes of many requests", "bandwidth=80Mbit MaxAppendEntries=2 rpc-timeout=5s",
 			"crash n1; write n2 set a 1 x10 size=1MB wait; restart n1; crash n3",
 			"sending waits for the offline node n3 or the bandwidth to n1",
-			"waited 800 ms for n1 to catch up, one batch at a time: 4 requests with entries 5 to 12 on the way to n1 (8 MB at 80Mbit), or for the offline node n3"},
+			"waited 800 ms for n1 to catch up, one batch at a time: 4 requests on the way to n1 (at 80Mbit), or for the offline node n3"},
 		{"queue and own work", "", "delay append n2 by=50ms; " + write + "advance 30ms",
 			"n2's disk (total)", "spent # ms on n2's disk, delayed by rule 1"},
 		{"one reason is only a part", "", "delay append n2 by=20ms count=1; " + write + "advance 1ms",

@@ -277,9 +277,11 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 		if other.Role == narrate.NotKnown || l.Leader == "" {
 			continue
 		}
-		if absence := facts.AbsenceOf(l.View, l.Leader, other.Name); absence != facts.Present {
-			away = append(away, facts.Voter{Node: other.Name, Absence: absence})
-		} else if why := l.whyLacks(other); why != "" {
+
+		lack := facts.LackOf(l.View, l.Leader, other.Name)
+		if lack.Absence != facts.Present { // these share a clause
+			away = append(away, facts.Voter{Node: other.Name, Absence: lack.Absence})
+		} else if why := narrate.WhyLacks(l.View, lack); why != "" && !slices.Contains(reasons, why) {
 			reasons = append(reasons, why)
 		}
 	}
@@ -297,24 +299,9 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	case l.View.CutOff(l.Leader):
 		h.More = l.Best().Name + " is cut off."
 	case len(reasons) > 0:
-		h.More = human.JoinAnd(reasons) + "."
+		h.More = human.Sentence(human.JoinAnd(reasons))
 	}
 	return h
-}
-
-// whyLacks returns why a node lacks entries although the leader reaches it, or "".
-func (l *Logs) whyLacks(n *Node) string {
-	first := cmp.Or(l.Best().Span.Untracked.First, l.Best().Span.First)
-	catchUp, catchesUp := l.View.CatchUp(n.Name)
-	switch why := narrate.CannotSend(l.View, l.Leader, n.Name); {
-	case why != "":
-		return why
-	case catchesUp && !catchUp.Done():
-		return n.Name + " is catching up"
-	case first > n.Last()+1:
-		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with " + span{first, first}.String()
-	}
-	return ""
 }
 
 // leaderless reports whether nobody leads, not even a server that is not recorded.

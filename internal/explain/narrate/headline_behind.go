@@ -49,13 +49,8 @@ func whyBehind(v replay.View, node string) string {
 		return ""
 	case v.Suffrage(node) == replay.Outside:
 		return node + " was not a member."
-	case whyAbsent(v, leader, node) != "":
-		return whyAbsent(v, leader, node)
 	}
-	if s := latency.PendingPeer(v, leader, node); len(s.Chain) > 0 && !s.Unnamed() {
-		return leader + " was waiting for " + s.Reason() + "."
-	}
-	return ""
+	return human.Sentence(lackClause(v, facts.LackOf(v, leader, node), inPast))
 }
 
 // whyMissed says why a node had not applied a committed entry.

@@ -48,9 +48,9 @@ func TestCausesOfAnswers(t *testing.T) {
 		"buffer":               {"BatchApplyCh=true", "delay append n2 by=1s count=1; write n2 set a 1; advance 5ms; write n2 set b 1 timeout=100ms wait", write, 2, "was in the buffer of BatchApplyCh=true"},
 		"full buffer":          {"BatchApplyCh=true MaxAppendEntries=2", "delay append n2 by=1s; write n2 set a 1 x3; advance 5ms; write n2 set b 1 timeout=100ms wait", write, 4, "was full: it holds MaxAppendEntries=2"},
 		"taken in time":        {"BatchApplyCh=true", "delay append n2 by=1s; write n2 set b 1 timeout=100ms wait", write, 1, "only counts until raft takes"},
-		"stale, backoff":       {"", "crash n3; write n2 incr a x90 wait; advance 24s; restart n3; advance 1s; read n3 get a stale wait; advance 15s", read, 1, "90 writes, in entries 3–92|a was 90|backoff|n3 is down|n3 caught up"},
+		"stale, backoff":       {"", "crash n3; write n2 incr a x90 wait; advance 24s; restart n3; advance 1s; read n3 get a stale wait; advance 15s", read, 1, "90 writes, in entries 3–92|a was 90|backoff|n3 was down|n3 caught up"},
 		"stale, other keys":    {"", "cut n3 | n2; write n2 set a 1 wait; write n2 set b 1 x100 wait; read n3 get a stale wait; advance 10ms", read, 1, "missed set a 1|n3 was cut off|has not caught up"},
-		"stale, disk":          {"", "delay append n3 by=300ms; write n2 set a 1 wait; read n3 get a stale wait", read, 1, "writing entry 3 to a slow disk|rule 1"},
+		"stale, disk":          {"", "delay append n3 by=300ms; write n2 set a 1 wait; read n3 get a stale wait", read, 1, "waiting for the write of entry 3|delayed by rule 1"},
 		"stale, FSM":           {"", "delay fsm n3 by=1s; write n2 set a 1 wait; advance 300ms; read n3 get a stale wait", read, 1, "was applying entry 3 (delayed by rule 1)"},
 	} {
 		t.Run(name, func(t *testing.T) {

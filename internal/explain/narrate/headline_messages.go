@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -260,15 +259,4 @@ func endingFinding(v replay.View, m replay.MachineView) finding {
 		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."
 	}
 	return f
-}
-
-// CannotSend says why a leader cannot build its next request to a peer, or returns "".
-func CannotSend(v replay.View, leader, peer string) string {
-	if u, ok := latency.UnreadableFor(v, leader, peer); ok {
-		return leader + " cannot read entry " + itoa(u.Index) + ", which it needs for " + peer
-	}
-	if b := facts.SendBlockage(v, leader, peer); b.Exists() {
-		return latency.Variable(b).Clause()
-	}
-	return ""
 }

@@ -12,18 +12,24 @@ import (
 func Headline(v replay.View) narrate.Headline {
 	leader := v.NewestLeader()
 	var asking, answering, silent, retried, down []string
+	var deadlock string
 	for _, node := range v.Roster() {
 		if e := v.Newest(catalog.Election, node); facts.IsOpen(e) && (leader == "" || !v.CutOff(node)) {
 			asking = append(asking, node)
 			continue
 		}
-		switch {
-		case node == leader || leader == "" || !v.SameCluster(node, leader):
-		case !v.Node(node).Up && !v.Unseen(node):
+		if node == leader || leader == "" || !v.SameCluster(node, leader) {
+			continue
+		}
+
+		switch lack := facts.LackOf(v, leader, node); {
+		case lack.Cause == facts.LackDown:
 			down = append(down, node)
-		case isSilent(v, leader, node):
+		case lack.Cause == facts.LackCut, lack.Cause == facts.LackAddress, lack.Cause == facts.LackLost:
 			silent = append(silent, node)
-		case backsOff(v, leader, node):
+		case lack.Cause == facts.LackDeadlock: // its last answer stays unread
+			deadlock = narrate.WhyLacks(v, lack)
+		case lack.Wait == facts.LackBackoff:
 			retried = append(retried, node)
 		default:
 			answering = append(answering, node)
@@ -47,6 +53,8 @@ func Headline(v replay.View) narrate.Headline {
 	switch held := heldWords(v); {
 	case held != "":
 		h.More = held
+	case deadlock != "":
+		h.More = deadlock + "."
 	case len(silent) > 0:
 		h.More = areAll(silent) + " not answering."
 	case len(down) > 0:
@@ -73,24 +81,6 @@ func heldWords(v replay.View) string {
 // areAll is "n1 is" or "n1 and n2 are".
 func areAll(names []string) string {
 	return human.JoinAnd(names) + human.Pick(len(names), " is", " are")
-}
-
-// isSilent reports whether a peer does not answer its leader: their link is cut, its address is wrong, or a request was lost.
-func isSilent(v replay.View, leader, peer string) bool {
-	if why := facts.AbsenceOf(v, leader, peer); why.IsCut() || why == facts.Misplaced {
-		return true
-	}
-	for _, m := range v.Progress(leader, peer).Requests {
-		if _, lost := v.Lost(m); lost {
-			return true
-		}
-	}
-	return false
-}
-
-// backsOff reports whether a leader is waiting after a request that got no answer.
-func backsOff(v replay.View, leader, peer string) bool {
-	return facts.IsIn(facts.NewestTo(v, catalog.Replication, leader, peer, replay.NodesMax), catalog.Backoff)
 }
 
 // replicates says what a leader is sending to some of its peers and what they do with it, or else what it stores. It

@@ -77,7 +77,7 @@ func (m moment) likenessOf(x Item) likeness {
 	like.change = x.Cause.Blockage.Change
 	like.leads = x.Kind == Shutdown && n.Role == catalog.Leader
 	if x.Kind == Lag {
-		_, like.absence = m.obstacle(x.Node)
+		like.absence = m.causeOf(facts.LinkLack(m.View, m.leader, x.Node)).Absence
 	}
 
 	op := m.Of(x.Cause.Operation)

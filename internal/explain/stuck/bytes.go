@@ -32,13 +32,13 @@ func (m moment) movesBytes(node string) bool {
 	} else if m.isLarge(op) {
 		return true
 	}
-	if _, never := facts.OversizedFor(m.View, m.leader, node); never || node == m.leader || m.hasObstacle(node) {
+	if _, never := facts.OversizedFor(m.View, m.leader, node); never || node == m.leader || m.isSeparated(node) {
 		return false
 	}
 	if s, ok := facts.ShipmentTo(m.View, m.leader, node); ok {
 		return s.Rate > 0 && !isSlowed(s.Step) && facts.ReadError(facts.StoppedAtRead(m.View, m.leader, node)) == ""
 	}
-	if failed := m.failures(node); failed.count >= again && m.isLarge(failed.last) && !m.isSearching(node) && catalog.IsTimeout(failed.last.Reason()) {
+	if failed := m.failures(node); failed.AreSeveral && m.isLarge(failed.Last) && !m.isSearching(node) && catalog.IsTimeout(failed.Last.Reason()) {
 		return false
 	}
 	return slices.ContainsFunc(m.lastRequests(node, facts.InFlightMax), m.isMoving)
@@ -86,14 +86,13 @@ func (m moment) waitsForBytes(s latency.Stretch) bool {
 	return m.hasJustMoved() || s.Cause.Node != "" && m.movesBytes(s.Cause.Node)
 }
 
-// Oversized says why a batch can never meet its deadline, in a noun and a sentence without its period.
+// Oversized says why a batch can never meet its deadline, beginning with a noun. It has no last period.
 func Oversized(b facts.Oversized) string {
 	takes := fmt.Sprintf("%s at %s, but rpc-timeout is %s", human.Lasting(b.Time()), b.Pace(), human.Lasting(b.Deadline))
 	if b.Entries == 1 {
 		return fmt.Sprintf("an entry that can never meet its deadline: %s take %s. Raft's deadline does not grow with an entry's size", b.Amount(), takes)
 	}
-	return fmt.Sprintf("a batch that can never meet its deadline: %s with %s take %s. Raft limits a batch by MaxAppendEntries (%d), not by bytes",
-		human.Count(b.Entries, "entry"), b.Amount(), takes, b.Limit)
+	return fmt.Sprintf("a batch that can never meet its deadline: %s with %s take %s", human.Count(b.Entries, "entry"), b.Amount(), takes)
 }
 
 // whyOversized is Oversized for the line of a follower. It leaves the figures to the line of the writes, if there is one.

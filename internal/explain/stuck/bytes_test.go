@@ -70,8 +70,7 @@ func TestRatesHideNoViolation(t *testing.T) {
 }
 
 func TestOversizedBatch(t *testing.T) {
-	const why = "a batch that can never meet its deadline: 4 entries with 6 MB take 4.8 s at 10Mbit, but rpc-timeout is 2 s. " +
-		"Raft limits a batch by MaxAppendEntries (4), not by bytes"
+	const why = "a batch that can never meet its deadline: 4 entries with 6 MB take 4.8 s at 10Mbit, but rpc-timeout is 2 s"
 	burst := "write n1 set a 1 size=1.5MB x9; advance 25s"
 	v := end(t, sized("bandwidth=10Mbit rpc-timeout=2s MaxAppendEntries=4")+burst)
 	expect(t, stuck.At(v)[:2], "writes: # writes have had no answer for up to 25 s, and wait for "+why+

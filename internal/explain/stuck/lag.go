@@ -114,11 +114,9 @@ func (m moment) lagging(node string) []Item {
 
 // whySlow names what has lately limited a follower's pace, after a colon. It is empty if the events do not show that.
 func (m moment) whySlow(node string) (string, replay.MachineView) {
-	if why, _ := m.obstacle(node); why != "" {
-		return ": " + why, replay.MachineView{}
-	}
-	if entry := facts.BlockingApply(m.View, node); entry.Known() {
-		return ": the queue of its FSM is full" + ByUser(entry), entry
+	// Any other cause is about one moment, and a pace says more.
+	if lack := facts.LackOf(m.View, m.leader, node); lack.Cause.Separates() || lack.Cause == facts.LackFullQueue {
+		return ": " + m.whyStalled(lack), lack.Op
 	}
 
 	request := m.lastBatch(node)
@@ -183,7 +181,7 @@ func (m moment) lastBatch(node string) replay.MachineView {
 }
 
 func (m moment) recentFailure(node string) replay.MachineView {
-	return m.recentRequest(node, func(r replay.MachineView) bool { return r.Failed() && !isEcho(r) })
+	return m.recentRequest(node, func(r replay.MachineView) bool { return r.Failed() && !facts.IsEcho(r) })
 }
 
 // recentRequest returns the newest request to a node that has ended in the last two periods and passes a test, or the zero view.

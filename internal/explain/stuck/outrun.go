@@ -16,7 +16,7 @@ func (m moment) outrun(node string) []Item {
 		return nil
 	}
 	sent := m.snapshotsInARow(node)
-	if len(sent) < again || sent[len(sent)-1].Born() > m.due || m.hasObstacle(node) || m.isHeld(node) {
+	if len(sent) < again || sent[len(sent)-1].Born() > m.due || m.isSeparated(node) || m.isHeld(node) {
 		return nil
 	}
 	// A large snapshot takes so long that a second one is common. It is only a loop if the leader's log does not continue after that.

@@ -37,7 +37,7 @@ func (m moment) installs(node string) []Item {
 	}
 	install := facts.EffectAs(m.View, last, catalog.ArrivesAs)
 	// A snapshot that has got through after failures has ended the trouble.
-	if ended < again || m.hasObstacle(node) || !last.Failed() && !m.isUseless(last, node) {
+	if ended < again || m.isSeparated(node) || !last.Failed() && !m.isUseless(last, node) {
 		return nil
 	}
 	times := human.Times(sent)

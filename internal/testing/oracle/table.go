@@ -188,7 +188,8 @@ func unprovenWords(s *scene, c cell, truth course) string {
 
 	for part := range strings.SplitSeq(strings.Replace(c.words, "never", "not", 1), ": ") {
 		part, _, _ = strings.Cut(part, ", ")
-		if !s.provesOfRequests(part, c.node, truth) && !s.provesOfNode(part, c.node, truth) {
+		isOnWay := !s.write.holders[c.node] && s.provesOfWay(part, c.node)
+		if !isOnWay && !s.provesOfRequests(part, c.node, truth) && !s.provesOfNode(part, c.node, truth) {
 			return fmt.Sprintf("no event proves %q", part)
 		}
 	}
@@ -221,6 +222,8 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 		return s.write.holders[node] && !isConfirmed
 	case "answer held":
 		return s.write.holders[node] && some(isHeld)
+	case "not stored":
+		return !s.write.holders[node]
 	}
 	if truth.state != "" { // it has got further
 		return false
@@ -229,7 +232,7 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 	switch words {
 	case "not sent", "leader backs off":
 		return len(truth.requests) == 0
-	case "it owes an answer":
+	case "behind a request":
 		return len(truth.requests) == 0 && s.has(s.write.call.Node, "append-rpc")
 	case "not a member":
 		return len(truth.requests) == 0 && s.hasCommand("^(add|remove) ")
@@ -243,8 +246,6 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 		return some(wasIn("delivered"))
 	case "rejected the request", "rejected it":
 		return s.hasSuch(node, "append-follower", wasIn("REJECTED"))
-	case "cut link":
-		return s.hasCommand("^cut ")
 	case "dropped", "delayed":
 		return some(isMarked(words))
 	case "message held":
@@ -253,16 +254,49 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 		return some(wasIn("FAILED")) || s.hasCommand("^(drop|cut|fail) ")
 	case "timed out":
 		return some(failedWith("time"))
+	case "sender went down":
+		return s.wentDown(s.write.call.Node)
+	}
+	return false
+}
+
+// provesOfWay checks what stands between the leader and a node. That can begin after the node has failed to store the entry.
+func (s *scene) provesOfWay(words, node string) bool {
+	hasOpen := func(kind string, such func(*operation) bool) bool {
+		return slices.ContainsFunc(s.operations, func(op *operation) bool {
+			return op.Kind == kind && isOpen(op) && strings.HasSuffix(op.Subject, ">"+node) && such(op)
+		})
+	}
+
+	switch words {
+	case "cut link":
+		return s.hasCommand("^cut ")
 	case "wrong address":
 		return s.hasCommand("^address ")
 	case "it was down":
 		return s.wentDown(node)
-	case "sender went down":
-		return s.wentDown(s.write.call.Node)
 	case "it was frozen":
 		return s.hasCommand("^freeze " + node)
 	case "sender frozen":
 		return s.hasCommand("^freeze " + s.write.call.Node)
+	case "leader backs off":
+		return hasOpen("replication", wasIn("backoff"))
+	case "behind a request":
+		return hasOpen("append-rpc", isOpen) || hasOpen("install-rpc", isOpen)
+	case "leader is stuck":
+		return hasOpen("replication", wasIn("stuck"))
+	case "unreadable entry":
+		return s.hasCommand("^disk .* unreadable")
+	case "changed variable":
+		return s.hasCommand("^corrupt raft ")
+	case "batch too large":
+		return s.hasCommand("bandwidth")
+	case "its disk is busy":
+		return s.hasCommand("^(hold|delay) ")
+	case "FSM queue full":
+		return s.hasSuch(node, "entry", wasIn("applying"))
+	case "needs a snapshot":
+		return slices.ContainsFunc(s.operations, func(op *operation) bool { return op.Kind == "snapshot" })
 	}
 	return false
 }

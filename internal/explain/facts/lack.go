@@ -1,0 +1,219 @@
+package facts
+
+import (
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// This file decides why a follower lacks its leader's next entry. Views only word the answer.
+//
+// Several things can be in the way at once. Say that n3's disk is full, so that it rejects eleven requests, and the leader n1 backs
+// off. Then a user cuts their link:
+//
+//	after the rejections   LackFailure, with n3's failed write. n1 waits for LackBackoff
+//	after the cut          LackCut, because no request would get as far as the disk
+//	after the heal         LackFailure again, until a request succeeds or the term ends
+//
+// So the cause is the first thing that would stop the next request: the link, the leader's log, the follower's raft. Only if none of
+// these does, it is what has stopped the last one.
+
+// Lack says why a follower does not get its leader's next entries at one moment. Its Cause is zero if nothing is in the way.
+type Lack struct {
+	Leader, Node string
+	Cause        LackCause
+	Op           replay.MachineView // that shows the cause, or the zero view
+
+	// These hold whatever the cause is.
+	Absence  Absence
+	Wait     LackCause          // before the leader can send more: LackBackoff, LackAnswer or nothing
+	Request  replay.MachineView // the oldest one in flight, or the zero view
+	Failures Failures
+
+	Detour   replay.Detour // of LackAddress
+	Index    uint64        // of LackUnreadableEntry
+	Blockage Blockage      // of LackVariable
+	Batch    Oversized     // of LackOversized
+}
+
+// LackCause is what keeps entries from a follower, or has kept one request from it.
+type LackCause uint8
+
+// The causes. If several hold, the first one counts.
+const (
+	NoLack LackCause = iota
+
+	LackLeaderDown
+	LackDown
+	LackAddress // even if another node answers in its place
+	LackFrozen
+	LackCut
+	LackLeaderFrozen
+
+	LackDeadlock           // Op is the replication
+	LackUnreadableEntry    // on the leader's disk
+	LackVariable           // a user has changed one of the leader's
+	LackOversized          // Op is the newest request, which can never meet its deadline
+	LackBusyDisk           // Op blocks the follower's raft
+	LackFullQueue          // Op is the entry that the follower's FSM is applying
+	LackSnapshotRead       // Op is the replication, whose read a fault slows down
+	LackUnreadableSnapshot // Op is the replication
+
+	LackSnapshot // the leader's log lacks the next entry. Op is the request with the snapshot, if that is in flight
+	LackLost     // Op is in flight, but it or its answer will not arrive
+	LackFailure  // Op is the last request
+	LackBackoff  // after a failure that has no events
+	LackAnswer   // Op is in flight
+
+	// Only CauseOfLoss returns these.
+	LackDropped
+	LackDelayed
+	LackHeld
+	LackTimeout
+	LackConnection // it has broken
+
+	LackCauses // how many there are
+)
+
+// Separates reports whether no message gets from the leader to the follower and back.
+func (c LackCause) Separates() bool { return NoLack < c && c <= LackLeaderFrozen }
+
+// Lasts reports whether the cause would also stop or hold up the next request.
+func (c LackCause) Lasts() bool { return NoLack < c && c <= LackUnreadableSnapshot }
+
+// LackOf returns why a follower does not get a node's next entries. If that node no longer leads, only their link counts.
+// The cost does not grow with the run.
+func LackOf(v replay.View, leader, follower string) Lack {
+	l := LinkLack(v, leader, follower)
+	if v.Node(leader).Role != catalog.Leader {
+		return l
+	}
+
+	l.Failures = FailuresOf(v, leader, follower)
+	open := v.Progress(leader, follower).Requests
+	if len(open) > 0 {
+		l.Request = v.Of(open[0])
+		l.Wait = LackAnswer
+	}
+
+	if l.Cause == NoLack && !l.Request.Known() { // a request that has left needs no read
+		l.findOnLeader(v)
+	}
+	if l.Cause == NoLack {
+		l.findWork(v)
+	}
+	if l.Cause == NoLack {
+		l.findInRequests(v, open)
+	}
+	return l
+}
+
+// LinkLack is the first step of LackOf, for callers that ask often. It finds the causes up to LackDeadlock, and a backoff.
+func LinkLack(v replay.View, leader, follower string) Lack {
+	l := Lack{Leader: leader, Node: follower, Absence: AbsenceOf(v, leader, follower)}
+	pause, isPaused := v.Paused(follower)
+	isPaused = isPaused && pause.Leader == leader
+	if isPaused && !pause.Stuck {
+		l.Wait = LackBackoff
+	}
+
+	sender := v.Node(leader)
+	detour, isAstray := v.Detour(leader, follower)
+	switch {
+	case !sender.Up && !sender.Unseen:
+		l.Cause = LackLeaderDown
+	case l.Absence == Down:
+		l.Cause = LackDown
+	case isAstray:
+		l.Cause = LackAddress
+		l.Detour = detour
+	case l.Absence == Frozen:
+		l.Cause = LackFrozen
+	case l.Absence.IsCut():
+		l.Cause = LackCut
+	case sender.Frozen:
+		l.Cause = LackLeaderFrozen
+	case isPaused && pause.Stuck:
+		l.blame(LackDeadlock, v.Of(pause.Replication))
+	}
+	return l
+}
+
+// SendLack is the second step of LackOf. It finds why a leader cannot build its next request, even if that could not arrive.
+func SendLack(v replay.View, leader, follower string) Lack {
+	l := Lack{Leader: leader, Node: follower}
+	l.findOnLeader(v)
+	return l
+}
+
+func (l *Lack) blame(cause LackCause, op replay.MachineView) {
+	l.Cause = cause
+	l.Op = op
+}
+
+func (l *Lack) findOnLeader(v replay.View) {
+	if index, ok := unreadableFor(v, l.Leader, l.Node); ok {
+		l.Cause = LackUnreadableEntry
+		l.Index = index
+		return
+	}
+
+	l.Blockage = SendBlockage(v, l.Leader, l.Node)
+	if l.Blockage.Exists() {
+		l.Cause = LackVariable
+	}
+}
+
+// findWork finds work that takes too long, or fails. Requests then time out, but that is only the symptom.
+func (l *Lack) findWork(v replay.View) {
+	if batch, ok := OversizedFor(v, l.Leader, l.Node); ok {
+		l.blame(LackOversized, batch.Request)
+		l.Batch = batch
+		return
+	}
+
+	disk := BlockerOf(v, l.Node).Root
+	hangs := disk.Known() && (disk.IsHeld() || v.Now()-disk.Born() >= v.Overdue()/2)
+	entry := BlockingApply(v, l.Node)
+	read := StoppedAtRead(v, l.Leader, l.Node)
+	switch {
+	case hangs:
+		l.blame(LackBusyDisk, disk)
+	case entry.Known():
+		l.blame(LackFullQueue, entry)
+	case IsReading(read) && Slowing(read).Slows():
+		l.blame(LackSnapshotRead, read)
+	case ReadError(read) != "":
+		l.blame(LackUnreadableSnapshot, read)
+	case Slowing(disk).Slows() && !l.Failures.Last.Known():
+		l.blame(LackBusyDisk, disk)
+	}
+}
+
+func (l *Lack) findInRequests(v replay.View, open []*replay.Machine) {
+	lost := lostRequest(v, open)
+	switch {
+	case lost.Known():
+		l.blame(LackLost, lost)
+	case l.awaitsSnapshot(v):
+		l.blame(LackSnapshot, l.Request)
+	case l.Failures.Last.Known():
+		l.blame(LackFailure, l.Failures.Last)
+	default:
+		l.blame(l.Wait, l.Request)
+	}
+}
+
+// awaitsSnapshot reports whether the follower needs a snapshot, and no failure says more than that.
+func (l *Lack) awaitsSnapshot(v replay.View) bool {
+	failed := l.Failures.Last
+	if Is(l.Request, catalog.InstallRPC) {
+		// A rejection is how the leader finds out. The deadline of a large snapshot is hours away, so no earlier failure matters.
+		return !failed.Known() || IsIn(failed, catalog.Rejected) || PayloadOf(v, l.Request).Known()
+	}
+
+	if failed.Known() || l.Wait != NoLack || v.Unseen(l.Node) {
+		return false
+	}
+	_, hasGap := GapBefore(v, l.Leader, v.Node(l.Node).Last+1)
+	return hasGap
+}
