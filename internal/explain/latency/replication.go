@@ -124,7 +124,7 @@ func (t *tracer) commit(from, to sm.Time) {
 		voters := t.at(to).Voters(node)
 		if before := t.at(from); !slices.Equal(before.Voters(node), voters) {
 			changed := facts.First(t.at(to), before.Events(), func(v replay.View) bool { return slices.Equal(v.Voters(node), voters) }).Now()
-			t.wait(Cause{Resource: OnMajority}, from, changed)
+			t.earlierMajority(from, changed)
 			from = changed
 		}
 	}
@@ -134,6 +134,17 @@ func (t *tracer) commit(from, to sm.Time) {
 		return
 	}
 	t.main(t.proposer(), from, to, OnRaft)
+}
+
+// earlierMajority explains a time in which the voters before a change of members had no majority. The answer that completes the
+// majority of the later voters has arrived already, but the write is still waiting for its followers.
+func (t *tracer) earlierMajority(from, to sm.Time) {
+	stage := t.part.Stage
+	t.part.Stage = Majority
+	t.stalls = t.stallsDuring(from, to)
+	t.majority("", from, to)
+	t.stalls = nil
+	t.part.Stage = stage
 }
 
 // entry returns the write's entry on its leader, or nil. Outcome has it too, but works out its fate first.

@@ -216,7 +216,7 @@ func TestBurstsStayApart(t *testing.T) {
 func TestAnswerOfANonvoterDoesNotBlameTheLeader(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 100ms; demote n2 wait; delay append n3 by=300ms; "+
 		"write n1 set x 1; advance 100ms; promote n2 wait; advance 1s").View()
-	if got := latency.Waits(v, v.Exec(1).Machine)[0]; got.Resource != latency.OnMajority {
-		t.Errorf("the write mostly waited for %s, want a majority", got.Name())
+	if got := latency.Waits(v, v.Exec(1).Machine)[0]; got.Resource != latency.OnDisk || got.Node != "n3" {
+		t.Errorf("the write mostly waited for %s, want the disk of the other voter", got.Name())
 	}
 }
