@@ -86,7 +86,7 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 			}
 			fmt.Fprintf(&b, "%12s  %s\n", when, n.Text)
 		}
-		if at, ok = tl.NextVisible(at, 1); !ok || next[0].At == 0 {
+		if at, ok = tl.NextVisible(at, 1); !ok || len(next) == 0 || next[0].At == 0 {
 			continue
 		}
 		if late := tl.At(at).Now() - next[0].At; late > sendTime+queueTime(v, next[0].Machine) {

@@ -30,10 +30,10 @@ var comings = []struct {
 		r := s.born("n1", "replication", "sequential", "n1>n3", "term 2")
 		s.num(r, "failures", 10)
 		s.due(r, "backoff")
-	}, []string{"2 n1 tries to reach n3 again by then. Each failure doubles the wait."}},
+	}, []string{"2 n1 tries to reach n3 again by then."}},
 	{"a deadlock", func(s *script) {
 		s.move(s.born("n1", "replication", "sequential", "n1>n3", "term 2"), "pipelining", "stuck")
-	}, []string{"0 n1 sends n3 no more entries until it steps down (a deadlock in hashicorp/raft)."}},
+	}, []string{"0 Only heartbeats and timers."}},
 	{"the same on two nodes", func(s *script) {
 		for _, to := range []string{"n2", "n3"} {
 			s.due(s.born("n1", "append-rpc", "sent", "n1>"+to, "entries 4..6"), "sent")
@@ -67,9 +67,9 @@ var comings = []struct {
 	{"a leader without followers", func(s *script) {
 		s.add(sm.Event{Type: sm.Command, Text: "cut n1 | n2 n3"})
 	}, []string{"0 n1 steps down, because it reaches no majority.", "0 n2 or n3 starts an election, because it hears from no leader."}},
-	{"a disk of a real node", func(s *script) {
+	{"work without a due time, which is no all-clear either", func(s *script) {
 		s.move(s.born("n1", "append", "start", "4..6", ""), "writing")
-	}, []string{"0 Entries 4–6 are on n1's disk."}},
+	}, nil},
 	{"a kind of a later version", func(s *script) {
 		s.num(s.born("n1", "gadget", "idle", "", "\x1b[2Jblue"), "due", int64(s.at)+2e6)
 	}, []string{"2 gadget#4 ([2Jblue) continues."}},
@@ -101,8 +101,8 @@ func TestComing(t *testing.T) {
 			if !slices.Equal(got, c.want) {
 				t.Errorf("\ngot  %q\nwant %q", got, c.want)
 			}
-			if first := narrate.Coming(v, 1); len(first) != 1 || first[0] != next[0] {
-				t.Errorf("one line is %v", first[len(next):])
+			if first := narrate.Coming(v, 1); !slices.Equal(first, next[:min(1, len(next))]) {
+				t.Errorf("one line is %v", first)
 			}
 		})
 	}

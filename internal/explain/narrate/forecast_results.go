@@ -10,7 +10,7 @@ import (
 )
 
 // result returns the direct result of a pending operation. It is empty for what is not worth a
-// line: heartbeats, timers, and messages that will not arrive.
+// line: heartbeats, timers, messages that will not arrive, and work without a due time.
 func (c *coming) result(p replay.Pending) result {
 	m := c.v.Of(p.Machine)
 	kind := m.Kind().Model()
@@ -19,6 +19,8 @@ func (c *coming) result(p replay.Pending) result {
 		return result{}
 	case catalog.IsMessage(kind):
 		return c.arrival(m, p.Known())
+	case !p.Known(): // it may wait forever, like a snapshot for its bytes
+		return result{}
 	case fault.Verb == catalog.FaultFails:
 		return result{what: OperationWords(c.v, m, false) + " fails"}
 	case fault.Verb == catalog.FaultCrashes:

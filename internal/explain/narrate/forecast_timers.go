@@ -22,9 +22,6 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	before := len(c.out)
 	c.executing()
 	c.news(pending)
-	if !held { // else they may wait for that
-		c.unknownDisks()
-	}
 	c.leases()
 	c.retries(pending)
 	c.elections()
@@ -32,7 +29,7 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 		c.say(nil, human.Pick(n, "the client", "one of the clients"), " in the background sends its next request")
 	}
 	c.flushesBy(math.MaxInt64)
-	if len(c.out) == before && !held {
+	if len(c.out) == before && !held && !c.hasDiskWork() {
 		c.heartbeats()
 	}
 }
@@ -48,9 +45,6 @@ func (c *coming) executing() {
 		if m.Open() && m.StateName() == catalog.Start {
 			c.say(m.Machine, finishesExecuting(m))
 		}
-	}
-	if m := c.v.Newest(catalog.Read, ""); facts.IsOpen(m) && m.StateName() == catalog.Verifying {
-		c.say(m.Machine, "a majority confirms that ", m.Node(), " leads")
 	}
 }
 
@@ -91,7 +85,7 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 		p := c.v.Progress(name, peer)
 		switch n := c.v.Node(peer); {
 		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
-		case facts.MissingFor(c.v, name, peer) > 0, CannotSend(c.v, name, peer) != "":
+		case facts.MissingFor(c.v, name, peer) > 0, facts.LackOf(c.v, name, peer).Cause.Lasts():
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:
@@ -104,15 +98,9 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 	return untold
 }
 
-// unknownDisks names disk operations that take an unknown time, as in recordings of real nodes.
-func (c *coming) unknownDisks() {
-	for _, node := range c.v.Nodes() {
-		for _, kind := range catalog.DiskKinds() {
-			if m := c.v.Newest(kind, node); facts.IsOpen(m) && m.Due() == 0 {
-				c.add(0, m.Machine, c.done(m))
-			}
-		}
-	}
+// hasDiskWork reports whether a disk operation has not ended. Without a due time, it has no forecast.
+func (c *coming) hasDiskWork() bool {
+	return slices.ContainsFunc(catalog.DiskKinds(), func(kind *sm.Kind) bool { return len(c.v.Unfinished(kind)) > 0 })
 }
 
 // retries names the leader's requests that got lost, and when it sends the next ones. Nothing
@@ -127,14 +115,9 @@ func (c *coming) retries(pending []replay.Pending) {
 		if m.StateName() == catalog.Ending && isRemoved(c.v, m) {
 			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then, to tell it that it was removed"})
 		}
-		if m.StateName() != catalog.Backoff {
-			continue
+		if m.StateName() == catalog.Backoff {
+			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then"})
 		}
-		grows := ""
-		if n := m.Number(catalog.AttrFailures); n >= backoffGrows && n < backoffEnds {
-			grows = ". Each failure doubles the wait"
-		}
-		c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then" + grows})
 	}
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
@@ -143,18 +126,7 @@ func (c *coming) retries(pending []replay.Pending) {
 			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, ""})
 		}
 	}
-	for _, peer := range c.v.Nodes() {
-		if w, ok := c.v.Waits(peer); ok && w.Stuck {
-			c.say(w.Replication, w.Leader, " sends ", peer, " no more entries until it steps down (a deadlock in hashicorp/raft)")
-		}
-	}
 }
-
-// Raft doubles its wait from the third failure in a row on, up to the twelfth (util.go, backoff).
-const (
-	backoffGrows = 2
-	backoffEnds  = 12
-)
 
 // elections names the nodes that start an election, unless they hear from a leader before.
 func (c *coming) elections() {
@@ -172,11 +144,7 @@ func (c *coming) elections() {
 		}
 	}
 	if len(silent) > 0 && !campaigns {
-		scaled := ""
-		if factor := c.v.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
-			scaled = ". Its timeouts are " + clipLabel(factor)
-		}
-		c.say(nil, listWith(silent, " or "), " starts an election, because it hears from no leader", scaled)
+		c.say(nil, listWith(silent, " or "), " starts an election, because it hears from no leader")
 	}
 }
 
