@@ -25,6 +25,15 @@ type Fault struct {
 // Lasts reports whether the fault still acts.
 func (f *Fault) Lasts() bool { return f.State <= faultlist.PartlyEnded }
 
+// StateWord says whether the fault still acts, or what has ended it. It is empty for a command that acts once. Its effect can last,
+// like a new address.
+func (f *Fault) StateWord() string {
+	if f.Kind == faultlist.Once {
+		return ""
+	}
+	return f.State.String()
+}
+
 // List is some faults, the oldest first.
 type List []Fault
 

@@ -15,12 +15,12 @@ import (
 
 // faultRow is a row of a fault.
 type faultRow struct {
-	label     string // all of the row, if it has no state that a fault can have
-	state     string
+	label     string // with any state that no fault can have
+	state     string // empty for a command that acts once
 	isClipped bool
 }
 
-var faultRowParts = regexp.MustCompile(`^ *(.*?)(…?) +(active|partly on|healed|restarted|thawed|cleared|spent|ended)\b`)
+var faultRowParts = regexp.MustCompile(`^ *(.*?)(…?)(?: +(active|partly on|healed|restarted|thawed|cleared|spent|ended)\b| {8}| *$)`)
 
 // faultRows returns the rows below "meanwhile" that come before the elections.
 func (s *Screen) faultRows() (all []faultRow) {
@@ -29,10 +29,6 @@ func (s *Screen) faultRows() (all []faultRow) {
 			break
 		}
 		parts := faultRowParts.FindStringSubmatch(strings.Replace(r.text, "meanwhile: ", "", 1))
-		if parts == nil {
-			all = append(all, faultRow{label: oneLine(r.text)})
-			continue
-		}
 		all = append(all, faultRow{label: parts[1], state: parts[3], isClipped: parts[2] != ""})
 	}
 	return all

@@ -93,6 +93,9 @@ func wrongFaultState(s *scene) string {
 	for _, r := range s.faultRows() {
 		var states []faultState // a row can stand for several commands
 		for _, i := range s.commandsOf(r) {
+			if r.state == "" && EndOf(s.commands[i]) != "" {
+				return r.label
+			}
 			states = append(states, s.stateOf(s.commands[i], s.commands[i+1:]))
 		}
 

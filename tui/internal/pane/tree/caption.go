@@ -145,6 +145,9 @@ func stateOf(v replay.View, m replay.MachineView) string {
 	if wasCutShort(v, m) {
 		return "abandoned"
 	}
+	if facts.Is(m, catalog.Entry) && m.State() == catalog.EntryCompacted && m.StateBefore() == catalog.EntryReplaced {
+		return stateName(m, catalog.EntryReplaced) // the snapshot may have another entry in its place
+	}
 	return stateName(m, m.State())
 }
 

@@ -37,7 +37,7 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line) caption {
 		if s.Names {
 			name, _ = faultsName(l.faults)
 		}
-		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].State.String(), isCommand: true, hasMoved: t.isNews(l)}
+		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].StateWord(), isCommand: true, hasMoved: t.isNews(l)}
 	case blankLine, headingLine:
 		return caption{}
 	}

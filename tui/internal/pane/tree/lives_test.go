@@ -45,6 +45,23 @@ func TestTreesAcrossLives(t *testing.T) {
 	}
 }
 
+// A new address still holds, and a compaction does not make a lost entry look like a committed one.
+func TestStatesClaimNoMore(t *testing.T) {
+	tier.Slow(t)
+	const start = "cluster leader=n1 TrailingLogs=2\nrun until leader ; advance 200ms ; "
+	const moved = "crash n3 ; crash n2 ; address n2 10.0.0.8 ; restart n2 ; write n1 set x 1 ; advance 3s"
+	const replaced = "cut n1 ; write n1 set x 1 ; advance 4s ; write leader set a 1 x10 wait ; snapshot leader wait ; heal ; advance 12s"
+	for commands, want := range map[string]string{
+		moved:    `(?s)to n2: wrong address.*n2 gets a new address {12}`,
+		replaced: `entry 3 x=1.* replaced`,
+	} {
+		v := scenariotest.Lines(t, start+commands).View()
+		if screen := draw(tree.New(), scene(v, v.Exec(1).Machine), 140, 30); !regexp.MustCompile(want).MatchString(screen) {
+			t.Errorf("the screen lacks %q:\n%s", want, screen)
+		}
+	}
+}
+
 // The write only reaches a follower in the leader's second life.
 func TestSmallTreeKeepsTheLateMajority(t *testing.T) {
 	tier.Slow(t)
