@@ -27,7 +27,7 @@ const (
 )
 
 // Trailer takes the place of checkpoints where there are none. It keeps one process shortly before an anchor: the user's last action
-// if that is recent, and otherwise the present. Resume and Reopen take that process if their moment is on its way, and a new one
+// if that is recent, and otherwise the present. Resume and Stored.Continue take that process if their moment is on its way, and a new one
 // then catches up. A Trailer may be used from any goroutine.
 type Trailer struct {
 	opt     SessionOptions

@@ -106,8 +106,9 @@ func TestUnloadedBranchKeepsNoRunAndNoProcess(t *testing.T) {
 
 		u.d.pool.stopping.Wait()
 		runtime.GC()
-		if run.Value() != nil || len(u.d.pool.all) != RecentMax {
-			t.Errorf("the timeline is kept: %t, and there are %d clusters", run.Value() != nil, len(u.d.pool.all))
+		isKept := run.Value() != nil && !u.d.pool.trailer.Needed() // a trailer keeps the one run that it has followed last
+		if isKept || len(u.d.pool.all) != RecentMax {
+			t.Errorf("the timeline is kept: %t, and there are %d clusters", isKept, len(u.d.pool.all))
 		}
 	})
 }
