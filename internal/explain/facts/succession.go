@@ -16,20 +16,33 @@ type Successor struct {
 }
 
 // Decision returns the first moment at which the fate of an entry was decided. It is v if that is still open, or if no event shows it.
+// An entry whose rival was already committed is decided at its birth.
 func Decision(v replay.View, entry *replay.Machine) replay.View {
 	o := replay.Outcome{Entry: entry, Fate: v.Fate(entry)}
-	if IsCommitted(o.Fate) && isOverruled(v, entry) {
-		return v
-	}
-	if o.IsGone() && v.CommittedInstead(entry) != nil { // its removal can come many terms later
-		o.Fate = replay.FateLost
-	}
+	hasLostItsCommit := IsCommitted(o.Fate) && isOverruled(v, entry)
+	isRivaled := (o.IsGone() || hasLostItsCommit) && v.CommittedInstead(entry) != nil
 
 	event, ok := v.Decided(o)
-	if !ok || event < entry.BornEvent() {
+	switch {
+	case isRivaled: // its removal can come many terms later
+		event = max(firstRival(v, entry), entry.BornEvent())
+	case hasLostItsCommit, !ok, event < entry.BornEvent():
 		return v
 	}
 	return v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
+}
+
+// firstRival returns the event that has first committed a rival of an entry. The view must have a rival.
+//
+// Say that entry 14 of term 2 is cut off. The commit of entry 3 in term 3 rules it out, although later leaders commit rivals too.
+func firstRival(v replay.View, entry *replay.Machine) int {
+	isRivaled := func(then replay.View) bool { return then.CommittedInstead(entry) != nil }
+	from := entry.BornEvent()
+	if isRivaled(v.Timeline().At(from)) {
+		v = v.Timeline().At(from)
+		from = 0
+	}
+	return First(v, from, isRivaled).Events() - 1
 }
 
 // isOverruled reports whether a later leader lacks an entry. If that was committed, one of raft's rules is broken, and the commit has
@@ -41,6 +54,11 @@ func isOverruled(v replay.View, entry *replay.Machine) bool {
 
 // SuccessorOf returns the successor for an entry, at its Decision. ok is false if nobody leads in a later term.
 func SuccessorOf(decided replay.View, entry *replay.Machine) (s Successor, ok bool) {
+	isBornLost := decided.Timeline().At(entry.BornEvent()).CommittedInstead(entry) != nil
+	if isBornLost {
+		decided = AfterInstant(decided, firstRival(decided, entry)) // its winner may be gone by the birth
+	}
+
 	term, index, _ := entry.Position()
 	leader := decided.Node(decided.NewestLeader())
 	if leader.Name == "" || leader.Term <= term {

@@ -1,0 +1,47 @@
+package facts_test
+
+import (
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// In each run, the winner of term 3 rules out the entries of n1. It crashes later, so the run ends with another leader.
+func TestFirstRivalDecides(t *testing.T) {
+	const writes = " ; write n1 set x 1 x20 ; "
+	for name, commands := range map[string]string{
+		"born lost":             "freeze n1 fully for=4s" + writes + "advance 6s ; crash leader for=4s ; advance 8s",
+		"born after two rivals": "freeze n1 fully for=9s" + writes + "advance 4s ; crash leader for=100ms ; advance 12s",
+		"behind the rival":      "cut n1" + writes + "advance 4s ; crash leader for=100ms ; advance 9s",
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands).View()
+			if term := v.Node(v.NewestLeader()).Term; term <= 3 {
+				t.Fatalf("the run ends in term %d", term)
+			}
+
+			entries := 0
+			for _, write := range v.ByKind(catalog.Exec) {
+				entry := v.Outcome(write).Entry
+				if entry == nil {
+					continue
+				}
+				entries++
+
+				decided := facts.Decision(v, entry)
+				successor, _ := facts.SuccessorOf(decided, entry)
+				won := v.Timeline().Event(successor.Event).At
+				if latest := max(entry.Born(), won+sm.Time(100*time.Millisecond)); successor.Term != 3 || decided.Now() > latest {
+					t.Errorf("entry %d is decided at %v, by %+v", facts.IndexOf(entry), decided.Now(), successor)
+				}
+			}
+			if entries == 0 {
+				t.Skip("raft's select has let the thawed leader step down before it took a write")
+			}
+		})
+	}
+}
