@@ -34,6 +34,12 @@ func (c Causes) Has(position int) bool {
 	return found
 }
 
+// before returns the causes that precede a position.
+func (c Causes) before(position int) Causes {
+	n, _ := slices.BinarySearch(c, position)
+	return c[:n]
+}
+
 // minorPart says what is too small to matter: less than one such part of a time. Every fault on a critical path costs something.
 const minorPart = 5
 

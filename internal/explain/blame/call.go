@@ -13,39 +13,17 @@ import (
 
 // waits returns the faults that explain more than a minor part of a write's critical path. A path that is shorter than atLeast
 // counts as that long.
-func waits(v replay.View, write replay.MachineView, path []latency.Stretch, atLeast sm.Time) (all Causes) {
-	var total, sent, replicating sm.Time
-	costs := map[int]sm.Time{}
-	for _, s := range path {
-		if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // those writes were slow for the same reason
-			continue
-		}
-
-		total += s.Took
-		if s.Stage > latency.LeaderDisk && s.Stage < latency.ToCommit {
-			sent = cmp.Or(sent, s.From)
-			replicating += s.Took
-		}
-		for _, h := range hitsIn(v, write.Node(), s) {
-			for _, position := range h.by {
-				costs[position] += h.cost
-			}
-		}
-	}
-
-	waited := max(total, atLeast)
-	for position, cost := range costs {
-		if cost > waited/minorPart {
-			all = append(all, position)
-		}
-	}
+func waits(v replay.View, write replay.MachineView, path []latency.Stretch, atLeast sm.Time) Causes {
+	b := billOf(v, write, path)
+	waited := max(b.total, atLeast)
+	all := b.above(waited / minorPart)
 
 	// A path follows one voter, but each of the others would have done as well.
-	if entry := v.Outcome(write.Machine).Entry; entry != nil && replicating > total/minorPart {
-		halfway := sent + replicating/2
-		return Join(all, uncommitted(facts.At(v, halfway).Later(halfway), entry, sent, waited))
+	if entry := v.Outcome(write.Machine).Entry; entry != nil && b.replicating > b.total/minorPart {
+		halfway := b.sent + b.replicating/2
+		return Join(all, uncommitted(facts.At(v, halfway).Later(halfway), entry, b.sent, waited))
 	}
-	return Join(all)
+	return all
 }
 
 // hitsIn returns the faults at the root of a stretch, each with the time of the stretch that it explains.
@@ -103,17 +81,25 @@ func Error(v replay.View, call replay.MachineView) Causes {
 	case facts.NodeDown:
 		return Join(endOf(v, v.Of(e.By.Machine)), Leaderless(then))
 	case facts.Transferring:
+		if e.By.Known() && call.Since()-e.By.Born() > noticeable { // a transfer without any fault also refuses writes for a moment
+			return Join(Request(v, e.By), stalledTransfer(then, e.By, call.Since()))
+		}
 		return Request(v, e.By)
 	case facts.TransferFailed:
-		x := facts.TransferOf(then, call)
-		w := wait{View: then, node: call.Node(), since: call.Born(), took: call.Since() - call.Born(), messages: entries}
-		return Join(faultsOf(then, x.Slowest, w.took), w.obstacles(x.Target))
+		return stalledTransfer(then, call, call.Since())
 	}
 
 	if restore := then.Newest(catalog.UserRestore, call.Node()); facts.IsOpen(restore) { // it aborts the writes in flight
 		return Request(v, restore)
 	}
 	return nil
+}
+
+// stalledTransfer returns what has kept a transfer from succeeding until some time. The view ends then.
+func stalledTransfer(v replay.View, transfer replay.MachineView, until sm.Time) Causes {
+	x := facts.TransferOf(v, v.Of(transfer.Machine))
+	w := wait{View: v, node: transfer.Node(), since: transfer.Born(), took: until - transfer.Born(), messages: entries}
+	return Join(faultsOf(v, x.Slowest, w.took), w.obstacles(x.Target))
 }
 
 // beforeNextCommand ends a view at the first command from a position on. That can share the instant of an answer, but not cause it.

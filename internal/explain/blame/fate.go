@@ -60,7 +60,13 @@ func (q *inquiry) askFate() {
 	}
 	q.askRace()
 	q.add(earlyCommit(q.v, q.entry, raftvar.CommitIndex)) // it changes the fate, but raft answers by the match indexes
-	q.add(departures(q.v, q.accountAt(q.v)))
+
+	// Once a commit has decided the fate, it no longer matters who takes a copy away.
+	if facts.IsCommitted(fate) || q.v.CommittedInstead(q.entry) != nil {
+		q.add(departures(decided, q.accountAt(decided)))
+	} else {
+		q.add(departures(q.v, q.accountAt(q.v)))
+	}
 }
 
 // isAway reports whether a leader cannot do its job, although it has not stepped down.

@@ -30,16 +30,17 @@ func (q *inquiry) askLoss() {
 	}
 
 	told := facts.AtEnd(v, q.attempt)
+	decided := facts.Decision(v, entry)
 	gone := v
-	if event, ok := v.Decided(v.Outcome(q.attempt.Machine)); ok && event > told.Events() {
-		gone = v.Timeline().At(event)
+	if decided.Events() > told.Events() {
+		gone = decided
 	}
 	if s, ok := facts.StepDownAfter(gone, entry.Node(), entry.BornEvent()); ok {
 		q.add(Causes{s.Event})
 	}
 
 	q.askMissingCopies(gone)
-	if winner, ok := facts.SuccessorOf(facts.Decision(v, entry), entry); ok && !winner.HadEntry {
+	if winner, ok := facts.SuccessorOf(decided, entry); ok && !winner.HadEntry {
 		q.askElection(winner)
 	}
 	q.add(departures(v, q.accountAt(v)), edits(gone, entry.BornEvent(), told.Voters(entry.Node())...), corruptions(told, entry.Node()))

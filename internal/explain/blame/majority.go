@@ -84,9 +84,24 @@ func denies(voters []string, isBlocked func(string) bool) bool {
 // hitsAll reports whether a fault is a rule that would also hit the peers that are absent.
 func (w wait) hitsAll(fault int) bool {
 	rule, _ := commandAt[grammar.Fault](w.View, fault)
+	if w.sparesHealthyPeers(rule.Ops.Kind) {
+		return false
+	}
+
 	isFromNode := rule.Ops.From == w.node || rule.Ops.From == cond.AllNodes
 	isToAll := isFromNode && rule.Ops.To == cond.AllNodes
 	return rule.Count == 0 && (isToAll || rule.Ops.Node == cond.AllNodes)
+}
+
+// sparesHealthyPeers reports whether a peer that is up to date can answer without any operation of a kind.
+func (w wait) sparesHealthyPeers(kind string) bool {
+	switch kind {
+	case catalog.InstallRPC.Name(), catalog.Restore.Name(), catalog.Snapshot.Name(), catalog.Compact.Name(), catalog.Truncate.Name():
+		return true
+	case catalog.Meta.Name():
+		return w.messages != votes
+	}
+	return false
 }
 
 // costlyChange returns the last change of the members, if the voters before it would still have a majority.

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -129,10 +130,16 @@ func hasGoneWrong(v replay.View, attempt replay.MachineView) bool {
 // isHarmed reports whether an attempt has failed, or may have waited for a fault. One that a majority has served in time needs no
 // reason, even if a fault has hit the minority.
 func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch) bool {
-	isUnusual := func(s latency.Stretch) bool {
-		return s.Faulted() || s.Payload != nil || !s.Own && s.Took > noticeable/minorPart
+	var took, own sm.Time
+	for _, s := range path {
+		took += s.Took
+		if s.Own {
+			own += s.Took
+		}
 	}
-	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || slices.ContainsFunc(path, isUnusual)
+
+	isUnusual := func(s latency.Stretch) bool { return s.Faulted() || s.Payload != nil }
+	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || IsSlow(took, own) || slices.ContainsFunc(path, isUnusual)
 	mayBeEarly := facts.IsTampered(v)
 	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || mayBeEarly
 }

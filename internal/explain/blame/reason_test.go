@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -58,6 +59,17 @@ var courses = []struct{ name, options, commands, faults string }{
 	{"no room for a change", "", write + "step ; disk n1 full ; remove n2 ; advance 20ms ; expect violation", "disk n1 full, remove n2"},
 	{"reset and cut", "", write + "step 2 ; restart n2 ; restart n3 ; advance 2ms ; cut n2 > n1 n3 ; advance 20ms", "stop n3, cut n2"},
 	{"candidates write their term", "", write + "step 3 ; timeout n2 ; timeout n3 ; advance 20ms", "timeout n2, timeout n3"},
+	{"cut stalls a transfer", "", "; cut n3 ; write n1 set a 1 wait ; transfer n3 ; advance 400ms" + write + "advance 3s", "cut n3, transfer n3"},
+	{"transfer has just begun", "", "; cut n3 ; write n1 set a 1 wait ; transfer n3 ; advance 1ms" + write + "advance 3s", "transfer n3"},
+	{
+		"crash makes a slow node necessary", "TrailingLogs=1",
+		"; crash n3 ; write n1 set a 1 x5 wait ; snapshot n1 wait ; delay restore all by=200ms ; restart n3 ; advance 50ms ; crash n2" + write + "advance 3s",
+		"crash n3, delay restore, crash n2",
+	},
+	{"all disks are slow", "", "; delay append all by=200ms ; crash n2" + write + "advance 3s", "delay append all"},
+	{"small delays add up", "", "; delay append n1 by=1ms ; delay fsm n1 by=1ms" + write + "advance 1s", "delay append n1, delay fsm n1"},
+	{"crash after the loss", "", "; cut n1 ; write n1 set a 1 x20" + write + "advance 4s ; crash leader ; advance 9s", "cut n1"},
+	{"wipe after the commit", "", storing + cutOff + "; advance 6s ; crash n2 ; forge n2 terms=1 ; advance 1s", "cut n1"},
 	{"start index", "", "; corrupt raft n1 commitment.startIndex=9" + write + "advance 1s", "corrupt raft"},
 	{"retry", "", ";" + cutOff + "; write n1 set x 1 retry ; advance 8s", "cut n1"},
 	{"backup", "", "; write n1 set a 1 wait ; snapshot n1 wait" + write + "advance 1s ; restore from=n1 wait ; advance 1s", "restore"},
@@ -89,6 +101,14 @@ func TestReasonHasExactlyTheFaultsBehindAWrite(t *testing.T) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 		})
+	}
+}
+
+func TestFaultAfterTheAnswerIsNotItsCause(t *testing.T) {
+	v := run(t, "", "crash n3 ; delay append n2 by=2s"+write+"advance 300ms ; elect n1 ; advance 100ms ; fail append@n2 ; advance 3s")
+	answered := facts.LastMove(v.LastExec())
+	if causes := blame.Answer(v, v.LastExec()); len(causes) == 0 || slices.Max(causes) > facts.AfterInstant(v, answered).Events() {
+		t.Errorf("the answer is event %d, and its causes are %v", answered, causes)
 	}
 }
 

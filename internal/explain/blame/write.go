@@ -65,8 +65,15 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 		q.askSurvival(answered)
 		q.add(earlyCommit(answered, q.entry, raftvar.MatchIndex))
 	}
+
+	// The operations of a path can outlast the answer, and a fault can still hit them then.
+	if !attempt.Open() {
+		end := beforeNextCommand(facts.AfterInstant(v, answered.Events()-1), answered.Events())
+		q.causes = q.causes.before(end.Events())
+	}
+
 	if len(q.causes) == 0 && !attempt.Failed() {
-		q.add(Request(v, attempt)) // it may be large, or one of many
+		q.add(smallDelays(v, attempt, path), Request(v, attempt)) // it may be large, or one of many
 	}
 }
 
