@@ -24,11 +24,11 @@ run until commit n1 >= 4 or commit n2 >= 4
 	v := run.View()
 	for ordinal, want := range map[int][2]string{
 		1: {"set x 1 is lost. Another entry 4 is committed.",
-			"n3 was cut off, so entry 4 did not reach n1 or n2. Only n3 stored entry 4. n3 stepped down, " +
+			"n3 was cut off. Only n3 stored entry 4. n3 stepped down, " +
 				"because its lease (LeaderLeaseTimeout=500ms) expired. n1 became leader and stored another entry 4. " +
 				"n3 still has the old entry 4. It removes it when it hears from the leader."},
 		2: {"set y 2 is lost. Another entry 4 is committed.",
-			"n3 was cut off, so entry 5 did not reach n1 or n2. Only n3 stored entry 5. n3 stepped down, " +
+			"n3 was cut off. Only n3 stored entry 5. n3 stepped down, " +
 				"because its lease (LeaderLeaseTimeout=500ms) expired. n1 became leader without entry 5. On n3, " +
 				"entry 5 comes after the old entry 4. n3 removes both when it hears from the leader."},
 	} {
@@ -51,7 +51,7 @@ write n5 set b 2
 run until entry n4:2/4 stored
 run until commit n1 >= 4 and commit n2 >= 4
 `).View()
-	const want = "n4 and n5 were cut off from n1, n2 and n3, so entry 4 did not reach them. Only n4 and n5 stored entry 4. " +
+	const want = "n4 and n5 were cut off from n1, n2 and n3. Only n4 and n5 stored entry 4. " +
 		"n5 stepped down, because its lease (LeaderLeaseTimeout=500ms) expired. " +
 		"n3 became leader and stored another entry 4. n4 and n5 still have the old entry 4. " +
 		"They remove it when they hear from the leader."

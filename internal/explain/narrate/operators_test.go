@@ -129,8 +129,8 @@ func TestFullApplyQueue(t *testing.T) {
 	v = scenariotest.Lines(t, start+"crash n3 ; hold fsm n1\n"+fill).View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for the full pipeline to n1 (MaxRPCsInFlight, 2 requests), behind n1's main goroutine, "+
 		"which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n1's FSM.Apply of entry 3, "+
-		"held by rule 1, or for the offline node n3. 1 node has stored it; 2 are needed. n3 crashed, "+
-		"500 ms before the request. Applies on n1 were held. Entry 173 is on n2's disk. Once n1 stores it too, "+
+		"held by rule 1, or for the offline node n3. 1 node has stored it; 2 are needed. n3 crashed. "+
+		"Applies on n1 were held. Entry 173 is on n2's disk. Once n1 stores it too, "+
 		"2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
 	wantDoing(t, v, "n1", "apply 3 held")
 }

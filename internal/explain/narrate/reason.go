@@ -2,16 +2,13 @@ package narrate
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -41,7 +38,6 @@ type teller struct {
 	v          replay.View
 	entry      string // "entry 3"
 	statements []statement
-	lastTime   sm.Time // that withTime has told
 }
 
 // ReasonOf words a reason.
@@ -59,7 +55,7 @@ func ReasonOf(v replay.View, r *blame.Reason) Reason {
 		t.tellFate()
 		t.tellApplies()
 		t.tellRemovals()
-		t.tellLostCopies()
+		t.tellMiscount()
 	}
 	t.tellRetry()
 	return formsOf(t.statements)
@@ -84,7 +80,7 @@ func (t *teller) tellCauses() {
 			c.isLatent = grammar.StopsSyncs(command)
 		}
 		if c.words != (words{}) {
-			c = t.withTime(t.withEffect(c))
+			c = t.withEffect(c)
 			c.event = t.FirstHit(t.v, position)
 			c.isCause = true
 			t.add(c)
@@ -174,10 +170,10 @@ func crashPoint(v replay.View, life replay.MachineView) string {
 
 // withEffect adds what a cut or a crash has done to the copies. The words for the other faults name the operations themselves.
 func (t *teller) withEffect(c statement) statement {
-	stopped := func(kinds ...facts.SetbackKind) []string {
+	stopped := func(kind facts.SetbackKind) []string {
 		return t.Nodes.Where(func(row *facts.Copy) bool {
 			return slices.ContainsFunc(t.Stops, func(s blame.Stop) bool {
-				return s.Node == row.Node && slices.Contains(kinds, s.Kind) && s.Causes.Has(c.event)
+				return s.Node == row.Node && s.Kind == kind && s.Causes.Has(c.event)
 			})
 		})
 	}
@@ -197,46 +193,9 @@ func (t *teller) withEffect(c statement) statement {
 			c.many = c.one
 		}
 	case grammar.Cut:
-		// A resend fails too, but that is no news about a node that the entry had reached before.
-		unreached := slices.DeleteFunc(stopped(facts.NotSent, facts.Undelivered), func(node string) bool { return t.Nodes.On(node).Arrived.Reached })
 		if unheard := stopped(facts.AnswerLost); len(unheard) > 0 {
 			c.effect = ", so " + possessive(unheard) + human.Pick(len(unheard), " answer was lost", " answers were lost")
-		} else if c.before == "" && slices.Equal(unreached, c.nodes) {
-			c.effect = ", and did not get " + t.entry
-		} else if len(unreached) > 1 && slices.Equal(unreached, c.nodes) {
-			c.effect = ", so " + t.entry + " did not reach them"
-		} else if len(unreached) > 0 {
-			c.effect = ", so " + t.entry + " did not reach " + listWith(unreached, " or ")
 		}
-	}
-	return c
-}
-
-// withTime says when a fault of a node or a link began, for a write that it only delays. The headline has the fault itself then.
-func (t *teller) withTime(c statement) statement {
-	command := recorded.At(t.v.Timeline(), c.event).Done()
-	_, isOfOperations := command.(grammar.Fault)
-	isDelayed := t.Attempt.Known() && !t.Attempt.Failed() && !facts.IsTakenBack(t.v, t.v, t.Attempt.Machine)
-	forgets := func(cut reasons.PowerCut) bool {
-		return t.Faults().Has(cut.Cache.Command) && (c.event == cut.Cache.Command || c.event == cut.Command)
-	}
-	if command == nil || isOfOperations || !isDelayed || c.effect != "" || slices.ContainsFunc(facts.PowerCuts(t.v), forgets) {
-		return c
-	}
-
-	// Shutdowns of several nodes take a microsecond each, and should still share a sentence.
-	const together = sm.Time(10 * time.Microsecond)
-	if at := t.v.Timeline().Event(c.event).At; at-t.lastTime > together {
-		t.lastTime = at
-	}
-
-	switch since := t.lastTime - t.Attempt.Born(); {
-	case since > together:
-		c.effect = ", " + human.Duration(since) + " into the request"
-	case since < -together:
-		c.effect = ", " + human.Duration(-since) + " before the request"
-	default:
-		c.effect = " as the request began"
 	}
 	return c
 }

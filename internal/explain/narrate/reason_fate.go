@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -22,10 +21,6 @@ func (t *teller) tellFate() {
 	case !t.Attempt.Known() || !t.Attempt.Failed():
 	case !facts.IsCommitted(fate):
 		t.tellHolders(t.v)
-	case t.v.Outcome(t.Attempt.Machine).Stored != catalog.StoredYes:
-		if event, ok := t.v.Decided(replay.Outcome{Entry: t.Entry, Fate: fate}); ok {
-			t.add(says(event, t.v.Timeline().Event(event).Node+" committed "+t.entry))
-		}
 	}
 }
 
@@ -49,8 +44,6 @@ func (t *teller) tellHolders(then replay.View) {
 	isAll := facts.RecordsOf(t.v.Timeline()).Faults && t.v.Missing() == 0
 	if isAll && len(holders) < then.Quorum(t.Entry.Node()).Needs() {
 		text = "Only " + text
-	} else if t.Attempt.Known() && t.Attempt.Failed() && last > t.Attempt.Since() {
-		text = human.Capital(t.entry) + " still ended up on " + List(holders)
 	}
 	c := says(t.v.Timeline().AtTime(last-1).Events(), text)
 	c.isMinor = true

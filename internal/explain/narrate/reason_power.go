@@ -82,17 +82,8 @@ func (t *teller) forgottenIn(cut reasons.PowerCut) (all []string) {
 	return all
 }
 
-// tellLostCopies tells what has followed from the copies that power cuts have taken.
-func (t *teller) tellLostCopies() {
-	for i := range t.Nodes {
-		if row := &t.Nodes[i]; row.Renewal != nil {
-			again := " got " + t.entry + " again"
-			c := does(t.v.Timeline().AtTime(row.Renewal.Stored.At-1).Events(), row.Node, again, again)
-			c.isMinor = true
-			t.add(c)
-		}
-	}
-
+// tellMiscount tells that the leader has committed the entry with copies that power cuts had taken.
+func (t *teller) tellMiscount() {
 	if event, nodes := t.Nodes.Miscounted(t.v, t.Entry); len(nodes) > 0 {
 		copies := human.Pick(len(nodes), " copy", " copies")
 		t.add(says(event, t.Entry.Node()+" still counted "+possessive(nodes)+copies+", and committed "+t.entry))

@@ -22,13 +22,17 @@ func TestReasonIsInTheOrderOfTheEvents(t *testing.T) {
 			"n3 became leader and stored another entry 3. n1 stepped down. When n1 heard from n3, it removed its own.",
 
 		// The rule is older than the write, but hits last.
-		"fail truncate n1 count=1 ; cut n1 until=commit-term > 2 ; write n1 set x 1 ; advance 6s": "n1 was cut off, so entry 3 did not reach n2 or n3. " +
+		"fail truncate n1 count=1 ; cut n1 until=commit-term > 2 ; write n1 set x 1 ; advance 6s": "n1 was cut off. " +
 			"Only n1 stored entry 3. n1 stepped down. n3 became leader and stored another entry 3. " +
 			"A truncation on n1 failed (input/output error). When n1 heard from n3, it removed its own.",
 
+		// n1 never gets its copy back.
+		"disk n1 nosync ; write n1 set x 1 ; advance 1ms ; crash n1 power ; advance 5s": "n1 stopped syncing its disk. " +
+			"n1 lost power and forgot entry 3. n1, n2 and n3 stored entry 3. n3 became leader and committed entry 3.",
+
 		"write n2 set x 1 retry ; advance 1s":                                 "n2 was not the leader. n1 committed the client's retry as entry 3.",
 		"write n1 set x 1 ; step ; crash n1 ; advance 1s":                     "n1 crashed while writing entry 3.",
-		"crash n2 ; crash n3 ; advance 20ms ; write n1 set x 1 ; advance 9ms": "n2 and n3 crashed, 20.0 ms before the request.",
+		"crash n2 ; crash n3 ; advance 20ms ; write n1 set x 1 ; advance 9ms": "n2 and n3 crashed.",
 	} {
 		if got := reasonAfter(t, commands).Plain; got != want {
 			t.Errorf("%s:\n got %q\nwant %q", commands, got, want)

@@ -26,6 +26,6 @@ func TestNeverAnswered(t *testing.T) {
 	wantSentence(t, run, "n2 calls Shutdown, so its raft refuses new work. It waits for its FSM to apply entry 3")
 	wantSentence(t, run, "will never get an answer")
 	wantFinding(t, run.View(), catalog.Exec, "", "set x 1 will never get an answer, because n2 has shut down. Its entry is committed. "+
-		"Applies on n2 were delayed by 1.00 s. n2 committed entry 42. n2 was shut down. "+
+		"Applies on n2 were delayed by 1.00 s. n2 was shut down. "+
 		"Entry 42 was in the queue of n2's FSM, which nobody reads after Shutdown. The caller blocks forever.")
 }
