@@ -24,25 +24,31 @@ func Decision(v replay.View, entry *replay.Machine) replay.View {
 
 	event, ok := v.Decided(o)
 	switch {
+	case isRivaled && isBornLost(v, entry):
+		event = entry.BornEvent()
 	case isRivaled: // its removal can come many terms later
-		event = max(firstRival(v, entry), entry.BornEvent())
-	case hasLostItsCommit, !ok, event < entry.BornEvent():
+		event = firstRival(v, entry, entry.BornEvent())
+	case hasLostItsCommit, !ok:
+		return v
+	}
+
+	if event < entry.BornEvent() {
 		return v
 	}
 	return v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
 }
 
-// firstRival returns the event that has first committed a rival of an entry. The view must have a rival.
+// isBornLost reports whether a rival was committed before an entry's birth. With a changed term, a leader's own entries look like rivals.
+func isBornLost(v replay.View, entry *replay.Machine) bool {
+	before := v.Timeline().At(entry.BornEvent())
+	return !IsTampered(before) && before.CommittedInstead(entry) != nil
+}
+
+// firstRival returns the event that has first committed a rival of an entry. The search begins at a position, and the view must have a rival.
 //
 // Say that entry 14 of term 2 is cut off. The commit of entry 3 in term 3 rules it out, although later leaders commit rivals too.
-func firstRival(v replay.View, entry *replay.Machine) int {
-	isRivaled := func(then replay.View) bool { return then.CommittedInstead(entry) != nil }
-	from := entry.BornEvent()
-	if isRivaled(v.Timeline().At(from)) {
-		v = v.Timeline().At(from)
-		from = 0
-	}
-	return First(v, from, isRivaled).Events() - 1
+func firstRival(v replay.View, entry *replay.Machine, from int) int {
+	return First(v, from, func(then replay.View) bool { return then.CommittedInstead(entry) != nil }).Events() - 1
 }
 
 // isOverruled reports whether a later leader lacks an entry. If that was committed, one of raft's rules is broken, and the commit has
@@ -54,9 +60,9 @@ func isOverruled(v replay.View, entry *replay.Machine) bool {
 
 // SuccessorOf returns the successor for an entry, at its Decision. ok is false if nobody leads in a later term.
 func SuccessorOf(decided replay.View, entry *replay.Machine) (s Successor, ok bool) {
-	isBornLost := decided.Timeline().At(entry.BornEvent()).CommittedInstead(entry) != nil
-	if isBornLost {
-		decided = AfterInstant(decided, firstRival(decided, entry)) // its winner may be gone by the birth
+	if !IsCommitted(decided.Fate(entry)) && isBornLost(decided, entry) { // the winner may be gone by the birth
+		before := decided.Timeline().At(entry.BornEvent())
+		decided = AfterInstant(before, firstRival(before, entry, 0))
 	}
 
 	term, index, _ := entry.Position()

@@ -45,3 +45,11 @@ func TestFirstRivalDecides(t *testing.T) {
 		})
 	}
 }
+
+func TestLeaderWithALoweredTermIsNotItsOwnSuccessor(t *testing.T) {
+	v := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; advance 200ms\ncorrupt raft n1 currentTerm=1 ; write n1 set x 1 ; advance 5ms").View()
+	entry := v.Outcome(v.LastExec().Machine).Entry
+	if s, ok := facts.SuccessorOf(facts.Decision(v, entry), entry); ok {
+		t.Errorf("got %+v", s)
+	}
+}
