@@ -3,6 +3,7 @@ package blame
 import (
 	"slices"
 
+	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
@@ -140,8 +141,8 @@ func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch)
 
 	isUnusual := func(s latency.Stretch) bool { return s.Faulted() || s.Payload != nil }
 	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || IsSlow(took, own) || slices.ContainsFunc(path, isUnusual)
-	mayBeEarly := facts.IsTampered(v)
-	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || mayBeEarly
+	isEarly := len(earlyCommit(v, v.Outcome(attempt.Machine).Entry, raftvar.MatchIndex)) > 0
+	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || isEarly
 }
 
 func (q *inquiry) reason() Reason {

@@ -24,7 +24,7 @@ func smallDelays(v replay.View, write replay.MachineView, path []latency.Stretch
 // bill is what faults have cost a write on its critical path.
 type bill struct {
 	total sm.Time         // of the path
-	lost  sm.Time         // to all faults. Several can explain the same time
+	lost  sm.Time         // in the waits and delays that faults explain. Several can explain the same time
 	costs map[int]sm.Time // by fault
 
 	sent, replicating sm.Time // when the leader could first send the entry, and how long it then waited for a majority
@@ -50,7 +50,9 @@ func billOf(v replay.View, write replay.MachineView, path []latency.Stretch) bil
 				most = max(most, h.cost)
 			}
 		}
-		b.lost += most
+		if !s.Own || s.Faulted() { // bytes on a thin link are the write's own work
+			b.lost += most
+		}
 	}
 	return b
 }
