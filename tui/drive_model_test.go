@@ -95,6 +95,9 @@ func (c *cockpit) layout() layout { return c.m.display.layout }
 func (c *cockpit) view() view     { return c.m.display.view }
 func (c *cockpit) focus() region  { return c.m.display.focus }
 
+// statement returns what view 1 has to say above its tree, before that is fitted to the screen.
+func (c *cockpit) statement() statement { return c.m.display.statement("") }
+
 // keyUnder returns the key that a click at a column of the last row would press, or "".
 func (c *cockpit) keyUnder(x int) string {
 	c.frame()

@@ -8,7 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/testing/oracle"
+	"raftscope/sm"
 )
 
 // matrixUser plays a cell, and notes what the oracle needs.
@@ -143,6 +145,10 @@ func (u *matrixUser) look() {
 	if selected := u.selected(); selected.Known() {
 		look.Selected = selected.Name()
 	}
+
+	said := u.statement()
+	look.Headline = strings.Join(append(said.verdicts, said.Text, said.More, said.detail), " ")
+	look.Reasons = []string{said.reason.Full, said.reason.Brief}
 	u.seen.Looks = append(u.seen.Looks, look)
 }
 
@@ -152,6 +158,7 @@ func trialOf(t *testing.T, cell matrixCell, run oracle.Run) *oracle.Trial {
 	clean.Steps = afterFinish // steps change no result, and the writes end before the first look
 	clean.Gap = ""
 	trial := &oracle.Trial{Run: run, Clean: controlOf(t, clean, "")}
+	trial.IsSlow = func(took, usual time.Duration) bool { return blame.IsSlow(sm.Time(took), sm.Time(usual)) }
 
 	for i, line := range cell.Faults {
 		fault := oracle.Fault{Line: line}

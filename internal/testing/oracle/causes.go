@@ -12,9 +12,10 @@ import (
 
 func differsInKind(a, b Result) bool { return a.Fate != b.Fate || a.Answer != b.Answer }
 
-// differs also counts a time that is half as long again.
-func differs(a, b Result) bool {
-	return differsInKind(a, b) || (a.Took-b.Took).Abs() > min(a.Took, b.Took)/2
+// differs also counts a time that needs a reason. Any fault changes the random draws, and these alone can add a third to a control's time.
+func (s *scene) differs(a, b Result) bool {
+	faster := min(a.Took, b.Took)
+	return differsInKind(a, b) || s.trial.IsSlow(max(a.Took, b.Took), faster+faster/3)
 }
 
 // departs reports whether a write differs from a control, both now and in the end. A difference that passes needs no cause.
@@ -24,13 +25,15 @@ func (s *scene) departs(w *write, from Control, differ func(a, b Result) bool) b
 }
 
 // isWorse does not count a gain in speed.
-func isWorse(a, b Result) bool { return differsInKind(a, b) || differs(a, b) && a.Took > b.Took }
+func (s *scene) isWorse(a, b Result) bool {
+	return differsInKind(a, b) || s.differs(a, b) && a.Took > b.Took
+}
 
 func (s *scene) isHarmed(w *write) bool {
 	if len(s.skipsSyncs) > 0 {
-		return s.departs(w, s.trial.Clean, isWorse)
+		return s.departs(w, s.trial.Clean, s.isWorse)
 	}
-	return s.departs(w, s.trial.Clean, differs)
+	return s.departs(w, s.trial.Clean, s.differs)
 }
 
 // decides reports whether a harmed write has another fate or answer without one fault of a pair.

@@ -12,6 +12,7 @@
 // The screen may only show a copy as durable, or a write as safe, if the events agree. They must also prove the table of copies.
 //
 // To add a check, write a function in view.go, table.go, rows.go, power.go or outcome.go. List it in that file's table, and give it a case in TestChecks.
+// A new sentence in the reason of a write needs a form: see reason.go.
 package oracle
 
 import (
@@ -24,6 +25,9 @@ type Trial struct {
 	Run
 	Faults []Fault
 	Clean  Control // the run without any fault
+
+	// IsSlow reports whether a write needs a reason for its time. It is the product's rule, so that only one place states it.
+	IsSlow func(took, usual time.Duration) bool
 }
 
 // Run is what happened from the first write on, and what the user saw.
@@ -42,6 +46,9 @@ type Look struct {
 	Subject string // the machine that the view is about
 
 	Selected string // the machine that the keys act on
+
+	Headline string   // what the view may say above the tree besides the reason
+	Reasons  []string // its forms, also those for which this screen has no room
 }
 
 // Event has the fields of "raftscope events --json".
@@ -109,7 +116,7 @@ func Judge(t *Trial) Score {
 		s.write, s.isSubject = s.writeOf(look.Subject)
 		apply(screenChecks, s, i)
 		if s.isSubject {
-			apply(slices.Concat(writeChecks, tableChecks, rowChecks, powerChecks), s, i)
+			apply(slices.Concat(writeChecks, reasonChecks, tableChecks, rowChecks, powerChecks), s, i)
 		}
 	}
 

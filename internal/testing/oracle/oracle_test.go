@@ -60,6 +60,8 @@ func command(line string) Event { return Event{Type: "command", Text: line} }
 // trialWith returns a trial in which n2 has stored a write, and n1's disk write is held.
 func trialWith(view, outcome string, then ...Event) *Trial {
 	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1", Selected: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
+	t.IsSlow = func(took, usual time.Duration) bool { return took > usual }
+	t.Looks[0].Headline = ReadView(view).lead
 	t.add(
 		Event{Type: "born", Node: "n2", Kind: "exec", Machine: "exec#1", Label: "set x 1"},
 		Event{Type: "born", Node: "n2", Kind: "entry", Machine: "entry#2", Subject: "2/3", Label: "set x=1", To: "created"},
@@ -87,7 +89,7 @@ func lostTrial() *Trial {
 		Event{Type: "moved", Node: "n2", Kind: "node", From: "leader", To: "follower", At: time.Second},
 		Event{Type: "failed", Kind: "exec", Machine: "exec#1", To: "FAILED", Reason: "leadership lost", At: time.Second},
 		Event{Type: "moved", Node: "n3", Kind: "node", From: "candidate", To: "leader", At: 2 * time.Second},
-		Event{Type: "born", Node: "n3", Kind: "entry", Machine: "entry#5", Subject: "3/3", To: "committed"},
+		Event{Type: "born", Node: "n3", Kind: "entry", Machine: "entry#5", Subject: "3/3", To: "committed", At: 2 * time.Second},
 	)
 	t.Faults = []Fault{{"hold append n1", success}, {"cut n2 | n3", success}}
 	return t
@@ -143,7 +145,14 @@ func (t *Trial) add(events ...Event) *Trial {
 func (t *Trial) replace(oldNew ...string) *Trial {
 	r := strings.NewReplacer(oldNew...)
 	t.Looks[0].Screen = r.Replace(t.Looks[0].Screen)
+	t.Looks[0].Headline = ReadView(t.Looks[0].Screen).lead
 	t.Outcome = r.Replace(t.Outcome)
+	return t
+}
+
+// withReason adds a reason. All sentences on the screens of these trials count as the headline.
+func (t *Trial) withReason(reason string) *Trial {
+	t.Looks[0].Reasons = []string{reason}
 	return t
 }
 
@@ -196,6 +205,10 @@ func TestChecks(t *testing.T) {
 		"row of an unknown fault":           lostTrial().replace("off from n3", "off from n1"),
 		"wrong state of a fault":            lostTrial().add(command("heal")),
 
+		"reason has an unknown form": lostTrial().withReason("Entry 3 still ended up on n2."),
+		"reason has no proof":        lostTrial().withReason("n3 was frozen."),
+		"fault after the harm":       lostTrial().add(Event{Type: "command", Text: "freeze n3", At: time.Minute}).withReason("n3 was frozen."),
+
 		"no table":                      fineTrial().replace("so far", ""),
 		"wrong time in the table":       lostTrial().replace("3.00", "2.90"),
 		"table lacks a milestone":       fineTrial().replace("applied 9.00", "stored 3.00"),
@@ -217,7 +230,7 @@ func TestChecks(t *testing.T) {
 		"outcome: wrong data not said":       spoiledTrial().replace(" and n4", ""),
 	}
 
-	for _, c := range slices.Concat(screenChecks, writeChecks, tableChecks, rowChecks, powerChecks, outcomeChecks) {
+	for _, c := range slices.Concat(screenChecks, writeChecks, reasonChecks, tableChecks, rowChecks, powerChecks, outcomeChecks) {
 		t.Run(c.name, func(t *testing.T) {
 			trial, ok := rejected[c.name]
 			if !ok {

@@ -26,6 +26,7 @@ type Screen struct {
 	Answer string `json:"answer,omitempty"`
 
 	account     string // the prose without the report of what is stuck, which is about the cluster
+	lead        string // the prose without any notice
 	board, body string
 	milestones  string
 	table       table
@@ -83,6 +84,7 @@ func ReadView(text string) Screen {
 		top[0] = titleLine.ReplaceAllString(top[0], "")
 		prose = strings.Join(top, "\n") + "\n"
 	}
+	s.lead = oneLine(prose)
 	for _, notice := range notices {
 		if faultNotice.MatchString(notice) {
 			s.board += "\n" + notice
