@@ -197,11 +197,17 @@ func candidateCells() (cells []matrixCell) {
 	setup := baseSetup
 	setup.Dimension = "candidates"
 
-	faults := []string{"timeout n1", "timeout n1 timer=election"}
+	const both = "timeout n1 ; timeout n3"
 	for step := range setup.answered + 1 {
-		cells = append(cells, matrixCell{matrixSetup: setup, Steps: step, Faults: faults})
+		for _, faults := range [][]string{
+			{both, "timeout n1 timer=election"},
+			{both, "timeout n1 timer=election ; timeout n3 timer=election"},
+			{"timeout n1", "timeout n1 timer=election"},
+		} {
+			cells = append(cells, matrixCell{matrixSetup: setup, Steps: step, Faults: faults})
+		}
 	}
-	return withTiers(cells, 1, 4)
+	return withTiers(cells, 1, 6)
 }
 
 var pairGaps = []string{"", "2ms", "2ms", "600ms"}
