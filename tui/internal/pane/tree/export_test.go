@@ -10,6 +10,7 @@ import (
 type Geometry struct {
 	X, W     int // the cells of the axis. The last one only has the time To
 	From, To sm.Time
+	Zero     sm.Time // from which its labels count
 	Column   func(sm.Time) int
 	Folded   bool
 	Alike    map[int][]replay.MachineView // all machines of a shared row
@@ -25,6 +26,7 @@ func (t *Tree) Geometry(s *pane.Scene) Geometry {
 	g.Alike = map[int][]replay.MachineView{}
 	g.Tries = map[int][]replay.MachineView{}
 	g.Inside = map[int][]replay.MachineView{}
+	g.Zero = t.axis.zero
 	g.Column = t.axis.column
 	g.Folded = t.axis.folding.isFolded()
 	for line := t.list.Top; line < min(t.treeLines(), t.list.Top+t.window()); line++ {

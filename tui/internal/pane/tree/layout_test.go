@@ -224,11 +224,11 @@ func (d drawing) checkTicks() string {
 	for _, found := range tick.FindAllStringIndex(heading, -1) {
 		at := d.s.View.Now()
 		if number, err := strconv.ParseFloat(heading[found[0]:found[1]], 64); err == nil {
-			at = d.From + sm.Time(number*one+0.5)
+			at = d.Zero + sm.Time(number*one+0.5)
 		}
 		span := d.span(grid.Width(heading[:found[0]]))
 		if d.Folded { // the label of a burst has three digits
-			span.From -= max((span.From-d.From)/100, sm.Time(one/100))
+			span.From -= max((span.From-d.Zero)/100, sm.Time(one/100))
 		}
 		if at < span.From || at > span.To {
 			return heading[found[0]:found[1]] + " stands at another time"
