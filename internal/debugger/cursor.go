@@ -187,6 +187,8 @@ func (c Cursor) ToWrite(dir int) Trip {
 		})
 	case w == nil && t.Joined():
 		return c.noneYet(dir, "write")
+	case w == nil && t.Traced(): // it can still have proposals
+		return c.noneYet(dir, "SQL statement")
 	case w == nil:
 		return c.noneYet(dir, "write or read")
 	case t.Joined():

@@ -82,14 +82,17 @@ func (r *Run) lost() []Item {
 	return []Item{x}
 }
 
-// timeOfLoss returns the time of the first event that shows the loss, or else the end. A write that has only lost its majority
-// can survive, so the faults that follow may still decide its fate.
+// timeOfLoss returns the time of the restore that has undone the writes, of the first event that shows the loss, or else the end. A
+// write that has only lost its majority can survive, so the faults that follow may still decide its fate.
 func (r *Run) timeOfLoss() sm.Time {
-	for _, e := range r.Table.Events {
-		showsLoss := e.Kind == periods.Restore || e.Kind == periods.Violation && !e.IsRepairable
-		if showsLoss && e.At >= r.Calls.lost.last.At {
-			return e.At
-		}
+	later := where(r.Table.Events, func(e periods.Event) bool { return e.At >= r.Calls.lost.last.At })
+	undoesWrites := func(e periods.Event) bool { return e.Kind == periods.Restore && e.Writes > 0 }
+	showsLoss := func(e periods.Event) bool {
+		return e.Kind == periods.Restore || e.Kind == periods.Violation && !e.IsRepairable
+	}
+
+	if proofs := slices.Concat(where(later, undoesWrites), where(later, showsLoss)); len(proofs) > 0 {
+		return proofs[0].At
 	}
 	return r.Calls.end
 }

@@ -167,6 +167,23 @@ func TestTrueScreensPass(t *testing.T) {
 	}
 }
 
+// A row may lack its state, and a cell may name what is in the way. Neither passes without its events.
+func TestOptionalWordsNeedProof(t *testing.T) {
+	forged := []*Trial{lostTrial().replace("n2 cut off from n3     active", "n2 cut off from n3")}
+	for _, words := range []string{
+		"leader backs off", "behind a request", "leader is stuck", "unreadable entry", "changed variable", "batch too large",
+		"FSM queue full", "needs a snapshot",
+	} {
+		forged = append(forged, lostTrial().replace("◆ disk write held", "✗ "+words))
+	}
+
+	for _, trial := range forged {
+		if len(Judge(trial).Findings) == 0 {
+			t.Errorf("the oracle accepts:\n%s", trial.Looks[0].Screen)
+		}
+	}
+}
+
 // Each check rejects a true screen after one change.
 func TestChecks(t *testing.T) {
 	const resend = "     ├ AppendEntries to n3  failed\n"
