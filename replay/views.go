@@ -121,6 +121,9 @@ func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, str
 	if v.t.Joined() && !l.Node.Up { // its store may have more than its recording shows
 		return
 	}
+	if members, _ := v.Members(l.Leader); members != nil && members.Of(l.Node.Name) == Outside { // the leader no longer counts it
+		return
+	}
 	match, name := l.Derived.Match, l.Node.Name
 	if next := l.Derived.Next; l.Leader != "" && l.Node.Up && next > 0 && next <= l.Store.Compacted && next < l.Store.First && v.life(l.Leader).slot(next) != nil {
 		differ(DerivedView, "%s sends %s entries from index %d on, but %s's log begins at %d, and it has nothing to compare them with: it refuses them until %s has compacted its own log and sends a snapshot",

@@ -69,11 +69,13 @@ func (w wait) decisive(blocked map[string]Causes) (all Causes) {
 	return Join(all, w.costlyChange(isBlocked))
 }
 
-// isMissing reports whether a peer cannot help even without a fault: it has never started, or it is just becoming a voter.
+// isMissing reports whether a peer cannot help even without a fault: it has never started, it is just becoming a voter, or it
+// waits for a snapshot.
 func (w wait) isMissing(peer string) bool {
 	_, committed := w.Members(w.node)
 	isNew := committed != nil && committed.Of(peer) != replay.Voter
-	return isNew || w.Node(peer).Life == 0 && !w.Unseen(peer)
+	needsSnapshot := w.messages == entries && facts.LackOf(w.View, w.node, peer).Cause == facts.LackSnapshot
+	return isNew || needsSnapshot || w.Node(peer).Life == 0 && !w.Unseen(peer)
 }
 
 // denies reports whether the voters that are not blocked are too few.

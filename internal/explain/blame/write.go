@@ -72,8 +72,13 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 		q.causes = q.causes.before(end.Events())
 	}
 
-	if len(q.causes) == 0 && !attempt.Failed() {
-		q.add(smallDelays(v, attempt, path), Request(v, attempt)) // it may be large, or one of many
+	if len(q.causes) > 0 || attempt.Failed() {
+		return
+	}
+
+	q.add(Request(v, attempt))                                                         // it may be large, or one of many
+	if isFirst := facts.FirstAttempt(v, attempt.Machine) == attempt.Machine; isFirst { // else the client has waited far longer to retry
+		q.add(smallDelays(v, attempt, path))
 	}
 }
 

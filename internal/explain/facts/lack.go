@@ -172,7 +172,8 @@ func (l *Lack) findWork(v replay.View) {
 	}
 
 	disk := BlockerOf(v, l.Node).Root
-	hangs := disk.Known() && (disk.IsHeld() || v.Now()-disk.Born() >= v.Overdue()/2)
+	isArriving := Is(disk, catalog.Snapshot) && disk.State() == catalog.SnapshotStart // it waits for its bytes, and the disk is idle
+	hangs := disk.Known() && (disk.IsHeld() || !isArriving && v.Now()-disk.Born() >= v.Overdue()/2)
 	entry := BlockingApply(v, l.Node)
 	read := StoppedAtRead(v, l.Leader, l.Node)
 	switch {

@@ -44,6 +44,15 @@ func TestLackOf(t *testing.T) {
 	}
 }
 
+func TestSnapshotOnItsWayIsNoBusyDisk(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n1 TrailingLogs=2 snapshot-size=200MB bandwidth=800Mbit\n"+
+		"run until leader ; crash n3 ; write n1 set a 1 x10 wait ; snapshot n1 wait ; restart n3 ; "+
+		"run until kind:snapshot node:n3 ; advance 1500ms").View()
+	if got := facts.LackOf(v, "n1", "n3").Cause; got != facts.LackSnapshot {
+		t.Errorf("got the cause %d", got)
+	}
+}
+
 func TestRefusalOfARunningNode(t *testing.T) {
 	for commands, want := range map[string]catalog.DisconnectCause{
 		"advance 1ms":                      catalog.PeerDown,

@@ -20,6 +20,9 @@ func ProspectOf(v replay.View, entry *replay.Machine) Prospect {
 	if entry == nil {
 		return MayTakeEffect
 	}
+	if restore := v.Newest(catalog.UserRestore, ""); IsOpen(restore) && restore.BornEvent() > entry.BornEvent() {
+		return MayTakeEffect // a backup replaces the entry, however many nodes have it
+	}
 	if SafetyOf(v, entry).Risk == Safe {
 		return WillTakeEffect
 	}

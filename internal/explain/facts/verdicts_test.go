@@ -165,3 +165,15 @@ func TestProspectFollowsTheRival(t *testing.T) {
 		})
 	}
 }
+
+func TestRestoreLeavesTheProspectOpen(t *testing.T) {
+	const storedOnAll = "cluster leader=n1 snapshot-size=50MB disk-rate=100MB/s\n" +
+		"run until leader ; write n1 set a 1 wait ; advance 200ms ; snapshot n2 wait ; " +
+		"hold append-rpc n1>all answers ; write n1 set x 1 ; advance 20ms"
+	for sequel, want := range map[string]facts.Prospect{"": facts.WillTakeEffect, " ; restore from=n2 ; advance 100ms": facts.MayTakeEffect} {
+		v := scenariotest.Lines(t, storedOnAll+sequel).View()
+		if got := facts.ProspectOf(v, v.Outcome(v.LastExec().Machine).Entry); got != want {
+			t.Errorf("%q: got the prospect %d, want %d", sequel, got, want)
+		}
+	}
+}

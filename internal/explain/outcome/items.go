@@ -96,7 +96,7 @@ func (r *Run) slowestOf(p *periods.Period) periods.Sample {
 func (r *Run) slowSpan(p *periods.Period, linked []periods.Event) latency.Span {
 	writes := latency.Span{From: r.Calls.oldestBorn, To: r.Calls.end}
 	if slowest := r.slowestOf(p); p.OK > 0 && !p.IsStall() {
-		writes = latency.Span{From: p.FirstOK.At - p.FirstOK.Took, To: p.LastOK.At}
+		writes = latency.Span{From: p.FirstOK.At - p.FirstOK.Took, To: max(p.LastOK.At, slowest.At)}
 	} else if slowest.Exists() {
 		writes = latency.Span{From: slowest.At - slowest.Took, To: slowest.At}
 	}
@@ -148,7 +148,8 @@ func (r *Run) restates(row *periods.Period, stalls []periods.Period) bool {
 		stalled += max(0, row.Overlap(stall.Span))
 		soon := stall.To + periods.StallMin
 		hasItsWrites := row.From+row.Took()/2-row.Median() <= stall.To
-		isDraining := hasItsWrites || row.To <= soon || row.From <= soon && row.Waits[0].Resource == latency.OnRetry
+		retriesItsWrites := row.Waits[0].Resource == latency.OnRetry && (row.From <= soon || row.Retried == 0)
+		isDraining := hasItsWrites || row.To <= soon || retriesItsWrites
 		if row.From >= stall.From && isDraining {
 			return true
 		}

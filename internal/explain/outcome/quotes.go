@@ -38,12 +38,15 @@ func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
 	causes = r.Calls.examples.withRoots(causes)
 	for _, e := range r.Table.Events {
 		isCause := causes.Has(e.Position) || e.CutBy > 0 && causes.Has(e.CutBy)
-		if isCause && (e.Disturbs() || e.Effect == periods.Loads) {
+		if isCause && (e.Disturbs() || e.Effect == periods.Loads || beginsShutdown(e)) {
 			all = append(all, e)
 		}
 	}
 	return all
 }
+
+// beginsShutdown reports whether an event is a command whose shutdown ends later.
+func beginsShutdown(e periods.Event) bool { return e.Kind == periods.Command && e.Until > e.At }
 
 // isExampleOf reports whether an example has suffered the harm of an item.
 func (r *Run) isExampleOf(x *Item, e example) bool {
@@ -99,6 +102,10 @@ func (x *Item) quote(linked []periods.Event) {
 	case x.Kind == Stuck, len(x.Writes) > 0: // the words are about the end
 		begins = x.To
 	}
+
+	// The end of a quick shutdown stands for its command, unless a write has failed in between.
+	isToldByItsEnd := func(e periods.Event) bool { return beginsShutdown(e) && !e.Disturbs() && e.Until <= ends }
+	linked = slices.DeleteFunc(slices.Clone(linked), isToldByItsEnd)
 
 	x.After = where(linked, func(e periods.Event) bool { return e.At <= begins })
 	x.During = where(linked, func(e periods.Event) bool { return begins < e.At && e.At <= ends })

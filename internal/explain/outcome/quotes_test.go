@@ -46,6 +46,8 @@ var harms = []struct{ name, options, commands, want string }{
 	{"crash right after an error", "", "cut n1; write n1 set x 1 wait; crash n1", "cut n1"},
 	{"stuck behind a slow link", "", load + "delay message n1>n3 by=30ms; disk n3 full; advance 2s", "disk n3 full"},
 	{"broken liveness", "", "hold append n1; write n1 set x 1; advance 20s; expect violation", "hold append n1"},
+	{"new voter by a snapshot", "TrailingLogs=2 snapshot-size=100MB bandwidth=400Mbit", load + "snapshot n1 wait; crash n3; remove n3 wait; add voter n4; advance 300ms; freeze n2; advance 3s", "snapshot n1, freeze n2"},
+	{"restart during a write", "", "write n1 set x 1; step; restart n1; advance 5s", "stop n1"},
 	{"wrong node", "", "cut n3; write n2 set x 1 wait", ""},
 }
 
