@@ -36,7 +36,12 @@ type waking struct {
 }
 
 // Dormant returns a process for the recorded branch, whose journal is j, and runs nothing. It returns nil if the cluster should
-// start before the investigation opens: because that is quick, or because the file does not have all that is needed.
+// start before the investigation opens:
+//
+//   - The run is so short that repeating it only takes a moment, or the user records it again.
+//   - Its commands set breakpoints, and no live cockpit has saved the file. Only the cluster can list them then.
+//   - The file is damaged, or the cache has no room for a private copy. Without that copy, overwriting the file would lose branches.
+//   - The file has no usable index, windows of another size, or other kinds of machines than this build.
 func (r *Restoration) Dormant(pool *Pool, j *engine.Journal) Process {
 	setsBreakpoints := slices.ContainsFunc(j.Lines, func(l engine.Line) bool { return grammar.AboutBreakpoints(l.Command) })
 	lacksBreakpoints := setsBreakpoints && !listsAllBreakpoints(r.Investigation)

@@ -12,4 +12,16 @@
 //  3. A group is counted. If its members differ, the words say "mostly" or give a count.
 //  4. A run with a handful of writes names them, and has no medians or percentages.
 //  5. The cleanup of a test is no item, see testend.go. A failed test also has an outcome up to its failure, see failure.go.
+//
+// # Which faults an item quotes
+//
+// It quotes a fault that has done one of these to its examples:
+//
+//   - It has delayed or failed a write, or decided its fate.
+//   - It has kept the leader from a majority. A membership change can count too. If one fault was enough, the others are left out.
+//   - It has ended a leadership, or kept a follower behind.
+//   - It has changed the files or variables of a node that lost a write or broke an invariant.
+//   - It is a power cut that explains a violation, or the nosync before it.
+//
+// The commands of a truncation's plan count as one fault.
 package outcome
