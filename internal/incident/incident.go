@@ -1,7 +1,15 @@
 // Package incident opens everything that an operator has collected from a cluster: data folders,
 // single files and server logs.
 //
-// It finds out what each file is, and gives each server one name in all of them. It only reads.
+// It finds out what each file is, and gives each server one name in all of them. It only reads. Its subpackages do the rest:
+//
+//	archive, magic            unpack archives and pipes, and recognize file formats
+//	store, boltfile, walfile  read a data directory without changing it, even if it is damaged
+//	evidence                  compares the raft logs, works out who can win an election, and predicts what a recovery keeps
+//	serverlog/envelope        extracts raft's messages from the formats of loggers and collectors
+//	serverlog                 merges the server logs, and produces the chronology and the findings
+//	serverlog/overview        holds the headline, the causes and the chronology as values, for the report and the cockpit
+//	serverlog/derive          turns the server logs into a run
 package incident
 
 import (

@@ -18,6 +18,46 @@
 //
 // For code that blocks under a mutex, [IdleMutexes] and [SetMutexClock] bring mutexes into virtual time.
 //
+// # What raftscope needs from the runtime
+//
+// All of these depend on more than Go promises. Files without a directory are in this package.
+// docs/reference/limits.md says on which systems each guarantee holds.
+//
+// Without these linknames, the program does not link:
+//
+//   - getm, cheaprand and typesByString find the thread's generators (generators.go). If writing to these fails, equal seeds
+//     can give different runs.
+//   - nanotime gives the real time inside a bubble (engine/internal/rawio/doc.go).
+//   - poolCleanup and runtime_registerPoolCleanup let extra collections leave each sync.Pool alone (pools.go).
+//   - pprof's labels give the node of a goroutine (internal/app/labels.go). In a user's program, they give its test
+//     (internal/gocmd/hook/tests.go).
+//
+// Without these, runs can differ:
+//
+//   - GOMAXPROCS, GODEBUG and GOGC allow one goroutine at a time, and collections only at fixed points (engine/process.go).
+//   - An init that runs before package sync makes the type caches equal at the start (early/early.go). Otherwise a few
+//     processes select differently.
+//   - The linkname sched holds the lock of the monitor thread, which would preempt goroutines on a busy machine (monitor.go).
+//   - A jump in the mutex's clock fixes the order of its waiters. That needs writable code (mutexclock_linux_amd64.go).
+//   - ptrace sets the bytes behind the hash key, and so the order of an app's large maps (engine/hashkey_linux.go).
+//   - The pool of encoding/json keeps the draws of older runs with snapshots (engine/internal/cluster/jsonpool.go).
+//
+// Without these, a feature is lost:
+//
+//   - Virtual time uses testing/synctest outside of a test (engine/internal/cluster/bubble.go).
+//   - A checkpoint is a raw clone of a process with one processor (engine/internal/forkproc/fork_linux.go). The fallback is
+//     engine/trailer.go.
+//   - An app can block under a mutex because the linkname lastmoduledatap leads to the table of idle waits (idle.go).
+//     Otherwise the run ends, and names the lock.
+//   - The line at which an app exits comes from a seccomp filter on runtime.exit (engine/internal/debuggee/exit_linux.go).
+//   - The line at which an app hangs needs the main thread on macOS (thread.go), which has never run on a Mac. On Windows, the
+//     thread is made to call runtime.abort (engine/child_windows.go).
+//   - What goroutines wait for comes from the text of tracebacks and the fields of hchan (engine/internal/peek/traceback.go,
+//     engine/internal/peek/channels.go). Otherwise the source view shows less, and an app's hang has no line.
+//   - The first line of runtime.Stack names the bubble, and so the recorders that a panic may flush (engine/record/panics.go).
+//     Otherwise a panic next to another bubble becomes a fatal error.
+//   - That line also names the goroutine (engine/probe/goid.go). Otherwise a probe can take a heartbeat for another request.
+//
 // # Support another release of Go
 //
 //  1. In the runtime's proc.go, check that sysmon still takes sched.sysmonlock before it preempts anything.
