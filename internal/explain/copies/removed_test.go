@@ -1,4 +1,4 @@
-package logdiff_test
+package copies_test
 
 import (
 	"testing"
