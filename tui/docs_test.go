@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
-	"raftscope/tui/internal/keys"
 )
 
 // TestDocsGenerated fails if the keys or the prompt's commands in the docs are out of date.
@@ -28,11 +27,12 @@ func TestDocsGenerated(t *testing.T) {
 
 func docsPart(marker string) string {
 	if marker == "keys" {
-		return "\n" + keyTables([]keys.Map{mainKeys, mouseActions}) + "\n"
+		return "\n" + keyTables(append(KeyMaps(), mouseActions)) + "\n"
 	}
-	var names []string
+	var table strings.Builder
+	table.WriteString("\n| command | does |\n|---|---|\n")
 	for _, v := range cockpitVerbs().syntax() {
-		names = append(names, "`"+v.Name+"`")
+		table.WriteString("| " + keyCode(v.Usage) + " | " + tableCell.Replace(v.Doc) + " |\n")
 	}
-	return strings.Join(names, ", ") + "\n"
+	return table.String() + "\n"
 }
