@@ -164,7 +164,10 @@ func TestReadmePathHasNoPrivateNotation(t *testing.T) {
 		"power cut under load": func(r reader) {
 			r.command("client rate=200 ; disk all nosync ; advance 100ms ; crash all power for=1s")
 			r.walk("L", "esc")
-			r.shows("entries 3 (term 2) to")
+			r.shows("acknowledged writes were lost")
+			if r.size.W >= 120 { // only there does the violation fit as well
+				r.shows("entries 3 (term 2) to")
+			}
 			r.walk("e", "e", "e")
 		},
 	}
