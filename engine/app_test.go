@@ -284,7 +284,7 @@ func expectMapsAreBlamed(t *testing.T, cluster string) {
 	s := start(t, cluster, SessionOptions{})
 	do(t, s, "run until leader", `write n1 apply "random" wait`)
 	s.Close()
-	if _, err := s.Stored().Continue(t.Context(), s.Now(), s.opt); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), "Maps above 8 keys do not repeat") {
+	if _, err := s.Stored().Continue(t.Context(), s.Now(), s.opt); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), "The order of maps above 8 keys is not reproducible") {
 		t.Errorf("got %v, expected an error that names maps", err)
 	}
 }

@@ -55,7 +55,7 @@ func (p *headway) share() float64 {
 }
 
 // repeating names the stage in which a journal runs.
-const repeating = "repeating the run"
+const repeating = "re-executing the run"
 
 // Line is a command of a journal.
 type Line struct {

@@ -113,7 +113,7 @@ func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
 	if race.Enabled || !strings.HasPrefix(runtime.Version(), "go1.26") {
 		t.Skip("select picks differently than in the recordings")
 	}
-	for name, why := range map[string]string{"bandwidth-overlap": "overlapping faults", "disk-expiry": "overlapping faults", "cut-snapshot": "crossed such a cut"} {
+	for name, why := range map[string]string{"bandwidth-overlap": "overlapping faults", "disk-expiry": "overlapping faults", "cut-snapshot": "crossed such a partition"} {
 		l, err := load.Open("testdata/eb760cf2/"+name+".rsc", load.Options{})
 		if err != nil {
 			t.Fatal(err)

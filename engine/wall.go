@@ -7,7 +7,7 @@ import (
 )
 
 // ErrWallClock is why a run on the wall clock has no journal.
-var ErrWallClock = errors.New("it ran on the wall clock, so it cannot be repeated")
+var ErrWallClock = errors.New("it ran on the wall clock, so it cannot be reproduced")
 
 // Follow adds what a cluster on the wall clock does between commands to the timeline. It calls reported
 // after each status, about ten times a second. It returns nil when ctx ends. After an error, the session

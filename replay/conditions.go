@@ -119,7 +119,7 @@ func (v View) Saw(c cond.Cond) string {
 		}
 		return "the states are equal"
 	case cond.Answered:
-		return v.sawOpen("every request has its answer", requestKinds)
+		return v.sawOpen("every request has its response", requestKinds)
 	case cond.Idle:
 		return v.sawOpen("nothing is in flight", slices.Concat(requestKinds, busyKinds))
 	case cond.Violation:

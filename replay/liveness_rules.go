@@ -96,7 +96,7 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 	var why string
 	write := w.oldestWaiting(leader)
 	if write.Known() {
-		why = fmt.Sprintf("%s has had no answer since %s", cmp.Or(write.Command(), "a write"), human.Roughly(write.Born()))
+		why = fmt.Sprintf("%s has had no response since %s", cmp.Or(write.Command(), "a write"), human.Roughly(write.Born()))
 	} else if write = w.refused(leader); write.Known() {
 		why = fmt.Sprintf("it answered %s with %q", cmp.Or(write.Command(), "a write"), write.Text(catalog.AttrTold))
 	} else {

@@ -73,13 +73,13 @@ func TestLostBehind(t *testing.T) {
 			h.Move(first, "delivered")
 			h.Link(first, h.Born("append-follower", "n2", 1, "", "n1>n2", ""), "arrives as")
 		}},
-		{"handled, but its answer never left", true, func(h *history, first sm.ID) {
+		{"handled, but its response never left", true, func(h *history, first sm.ID) {
 			h.Move(first, "delivered")
 			f := h.Born("append-follower", "n2", 1, "", "n1>n2", "")
 			h.Link(first, f, "arrives as")
 			h.Move(f, "processing", "DONE")
 		}},
-		{"its answer was dropped", false, func(h *history, first sm.ID) {
+		{"its response was dropped", false, func(h *history, first sm.ID) {
 			h.Move(first, "delivered", "answered")
 			h.AttrText(first, "fault", "dropped")
 		}},

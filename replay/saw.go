@@ -75,9 +75,9 @@ func (v View) sawTold(m MachineView) string {
 	o := v.outcome(m)
 	switch {
 	case o.Never:
-		return fmt.Sprintf("the client of %s will never get an answer", m.Name())
+		return fmt.Sprintf("the client of %s will never get a response", m.Name())
 	case !o.Answered && m.Interrupted():
-		return fmt.Sprintf("the answer to the client of %s is not recorded", m.Name())
+		return fmt.Sprintf("the response to the client of %s is not recorded", m.Name())
 	case !o.Answered:
 		return fmt.Sprintf("the client of %s was told nothing yet", m.Name())
 	case o.Told == "":

@@ -58,7 +58,7 @@ func (v View) sawSpent(m MachineView, part string) string {
 		where = "on " + node + "'s disk"
 	}
 	if node != "" && part == cond.FollowerDisk && v.outcome(m).Told == catalog.ToldOK {
-		where += ". It did not wait for a slower follower, because " + node + "'s answer completed the majority"
+		where += ". It did not wait for a slower follower, because " + node + "'s response completed the majority"
 	}
 	return fmt.Sprintf("%s has spent %s %s", m.Name(), human.Exact(took), where)
 }

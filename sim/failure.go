@@ -113,7 +113,7 @@ func (f *failure) report(t *testing.T) string {
 	var b strings.Builder
 	fmt.Fprintln(&b, f.headline())
 	if f.unrepeated != nil {
-		fmt.Fprintf(&b, "It ran next to other clusters, and was not repeated alone (%v). "+
+		fmt.Fprintf(&b, "It ran next to other clusters, and was not run again alone (%v). "+
 			"If your code uses a fixed port or path, run go test -cpu 1.\n", f.unrepeated)
 	}
 	if unmatched := f.app.Unmatched(f.ignored); unmatched != "" {

@@ -191,14 +191,14 @@ func TestBranchDoesNotStart(t *testing.T) {
 // A run in real time only draws after each slice, but the first one may have to start the branch's cluster.
 func TestSlowStageShowsItsProgress(t *testing.T) {
 	t.Parallel()
-	for key, want := range map[string]string{"u": "going back: 50%", "s": "repeating the run: 50%", "space": "repeating the run: 50%"} {
+	for key, want := range map[string]string{"u": "going back: 50%", "s": "re-executing the run: 50%", "space": "re-executing the run: 50%"} {
 		c := written(t, 120, 36)
 		c.command("pace 1x")
 		events := c.run().Events()
 		work := c.pressWithoutWork(key)
 		c.frame()
 
-		end := c.reachStage("repeating the run", 0.5)
+		end := c.reachStage("re-executing the run", 0.5)
 		c.elapse(time.Second).nextFrame()
 		if screen := c.frame().Content; !strings.Contains(screen, want) {
 			t.Errorf("after %s, expected %q in:\n%s", key, want, screen)

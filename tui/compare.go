@@ -42,7 +42,7 @@ func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) {
 func (m *Model) with(options string, then sequel) {
 	var pair debugger.Comparison
 	begin := func() (debugger.Task, error) { return m.dbg.With(options, &pair) }
-	m.perform(job{label: "repeating the run", forks: true}, begin, func() {
+	m.perform(job{label: "re-executing the run", forks: true}, begin, func() {
 		report := m.current().Report()
 		m.subjects().opened = m.current().Run().Events()
 		if report.Dead != nil || report.Full {

@@ -122,7 +122,7 @@ var (
 
 	tooEarly = excuse{
 		name:  "too early",
-		holds: func(f *follower) bool { return f.outcome().Entry == nil && f.sees(`client +no answer yet`) },
+		holds: func(f *follower) bool { return f.outcome().Entry == nil && f.sees(`client +no response yet`) },
 		cure:  func(f *follower) { f.follow("s…disk") },
 	}
 
@@ -184,7 +184,7 @@ var claims = []struct {
 	{regexp.MustCompile(`set x (\d+) survived`), func(o replay.Outcome) bool { return facts.IsCommitted(o.Fate) }},
 	{regexp.MustCompile(`losing set x (\d+)`), func(o replay.Outcome) bool { return !facts.IsCommitted(o.Fate) }},
 	{regexp.MustCompile(`set x (\d+) .*client +ok`), func(o replay.Outcome) bool { return o.Told == "ok" }},
-	{regexp.MustCompile(`set x (\d+) .*client +no answer`), func(o replay.Outcome) bool { return !o.Answered }},
+	{regexp.MustCompile(`set x (\d+) .*client +no response`), func(o replay.Outcome) bool { return !o.Answered }},
 }
 
 // falseClaim returns what a screen says although the events up to its moment contradict it, or nil.

@@ -161,7 +161,7 @@ func seesFaultUnderLoad(f *follower) bool {
 }
 
 func seesWriteOfLoad(f *follower) bool {
-	return facts.Is(f.subject(), catalog.Exec) && f.at().Client(f.subject().Machine) > 0 && f.sees(`client +(ok|error|no answer)`)
+	return facts.Is(f.subject(), catalog.Exec) && f.at().Client(f.subject().Machine) > 0 && f.sees(`client +(ok|error|no response)`)
 }
 
 func seesTruncationUnderLoad(f *follower) bool { return f.seesLoad() && f.seesChosenTruncation() }

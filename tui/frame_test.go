@@ -219,17 +219,17 @@ func TestEveryVerdict(t *testing.T) {
 	const write = "write n1 set x 1 ; "
 	for _, k := range []struct{ commands, verdict, client, below string }{
 		{"write n2 set x 1 wait", "✗ set x 1 was never stored.", "error: ", "n2 was not the leader"},
-		{write + "step 2", "○ set x 1 can still be lost.", "no answer yet", "It is "},
-		{"cut n1 ; " + write + "advance 20ms", "○ set x 1 can still be lost.", "no answer yet", "n1 is cut off. It has waited since "},
-		{"disk n2 full ; disk n3 full ; " + write + "advance 100ms", "○ set x 1 can still be lost.", "no answer yet", "problem. It has waited since 2.47 ms."},
+		{write + "step 2", "○ set x 1 can still be lost.", "no response yet", "It is "},
+		{"cut n1 ; " + write + "advance 20ms", "○ set x 1 can still be lost.", "no response yet", "n1 is cut off. It has waited since "},
+		{"disk n2 full ; disk n3 full ; " + write + "advance 100ms", "○ set x 1 can still be lost.", "no response yet", "problem. It has waited since 2.47 ms."},
 		{"cut n1 ; " + write + "run until answered", "○ set x 1 can still be lost, or take effect.", "error: leadership lost", "n1 was cut off"},
-		{write + "run until n2:2/3 stored", "✓ set x 1 is safe, but not committed yet.", "no answer yet", "'s answer (since "},
+		{write + "run until n2:2/3 stored", "✓ set x 1 is safe, but not committed yet.", "no response yet", "'s response (since "},
 		{write + "run until n2:2/3 stored ; crash n1", "✓ set x 1 is safe, and will take effect despite the error.", "error: ", "n1 crashed"},
 		{write + "run until answered", "✓ set x 1 is committed. It was safe at ", "ok", "It took "},
 		{"disk all nosync ; " + write + "run until answered", "° set x 1 is committed, but only cached.", "ok", "only cached it"},
 		{"cut n1 ; " + write + "run until n2:3/3 stored", "× set x 1 can no longer take effect.", "error: ", "stored another entry 3"},
 		{"cut n1 ; " + write + "advance 5s", "× set x 1 is lost.", "error: ", "n1 was cut off"},
-		{"disk all nosync ; " + write + "advance 50ms ; crash all power for=1s ; advance 5s", "× set x 1 is lost, although its client was told ok.", "ok", "lost power"},
+		{"disk all nosync ; " + write + "advance 50ms ; crash all power for=1s ; advance 5s", "× set x 1 is lost, although it was acknowledged.", "ok", "lost power"},
 	} {
 		c := liveCockpit(t, "cluster leader=n1", 140, 36, "run until leader", "advance 200ms")
 		c.command(k.commands + " ; root exec@1")
@@ -247,7 +247,7 @@ func TestEveryVerdict(t *testing.T) {
 func TestLessonsShowOnlyWhatTheyTeach(t *testing.T) {
 	t.Parallel()
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "election")), 80, 24).played("space", "space", "1")
-	c.matches(`(?m)^── election  [^\n]*page 4 of`)
+	c.matches(`(?m)^── election  [^\n]*slide 4 of`)
 	c.matches(`n\d +(candidate|follower) +term \d`)
 	c.shows("What does it take to win an election?")
 

@@ -37,10 +37,10 @@ func TestUndoAnAnswer(t *testing.T) {
 	var result lesson.Result
 	src.Course.Learned = func(r lesson.Result) error { result = r; return nil }
 	c := newCockpit(t, src, 80, 24)
-	c.played("2").shows("page 2 of", "You expected")
+	c.played("2").shows("slide 2 of", "You expected")
 	answered := c.digest()
-	c.keys("u").shows("page 1 of", "What is the client told?", "1  ok")
-	c.keys("U").shows("page 2 of", "You expected")
+	c.keys("u").shows("slide 1 of", "What is the client told?", "1  ok")
+	c.keys("U").shows("slide 2 of", "You expected")
 	c.played("u", "1").shows("Right: ok.", "A majority has it.")
 	if c.digest() != answered || result.Pages != 2 || result.Right[1] {
 		t.Error("the second answer gave another run, or replaced the first answer")
@@ -72,7 +72,7 @@ func TestActInTheMiddleOfAPage(t *testing.T) {
 			c := newCockpit(t, src, 80, 24).page().page()
 			c.command(at.place)
 			c.command("delay disk n1 by=1ms ; delay disk n2 by=1ms ; undo")
-			c.shows("page 2 of 3", "branch 3")
+			c.shows("slide 2 of 3", "branch 3")
 			c.page().command("expect count exec = 1 and state n2 CRASHED")
 			c.shows(": yes, ")
 		})
@@ -151,9 +151,9 @@ func TestTaskStaysOpenInThePast(t *testing.T) {
 	t.Parallel()
 	c := lessonAt(t, "second-chance", 3)
 	c.keys("home").shows(backTask)
-	c.keys("end", "{", "{").shows("page 1 of")
+	c.keys("end", "{", "{").shows("slide 1 of")
 	c.keys("end", "u").shows(backTask, "branch 2")
-	c.keys("{").shows("page 1 of") // page 2 is about a crash that this branch does not have
+	c.keys("{").shows("slide 1 of") // page 2 is about a crash that this branch does not have
 	c.keys("}").shows(backTask)
 	c.keys("U").shows(backTask)
 	c.keys("u", "u").shows(backTask, "You went back too far.")
@@ -181,7 +181,7 @@ func TestGoBackAndSaveTheWrite(t *testing.T) {
 	c.graded("solved with 1 action. The author needed 1. [crash n3]")
 	c.keys("q").shows("save it as second-chance.rsc")
 
-	c.played("esc", "space", "r").shows("page 5 of") // it keeps the solution
+	c.played("esc", "space", "r").shows("slide 5 of") // it keeps the solution
 	c.graded("solved")
 	c.command("branch 1")
 	c.shows(backTask)
@@ -237,7 +237,7 @@ func TestBackTasksOfOtherAuthors(t *testing.T) {
 	const text = "# One.\ncluster seed=2\ncrash n1\n\n# Two.\ncrash n2\n#! Spare n2.\n%s\n#< expect not state n2 CRASHED and leader\n"
 	for solution, want := range map[string]string{
 		"":          "You skipped the task.",
-		"#< undo 2": "line 8: undo 2 goes back into the first page",
+		"#< undo 2": "line 8: undo 2 goes back into the first slide",
 		"#< undo 3": "only 2 commands changed the cluster",
 	} {
 		src := lessonSource(t, lesson.Of(mustParse(t, fmt.Sprintf(text, solution))))

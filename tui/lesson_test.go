@@ -105,7 +105,7 @@ func playLesson(c *cockpit, right bool) {
 	c.command("") // removes the message about the pace
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
-		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
+		c.shows(fmt.Sprintf("slide %d of %d", number+1, len(l.Pages)))
 		c.hides("space shows the rest")
 		c.wholeFrame()
 		if c.message() != "" || c.view() == viewTree && c.layout().cluster.H <= l.File.Cluster.Nodes {
@@ -207,7 +207,7 @@ func TestLearnerCrashesEveryNode(t *testing.T) {
 	before := c.digest()
 	c.command("crash n1 ; crash n2 ; crash n3")
 	c.played("space", "13", "enter").shows("Press r")
-	c.played("r").shows("page 3 of", "Type a number")
+	c.played("r").shows("slide 3 of", "Type a number")
 	if c.digest() != before {
 		t.Error("the page begins with another run")
 	}
@@ -236,7 +236,7 @@ func TestAnswerWhileRunning(t *testing.T) {
 	c := smallCockpit(t, 1)
 	c.submit("advance 24h")
 	c.press("1")
-	c.shows("advance 24h is still running", "page 1 of")
+	c.shows("advance 24h is still running", "slide 1 of")
 	c.keys("esc", "1", "2").shows("still running", "You expect: ok.")
 	c.hides("A majority has it.")
 }

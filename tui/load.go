@@ -26,7 +26,7 @@ const (
 
 // loadMenu returns the menu for a cluster. An app has no reads, and draws its own writes.
 func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
-	off := dialog.Item{Key: "0", Label: "off", Command: grammar.ClientStop{}.String(), Effect: "Calls in flight still get their answers.", Action: pane.Load{}}
+	off := dialog.Item{Key: "0", Label: "off", Command: grammar.ClientStop{}.String(), Effect: "Calls in flight still get their responses.", Action: pane.Load{}}
 	first := ""
 	if loaded {
 		first = off.Command + " ; "

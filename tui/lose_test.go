@@ -59,7 +59,7 @@ func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
 				c.command("goto end ; root exec@3")
 				write := c.subject().ID()
 
-				c.keys("X").shows("too late", "Forks at the last step at which a cut is enough")
+				c.keys("X").shows("too late", "Forks at the last step at which a partition is enough")
 				c.keys("enter").shows("branch 2")
 				fork := c.scene().Fork.Events()
 				c.keys("f").hasTruncated(write)

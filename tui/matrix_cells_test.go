@@ -82,7 +82,7 @@ func (s matrixSetup) readSteps(t *testing.T) (steps []matrixStep) {
 	u := newMatrixUser(t, s)
 	for step := range s.last + 1 {
 		if u.subject().Open() != (step < s.answered) {
-			t.Fatalf("the write should get its answer at step %d, but step %d shows:\n%s", s.answered, step, u.screen())
+			t.Fatalf("the write should get its response at step %d, but step %d shows:\n%s", s.answered, step, u.screen())
 		}
 		steps = append(steps, readStep(u.cockpit))
 		u.enterKeys("s")

@@ -22,7 +22,7 @@ var plantedLies = []struct{ name, truth, lie string }{
 	{"another index", "n2 stored entry 3", "n2 stored entry 9"},
 	{"a node that hears from itself", "When n2 heard", "When n3 heard"},
 	{"another holder", "Only n2 stored", "Only n1 stored"},
-	{"the other side of the cut", "n2 was cut off", "n1 was cut off"},
+	{"the other side of the partition", "n2 was cut off", "n1 was cut off"},
 	{"another winner", "n3 became leader", "n1 became leader"},
 	{"a crash that never was", "n2 was cut off.", "n2 was cut off. n1 crashed."},
 	{"another cause of the step-down", "its lease (LeaderLeaseTimeout=500ms) expired", "it got a TimeoutNow request"},

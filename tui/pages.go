@@ -120,7 +120,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 		m.message.say(lost)
 		switch a {
 		case walk.Again:
-			m.message.say(strings.TrimSuffix("the cluster is back to how this page left it. "+lost, ". "))
+			m.message.say(strings.TrimSuffix("the cluster is back to how this slide left it. "+lost, ". "))
 		case walk.Solve, walk.SolveStepwise:
 			m.play(w, w.Solve(a)...)
 		case walk.FindBug:
@@ -213,7 +213,7 @@ func (m *Model) solve(how walk.Errand) {
 func (m *Model) again() {
 	number, ok := m.walk().Again(m.scene.View.Events())
 	if !ok {
-		m.message.say("only a scenario or a lesson has pages to start again")
+		m.message.say("only a scenario or a lesson has slides to start again")
 		return
 	}
 	m.restart(number, walk.Again)

@@ -72,8 +72,8 @@ func TestFirstPageFollowsCover(t *testing.T) {
 	t.Parallel()
 	c := newCockpit(t, scenarioSource(t, "figure8-overwritten"), 100, 30)
 	c.shows("Can an entry be lost", "5 pages")
-	c.hides("Only n1 and n2", "page 1")
-	c.page().shows("Only n1 and n2", "page 1 of 5")
+	c.hides("Only n1 and n2", "slide 1")
+	c.page().shows("Only n1 and n2", "slide 1 of 5")
 	c.matches(`(?s)n1 [^\n]* t1 +t2 .*n2 [^\n]* t1 +t2.*n3 .*n4 .*\n n5 `)
 }
 
@@ -121,7 +121,7 @@ func TestPresentLongLogs(t *testing.T) {
 	c, _ := gatedCockpit(t, "cluster seed=7\n# One.\nrun until leader\nwrite leader set x 1 x120 wait\nrun until idle\n# Two.\ntruncate entries=2\n")
 	c.tell(tea.WindowSizeMsg{Width: 80, Height: 24})
 	c.keys("P").page().page()
-	c.matches(`(?s)page 1 +page 2.* 122 +123 +124 *\n.n1 [^\n]*×123–124`)
+	c.matches(`(?s)slide 1 +slide 2.* 122 +123 +124 *\n.n1 [^\n]*×123–124`)
 }
 
 func TestCaptionCountsTheRival(t *testing.T) {

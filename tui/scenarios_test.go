@@ -59,7 +59,7 @@ func TestWalkEveryScenario(t *testing.T) {
 			for strings.Contains(c.screen(), "space shows the rest") {
 				c.keys("space")
 			}
-			c.shows("This was the last page")
+			c.shows("This was the last slide")
 			if got, want := c.digest(), headlessDigest(t, name); got != want {
 				t.Errorf("the digest is %s, expected %s", got, want)
 			}

@@ -224,7 +224,7 @@ func TestStepsOfATruncationTellItsStory(t *testing.T) {
 		{"Entry 3 of term 3 is on n3's disk.", "Entry 3 of term 3 is on n3's disk"},
 		{"n3's first entry of term 3 reaches a follower.", "n1 starts writing entry 3 of term 3"},
 		{"Entry 3 of term 3 is on n1's disk.", "Entry 3 of term 3 is on n1's disk"},
-		{"n3 learns that n1 has entry 3 of term 3.", "n3 commits entry 3 of term 3: n1's answer completes a majority (n3 and n1, 2 of 3) with it on disk."},
+		{"n3 learns that n1 has entry 3 of term 3.", "n3 commits entry 3 of term 3: n1's response completes a majority (n3 and n1, 2 of 3) with it on disk."},
 		{"n3 tries to reach n2 again.", "n3 sends entry 3 of term 3"},
 		{"Entry 3 of term 3 reaches n2.", "n2's entry 3 is of term 2, n3's of term 3"},
 		{"Entry 3 of term 2 is removed from n2's disk.", "n2 has truncated entry 3 of term 2"},

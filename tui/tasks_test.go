@@ -96,6 +96,6 @@ func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
 		c.keys("i", "H").says("its sender went down meanwhile")
 		c.keys("s").says("n3 rejects")
 		c.says("it is of term 2, n3 is in term 3")
-		c.keys("f").says("Nobody reads n3's answer")
+		c.keys("f").says("Nobody reads n3's response")
 	})
 }

@@ -129,12 +129,12 @@ func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
 	}
 	c.command("cut n1 | n2 n3 ; write n2 set x 2 ; advance 1s")
 	for _, keys := range [][]string{nil, {"{", "}"}} {
-		c.keys(keys...).shows("page 8 of 9", "Solved")
+		c.keys(keys...).shows("slide 8 of 9", "Solved")
 		if v := c.at(); v.Node("n2").Commit != 4 || v.Node("n3").Commit != 3 {
 			t.Errorf("after %q, not only the leader knows of the commit:\n%s", keys, c.screen())
 		}
 	}
-	c.played("space").shows("page 9 of 9")
+	c.played("space").shows("slide 9 of 9")
 	c.hides("PAST")
 }
 

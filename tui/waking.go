@@ -47,7 +47,7 @@ func (m *Model) showWaking() {
 // wakingText says for the header how far the cluster is. It is empty if none is waking.
 func (m *Model) wakingText() string {
 	if percent, ok := m.dbg.Waking(); ok {
-		return fmt.Sprintf("cluster wakes: %d%%", percent)
+		return fmt.Sprintf("re-executing: %d%%", percent)
 	}
 	return ""
 }

@@ -27,13 +27,13 @@ step 3
 func TestPageStaysAtWhatFailed(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory, "step 1")
 	c.shows("3 pages", "space continue")
-	c.page().shows("One.", "page 1 of 3")
+	c.page().shows("One.", "slide 1 of 3")
 	g.fail["step 2"] = errors.New("refused for once")
-	c.page().shows("refused for once", "Two.", "page 2 of 3")
+	c.page().shows("refused for once", "Two.", "slide 2 of 3")
 	delete(g.fail, "step 2")
 	c.page().shows(": no, ", "Two.") // a failed expectation does not stop the page
 	wantDone(t, g, "run until leader", "step 1", "step 2", "step 2")
-	c.page().shows("Three.", "It has two paragraphs.", "This was the last page")
+	c.page().shows("Three.", "It has two paragraphs.", "This was the last slide")
 }
 
 func TestPageStaysAtWhatWasInterrupted(t *testing.T) {
@@ -71,14 +71,14 @@ func TestTurnBack(t *testing.T) {
 		c.page()
 		ends = append(ends, shown())
 	}
-	c.shows("page 4 of")
+	c.shows("slide 4 of")
 	for i := 2; i >= 0; i-- {
 		c.keys("{")
 		if got := shown(); got != ends[i] {
 			t.Errorf("page %d was\n%s\nand is now\n%s", i+1, ends[i], got)
 		}
 	}
-	c.keys("}").shows("page 2 of")
+	c.keys("}").shows("slide 2 of")
 }
 
 // A page plays in a few seconds, however much happened.

@@ -15,7 +15,7 @@ var (
 	errWallStops = errors.New("the wall clock cannot stop. Press [ to step through the past while the cluster runs")
 	errWallPace  = errors.New("the wall clock has only one speed. Press [ and space to play the past at your own pace")
 	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. Press / to search what has happened")
-	errWallOnce  = errors.New("a run on the wall clock cannot be repeated. To keep it, type: save run.rsc")
+	errWallOnce  = errors.New("a run on the wall clock cannot be reproduced. To keep it, type: save run.rsc")
 	errWallUndo  = errors.New("the wall clock cannot go back, so there is no undo and no branch. To heal faults, press x")
 )
 

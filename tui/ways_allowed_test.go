@@ -22,7 +22,7 @@ var allowedDifferences = []struct {
 }{
 	{"the title of the menu says whether acting starts a branch", "menu", anyWay, without(`^.*\n`, "")},
 	{"what comes next is only predicted at the present, and at the end of the loaded part", "words", knowsOtherFuture, without(`(● now.*)(?s:.*)`, "$1")},
-	{"the answers to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
+	{"the responses to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
 	{"the live view only sums up the loaded time, and says so", "live view", isInWindows, withoutShorterSums},
 	{"so do its figures of the disks, if less than 2.5 s are loaded", "live nodes", isInWindows, without(`\S+ +\d+ %( +[\d.]+)? *`, "")},
 }

@@ -53,7 +53,7 @@ func TestWithCanBeCanceled(t *testing.T) {
 	c := seven(t, 120, 36)
 	work := c.submitWithoutWork("with inflight=3")
 	c.elapse(time.Second)
-	c.shows("repeating the run: 0%, esc stops")
+	c.shows("re-executing the run: 0%, esc stops")
 	c.press("esc")
 	c.resume(work).shows("interrupted")
 	c.hides("branch 2")

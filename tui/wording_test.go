@@ -35,7 +35,7 @@ func TestNoAdviceToWaitInVain(t *testing.T) {
 func TestTaskNamesTheFasterFollower(t *testing.T) {
 	c := taskOf(t, "majority")
 	c.command("delay disk n2 by=20ms ; write leader set x 1 wait")
-	c.says("It did not wait for a slower follower, because n3's answer completed the majority.")
+	c.says("It did not wait for a slower follower, because n3's response completed the majority.")
 }
 
 func TestTaskSaysWhenAnAttemptHasFailed(t *testing.T) {

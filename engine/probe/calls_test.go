@@ -30,7 +30,7 @@ func TestCallEnds(t *testing.T) {
 		{"real network, vote", vote, none, &raft.RequestVoteResponse{Granted: true}, nil, "vote-rpc n3>n1: sent>DONE", ""},
 		{"real network, pre-vote", preVote, none, &raft.RequestPreVoteResponse{Granted: true}, nil, "prevote-rpc n3>n1: sent>DONE", ""},
 		{"lost", appendEntries, none, nil, errors.New("timeout"), "append-rpc n3>n1: sent>FAILED (timeout)", ""},
-		{"answer lost", appendEntries, all, nil, errors.New("timeout"), "append-rpc n3>n1: sent>delivered>answered>FAILED (timeout)", ""},
+		{"response lost", appendEntries, all, nil, errors.New("timeout"), "append-rpc n3>n1: sent>delivered>answered>FAILED (timeout)", ""},
 		{"log differs", appendEntries, none, &raft.AppendEntriesResponse{Term: 2, LastLog: 7}, nil, "append-rpc n3>n1: sent>REJECTED", "its log ends at 7 or differs before"},
 		{"newer term", appendEntries, all, &raft.AppendEntriesResponse{Term: 3}, nil, "append-rpc n3>n1: sent>delivered>answered>REJECTED", "newer term 3"},
 		{"vote denied", vote, all, &raft.RequestVoteResponse{Term: 2}, nil, "vote-rpc n3>n1: sent>delivered>answered>REJECTED", "term 2"},

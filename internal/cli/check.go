@@ -192,7 +192,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		say(c.Unjoined.String())
 	}
 	if c.StuckUndecided {
-		say("not decided whether anything is stuck: answers may be among the missing events")
+		say("not decided whether anything is stuck: responses may be among the missing events")
 	}
 	if text := c.answers.String(); text != "" {
 		say(text)

@@ -26,7 +26,7 @@ func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
 }
 
 // errDerived: server logs cannot answer a question.
-var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and answers to clients")
+var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and responses to clients")
 
 // noRoles returns the error for a question that a recording without roles cannot answer.
 func (r *recording) noRoles() error {

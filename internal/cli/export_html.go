@@ -100,7 +100,7 @@ func pageSource(r *recording) html.Source {
 	src.Since = r.since
 	src.Cut = r.isCut()
 	if r.from > 0 {
-		src.Warnings = append(src.Warnings, "this is a part of a run. Its table, figures and trees leave out what had ended before "+
+		src.Warnings = append(src.Warnings, "this is a part of a run. Its table, metrics and trees leave out what had ended before "+
 			human.Instant(r.timeline.Event(r.from).At))
 	}
 	return src

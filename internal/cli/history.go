@@ -15,7 +15,7 @@ func newHistory(s streams) *cobra.Command {
 		Short: "Print all client calls, and check that they are linearizable",
 		Long: "Print all client calls of a recording, and check that they are linearizable.\n\n" +
 			"They are if each call can take effect at one moment between its start and its\n" +
-			"answer, so that all answers are right. If not, the exit status is 1.\n" +
+			"response, so that all responses are right. If not, the exit status is 1.\n" +
 			"--from only shortens the list. The check begins at the start of the run.",
 		Example: "  raftscope history run.rsc",
 		Args:    someFiles,

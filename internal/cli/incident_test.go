@@ -72,7 +72,7 @@ func TestAfterAnIncident(t *testing.T) {
 		{"incident", "raftscope: incident is a directory with the data of servers, expected a command. To open it, type: raftscope open incident"},
 		{"open incident --as beta", `raftscope: --as: got "beta", expected NAME=PATH`},
 		{"open incident --text --json", "raftscope: got --text and --json, expected one of them"},
-		{"open incident --record x.rsc", "raftscope: --record needs a scenario or a shared line"},
+		{"open incident --record x.rsc", "raftscope: --record needs a scenario or a share token"},
 		{"open election --text", "raftscope: --text, --json and --entries are for the files of servers."},
 		{"run --files incident outage", "raftscope: --files: incident exists, expected a new directory"},
 	} {

@@ -167,7 +167,7 @@ func (info *infoJSON) write(w io.Writer) error {
 		row("seed", "%d", info.Seed)
 	}
 	if info.WallClock {
-		row("clock", "wall clock: real timers and disks, so the run cannot be repeated")
+		row("clock", "wall clock: real timers and disks, so the run cannot be reproduced")
 	}
 	if info.Format != 0 {
 		row("complete", "%s", complete)

@@ -38,12 +38,12 @@ func TestLostAnswersAreNotStuck(t *testing.T) {
 		data[len(data)/4] ^= 0x55
 		return data
 	})
-	claims := []string{"stuck at", "is stuck;", `"stuck":`, "overdue", "been waiting", "no answer for", "answer yet", "all ok", "about to commit"}
+	claims := []string{"stuck at", "is stuck;", `"stuck":`, "overdue", "been waiting", "no response for", "answer yet", "all ok", "about to commit"}
 
 	for line, want := range map[string]string{
 		"check damaged.rsc":        notDecided,
 		"check --json damaged.rsc": `"stuck_undecided": true`,
-		"slow damaged.rsc":         "without an answer in the recording",
+		"slow damaged.rsc":         "without a response in the recording",
 		"slow --json damaged.rsc":  `"stuck_undecided": true`,
 		"report damaged.rsc":       notDecided,
 	} {

@@ -22,7 +22,7 @@ const manEnd = `.SH EXIT STATUS
 Success.
 .TP
 1
-An expectation failed, raft broke an invariant, clients got answers that are not linearizable, or two runs differ. Or the cluster
+An expectation failed, raft broke an invariant, clients got responses that are not linearizable, or two runs differ. Or the cluster
 died or got stuck, or the recording had to stop.
 .TP
 2

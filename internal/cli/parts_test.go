@@ -265,7 +265,7 @@ func TestReportInParts(t *testing.T) {
 }
 
 // roughInDiff matches the percentiles, which a long run only knows roughly. In the text, that is the grid with its legend.
-var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no answer|installs|behind): [^\n]*\n+)*|"p(50|99)": (\{.*?\}|\d+)|\s*"rough": true,`)
+var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no response|installs|behind): [^\n]*\n+)*|"p(50|99)": (\{.*?\}|\d+)|\s*"rough": true,`)
 
 func TestDiffInParts(t *testing.T) {
 	tier.Slow(t)

@@ -118,7 +118,7 @@ func TestPayloadOffLeavesNothing(t *testing.T) {
 	}
 	line := strings.Fields(succeed(t, "share whole.rsc"))[2]
 	if succeed(t, "export "+line+" --payload off --to csv -o shared"); leaks(unpacked(t, "shared"), append(secrets, line[:12])) != nil {
-		t.Error("the export of a shared line has a part of it")
+		t.Error("the export of a share token has a part of it")
 	}
 	for _, file := range []string{"off.rsc", "off-copy.rsc"} {
 		var printed []byte

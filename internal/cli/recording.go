@@ -147,10 +147,10 @@ func warnNotClosed(w io.Writer, in *runFiles) {
 }
 
 // errNoRoles: an imported trace cannot answer a question.
-var errNoRoles = errors.New("this recording does not contain roles, terms, logs and answers to clients")
+var errNoRoles = errors.New("this recording does not contain roles, terms, logs and responses to clients")
 
 // errTraced: a trace has nodes, but a question needs more.
-var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs")
+var errTraced = errors.New("a trace of dqlite does not have the commands, responses and internals that this needs")
 
 // leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
 func (r *recording) leave() (events int) {

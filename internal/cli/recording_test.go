@@ -46,7 +46,7 @@ func TestRecordingCommands(t *testing.T) {
 		{"logs --json", `"leader_knows": {`},
 		{"slow", "6 writes: 3 ok"},
 		{"slow --at 1s", "There were no writes.\n"},
-		{"slow --at 1.485s", "1 write: 1 pending. There is no answer to set x 0.\n"},
+		{"slow --at 1.485s", "1 write: 1 pending. There is no response to set x 0.\n"},
 		{"slow --top 1 --json", `"slowest": [`},
 	} {
 		args := []string{}

@@ -120,7 +120,7 @@ func commandsOf(ctx context.Context, r *recording) ([]string, error) {
 	case len(j.Files()) > 0: // readers of the page lack them, and the user has not allowed us to read them
 		return nil, fmt.Errorf("it starts from the file %s", j.Files()[0])
 	}
-	defer showLine(r.warn, func() string { return "checking that the commands repeat the run. Ctrl-C leaves them out" })()
+	defer showLine(r.warn, func() string { return "checking that the commands reproduce the run. Ctrl-C leaves them out" })()
 	text, _, err := scenario.Story(ctx, j, nil, engine.SessionOptions{})
 	switch {
 	case err != nil:

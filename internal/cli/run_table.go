@@ -31,7 +31,7 @@ type tableFlags struct {
 }
 
 func (f *tableFlags) add(c *cobra.Command) {
-	addNumber(c.Flags(), &f.seeds, "seeds", 1, seedsMax, "run `N` seeds, and print a table of their figures")
+	addNumber(c.Flags(), &f.seeds, "seeds", 1, seedsMax, "run `N` seeds, and print a table of their metrics")
 	c.Flags().StringArrayVar(&f.with, withFlag, nil, "add a row with these `OPTIONS` of the cluster to the table")
 	offerValues(c, withFlag, nil)
 }

@@ -60,7 +60,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 		return liveRun{}, err
 	}
 	saved := save.Investigation{Recorded: 1, Current: 1, Branches: []save.Branch{{Number: 1, Notes: story.Notes}}}
-	return liveRun{cluster: story.Cluster, saved: debugger.Restoration{Investigation: saved}, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
+	return liveRun{cluster: story.Cluster, saved: debugger.Restoration{Investigation: saved}, name: "share token", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
 		s, err := play(ctx, story, opt, w)
 		if s != nil && err != nil {
 			return s, notSendersRun + human.OneLine(err), nil

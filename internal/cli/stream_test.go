@@ -129,7 +129,7 @@ func TestExportOfAPart(t *testing.T) {
 		if status != statusOK || strings.Contains(errs, "warning") {
 			t.Errorf("%s: status %d\n%s%s", f.name, status, says, errs)
 		}
-		if page, _ := os.ReadFile(out); f.name == "html" && !strings.Contains(string(page), "a part of a run. Its table, figures and trees leave out what had ended before 30") {
+		if page, _ := os.ReadFile(out); f.name == "html" && !strings.Contains(string(page), "a part of a run. Its table, metrics and trees leave out what had ended before 30") {
 			t.Error("the page does not say that it has only a part")
 		}
 	}

@@ -15,7 +15,7 @@ func TestStuckInEverySummary(t *testing.T) {
 	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const line = "3 writes have had no answer for up to 5 s, and wait for n1's FSM.Apply of entry 4, held by rule 1"
+	const line = "3 writes have had no response for up to 5 s, and wait for n1's FSM.Apply of entry 4, held by rule 1"
 	for _, c := range []struct {
 		args []string
 		want string

@@ -141,7 +141,7 @@ func TestNoViewHidesWhatIsWrong(t *testing.T) {
 	const start = "cluster leader=n1\nrun until leader; client rate=50 set=1; advance 1s; "
 	for commands, want := range map[string]string{
 		"corrupt apply n2; advance 200ms": "n2's data has diverged",
-		"hold append n1; advance 2s":      "have had no answer",
+		"hold append n1; advance 2s":      "have had no response",
 	} {
 		views := summariesOf(t, start+commands)
 		views["live view"] = liveText(t, "story.rsc")

@@ -44,7 +44,7 @@ func TestCtrlZNeedsJobControl(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := pressCtrlZ(t, script)
 
-			until(t, "an answer to ctrl+z", func() bool {
+			until(t, "a response to ctrl+z", func() bool {
 				out := p.out.String()
 				return strings.Contains(out, cannotSuspend) || strings.Contains(out, leavesScreen)
 			})

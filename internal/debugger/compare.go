@@ -65,7 +65,7 @@ func unfair(a, b *Branch) []string {
 }
 
 func (b *Branch) explain(m save.Misfit) []string {
-	why := fmt.Sprintf("There are no figures, because branch %d is a different experiment. %s", b.number, human.Clean(m.Text))
+	why := fmt.Sprintf("There are no metrics, because branch %d is a different experiment. %s", b.number, human.Clean(m.Text))
 	for up := b.parent; up != nil && m.Fair != ""; up = up.parent {
 		if up.number == m.Of {
 			return []string{why, fmt.Sprintf("For a fair comparison, type :branch %d ; with %s", m.Of, human.Clean(m.Fair))}

@@ -89,7 +89,7 @@ func TestOnlyALateBranchWaitsForTheWaking(t *testing.T) {
 		if err == nil {
 			u.d.pool.Drop(started)
 		}
-		if waited := len(spy.stages) > 0 && <-spy.stages == "waking the cluster"; waited != want {
+		if waited := len(spy.stages) > 0 && <-spy.stages == "re-executing the branch"; waited != want {
 			t.Errorf("a branch after %d events has waited: %t", at.Events(), waited)
 		}
 	}

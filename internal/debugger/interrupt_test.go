@@ -57,11 +57,11 @@ type slowTask struct {
 }
 
 var slowTasks = []slowTask{
-	{"undo", "repeating the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.Undo(1) }},
-	{"fork", "repeating the run", (*user).goAnywhere, func(d *Debugger) (Task, error) { return d.Fork(d.window.views.At) }},
-	{"with", "repeating the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.With("disk=5ms", new(Comparison)) }},
-	{"an unloaded branch", "repeating the run", func(u *user) { u.reload() }, advances},
-	{"a stored branch", "repeating the run", func(u *user) {
+	{"undo", "re-executing the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.Undo(1) }},
+	{"fork", "re-executing the run", (*user).goAnywhere, func(d *Debugger) (Task, error) { return d.Fork(d.window.views.At) }},
+	{"with", "re-executing the run", func(*user) {}, func(d *Debugger) (Task, error) { return d.With("disk=5ms", new(Comparison)) }},
+	{"an unloaded branch", "re-executing the run", func(u *user) { u.reload() }, advances},
+	{"a stored branch", "re-executing the run", func(u *user) {
 		u.saveAndResume()
 		u.d.Switch(u.d.branches[0])
 	}, advances},
@@ -71,7 +71,7 @@ var slowTasks = []slowTask{
 		u.saveOver()
 		u.enter("advance 200ms")
 	}, savesAs(ownFile)},
-	{"save a scenario", "repeating the run", func(*user) {}, savesAs("story.txt")},
+	{"save a scenario", "re-executing the run", func(*user) {}, savesAs("story.txt")},
 	{"test a scenario", "testing the scenario", func(*user) {}, savesAs("story.txt")},
 }
 

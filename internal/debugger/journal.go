@@ -104,7 +104,7 @@ func (j *Journal) run(ctx context.Context, s *engine.Session) error {
 	defer context.AfterFunc(ctx, s.Kill)()
 	if n := len(j.lines); n > 0 {
 		end := max(1, j.lines[n-1].End.At)
-		defer progress.Show(ctx, "repeating the run", func() float64 { return float64(s.Now()) / float64(end) })()
+		defer progress.Show(ctx, "re-executing the run", func() float64 { return float64(s.Now()) / float64(end) })()
 	}
 
 	for _, line := range j.lines {

@@ -28,7 +28,7 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 	return func(ctx context.Context) Commit {
 		b, err := d.pool.repeat(ctx, old.View, options, number, typed...)
 		if err != nil {
-			return Failed(plainError(fmt.Errorf("cannot repeat the run: %w", err)))
+			return Failed(plainError(fmt.Errorf("cannot re-execute the run: %w", err)))
 		}
 		if len(b.misfits) > 0 && staysOpen {
 			b.misfits[0].Of, b.misfits[0].Fair = from.number, d.pool.fairOptions(ctx, old.View, options, typed)

@@ -207,7 +207,7 @@ func (w *waking) percent() int {
 
 // await returns the result of the waking, or the error of ctx. It passes the progress on.
 func (w *waking) await(ctx context.Context) error {
-	defer progress.Show(ctx, "waking the cluster", func() float64 { return float64(w.percent()) / 100 })()
+	defer progress.Show(ctx, "re-executing the branch", func() float64 { return float64(w.percent()) / 100 })()
 	select {
 	case <-w.done:
 		return w.err

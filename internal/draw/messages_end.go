@@ -32,7 +32,7 @@ func (p *messagesPicture) legend(y float64) float64 {
 		is   func(laneNote) bool
 	}{
 		{"client asks", func(n laneNote) bool { return n.Sign == sequence.Asks }},
-		{"client gets its answer", func(n laneNote) bool { return n.Sign == sequence.Answers && !p.failed(&n) }},
+		{"client gets its response", func(n laneNote) bool { return n.Sign == sequence.Answers && !p.failed(&n) }},
 		{"client gets an error", func(n laneNote) bool { return n.Sign == sequence.Answers && p.failed(&n) }},
 		{"fault", func(n laneNote) bool { return n.Sign == sequence.Fault }},
 	} {

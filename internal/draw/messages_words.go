@@ -64,7 +64,7 @@ func noteSentence(n *sequence.Note) string {
 	case sequence.Asks:
 		return "a client asks " + node + ": " + n.Text
 	case sequence.Answers:
-		return "a client of " + node + " gets the answer: " + n.Text
+		return "a client of " + node + " gets the response: " + n.Text
 	case sequence.Fault:
 		return n.Text + " on " + node
 	}

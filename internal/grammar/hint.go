@@ -81,7 +81,7 @@ func settingsHint(settings []string, mayReload, mayRepeat bool) string {
 	case mayReload && !needsStart:
 		return "To change it, " + human.TypeMark + "reload all " + strings.Join(settings, " ")
 	case mayRepeat:
-		return "To repeat this run with it, " + human.TypeMark + WithVerb + " " + strings.Join(settings, " ")
+		return "To re-execute this run with it, " + human.TypeMark + WithVerb + " " + strings.Join(settings, " ")
 	}
 	return "To start another cluster, " + human.TypeMark + "raftscope --" + strings.Join(settings, " --")
 }

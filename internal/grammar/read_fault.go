@@ -102,7 +102,7 @@ func (r *Reader) ops(verb FaultVerb) Ops {
 		o.To = r.otherNode(o.From)
 	}
 	if verb.targets()&answers != 0 {
-		o.Answers = r.Word(answersWord, "the answers instead of the requests")
+		o.Answers = r.Word(answersWord, "the responses instead of the requests")
 	}
 	return o
 }

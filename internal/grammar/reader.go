@@ -203,7 +203,7 @@ func (r *Reader) Condition() (c cond.Cond) {
 func readExpect(r *Reader) Command {
 	if r.Peek().Is("violation") {
 		rule := r.PeekSecond()
-		r.suggest(rule, cond.Linearizability, "no order of the clients' calls explains their answers")
+		r.suggest(rule, cond.Linearizability, "no order of the clients' calls explains their responses")
 		if rule.Is(cond.Linearizability) {
 			r.Take()
 			r.Take()

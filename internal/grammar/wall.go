@@ -45,7 +45,7 @@ func NotOnWallClock(c Command) error {
 		}
 	case Print:
 		if c.What == PrintStack || c.What == PrintRaft {
-			return errors.New("print " + string(c.What) + " must repeat the run, and a run on the wall clock cannot be repeated. Type: print goroutines NODE")
+			return errors.New("print " + string(c.What) + " must re-execute the run, and a run on the wall clock cannot be reproduced. Type: print goroutines NODE")
 		}
 	}
 	return VerbOf(c).NotOnWall

@@ -43,7 +43,7 @@ func TestApply(t *testing.T) {
 	} {
 		s := kv.New()
 		if answer := apply(s, 5, c.sets...); answer != nil {
-			t.Errorf("%s: the answer is %v", c.name, answer)
+			t.Errorf("%s: the response is %v", c.name, answer)
 		}
 		if value, there := s.Get(c.key); value != c.value || there != c.there {
 			t.Errorf("%s: %s is %q, %v, want %q, %v", c.name, c.key, value, there, c.value, c.there)
@@ -60,7 +60,7 @@ func TestApplyBadData(t *testing.T) {
 	before := s.Hash()
 	err, _ := s.Apply(&raft.Log{Index: 2, Term: 3, Data: []byte("junk")}).(error)
 	if !errors.Is(err, kv.ErrWriteSet) || !strings.Contains(err.Error(), "entry 3/2") {
-		t.Errorf("the answer is %v", err)
+		t.Errorf("the response is %v", err)
 	}
 	if s.Hash() != before || s.Applied() != 2 {
 		t.Errorf("junk changes the contents, or is not counted as applied: %d", s.Applied())

@@ -147,7 +147,7 @@ func TestDerivedRareStates(t *testing.T) {
 			"waits for compact"},
 		{"compaction in the background", "cluster nodes=1 TrailingLogs=1 disk-mode=pipelined", heldCompaction, "main waits for its blocker"},
 		{"write behind a compaction", "cluster nodes=1 TrailingLogs=1", heldCompaction, "main waits for its blocker"},
-		{"a pipeline's answer that raft does not read", "cluster nodes=2 leader=n2",
+		{"a pipeline's response that raft does not read", "cluster nodes=2 leader=n2",
 			"run until leader ; advance 200ms ; delay append n1 by=50ms count=1 ; fail append n1 wrote=1 count=1" +
 				strings.Repeat(" ; write n2 set x 1 ; advance 10ms", 3) + " ; advance 100ms",
 			"replication is stuck"},

@@ -74,7 +74,7 @@ func TestExpectOfLongRunCanBeCanceled(t *testing.T) {
 	defer cancel()
 	verdict, err := Run(ctx, f, cancelAtLine{"> expect", cancel}, Options{})
 	if !errors.Is(err, context.Canceled) || verdict.Failed > 0 {
-		t.Errorf("got %v and %d failed expectations, expected an interruption before the answer", err, verdict.Failed)
+		t.Errorf("got %v and %d failed expectations, expected an interruption before the response", err, verdict.Failed)
 	}
 }
 

@@ -26,7 +26,7 @@ func TestTranscriptNamesTheLineThatRetransmits(t *testing.T) {
 		{"short timeout", "", "cut n2 for=10ms", 0, 0},
 	} {
 		out, _, _ := runText(t, "cluster "+c.options+misses+c.rest, Options{})
-		named := strings.Count(out, fmt.Sprintf("line %d gives a cut", c.line))
+		named := strings.Count(out, fmt.Sprintf("line %d gives a partition", c.line))
 		if named != c.times || strings.Count(out, "use retransmit=off") != c.times {
 			t.Errorf("%s: want line %d and the option %d times in\n%s", c.name, c.line, c.times, out)
 		}

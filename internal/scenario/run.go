@@ -215,16 +215,16 @@ func (r *runner) typed(cmd grammar.Command, reworded bool) error {
 	return err
 }
 
-const retransmitHint = "Because line %d gives a cut a length, TCP retransmits messages after all cuts. To lose them, use retransmit=off."
+const retransmitHint = "Because line %d gives a partition a length, TCP retransmits messages after all partitions. To lose them, use retransmit=off."
 
 func (r *runner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
 		if r.file.LossyCuts {
-			r.w.say("No cut has a fixed length, so cuts lose messages. To let TCP retransmit them, add retransmit=on.")
+			r.w.say("No partition has a fixed length, so partitions lose messages. To let TCP retransmit them, add retransmit=on.")
 		}
 		if r.file.ConditionalCuts {
-			r.w.say("A cut with until= can end at any time, so even for= gives it no fixed length.")
+			r.w.say("A partition with until= can end at any time, so even for= gives it no fixed length.")
 		}
 		if line := r.file.TimedCutLine; line > 0 {
 			r.w.hint = fmt.Sprintf(retransmitHint, line)

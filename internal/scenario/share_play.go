@@ -17,7 +17,7 @@ const (
 	bytesMax = 1 << 30
 )
 
-var errTooLong = fmt.Errorf("the shared line gives more than %d events, or moves more than %d GiB. Ask for the recording instead", eventsMax, bytesMax>>30)
+var errTooLong = fmt.Errorf("the share token gives more than %d events, or moves more than %d GiB. Ask for the recording instead", eventsMax, bytesMax>>30)
 
 // Play returns a session at the shared moment. If the commands give other events than the sender had, it
 // returns both the session and an error that wraps engine.ErrDiverged. With any other error, the session

@@ -129,7 +129,7 @@ func ParseShareLine(word string) (*Shared, error) {
 	first, rest, _ := strings.Cut(p.text, "\n")
 	cluster, ok := grammar.Recorded(first).(grammar.Cluster)
 	if !ok || cluster.Wall {
-		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
+		return nil, fmt.Errorf("the share token begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
 	}
 	s := &Shared{Cluster: cluster, events: int(p.events), digest: p.digest}
 	if _, list, ok := strings.Cut(first, notesComment); ok {
@@ -146,10 +146,10 @@ func ParseShareLine(word string) (*Shared, error) {
 		line = strings.TrimSuffix(line, "\n")
 		c, err := parseCommand(parser, line)
 		if err != nil {
-			return nil, fmt.Errorf("the shared line has the command %q: %w", human.Clip(line, 60), err)
+			return nil, fmt.Errorf("the share token has the command %q: %w", human.Clip(line, 60), err)
 		}
 		if all += c.times; all > grammar.CommandsMax {
-			return nil, fmt.Errorf("the shared line has more than %d commands", grammar.CommandsMax)
+			return nil, fmt.Errorf("the share token has more than %d commands", grammar.CommandsMax)
 		}
 		if dependsOnCompat(c.Command) && !strings.HasSuffix(line, noCompat) {
 			s.Cluster.Compat = true
@@ -161,7 +161,7 @@ func ParseShareLine(word string) (*Shared, error) {
 			written += int64(len(line)) * int64(c.times) * int64(max(1, w.Times))
 		}
 		if written > writtenMax {
-			return nil, fmt.Errorf("the shared line writes more than %d MiB", writtenMax>>20)
+			return nil, fmt.Errorf("the share token writes more than %d MiB", writtenMax>>20)
 		}
 		s.commands, parser.Nodes = append(s.commands, c), grammar.NodesAfter(c.Command, parser.Nodes)
 	}
@@ -191,7 +191,7 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 	case len(all) != 1:
 		return c, errors.New("expected exactly one command")
 	case len(grammar.FilesRead(all)) > 0:
-		return c, errors.New("a shared line may not read your files")
+		return c, errors.New("a share token may not read your files")
 	}
 	c.Command = all[0]
 	switch cmd := c.Command.(type) {

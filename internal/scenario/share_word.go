@@ -52,7 +52,7 @@ var (
 	fileName = regexp.MustCompile(`\.(txt|rsc)$`)
 	encoding = base64.RawURLEncoding
 
-	errDamaged = errors.New("the shared line is damaged. Copy it again, or ask for a new one")
+	errDamaged = errors.New("the share token is damaged. Copy it again, or ask for a new one")
 )
 
 // IsShareLine reports whether a word is meant as a line, even a damaged one or one of another version.
@@ -95,7 +95,7 @@ func unpack(word string) (packed, error) {
 	case err != nil:
 		return packed{}, errDamaged
 	case len(text) > textMax:
-		return packed{}, fmt.Errorf("the shared line unpacks to more than %d KiB, expected the commands of a run", textMax>>10)
+		return packed{}, fmt.Errorf("the share token unpacks to more than %d KiB, expected the commands of a run", textMax>>10)
 	}
 	return packed{text: string(text), events: events, digest: binary.BigEndian.Uint32(body)}, nil
 }
@@ -105,27 +105,27 @@ func unseal(word string) (body []byte, err error) {
 	text, ours := strings.CutPrefix(word, SharePrefix)
 	switch version := anyVersion.FindString(word); {
 	case version == "":
-		return nil, fmt.Errorf("got %q, expected a shared line that begins with %q", human.Clip(word, 20), SharePrefix)
+		return nil, fmt.Errorf("got %q, expected a share token that begins with %q", human.Clip(word, 20), SharePrefix)
 	case !ours:
-		return nil, fmt.Errorf("the shared line begins with %q, expected %q. Open it with the version of raftscope that made it", version, SharePrefix)
+		return nil, fmt.Errorf("the share token begins with %q, expected %q. Open it with the version of raftscope that made it", version, SharePrefix)
 	case len(word) > lineMax:
-		return nil, fmt.Errorf("the shared line has more than %d characters, so raftscope did not make it", lineMax)
+		return nil, fmt.Errorf("the share token has more than %d characters, so raftscope did not make it", lineMax)
 	}
 	for i, r := range text {
 		if !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_", r) {
-			return nil, fmt.Errorf("the shared line has %+q as character %d, expected letters, digits, - and _. Copy it again", r, len(SharePrefix)+i+1)
+			return nil, fmt.Errorf("the share token has %+q as character %d, expected letters, digits, - and _. Copy it again", r, len(SharePrefix)+i+1)
 		}
 	}
 	head, _ := encoding.DecodeString(text[:min(3, len(text))])
 	if len(head) < 2 {
-		return nil, errors.New("the shared line looks cut off. Copy all of it")
+		return nil, errors.New("the share token looks cut off. Copy all of it")
 	}
 	size := int(binary.BigEndian.Uint16(head))
 	switch length := len(SharePrefix) + encoding.EncodedLen(size); {
 	case size < headSize || length > lineMax || length < len(word):
 		return nil, errDamaged
 	case length > len(word):
-		return nil, fmt.Errorf("the shared line looks cut off: it has %d of %d characters. Copy all of it", len(word), length)
+		return nil, fmt.Errorf("the share token looks cut off: it has %d of %d characters. Copy all of it", len(word), length)
 	}
 	all, err := encoding.Strict().DecodeString(text)
 	if err != nil || binary.BigEndian.Uint16(all[2:]) != checksum(all[headSize:]) {

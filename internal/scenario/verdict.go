@@ -48,7 +48,7 @@ func (v Verdict) Failure() string {
 func (v Verdict) result() health.Result {
 	o := health.Result{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
 	if v.unexpectedAnomaly() {
-		o.Broke = cmp.Or(o.Broke, "the clients' answers are not linearizable")
+		o.Broke = cmp.Or(o.Broke, "the clients' responses are not linearizable")
 	}
 	if v.Stopped != nil {
 		o.Stopped = fmt.Sprintf("line %d: %s", v.Stopped.Pos.Line, v.Stopped.Err)

@@ -51,7 +51,7 @@ func (p Plan) steps(v replay.View) (steps []string) {
 	for _, c := range p.Commands {
 		switch c := grammar.Plain(c).(type) {
 		case grammar.Heal:
-			steps = append(steps, "ends all cuts")
+			steps = append(steps, "ends all partitions")
 		case grammar.Cut:
 			isCut = true
 			steps = append(steps, "cuts "+human.JoinAnd(c.Left)+" off")

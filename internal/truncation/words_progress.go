@@ -70,9 +70,9 @@ func (p Progress) Result() string {
 func (p Progress) whyHealed() string {
 	switch p.Healer {
 	case ByUser:
-		return "you healed the cut before another leader had committed an entry"
+		return "you healed the partition before another leader had committed an entry"
 	case ByDeadline:
-		return "the cut ran out before another leader had committed an entry"
+		return "the partition ended before another leader had committed an entry"
 	}
 	return "the entry reached a majority despite the faults"
 }
@@ -93,9 +93,9 @@ func (p Progress) loss() string {
 
 	switch {
 	case p.Loss.ToldOK > 0:
-		text += " " + human.Count(p.Loss.ToldOK, "client") + " had been told ok."
+		text += " " + human.Count(p.Loss.ToldOK, "write") + " had been acknowledged."
 	case len(lost) > few:
-		text += " No client was told ok for them."
+		text += " None was acknowledged."
 	}
 	if voters := p.Removal.Voters; voters != nil {
 		text += " The old configuration is back, with the voters " + human.JoinAnd(voters) + "."

@@ -31,7 +31,7 @@ func (p Progress) NextStep(v replay.View) string {
 
 	for _, request := range v.Requests(leader, p.Node) {
 		if m := v.Of(request); facts.IsIn(m, catalog.Sent) && !isEmptyRequest(m) { // it would be due if it could arrive
-			return leader + " gets no answer from " + p.Node
+			return leader + " gets no response from " + p.Node
 		}
 	}
 	return leader + " tries to reach " + p.Node + " again"
@@ -46,7 +46,7 @@ func (p Progress) nextOfOldLeader(v replay.View, leader string) string {
 	case leader == p.Node && !p.isSent(v) && !p.Loaded: // under load, an earlier request can block the pipeline
 		return fmt.Sprintf("%s sends entry %d", leader, p.Index)
 	case slices.ContainsFunc(p.CutOff, canGetIt):
-		return fmt.Sprintf("entry %d reaches a node on %s's side of the cut", p.Index, leader)
+		return fmt.Sprintf("entry %d reaches a node on %s's side of the partition", p.Index, leader)
 	case !quorum.Majority(quorum.Reaches):
 		return leader + " steps down, because it reaches no majority"
 	}

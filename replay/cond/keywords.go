@@ -21,7 +21,7 @@ type keyword struct {
 var keywords = sync.OnceValue(func() []keyword {
 	return []keyword{
 		{"leader", "a majority knows the leader; or NODE is the leader", (*parser).leader},
-		{"answered", "all requests have an answer", just(Answered{})},
+		{"answered", "all requests have a response", just(Answered{})},
 		{"idle", "all answered, nothing in flight; the logs can still differ", just(Idle{})},
 		{"logs", "equal: all running nodes have the same log", equal(LogsEqual{})},
 		{"states", "equal: all running nodes have the same data", equal(StatesEqual{})},

@@ -40,7 +40,7 @@ func SpentParts() []words.Choice {
 		{Text: Queue, Doc: "the write waits until raft takes it, on the leader or the follower"},
 		{Text: LeaderDisk, Doc: "the leader's disk stores the entry"},
 		{Text: Quorum, Doc: "the leader waits to send, to retry, or for a majority"},
-		{Text: Network, Doc: "the message to the follower that completes the majority, and its answer"},
+		{Text: Network, Doc: "the message to the follower that completes the majority, and its response"},
 		{Text: FollowerDisk, Doc: "the disk of this follower stores the entry"},
 		{Text: FSM, Doc: "the leader applies the entry, and answers"},
 	}

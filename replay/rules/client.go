@@ -79,7 +79,7 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 		slices.Sort(holders)
 		left = fmt.Sprintf("only %d of %d nodes may still have it: %s", len(holders), others, strings.Join(holders, ", "))
 	}
-	w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but %s %s, and %s", x, x.node.name, how, left).
+	w.found(AcknowledgedWrite, "entry %s was acknowledged, but %s %s, and %s", x, x.node.name, how, left).
 		event(p.ackedSeq, nil).event(seq, x.node).machine(p.ackedBy, x.id).report()
 }
 

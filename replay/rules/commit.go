@@ -91,7 +91,7 @@ func (w *Watcher) compareState(n *node, hash, term, index, seq uint64, machine s
 func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
 	who := p.hashNode.name + " and " + n.name
 	if p.hashNode == n {
-		who = n.name + " now and in an earlier life"
+		who = n.name + " now and in an earlier incarnation"
 	}
 
 	after := catalog.Position{Term: s.term, Index: s.index}

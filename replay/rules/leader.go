@@ -81,7 +81,7 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 		}
 		f := w.found(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
 		if rule == AcknowledgedWrite {
-			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, for which a client had been told ok", n.name, l.term, m.of)
+			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, which was acknowledged", n.name, l.term, m.of)
 		}
 		if l.seq < m.seq {
 			f.event(l.seq, n)

@@ -88,7 +88,7 @@ func (w *Watcher) checkMatching(x *entry) {
 		case v.by.node == x.node && v.by.life == x.life:
 			where = x.node.name + " as before"
 		case v.by.node == x.node:
-			where = fmt.Sprintf("%s in its lives %d and %d", x.node.name, v.by.life, x.life)
+			where = fmt.Sprintf("%s in its incarnations %d and %d", x.node.name, v.by.life, x.life)
 		}
 		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).entry(v.by).entry(x).report()
 	}

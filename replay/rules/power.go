@@ -113,9 +113,9 @@ func (n *node) checkForgotten(w *Watcher, had *log) {
 	}
 
 	// The next command may cut another node's power in the same instant. So the sentence only counts on copies that are synced.
-	f := w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but it has lost its majority, and %s synced it", first, w.whoHasSynced(first))
+	f := w.found(AcknowledgedWrite, "entry %s was acknowledged, but it has lost its majority, and %s synced it", first, w.whoHasSynced(first))
 	if last != first {
-		f = w.found(AcknowledgedWrite, "clients had been told ok for entries %s to %s, but these have lost their majority, and %s synced them all",
+		f = w.found(AcknowledgedWrite, "entries %s to %s were acknowledged, but they have lost their majority, and %s synced them all",
 			first, last, w.whoHasSynced(last))
 	}
 	p := w.placeOf(first.index)
@@ -134,7 +134,7 @@ func (x *exec) checkCounted(w *Watcher) {
 
 	w.placeOf(x.entry.index).lossReported = true
 	leader := x.entry.node
-	w.found(AcknowledgedWrite, "a client is told ok for entry %s, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
+	w.found(AcknowledgedWrite, "entry %s is acknowledged, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
 		because(reasons.CountedLostCopy).event(w.seq, leader).machine(x.id, x.entry.id).report()
 }
 

@@ -96,7 +96,7 @@ func TestCutOneWay(t *testing.T) {
 		if !w.net.IsCut("n1", "n2") || w.net.IsCut("n2", "n1") {
 			t.Errorf("cut n1>n2 %v, n2>n1 %v, want true, false", w.net.IsCut("n1", "n2"), w.net.IsCut("n2", "n1"))
 		}
-		w.fails(ErrRefused, "heal n2 > n1", "there is no cut between these nodes")
+		w.fails(ErrRefused, "heal n2 > n1", "there is no partition between these nodes")
 		w.do("heal n1 | n2", "run until leader", "run until logs equal")
 		w.expect("logs equal")
 	})
@@ -151,7 +151,7 @@ func TestRefused(t *testing.T) {
 			{"write leader set x 1", "there is no leader"},
 			{"read leader get x", "there is no leader"},
 			{"restart n1", "n1 is already running"},
-			{"heal n1 | n2", "there is no cut between these nodes"},
+			{"heal n1 | n2", "there is no partition between these nodes"},
 			{"step exec@1", "there is no exec@1"},
 			{"finish append#99", "there is no append#99"},
 			{"expect leader", "the cluster cannot run"},

@@ -109,7 +109,7 @@ func words(g source.Goroutine, m replay.MachineView) string {
 	case source.FSM:
 		return "FSM: " + operation(w.Call, m)
 	case source.Answer:
-		return peer + "'s answer"
+		return peer + "'s response"
 	case source.Network:
 		return "network: send to " + peer
 	case source.Timer:
@@ -132,7 +132,7 @@ func words(g source.Goroutine, m replay.MachineView) string {
 	}
 	switch {
 	case g.Job == source.JobPipeline:
-		return peer + "'s next answer"
+		return peer + "'s next response"
 	case w.Timer > 0:
 		return "idle, timer in " + timer
 	}

@@ -22,7 +22,7 @@ var nouns = map[Kind]struct{ one, several string }{
 	ServerRecording: {"a server's recording", "the recordings of servers"},
 	Trace:           {"a trace of dqlite", "traces of dqlite"},
 	NDJSON:          {"an export in NDJSON", "exports in NDJSON"},
-	ShareLine:       {"a shared line", "shared lines"},
+	ShareLine:       {"a share token", "share tokens"},
 	Scenario:        {"a scenario", "scenarios"},
 	Shipped:         {"a scenario", "scenarios"},
 }

@@ -30,7 +30,7 @@ var courses = []struct{ name, options, commands, faults string }{
 	{"minority", "", "; crash n3" + write + "advance 1s", ""},
 	{"cut", "", ";" + cutOff + write + "advance 5s", "cut n1"},
 	{"cut and two crashes", "", storing + cutOff + "; crash n2 ; crash n3 ; restart n2 ; restart n3 ; advance 6s", "cut n1, crash n2, crash n3"},
-	{"lost answers", "", storing + cutOff + "; advance 5s", "cut n1"},
+	{"lost responses", "", storing + cutOff + "; advance 5s", "cut n1"},
 	{"redundant crash", "nodes=5", "; crash n5 ; cut n1 for=4s" + write + "advance 6s", "cut n1"},
 	{"frozen leader", "", write + "step 2 ; freeze n1 fully for=5s ; advance 8s", "freeze n1"},
 	{"crashes and a frozen leader", "", storing + "crash n2 for=300ms ; crash n3 for=300ms ; advance 2ms ; freeze n1 fully for=5s ; advance 8s", "crash n2, crash n3, freeze n1"},
@@ -110,7 +110,7 @@ func TestFaultAfterTheAnswerIsNotItsCause(t *testing.T) {
 	v := run(t, "", "crash n3 ; delay append n2 by=2s"+write+"advance 300ms ; elect n1 ; advance 100ms ; fail append@n2 ; advance 3s")
 	answered := facts.LastMove(v.LastExec())
 	if causes := blame.Answer(v, v.LastExec()); len(causes) == 0 || slices.Max(causes) > facts.AfterInstant(v, answered).Events() {
-		t.Errorf("the answer is event %d, and its causes are %v", answered, causes)
+		t.Errorf("the response is event %d, and its causes are %v", answered, causes)
 	}
 }
 

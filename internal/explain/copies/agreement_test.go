@@ -138,7 +138,7 @@ func TestSetbackEndsWithItsTerm(t *testing.T) {
 	const toN1 = " ; transfer n1 wait ; run until leader n1 ; advance 20ms"
 	for _, c := range []struct{ setback, laterTerm, words string }{
 		{"drop append-rpc n1>n3" + write + "hold append-rpc n2>n3", toN2, "dropped"},
-		{"drop append-rpc n1>n3 answers ; write n1 set x 1 ; run until last n3 >= 3 ; hold append-rpc all>n3 ; advance 200ms", toN2 + toN1, "answer lost"},
+		{"drop append-rpc n1>n3 answers ; write n1 set x 1 ; run until last n3 >= 3 ; hold append-rpc all>n3 ; advance 200ms", toN2 + toN1, "response lost"},
 	} {
 		script := "cluster leader=n1\nrun until leader ; advance 200ms\n" + c.setback
 		if got := storedWords(scenariotest.Lines(t, script).View(), "n3"); !strings.Contains(got, c.words) {

@@ -65,7 +65,7 @@ var (
 		CrashedWriting:  {"crashed while writing it", "crashed writing"},
 		Covered:         {"a snapshot covers its index", "maybe a snapshot"},
 		Installing:      {"gets a snapshot"},
-		AnswerLost:      {"its answer was lost", "answer lost"},
+		AnswerLost:      {"its response was lost", "response lost"},
 		Applying:        {"applying"},
 		WrongResult:     {"wrong result", "wrong"},
 		Kept:            {"still has it", "not yet"},
@@ -74,7 +74,7 @@ var (
 		CrashedRemoving: {"crashed while removing it", "crashed removing", "crashed"},
 	}
 
-	heldWords = [detailsEnd]string{Writing: "disk write held", Answering: "answer held", Applying: "apply held", Removing: "removal held"}
+	heldWords = [detailsEnd]string{Writing: "disk write held", Answering: "response held", Applying: "apply held", Removing: "removal held"}
 )
 
 func (s Stage) String() string { return stageNames[s] }

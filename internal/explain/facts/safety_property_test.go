@@ -135,6 +135,10 @@ func checkSafeEntries(t *testing.T, run *replay.Timeline) (claims int) {
 			t.Errorf("entry %s was safe at %v, and ends as %s", entry.Subject(), safe[0].Now(), fate)
 		}
 		for _, then := range safe {
+			// Safety is about elections. A backup that is being restored replaces a safe entry too, so doubt is right then.
+			if restore := then.Newest(catalog.UserRestore, ""); facts.IsOpen(restore) && restore.BornEvent() > entry.BornEvent() {
+				continue
+			}
 			if text := doubtAbout(then, entry); text != "" {
 				t.Errorf("entry %s is safe at %v, but a text says: %s", entry.Subject(), then.Now(), text)
 				break

@@ -132,7 +132,7 @@ func (t Table) Legend() (sentences []string) {
 		sentences = append(sentences, "none: no write succeeded.")
 	}
 	if t.has(stopped) {
-		sentences = append(sentences, "runs: those that stopped early are not in the figures.")
+		sentences = append(sentences, "runs: those that stopped early are not in the metrics.")
 	}
 	if t.has(func(r RunFigures) bool { return r.Rough }) {
 		sentences = append(sentences, "p50 and p99: "+latency.Roughness+" in long runs.")
@@ -174,7 +174,7 @@ func (t Table) verdict() (sentences []string) {
 	case separated == 0:
 		sentences = append(sentences, "All ranges overlap, so no row is better.")
 	case separated < len(t.shown()):
-		sentences = append(sentences, "In the other figures, the ranges overlap.")
+		sentences = append(sentences, "In the other metrics, the ranges overlap.")
 	}
 	return sentences
 }

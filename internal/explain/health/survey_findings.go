@@ -81,7 +81,7 @@ func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation
 		all.add(v, Stuck, x.Line).Stuck = x
 	}
 	if s.Undecided {
-		all.add(v, Undecided, "it is not decided whether anything is stuck, because answers may be among the missing events")
+		all.add(v, Undecided, "it is not decided whether anything is stuck, because responses may be among the missing events")
 	}
 	if s.Overdue > 0 && !s.writesAreStuck() {
 		writes := human.Count(s.Overdue, "write") + human.Pick(s.Overdue, " has", " have")

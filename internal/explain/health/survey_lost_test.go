@@ -65,6 +65,6 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 		}
 	}
 	if lostAnswers == 0 {
-		t.Error("no answer was among the lost events")
+		t.Error("no response was among the lost events")
 	}
 }

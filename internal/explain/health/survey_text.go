@@ -104,7 +104,7 @@ func (s *Survey) FullText() string {
 func (s *Survey) notesText(t *periods.Table) string {
 	notes := append(t.Notes(), s.Writes.Limits()...)
 	if s.Undecided && s.Writes.Pending > 0 {
-		notes = append(notes, `"Pending" only means without an answer in the recording. The table lacks the waits of these writes.`)
+		notes = append(notes, `"Pending" only means without a response in the recording. The table lacks the waits of these writes.`)
 	}
 	if len(notes) == 0 {
 		return ""

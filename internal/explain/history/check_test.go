@@ -38,28 +38,28 @@ func TestVerdicts(t *testing.T) {
 			s.do("set x 2", "2")
 			s.do("get x", "1")
 		}, `history of 3 calls on 1 key: NOT linearizable
-read#3 (n1: get x) was told 1 at 0.006000s, but exec#2 (n1: set x 2) had been told ok at 0.004000s and nothing set it back since: no single order explains these answers`},
+read#3 (n1: get x) was told 1 at 0.006000s, but exec#2 (n1: set x 2) had been told ok at 0.004000s and nothing set it back since: no single order explains these responses`},
 		{"an acknowledged write is lost", func(s *script) {
 			s.do("set x 2", "2")
 			s.do("get y", "(none)")
 			s.do("get x", "(none)")
 		}, `history of 3 calls on 2 keys: NOT linearizable on 1, linearizable on 1
-read#3 (n1: get x) was told (none) at 0.006000s, but exec#1 (n1: set x 2) had been told ok at 0.002000s and nothing set it back since: no single order explains these answers`},
+read#3 (n1: get x) was told (none) at 0.006000s, but exec#1 (n1: set x 2) had been told ok at 0.002000s and nothing set it back since: no single order explains these responses`},
 		{"an incr takes effect twice", func(s *script) {
 			s.do("incr c", "1")
 			s.do("get c", "2")
 		}, `history of 2 calls on 1 key: NOT linearizable
-read#2 (n1: get c) was told 2 at 0.004000s, but all that was written to c by then is exec#1 (n1: incr c): no order explains this answer`},
+read#2 (n1: get c) was told 2 at 0.004000s, but all that was written to c by then is exec#1 (n1: incr c): no order explains this response`},
 		{"two incrs are told the same", func(s *script) {
 			a, b := s.begin("incr c"), s.begin("incr c")
 			s.end(a, "1")
 			s.end(b, "1")
 		}, `history of 2 calls on 1 key: NOT linearizable
-exec#2 (n1: incr c) was told 1 at 0.004000s, but exec#1 (n1: incr c) was told 1 at 0.003000s: no single order explains these answers`},
+exec#2 (n1: incr c) was told 1 at 0.004000s, but exec#1 (n1: incr c) was told 1 at 0.003000s: no single order explains these responses`},
 		{"a value from nowhere", func(s *script) {
 			s.do("get x", "7")
 		}, `history of 1 call on 1 key: NOT linearizable
-read#1 (n1: get x) was told 7 at 0.002000s, but nothing had been written to x: no order explains this answer`},
+read#1 (n1: get x) was told 7 at 0.002000s, but nothing had been written to x: no order explains this response`},
 		{"concurrent, and seen both ways", func(s *script) {
 			a, b, c := s.begin("set x 1"), s.begin("set x 2"), s.begin("get x")
 			s.end(c, "2")
@@ -75,7 +75,7 @@ read#1 (n1: get x) was told 7 at 0.002000s, but nothing had been written to x: n
 			s.end(a, "1")
 			s.end(b, "2")
 		}, `history of 5 calls on 1 key: NOT linearizable
-read#5 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) was told 1 at 0.004000s and read#4 (n1: get x) was told 2 at 0.006000s: no single order explains these answers`},
+read#5 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) was told 1 at 0.004000s and read#4 (n1: get x) was told 2 at 0.006000s: no single order explains these responses`},
 		{"told an error, and applied much later", func(s *script) {
 			s.do("set x 1", "1")
 			s.fail(s.begin("set x 2"), lost, "unknown")
@@ -88,7 +88,7 @@ read#5 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) was told 1 at
 			s.do("get x", "2")
 			s.do("get x", "1")
 		}, `history of 4 calls on 1 key: NOT linearizable
-read#4 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) had been told 2 at 0.006000s and nothing set it back since: no single order explains these answers`},
+read#4 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) had been told 2 at 0.006000s and nothing set it back since: no single order explains these responses`},
 		{"an incr with an error takes effect at most once", func(s *script) {
 			s.fail(s.begin("incr x"), lost, "unknown")
 			s.do("get x", "(none)")
@@ -99,8 +99,8 @@ read#4 (n1: get x) was told 1 at 0.008000s, but read#3 (n1: get x) had been told
 			s.fail(s.begin("set x 1"), "node is not the leader", "never")
 			s.do("get x", "1")
 		}, `history of 2 calls on 1 key: NOT linearizable
-read#2 (n1: get x) was told 1 at 0.004000s, but nothing had been written to x: no order explains this answer`},
-		{"without an answer, and seen", func(s *script) {
+read#2 (n1: get x) was told 1 at 0.004000s, but nothing had been written to x: no order explains this response`},
+		{"without a response, and seen", func(s *script) {
 			s.begin("append x b")
 			s.do("append x a", "ba")
 			s.begin("get x")
@@ -113,7 +113,7 @@ read#2 (n1: get x) was told 1 at 0.004000s, but nothing had been written to x: n
 			s.do("set x 1", "1")
 			s.do("cas x 2 3", "3")
 		}, `history of 2 calls on 1 key: NOT linearizable
-exec#2 (n1: cas x 2 3) was told ok at 0.004000s, but all that was written to x by then is exec#1 (n1: set x 1): no order explains this answer`},
+exec#2 (n1: cas x 2 3) was told ok at 0.004000s, but all that was written to x by then is exec#1 (n1: set x 1): no order explains this response`},
 		{"stale reads are left out", func(s *script) {
 			s.do("set x 1", "1")
 			r := s.begin("get x")
@@ -125,7 +125,7 @@ exec#2 (n1: cas x 2 3) was told ok at 0.004000s, but all that was written to x b
 			s.do("get x", `"(none)"`)
 			s.do("get x", `(none)`)
 		}, `history of 3 calls on 1 key: NOT linearizable
-read#3 (n1: get x) was told (none) at 0.006000s, but exec#1 (n1: set x "(none)") had been told ok at 0.002000s and nothing set it back since: no single order explains these answers`},
+read#3 (n1: get x) was told (none) at 0.006000s, but exec#1 (n1: set x "(none)") had been told ok at 0.002000s and nothing set it back since: no single order explains these responses`},
 		{"an argument that is cut", func(s *script) {
 			s.do("set x "+long+"...(70 B)", long+"...(70 B)")
 			s.do("set y 1", "1")
@@ -138,7 +138,7 @@ read#3 (n1: get x) was told (none) at 0.006000s, but exec#1 (n1: set x "(none)")
 			s.do("append x bcd", long+"...(63 B)")
 			s.do("get x", long+"...(64 B)")
 		}, `history of 3 calls on 1 key: NOT linearizable
-read#3 (n1: get x) was told ` + long + `...(64 B) at 0.006000s, but all that was written to x by then is exec#1 (n1: set x ` + long + `) and exec#2 (n1: append x bcd): no order explains this answer`},
+read#3 (n1: get x) was told ` + long + `...(64 B) at 0.006000s, but all that was written to x by then is exec#1 (n1: set x ` + long + `) and exec#2 (n1: append x bcd): no order explains this response`},
 		{"without keys", func(s *script) {
 			s.do("[7 bytes]", "[1 bytes]")
 		}, "history of 1 call: not checked: exec#1: the recording keeps no keys"},
@@ -250,9 +250,9 @@ func TestBlameBeyondTheBudget(t *testing.T) {
 		left int // of the budget
 		says string
 	}{
-		{35_000, "read#21 (n1: get x) was told 10 at 0.042000s, and no order explains all answers up to this one: " +
+		{35_000, "read#21 (n1: get x) was told 10 at 0.042000s, and no order explains all responses up to this one: " +
 			"there are too many calls to find out which of them contradict it"},
-		{10_000, "read#21 (n1: get x) was told 10 at 0.042000s, and no order explains all answers up to this one (perhaps not even those before it): " +
+		{10_000, "read#21 (n1: get x) was told 10 at 0.042000s, and no order explains all responses up to this one (perhaps not even those before it): " +
 			"there are too many calls to find out which of them contradict it"},
 	} {
 		k := (&checker{left: c.left}).check(&h).Keys[0]

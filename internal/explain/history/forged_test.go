@@ -70,7 +70,7 @@ func TestForgedLogs(t *testing.T) {
 			s.starts()
 			s.do("get x", "(none)")
 		}, "key x is not checked: the log of n2 was forged after clients had used it"},
-		{"an answer that was wrong before the forge", func(s *script) {
+		{"a response that was wrong before the forge", func(s *script) {
 			s.do("set x 1", "1")
 			s.do("get x", "7")
 			s.starts()

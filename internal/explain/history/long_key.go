@@ -35,7 +35,7 @@ type write struct {
 	index uint64
 }
 
-const tooLong = "the order of the log does not explain its answers, and the run is too long to try all other orders"
+const tooLong = "the order of the log does not explain its responses, and the run is too long to try all other orders"
 
 func byStart(lists ...[]*Call) []*Call {
 	return slices.SortedFunc(slices.Values(slices.Concat(lists...)), func(a, b *Call) int { return cmp.Compare(a.from, b.from) })

@@ -28,18 +28,18 @@ func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 	off := k.Offending
 	s := off.String() + " was told " + off.answer() + " at " + human.Instant(off.End)
 	if k.AgainstUnknown {
-		s += ", and no order explains all answers up to this one"
+		s += ", and no order explains all responses up to this one"
 		if !first {
 			s += " (perhaps not even those before it)"
 		}
 		return s + ": there are too many calls to find out which of them contradict it"
 	}
 	if len(k.Against) == 0 {
-		return s + ", but " + g.impossible(off) + ": no order explains this answer"
+		return s + ", but " + g.impossible(off) + ": no order explains this response"
 	}
 	last := k.Against[len(k.Against)-1]
 	if !g.mayUndo(k, last) {
-		return fmt.Sprintf("%s, but %s had been told %s at %s and nothing set it back since: no single order explains these answers",
+		return fmt.Sprintf("%s, but %s had been told %s at %s and nothing set it back since: no single order explains these responses",
 			s, last.String(), last.answer(), human.Instant(last.End))
 	}
 	var parts []string
@@ -50,7 +50,7 @@ func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 		}
 		parts = append(parts, c.String()+" was told "+c.answer()+" at "+human.Instant(c.End))
 	}
-	return s + ", but " + human.JoinAnd(parts) + ": no single order explains these answers"
+	return s + ", but " + human.JoinAnd(parts) + ": no single order explains these responses"
 }
 
 // mayUndo reports whether another call may have restored the value that the offending one saw,

@@ -74,8 +74,8 @@ func NounOf(ops grammar.Ops) string { return operationNoun(grammar.Fault{Count: 
 func operationNoun(c grammar.Fault, ops grammar.Ops) string {
 	nouns := operationNouns[ops.Kind]
 	if ops.Answers {
-		nouns.one = "answer"
-		nouns.many = "answers"
+		nouns.one = "response"
+		nouns.many = "responses"
 	}
 
 	hitsOne := c.Machine.Form != 0 || c.Count == 1

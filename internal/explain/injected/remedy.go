@@ -117,5 +117,5 @@ func Unhealed(v replay.View) string {
 	if faults == "" {
 		return ""
 	}
-	return "heal only ends cuts. What remains: " + faults + ". To end that, type: " + line
+	return "heal only ends partitions. What remains: " + faults + ". To end that, type: " + line
 }

@@ -40,9 +40,9 @@ func (f Mark) noun() string {
 	kind := NounOf(grammar.Ops{Kind: f.Kind})
 	switch {
 	case f.Answers && f.Kind == grammar.AnyMessage:
-		return "answers"
+		return "responses"
 	case f.Answers:
-		return kind + " answers"
+		return kind + " responses"
 	case f.Kind == grammar.AnyMessage && (slows || f.Verb == grammar.Fail):
 		return "network"
 	case f.Kind == grammar.AnyMessage:

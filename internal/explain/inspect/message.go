@@ -72,7 +72,7 @@ func (in *inspector) answer() {
 	default:
 		answer = "none"
 	}
-	in.addText("answer", answer)
+	in.addText("response", answer)
 	in.failure()
 	if !facts.IsIn(handling, catalog.Rejected) {
 		in.add(in.field("reason", catalog.AttrReason))

@@ -80,7 +80,7 @@ func (a *Answers) String() string {
 	}
 	var parts []string
 	if n := a.calls - a.answered; n > 0 {
-		parts = append(parts, human.Thousands(n)+" without an answer")
+		parts = append(parts, human.Thousands(n)+" without a response")
 	}
 	pending := a.answered - a.checked
 	byCount := func(x, y string) int { return cmp.Or(a.unchecked[y]-a.unchecked[x], strings.Compare(x, y)) }

@@ -141,7 +141,7 @@ func (t turn) flaw(request replay.MachineView) string {
 	case request.Failed():
 		return "fails: " + request.Reason()
 	case request.Open() && t.after.Now()-request.Born() > sm.Time(t.before.Patience()):
-		return "gets no answer"
+		return "gets no response"
 	case request.StateName() != catalog.Done:
 		return ""
 	}

@@ -24,7 +24,7 @@ func TestSymptomAloneNamesNoBug(t *testing.T) {
 		bug, without string
 		edit         edit
 	}{
-		{"late-answer", "a late answer that agrees", func(e *sm.Event, m replay.MachineView) {
+		{"late-answer", "a late response that agrees", func(e *sm.Event, m replay.MachineView) {
 			if e.Type == sm.Moved && isKind(m, catalog.Heartbeat, catalog.AppendRPC) && m.Text(catalog.AttrFault) != "" && e.State == catalog.AppendRPCDone {
 				e.State = catalog.AppendRPCRejected
 			}

@@ -88,7 +88,7 @@ var sites = map[string]site{
 	},
 	stuckReplication.Name: {
 		node: "n1", jobs: []source.Job{source.JobReplicate, source.JobHeartbeat}, peer: "n3",
-		function: "pipelineDecode", does: "has returned at a refusal. Nobody reads the answers, so pipelineSend waits forever.",
+		function: "pipelineDecode", does: "has returned at a refusal. Nobody reads the responses, so pipelineSend waits forever.",
 	},
 	stuckTransfer.Name: {
 		node: "n1", jobs: []source.Job{source.JobTransfer},
@@ -100,7 +100,7 @@ var sites = map[string]site{
 	},
 	lateAnswer.Name: {
 		node: "n3", event: "kind:read state:verifying", jobs: []source.Job{source.JobHeartbeat, source.JobCaller},
-		function: "heartbeat", does: "counts its answer for every waiting VerifyLeader, even one that began after the request.",
+		function: "heartbeat", does: "counts its response for every waiting VerifyLeader, even one that began after the request.",
 	},
 	nonvoterRead.Name: {
 		node: "n3", event: "kind:read state:verifying", jobs: []source.Job{source.JobHeartbeat, source.JobCaller}, peer: "n4",

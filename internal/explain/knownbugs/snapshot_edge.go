@@ -23,10 +23,10 @@ var snapshotLoop = Finding{
 
 var stuckInstall = Finding{
 	Name:  "stuck-install",
-	Title: "One dropped answer makes a follower install the same snapshot forever",
+	Title: "One dropped response makes a follower install the same snapshot forever",
 	Rules: []string{rules.FollowerCatchesUp},
 	Place: inAppendEntries,
-	Cause: "A follower installs a snapshot and stores the next entry, but its answer is dropped. The leader repeats its request. " +
+	Cause: "A follower installs a snapshot and stores the next entry, but its response is dropped. The leader repeats its request. " +
 		"The follower looks for the snapshot's last entry in its log, which does not have it (raft.go, appendEntries). So it " +
 		"refuses, and gets the snapshot again. Real clusters install the same snapshot hundreds of times per second.",
 	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && !s.conflicts() },

@@ -12,11 +12,11 @@ import (
 
 var lateAnswer = Finding{
 	Name:  "late-answer",
-	Title: "VerifyLeader trusts old answers, so a replaced leader serves a read",
+	Title: "VerifyLeader trusts old responses, so a replaced leader serves a read",
 	Rules: []string{HistoryRule},
 	Place: "replication.go, notifyAll",
-	Cause: "VerifyLeader counts every answer that arrives after the call, even if the request was sent before it (replication.go, " +
-		"notifyAll). If such an answer is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
+	Cause: "VerifyLeader counts every response that arrives after the call, even if the request was sent before it (replication.go, " +
+		"notifyAll). If such a response is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
 		"The read misses them. Ongaro's dissertation asks for a new round of heartbeats (section 6.4).",
 	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters+c.nonvoters, c.late) },
 }
@@ -26,7 +26,7 @@ var nonvoterRead = Finding{
 	Title: "VerifyLeader counts non-voters, so a replaced leader serves a read",
 	Rules: []string{HistoryRule},
 	Place: "raft.go, verifyLeader",
-	Cause: "VerifyLeader needs as many answers as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
+	Cause: "VerifyLeader needs as many responses as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
 		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor. " +
 		"With the default timeouts, the lease usually expires before an election. A leadership transfer does not wait for that.",
 	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters, c.nonvoters) },

@@ -100,7 +100,7 @@ func LossWords(trip facts.Trip) (long, brief string) {
 	case trip.Answer.Fate == facts.ReceiverCrashed:
 		return "receiver went down", "went down"
 	case trip.Answer.Fate == facts.LegDropped:
-		return "answer " + trip.Answer.Loss.String(), "answer dropped"
+		return "response " + trip.Answer.Loss.String(), "response dropped"
 	}
 	return trip.Request.Loss.String(), trip.Request.Loss.Brief()
 }

@@ -197,7 +197,7 @@ func TestNeverAnswered(t *testing.T) {
 	// Raft picks between its queue and the shutdown at random, so it takes few of the 50.
 	v := scenariotest.Lines(t, "cluster nodes=1\nrun until leader; write n1 set a 1 wait; hold fsm n1; client rate=100 set=1 calls=50; advance 1s\n"+
 		"stop n1; advance 1s; clear 1; advance 5s").View()
-	slowSays(t, v, `\A\d\d writes will never get an answer: raft shut down with them in its queues at \d\.\d+ s\.`,
+	slowSays(t, v, `\A\d\d writes will never get a response: raft shut down with them in its queues at \d\.\d+ s\.`,
 		`^51 writes: \d+ ok, \d\d never answered\.$`, `!unknown`)
 	if !slices.ContainsFunc(surveyOf(v, 51).Slowest, func(w latency.Listed) bool { return strings.HasSuffix(w.Label, " (never answered)") }) {
 		t.Error("no label says that a write is never answered")

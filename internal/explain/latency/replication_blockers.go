@@ -65,7 +65,7 @@ func (r Replication) Noun() string {
 
 	switch r.Does {
 	case Delivers:
-		return r.Peer + "'s answer"
+		return r.Peer + "'s response"
 	case CatchesUp:
 		return r.Peer + " to catch up, one batch at a time"
 	case StepsBack:
@@ -73,7 +73,7 @@ func (r Replication) Noun() string {
 	case SendsSnapshot:
 		return r.Peer + " to catch up by a snapshot"
 	}
-	return r.Peer + "'s answer to an earlier request"
+	return r.Peer + "'s response to an earlier request"
 }
 
 func (r Replication) introduce(request string) string { return ": " + request }
@@ -285,7 +285,7 @@ func (l Loss) after(before Blocker, _ string) string {
 		how = "dropped on "
 	}
 	if l.Answer {
-		how = "its answer " + how
+		how = "its response " + how
 	}
 	return ", " + how + l.Noun()
 }

@@ -236,7 +236,7 @@ expect not spent read@last queue >= 0s
 `).View()
 	for _, test := range [][2]string{
 		{"spent exec@last leader-disk >= 1s", "exec#32 has spent 1.002265s on n3's disk"},
-		{"spent exec@last follower-disk >= 1s", "exec#32 has spent 1.355ms on n1's disk. It did not wait for a slower follower, because n1's answer completed the majority"},
+		{"spent exec@last follower-disk >= 1s", "exec#32 has spent 1.355ms on n1's disk. It did not wait for a slower follower, because n1's response completed the majority"},
 		{"spent read@last queue >= 0s", "read#52 is not a write"},
 	} {
 		c, err := cond.Parse(1, test[0], cond.Scope{})

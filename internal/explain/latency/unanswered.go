@@ -11,7 +11,7 @@ func (s *Summary) NeverAnswered() string {
 	if s.Never == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s.%s",
+	return fmt.Sprintf("%s will never get a response: raft shut down with %s in its queues at %s.%s",
 		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.whenEnded(), s.neverFates.sentence(s.Never))
 }
 

@@ -24,7 +24,7 @@ func (b Variable) predicate() string {
 	case facts.BelowStart:
 		does = fmt.Sprintf("commits nothing until a majority has entry %d", b.Index)
 	case facts.Uncounted:
-		does = fmt.Sprintf("ignores %s's answer for entry %d", b.Peer, b.Index)
+		does = fmt.Sprintf("ignores %s's response for entry %d", b.Peer, b.Index)
 	case facts.MatchForgotten:
 		does = fmt.Sprintf("has forgotten that %s has entry %d", b.Peer, b.Index)
 	case facts.IndexReused:

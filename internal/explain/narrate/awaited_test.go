@@ -97,7 +97,7 @@ func TestAwaited(t *testing.T) {
 			p.Move(p.entry, "committed", "applying")
 			p.Move(p.apply, "committed")
 		}, "entry#10"},
-		{"the answer", func(p *play) {
+		{"the response", func(p *play) {
 			p.Move(p.entry, "committed", "applying", "APPLIED")
 			p.Move(p.apply, "committed", "DONE")
 		}, ""},

@@ -222,7 +222,7 @@ func TestOutdatedAnswerIsAnnounced(t *testing.T) {
 	const answered = calmCluster + "disk n2 nosync ; stop n3 ; write n1 set x 1 ; run until entry n2:2/3 stored\n"
 	for crash, want := range map[string]string{
 		"crash n2":       "n1 learns that n2 has entry 3.",
-		"crash n2 power": "n2's answer reaches n1, but n2 has since forgotten entry 3.",
+		"crash n2 power": "n2's response reaches n1, but n2 has since forgotten entry 3.",
 	} {
 		if got := fmt.Sprint(narrate.Coming(scenariotest.Lines(t, answered+crash).View(), 3)); !strings.Contains(got, want) {
 			t.Errorf("after %s: got %s, want %q", crash, got, want)

@@ -84,7 +84,7 @@ func clusterCondition(condition cond.Cond) string {
 	return ""
 }
 
-var toldWords = map[cond.Answer]string{cond.ToldOK: " is told ok", cond.ToldError: " gets an error", cond.ToldNothing: " has no answer"}
+var toldWords = map[cond.Answer]string{cond.ToldOK: " is told ok", cond.ToldError: " gets an error", cond.ToldNothing: " has no response"}
 
 func machineCondition(v replay.View, condition cond.Cond) string {
 	switch c := condition.(type) {

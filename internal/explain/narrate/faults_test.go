@@ -95,19 +95,19 @@ var sentFaults = []instant{
 		s.text(id, "fault", "held by rule 1")
 		s.num(id, "held", 1)
 	}},
-	{"a heartbeat's answer", "n2 answers n1's heartbeat; an injected fault (rule 1) drops the answer: n1 will notice only after its RPC timeout", func(s *script) {
+	{"a heartbeat's response", "n2 answers n1's heartbeat; an injected fault (rule 1) drops the response: n1 will notice only after its RPC timeout", func(s *script) {
 		id := s.born("n1", "heartbeat", "sent", "n1>n2", "heartbeat")
 		s.move(id, "delivered", "answered")
 		s.text(id, "fault", "dropped by rule 1")
 	}},
-	{"an answer", "n2 has entry 7 already, and says so to n1; an injected fault (rule 2) delays the answer by 100ms", func(s *script) {
+	{"a response", "n2 has entry 7 already, and says so to n1; an injected fault (rule 2) delays the response by 100ms", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.wait()
 		s.move(f, "processing", "DONE")
 		s.due(rpc, "answered")
 		s.text(rpc, "fault", "delayed by rule 2, 100ms")
 	}},
-	{"an answer of a frozen node", "n2 has entry 7 already, and says so to n1; n2 is frozen, so the answer does not leave", func(s *script) {
+	{"a response of a frozen node", "n2 has entry 7 already, and says so to n1; n2 is frozen, so the response does not leave", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.num(2, "frozen", 1)
 		s.wait()
@@ -121,49 +121,49 @@ func TestSentFaults(t *testing.T) { checkInstants(t, sentFaults) }
 
 // timeouts are messages that failed, mostly because of a fault.
 var timeouts = []instant{
-	{"held by a rule", "n1 gets no answer from n2 to entry 3 (rpc timeout): an injected fault (rule 1) still holds the message; it will try again", func(s *script) {
+	{"held by a rule", "n1 gets no response from n2 to entry 3 (rpc timeout): an injected fault (rule 1) still holds the message; it will try again", func(s *script) {
 		id := fault(s, 0, "held by rule 1")
 		s.num(id, "held", 1)
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"held by hand", "n1 gets no answer from n2 to entry 3 (rpc timeout): the message is held; it will try again", func(s *script) {
+	{"held by hand", "n1 gets no response from n2 to entry 3 (rpc timeout): the message is held; it will try again", func(s *script) {
 		id := send(s, 0)
 		s.num(id, "held", 1)
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"frozen", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 is frozen, so the message does not arrive; it will try again", func(s *script) {
+	{"frozen", "n1 gets no response from n2 to entry 3 (rpc timeout): n2 is frozen, so the message does not arrive; it will try again", func(s *script) {
 		s.num(2, "frozen", 1)
 		id := send(s, 0)
 		s.num(id, "held", 1)
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"dropped", "n1 gets no answer from n2 to entry 3 (rpc timeout): an injected fault (rule 2) dropped the message; it will try again", func(s *script) {
+	{"dropped", "n1 gets no response from n2 to entry 3 (rpc timeout): an injected fault (rule 2) dropped the message; it will try again", func(s *script) {
 		id := fault(s, 0, "dropped by rule 2")
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"broken by hand", "n1 gets no answer from n2 to entry 3 (EIO): the user broke the connection that carries the message; it will try again", func(s *script) {
+	{"broken by hand", "n1 gets no response from n2 to entry 3 (EIO): the user broke the connection that carries the message; it will try again", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.text(id, "fault", "failed: EIO")
 		s.wait()
 		s.fail(id, "FAILED", "EIO")
 	}},
-	{"on a slow link", "n1 gets no answer from n2 to entry 3 (rpc timeout): the message is still in flight; it will try again", func(s *script) {
+	{"on a slow link", "n1 gets no response from n2 to entry 3 (rpc timeout): the message is still in flight; it will try again", func(s *script) {
 		id := send(s, 0)
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"lost on a cut link", "n1 gets no answer from n2 to entry 3 (rpc timeout): the message never arrived; it will try again", func(s *script) {
+	{"lost on a cut link", "n1 gets no response from n2 to entry 3 (rpc timeout): the message never arrived; it will try again", func(s *script) {
 		id := send(s, 0)
 		s.events[len(s.events)-5].Due = 0
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"an answer dropped, the request delayed", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 did answer, but an injected fault (rule 5) dropped the answer; it will try again", func(s *script) {
+	{"a response dropped, the request delayed", "n1 gets no response from n2 to entry 3 (rpc timeout): n2 did answer, but an injected fault (rule 5) dropped the response; it will try again", func(s *script) {
 		id := fault(s, 0, "delayed by rule 4, 1ms")
 		s.wait()
 		s.move(id, "delivered", "answered")
@@ -171,14 +171,14 @@ var timeouts = []instant{
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"an answer lost, the request delayed", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 did answer, but the answer did not arrive; it will try again", func(s *script) {
+	{"a response lost, the request delayed", "n1 gets no response from n2 to entry 3 (rpc timeout): n2 did answer, but the response did not arrive; it will try again", func(s *script) {
 		id := fault(s, 0, "delayed by rule 4, 1ms")
 		s.wait()
 		s.move(id, "delivered", "answered")
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"the other disk held", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 has the message, but has not answered it and is held before writing entry 3; it will try again",
+	{"the other disk held", "n1 gets no response from n2 to entry 3 (rpc timeout): n2 has the message, but has not answered it and is held before writing entry 3; it will try again",
 		func(s *script) {
 			id := send(s, 0)
 			s.move(id, "delivered")
@@ -192,7 +192,7 @@ var timeouts = []instant{
 
 // A missing pre-vote does not matter once there is a majority.
 func TestLatePreVote(t *testing.T) {
-	checkInstants(t, []instant{{"", "n2 gets no answer from n3 to its pre-vote request: n3 is down and refuses the connection; it has a majority of pre-votes already", func(s *script) {
+	checkInstants(t, []instant{{"", "n2 gets no response from n3 to its pre-vote request: n3 is down and refuses the connection; it has a majority of pre-votes already", func(s *script) {
 		s.move(3, "CRASHED")
 		s.move(2, "candidate")
 		e := s.born("n2", "election", "prevote", "term 3", "")
@@ -250,7 +250,7 @@ var diskFaults = []instant{
 		s.text(id, "fault", "held by rule 1")
 		s.num(id, "held", 1)
 	}},
-	{"an own vote fails", "n2 cannot write the candidate it votes for (itself) to its disk: EIO; raft ignores all answers until its own vote is on disk: n2 tries again after its election timeout",
+	{"an own vote fails", "n2 cannot write the candidate it votes for (itself) to its disk: EIO; raft ignores all responses until its own vote is on disk: n2 tries again after its election timeout",
 		func(s *script) {
 			id := ownVote(s)
 			s.wait()
@@ -289,7 +289,7 @@ var diskFaults = []instant{
 			s.text(f, "reason", "store failed: EIO")
 			s.move(f, "REJECTED")
 		}},
-	{"the leader of that", "n1 learns that n2 rejected AppendEntries 7, but not that the disk failed: raft's answer holds only n2's last index, 7, so n1 will try from 6", func(s *script) {
+	{"the leader of that", "n1 learns that n2 rejected AppendEntries 7, but not that the disk failed: raft's response holds only n2's last index, 7, so n1 will try from 6", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.text(f, "reason", "store failed: EIO")
 		s.move(f, "REJECTED")
@@ -350,7 +350,7 @@ var byHand = []instant{
 		s.num(id, "held", 0)
 		s.num(id, "due", int64(s.at)+5_000_000)
 	}},
-	{"release an answer nobody waits for", "n2's answer to AppendEntries 3 from n1 continues; nobody waits for it now", func(s *script) {
+	{"release a response nobody waits for", "n2's response to AppendEntries 3 from n1 continues; nobody waits for it now", func(s *script) {
 		id := send(s, 0)
 		s.move(id, "delivered", "answered")
 		s.num(id, "held", 1)
@@ -426,13 +426,13 @@ var byHand = []instant{
 		s.wait()
 		second(s, rpc)
 	}},
-	{"a second copy answered", "n2 has entry 7 already and says yes again; nobody waits for the answer to a second copy", func(s *script) {
+	{"a second copy answered", "n2 has entry 7 already and says yes again; nobody waits for the response to a second copy", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		id := second(s, rpc)
 		s.wait()
 		s.move(id, "processing", "DONE")
 	}},
-	{"a late message of an older term", "n2 rejects AppendEntries 7 from n1: it is of term 2, n2 is in term 3; n1 has given up waiting for this answer", func(s *script) {
+	{"a late message of an older term", "n2 rejects AppendEntries 7 from n1: it is of term 2, n2 is in term 3; n1 has given up waiting for this response", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.fail(rpc, "FAILED", "rpc timeout")
 		s.wait()
@@ -440,7 +440,7 @@ var byHand = []instant{
 		s.text(f, "reason", "older term: the request has 2, n2 is in 3")
 		s.move(f, "REJECTED")
 	}},
-	{"a late answer to who leads no more", "n2 rejects AppendEntries 7 from n1: it is of term 2, n2 is in term 3; n1 no longer leads that term", func(s *script) {
+	{"a late response to who leads no more", "n2 rejects AppendEntries 7 from n1: it is of term 2, n2 is in term 3; n1 no longer leads that term", func(s *script) {
 		_, f := call(s, "entries 7..7", 6, 2, 1)
 		s.move(1, "follower")
 		s.wait()

@@ -56,9 +56,9 @@ func Waiting(v replay.View, write *replay.Machine) string {
 	var does string
 	switch s := latency.PendingCall(v, last); {
 	case !s.Open:
-		does = " has no answer yet"
+		does = " has no response yet"
 	case s.Own && s.Stage == latency.Reply:
-		does = " is waiting for " + s.Node + "'s answer"
+		does = " is waiting for " + s.Node + "'s response"
 	case s.Own:
 		does = " is waiting for " + s.Cause.Name()
 	default:

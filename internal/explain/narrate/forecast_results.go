@@ -131,7 +131,7 @@ func (c *coming) answer(m replay.MachineView) result {
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.AppendRPC && ok && state == catalog.Done:
 		if lost, ok := facts.ForgottenSince(c.v, to, facts.LastMove(handled), catalog.Range{First: first, Last: last}); ok {
-			return result{what: to + "'s answer reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
+			return result{what: to + "'s response reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
 		}
 		return result{what: learns + " has " + Entries(first, last) + sentOfTerm(c.v, m)}
 	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
@@ -143,5 +143,5 @@ func (c *coming) answer(m replay.MachineView) result {
 	case kind == catalog.VoteRPC && state == catalog.Rejected:
 		return result{what: learns + " does not vote for it"}
 	}
-	return result{to + "'s answer reaches", []string{from}, ""}
+	return result{to + "'s response reaches", []string{from}, ""}
 }

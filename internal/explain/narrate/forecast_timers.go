@@ -123,7 +123,7 @@ func (c *coming) retries(pending []replay.Pending) {
 		m := c.v.Of(p.Machine)
 		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
 			leader, peer := endsOf(m)
-			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, ""})
+			c.add(0, p.Machine, result{leader + " gets no response from", []string{peer}, ""})
 		}
 	}
 }

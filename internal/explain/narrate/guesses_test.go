@@ -20,7 +20,7 @@ func TestInstantsGuessNoCause(t *testing.T) {
 		{"a message without an arrival time", "n1 sends entry 7 to n2", func(s *script) {
 			s.born("n1", "append-rpc", "sent", "n1>n2", "entries 7..7")
 		}},
-		{"an answer without an arrival time", "n2 has entry 7 already, and says so to n1", func(s *script) {
+		{"a response without an arrival time", "n2 has entry 7 already, and says so to n1", func(s *script) {
 			rpc, follower := call(s, "entries 7..7", 6, 2, 1)
 			s.wait()
 			s.move(follower, "processing", "DONE")

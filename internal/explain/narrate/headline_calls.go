@@ -42,7 +42,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
-		f = withBlocker(path, found(what+" got no answer, because "+m.Node()+" went down"), o)
+		f = withBlocker(path, found(what+" got no response, because "+m.Node()+" went down"), o)
 	case facts.ProposesNothing(v, m):
 		f = handlerFinding(v, m, what, o)
 	case !o.Answered && o.IsGone():
@@ -50,7 +50,7 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case !o.Answered:
 		f = callWaits(v, m, what, path)
 	case o.Told == catalog.ToldOK && o.IsGone():
-		f = onlyFate(found(what + " is lost, although the client was told ok"))
+		f = onlyFate(found(what + " is lost, although it was acknowledged"))
 	case o.Told == catalog.ToldOK:
 		f = withRisk(v, succeeded(v, m, what, o, path), o.Entry)
 	default:
@@ -70,9 +70,9 @@ func told(m replay.MachineView, o replay.Outcome) string {
 	case !o.Answered && m.Interrupted():
 		return NotRecorded
 	case o.Never:
-		return "no answer, ever"
+		return "no response, ever"
 	case !o.Answered:
-		return "no answer yet"
+		return "no response yet"
 	case o.Told != catalog.ToldOK:
 		return "error: " + clipReason(catalog.ShortError(o.Told))
 	case o.Result != "" && facts.Is(m, catalog.Exec) && !isSet(m):
@@ -86,7 +86,7 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 	if node := v.Node(m.Node()); node.Frozen {
 		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
 	} else if node.Stopping {
-		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get an answer.")
+		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get a response.")
 		f.More = shutdownFinding(v, node).Text
 		return f
 	}
@@ -213,7 +213,7 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 		}
 		return committedFinding(v, entry, what)
 	case catalog.Applied, catalog.Compacted:
-		return found(what + " is applied. The answer is on its way")
+		return found(what + " is applied. The response is on its way")
 	}
 	return found(what + " is waiting for " + node)
 }

@@ -60,7 +60,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 		how = mostOf(v, path, took)
 	}
 	if m.Inferred() {
-		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
+		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its response is derived."
 	}
 	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
 }

@@ -22,7 +22,7 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		return found(what+" is committed, but "+node+" has not begun to apply it", strings.TrimSpace(safe))
 	}
 	if !first.Known() || first.Machine == entry.Machine {
-		f := onlyFate(found(what+" is committed", safe+"Once "+node+" has applied it, the client is told ok."))
+		f := onlyFate(found(what+" is committed", safe+"Once "+node+" has applied it, the client gets ok."))
 		f.Text += " " + human.Sentence(node+" is applying it"+ByUser(entry))
 		return f
 	}

@@ -21,10 +21,10 @@ func TestCausesOfAnswers(t *testing.T) {
 		nth               int
 		want              string
 	}{
-		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by attempts 1 and |answers were lost. n1, n2 and n3 stored entry 3. n2 crashed."},
+		"applied twice":        {"", "cut n1 n3 > n2; write n2 add a retry; advance 20ms; crash n2; advance 9s", write, 1, "was applied twice, by attempts 1 and |responses were lost. n1, n2 and n3 stored entry 3. n2 crashed."},
 		"applied by its retry": {"", "cut n2 | n1 n3; write n2 add a retry; advance 9s", write, 1, "add a took|; it waited|It was applied once, by attempt |The client made"},
 		"quick retry":          {"", "write n1 add a retry; advance 1s", write, 1, "add a was applied once, by attempt |The client waited"},
-		"newer term in a read": {"", "drop vote-rpc n1>n2; drop append-rpc n1>n2; drop heartbeat n1>n2; transfer n1; advance 20ms; read n2 get a wait", read, 1, "answer showed term 3"},
+		"newer term in a read": {"", "drop vote-rpc n1>n2; drop append-rpc n1>n2; drop heartbeat n1>n2; transfer n1; advance 20ms; read n2 get a wait", read, 1, "response showed term 3"},
 		"a safe attempt":       {"", "crash n3; cut n1 > n2; write n2 add a retry; advance 20ms; crash n1; advance 15s", write, 10, "failed in all 10 attempts|can no longer be lost"},
 		"all attempts fail":    {"", "crash n1; crash n3; write n2 add a retry; advance 15s", write, 10, "failed in all 10 attempts|may still take effect"},
 		"still trying":         {"", "crash n2; write n2 add a retry; advance 300ms", write, 1, "The client is still trying"},

@@ -25,13 +25,13 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case m.Abandoned():
 		return found(wentDown(m) + " before " + to + " had answered")
 	case lost && state == catalog.Answered:
-		return found(to+"'s answer will not reach "+from, lostWords(v, loss, from))
+		return found(to+"'s response will not reach "+from, lostWords(v, loss, from))
 	case lost:
 		return found(what+" will not reach "+to, lostWords(v, loss, from))
 	case retransmits && state == catalog.Answered:
-		return found("A cut has dropped "+to+"'s answer to "+from+ByUser(m), retransmissionWords(v, m, next))
+		return found("A partition has dropped "+to+"'s response to "+from+ByUser(m), retransmissionWords(v, m, next))
 	case retransmits && state == catalog.Sent:
-		return found("A cut has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
+		return found("A partition has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
@@ -41,7 +41,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
 		return arrived(v, m, what, to)
 	case state == catalog.Answered:
-		return found(to + "'s answer is on the way to " + from + ByUser(m))
+		return found(to + "'s response is on the way to " + from + ByUser(m))
 	case state == catalog.Failed:
 		return unansweredFinding(v, m)
 	}
@@ -54,7 +54,7 @@ func outlivingFinding(v replay.View, m replay.MachineView) finding {
 	what, is := sentBy(m)
 	if len(m.Effects()) > 0 {
 		f := arrived(v, m, what, to)
-		f.Why = strings.TrimSpace(f.Why + " Nobody reads the answer, because " + from + " went down after it had sent the request.")
+		f.Why = strings.TrimSpace(f.Why + " Nobody reads the response, because " + from + " went down after it had sent the request.")
 		return f
 	}
 	_, late := v.Late(m.Machine)
@@ -71,11 +71,11 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	p, late := v.Late(m.Machine)
 	switch {
 	case late && p.What == catalog.Answered:
-		return found(to+"'s answer is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
+		return found(to+"'s response is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
 	case late:
-		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
+		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for a response, but "+to+" will handle what arrives.")
 	}
-	f := found(from+" got no answer from "+to, "The message or its answer was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
+	f := found(from+" got no response from "+to, "The message or its response was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(v, m, reason, inPast); why != "" {
 		f.Why = Sentence(v, why)
@@ -91,10 +91,10 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 
 // lostWords says why a message is lost, and what its sender does.
 func lostWords(v replay.View, loss reasons.Loss, from string) string {
-	text := from + " does not know that yet. It waits for an answer until its timeout."
+	text := from + " does not know that yet. It waits for a response until its timeout."
 	switch {
 	case loss.Cause == reasons.CutLink && facts.OptionsOf(v).Retransmits():
-		return "A cut has dropped it, and TCP does not retransmit it in time. " + text
+		return "A partition has dropped it, and TCP does not retransmit it in time. " + text
 	case loss.Cause == reasons.CutLink:
 		return "The link is cut. " + text
 	case loss.Fault.Verb == catalog.FaultDropped:

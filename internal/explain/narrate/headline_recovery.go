@@ -12,7 +12,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 	node, told := m.Node(), m.Text(catalog.AttrTold)
 	switch m.StateName() {
 	case catalog.Done:
-		return found("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
+		return found("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, even the acknowledged ones.")
 	case catalog.Failed:
 		f := found("Restoring the backup failed", JoinSentences(whyError(v, m, told)))
 		if snapshot := newestEffect(v, m, catalog.Snapshot, ""); snapshot.Known() && (snapshot.StateName() == catalog.Done || snapshot.DoneAnyway()) {
@@ -65,7 +65,7 @@ func recoveryFinding(v replay.View, life replay.MachineView) finding {
 func lostInRecovery(what string, o replay.Outcome, node string) finding {
 	text := what + " is lost"
 	if o.Told == catalog.ToldOK {
-		text += ", although the client was told ok"
+		text += ", although it was acknowledged"
 	}
 	return onlyFate(found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+node+", no member of the cluster has it."))
 }

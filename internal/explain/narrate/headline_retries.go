@@ -24,7 +24,7 @@ func withRetries(v replay.View, f finding, m replay.MachineView, what string) fi
 		return f
 	case c.Pending:
 		if v.Outcome(m.Machine).Fate == replay.FateNeverStored { // only a final answer makes a write fail
-			f.Text = human.Sentence(what + " got an error, and has no final answer yet")
+			f.Text = human.Sentence(what + " got an error, and has no final response yet")
 		}
 		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", JoinSentences(f.More, f.Why, appliedBefore(c))
 		return f
@@ -109,7 +109,7 @@ func callResult(v replay.View, c facts.Call) string {
 	case ok:
 		return "succeeded in " + retry
 	case c.Told == "":
-		return "got no answer to " + retry + undecided
+		return "got no response to " + retry + undecided
 	}
 	return "failed in all " + strconv.Itoa(len(c.Attempts)) + " attempts" + undecided
 }

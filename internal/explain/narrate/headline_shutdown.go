@@ -31,7 +31,7 @@ func withShutdown(v replay.View, f finding) finding {
 // neverAnswered describes a call that raft still had when it shut down.
 func neverAnswered(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
 	node := m.Node()
-	f := found(what+" will never get an answer, because "+node+" has shut down", "The call was in a buffered channel of "+node+"'s raft, which nobody reads after Shutdown. The caller blocks forever.")
+	f := found(what+" will never get a response, because "+node+" has shut down", "The call was in a buffered channel of "+node+"'s raft, which nobody reads after Shutdown. The caller blocks forever.")
 	switch entry := v.Of(o.Entry); {
 	case entry.Known():
 		f.More = "Its entry is " + o.Fate + "."

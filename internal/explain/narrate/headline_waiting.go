@@ -23,7 +23,7 @@ func (q *quorum) waits() string {
 	whom := anyOf(names, needed)
 	switch group[0].Stage {
 	case facts.Answering:
-		return "is waiting for " + owned(names, needed, "answer") + by
+		return "is waiting for " + owned(names, needed, "response") + by
 	case facts.Storing:
 		if least := slices.MinFunc(group, func(a, b facts.Voter) int { return cmp.Compare(a.Busy, b.Busy) }).Busy; least > 0 {
 			by = ", writing for " + human.Duration(least)

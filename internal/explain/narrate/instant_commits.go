@@ -122,7 +122,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		}
 		s.say(rankCommit, node, " has committed ", what, andApplies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node, last), older)
 	case len(acks) > 0:
-		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
+		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " response completes", " responses complete"), " a majority",
 			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true

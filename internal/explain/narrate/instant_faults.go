@@ -100,7 +100,7 @@ func (s *scene) faultText(c *change, answer bool) string {
 func operationPronoun(c *change, answer bool) string {
 	switch {
 	case answer:
-		return "the answer"
+		return "the response"
 	case catalog.IsMessage(c.kind):
 		return "it"
 	case c.kind == catalog.Entry:

@@ -162,7 +162,7 @@ func (s *scene) holdsEnd(node string) (text string) {
 		text += ". " + strings.TrimSuffix(Sentence(s.after, name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
 	}
 	if len(answers) > 0 {
-		text += ". Nobody is left to read " + name(answers, "held answers")
+		text += ". Nobody is left to read " + name(answers, "held responses")
 	}
 	if len(released) > 0 {
 		text += ". That releases " + name(released, "held messages") + ", which may still arrive"
@@ -299,6 +299,6 @@ func (s *scene) describeShutdowns() {
 		}
 	}
 	if len(names) > 0 {
-		s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), List(names), " will never get an answer")
+		s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), List(names), " will never get a response")
 	}
 }

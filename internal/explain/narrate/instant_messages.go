@@ -28,7 +28,7 @@ func (s *scene) describeUnread() {
 		}
 		c.described = true
 		if c.m.StateName() == catalog.Answered {
-			s.say(rankArrived, "nobody reads ", c.to, "'s answer: ", c.from, " went down after it had sent the request")
+			s.say(rankArrived, "nobody reads ", c.to, "'s response: ", c.from, " went down after it had sent the request")
 		} else {
 			s.say(rankArrived, OperationWords(s.after, c.m, false), " is gone, and ", c.to, " has not answered it")
 		}
@@ -75,7 +75,7 @@ func (s *scene) sayUnderway(where, obstacle string) {
 func (s *scene) describeConfirmed(c *change) {
 	from, to := c.from, c.to
 	if c.kind == catalog.Heartbeat {
-		s.say(rankArrived, from, " gets ", to, "'s answer to its heartbeat: ", to, " still follows it")
+		s.say(rankArrived, from, " gets ", to, "'s response to its heartbeat: ", to, " still follows it")
 		return
 	}
 	first, last, ok := carried(c.m)
@@ -173,7 +173,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	if s.before.Timeline().Joined() && len(reason) > transportErrorMax {
 		reason = errtext.Cause(reason)
 	}
-	text := from + " gets no answer from " + to + " to " + what
+	text := from + " gets no response from " + to + " to " + what
 	was := ""
 	if m := s.before.Of(c.m.Machine); m.Known() {
 		was = m.StateName()
@@ -192,12 +192,12 @@ func (s *scene) unanswered(c *change, what string) string {
 		case r.Known() && r.Abandoned():
 			return text + ": " + wentDown(r) + " before it answered"
 		case r.Known() && !r.Open():
-			return text + ": " + to + " did answer, but the answer did not arrive"
+			return text + ": " + to + " did answer, but the response did not arrive"
 		}
 		text += ": " + to + " has the message, but has not answered it"
 		text += Around(" and is ", busyWith(s.after, to), "")
 	case "answered":
-		return text + ": " + to + " did answer, but " + s.whyMissing(c, "the answer", true)
+		return text + ": " + to + " did answer, but " + s.whyMissing(c, "the response", true)
 	}
 	return text
 }
@@ -234,7 +234,7 @@ func (s *scene) describeSent(c *change) {
 		case again:
 			how = " again"
 		case blocked == "" && followsUnanswered(s.after, c.m):
-			how = " before the last answer is back"
+			how = " before the last response is back"
 		}
 		prev := ""
 		if p := c.num(catalog.AttrPrevIndex); p > 0 {

@@ -27,7 +27,7 @@ func (s *scene) describeMeta(c *change) {
 		why := ""
 		if facts.Is(cause, catalog.Vote) {
 			from, _ := endsOf(cause)
-			why = ". Its answer to " + from + " must wait"
+			why = ". Its response to " + from + " must wait"
 		}
 		s.say(rankDiskDone, text, " and", writesWords(next), metaWords(s.after, next.m), s.withFault(next, false), why)
 		return
@@ -57,5 +57,5 @@ func withoutVote(v replay.View, c *change) string {
 	if c.m.DoneAnyway() {
 		return "; so raft gives up this election: " + c.node + " tries again after its election timeout"
 	}
-	return "; raft ignores all answers until its own vote is on disk: " + c.node + " tries again after its election timeout"
+	return "; raft ignores all responses until its own vote is on disk: " + c.node + " tries again after its election timeout"
 }

@@ -59,7 +59,7 @@ func givenUp(all []intervention) (text string) {
 		text += "; " + share(orphans, requests, "its sender went down meanwhile", "the sender went down meanwhile", "request") + ", but what arrives is handled anyway"
 	}
 	if void > 0 {
-		text += "; " + share(void, answers, "nobody waits for it now", "nobody waits now", "answer")
+		text += "; " + share(void, answers, "nobody waits for it now", "nobody waits now", "response")
 	}
 	return text
 }

@@ -64,7 +64,7 @@ func steppingDown(v replay.View, c *change, call replay.MachineView) string {
 	case leader.Role != catalog.Leader || leader.Term != c.num(catalog.AttrTerm):
 		return "; " + from + " no longer leads that term"
 	case c.m.Label() == catalog.LabelHeartbeat:
-		return "; raft does not look at the term in a heartbeat's answer, so " + from + " keeps leading"
+		return "; raft does not look at the term in a heartbeat's response, so " + from + " keeps leading"
 	}
 	return "; when " + from + " hears that, it will step down"
 }
@@ -160,7 +160,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 	switch {
 	case isNewer && c.kind == catalog.Heartbeat:
 		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", term,
-			" in such an answer (only a read that verifies the leader would fail over it)")
+			" in such a response (only a read that verifies the leader would fail over it)")
 	case isNewer && !s.leads(from):
 		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", c.digits(catalog.AttrTerm), " it led")
 	case isNewer:
@@ -171,7 +171,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 	case refusal.Cause == catalog.RefuseLog && c.num(catalog.AttrPipelined) == 0:
 		last := refusal.Last
 		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && facts.RejectionOf(r).Cause == catalog.RejectStoreFailed {
-			s.say(rankRejection, learns, ", but not that the ", storeFailure(facts.RejectionOf(r)), ": raft's answer holds only ", to,
+			s.say(rankRejection, learns, ", but not that the ", storeFailure(facts.RejectionOf(r)), ": raft's response holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", s.nextTry(c, last))
 			return
 		}

@@ -63,9 +63,9 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 		least := "at least "
 		switch {
 		case isFailedContact(s.after, leader, x.Peer, x.For):
-			failed = ". The real silence is longer, because raft mistook a failed request for an answer"
+			failed = ". The real silence is longer, because raft mistook a failed request for a response"
 		case isEndOfPipeline(s.after, leader, x.Peer, x.For):
-			failed = cmp.Or(failed, ". The real silence can be longer, because raft even counts a pipeline's failure as an answer")
+			failed = cmp.Or(failed, ". The real silence can be longer, because raft even counts a pipeline's failure as a response")
 		default:
 			least = ""
 		}

@@ -41,14 +41,14 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	c := s.changeOf(call)
 	switch {
 	case isCopy(request.m):
-		return "; nobody waits for the answer to a second copy"
+		return "; nobody waits for the response to a second copy"
 	case !call.Known(), call.Interrupted():
 		return ""
 	case call.Abandoned():
-		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the answer"
+		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the response"
 	case !call.Open() && (c == nil || len(c.moves) == 0):
 		from, _ := endsOf(call)
-		return "; " + from + " has given up waiting for this answer"
+		return "; " + from + " has given up waiting for this response"
 	case c == nil:
 		return ""
 	}
@@ -61,9 +61,9 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	}
 	if m.due == 0 && s.after.IsCut(c.to, c.from) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
 		if facts.OptionsOf(s.after).Retransmits() {
-			return " (the link back from " + c.to + " is cut, so TCP will have to retransmit the answer)"
+			return " (the link back from " + c.to + " is cut, so TCP will have to retransmit the response)"
 		}
-		return " (the link back from " + c.to + " is cut: the answer will not arrive)"
+		return " (the link back from " + c.to + " is cut: the response will not arrive)"
 	}
 	return ""
 }

@@ -53,7 +53,7 @@ crash n1 ; run until count election > 1 ; advance 10ms
 `).View()
 	wantFinding(t, v, catalog.Election, "", "Nobody can win: n1 and n3 are down. 2 of 4 said yes, and 3 are needed. An election takes a majority of the voters. n1 and n3 are down, but they count until a leader removes them. n5 has no vote, and only a leader can change that.")
 	wantFinding(t, v, catalog.ConfigChange, "", "add voter n4 took 18.3 ms. n1, n2, n3 and n4 are the voters now. n1 and n3 are down, but they count: a majority is 3 of 4 voters.")
-	wantFinding(t, v, catalog.PreVoteRPC, "", "n2 got no answer from n3. n3 was down and refused the connection.")
+	wantFinding(t, v, catalog.PreVoteRPC, "", "n2 got no response from n3. n3 was down and refused the connection.")
 }
 
 func TestOnlyNonvoters(t *testing.T) {

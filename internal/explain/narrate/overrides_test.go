@@ -9,7 +9,7 @@ import (
 
 func TestRecoveryLosesAWrite(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster\n"+settled+"cut n3 | n1 n2 ; write n2 set x 1 wait ; crash n1 ; crash n2 ; crash n3 ; recover n3")
-	wantFinding(t, run.View(), catalog.Exec, "n2", "set x 1 is lost, although the client was told ok. n3 was cut off. n2 crashed. "+
+	wantFinding(t, run.View(), catalog.Exec, "n2", "set x 1 is lost, although it was acknowledged. n3 was cut off. n2 crashed. "+
 		"n3 was recovered. Entry 3 was committed. But since the recovery of n3, no member of the cluster has it.")
 	wantFinding(t, run.View(), catalog.Node, "n3", "n3 was recovered with n3 as the only voter. n3 lacks the committed entry 3. "+
 		"A snapshot up to entry 2 replaces its whole log. RecoverCluster applies every entry, committed or not.")
@@ -18,7 +18,7 @@ func TestRecoveryLosesAWrite(t *testing.T) {
 func TestOldAddress(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster\n"+settled+"crash n3 ; address n3 10.0.0.9 ; restart n3 ; write n2 set x 1 wait ; advance 200ms")
 	wantDoing(t, run.View(), "n3", "others have a wrong address")
-	wantSentence(t, run, "n2 gets no answer from n3 to entry 3: n2 has n3 at its old address, where nobody listens")
+	wantSentence(t, run, "n2 gets no response from n3 to entry 3: n2 has n3 at its old address, where nobody listens")
 }
 
 func TestWriteOutlastsItsTimeout(t *testing.T) {

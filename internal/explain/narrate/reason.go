@@ -194,7 +194,7 @@ func (t *teller) withEffect(c statement) statement {
 		}
 	case grammar.Cut:
 		if unheard := stopped(facts.AnswerLost); len(unheard) > 0 {
-			c.effect = ", so " + possessive(unheard) + human.Pick(len(unheard), " answer was lost", " answers were lost")
+			c.effect = ", so " + possessive(unheard) + human.Pick(len(unheard), " response was lost", " responses were lost")
 		}
 	}
 	return c

@@ -140,12 +140,12 @@ func operationStatement(before replay.View, c grammar.Fault, tense tense) statem
 	nouns := operationNouns[ops.Kind]
 	noun := cmp.Or(nouns.many, "operations")
 	be := tense(" will be ", " were ")
-	answer := "The answers to "
+	answer := "The responses to "
 	isSingle := c.Machine.Form != 0 || c.Count == 1
 	if isSingle {
 		noun = cmp.Or(nouns.one, "an operation")
 		be = tense(" will be ", " was ")
-		answer = "The answer to "
+		answer = "The response to "
 	} else if c.Chance < 1 {
 		noun = "some " + noun
 	}

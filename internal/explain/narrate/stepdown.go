@@ -30,7 +30,7 @@ func whyStepsDown(s facts.StepDown, tense tense) string {
 	leads := s.Peer + tense(" leads", " was leading")
 	switch s.Cause {
 	case facts.NewerAnswer:
-		return s.Peer + tense("'s answer shows ", "'s answer showed ") + newer
+		return s.Peer + tense("'s response shows ", "'s response showed ") + newer
 	case facts.NewerCandidate:
 		return s.Peer + tense(" asks for its vote in ", " asked for its vote in ") + newer
 	case facts.HandedOver:
@@ -52,7 +52,7 @@ func whyStepsDown(s facts.StepDown, tense tense) string {
 	case facts.LeaseExpired:
 		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + tense(") has expired", ") expired")
 	case facts.VerifyRefused:
-		return "a peer's answer " + tense("shows", "showed") + " a newer term during VerifyLeader"
+		return "a peer's response " + tense("shows", "showed") + " a newer term during VerifyLeader"
 	case facts.ToldToCampaign:
 		return tense("it has got", "it got") + " a TimeoutNow request"
 	case facts.RemovedItself:

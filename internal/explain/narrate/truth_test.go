@@ -52,7 +52,7 @@ var truths = []instant{
 		s.wait()
 		s.move(f, "processing", "DONE")
 	}},
-	{"a second copy of another entry", "n2 has entry 7 already" + differ + " and says yes again; nobody waits for the answer to a second copy", func(s *script) {
+	{"a second copy of another entry", "n2 has entry 7 already" + differ + " and says yes again; nobody waits for the response to a second copy", func(s *script) {
 		both(s)
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		f := second(s, rpc)
@@ -81,14 +81,14 @@ var truths = []instant{
 		s.move(write, "pending")
 		s.move(f, "appending")
 	}},
-	{"an answer for another entry", "n2 confirms to n1 that it has entry 7" + differ + " on its disk, which makes a majority, 2 of 3", func(s *script) {
+	{"a response for another entry", "n2 confirms to n1 that it has entry 7" + differ + " on its disk, which makes a majority, 2 of 3", func(s *script) {
 		both(s)
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.move(rpc, "answered")
 		s.wait()
 		s.move(rpc, "DONE")
 	}},
-	{"an answer after the majority", "n3 confirms to n1 that it has entry 7 on its disk: 3 of 3 have entry 7", func(s *script) {
+	{"a response after the majority", "n3 confirms to n1 that it has entry 7 on its disk: 3 of 3 have entry 7", func(s *script) {
 		both(s)
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.move(rpc, "answered", "DONE")
@@ -100,14 +100,14 @@ var truths = []instant{
 		s.wait()
 		s.move(late, "DONE")
 	}},
-	{"an answer without entries", "n1 hears from n2 that their logs are equal up to entry 7" + differ, func(s *script) {
+	{"a response without entries", "n1 hears from n2 that their logs are equal up to entry 7" + differ, func(s *script) {
 		both(s)
 		rpc, _ := call(s, "no entries", 7, 2, 0)
 		s.move(rpc, "answered")
 		s.wait()
 		s.move(rpc, "DONE")
 	}},
-	{"a majority with another entry", "n1 commits entry 7: n2's answer completes a majority (n1 and n2, 2 of 3) with it" + differ + " on disk. n1 has not told the others yet", func(s *script) {
+	{"a majority with another entry", "n1 commits entry 7: n2's response completes a majority (n1 and n2, 2 of 3) with it" + differ + " on disk. n1 has not told the others yet", func(s *script) {
 		both(s)
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.move(rpc, "answered")
@@ -173,23 +173,23 @@ var truths = []instant{
 		s.wait()
 		s.move(id, "DONE")
 	}},
-	{"a node that went down", "n1 gets no answer from n2 to entry 7: n2 went down before it answered; it will try again", func(s *script) {
+	{"a node that went down", "n1 gets no response from n2 to entry 7: n2 went down before it answered; it will try again", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.wait()
 		s.fail(rpc, "FAILED", "connection reset: n2 went down")
 	}},
-	{"a broken connection", "n1 gets no answer from n2 to entry 7: the connection broke; it will try again", func(s *script) {
+	{"a broken connection", "n1 gets no response from n2 to entry 7: the connection broke; it will try again", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.wait()
 		s.fail(rpc, "FAILED", "connection reset by peer")
 	}},
-	{"a node that restarted", "n1 gets no answer from n2 to entry 7: n2 has restarted, which ended the connection; it will try again", func(s *script) {
+	{"a node that restarted", "n1 gets no response from n2 to entry 7: n2 has restarted, which ended the connection; it will try again", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.wait()
 		s.fail(rpc, "FAILED", "connection reset: n2 has restarted")
 	}},
 	{"a failed request that raft takes for contact", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout=500ms) has expired; n1 has heard nothing from n2 for at least 1ms and from n3 for 5ms. " +
-		"The real silence is longer, because raft mistook a failed request for an answer", func(s *script) {
+		"The real silence is longer, because raft mistook a failed request for a response", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.num(rpc, "pipelined", 1)
 		s.fail(rpc, "FAILED", "rpc timeout after 500ms")
@@ -199,7 +199,7 @@ var truths = []instant{
 		}
 		s.move(1, "follower")
 	}},
-	{"a read that finds a newer term", "n1 steps down as leader of term 2: a peer's answer shows a newer term during VerifyLeader", func(s *script) {
+	{"a read that finds a newer term", "n1 steps down as leader of term 2: a peer's response shows a newer term during VerifyLeader", func(s *script) {
 		s.add(sm.Event{Type: sm.Log, Node: "n1", Key: "WARN", Text: "new leader elected, stepping down"})
 		s.move(1, "follower")
 	}},
@@ -230,7 +230,7 @@ var truths = []instant{
 		s.move(2, "follower")
 		s.fail(e, "LOST", "")
 	}},
-	{"a node that went down behind a cut link", "n1 gets no answer from n2 to entry 7 (rpc timeout after 500ms): n2 went down before it answered; it will try again", func(s *script) {
+	{"a node that went down behind a cut link", "n1 gets no response from n2 to entry 7 (rpc timeout after 500ms): n2 went down before it answered; it will try again", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.move(2, "CRASHED")
 		s.event(f, sm.Event{Type: sm.Abandoned})

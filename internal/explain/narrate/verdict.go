@@ -37,7 +37,7 @@ func VerdictForms(call facts.Call, verdict facts.Verdict, p *facts.Progress) (fo
 
 	switch {
 	case verdict == facts.VerdictLost && call.Told == catalog.ToldOK:
-		forms = append(forms, name+" is lost, although its client was told ok.")
+		forms = append(forms, name+" is lost, although it was acknowledged.")
 	case verdict == facts.VerdictAtRisk && hasError: // an error alone would suggest that it is over
 		forms = append(forms, name+" can still be lost, or take effect.", "It can still be lost, or take effect.")
 	case verdict == facts.VerdictSafe && hasError:

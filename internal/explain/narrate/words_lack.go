@@ -83,7 +83,7 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 	case facts.LackSnapshot:
 		return node + when(" needs", " needed") + " a snapshot from " + leader
 	case facts.LackLost:
-		return leader + when(" gets", " got") + " no answer from " + node + lossRemark(v, l)
+		return leader + when(" gets", " got") + " no response from " + node + lossRemark(v, l)
 	case facts.LackFailure:
 		if l.Wait == facts.LackBackoff {
 			return failureClause(v, l, when) + ", so " + leader + is + "in backoff"
@@ -93,7 +93,7 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 		return leader + is + "waiting to retry " + node
 	case facts.LackAnswer:
 		if fault := stuck.ByUser(l.Op); fault != "" {
-			return leader + is + "waiting for " + node + "'s answer" + fault
+			return leader + is + "waiting for " + node + "'s response" + fault
 		}
 	}
 	return ""

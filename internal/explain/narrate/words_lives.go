@@ -136,7 +136,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 		a := actionOf(v, m)
 		w.What, w.Why = "its disk to "+a.Do+" "+a.Object, "Raft does not interrupt a disk operation."
 	default:
-		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."
+		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its response or time out."
 	}
 	return shutdownWait{w.What + ByUser(m), w.Why, m.Machine}, true
 }

@@ -70,7 +70,7 @@ func brokenConnection(v replay.View, request replay.MachineView, reason string, 
 	case catalog.FailPipelineClosed:
 		return "the pipeline it was sent on has ended"
 	case catalog.FailConnectionClosed:
-		return from + " closed the connection, because an earlier request on it got no answer"
+		return from + " closed the connection, because an earlier request on it got no response"
 	}
 	return ""
 }
@@ -97,7 +97,7 @@ func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
 	case !catalog.IsMessage(kind):
 		return m.Name()
 	case answer:
-		return to + "'s answer to " + messageWords(m)
+		return to + "'s response to " + messageWords(m)
 	}
 	return messageWords(m) + " to " + to
 }

@@ -34,7 +34,7 @@ func Text(o *facts.Obstacle, index uint64) string {
 	case facts.NoRival:
 		return "with so few voters, nobody can win an election against the leader's log"
 	case facts.NoPlan:
-		return fmt.Sprintf("entry %d is not known to be safe, but no plan of cuts and crashes loses it now. Step, and try again", index)
+		return fmt.Sprintf("entry %d is not known to be safe, but no plan of partitions and crashes loses it now. Step, and try again", index)
 	case facts.ElectorUnable:
 		return "a new leader needs another vote, but " + fault(o)
 	case facts.HolderUnable:

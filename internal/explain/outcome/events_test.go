@@ -149,7 +149,7 @@ func TestOutcomeLeavesOut(t *testing.T) {
 		{"no crash without a harm", "nodes=5", load + "remove n5 wait; crash n5; advance 1s", "n5 crashed", "No write"},
 		{"the limits of a lag", "", load + "advance 2s; add nonvoter n4 wait; advance 2s", "n4 was up to", " s, "},
 		{
-			"the answers to a stall", "nodes=1 apply=10ms..14ms",
+			"the responses to a stall", "nodes=1 apply=10ms..14ms",
 			"client rate=50 set=1; advance 7s; client stop; run until idle; restart n1; run until state n1 follower; run until leader; " +
 				"client rate=10 set=1 timeout=1s; advance 7s",
 			"No write succeeded", "slow",

@@ -135,7 +135,7 @@ func (o *Outcome) Usual() string {
 		all = append(all, names(done)+" took "+durations(done)+".")
 	}
 	if open := where(o.Writes, func(w Write) bool { return !w.OK && w.Error == "" }); len(open) > 0 {
-		all = append(all, "There is no answer to "+names(open)+".")
+		all = append(all, "There is no response to "+names(open)+".")
 	}
 	return narrate.JoinSentences(all...)
 }

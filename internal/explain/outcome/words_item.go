@@ -189,7 +189,7 @@ func (x Item) details() []string {
 	p := &x.Period
 	switch {
 	case x.Kind == Lost && len(x.Writes) == 0:
-		return []string{human.Pick(x.Count, "It was", "They were") + " told ok " + when(p.Span) + "."}
+		return []string{human.Pick(x.Count, "It was", "They were") + " acknowledged " + when(p.Span) + "."}
 	case x.Kind == Stall:
 		return stallDetails(p)
 	case x.Kind == Slow && len(x.Writes) == 0:

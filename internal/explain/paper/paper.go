@@ -110,27 +110,27 @@ var Differences = []Difference{
 		Scenario: "commit-timeout",
 	},
 	{
-		Subject:  "terms in answers",
-		Paper:    "A higher term in any answer deposes the leader (figure 2).",
-		Raft:     "The leader ignores the term in the answer to a heartbeat.",
+		Subject:  "terms in responses",
+		Paper:    "A higher term in any response deposes the leader (figure 2).",
+		Raft:     "The leader ignores the term in the response to a heartbeat.",
 		Source:   knownbugs.Source{File: "replication.go", Line: 437, Code: "s.notifyAll(resp.Success)"},
 		Scenario: "disruptive",
 		shownBy: sign{
 			reason: reason{heartbeat: catalog.RefuseNewerTerm},
 			onlyIf: decision.keepsLeading,
-			note:   "{node} ignored term {term} in {peer}'s answer to a heartbeat. In the Raft paper, it would step down.",
+			note:   "{node} ignored term {term} in {peer}'s response to a heartbeat. In the Raft paper, it would step down.",
 		},
 	},
 	{
 		Subject:  "stepping down",
-		Paper:    "A leader that sees a higher term in an answer adopts that term (figure 2).",
+		Paper:    "A leader that sees a higher term in a response adopts that term (figure 2).",
 		Raft:     "It steps down, but keeps its old term until another message raises it.",
 		Source:   knownbugs.Source{File: "replication.go", Line: 646, Code: "handleStaleTerm("},
 		Commands: "cluster leader=n1 PreVoteDisabled=true ; run until leader ; advance 1s ; timeout n2 ; advance 500ms",
 		shownBy: sign{
 			reason: reason{stepDown: facts.NewerAnswer},
 			onlyIf: decision.keepsTerm,
-			note:   "{node} stepped down because of term {term} in {peer}'s answer, but kept its old term. In the Raft paper, it would adopt the new one.",
+			note:   "{node} stepped down because of term {term} in {peer}'s response, but kept its old term. In the Raft paper, it would adopt the new one.",
 		},
 	},
 	{

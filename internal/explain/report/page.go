@@ -103,7 +103,7 @@ func answer(v replay.View, m *replay.Machine) string {
 	case o.Told == catalog.ToldOK && v.Of(m).Inferred(), facts.ApplyError(v, v.Of(m)) != "":
 		return "" // the explanation says how that is known
 	case o.Told == catalog.ToldOK:
-		return " The client was told ok."
+		return " It was acknowledged."
 	}
 	_, took := v.Of(m).Motion()
 	return " The client got the error " + code(o.Told) + " after " + human.Duration(took) + "."
@@ -183,7 +183,7 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	call := facts.CallOf(v, m)
 	if call.Pending && facts.MayLackAnswers(v) {
-		paragraph(b, "The recording has no answer to it. That may be among the missing events, so it is not known how long it waited.")
+		paragraph(b, "The recording has no response to it. That may be among the missing events, so it is not known how long it waited.")
 		return
 	}
 
@@ -204,7 +204,7 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	}
 	waits(b, path)
 	if len(rows) > 0 && v.Of(m).Open() {
-		paragraph(b, "The write had no answer yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
+		paragraph(b, "The write had no response yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
 	}
 }
 

@@ -46,7 +46,7 @@ func Pick(ctx context.Context, end replay.View, run *health.Survey) (Choice, err
 func exampleOf(ctx context.Context, end replay.View, run *health.Survey, x outcome.Item) (Choice, error) {
 	// The page of a write names what blocks it, and also has its time.
 	if open := stuck.End(end).Unfinished(catalog.Exec); x.Kind == outcome.Stuck && run.Overdue > 0 && len(open) > 0 {
-		return Choice{open[0].Ref(), "the oldest write without an answer"}, nil
+		return Choice{open[0].Ref(), "the oldest write without a response"}, nil
 	}
 
 	choice := Choice{x.Operation, "an example of the " + x.Kind.Topic()}

@@ -129,7 +129,7 @@ func (d *Diff) cell(p pair, s int) string {
 // answer says what a client was told and when, and the fate of its write. What a write returned
 // only matters if the same write returned something else in the other run.
 func answer(it, other *Item) string {
-	text, more := "no answer yet", ""
+	text, more := "no response yet", ""
 	when := "at once"
 	if it.Took > 0 {
 		when = "after " + human.Duration(it.Took)
@@ -145,7 +145,7 @@ func answer(it, other *Item) string {
 	case it.Told != "":
 		text, more = "error "+when, "\n"+short(it.lastNode)+": "+short(it.Told)
 	case it.Ended:
-		text, more = "no answer", "\n"+short(it.lastNode)+" went down"
+		text, more = "no response", "\n"+short(it.lastNode)+" went down"
 	}
 	if it.Fate != "" {
 		text += ", " + it.Fate

@@ -64,7 +64,7 @@ func TestAWriteHasOneRow(t *testing.T) {
 	healthy := run(t, sent+"advance 1s")
 	for commands, want := range map[string]string{
 		"crash n2; advance 8s":    `^ok after [\d.]+ s, applied twice, \d+ attempts\nreturned 2$`,
-		"crash n2; advance 500ms": `^no answer yet, undecided, \d attempts$`,
+		"crash n2; advance 500ms": `^no response yet, undecided, \d attempts$`,
 	} {
 		rows := of(healthy, run(t, sent+commands)).JSON().Calls.Differences
 		if len(rows) != 1 {

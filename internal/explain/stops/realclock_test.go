@@ -146,7 +146,7 @@ func TestRealClockTruncationStopsAtCandidates(t *testing.T) {
 	told := toldFromFirstWrite(onRealClock(t, "wall-truncation.rsc"))
 	for _, want := range []string{
 		"which will be dropped", "n1 steps down", "n2 becomes candidate", "n3 becomes candidate", "n3 leads",
-		"n2's answer completes a majority", "begins to truncate", "is lost",
+		"n2's response completes a majority", "begins to truncate", "is lost",
 	} {
 		i := slices.IndexFunc(told, func(sentence string) bool { return strings.Contains(sentence, want) })
 		if i < 0 {

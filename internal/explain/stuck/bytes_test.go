@@ -66,14 +66,14 @@ func TestMovingBytesAreProgress(t *testing.T) {
 
 func TestRatesHideNoViolation(t *testing.T) {
 	v := end(t, sized("bandwidth=100Mbit disk-rate=10MB/s")+"hold append n1; write n1 set a 1 size=15MB; advance 15s; expect violation write-commits")
-	expect(t, stuck.At(v), "writes: 1 write has had no answer for 15 s, and waits for n1's write of entry 3, held by rule 1")
+	expect(t, stuck.At(v), "writes: 1 write has had no response for 15 s, and waits for n1's write of entry 3, held by rule 1")
 }
 
 func TestOversizedBatch(t *testing.T) {
 	const why = "a batch that can never meet its deadline: 4 entries with 6 MB take 4.8 s at 10Mbit, but rpc-timeout is 2 s"
 	burst := "write n1 set a 1 size=1.5MB x9; advance 25s"
 	v := end(t, sized("bandwidth=10Mbit rpc-timeout=2s MaxAppendEntries=4")+burst)
-	expect(t, stuck.At(v)[:2], "writes: # writes have had no answer for up to 25 s, and wait for "+why+
+	expect(t, stuck.At(v)[:2], "writes: # writes have had no response for up to 25 s, and wait for "+why+
 		"\nfollower: n# is # entries behind, and has made no progress for # s: its next request can never meet its deadline")
 	if h := narrate.HeadlineOf(v, v.Newest(catalog.Exec, "").Machine); !strings.Contains(h.Text, "6 MB take 4.8 s at 10Mbit") {
 		t.Errorf("the headline of a write is %q", h.Text)
@@ -96,7 +96,7 @@ func TestSnapshotsThatDoNotArrive(t *testing.T) {
 	expect(t, stuck.At(end(t, sized("bandwidth=1Mbit snapshot-size=1MiB TrailingLogs=2")+n3Late+"advance 16s")),
 		"install: n1 has sent n3 a snapshot # times: 1 MB take 8.4 s at 1Mbit, but its deadline is 2 s (one rpc-timeout for each 256 KiB). n3 is # entries behind")
 	dropped := end(t, sized(largeSnapshots)+n3Late+"drop install-rpc n1>n3; advance 15s")
-	expect(t, stuck.At(dropped), "follower: n3 is # entries behind, …: n1 has had no answer to the snapshot for # s (dropped by rule 1)")
+	expect(t, stuck.At(dropped), "follower: n3 is # entries behind, …: n1 has had no response to the snapshot for # s (dropped by rule 1)")
 }
 
 func TestLoopOfLargeSnapshots(t *testing.T) {

@@ -64,7 +64,7 @@ func (m moment) evidenceOf(l facts.Lack) replay.MachineView {
 // fateOf says what has become of a request that is in flight, or has failed.
 func (m moment) fateOf(request replay.MachineView, follower string) string {
 	if request.Open() {
-		return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, latency.NounOf(request.Machine), m.since(request.Born()), ByUser(request))
+		return fmt.Sprintf("%s has had no response to %s for %s%s", m.leader, latency.NounOf(request.Machine), m.since(request.Born()), ByUser(request))
 	}
 
 	text := m.leader + "'s last request failed with "

@@ -18,7 +18,7 @@ var requestKinds = []struct {
 	one, many string
 }{
 	{catalog.Read, "read", "reads"},
-	{catalog.ConfigChange, "change of the members", "changes of the members"},
+	{catalog.ConfigChange, "membership change", "membership changes"},
 	{catalog.UserRestore, "restore of a backup", "restores of a backup"},
 }
 
@@ -37,7 +37,7 @@ func (m moment) requests(known []Item) (all []Item) {
 				continue
 			}
 			n, oldest := len(queue), queue[0]
-			line := fmt.Sprintf(human.Pick(n, "%s %s on %s has had no answer for %s", "%s %s on %s have had no answer for up to %s"),
+			line := fmt.Sprintf(human.Pick(n, "%s %s on %s has had no response for %s", "%s %s on %s have had no response for up to %s"),
 				human.Thousands(n), human.Pick(n, r.one, r.many), node, m.since(oldest.Born()))
 			s := latency.PendingRequest(m.View, oldest)
 			if m.waitsForBytes(s) {

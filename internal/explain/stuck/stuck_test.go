@@ -80,13 +80,13 @@ func TestAt(t *testing.T) {
 		{"FSM that catches up", "delay fsm n1 by=100ms; client rate=30 set=1 for=4s; advance 5500ms", ""},
 		{"snapshot that gets through", n1Late + "fail restore n1 count=3; restart n1; advance 5s", ""},
 
-		{"hung FSM of the leader", hungFSM, "writes: 200 writes have had no answer for up to 25 s, and wait for n2's FSM.Apply of entry 3, held by rule 1. " +
+		{"hung FSM of the leader", hungFSM, "writes: 200 writes have had no response for up to 25 s, and wait for n2's FSM.Apply of entry 3, held by rule 1. " +
 			"# are behind the full FSM queue (fsmMutateCh, 128 batches)"},
-		{"hung leader", "hold append n2" + five, "writes: 5 writes have had no answer for up to 3 s, and wait for n2's write of entry 3, held by rule 1"},
+		{"hung leader", "hold append n2" + five, "writes: 5 writes have had no response for up to 3 s, and wait for n2's write of entry 3, held by rule 1"},
 		{"hung leader without writes", "hold append n2; demote n3; advance 3s",
 			"disk: n2 leads, but can commit nothing: its disk has been busy with the write of entry # for 3 s (held by rule 1)"},
 		{"hung majority", "crash n3; hold append n1" + five,
-			"writes: 5 writes have had no answer for up to 3 s, and wait for n1's write of entry 3…\n" + stalled + "its disk …"},
+			"writes: 5 writes have had no response for up to 3 s, and wait for n1's write of entry 3…\n" + stalled + "its disk …"},
 
 		{"cut", "cut n1 | n2 n3" + five, stalled + "it is cut off from n2"},
 		{"frozen", "freeze n1" + five, stalled + "it is frozen"},
@@ -123,18 +123,18 @@ func TestAt(t *testing.T) {
 		{"hung compaction", "write n2 set a 1 x5 wait; hold compact n2; snapshot n2; advance 3s", "snapshot: n2 has been compacting its log for # s (held by rule 1)"},
 
 		{"writes in a backoff", "crash n3; fail append n1; write n2 set a 1; advance 3s",
-			"writes: 1 write has had no answer for 3 s, and waits for raft's backoff for n1 (# failures), after the request with … had failed in n1's write of entry 3 (…), or for the offline node n3\nfollower: …"},
+			"writes: 1 write has had no response for 3 s, and waits for raft's backoff for n1 (# failures), after the request with … had failed in n1's write of entry 3 (…), or for the offline node n3\nfollower: …"},
 		{"writes before and in a backoff", "crash n3; hold append n1; client rate=40 set=1; advance 4s",
-			"writes: # writes have had no answer for up to # s, and wait for n1's write of entry 3, held by rule 1, or for the offline node n3\nfollower: …"},
+			"writes: # writes have had no response for up to # s, and wait for n1's write of entry 3, held by rule 1, or for the offline node n3\nfollower: …"},
 		{"hung write of the term", "hold meta n2; cut n2 | n1 n3; advance 5s; heal; advance 5s", "follower: n2 is …: its disk has been busy with the write of its term or vote for # s (held by rule 1)"},
 		{"hung start", "write n2 set a 1 wait; advance 200ms; snapshot n1 wait; hold restore n1; crash n1; restart n1; advance 3s",
 			"state-machine: n1 has not finished starting: it has been restoring a snapshot for 3 s (held by rule 1)"},
 		{"hung restore of a backup", "write n2 set a 1 wait; snapshot n2 wait; hold restore n2; restore from=n2; advance 3s",
-			"requests: 1 restore of a backup on n2 has had no answer for 3 s, and waits for FSM.Restore, held by rule 1"},
-		{"changes of the members", "crash n3; hold append n1; demote n3; remove n3; advance 3s",
-			"requests: 2 changes of the members on n2 have had no answer for up to 3 s. The oldest waits for …held by rule 1\nfollower: …"},
+			"requests: 1 restore of a backup on n2 has had no response for 3 s, and waits for FSM.Restore, held by rule 1"},
+		{"membership changes", "crash n3; hold append n1; demote n3; remove n3; advance 3s",
+			"requests: 2 membership changes on n2 have had no response for up to 3 s. The oldest waits for …held by rule 1\nfollower: …"},
 		{"read on a new leader", "hold fsm n1; write n2 set a 1 wait; transfer n1 wait; run until leader n1; read n1 get a; advance 3s",
-			"requests: 1 read on n1 has had no answer for 3 s, and waits for n1's FSM.Apply of entry 3, held by rule 1\nstate-machine: …"},
+			"requests: 1 read on n1 has had no response for 3 s, and waits for n1's FSM.Apply of entry 3, held by rule 1\nstate-machine: …"},
 		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
 			`snapshot: n2 has failed to take a snapshot twice in a row, the last time with "input/output error" (rule 1)`},
 
@@ -142,7 +142,7 @@ func TestAt(t *testing.T) {
 		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner. Now no voter can reach a majority"},
 		{"FSM right after a burst", "delay fsm n1 by=20ms; client rate=120 set=1 for=2s; advance 2400ms", ""},
 		{"writes in and before a paused process", "write n2 set a 1; advance 5ms; freeze n2 fully" + five,
-			"writes: 6 writes have had no answer for up to 3 s, and wait for the frozen node n2"},
+			"writes: 6 writes have had no response for up to 3 s, and wait for the frozen node n2"},
 		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

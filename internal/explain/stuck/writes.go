@@ -170,7 +170,7 @@ func (m moment) joinPassing(all []group) (joined []group) {
 }
 
 func (m moment) waitText(g group) string {
-	text := human.Count(g.count, "write") + human.Pick(g.count, " has had no answer for ", " have had no answer for up to ") + m.since(g.oldest.Born())
+	text := human.Count(g.count, "write") + human.Pick(g.count, " has had no response for ", " have had no response for up to ") + m.since(g.oldest.Born())
 	wait := human.Pick(g.count, ", and waits for ", ", and wait for ")
 	if g.passing {
 		wait = ". Most wait for "

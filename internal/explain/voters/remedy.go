@@ -50,7 +50,7 @@ func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 	case r.Cause == facts.NodeFrozen && n.Frozen:
 		return remedy("thaw "+r.Node, grammar.Thaw{Node: r.Node})
 	case r.Cause == facts.LinkCut && v.IsCut(r.Node, r.Peer):
-		return remedy("heal all cuts", grammar.Heal{})
+		return remedy("heal all partitions", grammar.Heal{})
 	case r.Cause == facts.MainBlocked && r.Fault.Held(), r.Cause == facts.StoringVote && r.Fault.Held():
 		return remedy("release "+voter+"'s disk", releases(v.Of(r.Op.Machine))...)
 	case r.Cause == facts.MessageFault && r.Fault.By.Cause == catalog.HoldByRule && facts.RuleActsUntil(v, r.Op) == facts.Forever:

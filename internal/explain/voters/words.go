@@ -32,7 +32,7 @@ func Headline(v replay.View, election replay.MachineView) narrate.Headline {
 func (t Table) Question() string {
 	switch {
 	case t.Candidate == "":
-		return "answer"
+		return "response"
 	case t.PreVote:
 		return "pre-vote for " + t.Candidate
 	}

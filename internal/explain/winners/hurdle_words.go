@@ -18,7 +18,7 @@ var changeWords = [...]struct{ one, several, unnamed string }{
 	FailWrite:   {"a disk write fails on %s", "disk writes fail on %s", "disk writes fail"},
 	Thaw:        {"%s thaws", "%s thaw", "nodes thaw"},
 	ReleaseDisk: {"%s gets its disk back", "%s get their disks back", "disks continue"},
-	HealCut:     {"the cut to %s heals", "the cuts to %s heal", "cuts heal"},
+	HealCut:     {"the link to %s heals", "the links to %s heal", "links heal"},
 	FixAddress:  {"the address of %s is fixed", "the addresses of %s are fixed", "addresses are fixed"},
 }
 

@@ -58,7 +58,7 @@ func (o Options) check() error {
 	case c.Leader != "":
 		return errors.New("leader cannot be set, because some trials start from logs with which that node cannot win")
 	case c.Wall:
-		return errors.New("random runs do not work on the wall clock, because it could not repeat what they find")
+		return errors.New("random runs do not work on the wall clock, because it could not reproduce what they find")
 	case c.NoSnapshotRestoreOnStart && c.App == "":
 		return errors.New("random runs do not work with NoSnapshotRestoreOnStart, because a restarted node would lack the data of its snapshot")
 	}

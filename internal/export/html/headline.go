@@ -24,7 +24,7 @@ func (b *builder) headline(n *run) []string {
 		all = o.Lines(1)
 	}
 	if !n.history.OK() && !o.Has(outcome.Lost, outcome.Violation, outcome.WrongData) { // a survey does not check that
-		all = slices.Insert(all, 0, "The answers that the clients got are not linearizable.")
+		all = slices.Insert(all, 0, "The responses that the clients got are not linearizable.")
 	}
 	return cleanAll(slices.DeleteFunc(all, func(text string) bool { return text == "" }))
 }

@@ -130,7 +130,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"Two nodes were elected leader of the same term.", "The invariant “election-safety”"}, safe,
 		},
 		{
-			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
+			recorded("testdata/recordings/history/stale-answer.rsc"), "The responses that the clients got are not linearizable.",
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
 		},
 		{
@@ -374,7 +374,7 @@ func TestHeadlineSaysWhatIsStuck(t *testing.T) {
 		troubles = "crash n1 for=3s; advance 4s; "
 	)
 	for fault, want := range map[string]string{
-		troubles + "hold append leader":            "writes have had no answer",
+		troubles + "hold append leader":            "writes have had no response",
 		"hold fsm follower":                        "n2's FSM is 22 entries behind",
 		"fail append follower":                     "n2 is 22 entries behind, and has made no progress",
 		"crash follower; crash leader; advance 5s": "3 elections in 7 s had no winner",

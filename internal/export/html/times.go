@@ -32,7 +32,7 @@ func (b *builder) times(n *run) *times {
 		return nil
 	}
 	t := &times{Parts: partsOf(latency.Steps(s.Path))}
-	t.Figures = []pair{{"what the clients know", n.Outcome.Totals()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
+	t.Figures = []pair{{"what the clients know", n.Outcome.Totals()}, {"these metrics cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}

@@ -114,7 +114,7 @@ func (b *builder) violations(n *run) (all []finding) {
 func (b *builder) anomalies(n *run) (all []finding) {
 	for _, k := range n.history.Keys {
 		if k.Result == history.NotLinearizable && len(all) < examplesMax {
-			all = append(all, finding{Mark: markBad, Title: "The answers for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})
+			all = append(all, finding{Mark: markBad, Title: "The responses for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})
 		}
 	}
 	return all

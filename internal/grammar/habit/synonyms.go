@@ -141,7 +141,7 @@ var synonyms = newTable([]row{
 	{"!a breakpoint cannot change. Set another one, for example: break term n1 > 2 ignore=3", "cond|condition|ignore"},
 	{"!press + or -, or " + human.TypeMark + "pace 2x", "faster|slower, speed up, slow down., slow motion"},
 	{"!all nodes share one clock. To make a node's timers fast, " + human.TypeMark + "timeouts follower x0.5", "skew|clock|clock-skew|bump|strobe|drift"},
-	{"!to end all cuts and see how to end the other faults, " + human.TypeMark + "heal", "reset|unslow|undelay, qdisc del, clear faults, clear|heal all faults"},
+	{"!to end all partitions and see how to end the other faults, " + human.TypeMark + "heal", "reset|unslow|undelay, qdisc del, clear faults, clear|heal all faults"},
 	{"!to block a link, " + human.TypeMark + "cut leader > follower", "iptables|bridge"},
 	{"!for many writes at once, " + human.TypeMark + "set x 1 x100. For a steady stream, " + human.TypeMark + "load 100", "send|burst|bench|benchmark"},
 	{"!a write has one key. " + human.FirstTypeMark + "set a 1 ; set b 2", "mset|txn|multi"},

@@ -40,7 +40,7 @@ func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
 			p.Commands = p.Commands[len(p.Solves.Solution):]
 		}
 		if r.follow(p.Commands); r.lacks != nil && i == 0 {
-			return nil, fmt.Errorf("this is not a run of the lesson %s, whose first page has: %s", l.Name, r.lacks)
+			return nil, fmt.Errorf("this is not a run of the lesson %s, whose first slide has: %s", l.Name, r.lacks)
 		}
 		if p.Task != nil {
 			grades, r.extra = append(grades, r.grade(p.Task)), nil

@@ -167,7 +167,7 @@ func TestProgress(t *testing.T) {
 	}
 	r := lesson.Result{Pages: 3}
 	r.Answered(1, false)
-	keep(r, "page 3 of 7")
+	keep(r, "slide 3 of 7")
 	r.Answered(1, true) // the first answer counts
 	r.Answered(2, true)
 	r.Pages = 7
@@ -212,7 +212,7 @@ func TestWhatIsMissingToLoseAWrite(t *testing.T) {
 		before, during, want string
 		another              bool
 	}{
-		{"", "step", "set x 1 has no answer", false},
+		{"", "step", "set x 1 has no response", false},
 		{"", "run until entry n2:2/3 stored or entry n3:2/3 stored", "set x 1 is safe, so it can no longer be lost", true},
 		{"", "run until idle", "set x 1 is committed, so it can no longer be lost", true},
 		{"cut n1 | n2 n3\n", "run until fate exec@1 lost", "set x 1 is lost, but not truncated yet", false},
@@ -247,7 +247,7 @@ func FuzzFiles(f *testing.F) {
 		pages := lesson.Of(file).Pages
 		for i, p := range pages {
 			if q := p.Question; q != nil && (q.Expect.Line == 0 || pages[i+1].Answers != q) {
-				t.Errorf("question %d has no answer", q.N)
+				t.Errorf("question %d has no response", q.N)
 			}
 			if task := p.Task; task != nil && (task.Goal == nil || pages[i+1].Solves != task) {
 				t.Errorf("task %d has no goal", task.N)

@@ -193,7 +193,7 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 	if requests[m.Kind().Name()] == "" {
 		name += " on " + m.Node()
 	} else if m.Open() {
-		return name + " has no answer"
+		return name + " has no response"
 	}
 	if attr, ok := c.(cond.Attr); ok {
 		if result, ok := m.Attr(attr.Key); ok && attr.Key == catalog.AttrResult {

@@ -63,7 +63,7 @@ func (r Result) scores(l *Lesson, of string) []string {
 	case r.Pages == 0:
 		return nil
 	case !r.Done(l):
-		return []string{fmt.Sprintf("page %d%s%d", r.Pages, of, len(l.Pages))}
+		return []string{fmt.Sprintf("slide %d%s%d", r.Pages, of, len(l.Pages))}
 	}
 	var parts []string
 	if n := len(l.Questions); n > 0 {

@@ -148,7 +148,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 		p.contacts.wait(b.Until)
 	}
 	if r.room -= peerSize * int64(len(l.peers)-peers); r.room < 0 {
-		return e.file.fail(fmt.Errorf("%w: too many lives and servers for its size", frames.ErrTooLarge))
+		return e.file.fail(fmt.Errorf("%w: too many incarnations and servers for its size", frames.ErrTooLarge))
 	}
 	l.batches = append(l.batches, e)
 	return nil

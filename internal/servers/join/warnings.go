@@ -79,7 +79,7 @@ func (s *server) warnings() (all []string) {
 		all = append(all, fmt.Sprintf("The wall clock of %s stepped by %v.", s.Node, step.Round(time.Millisecond)))
 	}
 	if tied > 0 && untied > 0 {
-		all = append(all, fmt.Sprintf("No messages tie %d of the %d lives of %s to other servers. Their times come from its wall clock.", untied, tied+untied, s.Node))
+		all = append(all, fmt.Sprintf("No messages tie %d of the %d incarnations of %s to other servers. Their times come from its wall clock.", untied, tied+untied, s.Node))
 	}
 	return all
 }

@@ -38,7 +38,7 @@ func checkPeriods(t *testing.T, end replay.View, whole reading) {
 	}
 
 	all := periods.Join(rows...)
-	equal(t, "attempts with an answer", all.OK+all.Failed+all.Retried, count(n.byKind["exec"], func(r *record) bool { return r.told != "" }))
+	equal(t, "attempts with a response", all.OK+all.Failed+all.Retried, count(n.byKind["exec"], func(r *record) bool { return r.told != "" }))
 }
 
 // checkParts surveys the time of a row on its own, and then each half of it.

@@ -247,7 +247,7 @@ func (t *truth) operationLabels(command string) (labels []string) {
 		form = 0
 	}
 	noun := nouns[form]
-	answer := [2]string{"answer", "answers"}[form]
+	answer := [2]string{"response", "responses"}[form]
 	if form == 1 && strings.Contains(command, " p=") {
 		noun = "some " + noun
 		answer = "some " + answer

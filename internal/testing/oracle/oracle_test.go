@@ -204,7 +204,7 @@ func TestChecks(t *testing.T) {
 		"wrong fate":                        lostTrial().replace("is lost", "was applied"),
 		"no verdict":                        lostTrial().replace("is lost", "has failed"),
 		"broken promise":                    lostTrial().replace("is lost", "will take effect"),
-		"wrong answer":                      fineTrial().replace("client  ok", "client  no answer yet"),
+		"wrong answer":                      fineTrial().replace("client  ok", "client  no response yet"),
 		"wrong time":                        fineTrial().replace("9.00", "9.50"),
 		"wrong copies":                      lostTrial().replace("Only n2", "Only n1 and n2"),
 		"wrong data not said":               spoiledTrial().replace(" and n4", ""),

@@ -9,9 +9,9 @@ import (
 
 const (
 	whileWriting = `(?P<writing> while writing ENTRY)?`
-	lostAnswers  = `(?:, so (?P<unheard>OWNERS) answers? WAS lost)?`
+	lostAnswers  = `(?:, so (?P<unheard>OWNERS) responses? WAS lost)?`
 
-	faultedOperations = `(?i:(?P<answers>the answers? to )?(?P<some>some )?)(?P<noun>[A-Za-z -]+?) (?:on|from (?P<peer>all nodes|n\d) to) (?:each of )?NODES`
+	faultedOperations = `(?i:(?P<answers>the responses? to )?(?P<some>some )?)(?P<noun>[A-Za-z -]+?) (?:on|from (?P<peer>all nodes|n\d) to) (?:each of )?NODES`
 	faultOnOperations = `(?:WAS )?(?P<what>held|dropped|duplicated|reordered|delayed by TIME|(?:done, but reported as )?failed(?: \(.*\))?)`
 )
 

@@ -70,7 +70,7 @@ func provesNotLeader(s *scene, c claim) bool {
 // stepDownCauses has the words after "because". The event of their claims is the step-down.
 var stepDownCauses = []form{
 	formOf(`its lease \(LeaderLeaseTimeout=(?P<lease>\S+)\) expired`, provesExpiredLease),
-	formOf(`PEER's answer showed `+newerTerm, provesNewerAnswer),
+	formOf(`PEER's response showed `+newerTerm, provesNewerAnswer),
 	formOf(`PEER asked for its vote in `+newerTerm, provesVoteRequest),
 	formOf(`PEER asked for its vote in term (?P<term>\d+), after a leadership transfer`, func(s *scene, c claim) bool {
 		return provesVoteRequest(s, c) && s.hasTimeoutNow(c.parts["peer"], c.position)

@@ -15,8 +15,8 @@ func TestEachWordOfAReasonNeedsProof(t *testing.T) {
 		"n2 was cut off from n1 and n3.": false,
 		"n2 was cut off.":                false,
 
-		"The link from n2 to n3 was cut.":                  false,
-		"n2 was cut off from n3, so n3's answer was lost.": false,
+		"The link from n2 to n3 was cut.":                    false,
+		"n2 was cut off from n3, so n3's response was lost.": false,
 
 		"Disk writes on n1 were held.":    true,
 		"A disk write on n1 was held.":    false,

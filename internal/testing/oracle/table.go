@@ -218,9 +218,9 @@ func (s *scene) provesOfRequests(words, node string, truth course) bool {
 	some := func(such func(*operation) bool) bool { return slices.ContainsFunc(truth.requests, such) }
 	_, isConfirmed := truth.reached["confirmed"]
 	switch words {
-	case "its answer was lost", "answer lost":
+	case "its response was lost", "response lost":
 		return s.write.holders[node] && !isConfirmed
-	case "answer held":
+	case "response held":
 		return s.write.holders[node] && some(isHeld)
 	case "not stored":
 		return !s.write.holders[node]

@@ -126,7 +126,7 @@ func wrongAnswer(s *scene) string {
 	want := fmt.Sprintf("error: %.12s", s.write.Answer) // the screen shortens errors
 	switch s.write.Answer {
 	case "":
-		want = "no answer"
+		want = "no response"
 	case answerOK:
 		want = answerOK
 	}

@@ -33,7 +33,7 @@ const (
 var courseKeys = keyMap("course", nil,
 	bind(pane.Open, "open", "enter", "space"),
 	bind(pane.Down, "choose", "up down"),
-	bind(verbAgain, "open at page 1", "r"),
+	bind(verbAgain, "open at slide 1", "r"),
 	bind(verbQuit, "quit", "q", "ctrl+c"),
 )
 

@@ -69,7 +69,7 @@ func (b *builder) called(m replay.MachineView) (title, about string) {
 	case apply:
 		return from + "'s FSM, applying", about
 	case answer:
-		return to + "'s answer to " + from, about
+		return to + "'s response to " + from, about
 	}
 	return from + "'s request to " + to, about
 }
@@ -116,7 +116,7 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 		switch it := &all[i]; it.Key {
 		case "D", "b":
 			if !m.Open() {
-				it.Effect = "It never arrives. " + from + " has already given up waiting for an answer."
+				it.Effect = "It never arrives. " + from + " has already given up waiting for a response."
 			}
 		case "H":
 			if m.IsHeld() {

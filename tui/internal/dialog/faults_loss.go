@@ -83,7 +83,7 @@ func (b *builder) rewind(t Stake, action pane.Truncate, offer Truncations) Item 
 	plan := chance.Plan.Explain(chance.At, chance.At.Machine(action.Subject))
 	when := "it could be lost. "
 	if chance.Plan.OnlyCutsLeader() {
-		when = "a cut is enough. "
+		when = "a partition is enough. "
 	}
 	return Item{
 		Action: action,

@@ -218,7 +218,7 @@ func TestAnswerIsNoRequest(t *testing.T) {
 	for _, line := range []string{release + " ; step", release} { // first held, then released
 		carryOut(t, s, line)
 		if got := offered(); got != "HDdb" {
-			t.Errorf("of its answer: %s", got)
+			t.Errorf("of its response: %s", got)
 		}
 	}
 }

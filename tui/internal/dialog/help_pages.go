@@ -87,7 +87,7 @@ var stages = []helpBlock{
 	{
 		head: "the result of a write", about: "The screen shows both. They may differ for a while.",
 		entries: []helpEntry{
-			{"told", theme.Ink, "The answer to the client: ok, an error, or nothing yet."},
+			{"told", theme.Ink, "The response to the client: ok, an error, or nothing yet."},
 			{"fate", theme.Ink, "What happened to the entry: applied, committed, truncated, lost, undecided, or never stored."},
 		},
 	},
@@ -111,7 +111,7 @@ const (
 
 // realClient replaces the first of the stages on real servers, where raftscope's own client does not run.
 const realClient = "The application passes a command to Raft.Apply on the leader, and waits for the future. If it uses Recorder.Apply, the write " +
-	"begins with that call. Otherwise it begins when the leader stores the entry, and its answer is derived. Operations: exec, apply."
+	"begins with that call. Otherwise it begins when the leader stores the entry, and its response is derived. Operations: exec, apply."
 
 func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
 	for _, k := range kinds {
@@ -136,7 +136,7 @@ var firstCommands = []definition{
 	{"undo", "go back to before your last write or fault"},
 	{"note n2 lags here", "put a note on this moment"},
 	{"save run.rsc", "save the run, with its branches and notes"},
-	{"with disk=10ms", "repeat the run with other options, and compare"},
+	{"with disk=10ms", "re-execute the run with other options, and compare"},
 	{"help write", "explain a command"},
 }
 

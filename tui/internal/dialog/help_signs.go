@@ -7,8 +7,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// marksPage is the name of the page that explains signs.
-const marksPage = "signs"
+// marksPage is the name of the page that explains symbols.
+const marksPage = "symbols"
 
 // CommandsPage is the name of the page that lists all commands.
 const CommandsPage = "commands"
@@ -47,7 +47,7 @@ var signs = []helpBlock{
 		{string(theme.TimerEnds[:6]), theme.Chart, "the end of that bar"},
 		{string(theme.Contact), theme.Good, "the age of that contact. From one timeout on, the check starts an election"},
 		{bar(theme.Perhaps), theme.Spike, "it campaigns in this range, unless it hears from a leader"},
-		{string([]rune{theme.Done, theme.Failed, theme.Waiting}), theme.Ink, "each voter's answer: yes, no or failed, none yet"},
+		{string([]rune{theme.Done, theme.Failed, theme.Waiting}), theme.Ink, "each voter's response: yes, no or failed, none yet"},
 	}},
 	{head: "the tree", entries: []helpEntry{
 		{string([]rune{theme.Sibling, theme.Child}), theme.Soft, "caused by the row above. In the list of branches: it began in the branch above"},
@@ -65,7 +65,7 @@ var signs = []helpBlock{
 		{string([]rune{theme.Back, theme.Shaft, theme.Shaft}), theme.Net, "the same, to the left"},
 		{bar(theme.Shaft), theme.Net, "a message in flight, or time on the network"},
 		{string([]rune{theme.Shaft, theme.Failed}), theme.Bad, "a lost message. At a second cross, its sender gives up"},
-		{string(theme.Levels[2:]), theme.Chart, "in the live view: a figure over time"},
+		{string(theme.Levels[2:]), theme.Chart, "in the live view: a metric over time"},
 		{string(theme.Hanging), theme.Bad, "in the live view: failed writes, which hang down"},
 		{string(theme.Outage), theme.Bad, "in the live view: an outage. Writes wait or fail, and none succeeds"},
 		{string(theme.Fork), theme.Strong, "in the timeline: this branch began here"},
@@ -78,7 +78,7 @@ var signs = []helpBlock{
 		{string(theme.CandidateLane), theme.Ink, "a candidate"},
 		{string(theme.DiskLane), theme.Disk, "the node's disk is at work. Also the columns of histograms"},
 		{string(theme.Asks), theme.Ink, "a client asks"},
-		{string(theme.Answers), theme.Ink, "a client gets its answer"},
+		{string(theme.Answers), theme.Ink, "a client gets its response"},
 		{string([]rune{theme.DownLeft, theme.DownRight, theme.IntoLeft, theme.IntoRight}), theme.Net, "a message turns towards its receiver"},
 		{string(theme.Crossing), theme.Net, "two messages cross"},
 	}},

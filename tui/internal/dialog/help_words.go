@@ -15,7 +15,7 @@ var raftWords = []helpBlock{
 		{"committed", "Known to be safe, if the disks sync: every future leader will have this entry. A leader commits an entry of its own term once a quorum has stored it. That also commits all entries before it."},
 		{"commit index", "The last entry that a node knows to be committed. It is not on disk. Followers learn it from the leader."},
 		{"no-op", "An empty entry that a new leader stores first. It lets the leader commit the entries of older terms."},
-		{"lease", "How long a leader keeps leading without answers from a quorum (LeaderLeaseTimeout). Then it steps down."},
+		{"lease", "How long a leader keeps leading without responses from a quorum (LeaderLeaseTimeout). Then it steps down."},
 	}),
 	glossary("nodes and elections", []definition{
 		{"leader", "The node that accepts writes and sends them to the others."},

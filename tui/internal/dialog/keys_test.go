@@ -125,9 +125,9 @@ func TestClicks(t *testing.T) {
 	h := NewHelp("", someVerbs, someMaps())
 	h.Draw(screen.All())
 	line := strings.Split(screen.Plain(), "\n")[h.tabs[0].Y]
-	h.Click(len([]rune(line[:strings.Index(line, "signs")])), h.tabs[0].Y)
-	if got := h.pages[h.page].name; got != "signs" {
-		t.Errorf("a click on signs shows %s", got)
+	h.Click(len([]rune(line[:strings.Index(line, "symbols")])), h.tabs[0].Y)
+	if got := h.pages[h.page].name; got != "symbols" {
+		t.Errorf("a click on symbols shows %s", got)
 	}
 	q := NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved.")
 	q.Draw(screen.All())

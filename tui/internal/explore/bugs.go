@@ -141,7 +141,7 @@ func commands(f random.Found) string {
 		}
 		return fmt.Sprintf("%3d waits to shrink", f.Original)
 	case random.Failed:
-		return fmt.Sprintf("%3d not repeatable", f.Original)
+		return fmt.Sprintf("%3d not reproducible", f.Original)
 	}
 	return fmt.Sprintf("%3d", f.Original)
 }

@@ -146,7 +146,7 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 		if exec.Interrupted() {
 			return narrate.NotRecorded, narrate.NotRecorded
 		}
-		return "no answer yet", "no answer"
+		return "no response yet", "no response"
 	case catalog.ToldOK:
 		if err := facts.ApplyError(v, exec); err != "" {
 			return "the FSM's error " + narrate.QuoteProgram(err), "error"

@@ -39,5 +39,5 @@ func (p *page) label(number int) string {
 			return label
 		}
 	}
-	return "page " + strconv.Itoa(number+1)
+	return "slide " + strconv.Itoa(number+1)
 }

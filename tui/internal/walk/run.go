@@ -17,7 +17,7 @@ import (
 )
 
 // ErrChanged replaces the error of a page that the learner has caused.
-var ErrChanged = errors.New("you changed the cluster, so this page no longer fits. Press r to start it again")
+var ErrChanged = errors.New("you changed the cluster, so this slide no longer fits. Press r to start it again")
 
 // Start runs a lesson up to the page at which the learner left it, or its first page. Other walks wait for the user.
 func (w *Walk) Start() []Action {
@@ -191,7 +191,7 @@ func (w *Walk) Explain(err error) error {
 		return ErrChanged
 	case w.checkpoint.pages > 0: // the page only works after the author's solution
 		w.checkpoint = checkpoint{}
-		return errors.New("this page does not fit your solution of the task. Press r to continue from the author's")
+		return errors.New("this slide does not fit your solution of the task. Press r to continue from the author's")
 	}
 	return err
 }

@@ -62,7 +62,7 @@ func (s Sheet) DrawEnd(c grid.Canvas, at grid.Rect) { s.draw(c, at, s.Rows[len(s
 
 func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
 	w := s.walk
-	where := fmt.Sprintf(" page %d of %d ", s.number+1, len(w.pages))
+	where := fmt.Sprintf(" slide %d of %d ", s.number+1, len(w.pages))
 	if w.onCover() {
 		where = " " + human.Plural(len(w.pages), "page") + " "
 	}

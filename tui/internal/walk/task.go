@@ -172,7 +172,7 @@ func (w *Walk) Undone(u Undo, old *Walk, events int) []Action {
 	old.stepwise, old.ahead, old.errand = false, 0, Resume
 	if w.spoiled != "" {
 		w.stepwise = false
-		return []Action{fmt.Errorf("line %d: %s goes back into the first page, which must stay in the run", u.Cmd.Line, u.Cmd)}
+		return []Action{fmt.Errorf("line %d: %s goes back into the first slide, which must stay in the run", u.Cmd.Line, u.Cmd)}
 	}
 	w.turn(events)
 	w.stepwise, w.ahead, w.errand = stepwise, ahead, errand

@@ -40,7 +40,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 		for _, paragraph := range p.Text[:w.introduction()] {
 			t.paragraph(theme.Ink, paragraph)
 		}
-		t.paragraph(theme.Soft, "Press `space` to run the first page.")
+		t.paragraph(theme.Soft, "Press `space` to run the first slide.")
 		return
 	case p.Answers != nil && !played:
 		t.paragraph(theme.Strong, p.Answers.Text)
@@ -124,7 +124,7 @@ func (s Stage) layTask(t *pageText, p *page) {
 
 // farewell returns the last words of a walk.
 func (w *Walk) farewell(unsaved bool) string {
-	text := "This was the last page. The cluster is yours."
+	text := "This was the last slide. The cluster is yours."
 	if !w.lesson {
 		return text
 	}

@@ -198,7 +198,7 @@ func (w *Walk) Turn(events, dir int) []Action {
 	w.read = 0
 	switch {
 	case to < 0:
-		return []Action{Say("this is the first page")}
+		return []Action{Say("this is the first slide")}
 	case to >= w.at:
 		return []Action{ToEnd{}}
 	}

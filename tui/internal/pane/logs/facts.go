@@ -91,7 +91,7 @@ func (p *View) addCaches() {
 func (p *View) addRoles(s *pane.Scene) {
 	config, text := s.View.Configuration(), ""
 	if config.Pending() {
-		text = "the change of members is not committed yet"
+		text = "the membership change is not committed yet"
 	}
 	word := func(n *logdiff.Node) string {
 		switch {

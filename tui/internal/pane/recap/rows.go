@@ -245,7 +245,7 @@ func answerOf(w outcome.Write) (sign rune, text string) {
 	case w.Error != "":
 		return theme.Failed, periods.Quote(w.Error) + after
 	}
-	return theme.NotYet, "no answer is recorded"
+	return theme.NotYet, "no response is recorded"
 }
 
 // serverRows returns the slowest write and the marks of real servers.

@@ -11,7 +11,7 @@ func TestRowSaysWhatBecameOfAMessage(t *testing.T) {
 	for _, c := range []struct{ commands, want string }{
 		{"cut n1 ; " + write + "advance 20ms", "AppendEntries to n2, n3: dropped sent"},
 		{"cut n1 ; " + write + "advance 505ms", "AppendEntries to n2, n3: dropped failed"},
-		{"cut n1 > n2 ; cut n3 > n1 ; " + write + "advance 20ms", "AppendEntries to n3: answer dropped delivered"},
+		{"cut n1 > n2 ; cut n3 > n1 ; " + write + "advance 20ms", "AppendEntries to n3: response dropped delivered"},
 		{write + "step 2 ; run until append-rpc@last sent ; crash n1", "AppendEntries to n3: n1 went down abandoned"},
 		{"crash append n1 before count=1 ; " + write + "advance 20ms", "disk write ◆ n1 went down abandoned"},
 	} {
