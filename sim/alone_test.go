@@ -95,7 +95,7 @@ func TestFailureThatRepeatsAlone(t *testing.T) {
 	late, cancel := context.WithCancel(t.Context())
 	cancel()
 	s.repeatAlone(late)
-	if s.failure == nil || !strings.Contains(s.failure.report(t), "not repeated alone") {
+	if s.failure == nil || !strings.Contains(s.failure.report(t), "not run again alone") {
 		t.Errorf("without time to repeat it, got %+v", s.failure)
 	}
 }

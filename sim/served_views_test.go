@@ -20,7 +20,7 @@ func TestCallsOfHandlersAreExplained(t *testing.T) {
 			calls: `write n1 apply "get k0" wait ; write n2 apply "get k0" wait ; print stack exec@1 ; print tree exec@1`,
 			want: []string{
 				"n1's handler calls Barrier for get k0", "n1's handler answers 0 to get k0", `server\.handle +declared at server\.go`,
-				"Checked: 1 call. Not checked: 1 without an answer",
+				"Checked: 1 call. Not checked: 1 without a response",
 			},
 			never: []string{"propose", "never stored", "undecided", "(nothing|anything) was stored"},
 		},

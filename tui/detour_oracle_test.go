@@ -98,7 +98,7 @@ var (
 
 	healed = excuse{name: "healed", holds: func(f *follower) bool {
 		isUsersHeal := f.detour.key == "x" && f.hasRun("heal ")
-		return isUsersHeal && len(f.at().ByKind(catalog.Truncate)) == 0 && f.sees(`survived, and is committed: you healed the cut`)
+		return isUsersHeal && len(f.at().ByKind(catalog.Truncate)) == 0 && f.sees(`survived, and is committed: you healed the partition`)
 	}}
 
 	otherPane = excuse{

@@ -79,7 +79,7 @@ func TestStoryReadARejectedMessage(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		c.types("crash n3 ; write n1 set x 1 wait ; transfer n2 wait ; run until leader n2 ; restart n3")
 		c.keys("e").says("n3 rejects")
-		c.keys("i").shows("term 3  prev 3 (t2)", "answer rejected", "reason ")
+		c.keys("i").shows("term 3  prev 3 (t2)", "response rejected", "reason ")
 	})
 }
 

@@ -105,7 +105,7 @@ func TestTruncationSaysWhatIsInItsWay(t *testing.T) {
 func TestSurvivorCanBeLostAgain(t *testing.T) {
 	t.Parallel()
 	c := losing(t).types("heal").keys("f")
-	c.says("set x 1 survived, and is committed: you healed the cut")
+	c.says("set x 1 survived, and is committed: you healed the partition")
 	c.keys("X", "enter", "f").hasLostItsWrite()
 }
 

@@ -21,7 +21,7 @@ func TestStuckInEverySummary(t *testing.T) {
 		want string
 	}{
 		{[]string{"run", "--record", recording, file}, "\n= stuck: " + line + ". That came after \"hold fsm n1\".\n"},
-		{[]string{"slow", recording}, "^" + strings.Replace(line, "entry 4", "entry\n4", 1) + ". That came after"},
+		{[]string{"slow", recording}, "^" + strings.Replace(line, "of entry", "of\nentry", 1) + ". That came after"},
 		{[]string{"slow", "--json", recording}, `"text": "` + line},
 		{[]string{"check", recording}, line + "\n" + recording + ": no invariant is broken, but something is stuck;"},
 		{[]string{"check", "--json", recording}, `"kind": "writes"`},

@@ -35,7 +35,7 @@ func TestTableText(t *testing.T) {
 		table     health.Table
 		want, not string // parts, separated by |
 	}{
-		"apart":       {health.Table{row("a", 10, 20, 29), slow()}, "Row 1 is better than row 2 in p99.|10.0..29.0|other figures", "installs"},
+		"apart":       {health.Table{row("a", 10, 20, 29), slow()}, "Row 1 is better than row 2 in p99.|10.0..29.0|other metrics", "installs"},
 		"touching":    {health.Table{row("a", 10, 20, 30), slow()}, "All ranges overlap", "better than"},
 		"four rows":   {health.Table{slow(), row("a", 10, 11, 12), row("b", 13, 14, 15), row("c", 11, 14, 15)}, "Row 2 is better than rows 1 and 3 in p99.", ""},
 		"few runs":    {health.Table{row("a", 10, 11), slow()}, "Row 1 cannot be compared|runs", "better than|overlap"},

@@ -44,7 +44,7 @@ func TestLabels(t *testing.T) {
 		"delay disk n1 by=2s":             "disk I/O on n1 delayed 2.00 s",
 		"drop heartbeat n2>n1":            "heartbeats from n2 to n1 dropped",
 		"drop append-rpc n2>n1":           "AppendEntries to n1 dropped",
-		"drop append-rpc n2>n1 answers":   "answers from n1 to n2 dropped",
+		"drop append-rpc n2>n1 answers":   "responses from n1 to n2 dropped",
 		"drop message n2>all":             "messages from n2 dropped",
 
 		// One label would say something false about one of them.

@@ -15,7 +15,7 @@ func TestWordsOfMarks(t *testing.T) {
 	for line, want := range map[string]string{
 		"hold append-rpc n1>n2":         "AppendEntries to n2 held",
 		"hold vote-rpc n2>n1":           "vote request to n1 held",
-		"drop append-rpc n1>n2 answers": "drops AppendEntries answers from n2",
+		"drop append-rpc n1>n2 answers": "drops AppendEntries responses from n2",
 		"hold meta n1":                  "term or vote held",
 		"crash last-vote-term n1 after": "crashes at vote write",
 		"fail append n1 with=EIO":       "disk write fails",

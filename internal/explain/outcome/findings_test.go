@@ -26,7 +26,7 @@ func TestLeadSaysEachFactOnce(t *testing.T) {
 		{"", "corrupt raft n2 lastLogTerm=7; advance 1ms", "lastLogTerm"},
 		{"", "fail fsm followers" + written, "n2 and n3 has diverged|made n2 fail|made n3 fail"},
 		{"", "fail fsm n2; cut n2 n3 > n1" + written, "n2's data has diverged|set x 1 failed|cut n2 n3"},
-		{"TrailingLogs=1 log-store=monotonic", emptiedLog, "told ok for entry 8 (term 2), but n3"},
+		{"TrailingLogs=1 log-store=monotonic", emptiedLog, "entry 8 (term 2) was acknowledged, but n3"},
 	} {
 		run := scenariotest.Breaking(t, "cluster leader=n1 "+c.options+"\nrun until leader; advance 200ms; "+c.commands)
 		for _, end := range []replay.View{run.View(), windowtest.Roll(t, run, run.Events()/3, nil).Newest().View()} {

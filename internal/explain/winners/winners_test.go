@@ -72,7 +72,7 @@ func TestAnswers(t *testing.T) {
 		"all down": {led + "crash all", "can-win n1", "Nobody can win now. n1, n2 or n3 could if nodes return. Entries 1–2 are safe.|n3 could win if n1 and n3 return."},
 		"a dead voter": {
 			"cluster nodes=5 leader=n1\nrun until leader ; advance 1s ; cut n1 | n3 n4 n5 ; set x 1 ; advance 20ms ; crash n1 n5", "can-win n3 and not safe exec@1",
-			"n2 can win now.|n3 n3 n4 (n5) 3 could win if n5 returns, and would remove entry 3|n1 could win if it returns and the cut to n3 heals.",
+			"n2 can win now.|n3 n3 n4 (n5) 3 could win if n5 returns, and would remove entry 3|n1 could win if it returns and the link to n3 heals.",
 		},
 		"dropped votes":   {led + "drop vote-rpc n2>all ; crash n1", "can-win n2", "can win now, unless your faults stop the votes. n1 could"},
 		"harmless faults": {led + "drop vote-rpc n2>all ; clear all ; hold append n2 ; disk n3 nosync ; crash n1", "can-win n2", "can win now. n1 could"},
@@ -101,7 +101,7 @@ func TestAnswers(t *testing.T) {
 		},
 		"two configurations": {
 			"cluster nodes=4 leader=n1\nrun until leader ; advance 200ms ; cut n1 ; remove n4 ; advance 1s",
-			"can-win n4", "n1 n1 (n2) (n3) 2 could win if the cut to n2 heals, and would remove nothing|n4 n2 n3 n4 3 can win, and removes entry 3 on n1",
+			"can-win n4", "n1 n1 (n2) (n3) 2 could win if the link to n2 heals, and would remove nothing|n4 n2 n3 n4 3 can win, and removes entry 3 on n1",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
