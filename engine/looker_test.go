@@ -90,14 +90,14 @@ func TestWhatGoroutinesWaitFor(t *testing.T) {
 	const write = " ; write n1 set x 1 ; advance 200ms"
 	for _, test := range []struct{ lines, node, goroutine, function, words string }{
 		{"hold append n2" + write, "n2", "main", "appendEntries", "disk: write entry 3 (held)"},
-		{"hold append n2" + write, "n1", "pipeline n2", "pipelineDecode", "n2's answer"},
+		{"hold append n2" + write, "n1", "pipeline n2", "pipelineDecode", "n2's response"},
 		{"hold append n1" + write, "n1", "caller", "deferError.Error", "the result of its future"},
 		{"hold append n1" + write + write, "n1", "caller", "ApplyLog", "a reader of applyCh"},
 		{"hold fsm n1" + write, "n1", "fsm", "runFSM.func1", "FSM: apply entry 3 (held)"},
 		{"hold append n2" + write + " ; stop n2 ; advance 1ms", "n2", "caller", "raftState.waitShutdown", "the end of raft's goroutines"},
 		{"crash n2 ; advance 20s", "n1", "replicate n2", "replicateTo", "a timer, "},
-		{"cut n1 | n2 ; advance 300ms", "n1", "heartbeat n2", "heartbeat", "n2's answer"},
-		{"cut n2 | n1 n3 ; run until kind:prevote-rpc ; advance 10ms", "n2", "vote n3", "preElectSelf", "n3's answer"},
+		{"cut n1 | n2 ; advance 300ms", "n1", "heartbeat n2", "heartbeat", "n2's response"},
+		{"cut n2 | n1 n3 ; run until kind:prevote-rpc ; advance 10ms", "n2", "vote n3", "preElectSelf", "n3's response"},
 		{"freeze n2 fully ; advance 1ms", "n2", "main", "RPC.Respond", "the end of the freeze"},
 		{"crash n3 ; restart n3 ; advance 1s", "n3", "snapshots", "runSnapshots", "idle, timer in "},
 	} {

@@ -36,7 +36,7 @@ func TestSearch(t *testing.T) {
 		{"ctrl+u", "── search"},
 		{"stores entries 4-6", "n2 stores entries 4–6"},
 		{"ctrl+u", "── search"},
-		{"completes a majority", "answer completes a majority"}, // only a sentence has these words
+		{"completes a majority", "response completes a majority"}, // only a sentence has these words
 		{"ctrl+u", "an event like truncation"},
 		{"initial configuration", "1 of 3  n3 log INFO: initial configuration"}, // all are earlier
 	} {

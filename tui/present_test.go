@@ -30,7 +30,7 @@ func TestPresentFigure8(t *testing.T) {
 	}
 }
 
-var anyLabel = regexp.MustCompile(`(?m)^ +(page \d+|\(\w\))( +(page \d+|\(\w\)))* *$`)
+var anyLabel = regexp.MustCompile(`(?m)^ +(slide \d+|\(\w\))( +(slide \d+|\(\w\)))* *$`)
 
 // On each page, every node has a row, and a wider window never has fewer pages.
 func TestFigureAtEverySize(t *testing.T) {
@@ -52,7 +52,7 @@ func TestFigureAtEverySize(t *testing.T) {
 							c.matches(`(?m)^[ ›]` + node + `\b`)
 						}
 						labels := anyLabel.FindString(c.screen())
-						pages := strings.Count(labels, "page") + strings.Count(labels, "(")
+						pages := strings.Count(labels, "slide") + strings.Count(labels, "(")
 						if pages < narrower {
 							t.Fatalf("%d columns have %d pages, and fewer have %d:\n%s", w, pages, narrower, c.screen())
 						}

@@ -14,11 +14,11 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "client rate=100 set=1", "advance 500ms", "crash n2", "advance 10ms")
 	c.keys("[").command("with leader=n1 seed=5 net=20ms") // the whole run, even from its past
-	c.shows("diff of branch 1 and branch 2", "no figures", `"crash n2" was about the leader`, ":branch 1 ; with seed=5 net=20ms")
+	c.shows("diff of branch 1 and branch 2", "no metrics", `"crash n2" was about the leader`, ":branch 1 ; with seed=5 net=20ms")
 	c.hides("grew most")
 	c.keys("esc").shows("branch 2 of 2", "seed 5")
 	c.keys("|").shows("leader=n1 seed=5 net=20ms")
-	c.keys("d").shows("no figures")
+	c.keys("d").shows("no metrics")
 	c.keys("esc", "esc").command("restart n2 ; step")
 	c.keys("u").shows("undid restart n2", "branch 3 of 3", "seed 5")
 	c.command("with net=1ms") // the empty branch gives way
@@ -34,7 +34,7 @@ func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "advance 100ms")
 	c.keys("x", "c").command("with leader=n1")
-	c.hides("no figures")
+	c.hides("no metrics")
 	c.keys("esc", "u").shows(`undid "n1 crashes"`)
 }
 
@@ -44,7 +44,7 @@ func TestWithRepeatsTheRolesOfAPage(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, text))), 120, 36)
 	c.page()
 	c.command("with leader=n1")
-	c.hides("no figures")
+	c.hides("no metrics")
 	c.keys("esc", "u").shows("undid restart leader")
 }
 
