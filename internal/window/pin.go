@@ -27,7 +27,17 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 
 // WithStory is With, but each machine also comes with all that happened in its time. Explanations need that: see story.go.
 func WithStory(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
-	return with(ctx, v, true, refs)
+	refs = withLostRequests(v, refs)
+	v, whole, err = with(ctx, v, true, refs)
+	if err != nil || !whole {
+		return v, whole, err
+	}
+
+	// If a removal itself was not loaded, only now is it known which request it has cost.
+	if all := withLostRequests(v, refs); len(all) > len(refs) {
+		return with(ctx, v, true, all)
+	}
+	return v, true, nil
 }
 
 func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
