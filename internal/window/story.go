@@ -51,10 +51,13 @@ func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 		if !root.Known() { // its story can still begin before the keyframe
 			root = p.view.Machine(id)
 		}
-		if !root.Known() || isLongLived(root) {
+		if !root.Known() {
 			continue
 		}
-		if from, to := p.spanOf(v, root); from < k.Events {
+
+		from, to := p.spanOf(v, root)
+		isOnlyItsStart := isLongLived(root) && to-from >= storyMax // the start of a node's life explains little of it
+		if from < k.Events && !isOnlyItsStart {
 			all = append(all, span{from, to})
 		}
 	}
@@ -199,10 +202,13 @@ func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
 		if err != nil {
 			return nil, err
 		}
+		if end == 0 { // the story has the run's first instant too, in which the nodes start
+			return p.run.beginAt(k, 0)
+		}
 
 		p.run.noteGrowth(len(k.Carried), true)
 		t, err := p.run.loadFrom(p.ctx, k, end, end)
-		if err != nil || t.Events() <= position || end == 0 {
+		if err != nil || t.Events() <= position {
 			return t, err
 		}
 		end = min(end-1, t.AtTime(t.Now()-1).Events()) // the instant of that position is longer than the lead

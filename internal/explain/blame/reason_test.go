@@ -114,9 +114,42 @@ func TestFaultAfterTheAnswerIsNotItsCause(t *testing.T) {
 	}
 }
 
+// muchLater continues a run until its newest window no longer needs the earlier events as its run-up.
+const muchLater = " ; client rate=100 set=1 for=500ms ; advance 1m ; client rate=100 set=1 for=500ms ; advance 1s"
+
+// newestWindow returns the end of a run as a long run has it, which is without an old machine's events.
+func newestWindow(t *testing.T, whole replay.View, old *replay.Machine) replay.View {
+	t.Helper()
+	newest := windowtest.Roll(t, whole.Timeline(), 300, nil).Newest()
+	if newest.FirstEvent() <= old.BornEvent() {
+		t.Fatalf("the newest window begins at event %d, so it still has %s", newest.FirstEvent(), old.Name())
+	}
+	return newest.View().Later(whole.Now())
+}
+
+func TestOldRemovalKeepsItsReason(t *testing.T) {
+	for name, request := range map[string]string{"write": "write n1 set x 1", "membership change": "demote n3"} {
+		whole := run(t, "", "cut n1 | n2 n3 ; "+request+" ; advance 4s ; heal ; advance 3s"+muchLater)
+		truncation := whole.Newest(catalog.Truncate, "n1")
+		newest := newestWindow(t, whole, truncation.Machine)
+
+		for _, removal := range []replay.MachineView{truncation, facts.RemovedWrites(whole, truncation)[0].Entry} {
+			loaded, _, err := window.WithStory(t.Context(), newest, removal.Ref())
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			want := narrate.Explain(whole, removal.Machine)
+			if got := narrate.Explain(loaded, loaded.Machine(removal.ID()).Machine); got != want || !strings.Contains(want, "cut off") {
+				t.Errorf("%s, %s:\n got %s\nwant %s", name, removal.Name(), got, want)
+			}
+		}
+	}
+}
+
 func TestLongRunGivesTheSameReasons(t *testing.T) {
 	compare := func(t *testing.T, whole replay.View, writes []*replay.Machine) {
-		newest := windowtest.Roll(t, whole.Timeline(), 300, nil).Newest().View().Later(whole.Now())
+		newest := newestWindow(t, whole, writes[0])
 		for _, write := range writes {
 			loaded, _, err := window.WithStory(t.Context(), newest, write.Ref())
 			if err != nil {
@@ -134,7 +167,7 @@ func TestLongRunGivesTheSameReasons(t *testing.T) {
 	for i, c := range courses {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 6)
-			v := run(t, c.options, harmless+c.commands+"; client rate=100 set=1 for=500ms ; advance 1s")
+			v := run(t, c.options, harmless+c.commands+muchLater)
 			compare(t, v, v.ByKind(catalog.Exec)[:2])
 		})
 	}
