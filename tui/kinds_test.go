@@ -149,6 +149,7 @@ func (p player) pick() string {
 // play gives the cockpit an input, and returns the facts that it shows then.
 func (p player) play(input string) string {
 	p.t.Logf("%s, %s", input, p.where())
+	before := p.selected()
 	switch line, isLine := strings.CutPrefix(input, ":"); {
 	case isLine:
 		p.command(line)
@@ -156,6 +157,12 @@ func (p player) play(input string) string {
 		os.Rename(ownFile, debugger.UnusedName("renamed.rsc", nil)) // there may be none
 	default:
 		p.keys(strings.Fields(input)...)
+	}
+
+	// A list only has the loaded part. If a jump has left its selected row behind, both runs continue from the newest row.
+	isLeftBehind := before.Known() && time.Duration(p.at().Now()-before.Born()) >= time.Second
+	if isLeftBehind && p.dialog() == nil && p.m.display.page() == pageLists {
+		p.keys("g")
 	}
 
 	must(p.t, p.panicked())
