@@ -51,6 +51,7 @@ func (m *Model) showStop(stop debugger.Stop) {
 func (m *Model) showHit(i int) {
 	subject, selected := debugger.FocusOfHit(m.dbg.Window().Part(), i)
 	was := *m.subjects()
+	m.scene.Request = 0 // the path to the hit must not depend on the write that was open before
 	m.display.pick(subject)
 	m.subjects().offer(&m.scene)
 	if subject == was.chosen { // if this election fails, the next one still takes its place

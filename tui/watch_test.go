@@ -90,8 +90,9 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`›.* set .*n3's disk, delayed by rule 1`)
 	c.keys("enter").matches(`it spent [\d.]+ ms on n3's disk`)
+	c.says("n2 crashed. Disk operations on n3 were delayed by 20.0 ms.")
 	c.keys("i").shows("more lines, press j")
-	c.keys("G").says("mostly because of the offline node n2 and n3's disk")
+	c.keys("G").hides("more lines, press j")
 }
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.
