@@ -76,6 +76,17 @@ func TestEveryWay(t *testing.T) {
 	}
 }
 
+// In this run, a snapshot repairs a node's data after the live view has explained a write with it.
+func TestRepairedDataReadsTheSame(t *testing.T) {
+	tier.FullOnly(t)
+	t.Chdir(t.TempDir())
+	windowtest.Whole(t)
+
+	const seed = 7054
+	forms := wayForms(t)
+	compareWays(t, newWayRun(t, seed, forms[seed%len(forms)]))
+}
+
 func compareWays(t *testing.T, run wayRun) {
 	known := map[string]readings{}
 	read := func(t *testing.T, name string) readings {

@@ -1,6 +1,8 @@
 package health
 
 import (
+	"slices"
+
 	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
@@ -78,12 +80,20 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 
 // example is the newest write of a fate, with the start of its reason.
 type example struct {
-	write  *replay.Machine
-	reason string
+	write    *replay.Machine
+	reason   string
+	diverged []string // the nodes with wrong data, which the reason names until a snapshot or a restart repairs them
 }
 
-// addReasons sets Traffic.Reasons. A reason takes milliseconds, so it is only found anew while the fate can still change.
+// addReasons sets Traffic.Reasons. A reason takes milliseconds, so it is only found anew if it can have changed.
 func (w *TrafficWindow) addReasons(f *Traffic) {
+	var diverged []string
+	for _, node := range f.View.Roster() {
+		if _, isWrong := f.View.Diverged(node); isWrong {
+			diverged = append(diverged, node)
+		}
+	}
+
 	for i, writes := range f.ByFate {
 		fate := facts.Fate(i)
 		if len(writes) == 0 || fate == facts.NeverStored { // the error says why
@@ -91,9 +101,9 @@ func (w *TrafficWindow) addReasons(f *Traffic) {
 		}
 
 		newest := writes[len(writes)-1].Machine
-		if w.examples[fate].write != newest || !fate.Decided() {
+		if known := w.examples[fate]; known.write != newest || !fate.Decided() || !slices.Equal(known.diverged, diverged) {
 			reason := blame.Explain(f.View, f.View.Of(newest), nil)
-			w.examples[fate] = example{newest, narrate.ReasonOf(f.View, &reason).First}
+			w.examples[fate] = example{newest, narrate.ReasonOf(f.View, &reason).First, diverged}
 		}
 		f.Reasons[fate] = w.examples[fate].reason
 	}
