@@ -123,6 +123,10 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 
 // holdsOn returns the faults that hold an operation now.
 func holdsOn(v replay.View, op replay.MachineView) (all Causes) {
+	if !op.IsHeld() {
+		return nil
+	}
+
 	then := v.Timeline().At(facts.SetAt(op, catalog.AttrHeldBy))
 	for _, hold := range catalog.ParseHolds(op.Text(catalog.AttrHeldBy)) {
 		all = Join(all, commandOf(then, op, hold))

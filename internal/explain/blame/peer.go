@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -37,46 +35,29 @@ var kindsFor = [...][]*sm.Kind{
 // requestsBack limits the search among a node's newest requests.
 const requestsBack = 64
 
-// Follower returns why a node lacks entries of its leader, or the news that they are committed.
-func Follower(v replay.View, node string) Causes {
-	leader := v.NewestLeader()
-	if leader == "" || leader == node {
-		return nil
-	}
-
-	// A short delay only counts if nothing stops the follower.
-	w := wait{View: v, node: leader, messages: entries, since: v.Now(), took: v.Overdue()}
-	if found := w.obstacles(node); len(found) > 0 {
-		return found
-	}
-	w.took = followerPatience
-	return w.obstacles(node)
-}
-
-// followerPatience is about the round trip at which a follower falls behind. Larger batches make up for less.
-const followerPatience = 10 * noticeable
-
 // obstacles returns what has kept a peer from answering. While no message passes, nothing else about the peer matters.
-func (w wait) obstacles(peer string) (all Causes) {
-	if all = absence(w.View, w.node, peer); len(all) > 0 {
-		return all
+func (w wait) obstacles(peer string) Causes {
+	if w.messages == entries {
+		return w.behindLack(facts.LackOf(w.View, w.node, peer))
+	}
+	if away := absence(w.View, w.node, peer); len(away) > 0 {
+		return away
 	}
 
-	for _, request := range w.unanswered(peer) {
-		all = Join(all, w.setbacks(request, peer))
-	}
+	all := w.onRequests(peer)
 	if busy := facts.BlockerOf(w.View, peer).Root; w.messages != contact || facts.Is(busy, catalog.Meta) { // heartbeats bypass the log
 		all = Join(all, faultsOf(w.View, busy, w.took), faultsOf(w.View, facts.BlockingApply(w.View, peer), w.took))
 	}
-
-	switch {
-	case w.messages == entries:
-		all = Join(all, w.unsent(peer))
-		if len(all) == 0 {
-			return w.backlog(peer)
-		}
-	case len(all) == 0: // most runs have no events for heartbeats
+	if len(all) == 0 { // most runs have no events for heartbeats
 		return w.pastAbsences(peer)
+	}
+	return all
+}
+
+// onRequests returns the faults that the requests to a peer have met during the wait.
+func (w wait) onRequests(peer string) (all Causes) {
+	for _, request := range w.unanswered(peer) {
+		all = Join(all, w.setbacks(request, peer))
 	}
 	return all
 }
@@ -135,29 +116,6 @@ func resetBy(v replay.View, request replay.MachineView, peer string) Causes {
 		return nil
 	}
 	return Restart(facts.AtEnd(v, request), peer)
-}
-
-// unsent returns what keeps a leader from sending entries to a peer.
-func (w wait) unsent(peer string) Causes {
-	if facts.LackOf(w.View, w.node, peer).Cause == facts.LackUnreadableEntry {
-		return badDisk(w.View, w.node, grammar.DiskUnreadable)
-	}
-
-	all := faultsOf(w.View, facts.StoppedAtRead(w.View, w.node, peer), w.took)
-	if s := latency.PendingPeer(w.View, w.node, peer); s.Cause.Resource == latency.OnBandwidth {
-		return Join(all, bandwidth(w.View, w.node, peer))
-	}
-	return all
-}
-
-// backlog returns why a peer did not get the oldest entry that it lacks, when that was new.
-func (w wait) backlog(peer string) Causes {
-	lag := facts.LagOf(w.View, w.node, peer)
-	if lag.Entries() == 0 {
-		return nil
-	}
-	then := facts.First(w.View, 0, func(v replay.View) bool { return facts.Stored(v, w.node) > lag.Has })
-	return absence(then, w.node, peer)
 }
 
 // pastAbsences returns the faults that have kept a peer away during the wait, and have ended.
