@@ -80,6 +80,7 @@ func (p *panes) forBranch(run *window.Run) panes {
 	next := newPanes()
 	next.times.Inherit(p.times, run)
 	next.tree.Inherit(p.tree, run)
+	next.events.Inherit(p.events)
 	return next
 }
 

@@ -91,6 +91,19 @@ func TestTreeOfAnOldWriteThatWasNotChosen(t *testing.T) {
 	})
 }
 
+func TestEventsSelectAfterAJumpToAnotherBranch(t *testing.T) {
+	tier.Slow(t)
+	runtest.Compare(t, func(s *runtest.Session) {
+		p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Replayed, nil, 37), 140, 40)}
+		for _, input := range []string{":goto 992 ; note here", ":goto 6s ; crash follower", "5", ":notes 1"} {
+			s.Sees(p.play(input))
+		}
+		if p.recentSelection() == 0 {
+			s.Error("the event under the cursor has not selected its machine")
+		}
+	})
+}
+
 func TestReturnToTheRecapFromAnotherWindow(t *testing.T) {
 	tier.Slow(t)
 	input := runtest.Servers.Source(t)

@@ -40,6 +40,9 @@ func (l *list) progress() progress {
 // New returns the view.
 func New() *Events { return &Events{moment: -1} }
 
+// Inherit makes a new view take over from that of another branch. Its first moment then counts as a jump, which selects a machine.
+func (p *Events) Inherit(from *Events) { p.moment = from.moment }
+
 // Budgets for finding events that match the filter.
 const (
 	drawBudget = 200 * time.Microsecond
@@ -65,7 +68,11 @@ func (p *Events) Move(to *replay.Timeline) {
 func (p *Events) follow(s *pane.Scene) {
 	t := s.Last.Timeline()
 	if t != p.list.t {
-		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: -1}
+		moment := -1
+		if p.moment >= 0 {
+			moment = math.MaxInt
+		}
+		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: moment}
 		p.Touch()
 	}
 	if p.scene != s.Version {
