@@ -31,7 +31,7 @@ const followerPatience = 10 * noticeable
 func (w wait) behindLack(lack facts.Lack) Causes {
 	peer := lack.Node
 	away := absence(w.View, w.node, peer)
-	if lack.Cause.Separates() {
+	if lack.Cause.Separates() && len(away) > 0 { // the leader's own end is none of these, and hides no fault of its requests
 		return away
 	}
 

@@ -92,23 +92,18 @@ func lostMessage(v replay.View, e facts.Evidence, peer string) Causes {
 		return found
 	}
 
+	// The peer has gone while the message was on its way, or an earlier fault has broken the connection.
 	ended := v
 	if !e.Op.Open() {
 		ended = v.Timeline().At(facts.LastEvent(e.Op) + 1)
 	}
-
-	var found Causes
-	switch facts.CauseOfLoss(v, e.Op) {
-	case facts.LackDown: // the peer has gone while the message was on its way
-		found = endOf(v, v.Of(began.Newest(catalog.Node, peer).Machine))
-	case facts.LackConnection:
-		found = resetBy(v, e.Op, peer)
+	w := wait{View: ended, node: sender, messages: entries, since: began.Now(), took: max(ended.Now()-began.Now(), noticeable)}
+	if life := v.Of(began.Newest(catalog.Node, peer).Machine); life.Known() && !life.Open() && life.Since() <= ended.Now() {
+		return endOf(v, life)
 	}
-	if len(found) > 0 {
+	if found := resetBy(v, e.Op, peer); len(found) > 0 {
 		return found
 	}
-
-	w := wait{View: ended, node: sender, messages: entries, since: began.Now(), took: max(ended.Now()-began.Now(), noticeable)}
 	return w.obstacles(peer)
 }
 
