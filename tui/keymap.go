@@ -20,7 +20,7 @@ const bugMode = "raftscope bug"
 func init() {
 	timeKeys = keyTable{"time", []key{
 		{keys: "s", short: "step", is: moves | steps | stopsClock, ask: stepKey,
-			help: "step to the next change, under load that of the open write. In the past, only the view moves"},
+			help: "step to the next change. Under load, step the open write. In the past, only the view moves"},
 		{keys: "f", short: "finish", is: moves | steps | stopsClock | onSelected | onRequest, ask: finishKey,
 			help: "run until what is selected has finished. After X: go straight to the truncation"},
 		{keys: "space", short: "run", is: moves | steps | stopsClock, ask: spaceKey,

@@ -113,7 +113,7 @@ func init() {
 			help: "draw the current view, or another one, as SVG or PNG. In views without a picture, draw the tree. force replaces an existing file"},
 		{name: "save", args: "FILE [all] [force]", is: inBackground,
 			do:   takes(prompt.ReadSave, saveCommand),
-			help: "save the run with its branches, notes and breakpoints, or this branch as a scenario if FILE ends in .txt. all gives each branch its own file. force replaces an existing file, and renames that if it has other work"},
+			help: "save the run with its branches, notes and breakpoints, or this branch as a scenario if FILE ends in .txt. all gives each branch its own file. force replaces an existing file, with a backup if work would be lost"},
 		{name: "share", is: inBackground | usesCluster, notOnWall: errWallOnce,
 			do:   bare(shareCommand),
 			help: "show and copy one line that opens this moment on another computer"},
