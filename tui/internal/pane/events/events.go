@@ -41,7 +41,10 @@ func (l *list) progress() progress {
 func New() *Events { return &Events{moment: -1} }
 
 // Inherit makes a new view take over from that of another branch. Its first moment then counts as a jump, which selects a machine.
-func (p *Events) Inherit(from *Events) { p.moment = from.moment }
+func (p *Events) Inherit(from *Events) {
+	p.moment = from.moment
+	p.focused = from.focused
+}
 
 // Budgets for finding events that match the filter.
 const (
@@ -72,7 +75,7 @@ func (p *Events) follow(s *pane.Scene) {
 		if p.moment >= 0 {
 			moment = math.MaxInt
 		}
-		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: moment}
+		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: moment, focused: p.focused}
 		p.Touch()
 	}
 	if p.scene != s.Version {
