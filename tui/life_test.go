@@ -32,7 +32,8 @@ func (c *cockpit) treeRow(text string) (y int, row string) {
 func TestLostWriteHasItsWholeLife(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
 		write := c.keys("w", "enter", "s", "s").subject().ID()
-		c.keys("X", "enter", "f").shows("n1 was cut off", "n2 became leader", "meanwhile", "election of term 3")
+		c.keys("X", "enter", "f").shows("n1 was cut off", "meanwhile", "election of term 3")
+		c.matches(`n2\s+became leader`) // the line can break there
 		c.matches(`state +0 ms.*… +\d{3}`)
 		removal := c.selected()
 		if c.subject().ID() != write || !facts.Is(removal, catalog.Truncate) {
