@@ -69,9 +69,9 @@ func (s *scene) unnamedCause(text string, w *write) string {
 	return strings.Join(lines, ", or ")
 }
 
-// unnamedOfPair returns a fault that decides about a write, and that a text does not name.
-func (s *scene) unnamedOfPair(text string, w *write) string {
-	for _, f := range s.trial.Faults {
+// unnamedOfPair returns one of some faults that decides about a write, and that a text does not name.
+func (s *scene) unnamedOfPair(text string, w *write, faults []Fault) string {
+	for _, f := range faults {
 		if s.decides(f, w) && !s.end.onlyShifts(f.Line, w) && !names(text, f.Line) {
 			return f.Line
 		}

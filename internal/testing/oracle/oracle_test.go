@@ -260,6 +260,18 @@ func TestChecks(t *testing.T) {
 	}
 }
 
+func TestOnlyTheOutcomeMayOmitAFaultAfterTheError(t *testing.T) {
+	for at, want := range map[time.Duration]int{time.Second: 2, time.Second + 1: 1} {
+		trial := lostTrial().add(Event{Type: "command", Text: "freeze n3", At: at})
+		trial.Faults = []Fault{{"hold append n1", success}, {"freeze n3", success}}
+
+		found := slices.DeleteFunc(Judge(trial).Findings, func(f Finding) bool { return f.Detail != "freeze n3" })
+		if len(found) != want {
+			t.Errorf("with a fault at %v, the findings are %v, want %d", at, found, want)
+		}
+	}
+}
+
 func TestNeverNeedsALostWrite(t *testing.T) {
 	for words, isTrue := range map[string]bool{"not sent": true, "never sent": false} {
 		trial := fineTrial().replace(" n1   ●", " n3   ○ "+words+"\n n1   ●")

@@ -2,6 +2,8 @@ package oracle
 
 import (
 	"regexp"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -21,7 +23,20 @@ func outcomeWrongFate(s *scene) string { return falseFate(s.Prose, s.writes...) 
 
 func outcomeWithoutCause(s *scene) string { return s.findInNotableWrites(s.unnamedCause) }
 
-func outcomeWithoutPair(s *scene) string { return s.findInNotableWrites(s.unnamedOfPair) }
+// The outcome dates a failed write by its error, and quotes nothing that is later. Only view 1 names what then decides the fate.
+func outcomeWithoutPair(s *scene) string {
+	return s.findInNotableWrites(func(text string, w *write) string {
+		inTime := slices.DeleteFunc(slices.Clone(s.trial.Faults), func(f Fault) bool { return s.followsError(f, w) })
+		return s.unnamedOfPair(text, w, inTime)
+	})
+}
+
+func (s *scene) followsError(f Fault, w *write) bool {
+	first, _, _ := strings.Cut(f.Line, " ; ")
+	given := slices.IndexFunc(s.trial.Events, func(e Event) bool { return e.Type == "command" && e.Text == first })
+	hasFailed := w.Answer != "" && w.Answer != answerOK
+	return hasFailed && given >= 0 && s.trial.Events[given].At > w.call.At+w.Took
+}
 
 func (s *scene) findInNotableWrites(find func(text string, w *write) string) string {
 	for _, w := range s.writes {

@@ -216,7 +216,7 @@ func causeNotInProse(s *scene) string { return s.unnamedCause(s.Prose, s.write) 
 
 func causeNotOnScreen(s *scene) string { return s.unnamedCause(s.Prose+"\n"+s.Text, s.write) }
 
-func pairNotInProse(s *scene) string { return s.unnamedOfPair(s.Prose, s.write) }
+func pairNotInProse(s *scene) string { return s.unnamedOfPair(s.Prose, s.write, s.trial.Faults) }
 
 // A plan only crashes a node if its cut would not lose the write.
 func planNotInProse(s *scene) string {
