@@ -26,7 +26,7 @@ func TestDocHasTheRules(t *testing.T) {
 		first, _, _ := strings.Cut(r.Doc, ". ") // check --rules prints the rest
 		fmt.Fprintf(&b, "| `%s` | %s. |\n", r.Name, strings.TrimSuffix(first, "."))
 	}
-	b.WriteString("\nWith [your own FSM](../your-system/fsm.md), these apply too. A run reports only its first bug.\n\n| invariant | what must hold |\n|---|---|\n")
+	b.WriteString("\nWith [your own FSM](../your-system/fsm.md), the following invariants apply too. One bug often breaks several of them, so a run reports only the first violation.\n\n| invariant | what must hold |\n|---|---|\n")
 	for _, r := range rules.OfApps() {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
 	}
