@@ -87,6 +87,9 @@ func (s *selector) keep(m *Machine, far reach) {
 			continue
 		}
 		left := eventsKept // a node or a compaction can have any number of effects
+		if m.model() == catalog.Entry {
+			left = streakKept // any request that has carried it can be the one that its write waits for
+		}
 		w.linksBack(direction == toEffects, func(l Link) bool {
 			s.keep(l.Machine, direction|far&toCopies)
 			left--
@@ -403,6 +406,10 @@ func (s *selector) eventsOf(m MachineView) {
 	seen, left := map[sort]bool{}, eventsKept
 	if m.model() == catalog.Join || m.model() == catalog.JoinedServer { // their attributes are lists
 		left += joinFilesMax
+	}
+	if m.model() == catalog.Replication { // its states say why an open write has waited for that follower
+		before, _ := slices.BinarySearch(m.events(), s.waitsSince)
+		left += min(len(m.events())-before, streakKept)
 	}
 	for _, at := range slices.Backward(m.events()) {
 		w := m.row(at)

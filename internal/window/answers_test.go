@@ -256,6 +256,41 @@ func TestWindowsKnowWhatAnOldWriteWaitsFor(t *testing.T) {
 	}
 }
 
+// The known bug stuck-install makes the leader send an entry hundreds of times. The first attempts still explain the write's wait.
+// What the followers did with these attempts decides which follower the write waits for.
+func TestWindowsKnowEveryAttemptOfAnOpenWrite(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	whole := scenariotest.Lines(t, `cluster leader=n3 TrailingLogs=2
+run until leader ; run until idle
+stop n1 ; write n3 set x 1 x10 wait ; snapshot n3 wait
+restart n1 ; run until install@n1 DONE ; run until idle
+stop n2 ; drop append-rpc n3>n1 answers count=3
+write n3 set x 2 ; advance 9s
+expect violation follower-catches-up and count install n1 DONE > 400`)
+
+	story := func(v replay.View) string {
+		var b strings.Builder
+		write := v.LastExec().Machine
+		for _, s := range latency.Path(v, write) {
+			fmt.Fprintln(&b, s.Name(), time.Duration(s.Took), s.Reason())
+		}
+		for _, attempt := range v.Of(v.Outcome(write).Entry).Effects() {
+			fmt.Fprintln(&b, attempt.Machine.Name(), "has effects:", len(v.Of(attempt.Machine).Effects()))
+		}
+		return b.String()
+	}
+
+	want := story(whole.View())
+	if !strings.Contains(want, "backoff for n1 (3 failures)") {
+		t.Fatalf("the write has not waited for three backoffs:\n%s", want)
+	}
+	end := windowtest.Roll(t, whole, 2000, nil).Newest().View()
+	if got := story(end); got != want {
+		t.Errorf("the last window differs:%s", golden.Difference(got, want))
+	}
+}
+
 func TestWindowsAnswerAsTheWholeRunUnderRandomFaults(t *testing.T) {
 	tier.FullOnly(t)
 	t.Parallel()
