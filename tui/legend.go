@@ -7,6 +7,9 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 )
 
@@ -25,9 +28,21 @@ func (d *display) legend() (legend latency.Legend) {
 		legend.Add(facts.FaultOn(s.View.Machine(s.Selected)).By.Rule)
 	}
 
-	newest, _ := narrate.Bounds(s.View.Timeline(), s.View.Events()-1) // the instant that the narration tells of
-	legend.AddHits(s.View, newest)
+	legend.AddHits(s.View, narratedStep(s.View))
 	return legend
+}
+
+// narratedStep returns the first event of the newest step that the narration tells of. A passive command has no sentence.
+func narratedStep(v replay.View) int {
+	t := v.Timeline()
+	isPassive := func(i int) bool { return t.Event(i).Type == sm.Command && recorded.At(t, i).Class.Passive() }
+
+	last := v.Events() - 1
+	for last > t.FirstEvent() && isPassive(last) {
+		last--
+	}
+	from, _ := narrate.Bounds(t, last)
+	return from
 }
 
 // legendForms say which commands made the fault rules that the panes mention by number. Each form has one rule less.
