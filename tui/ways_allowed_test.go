@@ -33,11 +33,7 @@ var allowedDifferences = []struct {
 //   - View 2 scrolls as little as it can, and takes its widths from the frame before.
 func (c *cockpit) showAfresh(view string, write uint64) {
 	c.keys(view)
-	height := wayHeight
-	if c.view().hasCluster() {
-		height += len(c.scene().End.Roster()) - len(c.at().Roster())
-	}
-	c.tell(tea.WindowSizeMsg{Width: wayWidth, Height: height})
+	c.resizeEvenly()
 
 	if c.view() == viewLogs {
 		c.frame()
@@ -49,6 +45,25 @@ func (c *cockpit) showAfresh(view string, write uint64) {
 		c.tell(resumeMsg(nothing))
 	}
 	c.frame()
+}
+
+func (c *cockpit) resizeEvenly() { c.tell(tea.WindowSizeMsg{Width: wayWidth, Height: c.evenHeight()}) }
+
+// evenHeight returns the height at which the view gets as many rows as it would without the nodes that join later.
+func (c *cockpit) evenHeight() int {
+	if !c.view().hasCluster() {
+		return wayHeight
+	}
+	present := len(c.at().Roster())
+	all := len(c.scene().End.Roster())
+	height := wayHeight + all - present
+
+	// With more nodes, the frame of a tree can give up its blank rows.
+	treeRows := func(h, nodes int) int { return frameOf(shape{h: h, view: viewTree, nodes: nodes}).tree }
+	for c.m.display.hasTreeFrame() && treeRows(height, all) > treeRows(wayHeight, present) {
+		height--
+	}
+	return height
 }
 
 // withoutAllowed removes these differences from the answers of a way and of its peer.

@@ -59,6 +59,7 @@ func (all readings) readScreens(c *cockpit, moment int, m wayMoment) {
 
 	c.tell(resumeMsg(func() { c.m.showOverview(pageLive) }))
 	if c.scene().Loaded {
+		c.resizeEvenly()
 		c.frame()
 		all[question{moment, 0, "live nodes"}] = c.textIn(c.layout().cluster)
 		all[question{moment, 0, "live view"}] = c.textIn(c.layout().headline) + c.textIn(c.layout().subject)
