@@ -14,6 +14,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/grammar"
 )
@@ -136,7 +137,7 @@ func (s *Session) startCopy(ctx context.Context, from *checkpoint, limit string)
 		closeFiles(near)
 		return fmt.Errorf("%w: %w", errNoCheckpoint, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, s.opt.Checkpoints.Patience)
+	ctx, cancel := awake.WithTimeout(ctx, s.opt.Checkpoints.Patience)
 	defer cancel()
 	if s.process, err = c.Process(ctx); err != nil {
 		closeFiles(near)

@@ -11,13 +11,14 @@ import (
 
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/base/awake"
 )
 
 // patienceEnv replaces the limits of a patience.
 const patienceEnv = "RAFTSCOPE_PATIENCE"
 
-// lookEvery is how often a session looks at the threads of an app's debuggee that is silent.
-const lookEvery = 50 * time.Millisecond
+// lookEvery is how often a session looks at a debuggee that is silent.
+const lookEvery = awake.Tick
 
 // patience is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward no
 // limit, so they can be short even on a loaded machine. With the zero value, only SessionOptions.stuck counts.
@@ -58,7 +59,7 @@ type activity struct {
 	running int           // the number of one that runs, or zero
 }
 
-// silence is the time since a debuggee's last frame. It counts looks, so it pauses if this process does.
+// silence is what an app's debuggee has done since its last frame.
 type silence struct {
 	length, asleep time.Duration
 	first          activity
@@ -83,21 +84,19 @@ func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration
 	return 0
 }
 
-// watches reports whether patience applies. It does not while the user's own setup runs, before the first frame.
-func (s *Session) watches() bool { return s.patience != patience{} && s.greeted }
-
-// nextLook returns how long the session waits for a frame, before it calls stuckFor.
-func (s *Session) nextLook() time.Duration {
-	if s.watches() {
-		return lookEvery
-	}
-	return s.opt.stuck
-}
-
-// stuckFor returns the limit that a silence has reached, or zero.
-func (s *Session) stuckFor(quiet *silence) time.Duration {
-	if !s.watches() || quiet.length >= s.opt.stuck {
+// stuckFor counts a look, and returns the limit that a silence has reached, or zero.
+func (s *Session) stuckFor(watch *awake.Stopwatch, quiet *silence) time.Duration {
+	length, paused := watch.Count()
+	if length >= s.opt.stuck {
 		return s.opt.stuck
+	}
+
+	watchesApp := s.patience != patience{} && s.greeted // before the first frame, the user's own setup runs
+	if !watchesApp {
+		return 0
+	}
+	if paused { // the debuggee has kept working, and its frames are still in the pipe
+		*quiet = silence{}
 	}
 	return quiet.exceeds(s.patience, lookEvery, activityOf(s.process.Pid))
 }

@@ -3,7 +3,6 @@ package app
 import (
 	"fmt"
 	"regexp"
-	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/source"
@@ -43,8 +42,9 @@ func (p *Panic) Error() string {
 // Guard runs f, which calls the user's code, and returns a *Panic if that panics. onPanic may be nil.
 // It runs while the frames of the panic are still on the stack.
 func Guard(call string, f func(), onPanic func(*Panic)) error {
-	if overdue.alarm != nil {
-		defer time.AfterFunc(overdue.after, overdue.alarm).Stop()
+	if setAlarm != nil {
+		stop := setAlarm()
+		defer stop()
 	}
 	return Recover(call, f, onPanic)
 }

@@ -1,12 +1,7 @@
 package app
 
-import "time"
+// setAlarm starts the alarm for a call of the user's code. Only a cluster's process has one.
+var setAlarm func() (stop func())
 
-// overdue is the alarm for calls of the user's code. Only a cluster's process has one.
-var overdue struct {
-	after time.Duration
-	alarm func()
-}
-
-// OnOverdue makes each Guard that has not returned after d call alarm, on a new goroutine. Call it before any Guard.
-func OnOverdue(d time.Duration, alarm func()) { overdue.after, overdue.alarm = d, alarm }
+// OnOverdue makes each Guard call set before the user's code, and stop after it. Call it before any Guard.
+func OnOverdue(set func() (stop func())) { setAlarm = set }

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
@@ -104,9 +105,11 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	shown, pool := make(chan struct{}), src.Pool
 	defer close(shown)
 	stop := context.AfterFunc(ctx, func() {
+		patience, cancel := awake.WithTimeout(context.Background(), hungAfter)
+		defer cancel()
 		select {
 		case <-shown:
-		case <-time.After(hungAfter):
+		case <-patience.Done():
 			if pool != nil {
 				pool.Close() // the recordings are complete then
 			}

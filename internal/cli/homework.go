@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
@@ -107,10 +108,10 @@ func rerun(ctx context.Context, l *lesson.Lesson, run replay.View) error {
 			return fmt.Errorf("the run reads the file %s, expected only files that the lesson reads", file)
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, rerunMax)
+	ctx, cancel := awake.WithTimeout(ctx, rerunMax)
 	defer cancel()
 	_, err = j.Rerun(ctx, engine.SessionOptions{Base: filepath.Dir(l.File.Name)})
-	if errors.Is(err, context.DeadlineExceeded) {
+	if err != nil && errors.Is(context.Cause(ctx), context.DeadlineExceeded) {
 		return fmt.Errorf("its commands were still running after %s, expected a shorter run", grammar.FormatDuration(rerunMax))
 	}
 	return err

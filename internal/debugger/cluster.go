@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
@@ -102,11 +103,11 @@ const endAfter = 2 * time.Second
 // end interrupts the running command and closes the session.
 func (c *cluster) end() error {
 	c.session.Interrupt()
-	kill := time.AfterFunc(endAfter, c.session.Kill)
+	spare := awake.AfterFunc(endAfter, c.session.Kill)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.unfollow()
-	kill.Stop()
+	spare()
 	c.ended = true
 	return c.session.Close()
 }

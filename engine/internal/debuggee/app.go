@@ -3,18 +3,26 @@ package debuggee
 import (
 	"log"
 	"strings"
+	"time"
 
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app"
+	"raftscope/internal/base/awake"
 )
 
 // watchApp makes a debuggee say where its app exits or hangs.
-func watchApp() {
+func watchApp(wall bool) {
 	log.SetFlags(log.Lshortfile) // for log.Fatal where trapExit does not work
 	trapExit()
-	app.OnOverdue(peek.CallMax, peek.DieIfHung)
+	app.OnOverdue(func() (stop func()) {
+		if wall {
+			return awake.AfterFunc(peek.CallMax, peek.DieIfHung)
+		}
+		alarm := time.AfterFunc(peek.CallMax, peek.DieIfHung) // virtual time has no pauses
+		return func() { alarm.Stop() }
+	})
 }
 
 // admitMutexes lets an app block under a mutex, where the runtime allows that. The built-in store never does.

@@ -48,7 +48,7 @@ func Main() {
 		if _, err := app.Lookup(name); err != nil {
 			return
 		}
-		watchApp()
+		watchApp(wall)
 		if !wall {
 			admitMutexes()
 		}

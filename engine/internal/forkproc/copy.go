@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
 )
 
@@ -45,7 +46,7 @@ func (c *Copy) watch(name datadir.Name) {
 func (c *Copy) Process(ctx context.Context) (*os.Process, error) {
 	select {
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return nil, context.Cause(ctx)
 	case <-c.known:
 	}
 	if c.process == nil {
@@ -78,7 +79,8 @@ func (c *Copy) Wait() *os.ProcessState {
 func (c *Copy) End(grace time.Duration) {
 	c.Link.conn.CloseWrite()
 	if p, err := c.Process(context.Background()); err == nil {
-		defer time.AfterFunc(grace, func() { p.Kill() }).Stop()
+		spare := awake.AfterFunc(grace, func() { p.Kill() })
+		defer spare()
 	}
 	c.Wait()
 }

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"raftscope/engine/internal/rawio"
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
 )
 
@@ -97,9 +98,10 @@ func (o *Order) separate() (size Size, err error) {
 
 // awaitCopy reads the size of a copy from a pipe.
 func awaitCopy(pipe int) (size Size, err error) {
-	n, err := 0, error(unix.EINTR)
-	for err == unix.EINTR {
-		n, err = unix.Poll([]unix.PollFd{{Fd: int32(pipe), Events: unix.POLLIN}}, int(readyAfter.Milliseconds()))
+	// It counts ticks like package awake, whose timers would be virtual here.
+	n := 0
+	for waited := time.Duration(0); n != 1 && waited < readyAfter; waited += awake.Tick {
+		n, err = unix.Poll([]unix.PollFd{{Fd: int32(pipe), Events: unix.POLLIN}}, int(awake.Tick.Milliseconds()))
 	}
 	if n != 1 {
 		return size, errors.Join(fmt.Errorf("the copy is not ready after %s", readyAfter), err)

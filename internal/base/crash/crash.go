@@ -5,8 +5,11 @@
 package crash
 
 import (
+	"context"
 	"sync/atomic"
 	"time"
+
+	"raftscope/internal/base/awake"
 )
 
 // saveWithin limits the wait for saving, which may need a lock that the panic has left locked.
@@ -39,13 +42,10 @@ func saveNow() {
 	if save == nil {
 		return
 	}
-	saved := make(chan struct{})
+	saving, saved := awake.WithTimeout(context.Background(), saveWithin)
 	go func() {
 		(*save)()
-		close(saved)
+		saved()
 	}()
-	select {
-	case <-saved:
-	case <-time.After(saveWithin):
-	}
+	<-saving.Done()
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/human"
 )
 
@@ -75,9 +76,11 @@ func (c *Client) Send(ctx context.Context, batch Batch) error {
 	if err := c.zip.Close(); err != nil {
 		return err
 	}
-	deadline := time.Now().Add(patience)
+	left := patience
 	for attempt := 1; ; attempt++ {
+		began := time.Now()
 		got, failed := c.post(ctx, body.Bytes())
+		left -= min(time.Since(began), timeout) // any more was a pause of this process
 		if failed == nil {
 			c.receipt.add(batch.Spans, got)
 			return nil
@@ -91,20 +94,21 @@ func (c *Client) Send(ctx context.Context, batch Batch) error {
 			return failed
 		case failed.retryAfter > patience:
 			return fmt.Errorf("%w, and asks to wait %s", failed, failed.retryAfter.Round(time.Second))
-		case attempt == attemptsMax || pause > time.Until(deadline):
+		case attempt == attemptsMax || pause > left:
 			return fmt.Errorf("%w, after %s", failed, human.Plural(attempt, "attempt"))
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-time.After(pause):
+			left -= pause
 		}
 	}
 }
 
 // post makes one attempt. It uses the transport directly, because an http.Client follows redirects and puts the URL into errors.
 func (c *Client) post(ctx context.Context, body []byte) (partialSuccess, *failure) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := awake.WithTimeout(ctx, timeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url.String(), bytes.NewReader(body))
 	if err != nil {

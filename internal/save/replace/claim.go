@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"raftscope/internal/base/awake"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/save"
 )
@@ -29,7 +30,7 @@ func Check(ctx context.Context, path string) error {
 // claim keeps other replacements away from the file at a path, and fails like Check. It waits for another replacement, but not for
 // a recorder, which can run for hours. release is never nil.
 func claim(ctx context.Context, path string) (release func(), err error) {
-	ctx, cancel := context.WithTimeout(ctx, claimWaitMax)
+	ctx, cancel := awake.WithTimeout(ctx, claimWaitMax)
 	defer cancel()
 
 	for {
