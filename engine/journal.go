@@ -124,11 +124,11 @@ func commandOnce(ctx context.Context, t *replay.Timeline, e window.Command, wait
 }
 
 // momentOf returns the first moment from v on at which a command can take effect: the end of the
-// instant, or the next command in it.
+// instant, or the next command in it. That is before a kill.
 func momentOf(v replay.View) replay.View {
 	t := v.Timeline()
 	if v.Events() == t.Events() {
-		return v
+		return withoutKill(v)
 	}
 	n := max(1, v.Events())
 	for end := t.EndOfInstant(n - 1); n < end && !recorded.IsGiven(t, n); {
@@ -139,7 +139,7 @@ func momentOf(v replay.View) replay.View {
 	if recorded.At(t, n-1).Class == grammar.WaitClass && t.Event(n-1).At == now && t.At(n+1).Now() > now {
 		n--
 	}
-	return t.At(n).Later(now)
+	return withoutKill(t.At(n).Later(now))
 }
 
 // Resumable says why a run has no journal up to a moment, or returns nil. It is fast, because it does

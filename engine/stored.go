@@ -95,6 +95,7 @@ func fillStored(events *window.Roller, kinds []sm.KindSpec, read func(take func(
 func (r *Stored) Timeline() *replay.Timeline { return r.run.Newest() }
 
 // CanContinue reports whether the run has all its events, and knows the kinds and states of the events that a cluster would add.
+// A run that ends with a kill cannot, because the next event needs that number.
 func (r *Stored) CanContinue() bool { return canContinue(r.Timeline(), r.kinds) }
 
 func canContinue(end *replay.Timeline, kinds []sm.KindSpec) bool {
@@ -102,7 +103,7 @@ func canContinue(end *replay.Timeline, kinds []sm.KindSpec) bool {
 	sameKind := func(a, b sm.KindSpec) bool {
 		return a.Name == b.Name && slices.EqualFunc(a.States, b.States, sameState)
 	}
-	return slices.EqualFunc(kinds, KindSpecs(), sameKind) && Resumable(end.View()) == nil
+	return slices.EqualFunc(kinds, KindSpecs(), sameKind) && Resumable(end.View()) == nil && !EndsWithKill(end.View())
 }
 
 // Continue returns a session that adds its events to the run. now is the time at which the run has ended. It fails like Resume.

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 )
@@ -38,5 +37,5 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 			reported()
 		}
 	}
-	return cmp.Or(s.full, ErrDied)
+	return s.whyOver()
 }

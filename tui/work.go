@@ -227,7 +227,9 @@ func (m *Model) clusterEnded() {
 	report := m.current().Report()
 	if d := report.Dead; d != nil {
 		m.message.fail(fmt.Errorf("the cluster's process died: %s%s", d.Reason, facts.TamperingAt(m.scene.End).Postscript()))
-		m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
+		if d.Stacks != "" {
+			m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
+		}
 		return
 	}
 	what, next := "paused", "The run is recorded in "+report.Recording

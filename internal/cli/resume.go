@@ -159,7 +159,9 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 	}
 	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach(), file: file, notice: r.damageNotice(file)}
 	end := r.timeline.View()
-	if j.Past().Events() < r.run.Last().Events {
+	lacks := r.run.Last().Events - j.Past().Events()
+	lacksOnlyKill := at == "" && lacks == 1 && engine.EndsWithKill(r.view)
+	if lacks > 0 && !lacksOnlyKill {
 		if end, err = r.run.End(ctx); err != nil {
 			return liveRun{}, fmt.Errorf("%s: %w", path, err)
 		}

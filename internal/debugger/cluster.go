@@ -113,7 +113,7 @@ func (c *cluster) end() error {
 }
 
 // report returns the result of a command. After a refused command, or if memory or the disk is full, the cluster
-// stays as it is. After any other error, it is dead.
+// stays as it is. After an accident in virtual time, another one can continue the run. After any other error, it is dead.
 func (c *cluster) report(err error) Report {
 	status := c.session.Status()
 	r := Report{
@@ -129,6 +129,8 @@ func (c *cluster) report(err error) Report {
 		r.Err, r.Full = plainError(err), true
 	case errors.As(err, &refused):
 		r.Err, r.Refused, r.TimedOut = plainError(err), true, refused.TimedOut()
+	case isAccident(err) && !c.session.Timeline().WallClock():
+		r = c.afterAccident(err)
 	default:
 		r.Err = plainError(err)
 		c.die(err)
@@ -158,6 +160,9 @@ func (c *cluster) die(err error) {
 	c.dead = &Death{Reason: human.OneLine(err)}
 	if d := c.session.Death(); d != nil {
 		c.dead.Reason, c.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
+	}
+	if isAccident(err) {
+		c.dead.Reason += ". A run on the wall clock cannot be re-executed, so it ends here"
 	}
 }
 

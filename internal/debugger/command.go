@@ -113,6 +113,7 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 			}
 			b.unreported = unreported
 			b.takeFirstReport()
+			d.surviveAccident(b)
 			d.endTrial(b, from)
 			return said, nil
 		}

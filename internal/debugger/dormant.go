@@ -1,6 +1,7 @@
 package debugger
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,8 +14,8 @@ import (
 	"raftscope/sm"
 )
 
-// dormant is the Process of a branch that comes from a file, or was unloaded. It starts a cluster for the first command, unless
-// [Debugger.Wake] has done so.
+// dormant is the Process of a branch that comes from a file, was unloaded, or has had an accident. It starts a cluster for the
+// first command, unless [Debugger.Wake] has done so.
 type dormant struct {
 	pool   *Pool
 	events *engine.Stored // nil while the branch is unread
@@ -48,7 +49,7 @@ func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
 func (d *dormant) await(ctx context.Context) (r Report, ok bool) {
 	if err := d.wake(ctx); err != nil {
 		r = d.stored
-		r.Err = plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err)))
+		r.Err = cmp.Or(accidentError(err), plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err))))
 		r.Interrupted = ctx.Err() != nil
 		return r, false
 	}

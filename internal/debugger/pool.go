@@ -59,7 +59,7 @@ func NewPool(opt Options) *Pool {
 	}
 	p := &Pool{opt: opt}
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
-	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints()}
+	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints(), Restarts: true}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
 	p.trailer = engine.NewTrailer(p.ahead.Options)
 	p.ahead.Options.Trailer = p.trailer

@@ -77,6 +77,9 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 	if err != nil {
 		return nil, p.opt.Origin.Explain(err)
 	}
+	if isAccident(v.Ended) { // the run would lack the later commands
+		return nil, errors.Join(v.Ended, s.Close())
+	}
 	record := p.recording(number)
 	record.start(ctx, s)
 	c, err := p.add(s, record)

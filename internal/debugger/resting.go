@@ -11,7 +11,7 @@ import (
 
 // The recording of a branch outlasts its cluster. The next cluster appends to it, or else the pool closes it.
 
-// rest ends the cluster of a branch that becomes unread, if it has one. It returns the process that takes its place.
+// rest ends the cluster of a branch that becomes dormant, if it has one. It returns the process that takes its place.
 func (p *Pool) rest(b *Branch) *dormant {
 	d := &dormant{
 		pool: p, number: b.number, stored: b.report, record: recordingOf(b.process), hasRun: !b.OnlyRead(),
@@ -49,8 +49,12 @@ func (p *Pool) restingIndex(of Process) int {
 func (p *Pool) stopResting(d *dormant, work save.Investigation) {
 	p.stopping.Go(crash.Guard(func() {
 		end := d.end
-		needsIndex := d.record.branch == 0 && d.shelf.Long() // the readers of the other files build their own
-		if needsIndex {
+		needsIndex := d.record.branch == 0 // the readers of the other files build their own
+		switch {
+		case !needsIndex:
+		case d.events != nil:
+			end.view = d.events.Timeline().View()
+		case d.shelf.Long():
 			if events, err := engine.LoadStored(context.Background(), "indexing", d.shelf); err == nil {
 				end.view = events.Timeline().View()
 			}

@@ -102,6 +102,9 @@ func (d *Debugger) woken(b *Branch, from Origin, err error) (said string, _ erro
 	if errors.Is(err, context.Canceled) || !slices.Contains(d.branches, b) {
 		return "", nil
 	}
+	if isAccident(err) {
+		return "", accidentError(err)
+	}
 	if errors.Is(err, engine.ErrDiverged) {
 		b.becomeRecording()
 	}
@@ -167,10 +170,11 @@ func (p *Pool) stopWaking() {
 	}
 }
 
-// WakeError returns why the cluster from Wake has not started. It is nil while that is still waking, or if the user has ended it.
+// WakeError returns why the cluster from Wake has not started. It is nil while that is still waking, and if the user or an
+// accident has ended it.
 func (p *Pool) WakeError() error {
 	w := p.waking.Load()
-	if w == nil || !w.isOver() || clusterIn(w.of) != nil || errors.Is(w.err, context.Canceled) {
+	if w == nil || !w.isOver() || clusterIn(w.of) != nil || errors.Is(w.err, context.Canceled) || isAccident(w.err) {
 		return nil
 	}
 	return w.of.origin.Explain(w.err)

@@ -50,6 +50,7 @@ func (e LocatedError) Unwrap() error { return e.error }
 func (w *World) fail(err error) {
 	select {
 	case w.failures <- err:
+		w.isSpoiled.Store(errors.As(err, new(HostError)) && !w.cfg.Wall)
 	default: // only the first error counts
 	}
 }

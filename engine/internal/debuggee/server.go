@@ -194,6 +194,11 @@ func (s *server) Take(events []sm.Event) error {
 	if len(events) >= recorder.FrameEvents { // the room for a copy would stay in memory
 		return cmp.Or(s.write(), s.enc.WriteEvents(events))
 	}
+	if len(s.events)+len(events) > recorder.FrameEvents { // a kill between two frames would leave a part of this instant
+		if err := s.write(); err != nil {
+			return err
+		}
+	}
 	s.events = append(s.events, events...)
 	if !trapped && len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
 		return nil
