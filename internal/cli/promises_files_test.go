@@ -206,7 +206,7 @@ func TestPromiseForceKeepsBackups(t *testing.T) {
 }
 
 func TestPromiseProgressInALesson(t *testing.T) {
-	for release, want := range map[string]string{seventhRelease: "1 of 2", eighthRelease: "2 of 3", ninthRelease: "2 of 3"} {
+	for release, want := range map[string]string{seventhRelease: "1 of 2", eighthRelease: "2 of 3", ninthRelease: "2 of 3", tenthRelease: "1 of 2"} {
 		state := t.TempDir()
 		if err := os.CopyFS(state, os.DirFS(released(release, "home/state"))); err != nil {
 			t.Fatal(err)

@@ -65,6 +65,9 @@ func TestPromiseRunsRepeat(t *testing.T) {
 	for _, path := range releasedFiles(t, 5, ninthRelease, "recordings/power.rsc", "recordings/growth.rsc", "recordings/investigation.rsc", "recordings/lazy.rsc", "kept/*.rsc") {
 		succeeds(t, "share", path)
 	}
+	for _, path := range releasedFiles(t, 7, tenthRelease, "recordings/*.rsc", "recorded/*.rsc", "kept/*.rsc") {
+		succeeds(t, "share", path)
+	}
 	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {
 		if out := succeeds(t, "learn", "--check", lesson, released(thirdRelease, "homework/majority.rsc")); !strings.Contains(out, "solved with 3 actions") {
 			t.Errorf("%s: %s", lesson, out)
@@ -149,7 +152,7 @@ func TestPromiseCorrectedEndOfAFault(t *testing.T) {
 func TestPromiseShareLine(t *testing.T) {
 	tier.Slow(t)
 	needsReleasedRuns(t)
-	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease, ninthRelease} {
+	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease, ninthRelease, tenthRelease} {
 		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
 		if err != nil {
 			t.Fatalf("%s: %v", release, err)

@@ -28,6 +28,7 @@ const (
 	seventhRelease = "044ce31e" // 0.7.0, with the Go names of 0.6.0
 	eighthRelease  = "78b971c1" // 0.8.0
 	ninthRelease   = "3ec249a5" // 0.9.0
+	tenthRelease   = "cbb8d1f6" // 1.0.0, with the Go names of 0.9.0
 )
 
 var allReleases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, sixthRelease, eighthRelease, ninthRelease}
@@ -145,6 +146,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths = append(paths, releasedFiles(t, 15, seventhRelease, "*/*.rsc", "gotest/*/*/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 20, eighthRelease, "*/*.rsc", "gotest/*/TestWeigh/*.rsc", "gotest/*/TestDrop/*.rsc")...)
 	paths = append(paths, releasedFiles(t, 10, ninthRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 8, tenthRelease, "recordings/*.rsc", "recorded/*.rsc", "kept/*.rsc", "homework/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

@@ -22,7 +22,7 @@ func TestPromiseInvestigation(t *testing.T) {
 	tier.Slow(t)
 	needsReleasedRuns(t)
 	t.Parallel()
-	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power"} {
+	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power", "unloaded"} {
 		if err := tuitest.Play("testdata/promises-"+story+".txtar", stories(t)); err != nil {
 			t.Error(err)
 		}
