@@ -136,6 +136,24 @@ func Verb(word string) string {
 	return ""
 }
 
+// WritesFile reports whether a word means a verb whose argument is a file to write.
+func WritesFile(word string) bool {
+	word = fold(word)
+	meant := cmp.Or(Verb(word), word)
+	for _, verb := range fileVerbs {
+		if verb == meant {
+			return true
+		}
+	}
+	return false
+}
+
+// IsPreamble reports whether a word can precede a verb without changing its meaning, like "please".
+func IsPreamble(word string) bool {
+	word = fold(word)
+	return slices.ContainsFunc(preambles(), func(p phrase) bool { return slices.Contains(p.words, word) && len(p.words) == 1 })
+}
+
 // BeginsPowerCut reports whether some words begin with a phrase like "power cut", whose first word is no Verb. That leaves out
 // "power off": released scenarios take each node after its until= for one more node to crash.
 func BeginsPowerCut(typed []string, c Cluster) bool {

@@ -284,7 +284,8 @@ func (p *Prompt) take() bool {
 // open.
 func (p *Prompt) accept() Result {
 	text := prompt.WithoutNumberSign(p.line.Text() + p.o.Rest)
-	all, err := p.o.Parser.Line(1, text)
+	line := prompt.EscapeFileNames(text)
+	all, err := line.Parse(p.o.Parser)
 	if err != nil {
 		p.failed = newProblem(p.line.Text(), err)
 		p.taken = nil
@@ -293,9 +294,8 @@ func (p *Prompt) accept() Result {
 	if len(all) == 0 {
 		return Result{Close: true}
 	}
-	text = strings.TrimSpace(text)
-	p.o.History.Add(text)
-	return Result{Close: true, Action: pane.Command{Line: text}}
+	p.o.History.Add(strings.TrimSpace(text))
+	return Result{Close: true, Action: pane.Command{Line: strings.TrimSpace(line.Text)}}
 }
 
 // Paste implements Dialog. It joins several lines into one, with separators.

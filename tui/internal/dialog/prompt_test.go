@@ -61,6 +61,23 @@ func TestPromptUnderlines(t *testing.T) {
 	}
 }
 
+// The cockpit gets a path with escapes, and records it so. The history keeps what was typed.
+func TestPromptEscapesAPath(t *testing.T) {
+	const typed, want = `forge n1 from="C:\temp\new data\"`, `forge n1 from="C:\\temp\\new data\\"`
+	var h prompt.History
+	tl := replay.NewTimeline()
+
+	if got := promptOf(tl, typed, &h).Key("enter", "").Action; got != (pane.Command{Line: want}) {
+		t.Errorf("got %+v, want %s", got, want)
+	}
+
+	p := promptOf(tl, "", &h)
+	press(t, p, "up")
+	if got := p.line.Text(); got != typed {
+		t.Errorf("the history has %s, want %s", got, typed)
+	}
+}
+
 func TestPromptKeys(t *testing.T) {
 	tl := loadRecording(t, "truncation")
 	var h prompt.History

@@ -76,6 +76,18 @@ const candidatesMax = 200
 func Complete(text string, cursor int, s Scope) Completions {
 	line := []rune(text)
 	cursor = max(0, min(cursor, len(line)))
+	before := EscapeFileNames(string(line[:cursor]))
+
+	r := completeEscaped([]rune(before.Text+string(line[cursor:])), cursor+len(before.added), s)
+	r.From = before.typedPosition(r.From)
+	r.To = before.typedPosition(r.To)
+	r.Err = before.typedError(r.Err)
+	r.Standard = s.standard(EscapeFileNames(text).Text)
+	return r
+}
+
+// completeEscaped is Complete for a line whose file names have escapes, up to the cursor. It does not set Standard.
+func completeEscaped(line []rune, cursor int, s Scope) Completions {
 	r := Completions{From: cursor, To: cursor}
 	before := string(line[:cursor])
 	if err := words.CheckLine(1, before); err != nil {
@@ -85,7 +97,7 @@ func Complete(text string, cursor int, s Scope) Completions {
 	span := LastCommand(before)
 	p := &wordPlace{s: s, line: line[:cursor], at: cursor}
 	p.readWords(span)
-	r.Usage, r.Standard = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, habit.Verb(p.verb))), s.standard(text)
+	r.Usage = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, habit.Verb(p.verb)))
 	switch {
 	case span.Comment >= 0:
 		r.Hint, r.Free = "a comment", true
@@ -291,7 +303,12 @@ func closed(line string) string {
 
 // isComplete reports whether the last word of a span is valid.
 func isComplete(s CommandSpan) bool {
-	scanner, err := words.NewScanner(1, s.Words[len(s.Words)-1].Text)
+	last := s.Words[len(s.Words)-1]
+	if last.isFile { // its escapes are valid by now
+		return !last.Open
+	}
+
+	scanner, err := words.NewScanner(1, last.Text)
 	if err != nil {
 		return false
 	}

@@ -205,6 +205,10 @@ func FuzzComplete(f *testing.F) {
 	for _, line := range []string{"b ", "break ", "disk all nosync ", "crash n1 n2 "} {
 		f.Add(line, len(line))
 	}
+	for _, line := range fileNameSeeds {
+		f.Add(line, len(line))
+		f.Add(line, len(line)/2)
+	}
 	s := run(f)
 	f.Fuzz(func(t *testing.T, line string, cursor int) {
 		if len(line) > 300 {
@@ -234,6 +238,7 @@ func FuzzComplete(f *testing.F) {
 
 // wrongAt returns the error in a line. It returns nil if the line can still become valid.
 func wrongAt(p grammar.Parser, line string) error {
+	line = EscapeFileNames(line).Text
 	_, err := p.Line(1, line)
 	if err == nil || asError(err).Column > len([]rune(line)) || strings.Contains(asError(err).Word, "=") {
 		return nil

@@ -1,9 +1,11 @@
 package prompt
 
 import (
+	"iter"
 	"strings"
 
 	"raftscope/internal/base/plaintext"
+	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
 )
 
@@ -14,6 +16,9 @@ type Word struct {
 	Quoted   bool // it contains a double quote
 	Open     bool // the quote is not closed, so the word is the rest of the line
 	Rest     bool // the text of a note, which is the rest of the line
+
+	isFile  bool   // it is the name of a file, in quotes
+	literal extent // the part of that name whose backslashes are no escapes
 }
 
 // CommandSpan is the text between two separators, including blanks.
@@ -26,8 +31,8 @@ type CommandSpan struct {
 // noteVerb is the only command that takes the rest of its line as text.
 const noteVerb = "note"
 
-// SplitLine splits a line like the grammar, but also accepts an unfinished line. It returns at least
-// one span.
+// SplitLine splits a line like the grammar, but also accepts an unfinished line, and paths of Windows.
+// It returns at least one span.
 func SplitLine(line string) []CommandSpan {
 	s := splitter{r: []rune(line)}
 	all := []CommandSpan{s.span()}
@@ -59,7 +64,7 @@ func (s *splitter) span() CommandSpan {
 			s.at = len(s.r)
 			return out
 		default:
-			out.Words = append(out.Words, s.word())
+			out.Words = append(out.Words, s.word(out.Words))
 		}
 	}
 }
@@ -75,19 +80,40 @@ func (s *splitter) blanks() bool {
 
 func isBlank(r rune) bool { return plaintext.Plain(r) == ' ' || r == '\t' }
 
-func (s *splitter) word() Word {
+// word reads the word that follows some others of its command.
+func (s *splitter) word(before []Word) Word {
 	w := Word{From: s.at}
 	for s.at < len(s.r) && !isBlank(s.r[s.at]) && s.r[s.at] != ';' {
 		s.at++
 		if s.r[s.at-1] != '"' {
 			continue
 		}
-		w.Quoted, w.Open = true, !s.closing()
+
+		w.Quoted = true
+		w.isFile = grammar.QuotesFileName(textsOf(before), string(s.r[w.From:s.at-1]))
+		var closed bool
+		if w.isFile {
+			w.literal, closed = s.fileName()
+		} else {
+			closed = s.closing()
+		}
+		w.Open = !closed
 		break
 	}
 	w.To = s.at
 	w.Text = string(s.r[w.From:w.To])
 	return w
+}
+
+// textsOf yields the texts of words.
+func textsOf(all []Word) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for _, w := range all {
+			if !yield(w.Text) {
+				return
+			}
+		}
+	}
 }
 
 // closing skips the text up to the closing quote, and reports whether there is one.
