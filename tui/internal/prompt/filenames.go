@@ -135,14 +135,15 @@ func (s *splitter) endsWord(at int) bool {
 	return isBlank(next) || next == ';' || isInvisible
 }
 
-// isMangled reports whether escapes have put something into a name that nobody wants there: a control character, or a byte
-// that is no text, like that of \202 in "C:\2024 runs".
-func isMangled(name, typed string) bool {
-	return !utf8.ValidString(name) || countControls(name) > countControls(typed)
-}
+// isMangled reports whether escapes have put a control character into a name.
+func isMangled(name, typed string) bool { return countControls(name) > countControls(typed) }
 
+// countControls reads a byte that is no UTF-8 as Latin-1. So the \202 in "C:\2024 runs" is a control character, and \xe9 is none.
 func countControls(text string) (n int) {
-	for _, r := range text {
+	for at, r := range text {
+		if _, size := utf8.DecodeRuneInString(text[at:]); size == 1 {
+			r = rune(text[at])
+		}
 		if unicode.IsControl(r) || words.IsControl(r) {
 			n++
 		}
