@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"os/signal"
 	"runtime/debug"
 	"syscall"
 
@@ -33,6 +34,7 @@ func maybeWatchdog() {
 	if json.Unmarshal([]byte(os.Getenv(watchdogEnv)), &orders) != nil {
 		return
 	}
+	signal.Ignore(syscall.SIGQUIT, syscall.SIGABRT) // they are meant for the cluster's process, and Go would print stacks over the screen
 	report := bufio.NewReaderSize(os.NewFile(3, "crash report"), 16)
 	report.ReadString('\n')
 	(&terminal{in: os.Stdin, out: os.Stdout, before: orders.Before}).rescue()
