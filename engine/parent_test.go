@@ -32,7 +32,12 @@ const (
 	parentRunning = "running" // the debuggee runs a command
 	parentTrailed = "trailed" // the debuggee is a trailer, which pauses inside a command
 	parentJumping = "jumping" // it goes back and acts, again and again, with checkpoints
+
+	parentImpatient = "impatient" // the debuggee runs a command until standard input ends, and may be silent for shortSilence
 )
+
+// shortSilence is four times the wait between two reports of a running debuggee.
+const shortSilence = 2 * time.Second
 
 // maybeParent runs the parent if parentEnv is set. It exits when its standard input ends.
 func maybeParent() {
@@ -60,6 +65,8 @@ func maybeParent() {
 		err = s.Do(grammar.Advance{Duration: grammar.DurationMax})
 	case parentJumping:
 		err = jumpAround(s, opt)
+	case parentImpatient:
+		err = runImpatiently(s)
 	default:
 		_, err = io.Copy(io.Discard, os.Stdin)
 	}
@@ -68,6 +75,23 @@ func maybeParent() {
 		os.Exit(1)
 	}
 	os.Exit(0)
+}
+
+// runImpatiently fails unless its command runs until standard input ends.
+func runImpatiently(s *Session) (err error) {
+	go func() {
+		io.Copy(io.Discard, os.Stdin)
+		s.Interrupt()
+	}()
+
+	s.opt.stuck = shortSilence
+	for err == nil {
+		err = s.Do(grammar.Advance{Duration: grammar.DurationMax})
+	}
+	if errors.Is(err, ErrInterrupted) {
+		return nil
+	}
+	return err
 }
 
 // trailerOf runs a load in a session, closes it, and returns the session of its trailer.

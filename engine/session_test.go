@@ -270,12 +270,17 @@ func beforeDeath(t *testing.T, opt SessionOptions) *Session {
 	return s
 }
 
-// bbolt maps the database into memory. If the file is truncated, Go cannot recover from the fault.
-func TestFatalFault(t *testing.T) {
-	s := beforeDeath(t, SessionOptions{})
+// truncateDatabase makes the next write to n1 fatal. bbolt maps the database into memory, and Go cannot recover from that fault.
+func truncateDatabase(t *testing.T, s *Session) {
+	t.Helper()
 	if err := os.Truncate(filepath.Join(s.Status().Dir, "n1", nodedir.Database), 0); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func TestFatalFault(t *testing.T) {
+	s := beforeDeath(t, SessionOptions{})
+	truncateDatabase(t, s)
 	err := fails(t, s, "write leader set x 2 wait")
 	dead(t, s, err, "fatal error: fault")
 	if !strings.Contains(s.Death().Stacks, "bbolt") {

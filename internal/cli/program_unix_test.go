@@ -243,8 +243,7 @@ func TestProgramKilled(t *testing.T) {
 	}
 }
 
-// If the cluster's process dies, the cockpit continues and says why. The exit status
-// reports it too.
+// If another program kills the cluster's process, one command fails, and says why.
 func TestDebuggeeKilled(t *testing.T) {
 	tier.Slow(t)
 	for sig, reason := range map[syscall.Signal]string{
@@ -264,12 +263,12 @@ func TestDebuggeeKilled(t *testing.T) {
 					until(t, "the debuggee ends", func() bool { return !isAlive(debuggee) })
 					p.typed("step")
 				}
-				p.await("dead: " + reason)
-				p.typed("step") // the error is repeated
-				until(t, "a second answer", func() bool { return strings.Count(p.out.String(), "dead: "+reason) > 1 })
+				p.await(reason + ". The next command starts a new one")
 				p.typed("quit")
-				p.ends(1, debuggee)
-				p.await("raftscope: the cluster's process died: " + reason)
+				p.ends(statusOK, debuggee)
+				if strings.Contains(p.out.String(), "goroutine") {
+					t.Error("it has shown stacks")
+				}
 				p.recorded(file)
 			})
 		}

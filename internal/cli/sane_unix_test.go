@@ -189,6 +189,6 @@ func TestCockpitTellsOfDeath(t *testing.T) {
 	p.await("signal: killed")
 	io.WriteString(p.tty, "[")
 	p.quits()
-	p.ends(statusFailed, debuggee)
+	p.ends(statusOK, debuggee)
 	p.isSane(before)
 }

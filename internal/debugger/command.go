@@ -217,6 +217,10 @@ func (d *Debugger) countHits(b *Branch, before []breaks.State, by Author) *Stop 
 
 // endTrial takes a new branch back if its first command, at a position, was refused without any effect.
 func (d *Debugger) endTrial(b *Branch, position int) {
+	if isAccident(b.report.Err) && b.empty() { // the command has not run yet
+		return
+	}
+
 	inVain := b.report.Refused && !b.report.TimedOut && b.run.Events() <= position+1
 	if b.onTrial && inVain {
 		d.Switch(b.parent)

@@ -35,6 +35,8 @@ type user struct {
 	lazy        bool           // it neither reads unread branches nor waits for a waking cluster
 	mayDiverge  bool           // a recording may not repeat
 	stop        *Stop          // the newest one
+
+	beforeCommand func(*user) // may cause an accident, after which the user repeats the command; may be nil
 }
 
 // newUser opens a cluster that has a leader.
@@ -328,9 +330,15 @@ func (u *user) request(r Request) (ok bool) {
 	case !u.try(d.Fork(d.window.views.At)):
 		return false
 	}
+	if u.beforeCommand != nil {
+		u.beforeCommand(u)
+	}
 	var result Result
 	if u.try(u.d.Command(r, &result)); result.Dead != nil {
 		u.t.Fatal(result.Dead.Reason)
+	}
+	if u.beforeCommand != nil && isAccident(result.Err) {
+		return u.request(r)
 	}
 	u.see(result.Hit)
 	return result.Err == nil
