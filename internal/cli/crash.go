@@ -39,21 +39,28 @@ func newCrashFiles() (c crashFiles, details *os.File, err error) {
 	return c, nil, errors.New("there is no directory for the files of a crash")
 }
 
-// report returns the line that says what has happened, and where the run is.
-func (c crashFiles) report() string {
+// report returns the line that says what has happened, and where the run is. hint is from keptHint.
+func (c crashFiles) report(hint string) string {
 	line := "killed"
 	if details, _ := os.ReadFile(c.Details); len(details) > 0 {
 		line = fmt.Sprintf("crashed%s. The details are in %s", crashReason(string(details)), human.ShellWord(c.Details))
 	} else {
 		os.Remove(c.Details)
 	}
-	if c.Run != "" {
-		kept.RestoreBackup(c.Run)
-	}
-	if hint := keptHint(c.Run); hint != "" {
+	if hint != "" {
 		line += ". " + hint
 	}
 	return line
+}
+
+// recoverRun is keptHint for a cockpit that may have ended while it wrote its copy.
+func (c crashFiles) recoverRun() string {
+	if c.Run == "" {
+		return ""
+	}
+
+	kept.RestoreBackup(c.Run)
+	return keptHint(c.Run, kept.StateOf(c.Run))
 }
 
 // redact removes what a panic may have quoted from the details. Call it when nothing more is written there.
@@ -80,35 +87,39 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 	if !t.watched {
 		return show(func() {})
 	}
-	files, details, err := newCrashFiles()
-	if err != nil {
-		if run != nil {
-			run.CannotAutosave(err)
-		}
-		return show(func() {}) // that is better than no screen
-	}
-	stopAutosave := func(kept.Exit) {}
+
+	files, details, noDetails := newCrashFiles()
+	stopAutosave := func(kept.Exit) (none debugger.Remains) { return none }
 	if run != nil {
+		autosaver := run.Autosave(keptRuns().NewSlot)
+		stopAutosave = autosaver.Stop
+		files.Run = autosaver.Path()
 		files.Redacted = run.Redacts()
-		if slot, err := keptRuns().NewSlot(); err == nil {
-			files.Run, stopAutosave = slot.Path, run.Autosave(slot)
-		} else {
-			run.CannotAutosave(err)
-		}
 	}
-	dismiss := startWatchdog(t, files, details)
+	dismiss := func() {} // a screen without a watchdog is better than none
+	if noDetails == nil {
+		dismiss = startWatchdog(t, files, details)
+	}
+
 	var keeping, once sync.Once
-	keep := func(exit kept.Exit) { keeping.Do(func() { stopAutosave(exit) }) }
+	var left debugger.Remains
+	keep := func(exit kept.Exit) { keeping.Do(func() { left = stopAutosave(exit) }) }
 	defer crash.OnPanic(func() { keep(kept.Crashed) })() // the watchdog does the rest
 	end := func(exit kept.Exit) {
 		once.Do(func() {
 			keep(exit)
 			dismiss()
-			if details.Close(); exit != kept.Crashed {
+			if noDetails != nil {
+				return
+			}
+
+			details.Close()
+			if exit != kept.Crashed {
 				os.Remove(files.Details)
 			}
 		})
 	}
+
 	defer func() {
 		if reason := recover(); reason != nil {
 			t.rescue()
@@ -117,16 +128,18 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 		switch {
 		case err == nil && !run.IsLeftUnsaved():
 			end(kept.Quit)
-		case errors.Is(err, tui.ErrPanic):
+		case !errors.Is(err, tui.ErrPanic):
+			end(kept.Interrupted)
+			run.SayLast(remainsHint(left), lossLine(left))
+		case noDetails != nil: // so the error keeps them
+			end(kept.Crashed)
+			run.SayLast(remainsHint(left), lossLine(left))
+		default:
 			fmt.Fprintln(details, err)
 			end(kept.Crashed)
-			err = errors.New(files.report())
+			run.SayLast(lossLine(left))
+			err = errors.New(files.report(remainsHint(left)))
 			files.redact()
-		default:
-			end(kept.Interrupted)
-			if hint := keptHint(files.Run); hint != "" {
-				run.SayKept(hint)
-			}
 		}
 	}()
 	return show(func() { end(kept.Interrupted) })

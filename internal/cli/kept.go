@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
+	"raftscope/internal/debugger"
 	"raftscope/internal/save/kept"
 )
 
@@ -22,9 +22,16 @@ const keptTime = "Jan 2 15:04"
 func keptNotice() string {
 	runs, _ := keptRuns().Runs()
 	for _, r := range runs {
-		if r.Announce() {
-			return fmt.Sprintf("your run of %s is kept. To continue it, quit and type: %s", r.Ended.Format(keptTime), resumeLine(r.Path))
+		state := kept.StateOf(r.Path) // Announce removes the sign of an outdated copy
+		if !r.Announce() {
+			continue
 		}
+
+		format := "your run of %s is kept"
+		if state == kept.Outdated {
+			format = "only an earlier copy of your run of %s remains"
+		}
+		return fmt.Sprintf(format+". To continue it, quit and type: %s", r.Ended.Format(keptTime), resumeLine(r.Path))
 	}
 	return ""
 }
@@ -54,12 +61,53 @@ func resumeLine(path string) string {
 	return "raftscope resume " + human.ShellWord(path)
 }
 
-// keptHint returns the sentence that says how to open a cockpit's run, or "" if there is none.
-func keptHint(path string) string {
-	if _, err := os.Stat(path); err != nil {
+// keptHint returns the sentence that says how to open the copy of a cockpit's run, or "" if there is none.
+func keptHint(path string, state kept.State) string {
+	switch state {
+	case kept.Current:
+		return human.Advice("The run is kept. To continue it, type: " + resumeLine(path))
+	case kept.Outdated:
+		return human.Advice("Only an earlier copy of the run remains. To continue it, type: " + resumeLine(path))
+	}
+	return ""
+}
+
+// remainsHint is keptHint for a cockpit of this process. An outdated copy is of no use if other files have all the work.
+func remainsHint(left debugger.Remains) string {
+	switch {
+	case left.Err != nil && left.Lost.Empty():
+		return ""
+	case left.Copy == kept.Current && !left.Redacted.Empty():
+		return human.Advice("Only a part of the run remains. To open it, type: " + resumeLine(left.Path))
+	}
+	return keptHint(left.Path, left.Copy)
+}
+
+// lossLine says what is not kept and why, or returns "".
+func lossLine(left debugger.Remains) string {
+	if !left.Redacted.Empty() {
+		return fmt.Sprintf("Not kept (because of --payload): %s.", left.Redacted)
+	}
+
+	lost := left.Lost
+	if lost.Empty() {
 		return ""
 	}
-	return human.Advice("The run is kept. To continue it, type: " + resumeLine(path))
+
+	named := lost.Inventory.String()
+	events := "the latest events"
+	if lost.Start {
+		events = "the run"
+	}
+
+	what := cmp.Or(named, "your latest changes")
+	switch {
+	case lost.Events && named != "":
+		what = events + ", with " + named
+	case lost.Events:
+		what = events
+	}
+	return fmt.Sprintf("Not kept (%s): %s.", human.OneLine(left.Err), what)
 }
 
 // newestKept returns the file for resume without an argument, and the cockpit's first message. It lists the older runs on w.

@@ -25,12 +25,14 @@ func TestNoWorkIsLost(t *testing.T) {
 	tuitest.Run(t, "testdata/lostwork/*.txtar", stories(t))
 }
 
-// panicStory makes two branches and a note, and then presses the keys that cause a panic. exit also checks the terminal.
+// panicStory makes two branches and a note, and then presses the keys that cause a panic. A shell command runs before the note.
+// exit also checks the terminal.
 const panicStory = `size 300x36
 start buggy --seed 7
 await 'w write'
 keys : 'crash n1 ; undo ; crash n2' enter
 await 'n2 ✗ crashed'
+sh '%s'
 keys : 'branch 1 ; note last words' %s
 exit 2
 await 'raftscope: crashed (panic: a bug)'
@@ -54,18 +56,20 @@ func TestPanicKeepsTheNewestWork(t *testing.T) {
 	}
 	const heal = "enter : 'heal' enter"
 	for where, keys := range map[string]string{"update": "enter", "command": heal, "goroutine": heal} {
-		t.Run(where, func(t *testing.T) {
-			t.Parallel()
-			story := filepath.Join(t.TempDir(), "panic.txtar")
-			if err := os.WriteFile(story, fmt.Appendf(nil, panicStory, keys), 0o600); err != nil {
-				t.Fatal(err)
-			}
-			o := stories(t)
-			o.Programs["buggy"] = tuitest.Program{Path: self, Env: []string{cockpitEnv + "=" + buggyCockpit, bugEnv + "=" + where}}
-			if err := tuitest.Play(story, o); err != nil {
-				t.Error(err)
-			}
-		})
+		for state, before := range map[string]string{"intact": "true", "removed": "mv .local/state/raftscope/runs gone && rm -r gone"} {
+			t.Run(where+"/"+state, func(t *testing.T) {
+				t.Parallel()
+				story := filepath.Join(t.TempDir(), "panic.txtar")
+				if err := os.WriteFile(story, fmt.Appendf(nil, panicStory, before, keys), 0o600); err != nil {
+					t.Fatal(err)
+				}
+				o := stories(t)
+				o.Programs["buggy"] = tuitest.Program{Path: self, Env: []string{cockpitEnv + "=" + buggyCockpit, bugEnv + "=" + where}}
+				if err := tuitest.Play(story, o); err != nil {
+					t.Error(err)
+				}
+			})
+		}
 	}
 }
 

@@ -38,7 +38,7 @@ func maybeWatchdog() {
 	report := bufio.NewReaderSize(os.NewFile(3, "crash report"), 16)
 	report.ReadString('\n')
 	(&terminal{in: os.Stdin, out: os.Stdout, before: orders.Before}).rescue()
-	fmt.Fprintln(os.Stderr, "raftscope:", orders.Files.report())
+	fmt.Fprintln(os.Stderr, "raftscope:", orders.Files.report(orders.Files.recoverRun()))
 	io.Copy(io.Discard, report)
 	orders.Files.redact()
 	os.Exit(0)

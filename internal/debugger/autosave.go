@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/save"
 	"raftscope/internal/save/kept"
 	"raftscope/recorder"
@@ -15,37 +14,175 @@ import (
 // retryAfter is the pause after a failure. Each attempt writes the whole run.
 const retryAfter = 30 * time.Second
 
-// Autosave keeps a copy in a slot up to date, from the user's first change until stop is called. It works in the background, so
-// that no key waits for it.
-func (s *Saver) Autosave(slot *kept.Slot) (stop func(kept.Exit)) {
-	c := &kept.Copy{Path: slot.Path, From: s, BytesMax: kept.BytesMax}
+// Autosaver keeps a copy of an investigation up to date.
+type Autosaver struct {
+	saver   *Saver
+	reserve func() (*kept.Slot, error)
+	cancel  context.CancelFunc
+	working sync.WaitGroup
+
+	mu      sync.Mutex // held while it writes
+	slot    *kept.Slot // nil until reserve has succeeded
+	copy    kept.Copy
+	stopped bool
+}
+
+// Autosave keeps a copy in the slot that reserve returns, from the user's first change until Stop is called. It works in the
+// background, so that no key waits for it. Call it before the cockpit opens.
+func (s *Saver) Autosave(reserve func() (*kept.Slot, error)) *Autosaver {
 	ctx, cancel := context.WithCancel(context.Background())
-	var working sync.WaitGroup
-	working.Go(func() {
-		for retry := (time.Time{}); ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(recorder.FlushAfter):
-			}
-			switch work, changed := s.work.newest(); {
-			case !changed:
-			case time.Now().Before(retry):
-				c.Skip(work)
-			case s.work.report(c.Update(ctx, work)):
-				retry = time.Now().Add(retryAfter)
-			}
+	a := &Autosaver{saver: s, reserve: reserve, cancel: cancel, copy: kept.Copy{From: s, BytesMax: kept.BytesMax}}
+	s.autosaver = a
+	s.work.report(a.claimSlot())
+
+	a.working.Go(func() { a.follow(ctx) })
+	return a
+}
+
+// Path returns the path of the copy, or "" while it has no slot.
+func (a *Autosaver) Path() string {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.copy.Path
+}
+
+// follow updates the copy until ctx ends.
+func (a *Autosaver) follow(ctx context.Context) {
+	var retry time.Time
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(recorder.FlushAfter):
 		}
-	})
-	return func(exit kept.Exit) {
-		cancel()
-		working.Wait()
-		slot.Release(s.finish(c, exit))
+
+		if err := a.tick(ctx, time.Now().Before(retry)); err != nil {
+			retry = time.Now().Add(retryAfter)
+		}
 	}
 }
 
-// CannotAutosave takes the place of Autosave if there is no slot. It reports that like any other failure.
-func (s *Saver) CannotAutosave(err error) { s.work.report(err) }
+func (a *Autosaver) tick(ctx context.Context, isPaused bool) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+
+	work, isNeeded := a.newest()
+	switch {
+	case !isNeeded:
+		return nil
+	case isPaused:
+		a.copy.Skip(work)
+		return nil
+	}
+	return a.update(ctx, work)
+}
+
+// newest returns the investigation, and whether it needs a copy.
+func (a *Autosaver) newest() (work save.Investigation, isNeeded bool) {
+	work, changed := a.saver.work.newest()
+	return work, len(work.Branches) > 0 && (changed || a.hasLostOriginal())
+}
+
+// hasLostOriginal reports whether the cockpit has opened a kept run that is gone now. Then only the cockpit has that work.
+func (a *Autosaver) hasLostOriginal() bool {
+	file := a.saver.Opened.File
+	return file != nil && a.slot != nil && a.slot.Dir().Has(file.Path) && !a.saver.openedIsUnchanged()
+}
+
+// claimSlot reserves a slot, or makes sure that the cockpit still has it.
+func (a *Autosaver) claimSlot() error {
+	if a.slot != nil {
+		a.slot.Reclaim()
+		return nil
+	}
+
+	slot, err := a.reserve()
+	if err != nil {
+		return err
+	}
+	a.slot = slot
+	a.copy.Path = slot.Path
+	return nil
+}
+
+// update is the only way to write the copy. If it returns nil, the file at the copy's path has the work.
+func (a *Autosaver) update(ctx context.Context, work save.Investigation) error {
+	err := a.claimSlot()
+	if err == nil {
+		err = a.copy.Update(ctx, work)
+		a.slot.SetOutdated(err != nil)
+	}
+
+	if ctx.Err() == nil { // an interruption is no failure
+		a.saver.work.report(err)
+	}
+	return err
+}
+
+// keepNow updates the copy at once, even after a recent failure, and even if the user has changed nothing.
+func (a *Autosaver) keepNow(ctx context.Context) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.stopped {
+		return context.Canceled
+	}
+
+	a.saver.work.markChanged()
+	work, _ := a.newest()
+	return a.update(ctx, work)
+}
+
+// Stop updates the copy for the last time, and releases its slot.
+func (a *Autosaver) Stop(exit kept.Exit) Remains {
+	a.cancel()
+	a.working.Wait()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.stopped = true
+
+	exit, left := a.finish(exit)
+	a.copy.Close()
+	if a.slot == nil {
+		return left
+	}
+
+	a.slot.Release(exit)
+	left.Path = a.slot.Path
+	left.Copy = kept.StateOf(left.Path)
+	if left.Err != nil { // the lock may not have taken the sign
+		left.Copy = min(left.Copy, kept.Outdated)
+	}
+	return left
+}
+
+// finish updates the copy if it is still needed. It returns what becomes of the slot, and what no file has.
+func (a *Autosaver) finish(exit kept.Exit) (kept.Exit, Remains) {
+	s := a.saver
+	work, isNeeded := a.newest()
+	hasCluster := slices.ContainsFunc(work.Branches, func(b save.Branch) bool { return b.HasEvents() && !b.Recording })
+	onlyRecordings := len(work.Branches) > 0 && !hasCluster
+	crashedLive := exit == kept.Crashed && hasCluster
+	switch {
+	case s.IsLeftUnsaved(): // the user has asked for the copy
+	case exit == kept.Quit && s.work.discarded.Load():
+		s.nameLost("You quit without saving", s.unsaved(work))
+		return kept.Discarded, Remains{}
+	case onlyRecordings && (exit == kept.Quit || s.work.hasSaved() && s.unsaved(work).Empty()): // their notes are in a file
+		return kept.Discarded, Remains{}
+	case !isNeeded && !crashedLive:
+		return exit, Remains{}
+	}
+
+	err := a.update(context.Background(), work)
+	switch {
+	case exit == kept.Quit: // the cockpit has asked about everything that is unsaved
+	case err != nil: // the last copy stays
+		return exit, Remains{Err: err, Lost: s.lossOf(work, a.copy.Path)}
+	case s.Redacts():
+		return exit, Remains{Redacted: work.Beyond(work.Main().Notes)}
+	}
+	return exit, Remains{}
+}
 
 // OnAutosaveChange has wake called on another goroutine whenever [Debugger.AutosaveFails] changes.
 func (s *Saver) OnAutosaveChange(wake func()) {
@@ -57,35 +194,18 @@ func (s *Saver) OnAutosaveChange(wake func()) {
 // IsLeftUnsaved reports whether [Debugger.LeaveUnsaved] was called. Then only the automatic copy has the user's work. s may be nil.
 func (s *Saver) IsLeftUnsaved() bool { return s != nil && s.work.leftUnsaved.Load() }
 
-// SayKept has ListSaved end with a line about the automatic copy, which is newer than all saved files.
-func (s *Saver) SayKept(line string) {
+// SayLast has ListSaved end with lines about the automatic copy, which is newer than all saved files. It skips empty lines.
+// s may be nil.
+func (s *Saver) SayLast(lines ...string) {
+	if s == nil {
+		return
+	}
+
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	s.saved(line)
-}
-
-// finish updates and closes the copy, and names the notes and branches that no file has. It returns what becomes of the slot.
-func (s *Saver) finish(c *kept.Copy, exit kept.Exit) kept.Exit {
-	defer c.Close()
-	work, changed := s.work.newest()
-	hasCluster := slices.ContainsFunc(work.Branches, func(b save.Branch) bool { return b.HasEvents() && !b.Recording })
-	onlyRecordings := len(work.Branches) > 0 && !hasCluster
-	crashedLive := exit == kept.Crashed && hasCluster
-	switch {
-	case exit == kept.Quit && s.work.discarded.Load():
-		s.nameLost("You quit without saving", s.unsaved(work))
-		return kept.Discarded
-	case onlyRecordings && (exit == kept.Quit || s.work.hasSaved() && s.unsaved(work).Empty()): // their notes are in a file
-		return kept.Discarded
-	case !changed && !crashedLive:
-		return exit
+	for _, line := range lines {
+		if line != "" {
+			s.saved(line)
+		}
 	}
-	switch err := c.Update(context.Background(), work); {
-	case exit == kept.Quit: // the cockpit has asked about everything that is unsaved
-	case err != nil: // the last copy stays
-		s.nameLost("Not kept ("+human.OneLine(err)+")", s.unsaved(work, c.Path))
-	case s.Redacts():
-		s.nameLost("Not in the kept run, because of --payload", work.Beyond(work.Main().Notes))
-	}
-	return exit
 }

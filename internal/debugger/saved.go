@@ -222,8 +222,7 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 	rest := work.Inventory()
 	var wanted []save.Branch
 	for _, b := range work.Branches {
-		isOwnWork := b.HasEvents() && !b.Recording && !b.Empty()
-		if isOwnWork && len(rest.Branches) > 0 {
+		if isOwnWork(b) && len(rest.Branches) > 0 {
 			wanted = append(wanted, b)
 		}
 	}
@@ -236,6 +235,9 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 	})
 	return rest
 }
+
+// isOwnWork reports whether a branch has events that the cockpit has not read from a recording.
+func isOwnWork(b save.Branch) bool { return b.HasEvents() && !b.Recording && !b.Empty() }
 
 // Events returns how many of a branch's first events need no saving.
 func (s Saved) Events(b *Branch) int {

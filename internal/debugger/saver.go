@@ -29,6 +29,8 @@ type Saver struct {
 	payload recorder.Payload
 	work    work
 
+	autosaver *Autosaver // may be nil
+
 	IsOriginal func(path string) bool // reports an input that must not be replaced, such as an archive. It may be nil
 
 	busy    sync.Mutex  // held while it works

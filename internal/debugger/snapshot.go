@@ -2,6 +2,7 @@ package debugger
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"raftscope/internal/grammar/notes"
@@ -92,7 +93,19 @@ func (b *Branch) storedCluster() *save.Cluster {
 func (d *Debugger) Keep() {
 	if d.saver != nil && d.restoring == nil {
 		d.saver.work.take(d.Snapshot())
+		d.saver.work.setRecordings(d.recordings())
 	}
+}
+
+// KeepNow returns a function that writes the automatic copy, and fails unless that has the investigation. The function can run on
+// any goroutine. Without [Saver.Autosave], it does nothing.
+func (d *Debugger) KeepNow() func(context.Context) error {
+	if d.saver == nil || d.saver.autosaver == nil {
+		return func(context.Context) error { return nil }
+	}
+
+	d.saver.work.take(d.Snapshot())
+	return d.saver.autosaver.keepNow
 }
 
 // AutosaveFails reports whether the last attempt to write the copy has failed.

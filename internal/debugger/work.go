@@ -18,13 +18,15 @@ type work struct {
 
 	mu          sync.Mutex
 	opened, now save.Investigation
-	changed     bool   // now has differed from opened
+	changed     bool   // now has differed from opened, or the user has asked for a copy
 	failing     bool   // the last autosave failed
 	unreported  error  // why, until the cockpit has seen it
 	wake        func() // see Saver.OnAutosaveChange; may be nil
 
 	removed save.Inventory // by the user. Saving over a file does not set it aside for these
 	paths   []string       // of the recordings that the user has saved, and of those that were set aside for them
+
+	recorded []branchRecording
 }
 
 // removedBetween returns what is missing after a change.
@@ -98,8 +100,27 @@ func (w *work) files() []string {
 
 func (w *work) hasSaved() bool { return len(w.files()) > 0 }
 
-// report takes the result of an autosave, and reports whether it has failed.
-func (w *work) report(err error) bool {
+func (w *work) setRecordings(all []branchRecording) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.recorded = all
+}
+
+func (w *work) recordings() []branchRecording {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.recorded
+}
+
+// markChanged makes the investigation worth a copy, even if the user has only looked around.
+func (w *work) markChanged() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.changed = true
+}
+
+// report takes the result of an autosave.
+func (w *work) report(err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil && !w.failing {
@@ -109,7 +130,6 @@ func (w *work) report(err error) bool {
 		go w.wake() // the client may be waiting for the lock
 	}
 	w.failing = err != nil
-	return w.failing
 }
 
 func (w *work) isFailing() bool {

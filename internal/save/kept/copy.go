@@ -6,7 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"raftscope/internal/base/fsutil"
@@ -27,29 +29,62 @@ type Source interface {
 }
 
 // Copy is an investigation on disk. It appends new events and a new investigation frame, and starts the file again when the
-// branches change.
+// branches change, or when somebody has removed, replaced or cut it.
 type Copy struct {
 	Path     string // required
 	From     Source // required
 	BytesMax int64  // required
 
-	has    save.Investigation // what the file has
-	frame  []byte             // the newest investigation frame in it
-	stale  int64              // bytes of the earlier ones, uncompressed
-	events int
-	marks  []mark // ascending
-	file   *recorder.File
-	to     *save.Writer
+	has     save.Investigation // what the file has
+	frame   []byte             // the newest investigation frame in it
+	stale   int64              // bytes of the earlier ones, uncompressed
+	events  int
+	marks   []mark // ascending
+	file    *recorder.File
+	created os.FileInfo // of file
+	to      *save.Writer
 }
 
 // staleMax is how many bytes of superseded frames a copy may have, in addition to its own size.
 const staleMax = 16 << 20
 
-// Update brings the copy up to date, unless ctx ends first.
+var errRemoved = errors.New("the copy was removed while it was being written")
+
+// Update brings the copy up to date, unless ctx ends first. If it returns nil, the file at Path has the work.
 func (c *Copy) Update(ctx context.Context, work save.Investigation) error {
-	if c.file == nil || c.file.Err() != nil || c.stale > staleMax+c.file.Size() || !sameBranches(c.has, work) {
-		return c.replace(ctx, work)
+	if c.canExtend(work) {
+		err := c.extend(ctx, work)
+		if err != nil || c.isInPlace() {
+			return reasonFirst(err)
+		}
 	}
+
+	if err := c.replace(ctx, work); err != nil {
+		return reasonFirst(err)
+	}
+	if !c.isInPlace() {
+		return errRemoved
+	}
+	return nil
+}
+
+// canExtend reports whether the open file only needs new events and a new investigation frame.
+func (c *Copy) canExtend(work save.Investigation) bool {
+	isUsable := c.isInPlace() && c.file.Err() == nil
+	return isUsable && c.stale <= staleMax+c.file.Size() && sameBranches(c.has, work)
+}
+
+// isInPlace reports whether Path leads to the open file, with all that was written. A file without a name still takes writes.
+func (c *Copy) isInPlace() bool {
+	if c.file == nil {
+		return false
+	}
+
+	now, err := os.Stat(c.Path)
+	return err == nil && os.SameFile(now, c.created) && now.Size() == c.file.Size()
+}
+
+func (c *Copy) extend(ctx context.Context, work save.Investigation) error {
 	if err := c.catchUp(ctx, work); err != nil {
 		return err
 	}
@@ -85,7 +120,9 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	c.end()
 	c.marks = c.marksIn(ctx, work.Main().Run)
 	opt := c.From.Options(work)
-	fsutil.Rename(c.Path, c.Path+previous) // if the old copy stays, Begin fails
+	if err := c.makeRoom(); err != nil {
+		return err
+	}
 	if len(work.Branches) > 1 {
 		standIn(c.Path + previous)
 	}
@@ -101,6 +138,17 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 		return err
 	}
 	fsutil.Remove(c.Path + previous)
+	return nil
+}
+
+// makeRoom creates the folder if it is gone, and moves the old copy aside if there is one.
+func (c *Copy) makeRoom() error {
+	if err := os.MkdirAll(filepath.Dir(c.Path), 0o700); err != nil {
+		return err
+	}
+	if err := fsutil.Rename(c.Path, c.Path+previous); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
 	return nil
 }
 
@@ -120,6 +168,7 @@ func (c *Copy) start(ctx context.Context, work save.Investigation, opt save.Opti
 	}
 
 	c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
+	c.created, _ = os.Stat(c.Path) // if it is gone already, it is not in place
 	err = c.fill(ctx, work, opt.Investigation)
 	if err != nil {
 		c.end()

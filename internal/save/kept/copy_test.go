@@ -2,8 +2,11 @@ package kept
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
+	"syscall"
 	"testing"
 
 	"raftscope/internal/save"
@@ -131,5 +134,58 @@ func TestKillLeavesNoFirstCopyWithoutItsBranches(t *testing.T) {
 	RestoreBackup(path)
 	if exists(path) {
 		t.Error("a part of the run counts as kept")
+	}
+}
+
+func TestCopyComesBack(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot remove or rename a file that is being written")
+	}
+
+	for name, lose := range map[string]func(path string) error{
+		"removed":        os.Remove,
+		"without folder": func(path string) error { return os.RemoveAll(filepath.Dir(filepath.Dir(path))) },
+		"moved":          func(path string) error { return os.Rename(path, path+".mine") },
+		"cut":            func(path string) error { return os.Truncate(path, 10) },
+		"replaced": func(path string) error {
+			info, _ := os.Stat(path)
+			return errors.Join(os.Remove(path), os.WriteFile(path, make([]byte, info.Size()), 0o600))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCopy(t, filepath.Join(t.TempDir(), "state", "runs"))
+			work := savetest.Investigation(t, 2, "ab", "ac")
+			for round := range 3 {
+				if err := c.Update(t.Context(), work); err != nil || !has(t, c.Path, "ab") || !has(t, c.Path, "ac") {
+					t.Fatalf("after %d losses, the copy lacks a branch: %v", round, err)
+				}
+				if err := lose(c.Path); err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
+func TestCopyThatIsRemovedMeanwhileIsNotKept(t *testing.T) {
+	c := newCopy(t, t.TempDir())
+	remove := func() error {
+		os.Remove(c.Path)
+		return nil
+	}
+
+	err := c.Update(interruption{t.Context(), remove}, savetest.Investigation(t, 1, "a"))
+	if err == nil && !exists(c.Path) {
+		t.Error("the update has succeeded without a file")
+	}
+}
+
+func TestFailureBeginsWithItsReason(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "file")
+	os.WriteFile(file, nil, 0o600)
+
+	err := newCopy(t, filepath.Join(file, "runs")).Update(t.Context(), savetest.Investigation(t, 1, "a"))
+	if want := syscall.ENOTDIR.Error() + ": " + file; err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
 	}
 }

@@ -21,7 +21,7 @@ const (
 const (
 	unsavedEnd = ".rsc"
 	savedEnd   = ".saved.rsc" // the user has quit, and needs nothing that is only here
-	lockEnd    = ".lock"      // locked while the cockpit is open. It stays until the user has heard of an unsaved run
+	lockEnd    = ".lock"      // locked while the cockpit is open. It stays until the user has heard of an unsaved run. See also Slot.SetOutdated
 	warnedEnd  = ".warned"    // the user has heard that the run will be deleted
 )
 
@@ -43,21 +43,14 @@ type Dir string
 // temporaryPrefix begins the names of a slot's files in the temporary folder.
 const temporaryPrefix = "raftscope-"
 
-// Slot is the place of one cockpit's run.
-type Slot struct {
-	Path        string
-	of          Dir
-	isTemporary bool
-	lock        *os.File
-}
-
 // NewSlot reserves a place for a run. If the folder is unusable, that is in the temporary one.
 func (k Dir) NewSlot() (*Slot, error) {
 	k.prune()
 
 	folder := string(k)
 	name := time.Now().Format("20060102-150405") + "-*" + lockEnd
-	isTemporary := !k.isWritable()
+	unusable := k.probe()
+	isTemporary := unusable != nil
 	if isTemporary {
 		folder = os.TempDir()
 		name = temporaryPrefix + name
@@ -65,20 +58,24 @@ func (k Dir) NewSlot() (*Slot, error) {
 
 	lock, err := os.CreateTemp(folder, name)
 	if err != nil {
-		return nil, err
+		if isTemporary && k != "" { // the user is more likely to fix the usual folder
+			err = unusable
+		}
+		return nil, reasonFirst(err)
 	}
+
 	fsutil.Lock(lock.Fd()) // without locks, the run counts as the newest kept one
 	return &Slot{Path: stem(lock.Name()) + unsavedEnd, of: k, isTemporary: isTemporary, lock: lock}, nil
 }
 
-// isWritable creates the folder if necessary, and reports whether it takes a new file.
-func (k Dir) isWritable() bool {
-	probe, err := fsutil.CreateNameless(string(k))
+// probe creates the folder if necessary, and fails unless it takes a new file.
+func (k Dir) probe() error {
+	file, err := fsutil.CreateNameless(string(k))
 	if err != nil {
-		return false
+		return err
 	}
-	probe.Close()
-	return true
+	file.Close()
+	return nil
 }
 
 // Has reports whether a path is in the folder, or is that of a run in the temporary one.
@@ -86,21 +83,6 @@ func (k Dir) Has(path string) bool {
 	folder := filepath.Dir(fsutil.Absolute(path))
 	isTemporary := folder == fsutil.Absolute(os.TempDir()) && isSlotName(filepath.Base(path), temporaryPrefix, unsavedEnd)
 	return isTemporary || Dir(folder) == k
-}
-
-// Release turns the run into a kept one, or removes it.
-func (s *Slot) Release(exit Exit) {
-	switch {
-	case exit == Discarded, exit == Quit && s.isTemporary:
-		fsutil.Remove(s.Path)
-	case exit == Quit:
-		fsutil.Rename(s.Path, stem(s.Path)+savedEnd)
-	}
-	fsutil.Unlock(s.lock.Fd())
-	if s.lock.Close(); !exists(s.Path) {
-		os.Remove(s.lock.Name())
-	}
-	s.of.prune()
 }
 
 // Run is the run of a cockpit that has ended.
@@ -135,7 +117,7 @@ func (r Run) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
 func (k Dir) files(end string) []string {
 	paths := slotFiles(string(k), "", end)
 	temporary := slices.DeleteFunc(slotFiles(os.TempDir(), temporaryPrefix, end), isOfAnotherUser)
-	if len(temporary) == 0 || k.isWritable() {
+	if len(temporary) == 0 || k.probe() == nil {
 		return paths
 	}
 	return append(paths, temporary...)

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -50,6 +51,11 @@ func TestGoldens(t *testing.T) {
 		"menu":      func() Dialog { return someMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
 		"quit":      func() Dialog { return NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.") },
+		"quit-fail": func() Dialog {
+			d := NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.")
+			d.CannotKeep(errors.New("no space left on device: " + strings.Repeat("/a-long-path", 14)))
+			return d
+		},
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
 		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
 		"breaks-no": func() Dialog { return NewBreaks(nil) },

@@ -49,7 +49,8 @@ func TestKeys(t *testing.T) {
 
 		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
 		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
-		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{true, pane.Quit{Keep: true}}},
+		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{false, pane.Quit{Keep: true}}},
+		{"quit: keep, or else lose", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{true, pane.Quit{Keep: true, Anyway: true}}},
 		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
 		{"quit: stay", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
 		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/save"
 	"raftscope/tui/internal/grid"
@@ -17,6 +18,9 @@ type Quit struct {
 	about string // why it asks
 	save  debugger.SaveRequest
 	area  grid.Rect // of the choices when they were last drawn
+
+	triedToKeep bool   // the user has pressed ctrl+c, so the next one quits in any case
+	failure     string // why the run cannot be kept, or ""
 }
 
 // The keys of Quit.
@@ -48,11 +52,28 @@ func (d *Quit) Key(key, _ string) Result {
 	case "discard":
 		return Result{Close: true, Action: pane.Quit{}}
 	case "keep": // people press ctrl+c repeatedly, without reading the question
-		return Result{Close: true, Action: pane.Quit{Keep: true}}
+		return d.keep()
 	case "stay":
 		return Result{Close: true}
 	}
 	return Result{}
+}
+
+// keep leaves the question open while the cockpit writes the copy, because that can fail.
+func (d *Quit) keep() Result {
+	if d.triedToKeep {
+		return Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}
+	}
+
+	d.triedToKeep = true
+	d.about = "Keeping the run."
+	return Result{Action: pane.Quit{Keep: true}}
+}
+
+// CannotKeep shows why the copy could not be written.
+func (d *Quit) CannotKeep(err error) {
+	d.about = "The run cannot be kept."
+	d.failure = grid.Clean(human.OneLine(err))
 }
 
 // Click implements Dialog.
@@ -83,7 +104,7 @@ func (d *Quit) leave() string {
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	const textX = indent + len("ctrl+c  ")
 
-	in, area := band(c, d.Keys().Name, d.about, len(quitKeys.Bindings))
+	in, area := d.drawBand(c)
 	d.area = area
 	for i, b := range d.Keys().Bindings {
 		text := b.Help
@@ -94,8 +115,39 @@ func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			}
 			pane.MarkChoice(in, 0, i, area.W) // for enter
 		}
+		if b.Verb == "keep" && d.failure != "" {
+			text = d.leave() + " anyway, and lose what is not saved"
+		}
 		in.Text(indent, i, theme.Strong, b.Keys[0])
 		in.Cut(textX, i, area.W-textX, theme.Ink, text)
 	}
 	return 0, 0, false
+}
+
+// failureRowsMax is how many rows the reason of a failure can take.
+const failureRowsMax = 3
+
+// drawBand draws the band, with the reason of a failure at its top. It returns the rows for the choices, like band.
+func (d *Quit) drawBand(c grid.Canvas) (grid.Canvas, grid.Rect) {
+	const textX = indent + 2 // after the sign
+
+	sw, sh := c.Size()
+	width := sw - 2 - textX
+	choices := len(quitKeys.Bindings)
+	var reason []string
+	if room := min(failureRowsMax, bandMax(sh)-choices); d.failure != "" && room > 0 {
+		reason = grid.Wrap(d.failure, width, room)
+	}
+
+	in, area := band(c, d.Keys().Name, d.about, len(reason)+choices)
+	for y, line := range reason {
+		if y == 0 {
+			in.Rune(indent, y, theme.Bad, theme.Failed)
+		}
+		in.Cut(textX, y, width, theme.Ink, line)
+	}
+
+	area.Y += len(reason)
+	area.H -= len(reason)
+	return c.Sub(area), area
 }

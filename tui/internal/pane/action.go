@@ -69,9 +69,10 @@ type (
 	Copy struct{ Text string }
 	// Quit ends the cockpit, after saving the current branch or all of them if Save is a file.
 	Quit struct {
-		Save string
-		All  bool
-		Keep bool // without Save: keep the automatic copy, instead of discarding it
+		Save   string
+		All    bool
+		Keep   bool // without Save: keep the automatic copy, instead of discarding it
+		Anyway bool // with Keep: quit even if the copy cannot be written
 	}
 	// Load replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
 	Load struct{ Client *grammar.Client }

@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"raftscope/internal/debugger"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
+	"raftscope/internal/save/kept"
+)
+
+func TestLastLinesSayEitherKeptOrNot(t *testing.T) {
+	const earlier = "Only an earlier copy of the run remains"
+	full := errors.New("full")
+	late := save.Inventory{Branches: []int{6}, Notes: notes.List{{Text: "late"}}}
+
+	for _, c := range []struct {
+		left       debugger.Remains
+		hint, loss string
+	}{
+		{debugger.Remains{}, "", ""},
+		{debugger.Remains{Copy: kept.Current}, "The run is kept", ""},
+		{debugger.Remains{Copy: kept.Outdated, Err: full}, "", ""},
+		{debugger.Remains{Copy: kept.Outdated, Err: full, Lost: debugger.Loss{Inventory: late}}, earlier, `Not kept (full): branch 6 and the note "late".`},
+		{debugger.Remains{Copy: kept.Outdated, Err: full, Lost: debugger.Loss{Events: true}}, earlier, "Not kept (full): the latest events."},
+		{debugger.Remains{Err: full, Lost: debugger.Loss{Events: true, Start: true}}, "", "Not kept (full): the run."},
+		{debugger.Remains{Copy: kept.Current, Redacted: late}, "Only a part of the run remains", `Not kept (because of --payload): branch 6 and the note "late".`},
+		{debugger.Remains{Err: full, Lost: debugger.Loss{Other: true}}, "", "Not kept (full): your latest changes."},
+	} {
+		hint, _, _ := strings.Cut(remainsHint(c.left), ".")
+		if loss := lossLine(c.left); hint != c.hint || loss != c.loss {
+			t.Errorf("%+v: got %q and %q, want %q and %q", c.left, hint, loss, c.hint, c.loss)
+		}
+	}
+}
