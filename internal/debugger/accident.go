@@ -41,8 +41,9 @@ func (c *cluster) afterAccident(err error) Report {
 	return Report{Err: accidentError(err), Rules: before.Rules, Breaks: before.Breaks, At: at}
 }
 
-// surviveAccident makes a branch dormant if its cluster has had an accident.
-func (d *Debugger) surviveAccident(b *Branch) {
+// surviveAccident makes a branch dormant if its cluster has had an accident. reported is how many of its events the last
+// list of rules and breakpoints covers.
+func (d *Debugger) surviveAccident(b *Branch, reported int) {
 	c := clusterIn(b.process)
 	if c == nil || b.report.Dead != nil || !isAccident(c.State().Err) {
 		return
@@ -52,5 +53,5 @@ func (d *Debugger) surviveAccident(b *Branch) {
 	next.events = c.session.Stored()
 	next.stored.Err = nil
 	b.process = next
-	b.unreported = true // the command may have changed rules or breakpoints
+	b.unreported = b.Events() > reported
 }

@@ -15,7 +15,7 @@ import (
 // A limit on the size of files stands for a full disk. The next process does not have it.
 func TestFullDiskEndsNoBranch(t *testing.T) {
 	skipWithoutEqualRuns(t)
-	for i, load := range []string{"client rate=200 size=4000", "disk all nosync ; client rate=200 size=4000", "set x 1 wait ; snapshot n1"} {
+	for i, load := range []string{"client rate=200 size=4000", "disk all nosync ; client rate=200 size=4000", "client rate=200 ; crash n1 for=1s"} {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			tier.SlowIf(t, i > 0)
 			u := newUser(t, 1)

@@ -23,6 +23,8 @@ type Breakpoints struct {
 	script []scripted // in the order of the scenario's numbers
 }
 
+func (k *Breakpoints) clone() Breakpoints { return Breakpoints{k.Set.Clone(), slices.Clone(k.script)} }
+
 // Stop is the event at which a breakpoint or the condition of a command has stopped time.
 type Stop struct {
 	Event   int            // its position

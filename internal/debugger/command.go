@@ -80,6 +80,7 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 	case b.report.Dead != nil:
 		return nil, ErrDead
 	}
+	eventsBefore, listBefore := b.Whole().Newest().Events(), d.breakpoints.clone()
 	commands, said, err := d.commandsFor(r)
 	p, whole, report := b.process, b.Whole(), b.report
 	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
@@ -113,8 +114,13 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 			}
 			b.unreported = unreported
 			b.takeFirstReport()
-			d.surviveAccident(b)
+			d.surviveAccident(b, eventsBefore)
 			d.endTrial(b, from)
+
+			if isAccident(report.Err) && grammar.AboutBreakpoints(r.Command) { // it has failed, so the user will repeat it
+				d.breakpoints = listBefore
+				return "", nil
+			}
 			return said, nil
 		}
 	}, d.withOtherVerb(r.Command, err)

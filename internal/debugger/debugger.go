@@ -86,7 +86,7 @@ func New(c Config) *Debugger {
 	}
 	d.current, d.window = b, newWindow(b)
 	d.branches[0].opened = true
-	d.surviveAccident(b)
+	d.surviveAccident(b, 0)
 	d.restoreBranches(c.Saved, c.Return)
 
 	for _, read := range d.Those(func(b *Branch) bool { return !b.Unread() }) {

@@ -48,6 +48,9 @@ type Set struct {
 	last int // highest number so far
 }
 
+// Clone returns a set that changes independently.
+func (s *Set) Clone() Set { return Set{all: slices.Clone(s.all), last: s.last} }
+
 // watch is a breakpoint with its state.
 type watch struct {
 	Break
