@@ -50,8 +50,15 @@ func (e LocatedError) Unwrap() error { return e.error }
 func (w *World) fail(err error) {
 	select {
 	case w.failures <- err:
-		w.isSpoiled.Store(errors.As(err, new(HostError)) && !w.cfg.Wall)
+		w.spoilIfHost(err)
 	default: // only the first error counts
+	}
+}
+
+// spoilIfHost withholds all further events if an error, which may be nil, is a HostError. See World.isSpoiled.
+func (w *World) spoilIfHost(err error) {
+	if errors.As(err, new(HostError)) && !w.cfg.Wall {
+		w.isSpoiled.Store(true)
 	}
 }
 

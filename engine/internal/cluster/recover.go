@@ -163,9 +163,14 @@ func (s recoveryLog) GetLog(index uint64, log *raft.Log) error {
 type instantDisk struct{ world *World }
 
 // Do implements probe.Device.
-func (d instantDisk) Do(_ probe.Op, began func(due sm.Time), call func() error) error {
+func (d instantDisk) Do(op probe.Op, began func(due sm.Time), call func() error) error {
 	d.world.flush()
 	began(0)
 	defer d.world.flush()
-	return call()
+
+	err := call()
+	if err != nil && !op.Reads && !isStoreError(err) { // raft gives up, and run returns a HostError
+		d.world.spoilIfHost(HostError{err})
+	}
+	return err
 }
