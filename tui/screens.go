@@ -3,7 +3,7 @@ package tui
 import (
 	"context"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/explore"
 	"raftscope/tui/internal/theme"
@@ -27,6 +27,6 @@ var NewChooser = dialog.NewChooser
 
 // WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the
 // theme and the terminal of the options.
-func WatchSearch(ctx context.Context, progress func() random.Progress, done <-chan struct{}, o Options) error {
+func WatchSearch(ctx context.Context, progress func() searchstate.Progress, done <-chan struct{}, o Options) error {
 	return explore.Run(ctx, progress, done, explore.Options{Theme: o.Theme, ASCII: o.ASCII, In: o.In, Out: o.Out})
 }

@@ -3,12 +3,12 @@ package cli
 import (
 	"context"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/tui"
 )
 
 // watchSearch shows a search until the user quits, done is closed, ctx ends or the terminal is closed.
-func (s streams) watchSearch(parent context.Context, term *terminal, look cockpitFlags, progress func() random.Progress, done <-chan struct{}) error {
+func (s streams) watchSearch(parent context.Context, term *terminal, look cockpitFlags, progress func() searchstate.Progress, done <-chan struct{}) error {
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	go term.watch(ctx, cancel)

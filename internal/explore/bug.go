@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/explore/shrink"
 )
 
@@ -32,15 +33,15 @@ type sighting struct {
 
 // specimen is a scenario that shows a bug.
 type specimen struct {
-	Seed     uint64          `json:"seed"`
-	Trial    int             `json:"trial"`
-	Class    knownbugs.Class `json:"class"`
-	Sentence string          `json:"sentence"`
-	Stage    random.Stage    `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
-	Original int             `json:"original"` // commands before shrinking
-	Commands int             `json:"commands"`
-	Partly   bool            `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
-	Long     bool            `json:"long,omitempty"`          // in folders of older releases: its result was long, so they tried the next specimen
+	Seed     uint64            `json:"seed"`
+	Trial    int               `json:"trial"`
+	Class    knownbugs.Class   `json:"class"`
+	Sentence string            `json:"sentence"`
+	Stage    searchstate.Stage `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
+	Original int               `json:"original"` // commands before shrinking
+	Commands int               `json:"commands"`
+	Partly   bool              `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
+	Long     bool              `json:"long,omitempty"`          // in folders of older releases: its result was long, so they tried the next specimen
 
 	text string // now
 }
@@ -99,9 +100,9 @@ func (b *bug) file() string {
 }
 
 // workFile returns the path of a specimen's text in the folder, before or after shrinking.
-func (b *bug) workFile(sp *specimen, stage random.Stage) string {
+func (b *bug) workFile(sp *specimen, stage searchstate.Stage) string {
 	ext := ".txt"
-	if stage == random.Shrunk {
+	if stage == searchstate.Shrunk {
 		ext = ".short"
 	}
 	return filepath.Join(workFolder, fmt.Sprintf("%s-%d-%d%s", b.Name, sp.Seed, sp.Trial, ext))
@@ -150,7 +151,7 @@ func (b *bug) with(offer *specimen) []*specimen {
 
 // tried returns the specimens up to the first good one, or up to the next one to shrink.
 func (b *bug) tried() []*specimen {
-	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != random.Failed && !sp.Long })
+	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != searchstate.Failed && !sp.Long })
 	if i < 0 {
 		return b.Specimens
 	}
@@ -159,7 +160,7 @@ func (b *bug) tried() []*specimen {
 
 // pending returns the next specimen to shrink, or nil.
 func (b *bug) pending() *specimen {
-	if tried := b.tried(); tried[len(tried)-1].Stage == random.Waiting {
+	if tried := b.tried(); tried[len(tried)-1].Stage == searchstate.Waiting {
 		return tried[len(tried)-1]
 	}
 	return nil
@@ -177,7 +178,7 @@ func (b *bug) best() *specimen {
 // text returns what belongs in the bug's file. Until a specimen is shrunk, that follows the shrinking.
 func (b *bug) text() string {
 	sp := b.best()
-	if now := b.shrinking; now != nil && sp.Stage != random.Shrunk && now.Commands < sp.Commands {
+	if now := b.shrinking; now != nil && sp.Stage != searchstate.Shrunk && now.Commands < sp.Commands {
 		sp = now
 	}
 	if strings.HasPrefix(sp.text, "#") { // the shrinker has written it
@@ -188,6 +189,6 @@ func (b *bug) text() string {
 
 // compareResults puts the specimen first that a reader wants to see.
 func compareResults(a, b *specimen) int {
-	return cmp.Or(falseFirst(a.Stage != random.Shrunk, b.Stage != random.Shrunk), falseFirst(a.Stage == random.Failed, b.Stage == random.Failed),
+	return cmp.Or(falseFirst(a.Stage != searchstate.Shrunk, b.Stage != searchstate.Shrunk), falseFirst(a.Stage == searchstate.Failed, b.Stage == searchstate.Failed),
 		compareClasses(a, b), cmp.Compare(a.Commands, b.Commands), compareSpecimens(a, b))
 }

@@ -11,7 +11,7 @@ import (
 	"regexp"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 )
 
 // Names in the folder.
@@ -174,7 +174,7 @@ func (f *folder) sweep(st *state) {
 	used := map[string]bool{}
 	for _, b := range st.Bugs {
 		for _, sp := range b.Specimens {
-			used[b.workFile(sp, random.Waiting)], used[b.workFile(sp, random.Shrunk)] = true, true
+			used[b.workFile(sp, searchstate.Waiting)], used[b.workFile(sp, searchstate.Shrunk)] = true, true
 		}
 	}
 	for _, sub := range []string{"", knownFolder, workFolder} {

@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/grammar"
 )
 
@@ -87,7 +87,7 @@ func (st *state) check() error {
 		return errors.New("its length is invalid")
 	case st.Shards < 1 || st.Shards > ShardsMax || len(st.Parts) != 1 && len(st.Parts) != st.Shards:
 		return errors.New("its shards are invalid")
-	case len(st.Growth) > random.GrowthMax:
+	case len(st.Growth) > searchstate.GrowthMax:
 		return errors.New("its growth has too many points")
 	}
 	for i, p := range st.Parts {
@@ -127,8 +127,8 @@ func (b *bug) isValid() bool {
 		}
 	}
 	for _, sp := range b.Specimens {
-		if sp == nil || !belongs(sp.Class) || !isClean(sp.Sentence) || sp.Trial < 0 || sp.Original < 0 || sp.Commands < 0 || (sp.Partly || sp.Long) && sp.Stage != random.Shrunk ||
-			!slices.Contains([]random.Stage{random.Waiting, random.Shrunk, random.Failed}, sp.Stage) {
+		if sp == nil || !belongs(sp.Class) || !isClean(sp.Sentence) || sp.Trial < 0 || sp.Original < 0 || sp.Commands < 0 || (sp.Partly || sp.Long) && sp.Stage != searchstate.Shrunk ||
+			!slices.Contains([]searchstate.Stage{searchstate.Waiting, searchstate.Shrunk, searchstate.Failed}, sp.Stage) {
 			return false
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/explore/shrink"
 	"raftscope/internal/grammar"
 )
@@ -26,7 +27,7 @@ type Search struct {
 	mu      sync.Mutex
 	changed *sync.Cond // there may be more work, or none will come
 	state   *state
-	workers []random.Task
+	workers []searchstate.Task
 	began   time.Time     // of Run
 	before  time.Duration // virtual time that earlier processes explored
 	saved   time.Time
@@ -61,7 +62,7 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 	if opt.Length != 0 && (opt.Length < LengthMin || opt.Length > LengthMax) {
 		return nil, fmt.Errorf("got a length of %s, expected %s to %s", opt.Length, LengthMin, grammar.FormatDuration(LengthMax))
 	}
-	s := &Search{opt: opt, tools: t, workers: make([]random.Task, cmp.Or(opt.Jobs, DefaultJobs()))}
+	s := &Search{opt: opt, tools: t, workers: make([]searchstate.Task, cmp.Or(opt.Jobs, DefaultJobs()))}
 	s.changed = sync.NewCond(&s.mu)
 	var err error
 	if s.random, err = id.random(); err != nil {

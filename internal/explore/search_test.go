@@ -16,6 +16,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/explore/shrink"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
@@ -113,7 +114,7 @@ func TestEndlessSearchIsBounded(t *testing.T) {
 		if !errors.Is(err, context.DeadlineExceeded) || len(sum.Missing) > 0 {
 			t.Fatalf("%v, %v", err, sum.Missing)
 		}
-		if n := len(files(opt.Dir)); n > 2+3*(1+2*specimensMax) || len(st.Growth) > random.GrowthMax || len(st.Growth) < random.GrowthMax/2 {
+		if n := len(files(opt.Dir)); n > 2+3*(1+2*specimensMax) || len(st.Growth) > searchstate.GrowthMax || len(st.Growth) < searchstate.GrowthMax/2 {
 			t.Errorf("%d files, %d points", n, len(st.Growth))
 		}
 	})
@@ -147,7 +148,7 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 		if want := []string{"1 [2] running 19 19 19"}; !slices.Equal(seen, want) {
 			t.Errorf("shrank %q, expected %q", seen, want)
 		}
-		if sum := s.Summary(); sum.New[0].Stage != random.Shrunk || sum.New[0].Count != 10 || sum.Known[0].Stage != random.Skipped {
+		if sum := s.Summary(); sum.New[0].Stage != searchstate.Shrunk || sum.New[0].Count != 10 || sum.Known[0].Stage != searchstate.Skipped {
 			t.Errorf("%+v", sum)
 		}
 	})
@@ -246,7 +247,7 @@ func TestOnlyNewBugsAreShrunkInFull(t *testing.T) {
 			text, _ := os.ReadFile(b.File)
 			known := !b.Classes[0].New()
 			marked := strings.HasPrefix(string(text), "# short\n#\n# This scenario is only partly shrunk.")
-			if b.Stage != random.Shrunk || b.Partly != known || marked != known {
+			if b.Stage != searchstate.Shrunk || b.Partly != known || marked != known {
 				t.Errorf("%+v has the file\n%s", b, text)
 			}
 		}
@@ -272,7 +273,7 @@ func TestScenarioThatDoesNotShowItAgain(t *testing.T) {
 		with := model()
 		with.shrink = unshrinkable
 		sum := finish(t, seeds(t, 12, 2), with)
-		if everything(t, sum); sum.New[0].Stage != random.Failed || sum.New[0].Commands != sum.New[0].Original {
+		if everything(t, sum); sum.New[0].Stage != searchstate.Failed || sum.New[0].Commands != sum.New[0].Original {
 			t.Errorf("%+v", sum.New)
 		}
 	})

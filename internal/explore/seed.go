@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 )
 
 // seedRun is a seed that has started, but is not counted yet.
@@ -98,7 +99,7 @@ func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 	for err == nil {
 		var job *shrinkJob
 		w.locked(func() {
-			w.workers[w.number] = random.Exploring
+			w.workers[w.number] = searchstate.Exploring
 			job = w.takeNew()
 		})
 		if job == nil {
@@ -120,7 +121,7 @@ func (s *Search) note(run *seedRun, t random.Trial, commands int) error {
 		for _, name := range namesOf(d.Class) {
 			counts[name] = 1
 			ok, err := s.offer(name, &specimen{Seed: run.seed, Trial: t.Number, Class: d.Class, Sentence: human.Clean(d.Violation.Sentence),
-				Stage: random.Waiting, Original: commands, Commands: commands, text: t.Scenario})
+				Stage: searchstate.Waiting, Original: commands, Commands: commands, text: t.Scenario})
 			if err != nil {
 				return err
 			}

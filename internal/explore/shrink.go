@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/explore/shrink"
 )
 
@@ -48,7 +48,7 @@ func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
 	}
 	if job != nil {
 		job.bug.shrinking = &job.result
-		w.workers[w.number] = random.Shrinking
+		w.workers[w.number] = searchstate.Shrinking
 	}
 	return job
 }
@@ -73,14 +73,14 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	case ctx.Err() != nil && (result.Scenario == "" || result.After >= given.Commands):
 		return ctx.Err()
 	case isLost(err):
-		given.Stage = random.Failed
+		given.Stage = searchstate.Failed
 	case err != nil && ctx.Err() == nil:
 		return fmt.Errorf("shrink %s: %w", b.Name, err)
 	default:
 		given.text, given.Commands = result.Scenario, result.After
 		given.Sentence = human.Clean(result.Diagnosis.Violation.Sentence)
 		if err == nil {
-			given.Stage = random.Shrunk
+			given.Stage = searchstate.Shrunk
 			given.Partly = !b.isNew()
 		}
 		if given.Partly {

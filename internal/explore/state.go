@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 )
 
 // stateFormat changes whenever older programs would misread the state.
@@ -20,9 +21,9 @@ type state struct {
 	Shards     int           `json:"shards"`      // 1 if the search is not split
 	Parts      []*part       `json:"parts"`       // one shard, or all in their order
 
-	Coverage random.Coverage `json:"coverage"`
-	Growth   []random.Point  `json:"growth"`
-	Bugs     []*bug          `json:"bugs"` // see compareBugs
+	Coverage random.Coverage     `json:"coverage"`
+	Growth   []searchstate.Point `json:"growth"`
+	Bugs     []*bug              `json:"bugs"` // see compareBugs
 }
 
 // part is what one shard has done. It has counted its first seeds, without a gap. So of two parts
@@ -106,13 +107,13 @@ func (st *state) grow(virtual time.Duration) {
 	if n := len(st.Growth); n > 0 {
 		virtual = max(virtual, st.Growth[n-1].Virtual) // an interrupted seed starts again
 	}
-	if len(st.Growth) >= random.GrowthMax {
-		for i := range random.GrowthMax / 2 {
+	if len(st.Growth) >= searchstate.GrowthMax {
+		for i := range searchstate.GrowthMax / 2 {
 			st.Growth[i] = st.Growth[2*i]
 		}
-		st.Growth = st.Growth[:random.GrowthMax/2]
+		st.Growth = st.Growth[:searchstate.GrowthMax/2]
 	}
-	st.Growth = append(st.Growth, random.Point{Virtual: virtual, Covered: st.Coverage.Covered()})
+	st.Growth = append(st.Growth, searchstate.Point{Virtual: virtual, Covered: st.Coverage.Covered()})
 }
 
 // bug returns the bug with this name. If there is none, it returns an empty one for add.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 )
 
 // Summary is the result of a search. Once that is complete, it depends only on the options.
@@ -44,12 +44,12 @@ type Bug struct {
 	Seed    uint64  `json:"seed"`  // the first one that showed it
 	Classes []Class `json:"classes"`
 
-	File     string       `json:"file"`
-	Sentence string       `json:"sentence"`
-	Stage    random.Stage `json:"stage"`
-	Original int          `json:"original"` // commands before shrinking
-	Commands int          `json:"commands"`
-	Partly   bool         `json:"partly_shrunk,omitempty"` // Stage is Shrunk, but the command shrink may remove more
+	File     string            `json:"file"`
+	Sentence string            `json:"sentence"`
+	Stage    searchstate.Stage `json:"stage"`
+	Original int               `json:"original"` // commands before shrinking
+	Commands int               `json:"commands"`
+	Partly   bool              `json:"partly_shrunk,omitempty"` // Stage is Shrunk, but the command shrink may remove more
 }
 
 // Class is a class of violations, and how often it was seen.
@@ -96,8 +96,8 @@ func (b *bug) summary(dir string, t tally, skip bool) Bug {
 	best := b.best()
 	sum := Bug{Name: b.Name, Count: max(t.Counts[b.Name], 1), Seed: b.Classes[0].Seed, File: filepath.Join(dir, b.file()),
 		Sentence: best.Sentence, Stage: best.Stage, Original: best.Original, Commands: best.Commands, Partly: best.Partly}
-	if sum.Stage == random.Waiting && skip {
-		sum.Stage = random.Skipped
+	if sum.Stage == searchstate.Waiting && skip {
+		sum.Stage = searchstate.Skipped
 	}
 	for _, s := range b.Classes {
 		c := Class{s.Class, max(t.Counts[s.String()], 1), s.Seed}
@@ -111,12 +111,12 @@ func (b *bug) summary(dir string, t tally, skip bool) Bug {
 }
 
 // Progress returns how far the search is, including the seeds that are running.
-func (s *Search) Progress() random.Progress {
+func (s *Search) Progress() searchstate.Progress {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	st, t := s.state, s.live()
 	_, seeds, planned := st.total()
-	p := random.Progress{Dir: s.opt.Dir, Seed: st.Seed, Shard: st.shard().String(),
+	p := searchstate.Progress{Dir: s.opt.Dir, Seed: st.Seed, Shard: st.shard().String(),
 		Virtual: time.Duration(seeds) * st.SeedLength, Planned: time.Duration(planned) * st.SeedLength, Seeds: seeds, Clusters: t.Clusters,
 		Covered: st.Coverage.Covered(), Coverable: st.Coverage.Total(), Coverage: st.Coverage.Cells(),
 		Growth: slices.Clone(st.Growth), Workers: slices.Clone(s.workers)}
@@ -131,13 +131,13 @@ func (s *Search) Progress() random.Progress {
 	}
 	for _, b := range st.Bugs {
 		sum := b.summary(s.opt.Dir, t, s.opt.SkipKnown && !b.isNew())
-		f := random.Found{Name: b.Name, New: b.isNew(), Count: sum.Count, Seed: sum.Seed, Sentence: sum.Sentence, File: sum.File,
+		f := searchstate.Found{Name: b.Name, New: b.isNew(), Count: sum.Count, Seed: sum.Seed, Sentence: sum.Sentence, File: sum.File,
 			Stage: sum.Stage, Original: sum.Original, Commands: sum.Commands, Partly: sum.Partly, Scenario: b.best().text}
 		for _, c := range sum.Classes {
 			f.Classes = append(f.Classes, c.Class)
 		}
 		if sp := b.shrinking; sp != nil {
-			f.Stage, f.Sentence, f.Original, f.Commands, f.Scenario = random.Running, sp.Sentence, sp.Original, sp.Commands, sp.text
+			f.Stage, f.Sentence, f.Original, f.Commands, f.Scenario = searchstate.Running, sp.Sentence, sp.Original, sp.Commands, sp.text
 		}
 		p.Found = append(p.Found, f)
 	}

@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"time"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 )
 
 // aheadMax limits the seeds of a shard that have started, but are not counted yet.
@@ -44,7 +44,7 @@ func (w *worker) work(ctx context.Context) (err error) {
 func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.workers[w.number] = random.Idle
+	w.workers[w.number] = searchstate.Idle
 	w.changed.Broadcast()
 	for ; ctx.Err() == nil; w.changed.Wait() {
 		if job := w.takeNew(); job != nil {
@@ -52,17 +52,17 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 		}
 		p := w.nextPart()
 		if p == nil || w.hasTimeForKnown() {
-			if job := w.takeKnown(p == nil && random.Exploring.Count(w.workers) == 0); job != nil {
+			if job := w.takeKnown(p == nil && searchstate.Exploring.Count(w.workers) == 0); job != nil {
 				return nil, job
 			}
 		}
 		if p != nil {
 			run := &seedRun{part: p, seed: w.state.seed(p, p.Seeds+len(p.ahead))}
 			p.ahead = append(p.ahead, run)
-			w.workers[w.number] = random.Exploring
+			w.workers[w.number] = searchstate.Exploring
 			return run, nil
 		}
-		if random.Idle.Count(w.workers) == len(w.workers) {
+		if searchstate.Idle.Count(w.workers) == len(w.workers) {
 			break
 		}
 	}
@@ -84,7 +84,7 @@ func (s *Search) nextPart() (next *part) {
 // hasTimeForKnown reports whether a known finding may be shrunk although seeds wait. Those get at most
 // half of the workers, and about half of the time.
 func (s *Search) hasTimeForKnown() bool {
-	return s.shrinkingKnown <= s.exploring && random.Shrinking.Count(s.workers) < max(1, len(s.workers)/2)
+	return s.shrinkingKnown <= s.exploring && searchstate.Shrinking.Count(s.workers) < max(1, len(s.workers)/2)
 }
 
 // spend adds the real time since began to an account.

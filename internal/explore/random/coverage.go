@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/scenario"
 	"raftscope/replay"
@@ -68,11 +69,11 @@ func (Coverage) Total() int { return len(rows()) * int(faultCount) }
 
 // Cells sums the cells up by kind of machine and by fault. The kinds are in the order of the catalogue,
 // and each has all faults.
-func (c Coverage) Cells() (all []Cell) {
+func (c Coverage) Cells() (all []searchstate.Cell) {
 	for row, s := range rows() {
 		if row == 0 || rows()[row-1].Kind != s.Kind {
 			for f := range faultCount {
-				all = append(all, Cell{Kind: s.Kind.Name(), Fault: f.String()})
+				all = append(all, searchstate.Cell{Kind: s.Kind.Name(), Fault: f.String()})
 			}
 		}
 		for f := range faultCount {

@@ -5,14 +5,14 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
 // headline says what the search has found.
-func headline(p random.Progress) string {
+func headline(p searchstate.Progress) string {
 	fresh := 0
 	for _, f := range p.Found {
 		if f.New {
@@ -76,7 +76,7 @@ const (
 const fileTitle = "scenario"
 
 // newTable makes each column as wide as its title and its rows. nameTitle is the title of the names.
-func newTable(found []random.Found, nameTitle string, w int) table {
+func newTable(found []searchstate.Found, nameTitle string, w int) table {
 	names, files := grid.Width(nameTitle), len(fileTitle)
 	for _, f := range found {
 		names, files = max(names, grid.Width(grid.CleanFor(f.Name, w))), max(files, grid.Width(grid.CleanFor(f.File, w)))
@@ -105,7 +105,7 @@ func (t table) drawTitles(c grid.Canvas, y int, nameTitle string) {
 	}
 }
 
-func (t table) drawRow(c grid.Canvas, y int, f random.Found) {
+func (t table) drawRow(c grid.Canvas, y int, f searchstate.Found) {
 	name, rest := theme.Soft, theme.Soft
 	if f.New {
 		name, rest = theme.Strong, theme.Ink
@@ -129,18 +129,18 @@ func (t table) drawRow(c grid.Canvas, y int, f random.Found) {
 }
 
 // commands says how long a scenario was, and how long it is.
-func commands(f random.Found) string {
+func commands(f searchstate.Found) string {
 	switch f.Stage {
-	case random.Running:
+	case searchstate.Running:
 		return fmt.Sprintf("%3d %c %-3d shrinking", f.Original, becomes, f.Commands)
-	case random.Shrunk:
+	case searchstate.Shrunk:
 		return fmt.Sprintf("%3d %c %d", f.Original, becomes, f.Commands)
-	case random.Waiting:
+	case searchstate.Waiting:
 		if f.Commands < f.Original {
 			return fmt.Sprintf("%3d %c %-3d so far", f.Original, becomes, f.Commands)
 		}
 		return fmt.Sprintf("%3d waits to shrink", f.Original)
-	case random.Failed:
+	case searchstate.Failed:
 		return fmt.Sprintf("%3d not reproducible", f.Original)
 	}
 	return fmt.Sprintf("%3d", f.Original)
@@ -150,11 +150,11 @@ func commands(f random.Found) string {
 const sentenceRows = 3
 
 // drawSelected draws what went wrong, the scenario, and how to open it.
-func (m *model) drawSelected(c grid.Canvas, f random.Found, gap int) {
+func (m *model) drawSelected(c grid.Canvas, f searchstate.Found, gap int) {
 	w, h := c.Size()
 	c.Fill(0, 0, w, theme.Line, theme.Shaft)
 	end := w - 2
-	if f.Stage == random.Running && f.Original > 0 { // the scenario itself may be far too long for the screen
+	if f.Stage == searchstate.Running && f.Original > 0 { // the scenario itself may be far too long for the screen
 		const barWidth = 20
 		end = c.Right(end, 0, theme.Ink, fmt.Sprintf(" %*s %3d commands ", barWidth, "", f.Commands))
 		drawBar(c, end+1, 0, barWidth, theme.CPU, float64(f.Commands)/float64(f.Original))
@@ -168,7 +168,7 @@ func (m *model) drawSelected(c grid.Canvas, f random.Found, gap int) {
 }
 
 // whatToType returns the commands that open a scenario and explain a known bug, in one row if they fit.
-func whatToType(f random.Found, w int) []string {
+func whatToType(f searchstate.Found, w int) []string {
 	open, explain := human.Advice("raftscope open ")+grid.CleanFor(f.File, w), human.Advice("raftscope bug ")+grid.CleanFor(f.Name, w)
 	switch both := open + "   " + explain; {
 	case f.File == "":
@@ -182,7 +182,7 @@ func whatToType(f random.Found, w int) []string {
 }
 
 // whatWentWrong returns the violation's sentence. For a new bug, it begins with the rule and the place in raft.
-func whatWentWrong(f random.Found) string {
+func whatWentWrong(f searchstate.Found) string {
 	if f.New && len(f.Classes) > 0 {
 		return f.Classes[0].String() + ": " + f.Sentence
 	}

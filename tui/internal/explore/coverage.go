@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -26,13 +26,13 @@ func ascii() map[rune]byte {
 }
 
 // share says how much is covered.
-func share(p random.Progress) string {
+func share(p searchstate.Progress) string {
 	return fmt.Sprintf("%s of %s (%d%%)", human.Thousands(p.Covered), human.Thousands(p.Coverable), 100*p.Covered/max(1, p.Coverable))
 }
 
 // growth says whether more time is likely to cover more. It looks at the last quarter of the search.
-func growth(p random.Progress) string {
-	var then random.Point // when the coverage last grew before that quarter
+func growth(p searchstate.Progress) string {
+	var then searchstate.Point // when the coverage last grew before that quarter
 	for _, point := range p.Growth {
 		if point.Virtual <= p.Virtual-p.Virtual/4 && point.Covered > then.Covered {
 			then = point
@@ -46,13 +46,13 @@ func growth(p random.Progress) string {
 
 // heatMap has a row for each fault, and a column for each kind of machine.
 type heatMap struct {
-	random.Progress
+	searchstate.Progress
 	kinds, faults []string
-	cells         map[[2]string]random.Cell // by kind and fault
+	cells         map[[2]string]searchstate.Cell // by kind and fault
 }
 
-func newHeatMap(p random.Progress) heatMap {
-	m := heatMap{Progress: p, cells: make(map[[2]string]random.Cell, len(p.Coverage))}
+func newHeatMap(p searchstate.Progress) heatMap {
+	m := heatMap{Progress: p, cells: make(map[[2]string]searchstate.Cell, len(p.Coverage))}
 	for _, cell := range p.Coverage {
 		if !slices.Contains(m.kinds, cell.Kind) {
 			m.kinds = append(m.kinds, cell.Kind)

@@ -1,6 +1,6 @@
 // Package explore shows the progress of a search for bugs: its time, its coverage, and what it has found.
 //
-// The screen only reads. It asks for a random.Progress a few times per second, so it costs the search almost nothing.
+// The screen only reads. It asks for a searchstate.Progress a few times per second, so it costs the search almost nothing.
 package explore
 
 import (
@@ -16,7 +16,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -36,7 +36,7 @@ const pollEvery = 250 * time.Millisecond
 
 // Run shows a search until the user quits, done is closed or ctx ends. Then it restores the terminal.
 // It fails if the terminal cannot be used.
-func Run(ctx context.Context, progress func() random.Progress, done <-chan struct{}, opt Options) error {
+func Run(ctx context.Context, progress func() searchstate.Progress, done <-chan struct{}, opt Options) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
@@ -72,8 +72,8 @@ var keyMap = keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
 
 // model is the screen as a Bubble Tea model.
 type model struct {
-	progress func() random.Progress
-	now      random.Progress
+	progress func() searchstate.Progress
+	now      searchstate.Progress
 
 	selected string // the name of a bug, which stays while others are added above it
 	chosen   bool   // by the user; otherwise the selection follows the shrinking
@@ -92,7 +92,7 @@ type model struct {
 
 type pollMsg struct{}
 
-func newModel(progress func() random.Progress, opt Options) *model {
+func newModel(progress func() searchstate.Progress, opt Options) *model {
 	name := cmp.Or(opt.Theme, theme.Auto)
 	m := &model{progress: progress, theme: theme.New(name), auto: name == theme.Auto}
 	if opt.ASCII {
@@ -176,10 +176,10 @@ func (m *model) follow() {
 	if len(found) == 0 {
 		return
 	}
-	at := max(0, slices.IndexFunc(found, func(f random.Found) bool { return f.Name == m.selected }))
-	shrinking := slices.IndexFunc(found, func(f random.Found) bool { return f.Stage == random.Running })
+	at := max(0, slices.IndexFunc(found, func(f searchstate.Found) bool { return f.Name == m.selected }))
+	shrinking := slices.IndexFunc(found, func(f searchstate.Found) bool { return f.Stage == searchstate.Running })
 	switch {
-	case m.chosen || found[at].Stage == random.Running:
+	case m.chosen || found[at].Stage == searchstate.Running:
 	case shrinking >= 0:
 		at = shrinking
 	case found[0].New && !found[at].New:

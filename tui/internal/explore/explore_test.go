@@ -14,7 +14,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
@@ -22,13 +22,13 @@ import (
 )
 
 // recorded returns a moment of a real search, while it shrinks a scenario.
-func recorded(t testing.TB) *random.Progress {
+func recorded(t testing.TB) *searchstate.Progress {
 	t.Helper()
 	data, err := os.ReadFile("testdata/progress.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := new(random.Progress)
+	p := new(searchstate.Progress)
 	if err := json.Unmarshal(data, p); err != nil {
 		t.Fatal(err)
 	}
@@ -36,8 +36,8 @@ func recorded(t testing.TB) *random.Progress {
 }
 
 // watch returns the screen of a search. A test can change *p, and poll again.
-func watch(p *random.Progress, opt Options, w, h int) *model {
-	m := newModel(func() random.Progress { return *p }, opt)
+func watch(p *searchstate.Progress, opt Options, w, h int) *model {
+	m := newModel(func() searchstate.Progress { return *p }, opt)
 	m.Init()
 	m.Update(tea.WindowSizeMsg{Width: w, Height: h})
 	return m
@@ -58,10 +58,10 @@ func (m *model) text() string {
 
 func TestScreens(t *testing.T) {
 	p := recorded(t)
-	begun := &random.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []random.Task{random.Exploring}}
+	begun := &searchstate.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []searchstate.Task{searchstate.Exploring}}
 	fresh := recorded(t) // as if nobody knew the first bug, and the search had been stopped while it shrank
 	f := &fresh.Found[0]
-	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, random.Waiting, nil
+	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, searchstate.Waiting, nil
 	for name, m := range map[string]*model{
 		"new":      watch(fresh, Options{}, 80, 24).press("up"),
 		"80x24":    watch(p, Options{}, 80, 24),
@@ -77,7 +77,7 @@ func TestScreens(t *testing.T) {
 }
 
 func TestSelection(t *testing.T) {
-	p := &random.Progress{Found: []random.Found{{Name: "b"}, {Name: "c"}, {Name: "d", Stage: random.Running}}}
+	p := &searchstate.Progress{Found: []searchstate.Found{{Name: "b"}, {Name: "c"}, {Name: "d", Stage: searchstate.Running}}}
 	m := watch(p, Options{}, 80, 24)
 	expect := func(name, why string) {
 		t.Helper()
@@ -86,14 +86,14 @@ func TestSelection(t *testing.T) {
 		}
 	}
 	expect("d", "it shrinks")
-	p.Found[0].Stage = random.Running
+	p.Found[0].Stage = searchstate.Running
 	expect("d", "it still shrinks")
-	p.Found[0].Stage, p.Found[2].Stage = random.Shrunk, random.Shrunk
+	p.Found[0].Stage, p.Found[2].Stage = searchstate.Shrunk, searchstate.Shrunk
 	expect("d", "you want to read the result")
-	p.Found = slices.Insert(p.Found, 0, random.Found{Name: "n", New: true})
+	p.Found = slices.Insert(p.Found, 0, searchstate.Found{Name: "n", New: true})
 	expect("n", "it is new")
 	m.press("down", "down")
-	p.Found = slices.Insert(p.Found, 0, random.Found{Name: "m", New: true, Stage: random.Running})
+	p.Found = slices.Insert(p.Found, 0, searchstate.Found{Name: "m", New: true, Stage: searchstate.Running})
 	expect("c", "you chose it")
 	m.press("esc")
 	expect("m", "you follow again")
@@ -104,7 +104,7 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 	for i := range 100 {
 		fmt.Fprintf(&scenario, "# not this\nadvance %dms\n", i)
 	}
-	m := watch(&random.Progress{Found: []random.Found{{Name: "long", Scenario: scenario.String()}}}, Options{}, 80, 24)
+	m := watch(&searchstate.Progress{Found: []searchstate.Found{{Name: "long", Scenario: scenario.String()}}}, Options{}, 80, 24)
 	first := m.text()
 	all := first
 	for range m.parts - 1 {
@@ -123,9 +123,9 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
 	tier.Slow(t)
 	titles := regexp.MustCompile(`(?m)^ +name( \(1–6 of 19\))?  +clusters  +commands(  +scenario)?(  +what goes wrong)? *$`)
-	for _, found := range [][]random.Found{{{Name: "x"}}, slices.Repeat([]random.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
+	for _, found := range [][]searchstate.Found{{{Name: "x"}}, slices.Repeat([]searchstate.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
 		for w := widthMin; w < 100; w++ {
-			if text := watch(&random.Progress{Found: found}, Options{}, w, 24).text(); !titles.MatchString(text) {
+			if text := watch(&searchstate.Progress{Found: found}, Options{}, w, 24).text(); !titles.MatchString(text) {
 				t.Fatalf("in %d columns:\n%s", w, text)
 			}
 		}
@@ -133,8 +133,8 @@ func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
 }
 
 func TestGrowth(t *testing.T) {
-	points := []random.Point{{Virtual: time.Minute, Covered: 100}, {Virtual: 30 * time.Minute, Covered: 150}, {Virtual: 40 * time.Minute, Covered: 150}}
-	for want, p := range map[string]random.Progress{
+	points := []searchstate.Point{{Virtual: time.Minute, Covered: 100}, {Virtual: 30 * time.Minute, Covered: 150}, {Virtual: 40 * time.Minute, Covered: 150}}
+	for want, p := range map[string]searchstate.Progress{
 		"still growing":                    {Virtual: 32 * time.Minute, Covered: 150, Growth: points[:2]},
 		"no growth for 1 h 30 min virtual": {Virtual: 2 * time.Hour, Covered: 150, Growth: points},
 	} {
@@ -150,7 +150,7 @@ func TestHostileTextsAtAllSizes(t *testing.T) {
 	bad := "\x1b[2J\u202e\a\xff世界" + strings.Repeat("x", 1000)
 	p := recorded(t)
 	p.Dir, p.Shard, p.Coverage[0].Fault, p.Coverage[1].Covered = bad, bad, bad, 1<<40
-	p.Found = slices.Insert(p.Found, 0, random.Found{Name: bad, New: true, Sentence: bad, File: bad, Scenario: bad + "\n" + bad, Stage: random.Running, Original: 1, Commands: 9})
+	p.Found = slices.Insert(p.Found, 0, searchstate.Found{Name: bad, New: true, Sentence: bad, File: bad, Scenario: bad + "\n" + bad, Stage: searchstate.Running, Original: 1, Commands: 9})
 	for _, w := range []int{0, 1, 59, 60, 79, 118, 119, 190, 400} {
 		for _, h := range []int{0, 1, 15, 16, 17, 29, 30, 33, 100} {
 			m := watch(p, Options{Theme: theme.None, ASCII: w%2 == 0}, w, h)
@@ -174,7 +174,7 @@ func TestRunEnds(t *testing.T) {
 		} else {
 			go io.WriteString(keyboard, typed)
 		}
-		if err := Run(t.Context(), func() random.Progress { return random.Progress{} }, done, Options{In: in, Out: io.Discard}); err != nil {
+		if err := Run(t.Context(), func() searchstate.Progress { return searchstate.Progress{} }, done, Options{In: in, Out: io.Discard}); err != nil {
 			t.Errorf("after %q: %v", typed, err)
 		}
 		keyboard.Close()

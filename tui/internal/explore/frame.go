@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/explore/searchstate"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -58,9 +58,9 @@ func (m *model) draw(c grid.Canvas) {
 }
 
 // drawHeader says which search this is, and what its jobs do.
-func drawHeader(c grid.Canvas, p random.Progress) {
+func drawHeader(c grid.Canvas, p searchstate.Progress) {
 	w, _ := c.Size()
-	exploring, shrinking := random.Exploring.Count(p.Workers), random.Shrinking.Count(p.Workers)
+	exploring, shrinking := searchstate.Exploring.Count(p.Workers), searchstate.Shrinking.Count(p.Workers)
 	jobs := human.Plural(exploring, "job") + " exploring"
 	if exploring == 0 && shrinking > 0 {
 		jobs = human.Plural(shrinking, "job") + " shrinking"
@@ -77,7 +77,7 @@ func drawHeader(c grid.Canvas, p random.Progress) {
 }
 
 // drawTime shows how much virtual time is explored, and how fast that goes.
-func drawTime(c grid.Canvas, p random.Progress) {
+func drawTime(c grid.Canvas, p searchstate.Progress) {
 	w, _ := c.Size()
 	x := c.Text(1, 0, theme.Strong, human.Span(p.Virtual))
 	if p.Planned > 0 {

@@ -1,4 +1,5 @@
-package random
+// Package searchstate describes a search for bugs at one moment. The screen that shows it then needs none of the code that searches.
+package searchstate
 
 import (
 	"time"
