@@ -7,7 +7,7 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/replay"
 )
 

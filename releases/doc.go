@@ -11,7 +11,7 @@
 //  1. Copy a subdirectory to releases/VERSION. Change the first and the last line of its go.mod, and run "go mod tidy" there.
 //  2. Run "go test ./releases -build VERSION -update".
 //  3. Read raft's diff for what raftscope depends on. Private fields and function names are in engine/internal/peek and
-//     engine/internal/tap. Log lines are in engine/probe, engine/record and internal/incident/serverlog. Raft's transport is
+//     engine/internal/tap. Log lines are in engine/probe, engine/record and internal/sidejobs/incident/serverlog. Raft's transport is
 //     mirrored in engine/internal/simnet.
 //
 // No release after v1.7.3 is tested. To make one the default, first keep the old one here, and change the other go.mod files. The

@@ -70,21 +70,21 @@ disks() {
 }
 
 files() {
-  measure ./internal/incident/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  go test -vet=off ./internal/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 256 -log-dir "$tmp" > /dev/null
+  measure ./internal/stores/store '^BenchmarkRead$' -benchtime 3x -entries 200000
+  go test -vet=off ./internal/sidejobs/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 256 -log-dir "$tmp" > /dev/null
   for log in one-percent only-raft seven-servers; do
     once open --text "$tmp/$log.log"
     rm "$tmp/$log.log"
   done
-  measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
+  measure ./internal/sidejobs/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
   thrice import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
 }
 
 search() {
-  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
-  go test -vet=off ./internal/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
+  go test -vet=off ./internal/sidejobs/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
+  go test -vet=off ./internal/sidejobs/explore/random -run '^TestMutants$' -v -timeout 0 -mutants old-term -first 777 -seeds 10
   # These seeds only count while the detectors have not been improved with them.
-  go test -vet=off ./internal/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
+  go test -vet=off ./internal/sidejobs/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
 }
 
 exports() {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"raftscope/internal/explore/random"
+	"raftscope/internal/sidejobs/explore/random"
 )
 
 const sharingAdvice = "Your clusters may share a fixed port or path: use port 0, and the directory that New gets. " +

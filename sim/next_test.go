@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app"
-	"raftscope/internal/explore"
+	"raftscope/internal/sidejobs/explore"
 )
 
 // outputEnv names the file to which all clusters write what the app prints.

@@ -10,9 +10,9 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore/random"
 )
 
 // search runs random clusters with an app until one fails.

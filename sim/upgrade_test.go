@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
 )

@@ -12,9 +12,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/incident/serverlog"
-	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/incident/serverlog"
+	"raftscope/internal/sidejobs/incident/serverlog/derive"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 )
 

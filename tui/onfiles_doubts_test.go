@@ -3,7 +3,7 @@ package tui
 import (
 	"testing"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 )
 
 func TestRecoveryNamesWhatWasNotUsed(t *testing.T) {

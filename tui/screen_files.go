@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"

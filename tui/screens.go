@@ -3,7 +3,7 @@ package tui
 import (
 	"context"
 
-	"raftscope/internal/explore/searchstate"
+	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/explore"
 	"raftscope/tui/internal/theme"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 )
 
 // madeLog is a log whose contents follow from the index and the term of an entry.

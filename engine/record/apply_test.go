@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 func commandsOf(r recording) (all []calls.Entry) {

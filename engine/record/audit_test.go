@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // When a batch is cut. What is not cut is lost if the process is killed.

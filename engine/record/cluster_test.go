@@ -19,7 +19,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/tier"
 )
 

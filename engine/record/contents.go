@@ -3,8 +3,8 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/payload"
+	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/sidejobs/servers/payload"
 )
 
 // This file has the commands and the answers, which only tests record.

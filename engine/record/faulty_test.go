@@ -3,7 +3,7 @@ package record
 import (
 	"io/fs"
 
-	"raftscope/internal/servers/spool"
+	"raftscope/internal/sidejobs/servers/spool"
 	"raftscope/internal/testing/disktest"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 )

@@ -6,7 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.

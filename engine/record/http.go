@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 const (

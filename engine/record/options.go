@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
-	"raftscope/internal/servers/spool"
+	"raftscope/internal/sidejobs/servers/spool"
 )
 
 // Options say what a Recorder keeps. The zero value is safe in production.

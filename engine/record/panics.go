@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/gocmd/plug"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/gocmd/plug"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // panicDelayMax is how long a panic waits for the disk.

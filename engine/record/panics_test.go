@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/payload"
+	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/sidejobs/servers/payload"
 )
 
 // scripted is a state machine whose responses come from a function.

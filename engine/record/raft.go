@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/gocmd/plug"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/gocmd/plug"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // NewRaft is raft.NewRaft, and records the server that it starts until that shuts down. You can call it several times, for other

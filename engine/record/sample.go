@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // sampleBlock is how many consecutive entries sampling takes or leaves out together.

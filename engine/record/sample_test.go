@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 )

@@ -16,7 +16,7 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/base/wire"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/disktest"
 )
 

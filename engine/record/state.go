@@ -3,7 +3,7 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // readState returns what a server knows before raft starts. It reads one entry, however long the log is. It ignores errors, because

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/servers/spool"
+	"raftscope/internal/sidejobs/servers/spool"
 )
 
 const (

@@ -6,10 +6,10 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/servers/calls"
-	"raftscope/internal/servers/payload"
-	"raftscope/internal/servers/spool"
-	"raftscope/internal/servers/testrec"
+	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/internal/sidejobs/servers/testrec"
 )
 
 // Internal is for "raftscope go test". Its result can change in any release.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/gocmd/plug"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/gocmd/plug"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // This file has what only "raftscope go test" records.

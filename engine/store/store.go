@@ -19,9 +19,9 @@ package store
 import (
 	"context"
 
-	"raftscope/internal/incident/boltfile"
-	"raftscope/internal/incident/store"
-	"raftscope/internal/incident/walfile"
+	"raftscope/internal/stores/boltfile"
+	"raftscope/internal/stores/store"
+	"raftscope/internal/stores/walfile"
 	"raftscope/replay/evidence"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/replay/load"
 	"raftscope/tui"
 )

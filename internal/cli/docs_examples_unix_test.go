@@ -20,7 +20,7 @@ import (
 // examplesNotRun has parts of the command lines that TestDocsExamples leaves out, each with the reason.
 var examplesNotRun = map[string]string{
 	"raftscope debug ":            "it needs Delve: see TestDelve",
-	"raftscope go ":               "it needs a user's module: see the tests of internal/gocmd",
+	"raftscope go ":               "it needs a user's module: see the tests of internal/sidejobs/gocmd",
 	"-o http://":                  "it needs a collector: see TestExportOTLPToACollector",
 	"restart.trace":               "it needs a build of dqlite: the page's other commands read stored traces",
 	"--faults crash --skip-known": "it needs a changed raft: see TestManual in internal/testing/mutant",

@@ -19,9 +19,9 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/explore"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
+	"raftscope/internal/sidejobs/explore"
+	"raftscope/internal/sidejobs/explore/random"
 )
 
 // exploreFolder begins the name of the default folder for results.

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 
-	"raftscope/internal/explore/searchstate"
+	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/tui"
 )
 

@@ -13,7 +13,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export"
+	"raftscope/internal/sidejobs/export"
 	"raftscope/internal/strip"
 	"raftscope/internal/strip/clip"
 	"raftscope/internal/window"

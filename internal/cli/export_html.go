@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export/html"
+	"raftscope/internal/sidejobs/export/html"
 	"raftscope/internal/window"
 	"raftscope/replay/frames"
 )

@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/export/ndjson"
+	"raftscope/internal/sidejobs/export/ndjson"
 )
 
 // ndjsonFormat is its name for both export and import.

@@ -14,8 +14,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export"
-	"raftscope/internal/export/otlp"
+	"raftscope/internal/sidejobs/export"
+	"raftscope/internal/sidejobs/export/otlp"
 	"raftscope/sm"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/export"
+	"raftscope/internal/sidejobs/export"
 	"raftscope/sm"
 )
 

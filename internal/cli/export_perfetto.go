@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"raftscope/internal/export/perfetto"
+	"raftscope/internal/sidejobs/export/perfetto"
 )
 
 func exportPerfetto(ctx context.Context, j *exportJob) (next string, err error) {

@@ -10,10 +10,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export"
 	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/export"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/internal/strip/clip"
 )
 

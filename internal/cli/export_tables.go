@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export/parquet"
-	"raftscope/internal/export/table"
+	"raftscope/internal/sidejobs/export/parquet"
+	"raftscope/internal/sidejobs/export/table"
 )
 
 var (

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/replay"
 	"raftscope/sm"
 )

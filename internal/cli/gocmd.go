@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/gocmd"
+	"raftscope/internal/sidejobs/gocmd"
 )
 
 // exitStatus is returned by a subcommand that ends with the status of another program, which has said why.

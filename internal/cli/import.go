@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/dqlite"
+	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/replay"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/export/ndjson"
+	"raftscope/internal/sidejobs/export/ndjson"
 )
 
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 )

@@ -18,10 +18,10 @@ import (
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident"
-	"raftscope/internal/incident/archive"
-	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/incident"
+	"raftscope/internal/sidejobs/incident/serverlog"
+	"raftscope/internal/stores/archive"
 	"raftscope/internal/testing/tier"
 )
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/dqlite"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
@@ -14,8 +13,9 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/rundiff"
-	"raftscope/internal/explore"
-	"raftscope/internal/export/ndjson"
+	"raftscope/internal/sidejobs/dqlite"
+	"raftscope/internal/sidejobs/explore"
+	"raftscope/internal/sidejobs/export/ndjson"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 )

@@ -17,8 +17,8 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/incident/archive"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/stores/archive"
+	"raftscope/internal/stores/store"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"

@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/save"
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"

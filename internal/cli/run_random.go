@@ -20,10 +20,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore"
+	"raftscope/internal/sidejobs/explore/random"
 )
 
 // randomFlags are the hidden flags of run --random, the predecessor of explore. Scripts still use it.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/random"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/tier"
 )
 

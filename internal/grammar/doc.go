@@ -24,14 +24,14 @@
 // Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
 //
 //	RAFTSCOPE_TESTS=full go test -run EveryVerb/NAME \
-//		./internal/{grammar,strip,scenario,explore/random,explore/shrink} ./tui/internal/{prompt,dialog}
+//		./internal/{grammar,strip,scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
 //
 // They ask for these things:
 //
 //   - Every command needs an example in docs/reference/language.md.
 //   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in internal/strip/command.go.
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
-//     Measure the yield of a new action: TestYield in internal/explore/random/yield_unix_test.go.
+//     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
 //   - One with the trait Lasts needs the command that ends it, in engine/internal/cluster/effects.go.
 //   - One with the trait onNode must say when a node cannot do it: Node.Refuses in node.go.
 //

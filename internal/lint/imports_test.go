@@ -16,16 +16,16 @@ type rule struct {
 }
 
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/servers/join", "internal/gocmd/hook", "internal/scenario", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings work from events alone"},
+	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/sidejobs/servers/join", "internal/sidejobs/gocmd/hook", "internal/scenario", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings work from events alone"},
 	{"go.etcd.io/bbolt", []string{"engine", "internal/app/nodedir", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
 	{"charm.land/", []string{"tui", "internal/testing/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"internal/cli"}, "the command line belongs to cli"},
 	{"github.com/anishathalye/porcupine", []string{"internal/explain/history"}, "one package checks linearizability"},
 	{"testing/synctest", []string{"engine", "internal/testing"}, "virtual time belongs to engine"},
-	{"github.com/parquet-go/", []string{"internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
-	{"raftscope/internal/export/parquet", []string{"internal/cli", "internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
+	{"github.com/parquet-go/", []string{"internal/sidejobs/export/parquet"}, "programs that import our packages must not get the Parquet library"},
+	{"raftscope/internal/sidejobs/export/parquet", []string{"internal/cli", "internal/sidejobs/export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"golang.org/x/image", []string{"internal/draw"}, "pictures belong to draw"},
-	{"raftscope/internal/base/memory", []string{"internal/cli", "internal/explore", "internal/scenario", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
+	{"raftscope/internal/base/memory", []string{"internal/cli", "internal/sidejobs/explore", "internal/scenario", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
 }
 
 func under(path, prefix string) bool {

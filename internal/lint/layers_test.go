@@ -13,7 +13,7 @@ import (
 // layer is a group of directories that may import each other, and those of lower layers.
 type layer struct {
 	name string
-	dirs []string // at the top or directly under internal, each with all that is below it
+	dirs []string // at the top, or directly under internal or internal/sidejobs, each with all that is below it
 	job  string
 }
 
@@ -24,22 +24,22 @@ var layers = []layer{
 		"They read flags and keys, and show the results.",
 	},
 	{
-		"drivers", []string{"internal/debugger", "internal/scenario", "internal/explore", "sim"},
+		"drivers", []string{"internal/debugger", "internal/scenario", "internal/sidejobs/explore", "sim"},
 		"They decide which commands a cluster gets: a user's, a file's or random ones.",
 	},
 	{
-		"cluster", []string{"engine", "internal/app", "internal/kv", "internal/servers", "internal/gocmd"},
+		"cluster", []string{"engine", "internal/app", "internal/kv", "internal/sidejobs/servers", "internal/sidejobs/gocmd"},
 		"It runs raft or records a real server, and turns raft's calls into events.",
 	},
 	{
 		"readers", []string{
-			"internal/explain", "internal/draw", "internal/export", "internal/incident", "internal/window", "internal/save", "internal/source",
-			"internal/truncation",
+			"internal/explain", "internal/draw", "internal/sidejobs/export", "internal/sidejobs/incident", "internal/window", "internal/save", "internal/source",
+			"internal/truncation", "internal/stores",
 		},
 		"They explain, draw and save runs of any length, and read servers' files and raft's source.",
 	},
 	{
-		"timeline", []string{"replay", "internal/grammar", "internal/faultlist", "internal/keyframe", "internal/loader", "internal/dqlite"},
+		"timeline", []string{"replay", "internal/grammar", "internal/faultlist", "internal/keyframe", "internal/loader", "internal/sidejobs/dqlite"},
 		"It derives the state at any moment from events, checks the invariants, and parses commands.",
 	},
 	{
@@ -51,13 +51,16 @@ var layers = []layer{
 // facades are offered packages that cannot move. Each only passes on one package of a higher layer.
 var facades = map[string]string{
 	"sim/cli":         "internal/cli",
-	"replay/evidence": "internal/incident/evidence",
+	"replay/evidence": "internal/stores/evidence",
 }
 
 // topOf returns the directory that decides the layer of a package.
 func topOf(pkg string) string {
 	parts := strings.Split(pkg, "/")
-	if parts[0] == "internal" && len(parts) > 1 {
+	switch {
+	case under(pkg, "internal/sidejobs") && len(parts) > 2:
+		return path.Join(parts[:3]...)
+	case parts[0] == "internal" && len(parts) > 1:
 		return path.Join(parts[:2]...)
 	}
 	return parts[0]

@@ -101,10 +101,10 @@ var (
 
 // notOfEvents are places whose texts only look like those of events.
 var notOfEvents = []string{
-	"internal/incident/serverlog/find_network.go", // the errors in servers' logs
-	"internal/incident/serverlog/message.go",
-	"internal/explore/shrink/lab.go", // why a process died
-	"tui/internal/pane/logs/told.go", // the pane's own words
+	"internal/sidejobs/incident/serverlog/find_network.go", // the errors in servers' logs
+	"internal/sidejobs/incident/serverlog/message.go",
+	"internal/sidejobs/explore/shrink/lab.go", // why a process died
+	"tui/internal/pane/logs/told.go",          // the pane's own words
 }
 
 // TestTexts: package catalog alone takes labels and reasons apart, and spells them out. Elsewhere

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explore/random"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"

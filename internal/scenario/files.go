@@ -10,7 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 )
 
 // FromFiles returns a cluster with a node for each server, and the commands that start it from copies of

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 )
 
 // storeOf returns the store of a server of a cluster with the voters a, b and c, and the non-voter d.

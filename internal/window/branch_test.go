@@ -15,9 +15,9 @@ import (
 	"weak"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"

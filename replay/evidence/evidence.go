@@ -1,7 +1,7 @@
 // Package evidence names the types in which package engine/store returns a server's files.
 package evidence
 
-import "raftscope/internal/incident/evidence"
+import "raftscope/internal/stores/evidence"
 
 type (
 	// Store is what one server has on its disk: its log, term, vote and snapshots.

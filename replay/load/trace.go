@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/dqlite"
+	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/recorder"
 	"raftscope/sm"
 )

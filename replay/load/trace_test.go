@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/dqlite"
+	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 )

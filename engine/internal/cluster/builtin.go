@@ -12,8 +12,8 @@ import (
 	"raftscope/engine/internal/fault"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
+	"raftscope/internal/stores/evidence"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -26,7 +26,7 @@
 //     There, a message only arrives if its outcome is [Arrived].
 //  4. Add the word that recordings use for it: ParseFault in sm/catalog/faults.go.
 //  5. Offer it in the menu of the key x, in tui/internal/dialog/faults_inflight.go.
-//  6. Let the search inject it, as in internal/explore/random/net.go, and count it: faultOfOperation in internal/explore/random/fault.go.
+//  6. Let the search inject it, as in internal/sidejobs/explore/random/net.go, and count it: faultOfOperation in internal/sidejobs/explore/random/fault.go.
 //  7. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
 //     Its short form is in internal/explain/narrate/brief.go.
 //  8. If it delays or fails an operation, let outcomes quote it: hitOf in internal/explain/blame/operation.go.

@@ -12,8 +12,8 @@ import (
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
 	"raftscope/sm/catalog"
 )
 

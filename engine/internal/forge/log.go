@@ -17,7 +17,7 @@ import (
 
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/sm/catalog"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/nodename"
-	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
+	"raftscope/internal/stores/evidence"
 )
 
 // servers gives the servers in copied files our names. A name is both the ID and the address. All

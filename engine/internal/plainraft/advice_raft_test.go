@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
+	"raftscope/internal/stores/evidence"
 	"raftscope/sm/catalog"
 )
 

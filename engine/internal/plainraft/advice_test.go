@@ -16,9 +16,9 @@ import (
 
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
 	"raftscope/internal/kv"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
 	"raftscope/internal/testing/tier"
 )
 

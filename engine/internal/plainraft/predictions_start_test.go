@@ -7,8 +7,8 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/incident/evidence"
 	"raftscope/internal/scenario"
+	"raftscope/internal/stores/evidence"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
 	"raftscope/replay/rules"

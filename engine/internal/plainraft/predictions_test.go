@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
 	"raftscope/internal/testing/tier"
 )
 

@@ -30,7 +30,7 @@
 //   - nanotime gives the real time inside a bubble (engine/internal/rawio/doc.go).
 //   - poolCleanup and runtime_registerPoolCleanup let extra collections leave each sync.Pool alone (pools.go).
 //   - pprof's labels give the node of a goroutine (internal/app/labels.go). In a user's program, they give its test
-//     (internal/gocmd/hook/tests.go).
+//     (internal/sidejobs/gocmd/hook/tests.go).
 //
 // Without these, runs can differ:
 //

@@ -3,7 +3,7 @@ package tap
 import "github.com/hashicorp/raft"
 
 // This file has all that the recorder uses of raft and that v1.3.7 lacks. For a raft before v1.7.0, "raftscope go" replaces it with
-// internal/gocmd/standin/newer.go.txt.
+// internal/sidejobs/gocmd/standin/newer.go.txt.
 
 // Raft's types of the same names.
 type (

@@ -10,14 +10,14 @@ import (
 	"strings"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/dqlite"
-	"raftscope/internal/explore"
-	"raftscope/internal/export/ndjson"
 	"raftscope/internal/grammar"
-	"raftscope/internal/incident/archive"
-	"raftscope/internal/incident/magic"
-	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/dqlite"
+	"raftscope/internal/sidejobs/explore"
+	"raftscope/internal/sidejobs/export/ndjson"
+	"raftscope/internal/sidejobs/incident/serverlog"
+	"raftscope/internal/stores/archive"
+	"raftscope/internal/stores/magic"
 )
 
 // Kind is what a path is.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/explore"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore"
+	"raftscope/internal/sidejobs/explore/random"
 )
 
 // inSamples changes to a folder that has a path of each kind.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/incident/archive"
+	"raftscope/internal/stores/archive"
 )
 
 // NoteRead tells IsOriginal that the command reads a file or a folder. Resolve does that itself.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/incident/magic"
+	"raftscope/internal/stores/magic"
 )
 
 // ARecording is what the commands that read a run expect.

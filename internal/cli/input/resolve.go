@@ -13,12 +13,12 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/incident"
-	"raftscope/internal/incident/archive"
-	"raftscope/internal/incident/magic"
-	"raftscope/internal/incident/serverlog"
-	"raftscope/internal/incident/store"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/incident"
+	"raftscope/internal/sidejobs/incident/serverlog"
+	"raftscope/internal/stores/archive"
+	"raftscope/internal/stores/magic"
+	"raftscope/internal/stores/store"
 )
 
 // Resolver finds the files that the arguments of one command stand for. It searches folders, and makes temporary copies of archives,

@@ -11,7 +11,7 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"

@@ -10,9 +10,9 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explore/random"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/servers/payload"
+	"raftscope/internal/sidejobs/servers/payload"
 )
 
 func TestUnread(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/incident/boltfile"
+	"raftscope/internal/stores/boltfile"
 	"raftscope/sm/catalog"
 )
 

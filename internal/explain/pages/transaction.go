@@ -3,7 +3,7 @@ package pages
 import (
 	"encoding/binary"
 
-	"raftscope/internal/incident/boltfile"
+	"raftscope/internal/stores/boltfile"
 	"raftscope/sm/catalog"
 )
 

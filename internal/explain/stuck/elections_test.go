@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 )
 

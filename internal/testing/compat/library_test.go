@@ -16,8 +16,8 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
 )
 
 // disk is what all libraries implement.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
 )
 
 var copies = flag.Int("copies", 40, "how many copies TestLiveCopies takes of each store")

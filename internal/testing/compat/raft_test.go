@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 )
 
 // Real raft writes configurations, snapshots, terms and votes, in each protocol version that it can speak.

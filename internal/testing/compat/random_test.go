@@ -15,9 +15,9 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/verifier"
 
-	"raftscope/internal/incident/evidence"
-	"raftscope/internal/incident/store"
-	"raftscope/internal/incident/walfile"
+	"raftscope/internal/stores/evidence"
+	"raftscope/internal/stores/store"
+	"raftscope/internal/stores/walfile"
 )
 
 // writer does to a store what raft does. The same seed gives the same entries.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/export"
+	"raftscope/internal/sidejobs/export"
 	"raftscope/recorder"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

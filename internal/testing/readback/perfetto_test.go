@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/export/perfetto"
+	"raftscope/internal/sidejobs/export/perfetto"
 	"raftscope/internal/testing/exporttest"
 	"raftscope/replay"
 	"raftscope/sm"

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/export/parquet"
-	"raftscope/internal/export/table"
+	"raftscope/internal/sidejobs/export/parquet"
+	"raftscope/internal/sidejobs/export/table"
 	"raftscope/replay"
 	"raftscope/sm"
 )

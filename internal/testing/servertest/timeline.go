@@ -3,7 +3,7 @@ package servertest
 import (
 	"testing"
 
-	"raftscope/internal/servers/join"
+	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/replay"
 	"raftscope/replay/load"
 )

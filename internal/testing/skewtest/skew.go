@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/wire"
-	"raftscope/internal/servers/calls"
+	"raftscope/internal/sidejobs/servers/calls"
 )
 
 // Skew returns the path of a copy of the recording at path. In the copy, the server's clock is ahead at the first batch, and runs

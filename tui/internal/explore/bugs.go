@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/explore/searchstate"
+	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

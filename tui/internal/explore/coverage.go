@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explore/searchstate"
+	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

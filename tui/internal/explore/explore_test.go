@@ -14,7 +14,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/explore/searchstate"
+	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/sm/catalog"
 )
 

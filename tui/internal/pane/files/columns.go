@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/tui/internal/grid"
 )
 

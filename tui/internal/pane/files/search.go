@@ -7,7 +7,7 @@ import (
 	"sort"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )

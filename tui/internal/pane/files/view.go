@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/incident/evidence"
+	"raftscope/internal/stores/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

@@ -2,7 +2,7 @@ package story
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/incident/serverlog/overview"
+	"raftscope/internal/sidejobs/incident/serverlog/overview"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

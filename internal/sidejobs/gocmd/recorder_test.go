@@ -1,0 +1,81 @@
+package gocmd
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope"
+	"raftscope/internal/testing/tier"
+)
+
+// partial are the packages of which the recorder only needs some files. Each test that records compiles those.
+var partial = []string{"engine/internal/tap", "internal/base/wire", "sm"}
+
+func TestRecorderIsComplete(t *testing.T) {
+	out, err := exec.Command("go", "list", "-deps", "./hook").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var needed []string
+	for _, imported := range strings.Fields(string(out)) {
+		dir, ours := strings.CutPrefix(imported, "raftscope/")
+		if !ours {
+			continue
+		}
+		files, _ := fs.Glob(os.DirFS("../../.."), dir+"/*.go")
+		for _, name := range files {
+			if strings.HasSuffix(name, "_test.go") || path.Base(name) == "doc.go" {
+				continue
+			}
+			needed = append(needed, name)
+			if _, err := fs.Stat(raftscope.Recorder, name); err != nil && !slices.Contains(partial, dir) {
+				t.Errorf("add %s to Recorder in recorder.go of the root package", name)
+			}
+		}
+	}
+
+	fs.WalkDir(raftscope.Recorder, ".", func(name string, entry fs.DirEntry, _ error) error {
+		if !entry.IsDir() && !slices.Contains(needed, name) {
+			t.Errorf("the recorder does not need %s", name)
+		}
+		return nil
+	})
+}
+
+// The compiler checks the language by the //go:build lines, and go vet checks the standard library.
+func TestRecorderFitsTheOldestGo(t *testing.T) {
+	tier.FullOnly(t)
+	s := newShop(t)
+	s.write("go.mod", strings.Replace(s.read("go.mod"), "module shop", "module "+recorderModule, 1))
+	files, err := relocated(libraries{preVote: true, zstd: true, msgpack: msgpackPath}, recorderModule)
+	s.check(err)
+	for name, text := range files {
+		s.write(name, string(text))
+	}
+	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./plug", "./internal/...")
+}
+
+func TestUnpackRepairs(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	files := map[string][]byte{"a/b.go": []byte("intact")}
+	first, err := unpack("recorder", files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(first, "a/b.go"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	second, err := unpack("recorder", files)
+	text, _ := os.ReadFile(filepath.Join(first, "a/b.go"))
+	if err != nil || second != first || string(text) != "intact" {
+		t.Errorf("%s has %q after unpacking to %s: %v", first, text, second, err)
+	}
+}

@@ -1,0 +1,156 @@
+package serverlog
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/sidejobs/incident/serverlog/envelope"
+)
+
+// directories is what a chronicle needs to compare its lines with the data directories.
+type directories struct {
+	stored     Stored
+	sameClock  bool   // the times of lines and of entries can be compared
+	loggedTerm uint64 // the highest one in a campaign or a win
+	wonTerm    uint64 // the highest one in a win
+
+	overruled overruled // only known after the last line
+}
+
+// overruled is where the directories know better than the logs.
+type overruled struct {
+	term      uint64    // a later one than that of the last leader in the logs, or 0
+	led       bool      // it has had a leader
+	began     time.Time // when that one won; zero if unknown
+	afterLogs bool      // that was after the last line
+
+	stillMembers []string // that a leader has proposed to remove
+	nonMembers   []string // whose removal no line shows
+}
+
+// doubtsEnd reports whether the later term may have begun before the logs end.
+func (o *overruled) doubtsEnd() bool { return o.term > 0 && !o.afterLogs }
+
+// compareWith gives a chronicle the directories, unless the IDs in its lines are of another cluster.
+func (c *chronicle) compareWith(stored Stored) {
+	hasID := func(m *member) bool { return m.ID != "" }
+	isListed := func(m *member) bool { return slices.ContainsFunc(stored.EverMembers, m.is) }
+	if stored.EverMembers != nil && slices.ContainsFunc(c.members, hasID) && !slices.ContainsFunc(c.members, isListed) {
+		return
+	}
+
+	c.stored = stored
+	c.covered = c.covered && len(c.members) >= stored.voters()
+	c.sameClock = !slices.ContainsFunc(c.members, func(m *member) bool {
+		return m.Clock.Offset != 0 || slices.ContainsFunc(m.streams, func(s *stream) bool { return s.form != envelope.Zoned })
+	})
+}
+
+// followTerms reads a campaign or a win. A win at the time of a no-op shows that a log without a time zone is in UTC.
+func (c *chronicle) followTerms(e *Event) {
+	c.loggedTerm = max(c.loggedTerm, e.Term)
+	if !e.is(winning) {
+		return
+	}
+
+	c.wonTerm = max(c.wonTerm, e.Term)
+	c.sameClock = c.sameClock || slices.ContainsFunc(c.stored.Led, func(t LedTerm) bool { return t.Began.Sub(e.At).Abs() <= maxError })
+}
+
+// entriesShowLeader reports whether a server has won in the middle of a vacancy.
+func (c *chronicle) entriesShowLeader(v *vacancy) bool {
+	return c.sameClock && slices.ContainsFunc(c.stored.Led, func(t LedTerm) bool {
+		return t.Term > v.lastTerm && t.Began.After(v.From) && v.To.Sub(t.Began) > maxError
+	})
+}
+
+// findLaterTerm looks for a term in the directories whose leader the logs do not name.
+func (c *chronicle) findLaterTerm() {
+	newest := c.stored.newest()
+	o := &c.overruled
+	switch {
+	case c.followsLastLeader(newest):
+		o.term = newest.Term
+		o.led = true
+		if c.sameClock {
+			o.began = newest.Began
+			o.afterLogs = newest.Began.After(c.end)
+		}
+	case c.leader != nil && c.loggedTerm > 0 && c.leader.term > 0 && c.stored.Term > c.loggedTerm:
+		o.term = c.stored.Term
+	case c.leader != nil && c.wroteLast(c.leader) && c.stored.Term > max(c.loggedTerm, newest.Term):
+		o.term = c.stored.Term
+	}
+}
+
+// wroteLast reports whether the newest entries reach into a server's leadership, so that they tell its term.
+func (c *chronicle) wroteLast(m *member) bool {
+	return c.sameClock && m.reign != nil && m.reign.start().At.Sub(c.stored.newest().Last) <= maxError
+}
+
+// followsLastLeader reports whether a term began after that of the last leader in the logs or, without one, in their last vacancy.
+func (c *chronicle) followsLastLeader(t LedTerm) bool {
+	last := c.lastLeader
+	hasTime := c.sameClock && !t.Began.IsZero()
+	switch {
+	case t.Term <= c.wonTerm:
+		return false
+	case last != nil && last.term > 0:
+		return true
+	case last != nil:
+		return hasTime && t.Began.Sub(c.ledAt) > resolution
+	case c.vacancy == nil:
+		return false
+	case hasTime:
+		return t.Began.After(c.vacancy.From)
+	}
+	return c.loggedTerm > 0 && t.Term >= c.loggedTerm
+}
+
+// checkMembers compares the members at the end of the logs with the configuration.
+func (c *chronicle) checkMembers() {
+	o := &c.overruled
+	for _, m := range c.members {
+		isListed := c.stored.lists(&m.Server)
+		switch {
+		case m.removed && isListed:
+			c.doubtRemoval(m)
+		case !m.removed && !isListed && c.stored.Members != nil && slices.ContainsFunc(c.stored.EverMembers, m.is):
+			o.nonMembers = append(o.nonMembers, m.Name)
+		}
+	}
+}
+
+// doubtRemoval takes back a removal, if the directories are newer than its line. That line only proposes it.
+func (c *chronicle) doubtRemoval(m *member) {
+	newest := c.stored.newest()
+	hasLaterTerm := m.removedTerm > 0 && newest.Term > m.removedTerm
+	hasLaterEntry := c.sameClock && newest.Last.Sub(m.removedAt) > maxError
+	if hasLaterTerm || hasLaterEntry {
+		m.removed = false
+		c.overruled.stillMembers = append(c.overruled.stillMembers, m.Name)
+	}
+}
+
+// withoutLogs returns the servers of the lines and of the configuration that have no log.
+func (c *chronicle) withoutLogs() (names []string) {
+	anonymous := 0
+	for _, m := range c.members {
+		if !m.HasLog() {
+			names = append(names, m.Name)
+		} else if m.ID == "" {
+			anonymous++
+		}
+	}
+
+	var unmentioned []string
+	for _, listed := range c.stored.Members {
+		if !slices.ContainsFunc(c.members, func(m *member) bool { return m.is(listed) }) {
+			unmentioned = append(unmentioned, listed.Name)
+		}
+	}
+	if len(unmentioned) > anonymous {
+		names = append(names, unmentioned...)
+	}
+	return names
+}

@@ -1,0 +1,151 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc64"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/stores/evidence"
+)
+
+// The files of raft's FileSnapshotStore (file_snapshot.go).
+const (
+	metaName   = "meta.json"
+	stateName  = "state.bin"
+	unfinished = ".tmp" // ends the name of a snapshot's folder until it is complete
+)
+
+// Limits for the snapshots of one server.
+const (
+	snapshotsMax = 100
+	metaSizeMax  = 1 << 20
+	checksumMax  = 512 << 20 // bytes whose CRC is checked, which takes about half a second
+)
+
+// snapshotMeta is a meta.json: raft's SnapshotMeta, and the CRC that FileSnapshotStore adds.
+type snapshotMeta struct {
+	Version            int
+	ID                 string
+	Index, Term        uint64
+	Peers              []byte
+	Configuration      struct{ Servers []snapshotServer }
+	ConfigurationIndex uint64
+	Size               int64
+	CRC                []byte
+
+	dir string // the snapshot's folder
+}
+
+type snapshotServer struct {
+	Suffrage    uint64
+	ID, Address string
+}
+
+// readMeta reads the meta.json in a snapshot's folder.
+func readMeta(dir string) (*snapshotMeta, error) {
+	b, err := fsutil.ReadRegular(filepath.Join(dir, metaName), metaSizeMax)
+	if err != nil {
+		return nil, err
+	}
+	meta := snapshotMeta{dir: dir}
+	if json.NewDecoder(bytes.NewReader(b)).Decode(&meta) != nil || meta.ID == "" || meta.Index == 0 ||
+		max(meta.Index, meta.Term, meta.ConfigurationIndex) > IndexMax || meta.Size < 0 {
+		return nil, errors.New("it does not describe a snapshot")
+	}
+	return &meta, nil
+}
+
+// configuration follows raft's restoreSnapshot (api.go).
+func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
+	if m.Version == 0 {
+		ms, err := decodePeers(m.Peers)
+		return evidence.Configuration{Index: m.Index, Members: ms}, err
+	}
+	var ms members
+	for _, s := range m.Configuration.Servers {
+		if err := ms.add(s.ID, s.Address, s.Suffrage); err != nil {
+			return evidence.Configuration{}, err
+		}
+	}
+	return evidence.Configuration{Index: m.ConfigurationIndex, Members: ms}, nil
+}
+
+// addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
+func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
+	var list []*snapshotMeta
+	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
+	if hasMeta(folder.path) {
+		dirs = []string{folder.path}
+	}
+	for _, dir := range dirs {
+		name := nameOf(dir)
+		if strings.HasSuffix(name, unfinished) {
+			c.problem("The snapshot %s is unfinished, so raft ignores it.", name)
+			continue
+		}
+		switch meta, err := readMeta(dir); {
+		case err != nil:
+			c.problem("The snapshot %s is left out, because its %s cannot be read: %v.", name, metaName, err)
+			evidence.SnapshotStoreOf(&c.Store).Unreadable = name
+		case meta.Version != 0 && meta.Version != 1:
+			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
+		default:
+			list = append(list, meta)
+			slices.SortFunc(list, func(a, b *snapshotMeta) int {
+				return cmp.Or(cmp.Compare(b.Term, a.Term), cmp.Compare(b.Index, a.Index), cmp.Compare(b.ID, a.ID))
+			})
+		}
+		if len(list) > snapshotsMax {
+			list = list[:snapshotsMax]
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+	}
+
+	v := verifier{budget: checksumMax}
+	whole := evidence.SnapshotStoreOf(&c.Store)
+	whole.IsRqlite = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
+	for _, meta := range list {
+		s := evidence.Snapshot{Path: meta.dir, Index: meta.Index, Term: meta.Term, Size: meta.Size}
+		var err error
+		if s.Configuration, err = meta.configuration(); err != nil {
+			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
+		} else if !whole.IsRqlite {
+			checksum, problem := v.checkState(meta)
+			evidence.SetChecksum(&s, checksum)
+			s.Problem = problem
+		}
+		c.Snapshots = append(c.Snapshots, s)
+	}
+	if whole.IsRqlite {
+		v.checkRqlite(folder.path, c.Snapshots, whole.Unreadable)
+	}
+	return ctx.Err()
+}
+
+// checkState verifies a snapshot of raft's own store.
+func (v *verifier) checkState(meta *snapshotMeta) (_ evidence.Checksum, problem string) {
+	path := filepath.Join(meta.dir, stateName)
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() != meta.Size {
+		return evidence.NoChecksum, fmt.Sprintf("its %s has %d bytes, expected %d", stateName, info.Size(), meta.Size)
+	}
+
+	checksum, problem := v.check(path, crc64.New(crc64.MakeTable(crc64.ECMA)), meta.CRC)
+	switch {
+	case problem != "":
+		return checksum, "its " + problem
+	case meta.CRC == nil:
+		return checksum, "its " + metaName + " has no checksum"
+	}
+	return checksum, ""
+}
