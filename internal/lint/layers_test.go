@@ -58,7 +58,7 @@ var facades = map[string]string{
 func topOf(pkg string) string {
 	parts := strings.Split(pkg, "/")
 	switch {
-	case under(pkg, "internal/sidejobs") && len(parts) > 2:
+	case under(pkg, sideJobs) && len(parts) > 2:
 		return path.Join(parts[:3]...)
 	case parts[0] == "internal" && len(parts) > 1:
 		return path.Join(parts[:2]...)
@@ -105,13 +105,18 @@ func TestFewPackagesCanBeImported(t *testing.T) {
 func TestDocsLayers(t *testing.T) {
 	const page = "docs/dev/architecture.md"
 	var table strings.Builder
-	table.WriteString("| layer | directories | job |\n|---|---|---|\n")
+	table.WriteString("| layer | core | job | side jobs |\n|---|---|---|---|\n")
 	for _, l := range layers {
-		var links []string
+		var core, side []string
 		for _, dir := range l.dirs {
-			links = append(links, fmt.Sprintf("[%s](../../%s)", path.Base(dir), dir))
+			link := fmt.Sprintf("[%s](../../%s)", path.Base(dir), dir)
+			if isSideJob(dir) {
+				side = append(side, link)
+			} else {
+				core = append(core, link)
+			}
 		}
-		fmt.Fprintf(&table, "| %s | %s | %s |\n", l.name, strings.Join(links, ", "), l.job)
+		fmt.Fprintf(&table, "| %s | %s | %s | %s |\n", l.name, strings.Join(core, ", "), l.job, strings.Join(side, ", "))
 	}
 	golden.Same(t, page, golden.Parts(t, read(t, page), []string{"layers"}, func(string, string) (string, error) { return table.String(), nil }))
 }
