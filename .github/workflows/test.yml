@@ -1,14 +1,26 @@
-# The README's commands, on the real systems that .ci/systems only emulates.
+# What every change must pass.
 name: test
 on: [push, pull_request]
 permissions:
   contents: read
 jobs:
+  linux:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version: '1.26'
+      - run: sudo apt-get update && sudo apt-get install -y tmux
+      - run: .ci/run
+
+  # The README's commands, on the real systems that .ci/systems only emulates.
   test:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:

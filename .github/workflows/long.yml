@@ -1,0 +1,50 @@
+# Each part of .ci/long, including the shards of the full tier, as a job of its own.
+name: long
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  list:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version: '1.26'
+      - id: list
+        shell: bash # with pipefail
+        run: |
+          parts=$(.ci/long --list | jq --raw-input . | jq --slurp --compact-output .)
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+
+  part:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version: '1.26'
+      - if: matrix.part == 'products' || matrix.part == 'readback'
+        uses: mamba-org/setup-micromamba@v2
+      - if: matrix.part == 'products'
+        run: |
+          micromamba create --yes --prefix "$RUNNER_TEMP/products" --channel conda-forge nomad vault
+          echo "$RUNNER_TEMP/products/bin" >> "$GITHUB_PATH"
+      # As root, a part installs the packages that it needs. Git then has to trust a checkout of another user.
+      - env:
+          PART: ${{ matrix.part }}
+        run: |
+          sudo git config --system safe.directory "$PWD"
+          sudo --preserve-env env "PATH=$PATH" .ci/long "$PART"
