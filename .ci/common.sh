@@ -17,10 +17,10 @@ build() { [ -x "$raftscope" ] || go build -o "$raftscope" ./cmd/raftscope; }
 # test_race is go test with the race detector. It compiles faster without debug information.
 test_race() { go test -race -vet=off -gcflags=all=-dwarf=false "$@"; }
 
-finish() {
-  if pgrep -f "$raftscope" > /dev/null; then
+# check_leftovers fails if $raftscope still runs. It ends those processes, so that no later check fails because of them.
+check_leftovers() {
+  if pkill -KILL -f "$raftscope"; then
     echo "a process of raftscope is still running"
-    exit 1
+    return 1
   fi
-  step "all passed"
 }
