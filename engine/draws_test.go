@@ -81,7 +81,7 @@ func expectEqualRuns(t *testing.T, cluster string, lines ...string) replay.View 
 }
 
 func TestRunsDrawEqually(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i := range 40 {
 		seed := uint64(i + 1)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -122,7 +122,7 @@ func (u *trailed) forkQuickly(at replay.View) {
 }
 
 func TestTrailerServesEachUndo(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	waits := []string{
 		"advance 40ms", "advance 40ms ; advance 40ms", "advance 700ms", "step 40", "write leader set x 1 wait",
 		"advance 100ms ; snapshot n1", // the one before must have finished

@@ -88,6 +88,7 @@ func (t *Timeline) forget() {
 // TestAgreed compares logs at events in any order, with and without what earlier comparisons
 // found.
 func TestAgreed(t *testing.T) {
+	tier.OneShard(t)
 	type found struct {
 		d    difference
 		same bool

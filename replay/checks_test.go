@@ -7,10 +7,12 @@ import (
 
 	"raftscope/internal/base/persist"
 	"raftscope/internal/testing/persisttest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
 )
 
 func TestEveryFieldOfTheChecksPersists(t *testing.T) {
+	tier.OneShard(t)
 	watcher := rules.NewWatcher() // its package has the same test
 	fields := func(s *checks, c *persist.Codec) {
 		s.watcher = watcher

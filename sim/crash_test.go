@@ -182,7 +182,7 @@ func witnessApp(call caller, op operation, batches bool) App {
 
 // Each step of a write takes a millisecond or more, and the leader crashes in each millisecond.
 func TestCrashInventsNoResult(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needRepeatableRuns(t)
 	const backup = "restore from=leader"
 	for i, c := range []struct {

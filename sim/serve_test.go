@@ -68,7 +68,7 @@ func TestCorrectServersPass(t *testing.T) {
 
 // Raft answers VerifyLeader in the order of a map by address, and blocks under a lock at 64 calls.
 func TestServedRunsRepeat(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needRepeatableRuns(t)
 	for i, name := range []string{"global-metrics", "forward", "mutex"} {
 		t.Run(name, func(t *testing.T) {

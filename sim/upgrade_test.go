@@ -15,7 +15,7 @@ import (
 )
 
 func TestBadUpgradesAreFound(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, bug := range planted.Upgrades() {
 		for seed := range uint64(*seeds) {
 			t.Run(fmt.Sprint(bug.App.Name, "/", seed+1), func(t *testing.T) {

@@ -55,7 +55,7 @@ func healthy(v replay.View) string {
 
 // Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
 func TestEveryBug(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, f := range knownbugs.All() {
 		t.Run(f.Name, func(t *testing.T) {
 			tier.Sample(t, i)

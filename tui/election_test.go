@@ -20,7 +20,7 @@ func (c *cockpit) showsWinner() {
 }
 
 func TestElectionEndsOnTheWinner(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for seed := 1; seed <= 6; seed++ {
 		for i, nodes := range []int{3, 5} {
 			for j, keys := range [][]string{{"space"}, {"s"}, {"P", "space"}} {

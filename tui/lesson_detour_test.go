@@ -51,7 +51,7 @@ var lessonDetours = []string{
 
 // After any detour, the right answer is either right or not graded. In the second case, it counts after r.
 func TestDetoursSpoilNoAnswer(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	const detoursPerQuestion = 5
 	seed := 0
 	for _, name := range slices.Sorted(maps.Keys(rightAnswers)) {

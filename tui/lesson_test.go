@@ -312,7 +312,7 @@ func TestProgressCannotBeSaved(t *testing.T) {
 
 // Whatever a learner presses, and however fast, the page can be started again and the lesson finished.
 func TestImpatientLearner(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	keys := strings.Fields("space space space space 1 2 3 enter enter r { } } [ [ u u U | home end esc tab s w x p X z W backspace down e")
 	lines := []string{"solution", "crash n1", "crash n3", "break kind:append", "again ; step"}
 	seeds := 4

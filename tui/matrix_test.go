@@ -66,6 +66,7 @@ func TestMatrix(t *testing.T) {
 
 // runPairs replaces each pair whose first fault makes the second impossible. About one in twenty does.
 func runPairs(t *testing.T, report *matrixReport) {
+	tier.OneShard(t)
 	left := pairCells(baseSetup.readSteps(t), *matrixSeed, *matrixPairs*2+10)
 	for {
 		n := min(*matrixPairs-report.counts[judgedRow]["pairs"], len(left))

@@ -34,7 +34,7 @@ var anyLabel = regexp.MustCompile(`(?m)^ +(slide \d+|\(\w\))( +(slide \d+|\(\w\)
 
 // On each page, every node has a row, and a wider window never has fewer pages.
 func TestFigureAtEverySize(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, name := range []string{"figure7", "truncation", "snapshot-install", "config-rollback", "clients"} {
 		t.Run(name, func(t *testing.T) {
 			tier.QuickIf(t, i < 2)

@@ -23,7 +23,7 @@ var walked = []string{
 // tested. The run has the same events as with raftscope run, even if you look around
 // between the pages.
 func TestWalkEveryScenario(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	files, err := fs.Glob(raftscope.Scenarios, "*.txt")
 	if err != nil || len(files) < 15 {
 		t.Fatalf("%d scenarios, %v", len(files), err)

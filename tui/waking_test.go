@@ -13,7 +13,7 @@ import (
 
 // In tiny windows, a file opens with unread branches. The first input must do the same as if they were read.
 func TestFirstInputOnUnreadBranches(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	t.Chdir(t.TempDir())
 	p := player{cockpit: liveCockpit(t, "cluster seed=2", 140, 40, "run until leader", "client rate=20 set=1", "advance 3s")}
 	for _, input := range []string{":note one", ":goto 3s ; crash follower ; note two", ":set x 1 wait", "u", ":set y 2 wait", ":save run.rsc"} {

@@ -66,6 +66,9 @@ func TestEveryWay(t *testing.T) {
 		t.Run(fmt.Sprint("seed-", seed), func(t *testing.T) {
 			tier.QuickIf(t, i < 4)
 			tier.SlowIf(t, i > 0)
+			if !tier.OwnProcess(t) {
+				return
+			}
 			t.Chdir(t.TempDir())
 			windowtest.Whole(t)
 

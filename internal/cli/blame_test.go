@@ -135,7 +135,7 @@ func viewsOf(t *testing.T, scenario string) map[string]string {
 // TestBlame checks that the table of every view names what the writes wait for, and that no view blames a fault that cannot matter.
 // Package experiments checks the causes themselves, in random clusters.
 func TestBlame(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	for i := range 2 * len(blameCases) {
 		c := blameCases[i/2]

@@ -268,7 +268,7 @@ func TestReportInParts(t *testing.T) {
 var roughInDiff = regexp.MustCompile(`(?s)\A[^\n]* p50 .*?\n\n((p50 and p99|no response|installs|behind): [^\n]*\n+)*|"p(50|99)": (\{.*?\}|\d+)|\s*"rough": true,`)
 
 func TestDiffInParts(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	const faults = windowtest.Faults
 	quick := borderScenarios[quickScenario]
@@ -298,7 +298,7 @@ func TestDiffInParts(t *testing.T) {
 }
 
 func TestSummaryOfRunInParts(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	for name, lines := range borderScenarios {
 		t.Run(name, func(t *testing.T) {

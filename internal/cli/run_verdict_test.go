@@ -58,7 +58,7 @@ func (e scenarioEnding) check(t *testing.T, way string, got, want int, output st
 }
 
 func TestEveryWayToRunHasOneVerdict(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	for i, e := range scenarioEndings(t) {
 		t.Run(e.name, func(t *testing.T) {

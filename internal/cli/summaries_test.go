@@ -42,7 +42,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // TestViewsShowTheSameRows checks that every summary of a run has the rows of slow, and that those with a headline have the same one.
 func TestViewsShowTheSameRows(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	for i, c := range troubledRuns {
 		t.Run(c.name, func(t *testing.T) {
@@ -81,7 +81,7 @@ func TestViewsShowTheSameRows(t *testing.T) {
 }
 
 func TestSlowFitsOneScreen(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	scenarios := []string{
 		"cluster net=30ms..60ms HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms" + leadsAndRests + "client rate=10 set=1; advance 4s",

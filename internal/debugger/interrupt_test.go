@@ -88,7 +88,7 @@ func TestInterruptLeavesAllAsItWas(t *testing.T) {
 	if race.Enabled {
 		t.Skip("going back needs equal runs")
 	}
-	tier.Slow(t)
+	tier.SlowSweep(t)
 
 	for seed := range 4 {
 		for i, task := range slowTasks {

@@ -157,7 +157,7 @@ func TestManyBranches(t *testing.T) {
 	if race.Enabled {
 		t.Skip("going back needs equal runs")
 	}
-	tier.Slow(t)
+	tier.SlowSweep(t)
 
 	for seed := range *branchSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -13,11 +13,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // Go compiles the methods of a generic type again in every package that can reach the type, even
 // through unexported fields. Half of all packages import replay, so one such field slows the whole build.
 func TestImportersCompileNoGenericMethods(t *testing.T) {
+	tier.OneShard(t)
 	for _, path := range []string{"raftscope/replay", "raftscope/internal/base/wire"} {
 		scope := compiledPackage(t, path).Scope()
 		seen := map[types.Type]bool{}

@@ -12,10 +12,12 @@ import (
 	"golang.org/x/tools/go/types/typeutil"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 // Each exported name of an offered package is a promise. The golden file makes a new one show in the diff.
 func TestOfferedNames(t *testing.T) {
+	tier.OneShard(t)
 	var folders []string
 	for _, pkg := range offered {
 		folders = append(folders, "./"+pkg)

@@ -60,7 +60,7 @@ func (c *commander) brokenDisk() string {
 // TestBrokenDisks runs each story twice with disks that break their contract. Raft promises nothing
 // then, but nothing hangs, both runs are equal, and all machines follow their kinds.
 func TestBrokenDisks(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

@@ -35,7 +35,7 @@ const sendTime = 20_000 // ns
 // TestComing checks at each visible instant of every scenario that the next one comes no later than
 // foretold, and compares the golden files.
 func TestComing(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -154,7 +154,7 @@ const pauseLongest = 200 * time.Microsecond
 // TestRandomCommands runs random commands. Nothing may hang, panic or break a rule, the history
 // must be linearizable, all runs must be equal, and each instant must have a sentence.
 func TestRandomCommands(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for n := range *stories {
 		seed := uint64(*firstStory + n)
 		c, cluster := newCommander(seed)

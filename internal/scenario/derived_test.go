@@ -131,7 +131,7 @@ func compareNodes(t *testing.T, run *replay.Timeline, limit int, compared map[st
 
 // No bundled scenario reaches these states.
 func TestDerivedRareStates(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}

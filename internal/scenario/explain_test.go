@@ -35,7 +35,7 @@ var explained = []string{
 // TestExplained checks the sentence for each instant of every scenario, and compares the golden
 // explanations.
 func TestExplained(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

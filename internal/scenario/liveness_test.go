@@ -28,7 +28,7 @@ const (
 
 // TestLiveness runs each scenario for another 50 s. Most have a fault or an excuse, and must break no rule.
 func TestLiveness(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

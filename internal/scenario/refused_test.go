@@ -18,7 +18,7 @@ import (
 
 // The timeline must never call a command refused that ran, and it must know each refused fault.
 func TestDerivedRefusals(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	exact := []string{
 		"crash N", "restart N", "restart N", "start all", "stop N", "freeze N", "freeze N fully", "thaw N", "thaw N", "disk N full", "disk N heal",
 		"cut n1 > n2", "heal n1 | n2", "heal n2 > n1", "heal", "hold append N count=1", "delay message all>all by=5ms", "clear 1", "clear 2", "clear all",

@@ -32,6 +32,7 @@ func runExplained(t *testing.T, text string) (Verdict, error) {
 
 // Each scenario expects the effects of one change. Without that line, none of them happens, and nothing breaks.
 func TestEveryVariableHasAnEffect(t *testing.T) {
+	tier.OneShard(t)
 	needsRepeatableRuns(t)
 	change := regexp.MustCompile(`(?m)^corrupt raft .*$`)
 	paths, _ := filepath.Glob("testdata/variables/*.txt")

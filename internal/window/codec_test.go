@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -35,6 +36,7 @@ func indexed(t testing.TB, path string) state {
 
 // If the golden file changes, indexes in users' files are stale. Then raise indexVersion, before you update the file.
 func TestIndexVersion(t *testing.T) {
+	tier.OneShard(t)
 	released, _ := filepath.Glob(filepath.Join(repo.Root, "testdata/released/b9ca0549/recordings/*.rsc"))
 	violations, _ := filepath.Glob(filepath.Join(repo.Root, "testdata/violations/*.rsc"))
 	sum, windows := sha256.New(), 0
@@ -57,6 +59,7 @@ func TestIndexVersion(t *testing.T) {
 }
 
 func TestTextsOfAnIndexMustBeClean(t *testing.T) {
+	tier.OneShard(t)
 	for text, want := range map[string]error{
 		`{"commands":[{"text":"heal"}]}`:                       nil,
 		`{"commands":[{"text":"\u001b[2J"}]}`:                  errUnclean,

@@ -156,7 +156,7 @@ func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {
 }
 
 func TestRecordingHasItsIndex(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	windowtest.Tiny(t, tiny)
 	whole := faultyRun(t)
 	original := windowtest.Save(t, windowtest.Roll(t, whole, tiny, nil).Newest())

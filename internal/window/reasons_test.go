@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -40,6 +41,7 @@ func openTwice(t *testing.T, path string, size int, check func(end replay.View))
 }
 
 func TestReasonsSurviveTheIndex(t *testing.T) {
+	tier.OneShard(t)
 	want := reasons.Violation{
 		Cause:      reasons.ForbiddenMove,
 		Move:       reasons.Move{From: catalog.Applied, To: catalog.Truncated},
@@ -60,6 +62,7 @@ func TestReasonsSurviveTheIndex(t *testing.T) {
 
 // Their own indexes lack the reasons.
 func TestReleasedIndexesAreRebuilt(t *testing.T) {
+	tier.OneShard(t)
 	for _, release := range []string{"eb760cf2", "173a02dd"} {
 		openTwice(t, "testdata/released/"+release+"/recordings/windows.rsc", 3000, func(end replay.View) {
 			if end.Events() == 0 || end.Missing() > 0 {

@@ -9,9 +9,11 @@ import (
 	"testing"
 
 	"raftscope/internal/base/persist"
+	"raftscope/internal/testing/tier"
 )
 
 func TestRuleStoreWritesEachBlobOnce(t *testing.T) {
+	tier.OneShard(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	const size = 1000
 	add := func(to *ruleStore, state persist.Image, letter string) (persist.Image, extent) {

@@ -5,10 +5,13 @@ package window
 import (
 	"io"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // A fork has the pieces of the original, and another process ID.
 func TestSpoolsOfForksStayApart(t *testing.T) {
+	tier.OneShard(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	write := func(s *Spool, text string, offset int64) {
 		if _, err := s.WriteAt([]byte(text), offset); err != nil {

@@ -23,6 +23,7 @@ import (
 )
 
 func TestStoriesWithPackedPages(t *testing.T) {
+	tier.OneShard(t)
 	rules.PackEarly(t)
 	for name, test := range map[string]func(*testing.T){
 		"violations": TestViolations, "others": TestOtherViolations, "snapshots": TestRestoredSnapshots,
@@ -38,6 +39,7 @@ func results(w *rules.Watcher) []any {
 }
 
 func TestPackingChangesNoResult(t *testing.T) {
+	tier.OneShard(t)
 	compare := func(name string, kinds []sm.KindSpec, events []sm.Event) {
 		want := results(watched(kinds, events))
 		t.Run(name, func(t *testing.T) {
@@ -67,6 +69,7 @@ func TestPackingChangesNoResult(t *testing.T) {
 
 // The watcher is saved and loaded at random events, while most of its pages are packed.
 func TestSavingChangesNoState(t *testing.T) {
+	tier.OneShard(t)
 	rules.PackEarly(t)
 	for seed := range uint64(tier.Size(4)) {
 		r := rand.New(rand.NewPCG(seed, 1))
@@ -199,6 +202,7 @@ func (r *longRun) expect(t *testing.T, broken, undecided string) {
 }
 
 func TestMemoryStopsGrowing(t *testing.T) {
+	tier.OneShard(t)
 	rules.ForgetEarly(t, 64)
 	after := func(writes int) int64 {
 		r := newLongRun(t)
@@ -214,6 +218,7 @@ func TestMemoryStopsGrowing(t *testing.T) {
 }
 
 func TestNodeComesBackFromFarBehind(t *testing.T) {
+	tier.OneShard(t)
 	rules.ForgetEarly(t, 16)
 	r := newLongRun(t)
 	r.write(5, 20)
@@ -228,6 +233,7 @@ func TestNodeComesBackFromFarBehind(t *testing.T) {
 }
 
 func TestForgottenEntriesAreUndecided(t *testing.T) {
+	tier.OneShard(t)
 	rules.ForgetEarly(t, 16)
 	r := newLongRun(t)
 	r.write(200, 20)
@@ -236,6 +242,7 @@ func TestForgottenEntriesAreUndecided(t *testing.T) {
 }
 
 func TestForgottenLeadersAreUndecided(t *testing.T) {
+	tier.OneShard(t)
 	rules.ForgetEarly(t, 16)
 	r := newLongRun(t)
 	for term := range int64(40) {
@@ -250,6 +257,7 @@ func TestForgottenLeadersAreUndecided(t *testing.T) {
 
 // Wrong data from an injected fault is not raft's fault, however long ago it was.
 func TestForgottenWrongDataIsNoViolation(t *testing.T) {
+	tier.OneShard(t)
 	rules.ForgetEarly(t, 16)
 	r := newLongRun(t)
 	for index := uint64(2); index < 60; index++ {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/persisttest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -18,6 +19,7 @@ var subjects = []any{
 }
 
 func TestEveryFieldPersists(t *testing.T) {
+	tier.OneShard(t)
 	persisttest.Complete(t, (*Watcher).persist, persisttest.Options{
 		Constants: []any{catalog.Append},
 		Holds: map[reflect.Type][]any{
@@ -29,6 +31,7 @@ func TestEveryFieldPersists(t *testing.T) {
 
 // Reflection cannot list the types that implement an interface.
 func TestEverySubjectIsListed(t *testing.T) {
+	tier.OneShard(t)
 	files, _ := filepath.Glob("*.go")
 	declared := 0
 	for _, name := range files {

@@ -64,7 +64,7 @@ func stateOf(t *testing.T, p *past, named cond.Ref) []any {
 }
 
 func TestSkippingEqualsBuilding(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	faults := []string{"crash n3 ; advance 1s ; restart n3", "cut n1 | n2 n3 for=3s", "write n2 set x 1 x400 retry", "snapshot n2"}
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestManyWrites(t *testing.T) {
+	tier.OneShard(t)
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until leader", "run until idle")
 		at := w.Now()

@@ -67,7 +67,7 @@ func (w *testWorld) raisesNoAlarm() {
 const someCommands = "client rate=500 calls=12 ; advance 500ms"
 
 func TestCorrectAppsSurviveAllCommands(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, c := range []struct{ app, options string }{
 		{"memory", ""}, {"batching", ""}, {"store", ""}, {"bbolt", ""}, {"bbolt", "NoSnapshotRestoreOnStart=true"},
 	} {

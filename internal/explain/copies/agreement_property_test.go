@@ -48,7 +48,7 @@ var obstacles = []obstacle{
 
 // TestExplanationsAgreeOnAnyPair injects two obstacles one after the other, under load.
 func TestExplanationsAgreeOnAnyPair(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i := range len(obstacles) * len(obstacles) {
 		first, second := obstacles[i/len(obstacles)], obstacles[i%len(obstacles)]
 		needsRunningNode := slices.Contains([]facts.LackCause{facts.LackDown, facts.LackAddress, facts.LackFrozen}, second.cause)

@@ -73,6 +73,7 @@ func TestCopyWithoutASync(t *testing.T) {
 
 // A row follows one copy through its life. The log and the cache of its node say what is there now.
 func TestCachedRowsAgreeWithTheNodes(t *testing.T) {
+	tier.OneShard(t)
 	faults := []string{"crash NODE power for=200ms", "crash NODE for=200ms", "cut NODE for=2500ms", "crash all power for=100ms", "advance 1s"}
 	for seed := range uint64(tier.Size(40)) {
 		r := rand.New(rand.NewPCG(seed, 0))

@@ -73,7 +73,7 @@ func TestTruncationIsInTheTree(t *testing.T) {
 }
 
 func TestTruncationIsInTheTreeOfRandomRuns(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for seed := range *livesSeeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.Sample(t, seed)

@@ -26,7 +26,7 @@ var livesSeeds = flag.Int("lives-seeds", 28, "how many random runs TestWritesOut
 // Each stored copy of a client's entry is in its request's tree, and leads back to it. No step of its progress is reached after an
 // open one. A long run gives the same trees.
 func TestWritesOutliveTheirLeaders(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for seed := range *livesSeeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SampleFew(t, seed)

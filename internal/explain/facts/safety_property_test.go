@@ -40,7 +40,7 @@ func TestSafeEntriesSurviveFaults(t *testing.T) {
 }
 
 func TestSafeEntriesSurviveInScenarios(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, path := range golden.Scenarios(t) {
 		name := strings.TrimSuffix(filepath.Base(path), ".txt")
 		t.Run(name, func(t *testing.T) {

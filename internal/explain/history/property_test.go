@@ -223,6 +223,7 @@ func mutate(rnd *rand.Rand, all []*simulated) bool {
 // TestAgainstTryingAllOrders compares the check with one that tries all orders, on small
 // histories. About a fifth of them are not linearizable.
 func TestAgainstTryingAllOrders(t *testing.T) {
+	tier.OneShard(t)
 	histories := tier.Size(1000)
 	if *long {
 		histories = 20_000
@@ -319,6 +320,7 @@ func TestLargeHistories(t *testing.T) {
 
 // TestCrowds: 200 clients write one key at once. It would take too long to try all orders.
 func TestCrowds(t *testing.T) {
+	tier.OneShard(t)
 	for i, c := range []struct {
 		name  string
 		write func(n int) (command, result string)

@@ -25,7 +25,7 @@ var returned = map[string]string{
 
 // The line at fault is the one that the gallery links to, and the run's stack passes through its function.
 func TestCulprits(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -12,10 +12,12 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/internal/testing/tier"
 )
 
 // Raft as released breaks HealthyRule in none of these runs. To see a flaw, a case judges its result as that of another request.
 func TestHealthyRule(t *testing.T) {
+	tier.OneShard(t)
 	const excused = "excused"
 	for _, c := range []struct{ options, before, request, as, want string }{
 		{request: "read n2 get x"},

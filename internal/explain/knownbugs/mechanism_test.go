@@ -20,6 +20,7 @@ type edit func(e *sm.Event, m replay.MachineView)
 
 // Each case keeps the violation of a bug's scenario, and takes a part of the mechanism out of the events.
 func TestSymptomAloneNamesNoBug(t *testing.T) {
+	tier.OneShard(t)
 	for _, c := range []struct {
 		bug, without string
 		edit         edit
@@ -80,6 +81,7 @@ func setAttr(key string, value int64) edit {
 
 // If a detector also claims another finding's violation, it would claim those of new bugs too.
 func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
+	tier.OneShard(t)
 	for i, f := range knownbugs.All() {
 		if len(f.Rules) == 0 || !tier.Has(i) {
 			continue

@@ -101,6 +101,7 @@ func outageStory(seed int) string {
 }
 
 func TestPowerCutsExplainAllTheirDamage(t *testing.T) {
+	tier.OneShard(t)
 	seeds := 3
 	if tier.Full() {
 		seeds = 60

@@ -12,10 +12,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
 func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
+	tier.OneShard(t)
 	const step = 77
 	for _, n := range []int{1, exactMax, exactMax + 1, 3 * exactMax} {
 		var d durations
@@ -41,6 +43,7 @@ func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
 }
 
 func TestHistogramEqualsANaiveSort(t *testing.T) {
+	tier.OneShard(t)
 	for _, n := range []int{1, 2, 99, 100, 101, 5000} {
 		r := rand.New(rand.NewPCG(1, uint64(n)))
 		var all []sm.Time

@@ -63,7 +63,7 @@ func matches(pattern, text string) bool {
 
 // TestLeaderWaits has each place on the leader where a write can wait.
 func TestLeaderWaits(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	const last, main = 0, " for n2's main goroutine, which "
 	for i, test := range []struct {
 		scenario       string

@@ -23,7 +23,7 @@ const needsSnapshot = onlyN1 + "write n2 set a 1 x5 wait ; snapshot n2 wait ; re
 // TestReplicationWaits has a scenario for each place between the leader's disk and the majority in which a write can wait.
 // The path of the newest write must have a stretch with that reason, which takes at least a fifth of its time.
 func TestReplicationWaits(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	const write, answered = "write n2 set x 1 ; ", "run until answered"
 	for i, test := range []struct{ name, options, lines, want string }{
 		{"one batch per wake-up", "", "run until leader n2 ; write n2 set warm 1 wait ; run until idle ; delay append n1 by=10ms ; delay append n3 by=10ms ; write n2 set x 1 x400 ; " + answered,

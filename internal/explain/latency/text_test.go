@@ -5,9 +5,12 @@ package latency
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestLongPartsFitTheTable(t *testing.T) {
+	tier.OneShard(t)
 	write := Listed{Brief: Brief{Label: "set a-long-key a-long-value", Name: "exec#1234", Took: 2e9}}
 	write.mostTook = 1e9
 	for length := 40; length < 70; length++ {

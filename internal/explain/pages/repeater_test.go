@@ -122,6 +122,7 @@ func TestReleasedRecording(t *testing.T) {
 
 // With file-size=on, the events have figures of the node's own file. The repeater does not read them.
 func TestEqualsTheNodesFile(t *testing.T) {
+	tier.OneShard(t)
 	for seed := range uint64(tier.Size(8)) {
 		v := scenariotest.Breaking(t, diskTrouble(seed)).View()
 		r := repeater(t)
@@ -146,6 +147,7 @@ func TestEqualsTheNodesFile(t *testing.T) {
 
 // A user jumps between moments and branches of a long run. Some operations are in flight, and will fail.
 func TestAnswersDoNotDependOnEarlierOnes(t *testing.T) {
+	tier.OneShard(t)
 	const common = "client rate=50 ; advance 1s ; "
 	var runs []replay.View
 	var long []*window.Run

@@ -155,6 +155,7 @@ func readWithBolt(t *testing.T, path string) (c Contents) {
 }
 
 func TestPowerCuts(t *testing.T) {
+	tier.OneShard(t)
 	type finding struct{ said, found Outcome }
 	files := map[finding]int{}
 	r := rand.New(rand.NewPCG(1, 1))
@@ -196,6 +197,7 @@ func TestPowerCuts(t *testing.T) {
 
 // bbolt rebalances the pages of a removal in the order of a map.
 func TestRemovalsRepeat(t *testing.T) {
+	tier.OneShard(t)
 	for seed := range uint64(tier.Size(12)) {
 		results := map[string]bool{}
 		for range 3 {

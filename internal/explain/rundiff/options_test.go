@@ -100,7 +100,7 @@ var otherCommands = map[string]string{
 var neededOptions = map[string]string{"retransmit": "rpc-timeout=10s retransmit=on"}
 
 func TestRunsThatDifferInOneOption(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	const seeds = 2
 	for i, o := range grammar.Options() {
 		value, ok := otherValues[o.Name]

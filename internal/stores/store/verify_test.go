@@ -49,6 +49,7 @@ func damageFile(t *testing.T, rnd *rand.Rand, path string) {
 }
 
 func TestDamagedSnapshotsAreNeverRecommended(t *testing.T) {
+	tier.OneShard(t)
 	seeds := tier.Size(120)
 	if tier.Quick() {
 		seeds = 4

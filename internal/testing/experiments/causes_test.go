@@ -217,7 +217,7 @@ func (e *trial) names(fault []factor) bool {
 
 // TestRareClusters has seeds with coincidences that the first 200 lack.
 func TestRareClusters(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, seed := range []int{6041, 5030, 5074, 6155, 6161, 7027, 7089, 7187, 8068, 9141, 9146, 9183, 10188, 11092, 12026, 13075, 14125, 14175, 15039} {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SampleFew(t, i)

@@ -39,7 +39,16 @@ func Slow(t testing.TB) {
 // SlowIf is Slow for some cases of a sweep.
 func SlowIf(t testing.TB, slow bool) {
 	t.Helper()
-	if slow && Quick() && !isSelected(t.Name()) {
+	if slow {
+		SlowSweep(t)
+	}
+	OneShard(t)
+}
+
+// SlowSweep is Slow for a test whose subtests call Sample or a variant of it. Each shard then runs some of them.
+func SlowSweep(t testing.TB) {
+	t.Helper()
+	if Quick() && !isSelected(t.Name()) {
 		t.Skipf("it runs with -tags %s, or if -run names it", slowTag)
 	}
 }

@@ -84,7 +84,7 @@ func TestSampleFew(t *testing.T) {
 func TestTypoIsRefused(t *testing.T) {
 	invoke(t, "ful", "")
 	defer func() {
-		if got := recover(); got != `RAFTSCOPE_TESTS: got "ful", expected full or nothing` {
+		if got := recover(); got != `RAFTSCOPE_TESTS: got "ful", expected full, a shard like 3/12, or nothing` {
 			t.Errorf("got %v", got)
 		}
 	}()

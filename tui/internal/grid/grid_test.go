@@ -12,6 +12,7 @@ import (
 // A screen always has the right number of lines, each as wide as the grid, and nothing in
 // it controls the terminal.
 func TestScreenKeepsItsShape(t *testing.T) {
+	tier.OneShard(t)
 	hostile := []string{
 		"plain", "\x1b[31mred\x1b]52;c;YQ==\a", "日本語 wide", "e\u0301 combining", "\u202e right to left", "a\tb\nc", "\xff\xfe", "👩‍👩‍👧 family", "🇩🇪", "",
 		"zero\u200bwidth\u00ad", strings.Repeat("x", 1<<20), "\u0300", "ﷺ",

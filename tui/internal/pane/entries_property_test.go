@@ -218,7 +218,7 @@ var (
 
 // Entries at which the nodes differ are folded last, and a wider window never shows fewer entries.
 func TestDifferencesAreFoldedLast(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, size := range []struct{ nodes, writes int }{{3, 7}, {5, 3}, {9, 5}, {3, 30}, {5, 12}, {7, 1}} {
 		t.Run(fmt.Sprint(size.nodes, "x", size.writes), func(t *testing.T) {
 			tier.QuickIf(t, i < 2)

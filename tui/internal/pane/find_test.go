@@ -71,6 +71,7 @@ func TestWords(t *testing.T) {
 
 // Every match is found, in both directions, from everywhere, and in slices of any length.
 func TestNext(t *testing.T) {
+	tier.OneShard(t)
 	tl := timeline(t, 3000)
 	for _, text := range filters {
 		f := filter(t, tl, text)

@@ -75,6 +75,7 @@ func selections(t *testing.T, whole *replay.Timeline) (all []Selection) {
 }
 
 func TestSieveListsWhatTheFilterSelects(t *testing.T) {
+	tier.OneShard(t)
 	whole := scenariotest.Lines(t, slowDisks)
 	end := whole.View().Later(whole.Now() + 50e6)
 	long := windowtest.Roll(t, whole, 1500, nil).Newest().View().Later(end.Now())
@@ -110,6 +111,7 @@ func firstDifference(got, want []string) string {
 }
 
 func TestSieveFollowsAGrowingRun(t *testing.T) {
+	tier.OneShard(t)
 	whole := scenariotest.Lines(t, slowDisks)
 	for i, q := range selections(t, whole) {
 		if !tier.Has(i) {

@@ -22,7 +22,7 @@ func TestEveryVerbFollowsItsNodes(t *testing.T) {
 
 // Each example comes before a violation that does not need it.
 func TestEveryVerbShrinks(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	const violation = "\nhold compact n3 ; clear all ; advance 300ms ; fail append leader count=1 ; demote n3 wait"
 	cases := 0
 	enginetest.EachExample(t, func(t *testing.T, line string, c grammar.Command) {

@@ -87,7 +87,7 @@ func (sink) Reached(_, _ int64)             {}
 func (sink) Waits(string)                   {}
 
 func TestSaysWhatMatters(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	recorded := func(path string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline { return timelinetest.Recorded(t, repo.Root+"/"+path) }
 	}

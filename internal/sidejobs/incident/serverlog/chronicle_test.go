@@ -60,6 +60,7 @@ func TestRunsOfFailures(t *testing.T) {
 
 // Two of three servers fail for good. However slowly the third one campaigns, that is one outage, and one run for each.
 func TestTimeoutsChangeNoChronology(t *testing.T) {
+	tier.OneShard(t)
 	for seed := range tier.Size(40) {
 		random := rand.New(rand.NewPCG(1, uint64(seed)))
 		factor := []float64{0.2, 1, 5, 20, 100}[seed%5]

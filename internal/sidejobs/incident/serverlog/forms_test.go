@@ -145,7 +145,7 @@ func meaning(t *testing.T, log string) (lines []string) {
 
 // TestFormsAgree writes one log in each form, with random names, order, layout and line ends.
 func TestFormsAgree(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	all := forms(t)
 	for i, f := range all {
 		t.Run(f.Name(), func(t *testing.T) {

@@ -43,7 +43,7 @@ func wantWarnings(t *testing.T, r *Run, want ...string) {
 }
 
 func TestSkewAndDrift(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, c := range []struct {
 		name         string
 		ahead        time.Duration

@@ -79,7 +79,7 @@ const ratioMax = 64
 
 // Each file has at most 4 kB.
 func TestSmallFilesNeedLittleMemory(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	two := []calls.Member{{ID: "a"}, {ID: "b"}}
 	crowd := slices.Repeat([]calls.Member{{ID: calls.ServerID(strings.Repeat("x\xff", calls.TextMax/2))}}, 25_000)
 	for i, test := range []struct {

@@ -16,7 +16,7 @@ import (
 // After restarts, new leaders and snapshots, the screen and the page have each copy that the text has. At no moment does the
 // progress line have a check mark after an open step.
 func TestTreesAcrossLives(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	disorder := regexp.MustCompile(`○.*✓`)
 	for seed := range 14 {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {

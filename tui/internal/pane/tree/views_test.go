@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 // TestViewsAgree: the text, the screen, the page and the picture of a tree have the same machines. The runs have
 // batches, removed entries, and messages that begin long after the client's answer.
 func TestViewsAgree(t *testing.T) {
-	tier.Slow(t)
+	tier.SlowSweep(t)
 	for i, name := range []string{"batching", "truncation", "follower-batch", "told-error-applied"} {
 		t.Run(name, func(t *testing.T) {
 			tier.Sample(t, i)
