@@ -33,13 +33,11 @@ type Attr struct {
 
 // Attr returns the value of the attribute key.
 func (m MachineView) Attr(key string) (v Value, ok bool) {
-	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		if w := m.row(events[i]); w.typ == sm.Attributed && m.t().strings.get(w.key) == key {
-			return m.value(w), true
-		}
+	event, ok := m.newest(m.events(), topic{sm.Attributed, key})
+	if !ok {
+		return Value{}, false
 	}
-	return Value{}, false
+	return m.value(m.row(event)), true
 }
 
 // Text returns the value of a text attribute, or "".

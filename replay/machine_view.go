@@ -49,16 +49,14 @@ func (m MachineView) packed() uint32 {
 	return past
 }
 
-func (m MachineView) endedBits(events []uint32) (bits uint32) {
-	for _, event := range events {
-		switch m.row(event).typ {
-		case sm.Abandoned:
-			bits |= machineClosed | machineAbandoned
-		case sm.Closed:
-			bits |= machineClosed
-		}
+func (m MachineView) endedBits(events []uint32) uint32 {
+	if _, ok := m.newest(events, abandonment); ok {
+		return machineClosed | machineAbandoned
 	}
-	return bits
+	if _, ok := m.newest(events, closing); ok {
+		return machineClosed
+	}
+	return 0
 }
 
 // State returns the machine's state. An abandoned machine keeps its last one.
@@ -136,10 +134,8 @@ func (m MachineView) Due() sm.Time {
 func (m MachineView) lastMove() uint32 { return m.lastMoveAmong(m.events()) }
 
 func (m MachineView) lastMoveAmong(events []uint32) uint32 {
-	for i := len(events) - 1; i > 0; i-- {
-		if m.row(events[i]).leavesState() {
-			return events[i]
-		}
+	if event, ok := m.newest(events, moves); ok {
+		return event
 	}
 	return m.born
 }

@@ -312,8 +312,10 @@ func (v View) Node(name string) NodeState {
 	if l.life == nil {
 		return NodeState{Name: name, Unseen: v.t.Partial()}
 	}
-	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen() || v.t.Traced() && l.role() == "", Role: l.role(), Leader: l.leader(), Term: l.termOnDisk(),
-		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
+	s := NodeState{Name: name, Life: l.number, Up: l.up(), Role: l.role(), Leader: l.leader(), Term: l.termOnDisk(),
+		Commit: l.commit(), Applied: l.applied(), Hash: l.hash()}
+	s.Unseen = l.unseen() || v.t.Traced() && s.Role == ""
+	s.Frozen = s.Up && stepAt(&l.freezes, v.n).on
 	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
 	s.Stopping = s.Up && stepAt(&l.stops, v.n)
 	last, snapshot := l.end(), l.snapshot()
