@@ -22,8 +22,13 @@ import (
 
 // Write returns why an attempt has got its answer, and why its entry has got its fate.
 func Write(v replay.View, attempt replay.MachineView) Causes {
+	return WriteWith(v, attempt, new(latency.Memo))
+}
+
+// WriteWith is Write for a caller that traces other writes too.
+func WriteWith(v replay.View, attempt replay.MachineView, memo *latency.Memo) Causes {
 	q := inquiryOf(v, attempt)
-	q.askAnswer(latency.Path(v, attempt.Machine))
+	q.askAnswer(memo.Path(v, attempt.Machine))
 	q.askFate()
 	return q.causes
 }

@@ -73,13 +73,14 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	}
 
 	s.locateViolation(p.View)
+	memo := new(latency.Memo) // it must not outlive the part
 	addLoss := func(ok periods.Sample) { s.sheet.AddLoss(ok, &s.log) }
-	if err := s.calls.Add(ctx, p, s.log.Events, addLoss); err != nil {
+	if err := s.calls.Add(ctx, p, s.log.Events, addLoss, memo); err != nil {
 		return err
 	}
 
 	s.writes.Wants = s.Wants
-	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log)); err != nil || !p.Last {
+	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log), memo); err != nil || !p.Last {
 		return err
 	}
 
@@ -94,7 +95,7 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 		s.Bugs = knownbugs.ExplainRules(p.View)
 	}
 	s.Findings = s.Wrong(p.View)
-	s.Outcome = s.outcomeAt(p.View)
+	s.Outcome = s.outcomeAt(p.View, memo)
 	if err := s.Outcome.LocateWrites(ctx, p.View); err != nil {
 		return err
 	}

@@ -21,13 +21,13 @@ import (
 )
 
 // outcomeAt returns the outcome after the last part, which has this view.
-func (s *Survey) outcomeAt(v replay.View) outcome.Outcome {
+func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
 	run := outcome.Run{Table: s.Table(PeriodsMax), Episodes: s.sheet.Episodes(&s.log, s.span), Summary: &s.Writes, Calls: &s.calls}
 	for _, f := range s.Findings {
 		if f.Kind == Bug && len(run.Wrong) > 0 { // it follows the violation that it explains
 			run.Wrong[0].Remarks = append(run.Wrong[0].Remarks, f.Text)
 		} else {
-			run.Wrong = append(run.Wrong, s.itemOf(v, f))
+			run.Wrong = append(run.Wrong, s.itemOf(v, f, memo))
 		}
 	}
 
@@ -40,7 +40,7 @@ func (s *Survey) outcomeAt(v replay.View) outcome.Outcome {
 }
 
 // itemOf gives a finding its moment and its operation.
-func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
+func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.Item {
 	end := stuck.End(v)
 	x := outcome.Item{Kind: outcome.Stuck, Span: latency.Span{From: s.At, To: s.At}, Open: true, Finding: f.Text}
 	x.Events = end.Events()
@@ -65,34 +65,34 @@ func (s *Survey) itemOf(v replay.View, f Finding) outcome.Item {
 		x.Count = f.Stuck.Count
 		x.Operation = refOf(operationOf(end, f.Stuck))
 		x.SparesClients = f.Stuck.Kind.SparesClients()
-		x.Causes = causesOf(end, f.Stuck)
+		x.Causes = causesOf(end, f.Stuck, memo)
 		if b := f.Stuck.Cause.Blockage; b.Exists() {
 			x.Named = blame.Causes{facts.CommandOf(end, b.Change)}
 			x.Causes = blame.Join(x.Causes, x.Named)
 		}
 		for _, other := range s.Stuck {
 			if f.Stuck.IsLike(other) {
-				x.Causes = blame.Join(x.Causes, causesOf(end, other))
+				x.Causes = blame.Join(x.Causes, causesOf(end, other, memo))
 			}
 		}
 	case Overdue:
 		if oldest := oldestWrite(end); oldest != nil {
 			x.From = oldest.Born()
 			x.Operation = oldest.Ref()
-			x.Causes = blame.Write(end, facts.LastAttempt(end, oldest))
+			x.Causes = blame.WriteWith(end, facts.LastAttempt(end, oldest), memo)
 		}
 	}
 	return x
 }
 
 // causesOf returns the faults behind something that is stuck.
-func causesOf(v replay.View, x stuck.Item) blame.Causes {
+func causesOf(v replay.View, x stuck.Item, memo *latency.Memo) blame.Causes {
 	own := blame.Operation(v, v.Of(x.Cause.Operation))
 	switch x.Kind {
 	case stuck.Writes:
 		for _, write := range v.Unfinished(catalog.Exec) {
 			if write.Node() == x.Node && write.Born() == x.Since {
-				return blame.Write(v, write)
+				return blame.WriteWith(v, write, memo)
 			}
 		}
 	case stuck.Elections, stuck.Requests:

@@ -147,7 +147,7 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 	if l.To < to {
 		// Without ledgers, the stretches are in the order of time.
 		if t.reader == nil {
-			t.reader = new(tracer)
+			t.reader = &tracer{memo: t.sharedMemo()}
 		}
 		reader := t.reader
 		reader.v, reader.exec, reader.part, reader.path = t.v, t.exec, t.part, reader.path[:0]

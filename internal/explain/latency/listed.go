@@ -61,7 +61,7 @@ func (b *chainBudget) spend(c chainCost) {
 
 // list words some writes, the slowest first.
 func (t *tracer) list(writes []finish) (all []Listed) {
-	explainer := tracer{v: t.v, explains: true}
+	explainer := tracer{v: t.v, explains: true, memo: t.sharedMemo()}
 	var budget chainBudget
 	for i, w := range writes {
 		l := t.listed(w)

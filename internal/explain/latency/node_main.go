@@ -60,9 +60,12 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 	via = t.then(via, operation(m, to-from))
 	from = t.streaming(m, from, to, via)
 	between := func(end sm.Time) {
-		if n := t.at(from).Node(c.Node); n.Commit > n.Applied && from < end {
+		if from >= end {
+			return
+		}
+		if n := t.at(from).Node(c.Node); n.Commit > n.Applied {
 			t.fsm(c.Node, from, end, via...)
-		} else if from < end {
+		} else {
 			t.wait(c, from, end, via...)
 		}
 	}

@@ -25,8 +25,6 @@ type stall struct {
 type lateVoter struct {
 	node  string
 	until sm.Time // when it did, or the end of the stall
-
-	kept map[Span][]Stretch // the results of whatKept, because the writes of a backlog ask about the same times
 }
 
 // demand is the first entry on a leader's disk that no majority has confirmed. It is zero if there is none.
@@ -119,9 +117,9 @@ func (f *stallFinder) lateVoters(d demand, span Span, v replay.View) (all []late
 		switch {
 		case node == f.leader, confirmed(due):
 		case confirmed(last):
-			all = append(all, lateVoter{node, facts.First(last, due.Events(), confirmed).Now(), map[Span][]Stretch{}})
+			all = append(all, lateVoter{node, facts.First(last, due.Events(), confirmed).Now()})
 		default:
-			all = append(all, lateVoter{node, span.To, map[Span][]Stretch{}})
+			all = append(all, lateVoter{node, span.To})
 		}
 	}
 	return all

@@ -34,12 +34,7 @@ func (t *tracer) lateDuring(from, to sm.Time) (all latePaths) {
 	for _, s := range stallsIn(t.stalls, from, to) {
 		for _, voter := range s.late {
 			facts.Overlap(from, to, s.From, voter.until, func(from, to sm.Time) {
-				path, isKnown := voter.kept[Span{from, to}]
-				if !isKnown {
-					path = t.whatKept(voter.node, from, to)
-					voter.kept[Span{from, to}] = path
-				}
-				all = append(all, path)
+				all = append(all, t.recallKept(voter.node, from, to))
 			})
 		}
 	}

@@ -61,7 +61,7 @@ func (t *tally) add(call replay.MachineView) {
 
 // Add adds the next part. events are those of the table up to its end. After the last part, onLoss gets the ok of each write that
 // is lost. Add fails like window.Scan.
-func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, onLoss func(periods.Sample)) error {
+func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, onLoss func(periods.Sample), memo *latency.Memo) error {
 	if !c.isBegun {
 		c.isBegun = true
 		c.from = p.From
@@ -81,7 +81,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 	}
 	c.program.read(p)
 	c.answers.read(p)
-	c.examples.read(p, events)
+	c.examples.read(p, events, memo)
 
 	if !p.Last {
 		return nil

@@ -55,7 +55,7 @@ type pick struct{ at, took sm.Time }
 const examplesMax = 1 << 16
 
 // read reads the next part of a run. events are those of its table so far.
-func (all *examples) read(p window.Part, events []periods.Event) {
+func (all *examples) read(p window.Part, events []periods.Event, memo *latency.Memo) {
 	if !facts.RecordsOf(p.Timeline()).Raft {
 		return
 	}
@@ -87,7 +87,7 @@ func (all *examples) read(p window.Part, events []periods.Event) {
 		}
 		if open := p.Unfinished(catalog.Exec); len(open) > 0 {
 			span := latency.Span{From: open[0].Born(), To: p.Now()}
-			all.add(example{kind: Slow, Span: span, causes: blame.Write(p.View, open[0])})
+			all.add(example{kind: Slow, Span: span, causes: blame.WriteWith(p.View, open[0], memo)})
 		}
 	}
 }

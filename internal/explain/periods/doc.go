@@ -21,7 +21,7 @@
 //	var log periods.Log     // the events
 //	var sheet periods.Sheet // the sums, in short slices of time
 //	log.Read(part)
-//	err := writes.Add(ctx, part, sheet.Observer(&log)) // a latency.Survey
+//	err := writes.Add(ctx, part, sheet.Observer(&log), new(latency.Memo)) // a latency.Survey
 //	sheet.ReadOthers(ctx, part.View, part.From, &log)
 //	table := sheet.Table(&log, span, now, rows)
 //
