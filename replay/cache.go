@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -105,7 +106,7 @@ func (v View) durableMoments() (all []View) {
 			all = append(all, v.t.At(c.Since))
 		}
 	}
-	for _, cut := range tail(v.powerCuts(), rareKept) {
+	for _, cut := range tail(v.powerCuts(), keyframe.RareKept) {
 		all = append(all, v.t.At(cut.Cache.Since), v.t.At(cut.Event))
 	}
 	return all

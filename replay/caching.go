@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"raftscope/internal/base/reasons"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -67,7 +68,7 @@ func (m MachineView) caching() reasons.Caching {
 // hasSnapshotsSince reports whether a timeline has all snapshots of a node from a position on. A keyframe only carries the newest.
 func (v View) hasSnapshotsSince(node string, position int) bool {
 	carried := v.t.At(v.t.FirstEvent()).ByKindOn(catalog.Snapshot, node)
-	return len(carried) < rareKept || carried[len(carried)-rareKept].BornEvent() < position
+	return len(carried) < keyframe.RareKept || carried[len(carried)-keyframe.RareKept].BornEvent() < position
 }
 
 // forgottenAt returns when a power cut took a copy.

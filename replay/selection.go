@@ -3,22 +3,20 @@ package replay
 import (
 	"maps"
 	"slices"
-	"time"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// How much of the past a keyframe carries, besides all that is still open.
+// How much of the past a keyframe carries, besides all that is still open. Package keyframe has the limits that readers share.
 const (
-	busyKept    = 8      // machines of a kind on a node, if each write makes some
-	rareKept    = 64     // the same for the other kinds, and the newest violations
-	awaitedKept = 1024   // more machines of those kinds, from the time of an open write
-	streakKept  = 10_001 // operations that have failed in a row; package stuck counts one fewer
-	marginKept  = 64     // entries before a node's applied index, and after its last one
-	eventsKept  = 256    // the newest ones of a machine, and the newest routine commands
+	busyKept    = 8    // machines of a kind on a node, if each write makes some
+	awaitedKept = 1024 // more machines of the other kinds than keyframe.RareKept, from the time of an open write
+	marginKept  = 64   // entries before a node's applied index, and after its last one
+	eventsKept  = 256  // the newest ones of a machine, and the newest routine commands
 )
 
 // selector chooses the events of a keyframe.
@@ -88,7 +86,7 @@ func (s *selector) keep(m *Machine, far reach) {
 		}
 		left := eventsKept // a node or a compaction can have any number of effects
 		if m.model() == catalog.Entry {
-			left = streakKept // any request that has carried it can be the one that its write waits for
+			left = keyframe.StreakKept // any request that has carried it can be the one that its write waits for
 		}
 		w.linksBack(direction == toEffects, func(l Link) bool {
 			s.keep(l.Machine, direction|far&toCopies)
@@ -111,7 +109,7 @@ func (s *selector) event(at uint32) {
 // index keeps all entries that any node has ever had at some indexes.
 func (s *selector) index(from, to uint64) {
 	for _, n := range s.t.roster.Load().nodes {
-		for _, life := range tail(items(&n.lives), rareKept) {
+		for _, life := range tail(items(&n.lives), keyframe.RareKept) {
 			all := life.value.log.allCells()
 			for _, c := range all[cellAt(all, from):] {
 				if c.index > to {
@@ -178,7 +176,7 @@ func (s *selector) newest(g *group, far reach) {
 	count := busyKept
 	if !busy {
 		awaited := len(all) - len(born(all, s.waitsSince)) // an open write may have waited for these
-		count = rareKept + min(awaited, awaitedKept)
+		count = keyframe.RareKept + min(awaited, awaitedKept)
 	}
 	for _, m := range tail(all, count) {
 		s.keep(m, far)
@@ -203,7 +201,7 @@ func (s *selector) newest(g *group, far reach) {
 
 // streak keeps the newest of some machines, back to the first one that has ended well.
 func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
-	for _, m := range slices.Backward(tail(all, streakKept)) {
+	for _, m := range slices.Backward(tail(all, keyframe.StreakKept)) {
 		if s.keep(m, 0); endedWell(MachineView{m, s.n}) {
 			return
 		}
@@ -276,7 +274,6 @@ func (s *selector) replication(l lifeView) {
 
 // stepDown keeps what a node did at the end of its newest leadership, which tells why it ended.
 func (s *selector) stepDown(l lifeView) {
-	const slack = sm.Time(2 * time.Millisecond) // on a real clock, the events of one step of raft differ in time
 	m := l.machine()
 	if !m.Known() {
 		return
@@ -289,8 +286,8 @@ func (s *selector) stepDown(l lifeView) {
 	}
 	ended := int(events[next])
 	when := s.t.Event(ended).At
-	for at := max(0, ended-eventsKept); at < min(ended+eventsKept, int(s.n)); at++ {
-		if e := s.t.Event(at); e.Node == l.node.name && e.At >= when-slack && e.At <= when+slack {
+	for at := max(0, ended-keyframe.StepDownEvents); at < min(ended+keyframe.StepDownEvents, int(s.n)); at++ {
+		if e := s.t.Event(at); e.Node == l.node.name && e.At >= when-keyframe.StepSlack && e.At <= when+keyframe.StepSlack {
 			s.event(uint32(at))
 			if m := s.t.machine(e.Machine); m != nil && (m.model() == catalog.Vote || m.model() == catalog.AppendFollower) {
 				s.keep(m, toCauses)
@@ -326,7 +323,7 @@ func (v View) aroundInstalls() (all []View) {
 	if !recorded.HasRates(v.t) {
 		return nil
 	}
-	for request := range v.Recent(catalog.InstallRPC, v.NewestLeader(), rareKept) {
+	for request := range v.Recent(catalog.InstallRPC, v.NewestLeader(), keyframe.RareKept) {
 		if install := request.effect(catalog.Install, ""); install.Known() {
 			events := request.events()
 			all = append(all, v.t.At(request.BornEvent()), v.t.AtTime(install.Born()-1), v.t.At(int(events[len(events)-1])+1))
@@ -386,7 +383,7 @@ func (s *selector) remembered() {
 	}
 	broken := t.brokenBefore(s.n)
 	for i, b := range broken {
-		if i >= rareKept && len(broken)-i > rareKept { // the first ones name the bug
+		if i >= keyframe.RareKept && len(broken)-i > keyframe.RareKept { // the first ones name the bug
 			continue
 		}
 		s.event(b.event)
@@ -409,7 +406,7 @@ func (s *selector) eventsOf(m MachineView) {
 	}
 	if m.model() == catalog.Replication { // its states say why an open write has waited for that follower
 		before, _ := slices.BinarySearch(m.events(), s.waitsSince)
-		left += min(len(m.events())-before, streakKept)
+		left += min(len(m.events())-before, keyframe.StreakKept)
 	}
 	for _, at := range slices.Backward(m.events()) {
 		w := m.row(at)

@@ -35,9 +35,6 @@ type Keyframe struct {
 	Faults []faultlist.Tally `json:"faults,omitempty"`
 }
 
-// LostKept is how many of the entries that the newest injected truncation has lost a keyframe carries, at least.
-const LostKept = 2048
-
 // Carried is an original event, with its position in the whole run.
 type Carried struct {
 	sm.Event

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -18,14 +19,11 @@ type Removal struct {
 	Voters []string // of the configuration that is back; nil unless a change of members is lost
 }
 
-// removalsBack is how many truncations of a node are searched. A keyframe keeps no more.
-const removalsBack = 64
-
 // removals returns for each node the disk operation that has removed the entry. That of the goal's node comes first.
 func (in Injection) removals(v replay.View) (all []replay.MachineView) {
 	for _, node := range v.Roster() {
 		var oldest replay.MachineView
-		for op := range v.Recent(catalog.Truncate, node, removalsBack) {
+		for op := range v.Recent(catalog.Truncate, node, keyframe.RareKept) {
 			first, last, _ := op.Range()
 			if facts.IsIn(op, catalog.Done) && facts.LastMove(op) > in.Event && first <= in.Index && in.Index <= last {
 				oldest = op

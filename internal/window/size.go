@@ -21,8 +21,6 @@ const (
 	usualSize size = 1 << 19
 	// windowsInMemory is how many windows a growing timeline has before the next one begins. A run that ends sooner stays whole.
 	windowsInMemory = 3
-	// carriedUsual is more events than the keyframe of a cluster without a backlog has.
-	carriedUsual = 1 << 15
 	// lookBack is how far the questions about a moment look into the past, unless the keyframe has samples for them.
 	lookBack = sm.Time(2 * time.Second)
 )
@@ -49,7 +47,9 @@ func sizeOf(events int) size {
 
 // after returns the number of events that must follow a keyframe. A large backlog makes windows longer, so that carrying it costs
 // no more than the run itself.
-func (s size) after(k keyframe.Keyframe) int { return max(int(s), len(k.Carried)-carriedUsual) }
+func (s size) after(k keyframe.Keyframe) int {
+	return max(int(s), len(k.Carried)-keyframe.CarriedUsual)
+}
 
 // hasRunUp reports whether a timeline from a keyframe has enough past at a later moment.
 func (s size) hasRunUp(from keyframe.Point, events int, at sm.Time) bool {

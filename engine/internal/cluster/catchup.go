@@ -4,6 +4,7 @@ import (
 	"errors"
 	"math"
 
+	"raftscope/internal/keyframe"
 	"raftscope/sm"
 )
 
@@ -18,7 +19,7 @@ const (
 	// A keyframe carries at most about so many events for each attempt of an unfinished request, and for each copy of an unapplied entry.
 	carriedPerAttempt, carriedPerEntry = 100, 12
 	// backlogMin is a third of the events at which a keyframe makes the next window longer.
-	backlogMin = 1 << 15
+	backlogMin = (pastWindow + keyframe.CarriedUsual) / 3
 )
 
 // catchUp adds the waiting events to the timeline.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -112,7 +113,7 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 	case s.Cause == LeaseExpired:
 		s.Lease = TimeoutsOf(then, node).Lease
 	case s.Cause == VerifyRefused: // raft's log names no peer, and can come before the answer in the same instant
-		s.findNewerAnswer(then, from-eventsBack, to)
+		s.findNewerAnswer(then, from-keyframe.StepDownEvents, to)
 	case s.Cause == 0 && s.Led:
 		s.readEarlier(then, from)
 	}
@@ -129,7 +130,7 @@ func around(v replay.View, event int) (from, to int) {
 	const eventsMax = 2048 // on each side
 	t, slack := v.Timeline(), sm.Time(0)
 	if !RecordsOf(t).Repeatable {
-		slack = sm.Time(2 * time.Millisecond)
+		slack = keyframe.StepSlack
 	}
 	at := t.Event(event).At
 	return max(t.AtTime(at-slack-1).Events(), event-eventsMax), min(t.AtTime(at+slack).Events(), event+eventsMax, v.Events())
@@ -201,9 +202,6 @@ func (s *StepDown) readRequest(v replay.View, m replay.MachineView) {
 	s.By, s.PeerTerm = message, term
 }
 
-// eventsBack is how far before a step-down its cause is looked for.
-const eventsBack = 256
-
 // findNewerAnswer looks for the last answer with a newer term between two events.
 func (s *StepDown) findNewerAnswer(v replay.View, from, to int) {
 	for i := to - 1; i >= max(0, from) && s.Cause != NewerAnswer; i-- {
@@ -218,7 +216,7 @@ func (s *StepDown) findNewerAnswer(v replay.View, from, to int) {
 // readEarlier looks for a cause before an event. A leader steps down later than it learns of a newer term if its main goroutine is busy.
 func (s *StepDown) readEarlier(v replay.View, event int) {
 	const requestsBack = 4
-	s.findNewerAnswer(v, event-eventsBack, event)
+	s.findNewerAnswer(v, event-keyframe.StepDownEvents, event)
 	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Vote} {
 		for m := range v.Recent(kind, s.Node, requestsBack) {
 			if s.Cause == 0 && m.Open() {

@@ -111,9 +111,6 @@ func (m moment) isSearching(node string) bool {
 	return goesBack && facts.IsIn(last, catalog.Rejected) && last.Since() > m.due
 }
 
-// streakMax limits the cost of counting.
-const streakMax = 10_000
-
 func (m moment) failures(follower string) facts.Failures {
 	return facts.FailuresOf(m.View, m.leader, follower)
 }

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -186,7 +187,7 @@ func (m moment) recentFailure(node string) replay.MachineView {
 
 // recentRequest returns the newest request to a node that has ended in the last two periods and passes a test, or the zero view.
 func (m moment) recentRequest(node string, test func(replay.MachineView) bool) replay.MachineView {
-	for _, r := range slices.Backward(m.lastRequests(node, streakMax)) {
+	for _, r := range slices.Backward(m.lastRequests(node, keyframe.StreakMax)) {
 		request := m.Of(r)
 		if request.Open() {
 			continue

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -48,7 +49,7 @@ func (m moment) outrun(node string) []Item {
 // newer than the one before. Only the newest can be open, and none has failed.
 func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
 	then := m.View
-	for request := range m.Recent(catalog.InstallRPC, m.leader, streakMax) {
+	for request := range m.Recent(catalog.InstallRPC, m.leader, keyframe.StreakMax) {
 		if _, peer, _ := request.Ends(); peer != node || request.Failed() {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/keyframe"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +20,7 @@ func (m moment) installs(node string) []Item {
 	var first, last replay.MachineView
 	sent, ended := 0, 0
 	requests := m.Requests(m.leader, node)
-	for _, r := range slices.Backward(m.lastRequests(node, streakMax)) {
+	for _, r := range slices.Backward(m.lastRequests(node, keyframe.StreakMax)) {
 		request := m.Of(r)
 		isInstall := r.Kind().Model() == catalog.InstallRPC
 		if !isInstall && request.StateName() == catalog.Done || request.Number(catalog.AttrTerm) != term || life.Known() && r.Born() < life.Born() {
@@ -41,7 +42,7 @@ func (m moment) installs(node string) []Item {
 		return nil
 	}
 	times := human.Times(sent)
-	if len(requests) > streakMax && first.BornEvent() <= requests[len(requests)-streakMax+again].BornEvent() {
+	if len(requests) > keyframe.StreakMax && first.BornEvent() <= requests[len(requests)-keyframe.StreakMax+again].BornEvent() {
 		times = "at least " + times
 	}
 	line := m.leader + " has sent " + node + " a snapshot " + times
@@ -87,7 +88,7 @@ func (m moment) refusal(node string) replay.MachineView {
 
 // installTime says how long a node needs for a snapshot, without the time that it waits behind earlier ones.
 func (m moment) installTime(node string) string {
-	for install := range m.Recent(catalog.Install, node, streakMax) {
+	for install := range m.Recent(catalog.Install, node, keyframe.StreakMax) {
 		_, began, ok := install.Entered(catalog.InstallProcessing)
 		switch {
 		case !ok:
@@ -129,7 +130,7 @@ func (m moment) snapshots(node string) []Item {
 	}
 	var first, last replay.MachineView
 	count := 0
-	for op := range m.Recent(catalog.Snapshot, node, streakMax) {
+	for op := range m.Recent(catalog.Snapshot, node, keyframe.StreakMax) {
 		if !n.Up || n.Frozen || op.Life() != n.Life || !isOwnSnapshot(op) || op.StateName() == catalog.Done {
 			break
 		}
