@@ -172,6 +172,9 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		if link.Machine.model() != catalog.AppendRPC {
 			continue
 		}
+		if v.Of(link.Machine).StateName() == catalog.Rejected { // it decides nothing, and a loop of snapshots has thousands
+			continue
+		}
 		r := v.follow(link.Machine)
 		if isCommitted && (r.stage != stageDone || r.at[stageDone] > committed) {
 			continue // too late to decide
