@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
@@ -108,12 +109,9 @@ func isConfiguration(entry *Machine) bool {
 	return lacksMembers || catalog.ParseLabel(entry.label).Form == catalog.LabelConfiguration
 }
 
-// batchMax is the highest MaxAppendEntries that raft accepts (config.go, ValidateConfig).
-const batchMax = 1024
-
 // configBetween returns the newest configuration in the last write, after one index and up to another.
 func (e elector) configBetween(after, last uint64, otherwise election.Config) election.Config {
-	first := max(after, last-min(last, batchMax)) + 1
+	first := max(after, last-min(last, bounds.BatchMax)) + 1
 	var room [64]*Machine
 	for _, entry := range slices.Backward(e.v.AppendLog(room[:0], e.Name, first, last)) {
 		if !isConfiguration(entry) {

@@ -3,6 +3,7 @@ package replay
 import (
 	"slices"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -130,9 +131,9 @@ func (m MachineView) request() (q request) {
 }
 
 const (
-	// requestsBack is how many of the newest requests to a peer are examined. A pipeline of raft
-	// has at most 130 in flight.
-	requestsBack = 160
+	// requestsBack is how many of the newest requests to a peer are examined. That is more than a pipeline
+	// of raft has in flight.
+	requestsBack = bounds.InFlightMax + 30
 	// closedBack is after how many finished requests in a row the search ends. Requests can
 	// overtake each other, but not by so many.
 	closedBack = 8

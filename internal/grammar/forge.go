@@ -32,11 +32,8 @@ type Forge struct {
 	FirstIndex uint64 // Terms: first index in the log; 0: 1
 }
 
-// Limits of forged logs.
-const (
-	ForgedMax = 10_000  // entries
-	TermMax   = 1 << 62 // terms
-)
+// TermMax is the highest term in a forged log.
+const TermMax = 1 << 62
 
 // IndexMax is the highest index in a command.
 const IndexMax = 1 << 62

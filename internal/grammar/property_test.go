@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -234,7 +235,7 @@ func (m maker) cluster() Cluster {
 		r.Hi = r.Lo + time.Duration(m.Int63n(int64(delayMax-r.Lo)+1))
 	}
 	c.Inflight, c.MaxAppendEntries, c.ProtocolVersion = 1+m.Intn(130), 1+m.Intn(1024), 1+m.Intn(3)
-	c.LeaderLeaseTimeout = raftTimeoutMin + m.duration()/2
+	c.LeaderLeaseTimeout = bounds.TimeoutMin + m.duration()/2
 	c.HeartbeatTimeout = c.LeaderLeaseTimeout + m.duration()/8
 	c.ElectionTimeout = c.HeartbeatTimeout + m.duration()/8
 	c.TrailingLogs, c.SnapshotThreshold = m.Uint64(), m.Uint64()

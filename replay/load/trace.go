@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/recorder"
@@ -18,12 +19,9 @@ import (
 // Trace is the path of a trace of dqlite. It is a Source.
 type Trace string
 
-// sniffed is how many bytes of a file decide whether it is a trace.
-const sniffed = 64 << 10
-
 // IsTrace reports whether the file at path is a trace of dqlite, and can be read.
 func IsTrace(path string) bool {
-	start, _ := fsutil.ReadHead(path, sniffed)
+	start, _ := fsutil.ReadHead(path, bounds.TraceHead)
 	return dqlite.IsTrace(start)
 }
 

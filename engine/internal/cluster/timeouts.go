@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -40,8 +41,7 @@ func (n *node) setFactor(to float64) {
 
 // scaled scales a timeout. Raft requires at least 5 ms.
 func scaled(d time.Duration, factor float64) time.Duration {
-	const raftMin = 5 * time.Millisecond
-	return max(time.Duration(float64(d)*factor), raftMin)
+	return max(time.Duration(float64(d)*factor), bounds.TimeoutMin)
 }
 
 // showChanges shows in a new life what the user has changed.

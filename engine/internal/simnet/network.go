@@ -6,12 +6,13 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/quantity"
 	"raftscope/sm"
 )
 
 // sendTime is how long a sender takes to encode a message and put it on the wire.
-var sendTime = fault.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
+var sendTime = fault.Range{Lo: time.Microsecond, Hi: bounds.SendTimeMax}
 
 // Options of a network.
 type Options struct {

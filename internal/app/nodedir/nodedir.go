@@ -14,6 +14,8 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
+
+	"raftscope/internal/base/bounds"
 )
 
 // Database is the name of the file that raft-boltdb keeps.
@@ -21,10 +23,6 @@ const Database = "raft.db"
 
 // snapshotsKept is the number in raft's own examples.
 const snapshotsKept = 2
-
-// pageSize is the size of a page in a new database. bbolt's default is the system's page size, so
-// the same run would give larger files on some computers.
-const pageSize = 4096
 
 // Open opens or creates the database in a folder. It fails at once if another process has
 // locked the file: bbolt would wait for the lock in virtual time, which could be forever.
@@ -36,7 +34,7 @@ func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 	if err := createDatabase(path); err != nil {
 		return nil, err
 	}
-	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: m != Synced, NoGrowSync: m == Unsynced, PageSize: pageSize}
+	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: m != Synced, NoGrowSync: m == Unsynced, PageSize: bounds.PageSize}
 	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: options.NoSync, BoltOptions: options})
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)

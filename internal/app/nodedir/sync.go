@@ -10,6 +10,8 @@ import (
 
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
+
+	"raftscope/internal/base/bounds"
 )
 
 // Mode says when a node's files are synced. On macOS, each sync flushes the cache of the whole drive.
@@ -58,16 +60,16 @@ func createDatabase(path string) error {
 		freelistAt, rootAt, size = 2, 3, 4          // in pages
 		headerSize               = 16
 	)
-	file, order := make([]byte, size*pageSize), binary.NativeEndian
+	file, order := make([]byte, size*bounds.PageSize), binary.NativeEndian
 	for id, flags := range []uint16{meta, meta, freelistAt: freelist, rootAt: leaf} {
-		page := file[id*pageSize:]
+		page := file[id*bounds.PageSize:]
 		order.PutUint64(page, uint64(id))
 		order.PutUint16(page[8:], flags)
 		if flags == meta {
 			fields, _ := binary.Append(nil, order, struct {
 				Magic, Version, PageSize, Flags              uint32
 				Root, Sequence, Freelist, Pages, Transaction uint64
-			}{magic, version, pageSize, 0, rootAt, 0, freelistAt, size, uint64(id)})
+			}{magic, version, bounds.PageSize, 0, rootAt, 0, freelistAt, size, uint64(id)})
 			sum := fnv.New64a()
 			sum.Write(fields)
 			copy(page[headerSize:], order.AppendUint64(fields, sum.Sum64()))

@@ -10,11 +10,13 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"go.etcd.io/bbolt"
+
+	"raftscope/internal/base/bounds"
 )
 
 func TestEmptyDatabaseEqualsBbolts(t *testing.T) {
 	own, original := filepath.Join(t.TempDir(), Database), filepath.Join(t.TempDir(), Database)
-	db, err := bbolt.Open(original, 0o600, &bbolt.Options{PageSize: pageSize})
+	db, err := bbolt.Open(original, 0o600, &bbolt.Options{PageSize: bounds.PageSize})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,7 +25,7 @@ func TestEmptyDatabaseEqualsBbolts(t *testing.T) {
 	}
 	got, _ := os.ReadFile(own)
 	want, _ := os.ReadFile(original)
-	if !bytes.Equal(got, want[:4*pageSize]) { // on Windows, bbolt has already extended it
+	if !bytes.Equal(got, want[:4*bounds.PageSize]) { // on Windows, bbolt has already extended it
 		t.Error("the files differ")
 	}
 }

@@ -15,6 +15,8 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"raftscope/internal/base/bounds"
 )
 
 // What raft's snapshot store logs and returns becomes events, and a run must have the same events on every system.
@@ -149,10 +151,10 @@ func DatabaseSize(dir string, before int64) (int64, error) {
 	}
 	defer file.Close()
 	const pagesAt = 56 // in each of the two meta pages
-	metas := make([]byte, 2*pageSize)
+	metas := make([]byte, 2*bounds.PageSize)
 	_, err = io.ReadFull(file, metas)
-	pages := max(binary.NativeEndian.Uint64(metas[pagesAt:]), binary.NativeEndian.Uint64(metas[pageSize+pagesAt:]))
-	if needed := int64(pages+1) * pageSize; needed > before {
+	pages := max(binary.NativeEndian.Uint64(metas[pagesAt:]), binary.NativeEndian.Uint64(metas[bounds.PageSize+pagesAt:]))
+	if needed := int64(pages+1) * bounds.PageSize; needed > before {
 		return needed + step, err
 	}
 	return before, err

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/sm/catalog"
 )
 
@@ -94,9 +95,6 @@ type ForgedLog struct {
 // KeptLog begins the description of forged files that still have the node's log. It is part of a run's digest.
 const KeptLog = "the log it had"
 
-// forgedMax limits the entries of a forged log, as in package grammar.
-const forgedMax = 10_000
-
 // ParseForgedLog parses a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7".
 func ParseForgedLog(note string) *ForgedLog {
 	_, text, _ := catalog.ParseForged(note)
@@ -111,7 +109,7 @@ func ParseForgedLog(note string) *ForgedLog {
 		}
 		entries, terms, ok := strings.Cut(part, " of terms ")
 		r, isRange := catalog.ParseRange(strings.TrimPrefix(entries, "entries "))
-		if i == 0 && ok && isRange && r.First > 0 && r.Last-r.First < forgedMax {
+		if i == 0 && ok && isRange && r.First > 0 && r.Last-r.First < bounds.ForgedMax {
 			if l.Terms = forgedTerms(terms, int(r.Last-r.First)+1); l.Terms != nil {
 				l.First = r.First
 			}

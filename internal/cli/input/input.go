@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
@@ -101,15 +102,12 @@ func ofFile(path string) Kind {
 	return Archive
 }
 
-// traceHead is how many bytes may come before the first line of a trace, as in load.IsTrace.
-const traceHead = 64 << 10
-
 // ofText returns the kind of a file with this name and beginning.
 func ofText(name string, text []byte) Kind {
 	switch name = strings.ToLower(filepath.Base(name)); {
 	case ndjson.IsExport(bytes.NewReader(text)):
 		return NDJSON
-	case dqlite.IsTrace(text[:min(len(text), traceHead)]):
+	case dqlite.IsTrace(text[:min(len(text), bounds.TraceHead)]):
 		return Trace
 	case isScenario(text):
 		return Scenario

@@ -10,6 +10,3 @@ func LeftEntries(v replay.View, request *replay.Machine) bool {
 	m := v.Of(request)
 	return m.Number(catalog.AttrEntries) > 0 && Before(v, m).LogSpan(m.Node()).Stored > LastIndexOf(m)
 }
-
-// InFlightMax is the largest value of MaxRPCsInFlight that makes a difference.
-const InFlightMax = 130

@@ -3,6 +3,7 @@ package facts
 import (
 	"sort"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -31,12 +32,9 @@ func Applying(v replay.View, node string) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// batchMax is how many entries raft gives to a state machine in one call (config.go, MaxAppendEntries).
-const batchMax = 1024
-
 // openFSMApply returns the first fsm-apply of the call in progress, or the zero view.
 func openFSMApply(v replay.View, node string) (first replay.MachineView) {
-	for m := range v.Recent(catalog.FSMApply, node, batchMax) {
+	for m := range v.Recent(catalog.FSMApply, node, bounds.BatchMax) {
 		if !m.Open() {
 			break
 		}
@@ -47,7 +45,7 @@ func openFSMApply(v replay.View, node string) (first replay.MachineView) {
 
 // EntryAt returns the entry that a node's state machine has just got for an index, or else the one in its log, or the zero view.
 func EntryAt(v replay.View, node string, index uint64) replay.MachineView {
-	for m := range v.Recent(catalog.FSMApply, node, batchMax) {
+	for m := range v.Recent(catalog.FSMApply, node, bounds.BatchMax) {
 		if IndexOf(m.Machine) == index && m.Life() == v.Node(node).Life {
 			return m
 		}

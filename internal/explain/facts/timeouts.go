@@ -3,6 +3,7 @@ package facts
 import (
 	"time"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -43,8 +44,7 @@ func scaled(timeout time.Duration, life replay.MachineView) sm.Time {
 }
 
 func scaledBy(timeout time.Duration, factor float64) sm.Time {
-	const least = 5e6 // that raft accepts
-	return max(sm.Time(float64(timeout)*factor), least)
+	return max(sm.Time(float64(timeout)*factor), sm.Time(bounds.TimeoutMin))
 }
 
 // HeartbeatInterval returns the shortest time between two heartbeats of a leader, or 0 if that is not known.

@@ -1,8 +1,7 @@
 package latency
 
 import (
-	"time"
-
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -71,7 +70,7 @@ func SpansOf(v replay.View, m replay.MachineView, end sm.Time, do func(BarSpan))
 }
 
 // sliver is too short for a bar. A path can give that much of the end of a flight to another cause.
-const sliver = sm.Time(20 * time.Microsecond)
+const sliver = sm.Time(bounds.SendTimeMax)
 
 // EndsWithArrival reports whether a part of a write's path ends because its message arrives.
 func (p Part) EndsWithArrival(v replay.View) bool {

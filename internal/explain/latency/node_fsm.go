@@ -1,6 +1,7 @@
 package latency
 
 import (
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -84,9 +85,6 @@ type fsmCall struct {
 	began, end sm.Time
 }
 
-// batchMax is the largest value of MaxAppendEntries, which limits a batch.
-const batchMax = 1024
-
 // callAt returns the call that a node's state machine is in at a time, or else its next one.
 func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	then := t.at(at)
@@ -99,7 +97,7 @@ func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	if len(then.AppendLog(found, node, next, next)) == 0 {
 		next = max(next, n.Snapshot+1)
 	}
-	for ; next <= n.Commit && next <= max(n.Applied, n.Snapshot)+batchMax; next++ {
+	for ; next <= n.Commit && next <= max(n.Applied, n.Snapshot)+bounds.BatchMax; next++ {
 		if found = then.AppendLog(found[:0], node, next, next); len(found) == 0 {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -31,7 +32,7 @@ func (t *tracer) link(peer string) link {
 // sendTime is how long a replication that is free needs to send an entry. Shorter waits are not worth a search.
 func (t *tracer) sendTime() sm.Time {
 	if t.virtual() {
-		return sm.Time(20 * time.Microsecond)
+		return sm.Time(bounds.SendTimeMax)
 	}
 	return sm.Time(100 * time.Microsecond)
 }
@@ -110,7 +111,7 @@ func (t *tracer) roundAt(l link, at sm.Time) round {
 // newest returns of how many of the newest requests something is true. It must be true of all after the first.
 func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
 	back := 1
-	for back <= min(len(requests), facts.InFlightMax) && is(requests[len(requests)-back]) {
+	for back <= min(len(requests), bounds.InFlightMax) && is(requests[len(requests)-back]) {
 		back *= 2
 	}
 	tail := requests[max(0, len(requests)-back+1) : len(requests)-back/2]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -151,7 +152,7 @@ func (n *node) repeat(p plan) Result {
 	}
 
 	for written := int64(0); len(s.calls) < len(p.calls); {
-		if written >= slicePages*PageSize {
+		if written >= slicePages*bounds.PageSize {
 			return Result{Percent: readingShare + (100-readingShare)*len(s.calls)/len(p.calls)}
 		}
 

@@ -12,6 +12,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/stores/boltfile"
 	"raftscope/sm/catalog"
@@ -109,7 +110,7 @@ func (s *scratch) open() (err error) {
 
 	// NoSync changes no page. NoGrowSync would change the size of the file, and the hash map as free list would pick pages at random.
 	options := &bbolt.Options{
-		PageSize:     PageSize,
+		PageSize:     bounds.PageSize,
 		FreelistType: bbolt.FreelistArrayType,
 		Timeout:      time.Millisecond,
 		OpenFile:     func(string, int, os.FileMode) (*os.File, error) { return fsutil.Duplicate(s.file) },

@@ -13,6 +13,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
@@ -170,7 +171,7 @@ func TestPowerCuts(t *testing.T) {
 
 		steps := tx.Steps()
 		for i, step := range steps {
-			for _, piece := range []int64{PageSize, 512, 16} { // the last one tears the record in a meta page
+			for _, piece := range []int64{bounds.PageSize, 512, 16} { // the last one tears the record in a meta page
 				check(t, os.WriteFile(path, cutAfter(r, steps[:i+1], before, after, piece), 0o600))
 				switch found := readWithBolt(t, path); {
 				case reflect.DeepEqual(found, tx.Before):

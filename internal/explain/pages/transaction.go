@@ -3,6 +3,7 @@ package pages
 import (
 	"encoding/binary"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/stores/boltfile"
 	"raftscope/sm/catalog"
 )
@@ -15,9 +16,6 @@ import (
 //	fdatasync                          the old state
 //	write page 0   meta                either: if it is torn, its checksum fails, and bbolt reads page 1
 //	fdatasync                          the new state
-
-// PageSize is the size of a page in bytes, as in a simulated node's file.
-const PageSize = 4096
 
 // Transaction is what bbolt does for one store call. It never changes.
 type Transaction struct {
@@ -52,15 +50,15 @@ const (
 )
 
 // Offset returns where the page is in the file.
-func (p Page) Offset() int64 { return int64(p.Number) * PageSize }
+func (p Page) Offset() int64 { return int64(p.Number) * bounds.PageSize }
 
 // Bytes returns the size of the write.
-func (p Page) Bytes() int64 { return int64(p.Span) * PageSize }
+func (p Page) Bytes() int64 { return int64(p.Span) * bounds.PageSize }
 
 // pageOf describes a write of bbolt at an offset.
 func pageOf(b []byte, offset int64) Page {
 	written := boltfile.ParseWritten(b)
-	p := Page{Number: uint32(offset / PageSize), Span: uint32(len(b) / PageSize), Count: uint32(written.Count())}
+	p := Page{Number: uint32(offset / bounds.PageSize), Span: uint32(len(b) / bounds.PageSize), Count: uint32(written.Count())}
 	switch {
 	case written.HasBuckets():
 		p.Kind = Root

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -123,7 +124,7 @@ func (w wording) notes(op replay.MachineView) (notes []string) {
 	if list, _ := t.Page(FreeList); list.Span > 1 {
 		notes = append(notes,
 			fmt.Sprintf("%d%% of the bytes are the free list. Each transaction writes all of it.", 100*list.Bytes()/t.Bytes()),
-			fmt.Sprintf("raft.db takes %s, with %s of free pages.", human.Bytes(t.SizeAfter), human.Bytes(int64(list.Count)*PageSize)))
+			fmt.Sprintf("raft.db takes %s, with %s of free pages.", human.Bytes(t.SizeAfter), human.Bytes(int64(list.Count)*bounds.PageSize)))
 		if !w.isWall {
 			notes = append(notes, "The simulated time does not count these bytes.")
 		}

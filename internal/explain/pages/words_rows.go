@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
@@ -99,7 +100,7 @@ func (w wording) mergedRow(alike []Page) Row {
 		}
 	}
 
-	row := Row{Pages: human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * PageSize), Merged: len(alike)}
+	row := Row{Pages: human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * bounds.PageSize), Merged: len(alike)}
 	if alike[0].Kind == Branch {
 		row.What = "branches"
 	}

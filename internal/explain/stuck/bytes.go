@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/explain/facts"
@@ -41,7 +42,7 @@ func (m moment) movesBytes(node string) bool {
 	if failed := m.failures(node); failed.AreSeveral && m.isLarge(failed.Last) && !m.isSearching(node) && catalog.IsTimeout(failed.Last.Reason()) {
 		return false
 	}
-	return slices.ContainsFunc(m.lastRequests(node, facts.InFlightMax), m.isMoving)
+	return slices.ContainsFunc(m.lastRequests(node, bounds.InFlightMax), m.isMoving)
 }
 
 // isMoving reports whether a large request is leaving, or has just left.
