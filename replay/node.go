@@ -277,6 +277,7 @@ type lifeView struct {
 //     internal/scenario/derived_test.go.
 //  2. Add it to NodeJSON in replay/node_json.go, and to docs/formats/json.md.
 //  3. Show it in the inspector, in internal/explain/inspect/node.go.
+//  4. Let a keyframe carry what it is derived from, or it is wrong in a long run: see replay/selection.go.
 //
 // The Perfetto export derives role, term and commit index on its own. .ci/readback compares them with NodeState.
 

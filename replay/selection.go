@@ -11,6 +11,26 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// A window of a long run only has the earlier events that its keyframe carries. If a reader needs another one, it silently gets
+// another answer than in a short run. A keyframe already has what is open, all notes, the commands with a lasting effect, the
+// newest machines of each kind, and the newest value of each of their attributes.
+//
+// To carry what a new fact needs besides:
+//
+//  1. Keep its events or machines in selection below. A node's list of steps goes into state.
+//  2. If it also depends on events that are left out, like a total, store the value: View.factsOf in replay/keyframe.go.
+//     Add a field to Life in internal/keyframe/keyframe.go, and read it back in Timeline.restore.
+//  3. If its reader looks back by a count or a time, both sides use one constant from internal/keyframe/kept.go.
+//  4. If only the tree of an old operation needs it, pin it instead, as internal/window/pin_removal.go does. The events of that
+//     operation's own time need nothing, because internal/window/story.go loads them.
+//  5. Add the question to ofMoment in internal/window/answers_test.go, or to ofMachine there. Use a run in which the fact is
+//     several windows old, and see the test fail without your change.
+//  6. Raise indexVersion in internal/window/codec.go, and then update the golden file of TestIndexVersion.
+//
+// Then run these tests, and compare your command's output with and without RAFTSCOPE_WINDOW=1500:
+//
+//	go test -tags slow ./internal/window -run 'Windows|IndexVersion'
+
 // How much of the past a keyframe carries, besides all that is still open. Package keyframe has the limits that readers share.
 const (
 	busyKept    = 8    // machines of a kind on a node, if each write makes some

@@ -6,6 +6,32 @@ import (
 	"time"
 )
 
+// To add a state of a disk, like "disk n2 readonly":
+//
+//  1. Add its constant below. Parse it and its end: Reader.disk in internal/grammar/read_world.go, and healedFault there.
+//  2. Say when a node refuses it: Node.Refuses in internal/grammar/node.go. engine/internal/cluster/do.go and replay/refused.go
+//     both fill that Node, and must agree.
+//  3. Let operations fail, as engine/internal/fault/space.go does. Begin and end that: World.doDisk in
+//     engine/internal/cluster/baddisk.go. It takes an unknown state for heal, and hasDiskFault takes it for unreadable.
+//     For for=, count it among the remaining faults in engine/internal/cluster/effects.go.
+//  4. Record it as an attribute of the node, like AttrDiskFull in sm/catalog/attributes.go. showDisk sets that, also after a restart.
+//     List it in internal/strip/known.go, and word it in internal/explain/narrate/{line,instant_nodefaults}.go.
+//  5. Add it to the list of faults: List.Disk in internal/faultlist/node.go. That takes an unknown state for unreadable.
+//     If it hinders nothing, it needs its own kind, like NoSync in internal/faultlist/fault.go.
+//  6. Let readers ask for it, like facts.BadDisk does. View.BadDisk is a released name, so it cannot get another result.
+//  7. Keep the liveness invariants from expecting progress, in replay/calm.go and engine/internal/cluster/servesagain.go.
+//  8. Blame it for a failed operation: hitOf in internal/explain/blame/operation.go. Blame it for a wait:
+//     tracer.diskFails in internal/explain/latency/replication_retry.go.
+//  9. Word the command in internal/explain/narrate/{command,reason_faults}.go and internal/explain/injected/label.go.
+//  10. Offer it in tui/internal/dialog/faults_disk.go, and its end in tui/internal/dialog/faults_active.go.
+//  11. Let the search inject and repair it, in internal/explore/random/{fault,repair}.go.
+//
+// Many more readers ask whether a disk works, and no test notices one that you miss. Decide in each of these files:
+//
+//	git grep -lE 'grammar\.Disk\b|Disk(Full|Unreadable|NoSync)\b|BadDisk|faults\.Full\b' -- '*.go' ':!*_test.go'
+//
+// A keyframe carries the command and the node's newest attributes. For anything else, see replay/selection.go.
+
 // DiskState is a lasting state of a node's disk.
 type DiskState string
 

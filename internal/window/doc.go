@@ -40,8 +40,7 @@
 //
 // Code that only has a view uses parts.go: [Scan] reads its run part by part, and [LoadBetween] loads some of its past again.
 //
-// replay/selection.go chooses the events of a keyframe. If a new question looks further back, add what it needs there. Then add the
-// question to TestWindowsAnswerAsTheWholeRun in answers_test.go.
+// replay/selection.go chooses the events of a keyframe. If a new question looks further back, follow the steps there.
 //
 // The invariants need every event, so a window that is loaded later takes its violations from the index. The command check tests
 // the safety invariants again, and takes only liveness from an index.

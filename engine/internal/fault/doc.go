@@ -53,6 +53,9 @@
 //   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
 //   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.
 //   - Let the plans of truncate allow for it, in internal/truncation.
+//   - If its explanation needs old events besides its command, let long runs keep them: see replay/selection.go.
+//
+// A new state of a disk has its own steps, in internal/grammar/disk.go.
 //
 // If a fault breaks one of raft's rules, like corrupt raft, later violations must name it. See replay/rules/tampering.go.
 //

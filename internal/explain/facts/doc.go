@@ -17,6 +17,8 @@
 //   - For a blocked main goroutine, change BlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.
 //   - For a column or an event in the summary of a run, see internal/explain/periods/doc.go.
 //
+// If a cause looks into the past, a long run must keep the events that it reads: see replay/selection.go.
+//
 // Name a cause only with evidence. Otherwise, say what was observed, and give a trigger "after" instead of "because". If the cause
 // makes writes wait, let the experiments test it:
 //

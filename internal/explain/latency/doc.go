@@ -17,6 +17,7 @@
 //
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
 // wait for a node's main goroutine, disk or state machine to its root. The files stall*.go add the other followers that would have done.
+// A [Memo] shares that work among many writes.
 //
 // bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The
 // screen, pictures and pages only differ in how they draw these.
@@ -28,4 +29,5 @@
 //  3. If its sentence needs new words, add a type: Blocker in blocker.go.
 //  4. Add a case to path_test.go, and a row to the table of causes in docs/reference/causes.md.
 //  5. Let the experiments test it, as internal/explain/facts/doc.go describes.
+//  6. If no link leads from the write to what it waits for, let long runs keep that: see replay/selection.go.
 package latency
