@@ -367,13 +367,15 @@ func (l lifeView) up() bool { return l.machine().isOpen() }
 // leadership, the leader that it follows now proves it.
 func (l lifeView) role() string {
 	m := l.machine()
-	switch {
-	case !m.Known():
+	if !m.Known() {
 		return ""
-	case m.StateName() == catalog.Leader && l.leader() != "" && l.leader() != l.node.name:
+	}
+
+	state := m.StateName()
+	if state == catalog.Leader && l.leader() != "" && l.leader() != l.node.name {
 		return catalog.Follower
 	}
-	return m.StateName()
+	return state
 }
 
 func (l lifeView) leads() bool { return l.up() && l.role() == catalog.Leader && !stepAt(&l.stops, l.n) }

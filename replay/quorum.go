@@ -35,8 +35,8 @@ func (q Quorum) Reaches(voter string) bool {
 	if d, wrong := q.v.Detour(q.node, voter); wrong {
 		voter = d.Reaches
 	}
-	works := func(n NodeState) bool { return n.Up && !n.Frozen && n.Role != catalog.Alone }
-	return voter != "" && q.linked(voter) && works(q.v.Node(q.node)) && works(q.v.Node(voter))
+	works := func(l lifeView) bool { return l.up() && !stepAt(&l.freezes, l.n).on && l.role() != catalog.Alone }
+	return voter != "" && q.linked(voter) && works(q.v.life(q.node)) && works(q.v.life(voter))
 }
 
 func (q Quorum) linked(voter string) bool {
