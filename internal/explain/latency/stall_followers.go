@@ -32,6 +32,7 @@ type latePaths [][]Stretch
 
 func (t *tracer) lateDuring(from, to sm.Time) (all latePaths) {
 	for _, s := range stallsIn(t.stalls, from, to) {
+		all = slices.Grow(all, len(s.late))
 		for _, voter := range s.late {
 			facts.Overlap(from, to, s.From, voter.until, func(from, to sm.Time) {
 				all = append(all, t.recallKept(voter.node, from, to))
@@ -48,10 +49,11 @@ func (t *tracer) whatKept(peer string, from, to sm.Time) (path []Stretch) {
 	if from < to {
 		start -= 2 * t.sendTime()
 	}
-	other := tracer{v: t.v, explains: true, exec: t.exec, part: Part{Stage: Majority, From: from, Took: to - from}}
+	other := t.freshFollower(Part{Stage: Majority, From: from, Took: to - from})
 	other.sender(other.link(peer), false, start, to)
 	lineUp(other.path, start)
 
+	path = other.path[:0]
 	for _, s := range other.path {
 		if s.Own && len(path) > 0 {
 			path[len(path)-1].Took += s.Took
@@ -61,13 +63,27 @@ func (t *tracer) whatKept(peer string, from, to sm.Time) (path []Stretch) {
 	}
 	if from < to {
 		path = within(path, from, to)
+	} else {
+		path = slices.Clone(path) // the next call overwrites the other tracer's path
 	}
 	return slices.DeleteFunc(path, func(s Stretch) bool { return s.Cause.Node != peer || s.Unnamed() })
+}
+
+// freshFollower returns a tracer for whatKept. It keeps nothing from the last call but its memory, because a stall has many calls.
+func (t *tracer) freshFollower(p Part) *tracer {
+	if t.follower == nil {
+		t.follower = new(tracer)
+	}
+
+	f := t.follower
+	*f = tracer{v: t.v, explains: true, exec: t.exec, part: p, path: f.path[:0], presence: f.presence[:0]}
+	return f
 }
 
 // advance drops what is over at a time. It returns what keeps the followers then, and when any of that changes.
 func (all latePaths) advance(at sm.Time) (kept []Stretch, until sm.Time) {
 	until = forever
+	kept = make([]Stretch, 0, len(all))
 	for i, path := range all {
 		for len(path) > 0 && path[0].From < at && path[0].end() <= at {
 			path = path[1:]
