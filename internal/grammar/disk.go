@@ -24,7 +24,7 @@ import (
 //     tracer.diskFails in internal/explain/latency/replication_retry.go.
 //  9. Word the command in internal/explain/narrate/{command,reason_faults}.go and internal/explain/injected/label.go.
 //  10. Offer it in tui/internal/dialog/faults_disk.go, and its end in tui/internal/dialog/faults_active.go.
-//  11. Let the search inject and repair it, in internal/explore/random/{fault,repair}.go.
+//  11. Let the search inject and repair it, in internal/sidejobs/explore/random/{fault,repair}.go.
 //
 // Many more readers ask whether a disk works, and no test notices one that you miss. Decide in each of these files:
 //

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -11,7 +12,7 @@ import (
 
 // ListMax is the length of the longest list in a [Machine]. A request has at most 1024 entries as its causes (raft's
 // MaxAppendEntries). Only a machine that lives as long as its node has more moves.
-const ListMax = 1024
+const ListMax = bounds.BatchMax
 
 // Ref is what is known about a machine until the run ends.
 type Ref struct {

@@ -17,5 +17,4 @@
 // To add a fault, add an action to a family. Each family has a file, and Families lists them.
 //
 // run.go spends a seed, pool.go runs its trials in parallel, trial.go runs one cluster, and settle.go heals it.
-// progress.go has the plain data in which package explore reports a whole search to the screen or a log.
 package random
