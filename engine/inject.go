@@ -61,7 +61,7 @@ func (s *Session) planAfter(last truncation.Plan, cmd grammar.Truncate) (truncat
 	if err != nil {
 		return truncation.Plan{}, err
 	}
-	plan, err := truncation.PlanFor(truncation.ClusterAt(v.Later(s.Now()), s.status.Rules), cmd)
+	plan, err := truncation.PlanFor(truncation.ClusterAt(v.Later(s.Now())), cmd)
 	if err != nil {
 		return plan, planError(protocol.ClassRefused, err)
 	}
@@ -100,7 +100,11 @@ func (s *Session) runPlan(plan truncation.Plan) (hit *breaks.Stop, err error) {
 			continue
 		}
 		if refusal, ok := errors.AsType[*CommandError](err); ok {
-			return hit, planError(refusal.Class, fmt.Errorf("the truncation failed at %s: %w", lines[i], err))
+			err = fmt.Errorf("the truncation failed at %s: %w", lines[i], err)
+			if refusal.TimedOut() {
+				err = truncation.WithOtherFaults(err, s.Timeline().View())
+			}
+			return hit, planError(refusal.Class, err)
 		}
 		if err != nil {
 			return hit, err

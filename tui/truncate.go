@@ -43,14 +43,14 @@ func (m *Model) hasNothingToLose() bool {
 	return !m.branch().canLoseNew.of(m.scene.View, dialog.CanLoseNewEntries)
 }
 
-// offerTruncations opens the menu. If the selected write is safe, it first finds a moment at which it was not.
+// offerTruncations opens the menu. If the selected write has no plan, it first finds a moment at which it had one.
 func (m *Model) offerTruncations() {
 	v := m.scene.View
 	offer := dialog.Truncations{Running: m.runsInRealTime()}
 	open := offers(func(m *Model) *dialog.Menu { return dialog.TruncationMenu(&m.scene, offer) })
 
 	stake, ok := dialog.StakeAt(&m.scene)
-	if !ok || !stake.IsSafe(v) || offer.Running {
+	if !ok || offer.Running || !stake.NeedsRewind(v) {
 		open(m)
 		return
 	}
@@ -126,7 +126,11 @@ func (m *Model) truncate(goal grammar.Truncate, then sequel) {
 			then()
 		}})
 	case goal.NoWait:
-		m.inject(goal, func(debugger.Result) { then() })
+		warning := truncation.Warning(m.scene.View)
+		m.inject(goal, func(debugger.Result) {
+			m.message.say(warning)
+			then()
+		})
 	default:
 		m.pace.on = false
 		m.inject(goal, func(r debugger.Result) {
@@ -209,6 +213,9 @@ func (m *Model) showPlan(c grammar.Truncate, from int) {
 		text := strings.Join(plan.Lines, "\n")
 		if plan.Depends {
 			text += "\n\nThe rest is planned once these commands have run."
+		}
+		if warning := truncation.Warning(m.scene.End); warning != "" {
+			text += "\n\n" + warning
 		}
 
 		if w := m.walk(); w.Busy() { // a dialog would hide the page's text, and take its keys

@@ -23,6 +23,7 @@ import (
 	"raftscope/internal/explain/paper"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
+	"raftscope/internal/truncation"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -246,6 +247,7 @@ func (r *runner) command(cmd grammar.Command) error {
 	if remark := grammar.Remark(cmd); remark != "" {
 		r.w.say("%s", remark)
 	}
+	r.warnOfFaults(cmd)
 	err := r.session.Do(cmd)
 	if ctxErr := r.ctx.Err(); ctxErr != nil {
 		return ctxErr
@@ -489,5 +491,15 @@ func (r *runner) conclude(v Verdict) {
 		if advice := own.Suggest(d.Class.Option()); advice != "" {
 			r.w.summary(strings.TrimSuffix(advice, "."))
 		}
+	}
+}
+
+// warnOfFaults names the faults that may prevent a truncation.
+func (r *runner) warnOfFaults(cmd grammar.Command) {
+	if _, ok := cmd.(grammar.Truncate); !ok {
+		return
+	}
+	if warning := truncation.Warning(r.session.Timeline().View()); warning != "" {
+		r.w.say("%s", warning)
 	}
 }

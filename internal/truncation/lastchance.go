@@ -20,7 +20,7 @@ type Chance struct {
 	Plan    Plan
 }
 
-// LastChance returns a step before v that has a plan for an entry which is safe by now. It is the last one at which a cut of the
+// LastChance returns a step before v that has a plan for an entry which has none by now. It is the last one at which a cut of the
 // leader is enough. Later ones need more faults, which hide what loses the write:
 //
 //	n2 has stored the entry         cut n2 off
@@ -62,7 +62,7 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 			continue
 		}
 
-		plan, err := PlanFor(ClusterAt(then, facts.StandingRules(then)), cmd)
+		plan, err := PlanFor(ClusterAt(then), cmd)
 		switch {
 		case err != nil:
 			refusal = cmp.Or(refusal, err)
@@ -80,5 +80,5 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 	return Chance{}, cmp.Or(refusal, errNeverAtRisk)
 }
 
-// triesMax bounds the plans of LastChance. A fault can have been in the way for thousands of steps.
+// triesMax bounds the plans of LastChance. A voter can have been down for thousands of steps.
 const triesMax = 200

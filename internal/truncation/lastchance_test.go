@@ -37,7 +37,7 @@ func TestLastChanceOnlyNeedsACut(t *testing.T) {
 			}
 
 			next, _ := v.Timeline().NextVisible(chance.At.Events(), 1)
-			if later, _ := truncation.PlanFor(truncation.ClusterAt(v.Timeline().At(next), nil), chance.Command); later.OnlyCutsLeader() {
+			if later, _ := truncation.PlanFor(truncation.ClusterAt(v.Timeline().At(next)), chance.Command); later.OnlyCutsLeader() {
 				t.Error("a cut is still enough one step later")
 			}
 			if chance.At.Events() <= written {

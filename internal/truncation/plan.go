@@ -1,6 +1,7 @@
 package truncation
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftscope/internal/base/errtext"
@@ -31,10 +32,11 @@ type Plan struct {
 	Incomplete bool
 	Rest       func(replay.View) Plan
 
-	injects  bool           // it does not wait for its goal
-	takeover facts.Takeover // who is to win, and who to truncate; zero if that is not known yet
-	promotes string         // the follower that must become the leader first, or empty
-	spares   uint64         // the index of an older entry that the commands wait for, or 0
+	injects   bool           // it does not wait for its goal
+	endsHolds bool           // of the user
+	takeover  facts.Takeover // who is to win, and who to truncate; zero if that is not known yet
+	promotes  string         // the follower that must become the leader first, or empty
+	spares    uint64         // the index of an older entry that the commands wait for, or 0
 }
 
 // Note returns the plan in the form that a note records. Only a plan that runs has a goal there.
@@ -69,9 +71,22 @@ func (p Plan) shorter(other Plan) bool {
 // PlanFor plans how to carry out a command. The error says why there is no plan.
 func PlanFor(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	if cmd.NoWait && c.pending {
-		return Plan{}, errPending
+		return Plan{}, ErrPending
 	}
 
+	pl, err := choosePlan(c, cmd)
+	if err != nil {
+		return Plan{}, err
+	}
+
+	if isReached := IsRemoved(pl.Goal.Fate(c.View)); !isReached {
+		pl.endHolds(c.View)
+	}
+	return pl, nil
+}
+
+// choosePlan is PlanFor without the ends of holds.
+func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	if cmd.Machine.Form != 0 {
 		return planLoss(c, cmd, cmd.Machine)
 	}
@@ -84,22 +99,21 @@ func PlanFor(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	_, leaderHas := facts.TermAt(c.View, leader, cmd.From)
 	wouldCommit := pl.Incomplete && leaderHas && c.healthy(c.Nodes)
 
+	// Up to release 1.0.0, planForNode failed beside a frozen member. Scenarios depend on the plan that they got instead.
 	switch {
-	case exists && (err != nil || wouldCommit):
+	case exists && (err != nil || wouldCommit || c.hasFrozenMember()):
 		return planLoss(c, cmd, entry)
 	case wouldCommit && cmd.Node != "" && !cmd.Plan:
 		return Plan{}, errtext.Advise(fmt.Errorf("%s does not have entry %d yet", cmd.Node, cmd.From),
 			"To lose it, type: truncate %s from=%d", leader, cmd.From)
+	case err != nil:
+		return planBehindChange(c, cmd, err)
 	}
 	return pl, err
 }
 
 // planForNode plans for the node of a command, or else for the one with the shortest plan.
 func planForNode(c Cluster, cmd grammar.Truncate) (Plan, error) {
-	if c.InTheWay != nil {
-		return Plan{}, c.InTheWay
-	}
-
 	node, from := cmd.Node, cmd.From
 	p := newPlanner(c, cmd)
 	if node != "" {
@@ -120,4 +134,20 @@ func planForNode(c Cluster, cmd grammar.Truncate) (Plan, error) {
 		return Plan{}, first
 	}
 	return best, nil
+}
+
+// planBehindChange plans for new entries of a leader that alone has a change of members. A cut loses that too, so the old
+// members elect the next leader. It returns the refusal if there is no such plan.
+func planBehindChange(c Cluster, cmd grammar.Truncate, refusal error) (Plan, error) {
+	leader := c.View.Leader()
+	p, ok := newPlanner(c, cmd).beforeChange()
+	if !ok || cmd.From != 0 || cmp.Or(cmd.Node, leader) != leader {
+		return Plan{}, refusal
+	}
+
+	pl, err := p.forNode(leader, 0)
+	if err != nil || pl.Goal.Node == "" { // any wait would spread the change
+		return Plan{}, refusal
+	}
+	return pl, nil
 }

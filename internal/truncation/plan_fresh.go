@@ -9,10 +9,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fresh plans for a cluster with no cuts, a leader and, unless it is busy, equal logs. from is zero, or beyond the node's log.
+// fresh plans for a cluster with no cuts, a leader and, unless they may never be, equal logs. from is zero, or beyond the node's log.
 func (p *planner) fresh(node string, from uint64) Plan {
 	leader, last := p.View.Leader(), p.View.Node(node).Last
-	if p.busy {
+	if p.unequal {
 		last = p.View.Node(leader).Last
 	}
 	if from == 0 {
@@ -22,7 +22,7 @@ func (p *planner) fresh(node string, from uint64) Plan {
 	switch {
 	case p.canFollow(node, leader):
 		p.withLeader(&pl, node, leader, from)
-	case p.busy: // its log may be too short to win an election, and a transfer waits until it has caught up
+	case p.unequal: // its log may be too short to win an election, and a transfer waits until it has caught up
 		pl.transfer(node)
 	default:
 		p.electedAlone(&pl, node, leader, from)
@@ -95,7 +95,7 @@ func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
 		p.stored(node, from),
 		runUntil(someLeader(others)),
 		grammar.Heal{},
-		p.truncated(node),
+		p.truncated(pl.Goal),
 	)
 }
 
@@ -115,7 +115,7 @@ func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
 		p.stored(node, from),
 		runUntil(someLeader(p.others(node))),
 		grammar.Heal{},
-		p.truncated(node),
+		p.truncated(Goal{Node: node}),
 	)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -87,7 +88,7 @@ func (p *planner) injectLoss(pl Plan, stake facts.Stake) (Plan, error) {
 func (p *planner) loseSuffix(node string, from uint64) (Plan, error) {
 	stake, ok := facts.StakeOf(p.View, p.View.Find(p.entryAt(node, from).Ref()))
 	if !ok {
-		return Plan{}, errtext.Advise(fmt.Errorf("entry %d of %s is not known yet", from, node), "Let the node start first")
+		return Plan{}, fmt.Errorf("entry %d of %s is not known yet, because the node is still starting", from, node)
 	}
 
 	pl, err := p.lose(stake)
@@ -97,7 +98,6 @@ func (p *planner) loseSuffix(node string, from uint64) (Plan, error) {
 // checkCall refuses a call without an entry now, if the plan for that entry would be refused later.
 func (p *planner) checkCall(call replay.MachineView) error {
 	node := call.Node()
-	able := slices.DeleteFunc(p.others(node), p.IsFrozen)
 	switch {
 	case !p.injects:
 		return nil
@@ -105,12 +105,16 @@ func (p *planner) checkCall(call replay.MachineView) error {
 		return errWallRace
 	case p.View.Node(node).Role != catalog.Leader:
 		return fmt.Errorf("%s does not lead, so it gives this request no entry", node)
-	case p.IsFrozen(node):
-		return errtext.Advise(fmt.Errorf("%s is frozen", node), "Thaw it first")
-	case len(able) < p.majority():
-		return p.electable(node)
+	case !p.isAble(node):
+		return obstacle.Unable(p.whyUnable(node))
+	case len(p.others(node)) >= p.majority():
+		return nil
 	}
-	return p.checkRoom(append(able, node))
+
+	if before, ok := p.beforeChange(); ok {
+		return before.checkCall(call)
+	}
+	return p.electable(node)
 }
 
 // injectFresh is fresh for a plan that does not wait.

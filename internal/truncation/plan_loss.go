@@ -1,12 +1,9 @@
 package truncation
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
@@ -35,11 +32,13 @@ func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
 	case !ok:
 		return Plan{}, fmt.Errorf("%s has no entry of its own, expected a write like exec@1, or an entry like n1:2/3", named)
 	case IsRemoved(stake.Fate) && !p.injects: // the goal is reached, so the wait ends at once
-		return Plan{Commands: []grammar.Command{runUntil(removed(p.View, stake.Entry, []string{stake.Entry.Node()}))}}, nil
+		goal := Goal{Node: stake.Entry.Node()}
+		goal.Term, goal.Index, _ = stake.Entry.Position()
+		return Plan{Commands: []grammar.Command{runUntil(removed(p.View, stake.Entry, []string{goal.Node}))}, Goal: goal}, nil
 	case !stake.InLogs():
 		return Plan{}, fmt.Errorf("there is nothing to truncate: the entry of %s was %s", named, stake.Fate)
 	case stake.Entry == nil:
-		return Plan{Commands: []grammar.Command{p.awaitEntry(stake.Call)}, Incomplete: true}, cmp.Or(p.InTheWay, p.checkCall(stake.Call))
+		return Plan{Commands: []grammar.Command{p.awaitEntry(stake.Call)}, Incomplete: true}, p.checkCall(stake.Call)
 	default:
 		return p.lose(stake)
 	}
@@ -60,13 +59,7 @@ func (p *planner) lose(stake facts.Stake) (pl Plan, err error) {
 	t, blocked := facts.TakeoverOf(p.View, stake.Entry)
 	if blocked != nil {
 		_, index, _ := stake.Entry.Position()
-		return pl, errors.New(obstacle.Text(blocked, index))
-	}
-	if p.InTheWay != nil {
-		return pl, p.InTheWay
-	}
-	if err := p.checkRoom(slices.Concat(t.Electors, t.Losers)); err != nil {
-		return pl, err
+		return pl, obstacle.Error(blocked, index)
 	}
 
 	pl.takeover = t
@@ -84,16 +77,6 @@ func (p *planner) lose(stake facts.Stake) (pl Plan, err error) {
 	}
 	pl.add(runUntil(removed(p.View, stake.Entry, t.Losers)))
 	return pl, nil
-}
-
-// checkRoom returns an error if the disk of one of some nodes is full.
-func (p *planner) checkRoom(nodes []string) error {
-	for _, name := range nodes {
-		if p.IsFull(name) {
-			return errtext.Advise(fmt.Errorf("the disk of %s is full", name), "Heal it first: disk %s heal", name)
-		}
-	}
-	return nil
 }
 
 // IsRemoved reports whether a fate is that of an entry that was stored, and is in no log any more.

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/obstacle"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -24,19 +26,53 @@ func (p *planner) electable(node string) error {
 	case len(voters) == 2:
 		return fmt.Errorf("with only %s and %s as voters nothing is truncated, because only the one with the more up-to-date log can win an election", voters[0], voters[1])
 	}
-	for _, other := range p.members() {
-		if p.runs(other) && p.IsFrozen(other) {
-			return errtext.Advise(fmt.Errorf("%s is frozen", other), "Thaw it first")
+
+	needed, able := p.majority(), p.others(node)
+	if len(able) >= needed {
+		return nil
+	}
+
+	var unable []facts.Unable
+	for _, name := range voters {
+		if name != node && !slices.Contains(able, name) {
+			unable = append(unable, p.whyUnable(name))
 		}
 	}
-	if needed, up := p.majority(), len(p.others(node)); up < needed {
-		who := "them"
-		if len(voters) < len(p.Nodes) {
-			who = "the voters"
-		}
-		return fmt.Errorf("the others must elect a leader without %s, but too few of %s are running: %d of the required %d", node, who, up, needed)
+	missing := min(needed-len(able), len(unable))
+	return fmt.Errorf("the others must elect a leader without %s, which takes %s, but %w",
+		node, human.Plural(needed, "vote"), obstacle.Unable(unable[:missing]...))
+}
+
+// isAble reports whether a node can vote and store entries. A plan that waits has always counted on a full disk.
+func (p *planner) isAble(node string) bool {
+	return p.runs(node) && !p.IsFrozen(node) && !(p.injects && p.IsFull(node))
+}
+
+// whyUnable is for a node that is not able.
+func (p *planner) whyUnable(node string) facts.Unable {
+	return facts.Unable{Node: node, Down: !p.runs(node), Frozen: p.IsFrozen(node), Full: p.IsFull(node)}
+}
+
+// hasFrozenMember reports whether a member that runs is frozen.
+func (c Cluster) hasFrozenMember() bool {
+	members := c.View.Configuration()
+	return slices.ContainsFunc(c.Nodes, func(node string) bool {
+		return members.Of(node) != replay.Outside && c.runs(node) && c.IsFrozen(node)
+	})
+}
+
+// beforeChange returns a planner with the members from before a change that only the leader has. ok is false without one.
+func (p *planner) beforeChange() (_ *planner, ok bool) {
+	leader := p.View.Leader()
+	hasSpread := slices.ContainsFunc(p.rest(leader), func(node string) bool { return facts.GetsNewestConfiguration(p.View, node) })
+	if leader == "" || !p.config.Pending() || hasSpread {
+		return nil, false
 	}
-	return nil
+
+	before := *p
+	before.config = replay.Configuration{Newest: p.config.Committed}
+	before.unequal = true
+	return &before, true
 }
 
 func (p *planner) voters() []string { return p.with(replay.Voter) }
@@ -52,12 +88,12 @@ func (p *planner) members() []string { return append(p.voters(), p.with(replay.N
 func (p *planner) majority() int { return majority.Of(len(p.voters())) }
 
 // runs reports whether raft runs on the node.
-func (p *planner) runs(node string) bool {
-	n := p.View.Node(node)
+func (c Cluster) runs(node string) bool {
+	n := c.View.Node(node)
 	return n.Up && !n.Stopping && n.Role != catalog.Alone
 }
 
-// others returns the other voters that are running.
+// others returns the other voters that are able.
 func (p *planner) others(node string) []string {
-	return slices.DeleteFunc(p.voters(), func(name string) bool { return name == node || !p.runs(name) })
+	return slices.DeleteFunc(p.voters(), func(name string) bool { return name == node || !p.isAble(name) })
 }

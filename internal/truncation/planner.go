@@ -7,6 +7,8 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
+	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -18,7 +20,9 @@ type planner struct {
 	Cluster
 	config   replay.Configuration // the one that the leader uses
 	entries  uint64               // the fewest to truncate
-	busy     bool                 // background clients keep writing, so the logs may never be equal
+	busy     bool                 // background clients keep writing
+	unequal  bool                 // the logs may never be equal, so the plan does not wait for that
+	blocked  bool                 // a fault stops operations: see blocks
 	distinct bool                 // each lost write has another value
 	injects  bool                 // see plan_inject.go
 	atOnce   bool                 // it does not wait to spare older writes
@@ -26,7 +30,7 @@ type planner struct {
 
 func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 	mindsLoad := cmd.NoWait || cmd.Entries > 0 // other scenarios keep their plans and digests
-	return &planner{
+	p := &planner{
 		Cluster:  c,
 		config:   c.View.Configuration(),
 		entries:  uint64(max(1, cmd.Entries)),
@@ -34,7 +38,13 @@ func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 		distinct: cmd.Distinct,
 		injects:  cmd.NoWait,
 		atOnce:   cmd.AtOnce,
+		blocked:  slices.ContainsFunc(injected.Active(c.View), blocks),
 	}
+
+	// With from=, only equal logs tell which entry gets that index.
+	mayLag := p.blocked || slices.ContainsFunc(p.members(), func(node string) bool { return p.runs(node) && !p.isAble(node) })
+	p.unequal = p.busy || mayLag && cmd.From == 0
+	return p
 }
 
 // byPreference lists the members: the leader first, nonvoters last.
@@ -72,8 +82,12 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
 		return Plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
 	}
-	if err := p.checkRoom(p.members()); err != nil && p.injects {
-		return Plan{}, err
+	switch leader := p.View.Leader(); {
+	case !slices.Contains(p.members(), leader) || !p.runs(leader):
+	case p.IsFrozen(leader):
+		return p.replaceLeader(leader), nil
+	case !p.isAble(leader):
+		return Plan{}, obstacle.Unable(p.whyUnable(leader))
 	}
 	if prepare := p.prepare(); len(prepare.Commands) > 0 {
 		if leader := p.View.Leader(); leader != "" && !p.canFollow(node, leader) {
@@ -94,11 +108,9 @@ const fillMax = 1000
 func (p *planner) possible(node string, from uint64) error {
 	switch {
 	case p.config.Of(node) == replay.Outside:
-		return errtext.Advise(fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries", node), "Add it first")
-	case !p.runs(node):
-		return errtext.Advise(fmt.Errorf("%s is not running", node), "Restart it first")
-	case p.IsFrozen(node):
-		return errtext.Advise(fmt.Errorf("%s is frozen", node), "Thaw it first")
+		return fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries", node)
+	case !p.isAble(node):
+		return obstacle.Unable(p.whyUnable(node))
 	}
 	if err := p.electable(node); err != nil {
 		return err
@@ -187,11 +199,17 @@ func (p Cluster) healthy(names []string) bool {
 	return true
 }
 
-// truncated waits until the node has truncated once more.
-func (p *planner) truncated(node string) grammar.RunUntil {
-	return runUntil(cond.Count{
-		Kind: "truncate", Node: node, State: "DONE", Op: cond.Greater, N: uint64(p.View.CountOn(catalog.Truncate, node, catalog.Done)),
-	})
+// truncated waits until the goal's node has truncated once more. Only the node of the goal must be known.
+func (p *planner) truncated(goal Goal) grammar.RunUntil {
+	done := cond.Count{
+		Kind: "truncate", Node: goal.Node, State: "DONE", Op: cond.Greater, N: uint64(p.View.CountOn(catalog.Truncate, goal.Node, catalog.Done)),
+	}
+	if !p.blocked || goal.Term == 0 {
+		return runUntil(done)
+	}
+
+	// If a fault crashes the node after DeleteRange, the entry is gone although the operation never ends.
+	return runUntil(either(done, cond.MachineIs{Machine: goal.Ref(), State: catalog.Truncated}))
 }
 
 func runUntil(c cond.Cond) grammar.RunUntil {
@@ -224,7 +242,7 @@ func (p *planner) conflicting(node, leader string, from uint64, split replay.Div
 	if !p.healthy(p.members()) {
 		pl.add(grammar.Heal{})
 	}
-	pl.add(p.truncated(node))
+	pl.add(p.truncated(pl.Goal))
 	return pl, p.enough(node, split.Index)
 }
 
@@ -259,8 +277,18 @@ func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
 	if !p.healthy(others) {
 		pl.add(grammar.Heal{}, grammar.Cut{Left: []string{node}, Right: p.rest(node)})
 	}
-	pl.add(runUntil(someLeader(others)), grammar.Heal{}, p.truncated(node))
+	pl.add(runUntil(someLeader(others)), grammar.Heal{}, p.truncated(pl.Goal))
 	return pl, p.enough(node, own)
+}
+
+// replaceLeader waits until the others have taken over from a frozen leader.
+func (p *planner) replaceLeader(leader string) (pl Plan) {
+	if !p.healthy(p.members()) {
+		pl.add(grammar.Heal{})
+	}
+	pl.add(runUntil(someLeader(p.others(leader))))
+	pl.Incomplete = true
+	return pl
 }
 
 // prepare brings the cluster into the state that fresh needs: no cuts, a leader, equal logs,
@@ -272,7 +300,7 @@ func (p *planner) prepare() (pl Plan) {
 	if p.View.Leader() == "" || len(pl.Commands) > 0 {
 		pl.add(runUntil(cond.Leader{}))
 	}
-	if equal, _ := p.View.LogsEqual(); !p.busy && (!equal || len(pl.Commands) > 0) {
+	if equal, _ := p.View.LogsEqual(); !p.unequal && (!equal || len(pl.Commands) > 0) {
 		pl.add(runUntil(cond.LogsEqual{}))
 	}
 	if p.config.Pending() {

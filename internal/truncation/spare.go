@@ -24,7 +24,7 @@ func (p *planner) spare(entry *replay.Machine) (older uint64, wait cond.Cond) {
 	}
 
 	// The entry is safe once the voters without it are no majority.
-	followers := slices.DeleteFunc(p.others(leader), p.IsFrozen)
+	followers := p.others(leader)
 	needed := len(p.voters()) - p.majority()
 	lacking := slices.DeleteFunc(slices.Clone(followers), func(name string) bool { return v.Entry(name, term, index).Known() })
 	if len(followers)-len(lacking) >= needed || len(followers) < len(p.voters())-1 {

@@ -200,7 +200,7 @@ func TestPlanNamesItsCasualties(t *testing.T) {
 			v := c.view()
 			own := v.Exec(2 + random.IntN(3))
 			cmd := grammar.Truncate{Machine: own.Ref(), NoWait: true}
-			plan, refusal := truncation.PlanFor(truncation.ClusterAt(v, nil), cmd)
+			plan, refusal := truncation.PlanFor(truncation.ClusterAt(v), cmd)
 			if err := c.session.Do(cmd); (err == nil) != (refusal == nil) {
 				t.Fatalf("the plan says %v, and the cluster %v", refusal, err)
 			}

@@ -1,11 +1,14 @@
 package truncation
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -26,9 +29,16 @@ func (p Plan) Explain(v replay.View, own replay.MachineView) string {
 		if p.Goal.entry(v).Known() && lost.Entries.First > 0 {
 			entries = lost.Entries.Entries()
 		}
-		text += fmt.Sprintf(" %s then %s %s.", human.JoinAnd(losers), human.Pick(len(losers), "removes", "remove"), entries)
+		verb := human.Pick(len(losers), "removes", "remove")
+		if snapshotMayReplace(v, cmp.Or(lost.Entries.First, p.Goal.Index)) {
+			verb = human.Pick(len(losers), "loses", "lose")
+		}
+		text += fmt.Sprintf(" %s then %s %s.", human.JoinAnd(losers), verb, entries)
 	}
 
+	if warning := Warning(v); warning != "" { // before the lists, which a small screen may cut
+		text += " " + warning
+	}
 	if v.RunningClients() > 0 {
 		text += " What the background clients write meanwhile is lost too."
 	}
@@ -41,10 +51,23 @@ func (p Plan) Explain(v replay.View, own replay.MachineView) string {
 	return text
 }
 
+// Warning names the obstructions at a moment, or returns "". It must stay out of a plan's note, because that is an event.
+func Warning(v replay.View) string {
+	faults, _ := injected.Summary(obstructions(v))
+	if faults == "" {
+		return ""
+	}
+	return "Other faults may prevent this: " + faults + "."
+}
+
 // steps words the commands, and what follows them.
 func (p Plan) steps(v replay.View) (steps []string) {
+	const endsHolds = "ends your holds of disk writes"
 	if p.MustLead() {
-		return []string{"makes " + p.promotes + " the leader", "cuts it off", "writes to it", "lets another node win", "heals"}
+		if p.endsHolds {
+			steps = append(steps, endsHolds)
+		}
+		return append(steps, "makes "+p.promotes+" the leader", "cuts it off", "writes to it", "lets another node win", "heals")
 	}
 
 	isCut := false
@@ -57,6 +80,8 @@ func (p Plan) steps(v replay.View) (steps []string) {
 			steps = append(steps, "cuts "+human.JoinAnd(c.Left)+" off")
 		case grammar.Crash:
 			steps = append(steps, "crashes and restarts "+human.JoinAnd(p.takeover.Crashed))
+		case grammar.Clear, grammar.Release:
+			steps = append(steps, endsHolds)
 		case grammar.Write:
 			steps = append(steps, "writes to "+c.Node)
 		case grammar.Step:
@@ -118,4 +143,12 @@ func names(labels []string) string {
 		named = append(named, human.Thousands(more)+" more")
 	}
 	return human.JoinAnd(named)
+}
+
+// WithOtherFaults adds to the timeout of a plan which faults last at a moment, and how to end them.
+func WithOtherFaults(timeout error, v replay.View) error {
+	if faults := injected.Active(v).Hindrances().Remedies(v); len(faults) > 0 {
+		return errtext.Advise(timeout, "%s", OtherFaults(faults))
+	}
+	return timeout
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/base/errtext"
-	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
@@ -96,14 +94,10 @@ func (w *World) salvage(p truncation.Plan, timeout error) error {
 	switch fate := p.Goal.Fate(v); {
 	case truncation.IsRemoved(fate):
 		return nil
-	case fate == replay.FateLost && v.CutOff(p.Goal.Node):
+	case fate == replay.FateLost && v.CutOff(p.Goal.Node) && v.Find(p.Goal.Ref()).Known():
 		return w.truncate(grammar.Truncate{Machine: p.Goal.Ref()}) // it heals, so it does not get here again
 	}
-
-	if faults := injected.Active(v).Hindrances().Remedies(v); len(faults) > 0 {
-		return errtext.Advise(timeout, "%s", truncation.OtherFaults(faults))
-	}
-	return timeout
+	return truncation.WithOtherFaults(timeout, v)
 }
 
 // note records a note. Planning has read the timeline, which can collect garbage. A repetition only has the plan's note, so it
@@ -129,15 +123,6 @@ func (w *World) leave(rest []grammar.Command) error {
 	return err
 }
 
-// clear names a fault that would get in the way of a plan, or returns nil.
-func (w *World) clear() error {
-	held := ""
-	if op := w.faults.Holding(nil); op != nil {
-		held = w.nameOf(op)
-	}
-	return truncation.Interference(held, w.Rules())
-}
-
 // nameOf returns the name of the machine that shows an operation.
 func (w *World) nameOf(op *fault.Op) string {
 	if m := w.Timeline().Machine(op.ID()); m != nil {
@@ -147,7 +132,6 @@ func (w *World) nameOf(op *fault.Op) string {
 }
 
 func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
-	inTheWay := w.clear()
 	t := w.Timeline()
 
 	// In a long run, a plan sees the log of a node that is still starting. Digests depend on that.
@@ -157,8 +141,8 @@ func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 
 	p, err := truncation.PlanFor(truncation.Cluster{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
-		InTheWay: inTheWay, OnlyReadLogs: isShort,
-		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
+		OnlyReadLogs: isShort,
+		PreVote:      !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))
 	for i, line := range p.Commands {

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/majority"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -22,9 +21,14 @@ type Takeover struct {
 // Obstacle is why there is no takeover. Package obstacle words it.
 type Obstacle struct {
 	Kind   ObstacleKind
-	Safety Safety            // for EntryCommitted and EntrySafe
-	Node   replay.NodeState  // for ElectorUnable and HolderUnable. It is down or frozen
-	Cuts   []grammar.Command // for OnlyPowerCut: the fewest that let a rival win
+	Safety Safety   // for EntryCommitted and EntrySafe
+	Nodes  []Unable // for ElectorUnable and HolderUnable: all that must be able again
+}
+
+// Unable is a node that can neither vote nor truncate. At least one reason is set.
+type Unable struct {
+	Node               string
+	Down, Frozen, Full bool
 }
 
 // ObstacleKind tells the obstacles apart.
@@ -38,7 +42,7 @@ const (
 	LogUnknown
 	NoMemberHasIt
 	NoRival       // a majority needs the leader that is writing the entry
-	ElectorUnable // a majority needs this node
+	ElectorUnable // a majority needs these nodes
 	HolderUnable  // no other member has the entry
 	NoPlan        // the entry is not safe, but cuts and crashes alone do not lose it
 	OnlyPowerCut  // it is only at risk because disks have not synced it
@@ -52,7 +56,7 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 	c := electorateOf(v, entry)
 	switch {
 	case safety.NeedsPowerCut():
-		return Takeover{}, &Obstacle{Kind: OnlyPowerCut, Cuts: powerCutsFor(v, safety.Rivals[0])}
+		return Takeover{}, &Obstacle{Kind: OnlyPowerCut}
 	case IsCommitted(v.Fate(entry)) && safety.Risk == UnknownRisk && !TrustsCommits(v):
 		return Takeover{}, &Obstacle{Kind: CommitInDoubt}
 	case IsCommitted(v.Fate(entry)):
@@ -66,6 +70,11 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 	// The best plan works whichever of the leader's configurations stays, and whichever node restarts.
 	all := contenders(v, c, entry)
 	t, obstacle := takeoverAmong(all, v.Configuration(), entry)
+	if obstacle != nil && obstacle.Kind != NoRival {
+		if behind, ok := takeoverBehindChange(v, all, entry); ok {
+			return behind, nil
+		}
+	}
 	if obstacle == nil || obstacle.Kind != NoRival {
 		return t, obstacle
 	}
@@ -86,11 +95,24 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 	return t, obstacle
 }
 
-func powerCutsFor(v replay.View, rival election.Winner) (all []grammar.Command) {
-	for _, node := range rival.Cuts {
-		all = append(all, grammar.PowerCut(node, v.Roster()))
+// takeoverBehindChange plans for an entry whose holders are only members if the newest configuration is lost with it.
+func takeoverBehindChange(v replay.View, all []contender, entry *replay.Machine) (t Takeover, ok bool) {
+	members := v.Configuration()
+	if !members.Pending() {
+		return t, false
 	}
-	return all
+
+	t, obstacle := takeoverAmong(all, replay.Configuration{Newest: members.Committed}, entry)
+	mayKeepChange := slices.ContainsFunc(t.Candidates, func(node string) bool { return GetsNewestConfiguration(v, node) })
+	return t, obstacle == nil && !mayKeepChange
+}
+
+// GetsNewestConfiguration reports whether a node has the entry of the leader's configuration, or a request with it.
+func GetsNewestConfiguration(v replay.View, node string) bool {
+	index := v.Configuration().Newest.Index
+	term, _ := TermAt(v, v.NewestLeader(), index)
+	request := v.Newest(catalog.AppendFollower, node)
+	return v.Entry(node, term, index).Known() || IsOpen(request) && LastIndexOf(request) >= index
 }
 
 // takeoverBy plans for a rival that only wins by its own configuration, or because raft does not know what is on a disk.
@@ -131,7 +153,7 @@ func takeoverAmong(all []contender, members replay.Configuration, entry *replay.
 		switch keeps := x.Has || x.busy && !elects; {
 		case !keeps || !staysMember(members, x.Name, entry):
 		case !x.isAble():
-			noLoser = Obstacle{Kind: HolderUnable, Node: x.NodeState}
+			noLoser = Obstacle{Kind: HolderUnable, Nodes: []Unable{x.unable()}}
 		default:
 			t.Losers = append(t.Losers, x.Name)
 		}
@@ -169,6 +191,7 @@ type contender struct {
 	replay.NodeState
 	election.Log // that the plan counts on
 	cached       election.Log
+	full         bool // its disk
 	busy         bool // even if it is cut off now, it gets the entry, or a log that decides the election for it
 }
 
@@ -183,6 +206,7 @@ func contenders(v replay.View, c *election.Cluster, entry *replay.Machine) (all 
 		if awaitsNoOp && !x.Has {
 			x.End = n.Written.End
 		}
+		x.full, _ = BadDisk(v, name)
 		x.busy = isBusy(v, c, x, entry)
 		all = append(all, x)
 	}
@@ -201,7 +225,11 @@ func bestWithout(all []contender) (best contender, found bool) {
 }
 
 // isAble reports whether a node can vote and truncate.
-func (x contender) isAble() bool { return x.Up && !x.Stopping && !x.Frozen && x.Role != catalog.Alone }
+func (x contender) isAble() bool { return x.unable() == Unable{Node: x.Name} }
+
+func (x contender) unable() Unable {
+	return Unable{Node: x.Name, Down: !x.Up || x.Stopping || x.Role == catalog.Alone, Frozen: x.Frozen, Full: x.full}
+}
 
 func isBusy(v replay.View, c *election.Cluster, x contender, entry *replay.Machine) bool {
 	if !x.Up {
@@ -244,6 +272,7 @@ func completeMajority(electors []contender, all []contender, voters []string, sp
 	})
 	slices.SortStableFunc(rest, func(a, b contender) int { return a.cost(spared) - b.cost(spared) })
 
+	var needed []Unable // the electors that would have to be able again
 	for {
 		rival, hasRival := bestWithout(electors)
 		helps := func(x contender) bool {
@@ -253,15 +282,21 @@ func completeMajority(electors []contender, all []contender, voters []string, sp
 
 		next := slices.IndexFunc(rest, func(x contender) bool { return helps(x) && x.isAble() })
 		isMajority := len(voters)-len(rest) >= majority.Of(len(voters))
+		if isMajority && len(needed) > 0 {
+			return nil, &Obstacle{Kind: ElectorUnable, Nodes: needed}
+		}
 		if isMajority && (next < 0 || rest[next].cost(spared) > 0) {
 			return electors, nil
 		}
 
 		if next < 0 {
-			if needed := slices.IndexFunc(rest, helps); needed >= 0 {
-				return nil, &Obstacle{Kind: ElectorUnable, Node: rest[needed].NodeState}
-			}
+			next = slices.IndexFunc(rest, helps)
+		}
+		if next < 0 {
 			return nil, &Obstacle{Kind: NoRival}
+		}
+		if !rest[next].isAble() {
+			needed = append(needed, rest[next].unable())
 		}
 		electors = append(electors, rest[next])
 		rest = slices.Delete(rest, next, next+1)

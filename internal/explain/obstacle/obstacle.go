@@ -3,16 +3,30 @@
 package obstacle
 
 import (
+	"errors"
 	"fmt"
 
+	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/resolve"
 )
 
-// Text words an obstacle to the truncation of the entry at an index, as an error does.
-func Text(o *facts.Obstacle, index uint64) string {
+// Error returns the refusal to truncate the entry at an index.
+func Error(o *facts.Obstacle, index uint64) error {
+	switch o.Kind {
+	case facts.ElectorUnable:
+		return fmt.Errorf("a new leader needs %s, but %w", human.Pick(len(o.Nodes), "another vote", "more votes"), Unable(o.Nodes...))
+	case facts.HolderUnable:
+		return Unable(o.Nodes...)
+	}
+	return errors.New(text(o, index))
+}
+
+// text words an obstacle that the user cannot remove.
+func text(o *facts.Obstacle, index uint64) string {
 	switch o.Kind {
 	case facts.EntryCommitted:
 		if o.Safety.Risk == facts.AtRisk {
@@ -20,7 +34,7 @@ func Text(o *facts.Obstacle, index uint64) string {
 		}
 		return fmt.Sprintf("entry %d is committed, and raft never truncates committed entries%s", index, blockers(o.Safety))
 	case facts.OnlyPowerCut:
-		return fmt.Sprintf("only a power cut can take entry %d now. For that, %s%s", index, human.TypeMark, resolve.Line(o.Cuts))
+		return fmt.Sprintf("only a power cut can take entry %d now, and no plan cuts the power", index)
 	case facts.CommitInDoubt:
 		return fmt.Sprintf("entry %d is committed, so there is no plan to lose it. But it is not known to be safe", index)
 	case facts.EntrySafe:
@@ -28,17 +42,13 @@ func Text(o *facts.Obstacle, index uint64) string {
 	case facts.MembersChanging:
 		return fmt.Sprintf("the members are changing, and whether entry %d can be lost depends on which configuration stays", index)
 	case facts.LogUnknown:
-		return fmt.Sprintf("the log of a voter is not known yet, so it is unknown whether entry %d can be lost. Start all voters first", index)
+		return fmt.Sprintf("the log of a voter is not known yet, so it is unknown whether entry %d can be lost", index)
 	case facts.NoMemberHasIt:
 		return fmt.Sprintf("no member of the cluster has entry %d, so no leader would make one remove it", index)
 	case facts.NoRival:
 		return "with so few voters, nobody can win an election against the leader's log"
 	case facts.NoPlan:
-		return fmt.Sprintf("entry %d is not known to be safe, but no plan of partitions and crashes loses it now. Step, and try again", index)
-	case facts.ElectorUnable:
-		return "a new leader needs another vote, but " + fault(o)
-	case facts.HolderUnable:
-		return fault(o)
+		return fmt.Sprintf("entry %d is not known to be safe, but no plan of partitions and crashes loses it now", index)
 	}
 	panic(fmt.Sprint("obstacle: unknown kind ", o.Kind))
 }
@@ -56,9 +66,23 @@ func blockers(s facts.Safety) string {
 	return fmt.Sprintf("%s (that takes %d of %s)", text, majority.Of(s.Voters), human.Plural(s.Voters, "vote"))
 }
 
-func fault(o *facts.Obstacle) string {
-	if o.Node.Frozen {
-		return o.Node.Name + " is frozen. Thaw it first"
+// Unable returns the error for nodes that a plan needs. It advises the line that makes them all able again.
+func Unable(nodes ...facts.Unable) error {
+	var faults []string
+	var ends []grammar.Command
+	for _, n := range nodes {
+		if n.Full {
+			faults = append(faults, "the disk of "+n.Node+" is full")
+			ends = append(ends, grammar.Disk{Node: n.Node, State: grammar.DiskHeal})
+		}
+		switch {
+		case n.Down:
+			faults = append(faults, n.Node+" is not running")
+			ends = append(ends, grammar.Restart{Node: n.Node})
+		case n.Frozen:
+			faults = append(faults, n.Node+" is frozen")
+			ends = append(ends, grammar.Thaw{Node: n.Node})
+		}
 	}
-	return o.Node.Name + " is not running. Restart it first"
+	return errtext.Advise(errors.New(human.JoinAnd(faults)), "First %s%s", human.TypeMark, resolve.Line(ends))
 }

@@ -1,13 +1,14 @@
 package dialog
 
 import (
+	"errors"
 	"fmt"
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
+	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -43,21 +44,39 @@ func firstEntryOf(v replay.View, id sm.ID) replay.MachineView {
 	return v.Entry(write.Node(), term, index)
 }
 
+// NeedsRewind reports whether its entry exists, but has no plan at a moment. A truncation in progress must finish first instead.
+func (t Stake) NeedsRewind(v replay.View) bool {
+	if t.Entry == nil {
+		return false
+	}
+
+	_, err := truncation.PlanFor(truncation.ClusterAt(v), t.goal())
+	return err != nil && (t.IsSafe(v) || !errors.Is(err, truncation.ErrPending))
+}
+
+func (t Stake) goal() grammar.Truncate { return grammar.Truncate{Machine: t.named.Ref(), NoWait: true} }
+
 // labelMax leaves room for where the entry is, on a small screen.
 const labelMax = 18
 
 // loss offers to truncate a write or an entry.
 func (b *builder) loss(t Stake, offer Truncations) Item {
-	action := pane.Truncate{Goal: grammar.Truncate{Machine: t.named.Ref(), NoWait: true}, Subject: t.named.ID()}
+	action := pane.Truncate{Goal: t.goal(), Subject: t.named.ID()}
 	if t.Call.Known() {
 		action.Subject = t.Call.ID()
 	}
 
-	var it Item
-	if t.IsSafe(b.View) {
-		it = b.rewind(t, action, offer)
-	} else {
-		it, _ = b.planned(action, t.Call)
+	it, _ := b.planned(action, t.Call)
+	switch {
+	case it.Refused != "" && offer.Chance.At.Timeline() != nil:
+		it = b.rewind(action, offer.Chance)
+		it.remark = b.whyNoPlan(t) + " here, enter rewinds"
+	case t.IsSafe(b.View):
+		it.remark = "too late"
+		if offer.NoChance != nil {
+			it.Refused += " Going back does not help: " + b.sentences(errtext.WithoutAdvice(offer.NoChance))
+		}
+	default:
 		it.remark = b.whereIs(t.Entry)
 	}
 
@@ -69,15 +88,15 @@ func (b *builder) loss(t Stake, offer Truncations) Item {
 	return it
 }
 
-// rewind offers to lose a safe entry at an earlier moment.
-func (b *builder) rewind(t Stake, action pane.Truncate, offer Truncations) Item {
-	_, blocked := facts.TakeoverOf(b.View, t.Entry)
-	tooLate := human.Capital(b.sentences(obstacle.Text(blocked, facts.IndexOf(t.Entry))))
-	if offer.NoChance != nil {
-		return Item{remark: "too late", Refused: tooLate + " Going back does not help: " + b.sentences(errtext.WithoutAdvice(offer.NoChance))}
+func (b *builder) whyNoPlan(t Stake) string {
+	if t.IsSafe(b.View) || facts.IsCommitted(t.Fate) {
+		return "too late"
 	}
+	return "no plan"
+}
 
-	chance := offer.Chance
+// rewind offers to lose an entry at an earlier moment.
+func (b *builder) rewind(action pane.Truncate, chance truncation.Chance) Item {
 	action.Goal = chance.Command
 	action.Back = chance.At.Events()
 	plan := chance.Plan.Explain(chance.At, chance.At.Machine(action.Subject))
@@ -85,11 +104,7 @@ func (b *builder) rewind(t Stake, action pane.Truncate, offer Truncations) Item 
 	if chance.Plan.OnlyCutsLeader() {
 		when = "a partition is enough. "
 	}
-	return Item{
-		Action: action,
-		Effect: "Forks at the last step at which " + when + b.sentences(plan),
-		remark: "too late here, enter rewinds",
-	}
+	return Item{Action: action, Effect: "Forks at the last step at which " + when + b.sentences(plan)}
 }
 
 // whereIs says which disks have an entry, which may be nil.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
@@ -18,7 +17,7 @@ import (
 type Truncations struct {
 	Running bool // time passes while the user chooses
 
-	// If the write at the cursor is safe, and no time passes: the result of truncation.LastChance.
+	// If the write at the cursor has no plan, and no time passes: the result of truncation.LastChance.
 	Chance   truncation.Chance
 	NoChance error
 }
@@ -60,7 +59,7 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 
 // CanLoseNewEntries reports whether the menu has a plan for that, on any node.
 func CanLoseNewEntries(v replay.View) bool {
-	_, err := truncation.PlanFor(truncation.ClusterAt(v, facts.StandingRules(v)), grammar.Truncate{Entries: 1, NoWait: true})
+	_, err := truncation.PlanFor(truncation.ClusterAt(v), grammar.Truncate{Entries: 1, NoWait: true})
 	return err == nil
 }
 
@@ -83,7 +82,7 @@ func (b *builder) nodeChoice() Item {
 // planned returns an item with the planner's answer to a truncation. own is the request that it is about, or the zero view.
 func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, truncation.Plan) {
 	if b.cluster == nil {
-		b.cluster = new(truncation.ClusterAt(b.View, facts.StandingRules(b.View)))
+		b.cluster = new(truncation.ClusterAt(b.View))
 	}
 
 	it := Item{Command: action.Goal.String(), Action: action}
