@@ -170,11 +170,12 @@ func (d *display) wayOn(p truncation.Progress) string {
 // before the last one. Crashes decide the fate, and nobody expects them. So their stage goes last, after the final one.
 func (d *display) progressRow(p truncation.Progress, w int) []styledText {
 	link := " " + strings.Repeat(string(theme.Shaft), 2) + " "
-	first, last := truncation.Cutting, truncation.Healing
+	final := max(truncation.Removing, p.Stage)
+	first, last := truncation.Cutting, final-1
 	hasCrashes := len(p.Crashed) > 0
 	hasFinal := true
 	isShown := func(s truncation.Stage) bool {
-		return first <= s && s <= last || s == p.Stage || s == truncation.Cutting && hasCrashes || s == truncation.Removing && hasFinal
+		return first <= s && s <= last || s == p.Stage || s == truncation.Cutting && hasCrashes || s == final && hasFinal
 	}
 
 	for {
@@ -206,7 +207,7 @@ func (d *display) progressRow(p truncation.Progress, w int) []styledText {
 func (d *display) stagesRow(p truncation.Progress, isShown func(truncation.Stage) bool, link string) []styledText {
 	row := []styledText{{theme.Spike, string(theme.Fault)}, {theme.Ink, " losing " + d.scene.Shown(p.Subject())}}
 	gap := "   "
-	for stage := truncation.Cutting; stage <= truncation.Removing; stage++ {
+	for stage := truncation.Cutting; stage < truncation.Ended; stage++ {
 		words := d.scene.Shown(p.Words(stage))
 		if words == "" || !isShown(stage) {
 			continue

@@ -94,7 +94,7 @@ func TestTruncationSaysWhatIsInItsWay(t *testing.T) {
 		"crash n1":         "restart n1",
 		"cut n2 | n3":      "heal n2 | n3",
 		"isolate n1":       "heal n1 | n2 n3",
-		"hold truncate n1": "release all ; clear all",
+		"hold truncate n1": "release all",
 	} {
 		c := losing(t).types(fault).keys("f")
 		c.says("type: " + way)

@@ -3,6 +3,7 @@ package debugger
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
 	"raftscope/internal/truncation"
 	"raftscope/replay"
 )
@@ -10,13 +11,13 @@ import (
 // LateTruncation is what it means if the wait for a truncation times out.
 const LateTruncation = "the truncation has not finished for a long time"
 
-// FinishTruncation advances to the end of a truncation.
+// FinishTruncation advances to the end of a truncation, or to the next fault that interrupts it.
 func (c Cursor) FinishTruncation(in truncation.Injection) Trip {
-	isOver := func(v replay.View) bool { return in.Awaited(facts.AfterInstant(c.Last, v.Events()-1)) == nil }
+	isOver := func(v replay.View) bool { return in.IsFinished(c.At, facts.AfterInstant(c.Last, v.Events()-1)) }
 	switch {
 	case !c.Present && isOver(c.Last):
 		end := facts.First(c.Last, c.At.Events(), isOver)
-		hasEnded := func(v replay.View) bool { return in.Awaited(v) == nil }
+		hasEnded := func(v replay.View) bool { return in.IsFinished(c.At, v) }
 		return c.Jump(c.beforeActions(narrate.EndOfStep(c.Part, end.Events()-1), hasEnded))
 	case !c.hasEnd():
 		return c.beyond(1, nil, func(c Cursor) Trip { return c.FinishTruncation(in) })
@@ -24,6 +25,9 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Trip {
 
 	script := in.Finish(c.End)
 	rest := Trip{Command: script(c.End), More: script, Late: LateTruncation}
+	if held := in.Progress(c.End).Held(c.End); held.Known() {
+		rest = Trip{Say: held.Name() + " is held. To continue, type: " + grammar.Release{Machine: held.Ref()}.String()}
+	}
 	if c.Present {
 		return rest
 	}

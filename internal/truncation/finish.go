@@ -12,23 +12,27 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Finish returns a script that runs a cluster from a moment to the end of the truncation, or until that is overdue. It is called
-// after each of its commands, and returns the next one, or nil.
+// Finish returns a script that runs a cluster from a moment to the end of the truncation, to a fault that interrupts it, or until
+// it is overdue. It is called after each of its commands, and returns the next one, or nil.
 func (in Injection) Finish(from replay.View) func(replay.View) grammar.Command {
 	end := from.Now() + sm.Time(finishRounds*electionRound(from))
 	return func(v replay.View) grammar.Command {
-		awaited := in.Awaited(v)
 		left := time.Duration(end - v.Now())
-		if awaited == nil || left < grammar.DurationMin {
+		if in.IsFinished(from, v) || in.Progress(v).Held(v).Known() || left < grammar.DurationMin {
 			return nil
 		}
-		return grammar.RunUntil{Cond: awaited, Timeout: left}
+		return grammar.RunUntil{Cond: in.awaited(v), Timeout: left}
 	}
 }
 
-// Awaited returns what must happen next for the truncation to end. After the removal, that is the write of the entries that
+// IsFinished reports whether the truncation has ended at a moment, or a fault has interrupted it since an earlier one.
+func (in Injection) IsFinished(from, v replay.View) bool {
+	return in.awaited(v) == nil || in.isInterruptedSince(v, from.Events())
+}
+
+// awaited returns what must happen next for the truncation to end. After the removal, that is the write of the entries that
 // take the place of the old ones. It is nil if nothing is left.
-func (in Injection) Awaited(v replay.View) (next cond.Cond) {
+func (in Injection) awaited(v replay.View) (next cond.Cond) {
 	switch p := in.Progress(v); {
 	case p.Fate == replay.FateUndecided:
 		next = cond.CommitTerm{Op: cond.Greater, N: in.Term}
@@ -36,7 +40,7 @@ func (in Injection) Awaited(v replay.View) (next cond.Cond) {
 			next = either(next, cond.Index{What: cond.Commit, Node: node, Op: cond.GreaterEqual, N: in.Index})
 		}
 	case p.InProgress():
-		next = removed(v, in.entry(v).Machine, p.removers(v))
+		next = p.endOfStage(v)
 	default:
 		next = replacement(v, v.Machine(p.Removal.Request))
 	}
@@ -45,6 +49,27 @@ func (in Injection) Awaited(v replay.View) (next cond.Cond) {
 		return nil
 	}
 	return next
+}
+
+// endOfStage waits until the nodes have removed or replaced the entry, or a fault interrupts one of them.
+func (p *Progress) endOfStage(v replay.View) (end cond.Cond) {
+	nodes := working(v, p.Holders)
+	if p.Stage == Replacing {
+		nodes = p.workers(v)
+		for _, node := range nodes {
+			end = either(end, oneMore(v, catalog.Append, node, catalog.Done))
+			end = either(end, oneMore(v, catalog.Install, node, catalog.Done))
+		}
+	} else {
+		end = removed(v, p.entry(v).Machine, nodes)
+	}
+
+	for _, node := range nodes {
+		if !heldWrite(v, node).Known() {
+			end = either(end, interruption(v, node))
+		}
+	}
+	return end
 }
 
 // replacement waits for the next move of a request, or else of its disk write, which a pipelined disk ends later.

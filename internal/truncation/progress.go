@@ -22,6 +22,7 @@ const (
 	Committing       // an entry of that leader, which decides the fate
 	Healing
 	Removing
+	Replacing // the new entries, on a node that has crashed right after its removal
 	Ended
 )
 
@@ -49,6 +50,9 @@ type Progress struct {
 	Holders []string      // the members that still have the entry
 	Loaded  bool          // clients in the background write
 
+	Unreplaced []string // the members that have crashed right after their removal, and have stored nothing since
+	HeldOn     string   // the node whose held truncation keeps the entry in its log, if nothing else is left to do
+
 	Hindrance *Hindrance // nil unless it is stuck
 
 	// These are set once it has ended.
@@ -66,16 +70,18 @@ func (p Progress) Awaits(node string) bool {
 	if p.Fate == replay.FateUndecided {
 		return !slices.Contains(p.CutOff, node)
 	}
-	return node == "" || slices.Contains(p.Holders, node)
+	return node == "" || slices.Contains(p.Holders, node) || slices.Contains(p.Unreplaced, node)
 }
 
-// isFinal reports whether nothing can follow. A lost entry is still removed when a holder restarts.
+// isFinal reports whether nothing can follow. A lost entry is still removed or replaced when its node restarts.
 func (p Progress) isFinal() bool {
-	return p.Stage == Ended && (p.Fate != replay.FateLost || len(p.Holders) == 0)
+	return p.Stage == Ended && len(p.Unreplaced) == 0 && (p.Fate != replay.FateLost || len(p.Holders) == 0)
 }
 
 // BlocksAnother reports whether no other truncation can be injected until this one has ended.
-func (p Progress) BlocksAnother() bool { return p.InProgress() && !p.needsNewPlan() }
+func (p Progress) BlocksAnother() bool {
+	return p.InProgress() && p.Stage != Replacing && !p.needsNewPlan()
+}
 
 // needsNewPlan reports whether the truncation's own faults no longer lead to its goal.
 func (p Progress) needsNewPlan() bool {
@@ -105,11 +111,18 @@ func (in Injection) Progress(v replay.View) Progress {
 		}
 	}
 	p.Holders = in.holders(v)
+	p.Unreplaced = in.unreplaced(v)
 	p.Stage = p.stage(v)
-	if p.Stage == Ended {
+	switch p.Stage {
+	case Ended:
 		p.conclude(v)
-	} else {
+	case Replacing:
+		p.Entries.First, p.Entries.Last, _ = in.removalOn(v, p.workers(v)[0]).Range()
+	default:
 		p.Entries = in.atStake(v)
+	}
+	if held := p.Held(v); facts.Is(held, catalog.Truncate) && p.Stage == Removing {
+		p.HeldOn = held.Node()
 	}
 	p.Hindrance = p.hindrance(v)
 	return p
@@ -143,7 +156,8 @@ func (in Injection) fate(v replay.View) string {
 
 func (p *Progress) stage(v replay.View) Stage {
 	leader := p.newLeader(v)
-	removers := p.removers(v)
+	removers := working(v, p.Holders)
+	isRemoving := p.Fate == replay.FateLost && len(removers) > 0
 	isCut := func(node string) bool { return v.IsCut(leader, node) || v.IsCut(node, leader) }
 
 	switch {
@@ -151,7 +165,9 @@ func (p *Progress) stage(v replay.View) Stage {
 		return Electing
 	case p.Fate == replay.FateUndecided:
 		return Committing
-	case p.Fate != replay.FateLost || len(removers) == 0:
+	case !isRemoving && len(working(v, p.Unreplaced)) > 0:
+		return Replacing
+	case !isRemoving:
 		return Ended
 	case slices.ContainsFunc(removers, isCut):
 		return Healing
@@ -186,9 +202,9 @@ func (g Goal) holders(v replay.View) (nodes []string) {
 	return nodes
 }
 
-// removers returns the holders that can remove the entry without the user's help.
-func (p *Progress) removers(v replay.View) []string {
-	return slices.DeleteFunc(slices.Clone(p.Holders), func(node string) bool { return !v.Node(node).Up || v.Node(node).Frozen })
+// working returns those of some nodes that are running, and not frozen.
+func working(v replay.View, nodes []string) []string {
+	return slices.DeleteFunc(slices.Clone(nodes), func(node string) bool { return !v.Node(node).Up || v.Node(node).Frozen })
 }
 
 // healer returns who has ended the cut, or a part of it.

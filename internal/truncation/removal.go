@@ -22,23 +22,49 @@ type Removal struct {
 // removals returns for each node the disk operation that has removed the entry. That of the goal's node comes first.
 func (in Injection) removals(v replay.View) (all []replay.MachineView) {
 	for _, node := range v.Roster() {
-		var oldest replay.MachineView
-		for op := range v.Recent(catalog.Truncate, node, keyframe.RareKept) {
-			first, last, _ := op.Range()
-			if facts.IsIn(op, catalog.Done) && facts.LastMove(op) > in.Event && first <= in.Index && in.Index <= last {
-				oldest = op
-			}
-		}
-
-		switch {
-		case !oldest.Known():
+		switch op := in.removalOn(v, node); {
+		case !op.Known():
 		case node == in.Node:
-			all = slices.Insert(all, 0, oldest)
+			all = slices.Insert(all, 0, op)
 		default:
-			all = append(all, oldest)
+			all = append(all, op)
 		}
 	}
 	return all
+}
+
+// removalOn returns the disk operation that has removed the entry from a node, or the zero view. It may have ended in an error or a crash.
+func (in Injection) removalOn(v replay.View, node string) replay.MachineView {
+	for _, op := range slices.Backward(in.attempts(v, node)) {
+		if facts.IsIn(op, catalog.Done) || op.DoneAnyway() {
+			return op
+		}
+	}
+	return replay.MachineView{}
+}
+
+// attempts returns the truncations of a node that cover the entry, the newest first. It leaves out those that ended before the injection.
+func (in Injection) attempts(v replay.View, node string) (all []replay.MachineView) {
+	for op := range v.Recent(catalog.Truncate, node, keyframe.RareKept) {
+		first, last, _ := op.Range()
+		if first <= in.Index && in.Index <= last && (op.Open() || facts.LastMove(op) > in.Event) {
+			all = append(all, op)
+		}
+	}
+	return all
+}
+
+// removalEnd returns the position of the last event that belongs to a removal. After a crash, the node's next write belongs to it.
+func removalEnd(v replay.View, op replay.MachineView) int {
+	if !op.Abandoned() {
+		return facts.LastMove(op)
+	}
+
+	crash := lastEvent(v, op, interrupts)
+	if !isReplaced(v, op) {
+		return crash
+	}
+	return facts.First(v, crash, func(then replay.View) bool { return isReplaced(then, then.Of(op.Machine)) }).Events() - 1
 }
 
 // conclude adds the result to the progress of a truncation that has ended.
@@ -63,7 +89,7 @@ func (p *Progress) concludeLoss(v replay.View) {
 		p.Removal = removalBy(v, removal)
 		for _, op := range removals {
 			p.Removal.Nodes = append(p.Removal.Nodes, op.Node())
-			p.End = max(p.End, facts.LastMove(op))
+			p.End = max(p.End, removalEnd(v, op))
 		}
 		slices.Sort(p.Removal.Nodes)
 	}

@@ -73,6 +73,7 @@ type situation struct {
 	answered bool // the client
 	sent     bool // the goal's node has tried to send the entry
 	holders  int
+	lacking  int // the nodes in Progress.Unreplaced
 
 	running  int // nodes
 	leader   string
@@ -86,6 +87,7 @@ func (in Injection) situation(v replay.View) situation {
 		healer:  in.healer(v),
 		sent:    in.isSent(v),
 		holders: len(in.holders(v)),
+		lacking: len(in.unreplaced(v)),
 		leader:  v.NewestLeader(),
 		deposed: in.oldLeader(v) == "",
 	}
@@ -138,7 +140,7 @@ func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
 	case facts.Is(op, catalog.Append):
 		first, last, _ := op.Range()
 		storesEntry := first <= in.Index && in.Index <= last && in.isOn(v, op.Node())
-		return storesEntry || in.storesRival(v, op)
+		return storesEntry || in.storesRival(v, op) || in.isUnreplaced(v, op.Node())
 	case facts.Is(op, catalog.AppendRPC) && (in.carriesRival(v, op) || in.reachesHolder(v, op)):
 		return true
 	}
@@ -164,9 +166,15 @@ func (in Injection) reachesHolder(v replay.View, request replay.MachineView) boo
 	return facts.IsIn(request, catalog.Sent) && request.Due() != 0 && in.canRepair(v, from, to)
 }
 
-// canRepair reports whether a link leads from the new leader to a node that has the entry, and is not removing it yet.
+// canRepair reports whether a link leads from the new leader to a node that must remove or replace the entry, and has not begun.
 func (in Injection) canRepair(v replay.View, from, to string) bool {
-	return !v.IsCut(from, to) && in.isOn(v, to) && from == in.newLeader(v) && !facts.IsOpen(v.Newest(catalog.Truncate, to))
+	if v.IsCut(from, to) || from != in.newLeader(v) {
+		return false
+	}
+	if in.isOn(v, to) {
+		return !facts.IsOpen(v.Newest(catalog.Truncate, to))
+	}
+	return in.isUnreplaced(v, to) && !facts.IsOpen(v.Newest(catalog.Append, to))
 }
 
 // rivalLeader returns the new leader until it has decided the entry's fate, or else "".

@@ -54,15 +54,17 @@ func (t *Tracker) At(v replay.View) (p Progress, ok bool) {
 	return p, p.Fate != ""
 }
 
-// OnCourse returns the truncation that is in progress at a moment, unless its cut has healed too early. It is much cheaper than At.
+// OnCourse returns the truncation that is in progress at a moment, unless its cut has healed too early, or it waits for a release.
+// It is much cheaper than At.
 func (t *Tracker) OnCourse(v replay.View) (in Injection, ok bool) {
 	in, ok = t.newest(v)
 	if !ok || t.hasEnded(in, v) {
 		return in, false
 	}
 
-	p := Progress{Injection: in, Fate: in.fate(v), Holders: in.holders(v), Healer: in.healer(v)}
-	return in, p.stage(v) != Ended && !p.needsNewPlan()
+	p := Progress{Injection: in, Fate: in.fate(v), Holders: in.holders(v), Unreplaced: in.unreplaced(v), Healer: in.healer(v)}
+	p.Stage = p.stage(v)
+	return in, p.Stage != Ended && !p.needsNewPlan() && !p.Held(v).Known()
 }
 
 // newest returns the last injection up to a moment.

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
 
@@ -30,6 +31,8 @@ func (p Progress) Words(s Stage) string {
 		return "rival entry"
 	case s == Healing && (hasCut || p.Stage == Healing):
 		return "heal"
+	case s == Replacing && p.Stage == Replacing:
+		return "new entries on " + strings.Join(p.Unreplaced, ", ")
 	case s != Removing:
 		return ""
 	}
@@ -134,8 +137,12 @@ func (p Progress) Trouble(finding string) string {
 	switch {
 	case p.Fate == replay.FateUndecided && p.Healer != NotHealed:
 		text = "The entry may survive: " + p.whyHealed() + "."
+	case p.HeldOn != "":
+		return p.HeldOn + "'s truncation is held. To continue, type: " + grammar.Release{All: true}.String()
 	case h == nil:
 		return ""
+	case len(p.Unreplaced) > 0 && p.Stage >= Replacing:
+		text = human.JoinAnd(p.Unreplaced) + " crashed after the truncation, and " + human.Pick(len(p.Unreplaced), "has", "have") + " stored no new entry yet."
 	case p.Stage == Ended:
 		text = human.JoinAnd(p.Holders) + human.Pick(len(p.Holders), " still has", " still have") + human.Pick(int(p.Entries.Last+1-p.Entries.First), " the entry.", " the entries.")
 	case h.Stalemate:

@@ -25,16 +25,29 @@ func (p Progress) NextStep(v replay.View) string {
 		return fmt.Sprintf("%s's first entry of term %d reaches a follower", leader, v.Node(leader).Term)
 	case p.Stage == Committing:
 		return fmt.Sprintf("%s learns that another follower has its entry of term %d", leader, v.Node(leader).Term)
+	case p.Stage == Replacing:
+		return nextRequest(v, leader, p.workers(v)[0])
 	case !p.isOn(v, p.Node):
 		return fmt.Sprintf("another node begins to truncate its entry %d of term %d", p.Index, p.Term)
 	}
+	return nextRequest(v, leader, p.Node)
+}
 
-	for _, request := range v.Requests(leader, p.Node) {
-		if m := v.Of(request); facts.IsIn(m, catalog.Sent) && !isEmptyRequest(m) { // it would be due if it could arrive
-			return leader + " gets no response from " + p.Node
+func nextRequest(v replay.View, leader, node string) string {
+	for _, request := range v.Requests(leader, node) {
+		m := v.Of(request)
+		isLost := facts.IsIn(m, catalog.Sent) // it would be due if it could arrive
+		if (isLost || isCutShort(v, m)) && !isEmptyRequest(m) {
+			return leader + " gets no response from " + node
 		}
 	}
-	return leader + " tries to reach " + p.Node + " again"
+	return leader + " tries to reach " + node + " again"
+}
+
+// isCutShort reports whether a leader still waits for a request whose receiver has crashed over it.
+func isCutShort(v replay.View, request replay.MachineView) bool {
+	handling := facts.EffectAs(v, request, catalog.ArrivesAs)
+	return facts.IsOpen(request) && handling.Known() && handling.Abandoned()
 }
 
 func (p Progress) nextOfOldLeader(v replay.View, leader string) string {
