@@ -87,7 +87,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 		if t.m.DoneAnyway() {
 			return "it has truncated its " + spanWords(t.m) + butError + inBrackets(because(t))
 		}
-		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(colonReason(facts.RejectionOf(c.m).Text)) + ", which must go before it can store " + c.from + "'s"
+		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(because(t)) + ", which must go before it can store " + c.from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(s.after, a.m)
