@@ -59,6 +59,10 @@ func (t *Tree) relate(s *pane.Scene, l *line, c *caption) {
 		t.nameAttempts(s, l, c)
 	case t.isRemoval(r) && len(l.alike) > 0:
 		c.state += fmt.Sprintf(" %dx", len(l.alike))
+	case t.isRemoval(r) && r.Abandoned():
+		c.remark = crashRemark(r.MachineView, c.remark)
+	case t.pins.follows[r.Machine] != nil:
+		nameReplacement(s, r.MachineView, c)
 	case t.isRemoval(r):
 		c.remark = cmp.Or(c.remark, removalRemark(s, r.MachineView))
 	case len(l.alike) > 0:
@@ -95,6 +99,31 @@ func removalRemark(s *pane.Scene, removal replay.MachineView) remark {
 
 	purpose := s.Shown("to match " + leader)
 	return remark{long: purpose + "'s log", brief: purpose}
+}
+
+// crashRemark says whether a removal had taken effect when its node crashed. Its state is the same in both cases.
+func crashRemark(removal replay.MachineView, other remark) remark {
+	switch {
+	case removal.DoneAnyway():
+		return remark{long: "took effect before the crash", brief: "took effect", matters: true}
+	case removal.CrashedAt():
+		return remark{long: "had no effect", brief: "no effect", matters: true}
+	}
+	return other
+}
+
+// nameReplacement names the request or the disk write that follows a removal. Its usual name would seem to be about the old entries.
+func nameReplacement(s *pane.Scene, m replay.MachineView, c *caption) {
+	if s.Names {
+		return
+	}
+
+	c.name = "appends new entries"
+	c.isMishap = m.Abandoned() || m.Failed()
+	hasNotBegun := facts.IsIn(m, catalog.Truncating) || facts.IsIn(m, catalog.Pending)
+	if hasNotBegun && m.Open() && !m.IsHeld() {
+		c.state = "waiting"
+	}
 }
 
 // sharedRemark says who else is in the leader's disk write.

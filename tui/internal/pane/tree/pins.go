@@ -25,6 +25,7 @@ type pins struct {
 	selection *replay.Machine                     // nil if it has a line anyway
 	entries   []*replay.Machine                   // that the tree is about
 	removes   map[*replay.Machine]*replay.Machine // the copy that each truncation removes
+	follows   map[*replay.Machine]*replay.Machine // the truncation that each replacement waits for
 }
 
 const (
@@ -48,6 +49,7 @@ func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Ac
 		c := &account[i]
 		for _, op := range c.Removals {
 			p.addRemoval(op, facts.CopyOn(facts.Before(v, op), c.Node, entry).Machine)
+			p.addReplacement(v, op)
 		}
 		if c.Removed.Reached { // a compaction can truncate too
 			removed := facts.CopyOn(v, c.Node, entry)
@@ -81,6 +83,26 @@ func (p *pins) addRemoval(op replay.MachineView, entry *replay.Machine) {
 	}
 	p.removes[op.Machine] = entry
 	p.add(op)
+}
+
+// addReplacement pins what stores the new entries after a truncation that is held or ends in a crash. Until raft has asked for that
+// disk write, it is the request. After a failure, the next attempt has a row anyway.
+func (p *pins) addReplacement(v replay.View, removal replay.MachineView) {
+	isInterrupted := len(removal.Holds()) > 0 || removal.Abandoned()
+	request := facts.CauseAs(v, removal, catalog.TruncatesBy)
+	if !isInterrupted || !request.Known() {
+		return
+	}
+
+	replacement := request
+	if write := facts.EffectAs(v, request, catalog.StoresBy); write.Known() {
+		replacement = write
+	}
+	if p.follows == nil {
+		p.follows = map[*replay.Machine]*replay.Machine{}
+	}
+	p.follows[replacement.Machine] = removal.Machine
+	p.add(replacement)
 }
 
 // addHeld pins the oldest held operations that may belong to a root. An account lacks votes and snapshots.
@@ -159,6 +181,10 @@ func (g *grower) placeBelow(parent int, m replay.MachineView) int {
 
 // nearestCause returns the row of the nearest cause of a machine, or -1 if the machine is not part of the root's story.
 func (g *grower) nearestCause(m replay.MachineView) (at int, isDirect bool) {
+	if removal, isReplacement := g.pins.follows[m.Machine]; isReplacement {
+		return g.find(removal), true
+	}
+
 	isOfCopy := false
 	queue := []replay.MachineView{m}
 	for i := 0; i < min(len(queue), causesMax); i++ {
