@@ -31,6 +31,7 @@ var outsideMatrix = []struct {
 	reason string
 }{
 	{regexp.MustCompile(`^truncate n\d|add filler`), "it sends writes of its own, which become the subject"},
+	{regexp.MustCompile(`^(hold|fail|crash) truncate\b`), "it needs a truncation, and TestInterruptedTruncation has one"},
 	{regexp.MustCompile(`^(forge|recover|address|disk-queue|start)\b`), "it needs a node that is down"},
 	{regexp.MustCompile(`^promote\b|^add (non)?voter n\d$`), "it needs a node that has no vote"},
 	{regexp.MustCompile(`^restore\b`), "it needs an earlier snapshot"},

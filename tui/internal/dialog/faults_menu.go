@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -24,13 +25,16 @@ func FaultMenu(s *pane.Scene) *Menu {
 		name = m.Node()
 		_, entry, _ = m.Position()
 	}
-	if name == "" {
-		name = s.View.Leader()
+	return b.nodeMenu(b.orLeader(name), entry)
+}
+
+// orLeader returns a name unless it is empty. Then it returns the leader, or else the first node.
+func (b *builder) orLeader(name string) string {
+	name = cmp.Or(name, b.Leader())
+	if nodes := b.Roster(); name == "" && len(nodes) > 0 {
+		return nodes[0]
 	}
-	if nodes := s.View.Roster(); name == "" && len(nodes) > 0 {
-		name = nodes[0]
-	}
-	return b.nodeMenu(name, entry)
+	return name
 }
 
 // builder makes the items of one moment.

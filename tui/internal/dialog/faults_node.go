@@ -11,10 +11,15 @@ import (
 
 // nodeMenu returns the faults of a node, with a row to choose other nodes. entry is as for nodePage.
 func (b *builder) nodeMenu(name string, entry uint64) *Menu {
+	return b.withNodeBoxes(name, func(g group) Page { return b.nodePage(g, entry) })
+}
+
+// withNodeBoxes returns a menu with the page of a node, and a row to choose other nodes.
+func (b *builder) withNodeBoxes(name string, pageOf func(group) Page) *Menu {
 	roster := b.Roster()
 	first := slices.Index(roster, name)
 	if first < 0 || len(roster) == 1 {
-		return NewMenu(b.nodePage(b.group(name), entry))
+		return NewMenu(pageOf(b.group(name)))
 	}
 
 	var names []string
@@ -28,7 +33,7 @@ func (b *builder) nodeMenu(name string, entry uint64) *Menu {
 				chosen = append(chosen, node)
 			}
 		}
-		return b.nodePage(b.group(chosen...), entry)
+		return pageOf(b.group(chosen...))
 	})
 }
 
@@ -47,7 +52,7 @@ func (b *builder) faultColumns(g group, entry uint64) []Column {
 	return []Column{
 		{Name: "node", Items: b.nodeItems(g)},
 		{Name: "network", Items: append(b.networkItems(g), b.addNode()...)},
-		{Name: "disk", Items: append(b.diskItems(g, entry), b.needSnapshot(g))},
+		{Name: "disk", Items: append(b.diskItems(g, entry), b.needSnapshot(g), b.interrupt(g))},
 	}
 }
 

@@ -48,7 +48,7 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 		marked = len(items)
 		items = append(items, b.newEntries(s.Node))
 	}
-	items = append(items, b.nodeChoice())
+	items = append(items, b.nodeChoice(), b.interruptOnAny(s.Node))
 
 	alignRemarks(items)
 	menu := NewMenu(Page{Title: "truncate what?", Columns: []Column{{Items: items}}})
