@@ -63,3 +63,10 @@ func TestMenuOfTruncationsInterruptsAnyNode(t *testing.T) {
 	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader", "advance 200ms")
 	c.keys("X", "G", "enter", "tab", "space").shows("hold truncate n1 n2 count=1")
 }
+
+func TestFailedTruncationHasItsOwnError(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1 disk-mode=pipelined", 200, 60, "run until leader", "advance 200ms")
+	c.keys("x", "%", "f", "w", "enter", "s", "s", "X", "enter", "f")
+	c.says("failed to truncate its entry 3 (input/output error)")
+}
