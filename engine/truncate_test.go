@@ -57,10 +57,10 @@ func TestTruncateRefuses(t *testing.T) {
 		{"committed", 3, settled, "truncate n3 from=3", "entry 3 is committed, and raft never truncates committed entries"},
 		{"committed, whichever node", 3, settled, "truncate from=2", "entry 2 is committed"},
 		{"too far ahead", 3, settled, "truncate n3 from=5000", "the log of n3 ends at 3. A plan writes at most 1000 entries, which is too few"},
-		{"down", 3, settled + " ; crash n2", "truncate n2", "n2 is not running. Restart it first"},
-		{"no majority", 3, settled + " ; crash n2", "truncate n3", "the others must elect a leader without n3, but too few of them are running: 1"},
-		{"frozen", 3, settled + " ; freeze n2", "truncate n2", "n2 is frozen. Thaw it first"},
-		{"another one frozen", 3, settled + " ; freeze n2", "truncate n3", "n2 is frozen. Thaw it first"},
+		{"down", 3, settled + " ; crash n2", "truncate n2", "n2 is not running. First type: restart n2"},
+		{"no majority", 3, settled + " ; crash n2", "truncate n3", "the others must elect a leader without n3, which takes 2 votes, but n2 is not running. First type: restart n2"},
+		{"frozen", 3, settled + " ; freeze n2", "truncate n2", "n2 is frozen. First type: thaw n2"},
+		{"another one frozen", 3, settled + " ; freeze n2", "truncate n3", "n2 is frozen. First type: thaw n2"},
 		{"more than it has, cut off", 3, settled + " ; cut n3 | n1 n2 ; write n3 set a 1 x3 ; advance 50ms", "truncate n3 from=6 entries=2",
 			"n3 is cut off, and only it has the entries from 4 on, so all of them are"},
 		{"more than it has, in conflict", 3, settled + " ; cut n3 | n1 n2 ; write n3 set a 1 x3 ; run until leader n1 or leader n2 ; advance 100ms", "truncate n3 from=5 entries=3",
@@ -72,8 +72,6 @@ func TestTruncateRefuses(t *testing.T) {
 		{"an election", 3, settled, "truncate election@1", "has no entry of its own"},
 		{"a refused write", 3, settled + " ; write n1 set a 1 ; advance 5ms", "truncate exec@2", "was never stored"},
 		{"a full disk", 3, settled + " ; disk n1 full ; write n3 set a 1 ; step 3", "truncate exec@2", "the disk of n1 is full"},
-		{"something is held", 3, settled + " ; write n3 set a 1 ; run until append@n3 writing ; hold append@n3", "truncate n3", "is held. Release it first"},
-		{"a rule in the way", 3, settled + " ; hold append all", "truncate n3", "rule 1 (hold append all) is in the way. Clear it first"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if race.Enabled {
@@ -115,18 +113,17 @@ func TestTruncateRefusesMembers(t *testing.T) {
 	tier.Slow(t)
 	settled := memberSettled
 	for _, c := range []struct{ name, cluster, before, command, want string }{
-		{"outside", "nodes=4 voters=3", settled, "truncate n4", "n4 is not a member of the cluster, so no leader sends it entries. Add it first"},
-		{"removed", "nodes=4", settled + " ; remove n2 wait", "truncate n2", "n2 is not a member of the cluster, so no leader sends it entries. Add it first"},
+		{"outside", "nodes=4 voters=3", settled, "truncate n4", "n4 is not a member of the cluster, so no leader sends it entries"},
+		{"removed", "nodes=4", settled + " ; remove n2 wait", "truncate n2", "n2 is not a member of the cluster, so no leader sends it entries"},
 		{"not started", "nodes=4 voters=3", "start n1 n2 ; " + memberLed, "truncate n3", "n3 is not running"},
-		{"the others have not started", "nodes=3", "start n1 n2 ; " + memberLed, "truncate n1", "the others must elect a leader without n1, but too few of them are running: 1"},
+		{"the others have not started", "nodes=3", "start n1 n2 ; " + memberLed, "truncate n1", "the others must elect a leader without n1, which takes 2 votes, but n3 is not running"},
 		{"one voter", "nodes=3 nonvoters=2", settled, "truncate n2", "n1 is the only voter, so it commits whatever it stores and nothing is truncated"},
 		{"two voters", "nodes=5 nonvoters=2 voters=2", settled, "truncate n3", "with only n1 and n2 as voters nothing is truncated, because only the one with"},
 		{"whichever of two voters", "nodes=4 nonvoters=2", settled, "truncate", "with only n1 and n2 as voters nothing is truncated, because only the one with"},
 		{"a voter down", "nodes=5 nonvoters=2", settled + " ; crash n2", "truncate n3",
-			"the others must elect a leader without n3, but too few of the voters are"},
+			"the others must elect a leader without n3, which takes 2 votes, but n2 is not running"},
 		{"a voter down, of one without a vote", "nodes=5 nonvoters=2", settled + " ; crash n2", "truncate n4",
 			"n4 has no vote, so only a new leader can truncate its log, but too few other"},
-		{"a member without a vote frozen", "nodes=4 nonvoters=1", settled + " ; freeze n4", "truncate n1", "n4 is frozen. Thaw it first"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := playOn(t, enginetest.Cluster(t, "cluster start=off "+c.cluster), c.before)

@@ -127,13 +127,13 @@ func TestPrintInThePast(t *testing.T) {
 	c.shows("rule 1: hold append n2; matched once, and is cleared", "rule 2: hold append n3; matched")
 }
 
-func TestSpentRuleIsAllowsATruncationInThePast(t *testing.T) {
+func TestMenuWarnsOfNoSpentRule(t *testing.T) {
 	t.Parallel()
 	for rule, isSpent := range map[string]bool{"fail append n2 count=1": true, "fail truncate n2 count=1": false} {
 		c := written(t, 120, 36)
 		c.command(rule + " ; write leader set z 3 ; advance 8s")
 
-		c.keys("[", "X")
+		c.keys("[", "X", "down", "enter") // new entries need no rewind to a moment before the rule was spent
 		if isSpent {
 			c.hides("rule 1 (")
 		} else {

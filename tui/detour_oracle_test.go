@@ -30,17 +30,6 @@ var (
 var excuses = []excuse{
 	{name: "undone", holds: func(f *follower) bool { return f.undid }},
 	{
-		name: "refused for a hold",
-		holds: func(f *follower) bool {
-			return f.asks() && len(f.at().Held()) > 0 && !f.hasRun("cut ") && f.sees(`is held\. Release it first`)
-		},
-		cure: func(f *follower) {
-			f.tap("esc")
-			f.command("release all")
-			f.follow("X enter")
-		},
-	},
-	{
 		name: "refused as a second one",
 		holds: func(f *follower) bool {
 			return f.asks() && f.hasRun("cut ") && f.sees(`(?i)another truncation is in progress`)

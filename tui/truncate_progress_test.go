@@ -125,8 +125,7 @@ func TestMenuRefusesWhatThePlannerRefuses(t *testing.T) {
 		{"nodes=1", "advance 1ms", "w enter f", "Going back does not help"},
 		{"nodes=1", "advance 1ms", "w enter", "never truncates"},
 		{"leader=n2", "crash n1", "w enter f", "n1 is not running"},
-		{"leader=n2", "advance 1ms", "w enter s H", "is held"},
-		{"leader=n2", "crash n2", "s s s s s", "too few"},
+		{"leader=n2", "crash n2", "s s s s s", "n2 is not running"},
 	} {
 		c := liveCockpit(t, "cluster "+k.cluster, 120, 36, "run until leader", "advance 200ms", k.first).keys(strings.Fields(k.keys)...)
 		before := c.at()
@@ -200,4 +199,37 @@ func TestTruncationQuotesWhatIsStuck(t *testing.T) {
 	c.keys("w", "enter", "sss", "X", "enter", "f", "2")
 	c.says("The entry is lost, but still on n1. Stuck: n1")
 	c.hides("keep the clock running")
+}
+
+func TestHoldAndThenTruncate(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n2", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "s", "H")
+	c.keys("X").says("ends your holds of disk writes")
+	c.keys("enter", "f").says("set x 1 is lost")
+}
+
+func TestMenuWarnsOfOtherFaults(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n2", 80, 24, "run until leader", "advance 200ms", "fail snapshot n3").keys("w", "enter", "ssss")
+	c.keys("X").says("n2 then removes entry 3. Other faults may prevent this: rule 1 (fail snapshot n3")
+
+	c = liveCockpit(t, "cluster leader=n2 TrailingLogs=0", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "ssss")
+	c.keys("X").says("n2 then loses entry 3.")
+	c.hides("Other faults")
+}
+
+func TestRewindWheneverThereIsNoPlan(t *testing.T) {
+	t.Parallel()
+	for _, k := range []struct{ before, after, says string }{
+		{"disk all nosync", "advance 20ms", "too late here"},
+		{"advance 1ms", "advance 2ms ; crash n1", "no plan here"},
+	} {
+		c := liveCockpit(t, "cluster leader=n2", 80, 24, "run until leader", "advance 200ms")
+		c.command(k.before)
+		c.keys("w", "enter").command(k.after)
+		c.keys("X").says(k.says + ", enter rewinds")
+		if c.keys("enter", "f").says("set x 1 is lost"); c.branchNumber() != 2 {
+			t.Errorf("after %s, it is on branch %d", k.after, c.branchNumber())
+		}
+	}
 }

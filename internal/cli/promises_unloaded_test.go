@@ -171,3 +171,19 @@ func TestPromiseRewordedLesson(t *testing.T) {
 		}
 	}
 }
+
+// 1.0.0 refused a truncation beside most faults. Its runs must not notice that these are accepted now.
+func TestPromiseTruncationsBesideFaults(t *testing.T) {
+	tier.Slow(t)
+	needsReleasedRuns(t)
+	if out := succeeds(t, "run", released(tenthRelease, "truncate/frozen-from.txt")); !strings.Contains(out, "digest 743275a91186a090") {
+		t.Errorf("it has lost its digest:\n%s", out)
+	}
+
+	succeeds(t, "run", released(tenthRelease, "truncate/refused.txt"))
+	succeeds(t, "share", released(tenthRelease, "truncate/refused.rsc"))
+	token := strings.TrimSpace(releasedText(t, tenthRelease, "truncate/cockpit.token"))
+	if out := succeeds(t, "share", released(tenthRelease, "truncate/cockpit.rsc")); !strings.Contains(out, token) {
+		t.Errorf("got %s, expected %s", out, token)
+	}
+}

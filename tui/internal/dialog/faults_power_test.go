@@ -63,7 +63,7 @@ func TestTruncationPointsToThePowerCut(t *testing.T) {
 	s := startCluster(t, "cluster leader=n1")
 	carryOut(t, s, "run until leader ; run until logs equal and idle ; disk n2 nosync ; cut n3 | n1 n2 ; write n1 set x 1")
 
-	const hint = "only a power cut can take entry 3 now. For that, type: crash n2 power"
+	const hint = "only a power cut can take entry 3 now, and no plan cuts the power"
 	var stake facts.Stake
 	for _, line := range []string{"run until entry n2:2/3 stored", "run until answered"} {
 		carryOut(t, s, line)
