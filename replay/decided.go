@@ -11,7 +11,15 @@ func (v View) Decided(o Outcome) (event int, ok bool) {
 	case FateLost:
 		return v.firstCommit(v.CommittedInstead(o.Entry))
 	}
-	if own := v.newestCopy(o.Entry); own.Known() && own.Removed() {
+
+	own := v.newestCopy(o.Entry)
+	if !own.Known() {
+		return 0, false
+	}
+	if op := own.truncatedLater(); op.Known() {
+		return int(op.lastMove()), true
+	}
+	if own.Removed() {
 		event, _, ok = own.Entered(own.State())
 	}
 	return event, ok

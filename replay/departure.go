@@ -134,6 +134,9 @@ func (v View) departure(own MachineView) (first reasons.Departure) {
 		case roleOverwritten:
 			consider(c.departs(reasons.LeftByOverwrite))
 		}
+		if op := c.truncatedLater(); op.Known() {
+			consider(reasons.Departure{Way: reasons.LeftByTruncation, Event: int(op.lastMove()), Machine: c.ID()})
+		}
 	}
 	if !wasStored {
 		return reasons.Departure{}

@@ -24,6 +24,7 @@ func (v View) fate(entry *Machine) string {
 	for c := range v.eachCopy(entry) {
 		had.add(c)
 		had.stored = had.stored || c.reachedDisk()
+		had.removed = had.removed || c.truncatedLater().Known()
 		alive = alive || c.mayComeBack()
 	}
 	// After a rewrite of all copies, a term can be used again. Then a forgotten entry at this position is another one.

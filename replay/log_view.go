@@ -42,6 +42,9 @@ func (m MachineView) AfterRestart() string {
 	if _, isForgotten := m.forgottenAt(); isForgotten { // a later copy is a new one
 		return ""
 	}
+	if m.truncatedLater().Known() {
+		return "truncated after the restart"
+	}
 	for c := range m.view().eachCopy(m.Machine) {
 		if c.born > m.born && c.life.node == m.life.node && c.life != m.life {
 			return strings.ToLower(c.StateName()) + " after the restart"

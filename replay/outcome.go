@@ -72,7 +72,7 @@ func (v View) Writer(entry *Machine) MachineView {
 	if m.isFSMApply() {
 		return v.Writer(m.applyHop().from)
 	}
-	ordinal := m.Number(catalog.AttrExec)
+	ordinal := m.asWritten().Number(catalog.AttrExec)
 	exec := v.client(ordinal)
 	if ordinal == 0 || ordinal > math.MaxInt32 || !exec.Known() {
 		return MachineView{}

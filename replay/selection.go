@@ -73,6 +73,7 @@ func (v View) selection(withBacklog bool) []uint32 {
 		s.log(l)
 		s.replication(l)
 		s.stepDown(l)
+		s.inheritance(l)
 	}
 	for _, then := range v.samples() {
 		s.state(then)

@@ -33,6 +33,12 @@ func (m MachineView) RemovedBy() (op MachineView) {
 	if op.Known() && op.tookEffect() {
 		return op
 	}
+	for _, attempt := range m.laterRemovals() {
+		op = attempt
+		if op.tookEffect() {
+			return op
+		}
+	}
 	if compaction := m.emptiedBy(); compaction.Known() {
 		return compaction
 	}

@@ -142,7 +142,21 @@ func (w *TreeWalk) add(r TreeRow) {
 	if w.isStory() {
 		w.collectDerived(at)
 	}
+	if r.model() == catalog.Truncate {
+		slices.SortStableFunc(w.effects[from:], inheritedFirst)
+	}
 	w.place(at, from)
+}
+
+// inheritedFirst keeps the entries of a truncation in the order of the log.
+func inheritedFirst(a, b treeLink) int {
+	switch {
+	case a.derived == b.derived:
+		return 0
+	case a.derived:
+		return -1
+	}
+	return 1
 }
 
 // place lets the view decide on the collected effects of a row, which begin at from.

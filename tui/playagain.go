@@ -30,11 +30,8 @@ func playable(s *pane.Scene) replay.MachineView {
 
 // firstVictim returns the oldest write whose entry a truncation has removed, or the zero view.
 func firstVictim(v replay.View, truncate replay.MachineView) (first replay.MachineView) {
-	for l := range truncate.EffectsBack {
-		if l.Role != catalog.Removes {
-			continue
-		}
-		if w := v.Writer(l.Machine); w.Known() && (!first.Known() || w.ID() < first.ID()) {
+	for _, entry := range facts.RemovedEntries(v, truncate) {
+		if w := v.Writer(entry.Machine); w.Known() && (!first.Known() || w.ID() < first.ID()) {
 			first = w
 		}
 	}

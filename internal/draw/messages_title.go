@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
@@ -65,11 +66,8 @@ func (p *messagesPicture) finding() narrate.Headline {
 
 // removesOlder reports whether a removal of entries concerns a write that began before the picture.
 func (p *messagesPicture) removesOlder(truncate *replay.Machine) bool {
-	for l := range p.v.Of(truncate).EffectsBack {
-		if l.Machine == nil || l.Role != catalog.Removes {
-			continue
-		}
-		if w := p.v.Writer(l.Machine); w.Known() && w.Born() < p.From {
+	for _, entry := range facts.RemovedEntries(p.v, p.v.Of(truncate)) {
+		if w := p.v.Writer(entry.Machine); w.Known() && w.Born() < p.From {
 			return true
 		}
 	}

@@ -58,6 +58,13 @@ type Window interface {
 	// Departure returns when and how the node of an entry's copy has lost that entry, within a number of events. It follows the
 	// copy through restarts. If the node has got the entry again, that newer copy has a departure of its own.
 	Departure(events int, entry sm.ID) reasons.Departure
+	// Removes returns the entries that a truncation removes or has tried to, by index, as far as the timeline has them. On a real
+	// server, these can be copies in its earlier lives, to which no event links it.
+	Removes(events int, truncation sm.ID) []sm.ID
+	// Removals is the reverse of Removes: it returns the truncations of an entry's copy, the oldest first.
+	Removals(events int, entry sm.ID) []sm.ID
+	// Unlinked returns the indexes that a real server's truncation removes without a link to their entries, or zero.
+	Unlinked(truncation sm.ID) catalog.Range
 	// Caching returns what has become of a copy that was stored without a sync, within a number of events. It follows the copy as
 	// Departure does.
 	Caching(events int, entry sm.ID) reasons.Caching

@@ -108,6 +108,7 @@ type pins struct {
 	removals  map[removed]bool // of the entries whose effects are needed
 	truncated map[sm.ID]onNode // when those entries were truncated
 	contested map[uint64]bool  // the indexes at which those entries have a rival
+	unlinked  []unlinkedRemoval
 }
 
 func newPins(ctx context.Context, v replay.View) *pins {
@@ -117,6 +118,7 @@ func newPins(ctx context.Context, v replay.View) *pins {
 		links: map[sm.ID]direction{}, graphs: map[int]*graph{},
 		families: map[content]*family{}, dropped: map[sm.ID]bool{},
 		copies: map[sm.ID]holder{}, removals: map[removed]bool{}, truncated: map[sm.ID]onNode{}, contested: map[uint64]bool{},
+		unlinked: unlinkedRemovals(v),
 	}
 }
 
@@ -265,6 +267,9 @@ func (p *pins) add(id sm.ID, d direction) bool {
 func (p *pins) follow() error {
 	p.read = make([]progress, len(p.windows))
 	if err := p.followLinks(); err != nil {
+		return err
+	}
+	if err := p.addInherited(); err != nil {
 		return err
 	}
 	if err := p.addCompactions(); err != nil {

@@ -44,6 +44,7 @@ func (p *pins) graphOf(window int) (*graph, error) {
 		unlinked: map[string][]onNode{}, newest: p.windows[window].From.Machine,
 	}
 	err := p.each(window, g.take)
+	g.linkInherited(p.unlinked)
 	if len(p.graphs) < graphsMax {
 		p.graphs[window] = g
 	}

@@ -31,12 +31,11 @@ func firstRemoved(v replay.View, m replay.MachineView) replay.MachineView {
 	switch {
 	case !m.Known():
 		return replay.MachineView{}
-	case m.Kind().Model() == catalog.Entry && m.Removed():
+	case m.Kind().Model() == catalog.Entry && (m.Removed() || m.RemovedBy().Known()):
 		return m
 	case m.Kind().Model() == catalog.Truncate:
-		first, _, _ := m.Range()
-		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
-			return v.Of(entry)
+		for _, entry := range v.Timeline().Internal().Removes(v.Events(), m.ID()) {
+			return v.Machine(entry)
 		}
 	}
 	return replay.MachineView{}

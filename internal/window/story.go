@@ -136,12 +136,10 @@ func oldestRemoved(v replay.View, m replay.MachineView) int {
 		return oldest
 	}
 
-	for l := range m.EffectsBack {
-		if l.Role != catalog.Removes {
-			continue
-		}
-		term, index, _ := l.Machine.Position()
-		for c := v.Of(l.Machine); c.Known(); c = v.Timeline().At(c.BornEvent()).Entry("", term, index) {
+	for _, id := range v.Timeline().Internal().Removes(v.Events(), m.ID()) {
+		entry := v.Machine(id)
+		term, index, _ := entry.Position()
+		for c := entry; c.Known(); c = v.Timeline().At(c.BornEvent()).Entry("", term, index) {
 			oldest = min(oldest, c.BornEvent())
 		}
 	}

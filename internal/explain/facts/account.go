@@ -145,10 +145,8 @@ func (c *Copy) addLife(v replay.View, m replay.MachineView) {
 
 	c.addWrite(write)
 	c.addApply(m)
-	for _, l := range slices.Backward(m.Causes()) {
-		if op := v.Of(l.Machine); l.Role == catalog.Removes && Is(op, catalog.Truncate) {
-			c.addRemoval(op)
-		}
+	for _, op := range slices.Backward(RemovalsOf(v, m)) {
+		c.addRemoval(op)
 	}
 }
 

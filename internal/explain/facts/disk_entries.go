@@ -23,6 +23,13 @@ func DiskEntries(v replay.View, op replay.MachineView, limit int) (entries []*re
 	}
 
 	first, last, ok := op.Range()
+	if Is(op, catalog.Truncate) && ok && first <= last {
+		all := RemovedEntries(v, op)
+		for _, entry := range all[max(0, len(all)-limit):] {
+			entries = append(entries, entry.Machine)
+		}
+		return entries, last - first + 1
+	}
 	if Is(op, catalog.Snapshot) {
 		why := op.Text(catalog.AttrWhy)
 		first = 1

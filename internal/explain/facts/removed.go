@@ -1,10 +1,8 @@
 package facts
 
 import (
-	"cmp"
-	"slices"
-
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -23,6 +21,62 @@ func Truncation(v replay.View, m replay.MachineView) replay.MachineView {
 	return replay.MachineView{}
 }
 
+// RemovedEntries returns the entries that a truncation removes or has tried to, by index. truncation may be the zero view.
+// The log cannot tell: a pipelined disk already has the new entries, and a restarted real server does not show the old ones.
+func RemovedEntries(v replay.View, truncation replay.MachineView) []replay.MachineView {
+	if !truncation.Known() {
+		return nil
+	}
+	return machinesOf(v, v.Timeline().Internal().Removes(v.Events(), truncation.ID()))
+}
+
+// AppendRemoved appends the entries in a range that were in a node's log when a truncation of that range began. It needs no
+// recorded links, which the logs of a long run are loaded without.
+func AppendRemoved(dst []*replay.Machine, v replay.View, truncation replay.MachineView, r catalog.Range) []*replay.Machine {
+	if unlinked := v.Timeline().Internal().Unlinked(truncation.ID()); unlinked.Last > 0 {
+		for _, entry := range RemovedEntries(v, truncation) {
+			if index := IndexOf(entry.Machine); unlinked.Has(index) && r.Has(index) {
+				dst = append(dst, entry.Machine)
+			}
+		}
+	}
+	return Before(v, truncation).AppendLog(dst, truncation.Node(), r.First, r.Last)
+}
+
+// FirstRemoved returns the entry at the first index of a truncation, or the zero view.
+func FirstRemoved(v replay.View, truncation replay.MachineView) replay.MachineView {
+	first, _, _ := truncation.Range()
+	if all := RemovedEntries(v, truncation); len(all) > 0 && IndexOf(all[0].Machine) == first {
+		return all[0]
+	}
+	return replay.MachineView{}
+}
+
+// RemovalsOf returns the truncations that remove a copy of an entry or have tried to, the oldest first.
+func RemovalsOf(v replay.View, entry replay.MachineView) []replay.MachineView {
+	return machinesOf(v, v.Timeline().Internal().Removals(v.Events(), entry.ID()))
+}
+
+func machinesOf(v replay.View, ids []sm.ID) (all []replay.MachineView) {
+	for _, id := range ids {
+		all = append(all, v.Machine(id))
+	}
+	return all
+}
+
+// IsRemoved reports whether a copy of an entry has given way to another entry.
+func IsRemoved(entry replay.MachineView) bool { return entry.Removed() || IsTruncatedLater(entry) }
+
+// IsTruncated reports whether a truncation has removed a copy of an entry. entry may be the zero view.
+func IsTruncated(entry replay.MachineView) bool {
+	return entry.Known() && (IsIn(entry, catalog.Truncated) || IsTruncatedLater(entry))
+}
+
+// IsTruncatedLater reports whether a real server has truncated a copy in a later life. The state of the copy does not show that.
+func IsTruncatedLater(entry replay.MachineView) bool {
+	return entry.Interrupted() && IsIn(entry.RemovedBy(), catalog.Done)
+}
+
 // RemovedWrite is a client's write or a change of members whose entry a node has removed.
 type RemovedWrite struct {
 	Write, Entry replay.MachineView
@@ -30,19 +84,14 @@ type RemovedWrite struct {
 
 // RemovedWrites returns the writes whose entries a truncation has removed so far, by index. truncation may be the zero view.
 func RemovedWrites(v replay.View, truncation replay.MachineView) (all []RemovedWrite) {
-	if !truncation.Known() {
-		return nil
-	}
-	for l := range truncation.EffectsBack {
-		entry := v.Of(l.Machine)
-		if l.Role != catalog.Removes || !entry.Known() || !entry.Removed() {
+	for _, entry := range RemovedEntries(v, truncation) {
+		if !IsRemoved(entry) {
 			continue
 		}
 		if write := Requester(v, entry.Machine); write.Known() {
 			all = append(all, RemovedWrite{write, entry})
 		}
 	}
-	slices.SortFunc(all, func(a, b RemovedWrite) int { return cmp.Compare(IndexOf(a.Entry.Machine), IndexOf(b.Entry.Machine)) })
 	return all
 }
 

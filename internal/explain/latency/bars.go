@@ -121,6 +121,8 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		return BarForgotten, ForgottenWords
 	case caching == reasons.InCache && !m.Open():
 		return BarCached, "only cached"
+	case facts.IsTruncatedLater(m):
+		return BarRemoved, m.AfterRestart()
 	case m.Interrupted():
 		return BarInterrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up

@@ -173,8 +173,8 @@ func (l *Logs) Load(n *Node, from, to uint64) {
 	n.removed = n.removed[:0]
 	if r := n.Truncated; r.First > 0 && r.First <= to && r.Last >= from {
 		truncation := cmp.Or(n.Recalled, l.View.Newest(catalog.Truncate, n.Name).Machine)
-		before := facts.Before(l.View, l.View.Of(truncation))
-		n.removed = before.AppendLog(n.removed, n.Name, max(from, r.First), min(to, r.Last))
+		drawn := catalog.Range{First: max(from, r.First), Last: min(to, r.Last)}
+		n.removed = facts.AppendRemoved(n.removed, l.View, l.View.Of(truncation), drawn)
 	}
 }
 

@@ -154,7 +154,7 @@ func newestRequest(v replay.View, election replay.MachineView) (newest replay.Ma
 // conflicting returns the request of a leader that has made a node remove a lost entry. Until then, it is the newest one to that node.
 func conflicting(v replay.View, o replay.Outcome, leader string) replay.MachineView {
 	own := facts.CopyOn(v, o.Entry.Node(), o.Entry)
-	if requests := v.Requests(leader, own.Node()); !own.Removed() && len(requests) > 0 {
+	if requests := v.Requests(leader, own.Node()); !facts.IsRemoved(own) && len(requests) > 0 {
 		return v.Of(requests[len(requests)-1])
 	}
 

@@ -127,10 +127,8 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 		return found(what + " failed")
 	}
 	term, at, _ := o.Entry.Position()
-	node, index, state := o.Entry.Node(), "entry "+itoa(at), ""
-	if e := facts.CopyOn(v, node, o.Entry); e.Known() { // a restart makes a new machine for the entry
-		state = e.StateName()
-	}
+	node, index := o.Entry.Node(), "entry "+itoa(at)
+	own := facts.CopyOn(v, node, o.Entry) // a restart makes a new machine for the entry
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
@@ -145,7 +143,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	case replay.FateCommitted:
 		return onlyFate(found(what+" is committed"+but, commitMeans(v, o.Entry, "A majority has "+index+", so it cannot be lost.")))
 	case replay.FateTruncated:
-		if state == catalog.Truncated {
+		if facts.IsTruncated(own) {
 			return lostBecause(what, node+" removed its "+index)
 		}
 	case replay.FateUnknown:

@@ -90,14 +90,13 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 		return f
 	}
 	leader, _ := endsOf(request)
-	first, _, _ := m.Range()
 	switch m.StateName() {
 	case catalog.Done:
 		f.Text = human.Sentence(Removal(m))
-		f.Sequel = lossOf(v, m)
-		for _, entry := range facts.Before(v, m).LogBetween(m.Node(), first, first) {
+		f.Sequel = JoinSentences(lossOf(v, m), knownEntries(v, m))
+		if entry := facts.FirstRemoved(v, m); entry.Known() {
 			f.Why = ""
-			f.Entry = entry
+			f.Entry = entry.Machine
 		}
 		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
 			f.Why += " This restored the configuration " + clipLabel(r.To.Members) + "."
@@ -116,10 +115,25 @@ func lossOf(v replay.View, truncate replay.MachineView) string {
 		return names + human.Pick(many, " is lost.", " are lost.")
 	}
 	first, last, _ := truncate.Range()
-	if e := newestEffect(v, truncate, catalog.Entry, catalog.Removes); first == last && e.Known() && e.Label() == catalog.TypeNoOp {
+	if e := facts.FirstRemoved(v, truncate); first == last && e.Known() && e.Label() == catalog.TypeNoOp {
 		return "It was a no-op, so no write is lost."
 	}
 	return ""
+}
+
+// knownEntries says why the tree of a real server's truncation lacks some entries, or returns "".
+func knownEntries(v replay.View, truncate replay.MachineView) string {
+	first, last, _ := truncate.Range()
+	window := v.Timeline().Internal()
+	if window.Unlinked(truncate.ID()).Last == 0 || window.LacksTree(truncate.ID()) {
+		return ""
+	}
+
+	known := len(facts.RemovedEntries(v, truncate))
+	if known == 0 || uint64(known) > last-first {
+		return ""
+	}
+	return "Only " + human.Thousands(known) + " of the " + itoa(last-first+1) + " entries" + human.Pick(known, " is", " are") + " known."
 }
 
 // snapshotFinding describes a snapshot that a node takes or gets.

@@ -46,7 +46,12 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" lost "+entry+" in a power cut", "It had only cached it.")
 	}
 
-	switch m.StateName() {
+	state := m.StateName()
+	if facts.IsTruncatedLater(m) {
+		state = catalog.Truncated
+	}
+
+	switch state {
 	case catalog.Created:
 		if m.Abandoned() {
 			return found(wentDown(m) + " before it had stored " + entry)

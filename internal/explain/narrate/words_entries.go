@@ -193,14 +193,11 @@ func lostWrites(v replay.View, truncate replay.MachineView) (text string, n int)
 	const asked, named = 16, 3
 	var names []string
 	first, last, _ := truncate.Range()
-	for _, l := range truncate.Effects() {
-		if l.Machine == nil || l.Role != catalog.Removes {
-			continue
+	for _, entry := range facts.RemovedEntries(v, truncate) {
+		if facts.IndexOf(entry.Machine) >= first+asked {
+			break
 		}
-		if _, index, _ := l.Machine.Position(); index >= first+asked {
-			continue
-		}
-		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
+		if w := v.Writer(entry.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
 			names, n = addName(names, called(w)), n+1
 		}
 	}

@@ -27,6 +27,7 @@ type Calls struct {
 	from     int
 	first    []cond.Ref // of the first writes, up to one more than a handful
 	stale    tally
+	unseen   unseenWrites
 	program  program
 	answers  answers
 	examples examples
@@ -79,6 +80,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 			c.stale.add(p.Of(read))
 		}
 	}
+	c.unseen.read(p)
 	c.program.read(p)
 	c.answers.read(p)
 	c.examples.read(p, events, memo)
@@ -90,6 +92,9 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 		c.test = testEndOf(p.View)
 	}
 	if err := c.answers.finish(ctx, p.View); err != nil {
+		return err
+	}
+	if err := c.unseen.finish(ctx, p.View); err != nil {
 		return err
 	}
 	return c.finish(ctx, p.View, onLoss)

@@ -126,6 +126,8 @@ type Counts struct {
 
 	Rejected int                `json:"apply_errors,omitempty"` // those of OK for which the state machine returned an error
 	Fates    latency.FateCounts `json:"-"`                      // of the Failed
+
+	UnseenLost int `json:"-"` // those of Unseen whose entries are lost
 }
 
 // All returns the number of writes.
@@ -146,6 +148,7 @@ func Of(r Run) Outcome {
 	o := Outcome{Writes: r.Calls.few, Events: r.Table.Events, End: r.Calls.end, isReal: r.Table.Zero != ""}
 	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
 	o.Counts.Rejected = r.Calls.program.rejected
+	o.Counts.UnseenLost = r.Calls.unseen.lost
 	o.Test = r.Calls.test
 	o.unread = r.Calls.answers.unread
 	o.isTrace = r.Calls.isTrace

@@ -96,7 +96,8 @@ func (o *Outcome) Totals() string {
 	add(c.OK-c.Rejected, "ok"+lostLater)
 	add(c.Rejected, "with an error from the FSM")
 	add(c.Failed, "failed"+narrate.Around(" (", c.fates(), ")"))
-	add(c.Unseen, "not recorded")
+	add(c.UnseenLost, "lost without a recorded response")
+	add(c.Unseen-c.UnseenLost, "not recorded")
 	add(c.Never, "never answered")
 	add(c.Pending, "pending")
 

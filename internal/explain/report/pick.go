@@ -80,8 +80,8 @@ func newestRemoval(ctx context.Context, end replay.View, events []periods.Event)
 	}
 
 	err = window.VisitMachines(ctx, end, all[max(0, len(all)-back):], func(v replay.View, m *replay.Machine) {
-		for l := range v.Of(m).EffectsBack {
-			if l.Role == catalog.Removes && v.Of(l.Machine).Number(catalog.AttrBytes) > 0 {
+		for _, entry := range facts.RemovedEntries(v, v.Of(m)) {
+			if entry.Number(catalog.AttrBytes) > 0 {
 				newest = m.Ref()
 				return
 			}

@@ -115,13 +115,12 @@ func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int)
 // The story of a removal begins when a node first had the entry.
 func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event int) {
 	w := v.Of(m)
-	first, _, ok := w.Range()
-	if !facts.Is(w, catalog.Truncate) || !ok || !v.Timeline().HasRoles() {
+	if !facts.Is(w, catalog.Truncate) || !v.Timeline().HasRoles() {
 		return v.Outcome(m).Entry, m.BornEvent()
 	}
-	for _, removed := range facts.Before(v, w).LogBetween(m.Node(), first, first) {
+	if removed := facts.FirstRemoved(v, w); removed.Known() {
 		for _, entry := range v.ByKind(catalog.Entry) {
-			if replay.SameEntry(entry, removed) {
+			if replay.SameEntry(entry, removed.Machine) {
 				return entry, entry.BornEvent()
 			}
 		}

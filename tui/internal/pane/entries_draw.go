@@ -32,8 +32,9 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 	for i := range l.Nodes {
 		l.recent = l.View.AppendLog(l.recent[:0], l.Nodes[i].Name, to-min(to, n)+1, to)
 		if n := &l.Nodes[i]; n.Recalled != nil {
-			before := facts.Before(l.View, l.View.Of(n.Recalled))
-			l.recent = before.AppendLog(l.recent, n.Name, n.Truncated.First, min(n.Truncated.Last, n.Truncated.First+removedMax))
+			drawn := n.Truncated
+			drawn.Last = min(drawn.Last, drawn.First+removedMax)
+			l.recent = facts.AppendRemoved(l.recent, l.View, l.View.Of(n.Recalled), drawn)
 		}
 		for _, e := range l.recent {
 			w = max(w, min(len(logdiff.Contents(e)), most))

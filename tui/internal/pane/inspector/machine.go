@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
@@ -230,12 +231,27 @@ func (p *page) links(m replay.MachineView) {
 		return removes
 	})
 	p.list("caused by", causes)
-	p.list("removed by", removers)
+	p.list("removed by", withDerived(facts.RemovalsOf(p.v, m), removers))
 	if m.Kind().Model() == catalog.Truncate {
-		p.list("affects", m.Effects())
+		p.list("affects", withDerived(facts.RemovedEntries(p.v, m), m.Effects()))
 	} else {
 		p.list("caused", m.Effects())
 	}
+}
+
+// withDerived puts the machines that no recorded link leads to before those links.
+func withDerived(all []replay.MachineView, recorded []replay.Link) (links []replay.Link) {
+	isLinked := map[*replay.Machine]bool{}
+	for _, l := range recorded {
+		isLinked[l.Machine] = true
+	}
+
+	for _, m := range all {
+		if !isLinked[m.Machine] {
+			links = append(links, replay.Link{Machine: m.Machine})
+		}
+	}
+	return append(links, recorded...)
 }
 
 func (p *page) list(heading string, all []replay.Link) {

@@ -3,8 +3,8 @@ package logs
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -47,7 +47,7 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		if i == len(all)-1 || !all[i+1].Known() {
 			end = w
 		}
-		if e.StateName() == catalog.Truncated {
+		if facts.IsTruncated(e) {
 			at = c.Rune(at, y, theme.Bad, theme.Removed) + 1
 		}
 		if short || told != "" && all[1].Known() {
