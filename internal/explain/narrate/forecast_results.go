@@ -32,13 +32,12 @@ func (c *coming) result(p replay.Pending) result {
 // done returns the result of an operation of a disk or a state machine.
 func (c *coming) done(m replay.MachineView) result {
 	node := []string{m.Node()}
-	first, last, _ := m.Range()
 	to := writeMedium(c.v, m)
 	switch kind := m.Kind().Model(); kind {
 	case catalog.Append:
-		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + to.in, node, to.noun}
+		return result{spanOnAre(c.v, m) + to.in, node, to.noun}
 	case catalog.Truncate, catalog.Compact:
-		return result{entriesOnAre(c.v, m.Node(), first, last, "is", "are") + " removed from", node, to.noun}
+		return result{spanOnAre(c.v, m) + " removed from", node, to.noun}
 	case catalog.Meta:
 		return stored(m, to)
 	case catalog.Snapshot:
@@ -78,7 +77,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if facts.Is(m, catalog.AppendRPC) {
 		first, last, ok := carried(m)
 		if ok {
-			return result{Entries(first, last) + sentOfTerm(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, ""}
+			return result{spanOn(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, ""}
 		}
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
 			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
@@ -133,9 +132,9 @@ func (c *coming) answer(m replay.MachineView) result {
 		if lost, ok := facts.ForgottenSince(c.v, to, facts.LastMove(handled), catalog.Range{First: first, Last: last}); ok {
 			return result{what: to + "'s response reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
 		}
-		return result{what: learns + " has " + Entries(first, last) + sentOfTerm(c.v, m)}
+		return result{what: learns + " has " + spanOn(c.v, m)}
 	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
-		return result{what: learns + " rejected " + Entries(first, last) + sentOfTerm(c.v, m)}
+		return result{what: learns + " rejected " + spanOn(c.v, m)}
 	case kind == catalog.InstallRPC && state == catalog.Done:
 		return result{what: learns + " has installed its snapshot"}
 	case kind == catalog.VoteRPC && state == catalog.Done:

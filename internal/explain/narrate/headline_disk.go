@@ -104,7 +104,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Failed:
 		f.Why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
 	default:
-		f.Why = m.Node() + conflict(v, v, m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
+		f.Why = m.Node() + conflict(v, m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
 	}
 	return f
 }

@@ -23,7 +23,7 @@ func (s *scene) describeDisk() {
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Stored)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.before, c.m)+s.medium(c).toIts()), because(c), kept(s.after, c.m))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.after, c.m)+s.medium(c).toIts()), because(c), kept(s.after, c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
@@ -86,8 +86,7 @@ func (s *scene) describeStored(c *change) {
 
 // onDisk says that a write of entries is done: "entries 4–6 are on n1's disk".
 func onDisk(v replay.View, append replay.MachineView) string {
-	first, last, _ := append.Range()
-	return entriesOnAre(v, append.Node(), first, last, "is", "are") + writeMedium(v, append).of(append.Node())
+	return spanOnAre(v, append) + writeMedium(v, append).of(append.Node())
 }
 
 // nodesOrVoters is " nodes" if every node votes, else " voters".

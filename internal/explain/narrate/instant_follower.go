@@ -48,7 +48,7 @@ func (s *scene) describeAccepted(c *change, back string) {
 		if isCopy(c.m) {
 			says = " and says yes again"
 		}
-		s.say(rankArrived, to, " has ", entriesOn(s.after, to, first, last), " already", byTerm(s.after, from, first, last, to), says, back)
+		s.say(rankArrived, to, " has ", spanOn(s.after, c.m), " already", byTerm(s.after, from, first, last, to), says, back)
 	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", messageWords(c.m), back)
 	case c.m.Label() == catalog.LabelHeartbeat:
@@ -56,7 +56,7 @@ func (s *scene) describeAccepted(c *change, back string) {
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat", cmp.Or(follows, ", and accepts "+from+" as its leader"), back)
 	default:
 		s.mark(catalog.Meta, to, catalog.Done)
-		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to ", listOn(s.after, to, []uint64{c.num(catalog.AttrPrevIndex)}), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to ", previousEntry(s.after, c.m), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
 	}
 }
 
@@ -103,7 +103,7 @@ func matchWords(v replay.View, c *change, from string) string {
 	if prev == 0 {
 		return " takes " + messageWords(c.m) + ", which begins with the first entry"
 	}
-	return "'s log matches " + from + "'s up to entry " + itoa(prev) + ofTerm(v, c.node, prev, prev) + byTerm(v, from, 1, prev, c.node)
+	return "'s log matches " + from + "'s up to " + previousEntry(v, c.m) + byTerm(v, from, 1, prev, c.node)
 }
 
 // partlyWords says which entries of a request the follower lacks, and so writes.

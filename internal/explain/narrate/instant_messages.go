@@ -80,10 +80,10 @@ func (s *scene) describeConfirmed(c *change) {
 	}
 	first, last, ok := carried(c.m)
 	if !ok {
-		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to ", listOn(s.after, from, []uint64{c.num(catalog.AttrPrevIndex)}), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to ", previousEntry(s.after, c.m), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
-	text := to + " confirms to " + from + " that it has " + Entries(first, last) + sentOfTerm(s.after, c.m) + byTerm(s.after, from, first, last, to) + confirmedIn(s.after, from, to, last)
+	text := to + " confirms to " + from + " that it has " + spanOn(s.after, c.m) + byTerm(s.after, from, first, last, to) + confirmedIn(s.after, from, to, last)
 	counted := s.focus.indexIn(first, last)
 	n, peers := len(s.after.Voters(from)), confirmed(s.after, from, counted)
 	switch commit := s.after.Node(from).Commit; {
@@ -222,7 +222,7 @@ func (s *scene) describeSent(c *change) {
 	peers, lost := receivers(s.after, sent...)
 	blocked := s.blockedOnPipeline(c)
 	cut := lost + blocked + s.withFault(c, false)
-	first, last, ok := carried(c.m)
+	_, _, ok := carried(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
 		s.say(rankSent, from, ", leader of term ", c.digits(catalog.AttrTerm), ", sends ", List(peers), " a heartbeat", cut)
@@ -240,7 +240,7 @@ func (s *scene) describeSent(c *change) {
 		if p := c.num(catalog.AttrPrevIndex); p > 0 {
 			prev = " (after " + entryOf(c.num(catalog.AttrPrevTerm), p) + ")"
 		}
-		s.say(rankSent, from, " sends ", entriesOn(s.after, from, first, last), prev, " to ", List(peers), how, cut)
+		s.say(rankSent, from, " sends ", spanOn(s.after, c.m), prev, " to ", List(peers), how, cut)
 	}
 }
 

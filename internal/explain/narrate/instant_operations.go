@@ -91,8 +91,8 @@ func messageOrCopy(m replay.MachineView) string {
 
 // payload names the entries of an AppendEntries.
 func payload(v replay.View, m replay.MachineView) string {
-	if first, last, ok := carried(m); ok {
-		return Entries(first, last) + sentOfTerm(v, m)
+	if _, _, ok := carried(m); ok {
+		return spanOn(v, m)
 	}
 	return "a message without entries"
 }

@@ -20,15 +20,15 @@ func (s *scene) describeTruncations() {
 		what := spanWords(c.m)
 		switch {
 		case c.done:
-			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.before, c.m), " from its log", withoutSync(s.after, c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
+			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.after, c.m), " from its log", withoutSync(s.after, c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
 		case c.failed && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.failed:
-			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", spanOn(s.before, c.m)+" from its log"), because(c))
+			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", spanOn(s.after, c.m)+" from its log"), because(c))
 		case c.born:
 			s.cover(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				s.markRequest(f)
 			})
-			why := conflict(s.before, s.after, c.m, request, leader)
+			why := conflict(s.after, c.m, request, leader)
 			begins, then := ": it begins to truncate its ", ", and only then stores "
 			if !c.entered(catalog.Deleting) {
 				begins, then = ": it will truncate its ", ", and only then store "
@@ -40,7 +40,7 @@ func (s *scene) describeTruncations() {
 			}
 			s.say(rankTruncation, c.node, why, begins, what, then, s.heldOrQueued(c))
 		case c.entered(catalog.Deleting):
-			s.say(rankTruncation, s.diskBegins(c), "truncate ", spanOn(s.before, c.m))
+			s.say(rankTruncation, s.diskBegins(c), "truncate ", spanOn(s.after, c.m))
 		}
 	})
 }

@@ -207,13 +207,19 @@ func diskBarrierLabel(m replay.MachineView) Label {
 
 // spanWords is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
 func spanWords(m replay.MachineView) string {
-	if first, last, ok := m.Range(); ok {
-		return Entries(first, last)
-	}
-	if first, last, ok := carried(m); ok {
-		return Entries(first, last)
+	if r, ok := indexesOf(m); ok {
+		return r.Entries()
 	}
 	return "entries"
+}
+
+// indexesOf returns the indexes of the entries of a disk operation or a request.
+func indexesOf(m replay.MachineView) (r catalog.Range, ok bool) {
+	r.First, r.Last, ok = m.Range()
+	if !ok {
+		r.First, r.Last, ok = carried(m)
+	}
+	return r, ok
 }
 
 // upTo says how far a snapshot reaches.

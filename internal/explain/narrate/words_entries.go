@@ -158,33 +158,19 @@ func truncated(m replay.MachineView) string {
 }
 
 // conflict says why a follower truncates its log.
-func conflict(before, after replay.View, truncate, request replay.MachineView, leader string) string {
+func conflict(v replay.View, truncate, request replay.MachineView, leader string) string {
 	at, _, ok := truncate.Range()
 	if !ok || !request.Known() {
 		return "'s log conflicts with that of " + leader
 	}
-	own, _ := facts.TermAt(before, truncate.Node(), at)
-	theirs := uint64(0)
-	if call := facts.CauseAs(after, request, catalog.ArrivesAs); call.Known() {
-		theirs = sentTerm(call, at)
-	}
+
+	first := catalog.Range{First: at, Last: at}
+	own := facts.TermsOf(v, truncate, first).Oldest
+	theirs := facts.TermsOf(v, request, first).Oldest
 	if own == 0 || theirs == 0 {
 		return "'s entry " + itoa(at) + " is of another term than " + leader + "'s"
 	}
 	return "'s entry " + itoa(at) + " is of term " + itoa(own) + ", " + leader + "'s of term " + itoa(theirs)
-}
-
-// sentTerm returns the term of an entry in a request, or 0 if the events do not say.
-func sentTerm(call replay.MachineView, at uint64) uint64 {
-	for _, l := range call.Causes() {
-		if l.Machine == nil {
-			continue
-		}
-		if term, index, ok := l.Machine.Position(); ok && index == at && l.Role == catalog.SentBy {
-			return term
-		}
-	}
-	return 0
 }
 
 // lostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks

@@ -15,14 +15,6 @@ func entriesOn(v replay.View, node string, first, last uint64) string {
 	return Entries(first, last) + ofTerm(v, node, first, last)
 }
 
-// entriesOnAre is entriesOn with the verb that agrees with it.
-func entriesOnAre(v replay.View, node string, first, last uint64, is, are string) string {
-	if first == last {
-		return entriesOn(v, node, first, last) + " " + is
-	}
-	return entriesOn(v, node, first, last) + " " + are
-}
-
 // listOn is entriesOn for a list of indexes.
 func listOn(v replay.View, node string, indexes []uint64) string {
 	if len(indexes) == 0 {
@@ -31,33 +23,50 @@ func listOn(v replay.View, node string, indexes []uint64) string {
 	return entryList(indexes) + ofTerm(v, node, slices.Min(indexes), slices.Max(indexes))
 }
 
-// spanOn is entriesOn for a disk operation. At the view, its entries must be in the log.
-func spanOn(v replay.View, op replay.MachineView) string {
-	first, last, _ := op.Range()
-	return spanWords(op) + ofTerm(v, op.Node(), first, last)
+// spanOn is entriesOn for the entries of a disk operation or a request.
+func spanOn(v replay.View, op replay.MachineView) string { return spanWords(op) + ownTerms(v, op) }
+
+// spanOnAre is spanOn with the verb that agrees with it.
+func spanOnAre(v replay.View, op replay.MachineView) string {
+	if r, _ := indexesOf(op); r.First == r.Last {
+		return spanOn(v, op) + " is"
+	}
+	return spanOn(v, op) + " are"
 }
 
-// sentOfTerm is ofTerm for the entries of a request. It is empty if the sender may have replaced them since.
-func sentOfTerm(v replay.View, request replay.MachineView) string {
-	from, _ := endsOf(request)
-	first, last, ok := carried(request)
-	if removal := v.Newest(catalog.Truncate, from); !ok || removal.Known() && removal.ID() > request.ID() {
+// ownTerms is ofTerm for the entries of a disk operation or a request. The log may have others there by now.
+func ownTerms(v replay.View, op replay.MachineView) string {
+	r, ok := indexesOf(op)
+	if !ok {
 		return ""
 	}
-	return ofTerm(v, from, first, last)
+	return termsIfNeeded(v, op.Node(), r, facts.TermsOf(v, v.Of(op.Machine), r))
+}
+
+// previousEntry names the entry that an AppendEntries follows. m is the request or its handling.
+func previousEntry(v replay.View, m replay.MachineView) string {
+	at := facts.PreviousOf(v, m)
+	r := catalog.Range{First: at.Index, Last: at.Index}
+	return "entry " + itoa(at.Index) + termsIfNeeded(v, m.Node(), r, facts.TermSpan{Oldest: at.Term, Newest: at.Term})
 }
 
 // ofTerm returns " of term 3" or " of terms 2–3" for a part of a node's log, or "" if the indexes are enough.
 func ofTerm(v replay.View, node string, first, last uint64) string {
-	oldest, _ := facts.TermAt(v, node, first)
-	newest, _ := facts.TermAt(v, node, last)
+	r := catalog.Range{First: first, Last: last}
+	return termsIfNeeded(v, node, r, facts.TermsInLog(v, node, r))
+}
+
+// termsIfNeeded words the terms of some entries of a node, or returns "" if they are unknown or the indexes are enough.
+func termsIfNeeded(v replay.View, node string, r catalog.Range, terms facts.TermSpan) string {
+	inLog, _ := facts.TermAt(v, node, r.First)
+	isReplaced := inLog != 0 && inLog != terms.Oldest
 	switch {
-	case oldest == 0 || newest == 0 || !isContested(v, node, first, last):
+	case terms.Oldest == 0 || terms.Newest == 0, !isReplaced && !isContested(v, node, r.First, r.Last):
 		return ""
-	case oldest == newest:
-		return " of term " + itoa(newest)
+	case terms.Oldest == terms.Newest:
+		return " of term " + itoa(terms.Newest)
 	}
-	return " of terms " + itoa(oldest) + "–" + itoa(newest)
+	return " of terms " + itoa(terms.Oldest) + "–" + itoa(terms.Newest)
 }
 
 // isContested reports whether another entry has an index in a part of a node's log, or had it until a node's last truncation.
