@@ -148,6 +148,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := diskFinding(v, m)
 	f.More = snapshotCost(v, m)
+	f.Sequel = Around("", nothingToCompact(v, m), ".")
 	switch why := m.Text(catalog.AttrWhy); {
 	case failed || m.Abandoned():
 	case why == catalog.WhyBackup:

@@ -16,7 +16,7 @@ func (s *scene) describeSnapshots() {
 		snapshot := covering(c.m)
 		switch {
 		case c.done:
-			s.say(rankDiskDone, c.node, " has its ", snapshot, " on its disk")
+			s.say(rankDiskDone, c.node, " has its ", snapshot, " on its disk", Around(". ", nothingToCompact(s.after, c.m), ""))
 		case c.failed:
 			s.describeNoSnapshot(c)
 		case c.born && !isWritten(c) && s.t.Joined():
@@ -44,6 +44,15 @@ func (s *scene) describeSnapshots() {
 			s.say(rankDiskBegun, s.diskBegins(c), "restore its ", snapshot)
 		}
 	})
+}
+
+// nothingToCompact says why a snapshot that a user has asked for removes no entries, or returns "".
+func nothingToCompact(v replay.View, snapshot replay.MachineView) string {
+	then, ok := facts.KeepsWholeLog(v, snapshot)
+	if !ok {
+		return ""
+	}
+	return facts.TrailingLogs(then, snapshot.Node()) + " keeps " + snapshot.Node() + "'s whole log, so there is nothing to compact"
 }
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
