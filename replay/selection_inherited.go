@@ -1,6 +1,11 @@
 package replay
 
-import "raftscope/sm/catalog"
+import (
+	"iter"
+	"slices"
+
+	"raftscope/sm/catalog"
+)
 
 // inheritance keeps what a real server's truncation needs to name the entries of earlier lives: see inherited.go.
 func (s *selector) inheritance(l lifeView) {
@@ -8,7 +13,6 @@ func (s *selector) inheritance(l lifeView) {
 		return
 	}
 
-	s.proof(l)
 	for _, m := range s.ByKindOn(catalog.Truncate, l.node.name) {
 		if s.Of(m).unlinked().Last > 0 {
 			s.keep(m, toCauses)
@@ -16,15 +20,36 @@ func (s *selector) inheritance(l lifeView) {
 		}
 	}
 
-	// A truncation can still remove these.
-	undecided := l.untracked()
-	undecided.First = max(undecided.First, l.commit()+1)
-	left := awaitedKept
-	for m := range l.inherited(undecided) {
-		if left == 0 || s.Of(m).history().committed {
+	holder := l.lastWithLog()
+	s.proof(holder)
+	s.uncommitted(holder.inherited(holder.untracked()), holder.commit())
+	if holder != l { // selector.log only knows the newest life
+		s.keep(holder.last(), 0)
+		s.uncommitted(holder.left(holder.lastInLog().Index), holder.commit())
+	}
+}
+
+// lastWithLog returns the newest life up to this one that has shown a log. A start that fails shows none.
+func (l lifeView) lastWithLog() lifeView {
+	holder := l
+	for _, earlier := range slices.Backward(l.livesBefore()) {
+		if holder.last() != nil {
 			break
 		}
+		holder.life = earlier.value
+	}
+	return holder
+}
+
+// uncommitted keeps the end of a log that a truncation can still remove, with its writes. The last entry comes first.
+func (s *selector) uncommitted(entries iter.Seq[*Machine], commit uint64) {
+	left := awaitedKept
+	for m := range entries {
+		if left == 0 || m.key.Index <= commit || s.Of(m).history().committed {
+			return
+		}
 		s.keep(m, toCauses)
+		s.index(m.key.Index, m.key.Index) // only its rival shows that it is lost
 		left--
 	}
 }

@@ -28,25 +28,36 @@ func killLeader(c *servertest.Cluster) *servertest.Server {
 	c.Sleep(time.Second)
 	old := c.Leader()
 	old.Cut(true)
-	old.Write(stranded, 1)
-	c.Sleep(150 * time.Millisecond)
+	old.SlowDisk(50 * time.Microsecond)
+	for range stranded { // one by one, because a keyframe keeps the newest batches anyway
+		old.Write(1, 1)
+		c.Sleep(500 * time.Microsecond)
+	}
 	flushAndKill(c, old)
 	return old
 }
 
 // rejoin lets a server start and find a new leader, with enough writes before and after that for many windows.
 func rejoin(c *servertest.Cluster, s *servertest.Server) {
-	c.Write(2, 150)
+	writeForLong := func() {
+		for range 10 {
+			c.Write(2, 15)
+			c.Sleep(3 * time.Second)
+		}
+	}
+
+	writeForLong()
 	s.Start()
-	c.Write(2, 150)
+	writeForLong()
 	s.Cut(false)
-	c.Sleep(30 * time.Second)
-	c.Write(2, 150)
+	writeForLong()
+	writeForLong()
 }
 
 func TestTruncationAfterARestart(t *testing.T) {
 	for name, between := range map[string]func(*servertest.Cluster, *servertest.Server){
-		"once": func(*servertest.Cluster, *servertest.Server) {},
+		"once":                 func(*servertest.Cluster, *servertest.Server) {},
+		"after a failed start": func(_ *servertest.Cluster, s *servertest.Server) { s.FailToStart() },
 		"twice": func(c *servertest.Cluster, s *servertest.Server) {
 			s.Start()
 			c.Write(2, 50)
@@ -96,10 +107,16 @@ func checkStranded(t *testing.T, v replay.View, truncation replay.MachineView) {
 
 func checkInWindows(t *testing.T, run *replay.Timeline, truncation replay.MachineView) {
 	whole := run.View()
-	long := windowtest.Roll(t, run, run.Events()/24, nil)
+	const size = 2000
+	windowtest.Tiny(t, size)
+	long := windowtest.Roll(t, run, size, nil)
 	end, err := long.End(t.Context())
 	if err != nil {
 		t.Fatal(err)
+	}
+
+	if end.Timeline().FirstEvent() < facts.LastMove(truncation) {
+		t.Fatal("the last window has the truncation, so it needs no pins")
 	}
 
 	oldest := facts.RemovedWrites(whole, truncation)[0]
@@ -121,6 +138,9 @@ func checkInWindows(t *testing.T, run *replay.Timeline, truncation replay.Machin
 	then, err := long.At(t.Context(), run.EndOfInstant(facts.LastMove(truncation)))
 	if err != nil {
 		t.Fatal(err)
+	}
+	if restart := whole.Newest(catalog.Node, "n1"); then.Timeline().FirstEvent() < restart.BornEvent() {
+		t.Fatal("the window has the restart, so it needs no keyframe")
 	}
 	checkStranded(t, then, then.Machine(truncation.ID()))
 
