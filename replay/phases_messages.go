@@ -193,7 +193,40 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		return route{}, false
 	}
 	slices.SortFunc(best, route.ahead)
+
+	// Healthy followers overtake a slowed request, even if theirs have not left yet.
+	if firstSlowed := slices.IndexFunc(best[:needed], route.isSlowed); !isCommitted && firstSlowed >= 0 {
+		if firstSlowed+v.nextInLine(entry, voters) >= needed {
+			return route{}, false
+		}
+	}
 	return best[needed-1], true
+}
+
+// nextInLine counts the voters to which a leader is about to send an entry for the first time, with nothing in the way.
+func (v View) nextInLine(entry MachineView, voters []string) (n int) {
+	leader := entry.Node()
+	committed := v.t.At(entry.BornEvent()).Node(leader).Commit
+
+	unsent := slices.Clone(voters)
+	for link := range entry.EffectsBack {
+		_, peer, _ := link.Machine.Ends()
+		unsent = slices.DeleteFunc(unsent, func(voter string) bool { return voter == peer })
+	}
+
+	isTroubled := func(request *Machine) bool {
+		r := v.follow(request)
+		return r.stage == stageFailed || r.silent || r.isSlowed()
+	}
+	for _, peer := range unsent {
+		_, backsOff := v.Paused(peer)
+		p := v.Progress(leader, peer)
+		keepsUp := p.Match >= committed && !backsOff && !slices.ContainsFunc(p.Requests, isTroubled)
+		if peer != leader && keepsUp && v.Quorum(leader).Reaches(peer) {
+			n++
+		}
+	}
+	return n
 }
 
 // earlier returns the first message that took an entry to the same follower before rpc. arrived is the first one

@@ -92,6 +92,11 @@ func (r route) progress() majority.Answer {
 	return majority.Answer{Lost: r.silent, Steps: int(stageDone - r.stage)}
 }
 
+func (r route) isSlowed() bool {
+	a := r.answer()
+	return a.Held || a.Delayed
+}
+
 // answer is progress with the faults.
 func (r route) answer() majority.Answer {
 	a, op := r.progress(), r.rpc

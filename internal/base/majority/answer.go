@@ -6,13 +6,20 @@ import "cmp"
 type Answer struct {
 	Lost    bool // it will not come
 	Held    bool // by a fault
-	Steps   int  // that it has still to take
+	Behind  bool // the voter must first get earlier entries, or another request
 	Delayed bool // by a fault, or by a backoff
+	Steps   int  // that it has still to take
 }
 
-// Compare puts the answer first that is likely to come first.
+// Compare puts the answer first that is likely to come first. Steps count last, because healthy ones take less time than any trouble.
 func (a Answer) Compare(b Answer) int {
-	return cmp.Or(trueLast(a.Lost, b.Lost), trueLast(a.Held, b.Held), cmp.Compare(a.Steps, b.Steps), trueLast(a.Delayed, b.Delayed))
+	return cmp.Or(
+		trueLast(a.Lost, b.Lost),
+		trueLast(a.Held, b.Held),
+		trueLast(a.Behind, b.Behind),
+		trueLast(a.Delayed, b.Delayed),
+		cmp.Compare(a.Steps, b.Steps),
+	)
 }
 
 func trueLast(a, b bool) int {

@@ -26,8 +26,11 @@ type Majority struct {
 func MajorityOf(v replay.View, entry replay.MachineView) Majority {
 	term, index, _ := entry.Position()
 	q := newMajority(v, entry.Node(), index, requestsWith(v, entry))
+	committed := Before(v, entry).Node(q.Leader).Commit
 	for i := range q.Open {
-		q.Open[i].locate(v)
+		x := &q.Open[i]
+		x.locate(v)
+		x.IsBehind = x.isBehind(v, entry, committed)
 	}
 	slices.SortStableFunc(q.Open, Voter.Compare)
 	for _, name := range v.Voters(q.Leader) {
@@ -79,13 +82,26 @@ func (q Majority) Deciding() (group []Voter, needed int) {
 		return nil, 0
 	}
 	for i, x := range q.Open {
-		if x.Stage == q.Open[last].Stage && x.Fault.Verb == q.Open[last].Fault.Verb {
+		if x.isAsCloseAs(q.Open[last]) {
 			if group = append(group, x); i <= last {
 				needed++
 			}
 		}
 	}
 	return group, needed
+}
+
+func (x Voter) isAsCloseAs(other Voter) bool {
+	return x.Stage == other.Stage && x.Fault.Verb == other.Fault.Verb && x.IsBehind == other.IsBehind
+}
+
+// NeedsCatchUp reports whether a follower is behind, and the voters that are not behind are no majority.
+func (q Majority) NeedsCatchUp(follower string) bool {
+	group, _ := q.Deciding()
+	if len(group) == 0 || !group[0].IsBehind {
+		return false
+	}
+	return slices.ContainsFunc(q.Open, func(x Voter) bool { return x.Node == follower && x.IsBehind })
 }
 
 // stores reports whether a node has an entry on its disk.

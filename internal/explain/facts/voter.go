@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"slices"
 	"time"
 
 	"raftscope/internal/base/majority"
@@ -21,6 +22,8 @@ type Voter struct {
 	Stage   AnswerStage
 	Fault   Fault   // that slows this stage down
 	Busy    sm.Time // for how long a real server's disk has been writing, if that is unusually long
+
+	IsBehind bool // its answer needs earlier entries first, or another request. Its Stage can then be that of an older one
 }
 
 // AnswerStage says how close a voter's answer is.
@@ -70,7 +73,25 @@ func (x Voter) Compare(other Voter) int { return x.answer().Compare(other.answer
 
 func (x Voter) answer() majority.Answer {
 	gone := x.Absence != Present && x.Absence != Deadlocked // a deadlock counts as a backoff, so that it gets the blame
-	return majority.Answer{Lost: gone, Held: x.Fault.Held(), Steps: int(x.Stage), Delayed: x.Fault.Slows() || x.BacksOff}
+	return majority.Answer{Lost: gone, Held: x.Fault.Held(), Behind: x.IsBehind, Delayed: x.Fault.Slows() || x.BacksOff, Steps: int(x.Stage)}
+}
+
+// isBehind reports whether a located voter has more to do than to answer one request with a leader's entry. committed is the
+// leader's commit index when it made the entry.
+func (x Voter) isBehind(v replay.View, entry replay.MachineView, committed uint64) bool {
+	switch {
+	case x.Stage == Answering, IsOpen(x.Request) && CopyOn(v, x.Node, entry.Machine).Known():
+		return false
+	case x.Match < committed: // a majority was ahead of it before the write began
+		return true
+	case x.Request.Known():
+		return x.Stage == Resending || x.Stage == Storing && x.Fault.Slows()
+	}
+
+	// The entry only leaves after the requests in flight.
+	earlier := v.Progress(entry.Node(), x.Node).Requests
+	isSlowed := func(m *replay.Machine) bool { return Slowing(v.Of(m)).Slows() }
+	return x.BacksOff || x.Fault.Slows() || lostRequest(v, earlier).Known() || slices.ContainsFunc(earlier, isSlowed)
 }
 
 // slowDiskMin is how long a real disk must be busy to get the blame for a request that has not been seen to arrive.
