@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
@@ -63,7 +62,7 @@ func (p *Progress) lossOf(v replay.View, entries catalog.Range, removal replay.M
 
 	for _, call := range slices.Concat(older, own, newer) {
 		// A write that its client sends again has no fate yet, or that of its retry.
-		if !call.Known() || facts.StatusOf(v, call.Machine) == calls.Retried {
+		if !call.Known() || facts.ExtentOf(v, call) == facts.AttemptLost {
 			continue
 		}
 		loss.Labels = append(loss.Labels, strings.Clone(call.Label()))

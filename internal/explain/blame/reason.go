@@ -24,6 +24,9 @@ type Reason struct {
 
 	// Aftermath has the faults of applies and truncations, and the power cuts that have hit a copy. It is no cause of the answer or the fate.
 	Aftermath Causes
+
+	// Earlier has the faults of the other attempts while a retry is in flight. They are not why that one waits.
+	Earlier Causes
 }
 
 // IsZero reports whether there is nothing to explain.
@@ -66,12 +69,29 @@ const attemptsMax = 8
 
 // Explain returns the reason for an attempt of a write or a change of members. path is its critical path, or nil if the caller has none.
 //
-// A retry that has not failed is explained by the first attempt. The causes are those of the whole call.
+// While a retry is in flight, the reason is about that attempt. Otherwise, the causes are those of the whole call, and a retry that
+// has not failed is explained by the first attempt.
 func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) Reason {
 	if !Explains(v, attempt) {
 		return Reason{}
 	}
 
+	whole := explainCall(v, attempt, path)
+	retry := facts.LastAttempt(v, attempt.Machine)
+	if isInFlight := retry.Open() && v.RetryOf(retry.Machine).Known(); !isInFlight {
+		return whole
+	}
+
+	q := inquiryOf(v, retry)
+	q.askAnswer(latency.Path(v, retry.Machine))
+	q.askFate()
+	r := q.reason()
+	r.Earlier = whole.Faults()
+	return r
+}
+
+// explainCall returns the reason for an attempt that Explains accepts, with the causes of the other attempts.
+func explainCall(v replay.View, attempt replay.MachineView, path []latency.Stretch) Reason {
 	call := facts.CallOf(v, attempt.Machine)
 	explained := attempt
 	if !hasGoneWrong(v, attempt) {
@@ -116,7 +136,10 @@ func Explains(v replay.View, m replay.MachineView) bool {
 // ExplainEntry is Explain for any node's copy of an entry, which may have no client.
 func ExplainEntry(v replay.View, entry *replay.Machine) Reason {
 	if write := facts.Requester(v, entry); write.Known() && hasGoneWrong(v, write) {
-		return Explain(v, write, nil)
+		if !Explains(v, write) {
+			return Reason{}
+		}
+		return explainCall(v, write, nil)
 	}
 
 	q := inquiry{v: v, entry: facts.FirstCopy(v, entry)}

@@ -41,6 +41,8 @@ type Progress struct {
 	Synced    []string   // the voters with a durable copy at Safe, if there were weak copies until then
 	Flusher   string     // the node whose flush has made it safe, or ""
 
+	Extent Extent // of its loss. Only ProgressOfCall sets it
+
 	HasLostMajority bool // a power cut has taken a copy, and the others are no majority
 }
 

@@ -22,6 +22,7 @@ func ProgressOfCall(v replay.View, call Call) (best Progress, attempt int, ok bo
 		}
 	}
 
+	best.Extent = ExtentOf(v, call.Attempts[attempt-1])
 	best.Ended = last.Ended
 	best.Answered = last.Answered
 	best.Told = last.Told

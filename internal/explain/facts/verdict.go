@@ -43,7 +43,7 @@ func VerdictOf(v replay.View, call Call, p *Progress) Verdict {
 
 	// A client that retries can get its command into another entry.
 	hasFailed := verdict == VerdictNeverStored || verdict == VerdictNoEffect || verdict == VerdictLost
-	if retries := call.Pending && IsRetried(call.Attempts[0]); hasFailed && retries {
+	if retries := call.Pending && p.Extent == AttemptLost; hasFailed && retries {
 		return VerdictAtRisk
 	}
 	return verdict

@@ -46,7 +46,7 @@ func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Story) {
 	attempts := append(slices.Clone(call.Attempts[:min(len(call.Attempts)-1, attemptsMax)]), last)
 	decided := decisionOf(v, call)
 
-	s.Faults = injected.Among(v, reason.Faults())
+	s.Faults = injected.Among(v, blame.Join(reason.Faults(), reason.Earlier))
 	if hasLostItsLeader(decided, call) {
 		s.findElections(v, decided, call)
 		s.followWinner(v, attempts)

@@ -18,7 +18,7 @@ func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	if facts.Is(m, catalog.Transfer) {
 		what = "The leadership transfer"
 	}
-	f := withRetries(v, attemptOutcome(v, m, what, path), m, what)
+	f := callOutcome(v, m, what, path)
 	f.Call = m
 	return f
 }

@@ -11,24 +11,57 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// withRetries turns the finding of one attempt into that of its call. An attempt that still waits keeps its headline.
-func withRetries(v replay.View, f finding, m replay.MachineView, what string) finding {
-	if !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known() {
-		return f
+// callOutcome describes the call that an attempt belongs to. path is that of the attempt, or nil.
+func callOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+	if isOnly := !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known(); isOnly {
+		return ownOutcome(v, m, what, path)
 	}
+
 	c := facts.CallOf(v, m.Machine)
-	attempts, took := human.Plural(len(c.Attempts), "attempt"), human.Duration(c.Took)
-	switch {
-	case m.Open():
-		f.Why = JoinSentences(f.Why, "The client has made "+attempts+" in "+took+".", appliedBefore(c))
+	attempts := human.Plural(len(c.Attempts), "attempt") + " in " + human.Duration(c.Took)
+	switch last := c.Last(); {
+	case last.Open():
+		if last != m {
+			path = nil
+		}
+		f := ownOutcome(v, last, what, path)
+		f.Why = JoinSentences(f.Why, "The client has made "+attempts+".", appliedBefore(c))
 		return f
 	case c.Pending:
+		f := ownOutcome(v, m, what, path)
 		if v.Outcome(m.Machine).Fate == replay.FateNeverStored { // only a final answer makes a write fail
 			f.Text = human.Sentence(what + " got an error, and has no final response yet")
 		}
-		f.More, f.Why = "The client is still trying, after "+attempts+" in "+took+".", JoinSentences(f.More, f.Why, appliedBefore(c))
+		f.Why = JoinSentences(f.More, f.Why, appliedBefore(c))
+		f.More = "The client is still trying, after " + attempts + "."
 		return f
 	}
+	return finishedCall(v, c, attemptOutcome(v, m, what, path), m, what)
+}
+
+// ownOutcome is attemptOutcome, but names the attempt if its loss is not that of the write.
+func ownOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+	if facts.ExtentOf(v, m) != facts.AttemptLost {
+		return attemptOutcome(v, m, what, path)
+	}
+
+	f := attemptOutcome(v, m, human.Capital(attemptOf(m, what)), path)
+	f.Fate = "" // the verdict is about the write, so this is no repetition
+	return f
+}
+
+// attemptOf names an attempt of a call: "attempt 1 of set x 1".
+func attemptOf(m replay.MachineView, what string) string {
+	if what == it {
+		return "attempt " + attemptNumber(m)
+	}
+	return "attempt " + attemptNumber(m) + " of " + what
+}
+
+// finishedCall turns the finding of one attempt into that of a call that has ended after several.
+func finishedCall(v replay.View, c facts.Call, f finding, m replay.MachineView, what string) finding {
+	attempts := human.Plural(len(c.Attempts), "attempt")
+	took := human.Duration(c.Took)
 	last := v.Outcome(c.Last().Machine)
 	call := found(what + " " + callResult(v, c))
 	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)

@@ -14,7 +14,7 @@ import (
 // withPowerLoss puts the loss of a write and the power cuts behind it into the headline. That says more than a violation, which moves
 // to the explanation.
 func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
-	if len(facts.PowerCuts(v)) == 0 || !blame.Explains(v, write) || facts.IsRetried(write) {
+	if len(facts.PowerCuts(v)) == 0 || !blame.Explains(v, write) || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
 		return f
 	}
 	o := v.Outcome(write.Machine)

@@ -60,13 +60,15 @@ func whatSynced(p *facts.Progress) string {
 	return human.Clean(human.JoinAnd(p.Synced)) + " had synced it"
 }
 
+// it stands for a request that the verdict has named.
+const it = "it"
+
 // CourseOf is the headline of a request for a reader who has its verdict. It says what the request waits for, or where its time went,
 // and is empty if the verdict says it all. path is the request's critical path, or nil.
 //
 // ok is false if the request has broken an invariant, because that matters more than any verdict.
 func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch) (h Headline, ok bool) {
-	const it = "it"
-	f := withRetries(v, attemptOutcome(v, request, it, path), request, it)
+	f := callOutcome(v, request, it, path)
 	if began := facts.FirstAttempt(v, request.Machine).Born(); f.Since > began {
 		f.Text = withSince(f, human.Duration(f.Since-began))
 	}

@@ -178,22 +178,33 @@ func conflict(v replay.View, truncate, request replay.MachineView, leader string
 func lostWrites(v replay.View, truncate replay.MachineView) (text string, n int) {
 	const asked, named = 16, 3
 	var names []string
+	noun := "writes"
 	first, last, _ := truncate.Range()
 	for _, entry := range facts.RemovedEntries(v, truncate) {
 		if facts.IndexOf(entry.Machine) >= first+asked {
 			break
 		}
-		if w := v.Writer(entry.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
-			names, n = addName(names, called(w)), n+1
+		w := v.Writer(entry.Machine)
+		if !w.Known() || v.Outcome(w.Machine).Fate != replay.FateTruncated {
+			continue
 		}
+
+		name := called(w)
+		if facts.ExtentOf(v, w) == facts.AttemptLost {
+			name = attemptOf(w, name)
+			noun = "attempts"
+		}
+		names = addName(names, name)
+		n++
 	}
+
 	switch {
 	case n > 1 && last >= first+asked:
-		return strings.Join(names[:min(len(names), named)], ", ") + " and other writes", n
-	case n > 1 && len(names) == 1:
+		return strings.Join(names[:min(len(names), named)], ", ") + " and other " + noun, n
+	case n > 1 && len(names) == 1 && noun == "writes":
 		return itoa(uint64(n)) + " writes of " + names[0], n
 	case n > len(names):
-		return itoa(uint64(n)) + " writes (" + List(names) + ")", n
+		return itoa(uint64(n)) + " " + noun + " (" + List(names) + ")", n
 	}
 	return List(names), n
 }

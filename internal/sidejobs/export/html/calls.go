@@ -28,7 +28,7 @@ func (b *builder) calls(kind *sm.Kind, test func(replay.MachineView) bool) []*re
 }
 
 func (b *builder) isLost(write replay.MachineView) bool {
-	return !facts.IsRetried(write) && facts.IsLost(b.v, write.Machine, b.v.Outcome(write.Machine))
+	return b.v.Outcome(write.Machine).IsGone() && facts.ExtentOf(b.v, write) == facts.WriteLost
 }
 
 func (b *builder) gotError(write replay.MachineView) bool {

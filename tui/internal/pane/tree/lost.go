@@ -35,7 +35,8 @@ func (t *lostTable) word(s *pane.Scene) {
 	t.head = lostRow{"lost write", "entry", "was on", "its client was told"}
 	t.rows = t.rows[:0]
 	for i, w := range t.writes {
-		if !s.View.Outcome(w.Write.Machine).IsGone() { // another node has it, and may still become the leader
+		// Another node may have it and become the leader, or its client may retry.
+		if !s.View.Outcome(w.Write.Machine).IsGone() || facts.ExtentOf(s.View, w.Write) != facts.WriteLost {
 			t.head[0] = "removed write"
 		}
 		if i < lostSample {

@@ -53,7 +53,7 @@ func (t *Tree) DrawMarks(c grid.Canvas, s *pane.Scene) bool {
 	}
 
 	line := progressLineOf(s, &q.Progress)
-	if len(q.Attempts) > 1 {
+	if len(q.Attempts) > 1 || q.Progress.Extent == facts.AttemptLost {
 		w, _ := c.Size()
 		x := c.Text(0, 0, theme.Soft, fmt.Sprintf("attempt %d  ", q.Furthest))
 		c = c.Sub(grid.Rect{X: x, W: w - x, H: 1})
