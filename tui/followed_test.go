@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // loadedCockpit has just sent a write, after a line that starts the load.
@@ -177,15 +178,30 @@ var followedCases = []struct {
 	{"", "load 100", "freeze n2 for=400ms ; remove n3 ; client stop", false},
 }
 
-// rowsOf returns the tree of a write with its fate, without anything that only time changes.
+// rowsOf returns the tree of a write with its fate, without anything that only time changes. Of a resent request, it only has what
+// must not be skipped: a new reason for a failure, and all that has succeeded.
 func rowsOf(v replay.View, write sm.ID) string {
 	walk := replay.TreeWalk{Place: func(int, replay.MachineView, int) replay.Placement { return replay.PlaceRow }}
 	walk.Walk(v.Machine(write))
 	text := v.Outcome(v.Machine(write).Machine).Fate
+	since := v.Machine(write).BornEvent()
 	for _, r := range walk.Rows {
-		text += fmt.Sprintln(r.Name(), r.StateName(), r.Open(), r.IsHeld())
+		m := v.Machine(r.ID())
+		hasFailed := facts.IsReplication(m) && m.Failed()
+		switch {
+		case hasFailed && facts.EndsAlike(v, m, since):
+			if !facts.IsResent(v, m, since) { // its last step showed it in flight
+				text += fmt.Sprintln(r.Name(), m.Kind().StateName(m.StateBefore()), true, false)
+			}
+		case hasFailed, hasSucceeded(m), !facts.IsPartOfResent(v, m, since):
+			text += fmt.Sprintln(r.Name(), r.StateName(), r.Open(), r.IsHeld())
+		}
 	}
 	return text
+}
+
+func hasSucceeded(m replay.MachineView) bool {
+	return facts.IsIn(m, catalog.Done) || facts.Is(m, catalog.Entry) && m.State() != catalog.EntryCreated && !m.Failed()
 }
 
 // skipsNoChange checks that the tree of a write stays the same from a position until the newest step.

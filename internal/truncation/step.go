@@ -153,7 +153,7 @@ func isEmptyRequest(op replay.MachineView) bool {
 
 // isRepair reports whether an operation removes a copy of the entry, or is a request of the new leader to the goal's node.
 func (in Injection) isRepair(v replay.View, op replay.MachineView) bool {
-	if !facts.Is(op, catalog.AppendRPC) {
+	if !facts.IsReplication(op) {
 		return facts.Is(op, catalog.Truncate) && in.isOn(v, op.Node())
 	}
 	from, to, _ := op.Ends()
@@ -168,7 +168,7 @@ func (in Injection) reachesHolder(v replay.View, request replay.MachineView) boo
 
 // canRepair reports whether a link leads from the new leader to a node that must remove or replace the entry, and has not begun.
 func (in Injection) canRepair(v replay.View, from, to string) bool {
-	if v.IsCut(from, to) || from != in.newLeader(v) {
+	if v.IsCut(from, to) || from != in.newLeader(v) || facts.LoopsOnSnapshot(v, from, to, in.Event) {
 		return false
 	}
 	if in.isOn(v, to) {

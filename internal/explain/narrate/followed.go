@@ -93,10 +93,9 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 	return Sentence(v, "the fate of the write is not known yet")
 }
 
-// NextFor returns what an unsettled write does next: the result of the soonest operation in its tree, or else what it waits for.
-func NextFor(v replay.View, write *replay.Machine, isInTree func(replay.MachineView) bool) Next {
-	isOwn := func(_ replay.View, m replay.MachineView) bool { return isInTree(m) }
-	if next, ok := FirstDue(v, isOwn); ok {
+// NextFor returns what an unsettled write does next: the result of the soonest operation that steps watch, or else what it waits for.
+func NextFor(v replay.View, write *replay.Machine, isWatched func(replay.View, replay.MachineView) bool) Next {
+	if next, ok := FirstDue(v, isWatched); ok {
 		return next
 	}
 	if last := facts.LastAttempt(v, write); last.Open() && facts.IsIn(last, catalog.Start) {

@@ -132,7 +132,7 @@ func (f *Finder) skips(t *replay.Timeline, s Stop) bool {
 		from--
 	}
 	if truncates {
-		return !in.StopsAfter(t.At(from), s.In(t))
+		return !in.StopsAfter(t.At(from), s.In(t)) && !f.showsRetry(t.At(from), s.In(t))
 	}
 	return f.skipsForWrite(t.At(from), s.In(t))
 }

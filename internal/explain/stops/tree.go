@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -55,8 +54,13 @@ func (t *Tree) holdsAt(subject sm.ID, v replay.View) bool {
 // Has reports whether an operation is in the tree.
 func (t *Tree) Has(m replay.MachineView) bool { return m.Known() && t.members[m.ID()] }
 
-// Focus returns what the sentences about the write need.
-func (t *Tree) Focus() narrate.Focus { return narrate.Focus{Entries: t.entries, Omits: t.isOthers} }
+// Watches reports whether a step is sure to stop at the next move of an operation. A resent request may only fail again.
+func (t *Tree) Watches(v replay.View, m replay.MachineView) bool {
+	return t.Has(m) && !facts.IsPartOfResent(v, m, t.began())
+}
+
+// began returns the position of the write's first event.
+func (t *Tree) began() int { return t.attempts[0].BornEvent() }
 
 // isOthers reports whether an operation only serves other calls. An entry that may decide the write's fate does more.
 func (t *Tree) isOthers(m replay.MachineView) bool {
@@ -113,8 +117,12 @@ func (t *Tree) passes(subject sm.ID, before, after replay.View) bool {
 	return true
 }
 
-// changesBy reports whether an event changes a row of the tree.
-func (t *Tree) changesBy(e *sm.Event) bool {
+// changesBy reports whether an event changes a row of the tree, other than by one more failure of the same sort.
+func (t *Tree) changesBy(v replay.View, e *sm.Event) bool {
+	return t.isTouchedBy(e) && !facts.IsRepeat(v, e, t.began())
+}
+
+func (t *Tree) isTouchedBy(e *sm.Event) bool {
 	switch e.Type {
 	case sm.Born, sm.Moved, sm.Failed, sm.Abandoned:
 		return t.members[e.Machine]

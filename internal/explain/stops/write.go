@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -15,6 +16,8 @@ import (
 //	n1 stores entries 598–602     skipped: the write only waits
 //	n1 starts writing 603–607     a stop: its tree changes
 //	n2 applies entry 590          skipped
+//	n1 fails to reach n3 again    skipped, although it is in the tree: see facts.IsRepeat
+//	n2 begins to catch up         a stop if the write needs n2: see awaited.go
 //	cut n1                        a stop: a command acts
 //	500 ms after the request      a stop, so that a step ends although the write is stuck
 //	n1 steps down                 a stop: a role changes
@@ -72,17 +75,47 @@ func (f *Finder) skipsForWrite(before, after replay.View) bool {
 
 // Concerns reports whether something happens to the subject between two moments, or to the whole cluster.
 func (f *Finder) Concerns(before, after replay.View) bool {
+	if len(f.awaited(before, after)) > 0 {
+		return true
+	}
 	if f.tree.passes(f.Subject, before, after) {
 		return false
 	}
 
 	tree := f.TreeAt(after)
 	for i := before.Events(); i < after.Events(); i++ {
-		if e := after.Timeline().Event(i); tree.changesBy(&e) || changesCluster(after, i, &e) {
+		if e := after.Timeline().Event(i); tree.changesBy(after, &e) || changesCluster(after, i, &e) {
 			return true
 		}
 	}
 	return tree.hasNewFate(before, after)
+}
+
+// Focus returns what the sentence about the subject needs for the events between two moments.
+func (f *Finder) Focus(before, after replay.View) narrate.Focus {
+	awaited := f.awaited(before, after)
+	tree := f.TreeAt(after)
+	omits := func(m replay.MachineView) bool {
+		return tree.isOthers(m) && !(m.Known() && slices.Contains(awaited, m.ID()))
+	}
+	return narrate.Focus{Entries: tree.entries, Omits: omits}
+}
+
+// showsRetry reports whether the subject's client reaches a leader with a retry between two moments, or gets its last answer after
+// one. The refusals in between decide nothing.
+func (f *Finder) showsRetry(before, after replay.View) bool {
+	write := after.Machine(f.Subject)
+	if !facts.Is(write, catalog.Exec) {
+		return false
+	}
+
+	last := facts.LastAttempt(after, write.Machine)
+	if !after.RetryOf(last.Machine).Known() {
+		return false
+	}
+	reachesLeader := last.BornEvent() >= before.Events() && after.Node(last.Node()).Role == catalog.Leader
+	endsCall := !last.Open() && !facts.IsRetried(last) && facts.LastMove(last) >= before.Events()
+	return reachesLeader || endsCall
 }
 
 // changesCluster reports whether an event ends a fault, breaks an invariant or changes the role of a node.
@@ -96,7 +129,7 @@ func changesCluster(v replay.View, position int, e *sm.Event) bool {
 func (f *Finder) Earlier(v replay.View) (positions []int) {
 	t := v.Timeline()
 	tree := f.TreeAt(v)
-	began := tree.attempts[0].BornEvent()
+	began := tree.began()
 	add := func(events []uint32, counts func(position int, e *sm.Event) bool) {
 		first, _ := slices.BinarySearch(events, uint32(began))
 		for _, position := range events[first:] {
@@ -107,7 +140,7 @@ func (f *Finder) Earlier(v replay.View) (positions []int) {
 	}
 
 	for id := range tree.members {
-		add(v.Machine(id).Events(), func(_ int, e *sm.Event) bool { return tree.changesBy(e) })
+		add(v.Machine(id).Events(), func(_ int, e *sm.Event) bool { return tree.changesBy(v, e) })
 	}
 	ofCluster := func(position int, e *sm.Event) bool { return changesCluster(v, position, e) }
 	for _, node := range v.Nodes() {
@@ -117,6 +150,7 @@ func (f *Finder) Earlier(v replay.View) (positions []int) {
 	}
 	add(v.Faults(), ofCluster)
 	add(v.CutCommands(), ofCluster)
+	positions = append(positions, f.earlierAwaited(v, tree)...)
 
 	slices.Sort(positions)
 	slices.Reverse(positions)

@@ -41,7 +41,7 @@ func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.Next {
 // expected returns what comes next, as far as the events up to a moment tell. It leaves out what the steps skip.
 func (p *Pane) expected(v replay.View, n int) []narrate.Next {
 	if write := p.stops.Followed(v); write.Known() {
-		return []narrate.Next{narrate.NextFor(v, write.Machine, p.stops.TreeAt(v).Has)}
+		return []narrate.Next{narrate.NextFor(v, write.Machine, p.stops.TreeAt(v).Watches)}
 	}
 
 	in, ok := p.stops.Truncations.OnCourse(v)

@@ -53,7 +53,7 @@ func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
 		return ""
 	}
 
-	text := narrate.TellAbout(t, from, to, p.stops.TreeAt(t.At(to)).Focus())
+	text := narrate.TellAbout(t, from, to, p.stops.Focus(t.At(from), t.At(to)))
 	if text == "" && isCaused { // such as another write that the user has typed
 		return narrate.ShowInstant(t, from, to)
 	}
