@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/replay"
@@ -71,7 +72,7 @@ func (r *request) tell(err error) {
 }
 
 // attemptsMax is how many times a client tries.
-const attemptsMax = 10
+const attemptsMax = bounds.AttemptsMax
 
 // shouldRetry reports whether the client tries again after err. stored says whether the write was
 // applied. If it was, it would fail in the same way again.

@@ -23,6 +23,8 @@ const (
 	PageSize = 4096
 	// ForgedMax is how many entries a forged log can have.
 	ForgedMax = 10_000
+	// AttemptsMax is how many attempts a client makes before it gives up. No event has that number.
+	AttemptsMax = 10
 )
 
 // TraceHead is how many bytes of a file decide whether it is a trace of dqlite.

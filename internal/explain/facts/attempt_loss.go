@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/bounds"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -27,9 +28,6 @@ const (
 	AttemptLost               // another attempt may follow, or speaks for the write
 	WriteLost
 )
-
-// attemptsMax is how many attempts a simulated client makes before it gives up. No event has that number.
-const attemptsMax = 10
 
 // ExtentOf returns what is lost with an attempt of a write or with a change of members, which must exist in the view.
 func ExtentOf(v replay.View, attempt replay.MachineView) Extent {
@@ -62,7 +60,7 @@ func isInVain(v replay.View, attempt replay.MachineView) bool {
 // retriesAfterError reports whether the client of an open attempt would make another one. For a first attempt, only its command tells.
 func retriesAfterError(v replay.View, attempt replay.MachineView) bool {
 	if number := attempt.Number(catalog.AttrAttempt); number > 1 {
-		return number < attemptsMax
+		return number < bounds.AttemptsMax
 	}
 
 	commands := v.Commands()
