@@ -11,7 +11,10 @@ import (
 	"raftscope/replay"
 )
 
-var errNeverAtRisk = errors.New("there is no step at which this entry is known to have been at risk")
+var (
+	errNeverAtRisk = errors.New("there is no step at which this entry is known to have been at risk")
+	errWasPending  = errors.New("another truncation was in progress at its last step at risk")
+)
 
 // Chance is a moment at which an entry can be lost, and how.
 type Chance struct {
@@ -64,6 +67,8 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 
 		plan, err := PlanFor(ClusterAt(then), cmd)
 		switch {
+		case errors.Is(err, ErrPending):
+			refusal = cmp.Or(refusal, errWasPending)
 		case err != nil:
 			refusal = cmp.Or(refusal, err)
 		case plan.OnlyCutsLeader():

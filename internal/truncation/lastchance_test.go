@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftscope/internal/testing/tier"
@@ -56,5 +57,20 @@ func TestLastChanceOnlyNeedsACut(t *testing.T) {
 				t.Errorf("got %+v", p)
 			}
 		})
+	}
+}
+
+func TestNoChanceDuringAnEarlierTruncation(t *testing.T) {
+	c := start(t, "")
+	c.must("truncate n1 wait=off")
+	c.finish()
+	c.must("advance 200ms")
+
+	v := c.view()
+	leader := v.Node(v.Leader())
+	noOp := v.Entry(leader.Name, leader.Term, leader.Commit)
+	_, err := truncation.LastChance(t.Context(), v, noOp.Machine)
+	if err == nil || !strings.Contains(err.Error(), "another truncation was in progress") {
+		t.Errorf("got %v", err)
 	}
 }

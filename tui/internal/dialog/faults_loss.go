@@ -73,8 +73,8 @@ func (b *builder) loss(t Stake, offer Truncations) Item {
 		it.remark = b.whyNoPlan(t) + " here, enter rewinds"
 	case t.IsSafe(b.View):
 		it.remark = "too late"
-		if offer.NoChance != nil {
-			it.Refused += " Going back does not help: " + b.sentences(errtext.WithoutAdvice(offer.NoChance))
+		if _, err := b.planFor(action.Goal); err != nil && offer.NoChance != nil {
+			it.Refused = human.Capital(b.sentences(err.Error())) + " Going back does not help: " + b.sentences(errtext.WithoutAdvice(offer.NoChance))
 		}
 	default:
 		it.remark = b.whereIs(t.Entry)

@@ -79,14 +79,17 @@ func (b *builder) nodeChoice() Item {
 	}
 }
 
-// planned returns an item with the planner's answer to a truncation. own is the request that it is about, or the zero view.
-func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, truncation.Plan) {
+func (b *builder) planFor(goal grammar.Truncate) (truncation.Plan, error) {
 	if b.cluster == nil {
 		b.cluster = new(truncation.ClusterAt(b.View))
 	}
+	return truncation.PlanFor(*b.cluster, goal)
+}
 
+// planned returns an item with the planner's answer to a truncation. own is the request that it is about, or the zero view.
+func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, truncation.Plan) {
 	it := Item{Command: action.Goal.String(), Action: action}
-	plan, err := truncation.PlanFor(*b.cluster, action.Goal)
+	plan, err := b.planFor(action.Goal)
 	if err != nil {
 		it.Refused = "Not possible: " + b.sentences(err.Error())
 		return it, truncation.Plan{}
