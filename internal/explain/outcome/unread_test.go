@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"raftscope/internal/sidejobs/servers/payload"
-	"raftscope/internal/testing/tier"
+	testtier "raftscope/internal/testing/tier"
 )
 
 func TestUnread(t *testing.T) {
-	tier.OneShard(t)
+	testtier.OneShard(t)
 	for _, c := range []struct {
 		answer any
 		want   string
@@ -33,7 +33,7 @@ func TestUnread(t *testing.T) {
 }
 
 func TestUnreadAnswersAreNotAllOK(t *testing.T) {
-	tier.OneShard(t)
+	testtier.OneShard(t)
 	for unread, want := range map[string]string{
 		"":             "2 writes: all ok.",
 		"<*kv.Result>": "2 writes: 2 ok. The FSM's answers were not fully read.",
