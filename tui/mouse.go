@@ -5,40 +5,59 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
 
 // doubleClick is the longest time between the two clicks of a double click.
 const doubleClick = 400 * time.Millisecond
 
-// onClick selects what is under the mouse. A double click opens it, and the right button
-// opens its faults.
+// onClick selects what is under the mouse, and the right button opens its faults.
+//
+// A double click opens what its first click has hit, or nothing. That click may have scrolled the rows or changed the page, so the
+// second one never asks what is under the mouse now.
 func (m *Model) onClick(at tea.Mouse) {
 	if m.display.tooSmall() || at.Button != tea.MouseLeft && at.Button != tea.MouseRight {
 		return
 	}
 
 	again := at == m.clicked.at && m.clock.Now().Sub(m.clicked.when) < doubleClick
-	if m.display.layout.keys.Contains(at.X, at.Y) {
+	switch {
+	case m.display.layout.keys.Contains(at.X, at.Y):
 		m.clickKey(at, again)
+	case again:
+		m.clickAgain()
+	default:
+		m.clicked = clicked{at: at, when: m.clock.Now()}
+		m.clickFirst(at)
+	}
+}
+
+// clickAgain handles the second click of a double click. A third one does nothing.
+func (m *Model) clickAgain() {
+	second := m.clicked.second
+	m.clicked.second = nil
+	if second != nil {
+		second()
+	}
+}
+
+// clickFirst handles any other click above the last row.
+func (m *Model) clickFirst(at tea.Mouse) {
+	if top := m.display.dialogs.top(); top != nil {
+		m.clickDialog(top, at)
 		return
 	}
 
-	if top := m.display.dialogs.top(); top != nil {
-		m.result(top.Click(at.X, at.Y))
-		return
-	}
 	m.message.clear()
-	if again && m.clicked.onRecap && m.display.page() != pageRecap { // the first click has already opened the row
-		return
-	}
-	m.clicked = clicked{at: at, when: m.clock.Now(), onRecap: m.display.page() == pageRecap}
 	l := &m.display.layout
 	switch {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return
 	case l.timeline.Contains(at.X, at.Y):
 		m.clicked.drags = true
+		m.clicked.second = func() { m.clicked.drags = true }
 		m.dragTo(at.X)
 		return
 	case l.header.Contains(at.X, at.Y):
@@ -53,7 +72,8 @@ func (m *Model) onClick(at tea.Mouse) {
 		m.clickCrumb(at.X)
 		return
 	case l.tree.Contains(at.X, at.Y):
-		m.act(m.display.subjectPane().Click(at.X, at.Y-l.tree.Y, &m.scene))
+		action, _ := m.display.subjectPane().Click(at.X, at.Y-l.tree.Y, &m.scene) // the cursor stays in the source
+		m.act(action)
 		return
 	case l.page.Contains(at.X, at.Y):
 		st := m.status()
@@ -72,26 +92,63 @@ func (m *Model) onClick(at tea.Mouse) {
 		return
 	}
 	m.display.focus = r
-	in := l.region(r)
-	m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
+	m.clickPane(at, l.region(r))
+}
+
+// clickPane passes a click to the focused pane, which fills a part of the screen.
+func (m *Model) clickPane(at tea.Mouse, in grid.Rect) {
+	wasOnRecap := m.display.page() == pageRecap
+	hit := m.display.focused()
+	action, canOpen := hit.Click(at.X-in.X, at.Y-in.Y, &m.scene)
+	m.act(action)
+
 	switch {
-	case m.clicked.onRecap:
-	case at.Button == tea.MouseRight && !m.display.onFiles():
+	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap:
 		m.press(runKey("x"))
-	case again:
-		m.act(m.display.focused().Do(pane.Open, &m.scene))
+	case at.Button == tea.MouseLeft && canOpen:
+		m.clicked.second = func() { m.openClicked(hit, action) }
+	}
+}
+
+// openClicked opens the row on which a click has put a pane's cursor. A run or a command can move the cursor between two clicks,
+// and then it opens nothing.
+func (m *Model) openClicked(hit pane.Pane, first pane.Action) {
+	chosen, hasSelected := first.(pane.Select)
+	hasMoved := m.display.focused() != hit || hasSelected && chosen != m.scene.Selection()
+	if hasMoved || m.display.dialogs.top() != nil {
+		return
+	}
+	m.message.clear()
+	m.doVerb(pane.Open)
+}
+
+// clickDialog passes a click to the uppermost dialog.
+func (m *Model) clickDialog(top dialog.Dialog, at tea.Mouse) {
+	r := top.Click(at.X, at.Y)
+	m.result(r)
+	if !r.Marked {
+		return
+	}
+
+	m.clicked.second = func() {
+		if m.display.dialogs.top() == top {
+			m.result(top.(dialog.Opener).Open())
+		}
 	}
 }
 
 // clicked is the last click.
 type clicked struct {
-	at      tea.Mouse
-	when    time.Time
-	onRecap bool
-	drags   bool   // it was on the timeline, and the button is still down
-	column  int    // that the drag has reached
-	key     string // that it has pressed in the last row, or empty
+	at     tea.Mouse
+	when   time.Time
+	second func() // what a second click does; nil: nothing
+	drags  bool   // it was on the timeline, and the button is still down
+	column int    // that the drag has reached
+	key    string // that it has pressed in the last row, or empty
 }
+
+// interrupt makes the next click a first one, because other input has come in between.
+func (c *clicked) interrupt() { c.at = tea.Mouse{} }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) {

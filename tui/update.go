@@ -54,6 +54,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.stats.key()
 		m.pace.lastKey = m.clock.Now()
 		m.message.key()
+		m.clicked.interrupt()
 		if !m.stopsWait(msg) {
 			m.onKey(msg.String(), msg.Text)
 		}
@@ -66,6 +67,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.MouseReleaseMsg:
 		m.onRelease(msg.Mouse())
 	case tea.MouseWheelMsg:
+		m.clicked.interrupt()
 		m.onWheel(msg.Mouse())
 	case tea.BackgroundColorMsg:
 		m.display.onBackground(msg.IsDark())

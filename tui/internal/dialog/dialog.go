@@ -30,6 +30,13 @@ type Dialog interface {
 type Result struct {
 	Close  bool        // close the dialog
 	Action pane.Action // to carry out after that, or nil
+	Marked bool        // a click has only marked a row. The dialog is an Opener
+}
+
+// Opener is a dialog in which a click can mark a row without opening it.
+type Opener interface {
+	// Open opens the marked row.
+	Open() Result
 }
 
 // keysOnly ignores pasted text and the mouse. A dialog embeds it, and replaces the methods that it has a use for.

@@ -28,34 +28,34 @@ func TestKeys(t *testing.T) {
 		keys string
 		want Result
 	}{
-		{"menu: the marked one", someMenu(), "enter", Result{true, pane.Command{Line: "cut n2 | n1 n3"}}},
-		{"menu: the next one", someMenu(), "down enter", Result{true, pane.Command{Line: "cut n2 > n1 n3"}}},
-		{"menu: the next column", someMenu(), "right enter", Result{true, pane.Command{Line: "heal n3 | n1 n2"}}},
-		{"menu: beyond the end", someMenu(), "down down down down right right enter", Result{true, pane.Command{Line: "heal"}}},
+		{"menu: the marked one", someMenu(), "enter", Result{Close: true, Action: pane.Command{Line: "cut n2 | n1 n3"}}},
+		{"menu: the next one", someMenu(), "down enter", Result{Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}},
+		{"menu: the next column", someMenu(), "right enter", Result{Close: true, Action: pane.Command{Line: "heal n3 | n1 n2"}}},
+		{"menu: beyond the end", someMenu(), "down down down down right right enter", Result{Close: true, Action: pane.Command{Line: "heal"}}},
 		{"menu: another column", someMenu(), "left down enter", Result{}},
-		{"menu: by letter", someMenu(), "o", Result{true, pane.Command{Line: "cut n2 > n1 n3"}}},
+		{"menu: by letter", someMenu(), "o", Result{Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}},
 		{"menu: no such letter", someMenu(), "x", Result{}},
 		{"menu: impossible", someMenu(), "r enter", Result{}},
-		{"menu: a letter", someMenu(), "c", Result{true, pane.Command{Line: "crash n2"}}},
+		{"menu: a letter", someMenu(), "c", Result{Close: true, Action: pane.Command{Line: "crash n2"}}},
 		{"menu: edit", someMenu(), ":", ask("cut n2 | n1 n3")},
-		{"menu: another menu", someMenu(), "m g", Result{true, pane.Command{Line: "snapshot n2"}}},
+		{"menu: another menu", someMenu(), "m g", Result{Close: true, Action: pane.Command{Line: "snapshot n2"}}},
 		{"menu: and back", someMenu(), "m esc", Result{}},
 		{"menu: and closed", someMenu(), "m esc esc", closes},
-		{"menu: another page", someMenu(), "tab h", Result{true, pane.Command{Line: "hold append n2"}}},
-		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{true, pane.Command{Line: "cut n2 | n1 n3"}}},
-		{"menu: and back to the first", someMenu(), "tab tab m g", Result{true, pane.Command{Line: "snapshot n2"}}},
+		{"menu: another page", someMenu(), "tab h", Result{Close: true, Action: pane.Command{Line: "hold append n2"}}},
+		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{Close: true, Action: pane.Command{Line: "cut n2 | n1 n3"}}},
+		{"menu: and back to the first", someMenu(), "tab tab m g", Result{Close: true, Action: pane.Command{Line: "snapshot n2"}}},
 		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
 		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
-		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
+		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{Close: true, Action: pane.Quit{Save: "a b.rsc"}}},
 		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
-		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{false, pane.Quit{Keep: true}}},
-		{"quit: keep, or else lose", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{true, pane.Quit{Keep: true, Anyway: true}}},
-		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
+		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{Action: pane.Quit{Keep: true}}},
+		{"quit: keep, or else lose", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}},
+		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{Close: true, Action: pane.Quit{}}},
 		{"quit: stay", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
 		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
-		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
+		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{Close: true, Action: pane.Command{Line: "write leader set x 1"}}},
 		{"prompt: the line was changed", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
 		{"text: copy", NewText("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.Copy{Text: "a    b\n\"c\\x1b[m\""}}},
 		{"text: close", NewText("t", ""), "q", closes},
@@ -109,7 +109,7 @@ func TestBreaksSet(t *testing.T) {
 // Clicks reach what is on the screen.
 func TestClicks(t *testing.T) {
 	screen := grid.New(80, 24)
-	for text, want := range map[string]Result{"block what it sends": {true, pane.Command{Line: "cut n2 > n1 n3"}}, "clear all": {true, pane.Command{Line: "heal"}}, "network": {}, "faults on n2": {}} {
+	for text, want := range map[string]Result{"block what it sends": {Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}, "clear all": {Close: true, Action: pane.Command{Line: "heal"}}, "network": {}, "faults on n2": {}} {
 		m := someMenu()
 		m.Draw(screen.All())
 		for y, line := range strings.Split(screen.Plain(), "\n") {

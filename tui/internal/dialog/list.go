@@ -67,9 +67,13 @@ func (l *list) Click(x, y int) Result {
 	default:
 		l.cursor.At = i
 		l.asked = false
+		return Result{Marked: true}
 	}
 	return Result{}
 }
+
+// Open implements Opener.
+func (l *list) Open() Result { return l.open() }
 
 // Wheel implements Dialog.
 func (l *list) Wheel(lines int) {

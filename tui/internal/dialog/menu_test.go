@@ -114,7 +114,7 @@ func TestCrashHitsTheNodeOfTheRow(t *testing.T) {
 		if node == "" {
 			node = s.Machine().Node()
 		}
-		want := Result{true, pane.Command{Line: "crash " + node, Picked: true}}
+		want := Result{Close: true, Action: pane.Command{Line: "crash " + node, Picked: true}}
 		if got := FaultMenu(s).Key("c", "c"); s.View.Node(node).Up && got != want {
 			t.Fatalf("c on machine %d of %s: %+v", s.Selected, node, got)
 		}

@@ -117,7 +117,9 @@ func TestAnySize(t *testing.T) {
 						t.Fatalf("%s at %dx%d marks %d rows:\n%s", name, w, h, n, g.Plain())
 					}
 					i++
-					for _, a := range []pane.Action{p.Do(verbs[i%len(verbs)], s), p.Click(i%(w+2)-1, i%(h+2)-1, s), p.Wheel(i%7-3, s)} {
+					done := p.Do(verbs[i%len(verbs)], s)
+					clicked, _ := p.Click(i%(w+2)-1, i%(h+2)-1, s)
+					for _, a := range []pane.Action{done, clicked, p.Wheel(i%7-3, s)} {
 						if a, ok := a.(pane.Select); ok && i%3 == 0 {
 							s.Selected, s.Node = a.Machine, a.Node
 						}

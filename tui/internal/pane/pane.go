@@ -25,9 +25,10 @@ type Pane interface {
 	// Enter is called when the cursor moves into the pane. It returns the Select for
 	// the row that the cursor is on, or nil if there is none.
 	Enter(s *Scene) Action
-	// Click handles a click at a position in the pane. It selects, like the cursor.
+	// Click handles a click at a position in the pane. It selects, like the cursor. canOpen reports whether it has put the cursor
+	// on what is there, for Open to act on. It is false if the click has missed, or if its action already opens something.
+	Click(x, y int, s *Scene) (a Action, canOpen bool)
 	// Wheel scrolls, down if lines is positive.
-	Click(x, y int, s *Scene) Action
 	Wheel(lines int, s *Scene) Action
 	// Version changes when the pane would draw something else for the same scene.
 	Version() uint64
@@ -58,11 +59,11 @@ type Base struct{ version uint64 }
 // Touch changes the Version.
 func (b *Base) Touch() { b.version++ }
 
-func (b *Base) Version() uint64             { return b.version }
-func (*Base) Keys() *keys.Map               { return &noKeys }
-func (*Base) Enter(*Scene) Action           { return nil }
-func (*Base) Click(int, int, *Scene) Action { return nil }
-func (*Base) Wheel(int, *Scene) Action      { return nil }
+func (b *Base) Version() uint64                     { return b.version }
+func (*Base) Keys() *keys.Map                       { return &noKeys }
+func (*Base) Enter(*Scene) Action                   { return nil }
+func (*Base) Click(int, int, *Scene) (Action, bool) { return nil, false }
+func (*Base) Wheel(int, *Scene) Action              { return nil }
 
 var noKeys keys.Map
 

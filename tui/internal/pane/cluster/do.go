@@ -102,16 +102,16 @@ func (p *Pane) pick(at cursor) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	row := slices.IndexFunc(p.nodes, func(n node) bool { return n.y == y })
 	if y < 1 || row < 0 {
-		return nil
+		return nil, false
 	}
 	at := cursor{node: p.nodes[row].Name}
 	if lay := &p.lay; lay.first > 0 && x >= lay.cells && x < lay.x(lay.last+1) {
 		at.index = lay.first + uint64((x-lay.cells)/lay.cellW)
 	}
-	return p.pick(at)
+	return p.pick(at), true
 }
 
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored" for an entry and "n1 leader, term

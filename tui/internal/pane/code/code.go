@@ -114,20 +114,21 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	p.Touch()
 	switch at, l := p.Chosen(s), &p.layout; {
 	case l.tabs.Contains(x, y):
-		return p.clickTab(s, x)
+		return p.clickTab(s, x), false
 	case at == nil:
 	case l.places.Contains(x, y):
 		p.places.At = min(p.places.Top+y-l.places.Y, len(p.answer.Places)-1)
 		p.frames, p.scrolled, p.inStack = pane.List{}, 0, false
+		return nil, true
 	case l.stack.Contains(x, y) && y > l.stack.Y:
 		p.frames.At = min(p.frames.Top+y-l.stack.Y-1, len(at.Stack)-1)
 		p.scrolled, p.inStack = 0, true
 	}
-	return nil
+	return nil, false
 }
 
 // Wheel implements pane.Pane. It scrolls the source.

@@ -158,15 +158,15 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane. A click on the tree opens it.
-func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	p.sync(s)
 	switch {
 	case p.treeTop > 0 && y >= p.treeTop:
-		return pane.Subject{Machine: s.Subject}
+		return pane.Subject{Machine: s.Subject}, false
 	case y < 0 || y >= len(p.lines) || p.lines[y] < 0:
-		return nil
+		return nil, false
 	}
-	return p.moveTo(p.lines[y], s)
+	return p.moveTo(p.lines[y], s), true
 }
 
 // Wheel implements pane.Pane.

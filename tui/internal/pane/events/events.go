@@ -263,14 +263,14 @@ func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Events) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	p.follow(s)
 	if y -= headRows; y < 0 || y >= len(p.list.rows) {
-		return nil
+		return nil, false
 	}
 	p.seeks = ""
 	p.list.goTo(p.list.rows[y])
-	return p.selection(s)
+	return p.selection(s), true
 }
 
 // Wheel implements pane.Pane. It moves the cursor only if it would leave the screen.

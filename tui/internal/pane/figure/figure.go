@@ -155,13 +155,13 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *View) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *View) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	for i, node := range p.lay.nodes {
 		if top := p.lay.y(i); top <= y && y < top+p.lay.pitch {
-			return p.pick(s, node.name)
+			return p.pick(s, node.name), true
 		}
 	}
-	return nil
+	return nil, false
 }
 
 func (p *View) pick(s *pane.Scene, node string) pane.Action {

@@ -174,12 +174,13 @@ func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *View) Click(_, y int, _ *pane.Scene) pane.Action {
+func (p *View) Click(_, y int, _ *pane.Scene) (pane.Action, bool) {
 	if l := &p.page().list; y < len(l.rows) && l.rows[y] >= 0 {
 		l.move(l.rows[y])
 		p.Touch()
+		return nil, true
 	}
-	return nil
+	return nil, false
 }
 
 // Wheel implements pane.Pane.

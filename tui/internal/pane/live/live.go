@@ -239,13 +239,14 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	for i := range p.lines() {
 		if p.rowAt(i) == y {
 			p.move(i)
+			return p.Enter(s), true
 		}
 	}
-	return p.Enter(s)
+	return p.Enter(s), false
 }
 
 // Wheel implements pane.Pane.

@@ -116,11 +116,11 @@ func (p *View) pick(at cursor) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *View) Click(x, y int, s *pane.Scene) pane.Action {
+func (p *View) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	lay := &p.lay
 	p.read(s)
 	if row := y - lay.ballot.top - 1; p.ballot.isShown() && 0 <= row && row < lay.ballot.rows {
-		return p.pickRow(s, lay.ballot.first+row)
+		return p.pickRow(s, lay.ballot.first+row), true
 	}
 
 	at := p.at(s)
@@ -130,10 +130,10 @@ func (p *View) Click(x, y int, s *pane.Scene) pane.Action {
 	for index := lay.from; index > 0 && index <= lay.to; index++ {
 		if lay.y(index) == y {
 			at.index, p.moved = index, true
-			return p.pick(at)
+			return p.pick(at), true
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // Wheel implements pane.Pane. The cursor moves too, so that it stays on the screen.

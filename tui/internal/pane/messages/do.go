@@ -122,12 +122,13 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	pic := p.layout(s)
 	if y < 1 {
-		return nil
+		return nil, false
 	}
-	return p.to(s, pic, p.top(pic, p.row(pic))+y-1)
+	row := p.top(pic, p.row(pic)) + y - 1
+	return p.to(s, pic, row), row < len(pic.rows)
 }
 
 // Wheel implements pane.Pane. It moves the cursor.

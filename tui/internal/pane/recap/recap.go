@@ -215,14 +215,14 @@ func (p *Pane) selectItem(dir int) {
 }
 
 // Click implements pane.Pane. It opens the row at once.
-func (p *Pane) Click(_, y int, _ *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, _ *pane.Scene) (pane.Action, bool) {
 	at := p.list.Top + y - 1
 	if y < 1 || y > p.height || at >= len(p.rows) {
-		return nil
+		return nil, false
 	}
 	p.list.At = at
 	p.Touch()
-	return pane.GoToRow{}
+	return pane.GoToRow{}, false
 }
 
 // Wheel implements pane.Pane.

@@ -41,12 +41,12 @@ func (b Band) Rows(s *pane.Scene) int {
 }
 
 // Click implements pane.Pane. It selects a finding.
-func (b Band) Click(_, y int, s *pane.Scene) pane.Action {
+func (b Band) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	if list := &b.findings.list; b.listing && s.Node == "" && list.Top+y < b.findings.rows() {
 		list.At = list.Top + y
-		return b.chosen(s)
+		return b.chosen(s), true
 	}
-	return b.Enter(s)
+	return b.Enter(s), false
 }
 
 // Wheel implements pane.Pane.

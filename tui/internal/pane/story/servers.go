@@ -204,13 +204,14 @@ func (p *Servers) Enter(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane. A click on the roles over time goes to that moment.
-func (p *Servers) Click(x, y int, s *pane.Scene) pane.Action {
+func (p *Servers) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	if at := x - p.lay.strip; at >= 0 && at < p.lay.stripW {
-		return pane.GoTo{Events: overview.Scale{Run: s.Last, Width: p.lay.stripW}.At(at).Events()}
+		return pane.GoTo{Events: overview.Scale{Run: s.Last, Width: p.lay.stripW}.At(at).Events()}, false
 	}
 	p.Touch()
-	p.list.At = max(0, min(p.list.Top+y-1, len(s.Last.ByKind(catalog.LoggedServer))-1))
-	return p.Enter(s)
+	row := p.list.Top + y - 1
+	p.list.At = max(0, min(row, len(s.Last.ByKind(catalog.LoggedServer))-1))
+	return p.Enter(s), y > 0 && row == p.list.At
 }
 
 // Wheel implements pane.Pane.

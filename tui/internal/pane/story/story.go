@@ -111,11 +111,12 @@ func (p *Story) Enter(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane. It goes to a line.
-func (p *Story) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Story) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	if p.listing {
-		return goTo(s, itemAt(p.findings.page, p.findings.top+y).line)
+		line := itemAt(p.findings.page, p.findings.top+y).line
+		return goTo(s, line), line != nil
 	}
-	return goTo(s, itemAt(p.lines.all, p.lines.top+y))
+	return goTo(s, itemAt(p.lines.all, p.lines.top+y)), false
 }
 
 // Wheel implements pane.Pane.

@@ -141,12 +141,12 @@ func (p *Pane) Enter(*pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	if y < 0 || y >= len(p.atRow) || p.atRow[y] < 0 {
-		return nil
+		return nil, false
 	}
 	p.moveTo(p.atRow[y])
-	return p.Enter(s)
+	return p.Enter(s), true
 }
 
 // Wheel implements pane.Pane.

@@ -220,12 +220,14 @@ func (r *roots) turn(by int, s *pane.Scene) pane.Action {
 	return r.enter(s)
 }
 
-func (r *roots) click(y int, s *pane.Scene) pane.Action {
+func (r *roots) click(y int, s *pane.Scene) (pane.Action, bool) {
 	r.sync(s)
-	if at := r.list.Top + y - r.head(); at >= r.list.Top && at < r.size() {
+	at := r.list.Top + y - r.head()
+	isOnRow := at >= r.list.Top && at < r.size()
+	if isOnRow {
 		r.list.At = at
 	}
-	return r.selected()
+	return r.selected(), isOnRow
 }
 
 func (r *roots) wheel(lines int, s *pane.Scene) pane.Action {

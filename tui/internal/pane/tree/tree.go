@@ -244,7 +244,7 @@ func (t *Tree) cause(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane. A click on the sign of folded rows also unfolds them.
-func (t *Tree) Click(x, y int, s *pane.Scene) pane.Action {
+func (t *Tree) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	t.Touch()
 	if s.Subject == 0 {
 		return t.roots.click(y, s)
@@ -252,7 +252,7 @@ func (t *Tree) Click(x, y int, s *pane.Scene) pane.Action {
 	t.sync(s)
 	at := t.list.Top + y - t.head(t.size.H)
 	if at < t.list.Top || at >= min(t.lines(), t.list.Top+t.window()) {
-		return nil
+		return nil, false
 	}
 	if isStep := t.treeLines() <= at && at < t.tableStart(); isStep && t.isHeading(at) {
 		at = t.lineOf(0)
@@ -263,7 +263,7 @@ func (t *Tree) Click(x, y int, s *pane.Scene) pane.Action {
 	if isOnSign && t.isRow(at) {
 		t.unfold(&t.rows[t.rowAt(at)])
 	}
-	return t.selected()
+	return t.selected(), true
 }
 
 // Wheel implements pane.Pane.

@@ -80,13 +80,13 @@ func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane.
-func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	for i, l := range p.lines {
 		if row := y + p.top - l.y; 0 <= row && row < len(l.rows) {
-			return p.Wheel(i-p.now-p.cursor, s)
+			return p.Wheel(i-p.now-p.cursor, s), true
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // Copy implements pane.Pane.
