@@ -170,12 +170,24 @@ func (l *Logs) Find(name string) *Node {
 // Load reads a node's entries between two indexes, both included. Only these can be drawn.
 func (l *Logs) Load(n *Node, from, to uint64) {
 	n.here = l.View.AppendLog(n.here[:0], n.Name, from, to)
-	n.removed = n.removed[:0]
-	if r := n.Truncated; r.First > 0 && r.First <= to && r.Last >= from {
-		truncation := cmp.Or(n.Recalled, l.View.Newest(catalog.Truncate, n.Name).Machine)
-		drawn := catalog.Range{First: max(from, r.First), Last: min(to, r.Last)}
-		n.removed = facts.AppendRemoved(n.removed, l.View, l.View.Of(truncation), drawn)
+	n.removed = l.appendRemoved(n.removed[:0], n, from, to)
+}
+
+// appendRemoved appends the entries of a node's Truncated between two indexes, both included.
+func (l *Logs) appendRemoved(all []*replay.Machine, n *Node, from, to uint64) []*replay.Machine {
+	r := n.Truncated
+	if r.First == 0 || r.First > to || r.Last < from {
+		return all
 	}
+
+	truncation := cmp.Or(n.Recalled, l.View.Newest(catalog.Truncate, n.Name).Machine)
+	wanted := catalog.Range{First: max(from, r.First), Last: min(to, r.Last)}
+	return facts.AppendRemoved(all, l.View, l.View.Of(truncation), wanted)
+}
+
+// RemovedAt returns the entry of a node's Truncated at an index, or nil. The index need not be loaded.
+func (l *Logs) RemovedAt(n *Node, index uint64) *replay.Machine {
+	return find(l.appendRemoved(nil, n, index, index), index)
 }
 
 // At returns the entry that a node has at a loaded index, and the one that it removed there a

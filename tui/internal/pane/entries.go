@@ -87,13 +87,27 @@ func IndexOfSubject(s *Scene) (index uint64) {
 	return index
 }
 
-// Select returns the action that selects an entry of a node. If there is none at the index, it
+// KeepsApart reports whether the entries that a node has removed belong in a row of their own, and not in its log's cells.
+func (l *Logs) KeepsApart(n *logdiff.Node) bool { return l.Apart && n.Recalled != nil }
+
+// Select returns the action that selects the entry in a node's cell, which may be a removed one. If there is none at the index, it
 // selects the node.
 func (l *Logs) Select(node string, index uint64) Select {
 	for _, e := range l.View.LogBetween(node, index, index) {
 		return Select{Machine: e.ID()}
 	}
+	if n := l.Find(node); n != nil && !l.KeepsApart(n) {
+		return l.SelectRemoved(n, index)
+	}
 	return SelectNode(l.View, node)
+}
+
+// SelectRemoved is Select for the entry that a node has removed at an index.
+func (l *Logs) SelectRemoved(n *logdiff.Node, index uint64) Select {
+	if e := l.RemovedAt(n, index); e != nil {
+		return Select{Machine: e.ID()}
+	}
+	return SelectNode(l.View, n.Name)
 }
 
 // OpenForgotten returns the action that loads an old entry of a long run, and makes it the subject. It is nil for all others.

@@ -65,7 +65,7 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	case e.Known() && e.OrdinaryState() == catalog.Created:
 		sign, signs.Writing = theme.Writing, true
 	case e.Known():
-	case removed.Known() && !(l.Apart && n.Recalled != nil):
+	case removed.Known() && !l.KeepsApart(n):
 		e, sign, signs.Removed = removed, theme.Removed, true
 	case n.Span.Untracked.Has(index):
 		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Untracked)
@@ -115,17 +115,18 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	}
 }
 
-// DrawRemoved draws the entry that a node has removed at a loaded index in w columns, struck out: "×t2 x=1".
-func (l *Logs) DrawRemoved(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64) {
+// DrawRemoved draws the entry that a node has removed at a loaded index in w columns, struck out: "×t2 x=1". If picked is
+// set, the entry is selected.
+func (l *Logs) DrawRemoved(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, picked bool) {
 	_, e := l.At(n, index)
 	if !e.Known() {
 		return
 	}
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
 	term, _, _ := e.Position()
-	style := theme.Term(term) | grid.Struck
+	style := look(theme.Term(term)|grid.Struck, picked)
 
-	c.Rune(0, 0, theme.Bad, theme.Removed)
+	c.Rune(0, 0, look(theme.Bad, picked), theme.Removed)
 	at := c.Rune(1+l.TermW-grid.Digits(term), 0, style, 't')
 	at = c.Text(at, 0, style, replay.TermText(term))
 	if room := w - at - 2; room >= ContentsMin {

@@ -12,8 +12,9 @@ import (
 
 // cursor is a node, or an entry in its log.
 type cursor struct {
-	node  string
-	index uint64 // 0: the node itself
+	node      string
+	index     uint64 // 0: the node itself
+	isRemoved bool   // the entry is in the row of those that the node has removed
 }
 
 // at returns where the cursor is: on what is selected, if that has a place here.
@@ -23,7 +24,8 @@ func (p *Pane) at(s *pane.Scene) cursor {
 	}
 	if m := s.Machine(); m.Known() && m.Kind().Ordinary() == catalog.Entry && p.logs.Find(m.Node()) != nil {
 		_, index, _ := m.Position()
-		return cursor{m.Node(), index}
+		n := p.logs.Find(m.Node())
+		return cursor{node: n.Name, index: index, isRemoved: p.logs.KeepsApart(n) && p.logs.RemovedAt(n, index) == m.Machine}
 	}
 	if p.logs.Find(p.cursor.node) != nil {
 		return cursor{node: p.cursor.node}
@@ -46,12 +48,15 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 }
 
 // Do implements pane.Pane. Up and down select a node, and left and right an entry of its log,
-// beginning with the newest one.
+// beginning with the newest one. Down from an entry leads to the row of removed ones, if the node has that.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.logs.Read(s)
 	at := p.at(s)
 	if underLoad(s) && (v == pane.Fold || v == pane.Unfold) {
 		return nil
+	}
+	if to, ok := p.otherRow(at, v); ok {
+		return p.pick(to)
 	}
 	if by := pane.Distance(v, pane.Far); by != 0 {
 		return p.pick(cursor{node: p.logs.Next(at.node, by)})
@@ -69,19 +74,45 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	return nil
 }
 
+// otherRow returns where a verb leads between a node's log and the row of its removed entries. ok is false if it leads elsewhere.
+func (p *Pane) otherRow(at cursor, v keys.Verb) (to cursor, ok bool) {
+	hasRow := slices.ContainsFunc(p.nodes, func(n node) bool { return n.below && n.Name == at.node })
+	if !hasRow || at.index == 0 {
+		return at, false
+	}
+
+	switch r := p.logs.Find(at.node).Truncated; {
+	case v == pane.Down && !at.isRemoved:
+		return cursor{node: at.node, index: max(r.First, min(at.index, r.Last)), isRemoved: true}, true
+	case v == pane.Up && at.isRemoved:
+		return cursor{node: at.node, index: at.index}, true
+	}
+	return at, false
+}
+
 // entry returns the cursor on the next or the previous entry of its node. The node itself comes
 // after the newest entry and before it.
 func (p *Pane) entry(at cursor, by int) cursor {
 	n := p.logs.Find(at.node)
-	if n == nil || n.Span.Last == 0 {
+	if n == nil {
 		return at
 	}
+
+	last := n.Span.Last
+	if !p.logs.KeepsApart(n) { // removed entries keep their cells for a moment
+		last = max(last, min(n.Truncated.Last, p.logs.Last))
+	}
 	switch {
+	case at.isRemoved && by < 0:
+		at.index = max(at.index-1, n.Truncated.First)
+	case at.isRemoved:
+		at.index = min(at.index+1, n.Truncated.Last)
+	case last == 0:
 	case at.index == 0:
-		at.index = n.Span.Last
+		at.index = last
 	case by < 0:
 		at.index = max(at.index-1, n.Span.First)
-	case at.index >= n.Span.Last:
+	case at.index >= last:
 		at.index = 0
 	default:
 		at.index++
@@ -98,19 +129,30 @@ func (p *Pane) pick(at cursor) pane.Action {
 		p.cursor = at
 		p.Touch()
 	}
+	if n := p.logs.Find(at.node); n != nil && at.isRemoved {
+		return p.logs.SelectRemoved(n, at.index)
+	}
 	return p.logs.Select(at.node, at.index)
 }
 
 // Click implements pane.Pane.
 func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
-	row := slices.IndexFunc(p.nodes, func(n node) bool { return n.y == y })
+	row := slices.IndexFunc(p.nodes, func(n node) bool { return n.y == y || n.below && n.y+1 == y })
 	if y < 1 || row < 0 {
 		return nil, false
 	}
 	at := cursor{node: p.nodes[row].Name}
-	if lay := &p.lay; lay.first > 0 && x >= lay.cells && x < lay.x(lay.last+1) {
+	if lay := &p.lay; !underLoad(s) && lay.first > 0 && x >= lay.cells && x < lay.x(lay.last+1) {
 		at.index = lay.first + uint64((x-lay.cells)/lay.cellW)
 	}
+	if y == p.nodes[row].y {
+		return p.pick(at), true
+	}
+
+	if p.logs.RemovedAt(p.nodes[row].Node, at.index) == nil {
+		return nil, false
+	}
+	at.isRemoved = true
 	return p.pick(at), true
 }
 

@@ -8,16 +8,17 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// drawRow draws the row of a node. If here is set, the cursor is on the node, or on the entry at
-// index if that is not 0.
-func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, signs *pane.EntrySigns) {
+// drawRow draws the row of a node. If here is set, the cursor at is on the node, or on one of its entries.
+func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, at cursor, signs *pane.EntrySigns) {
 	lay, l := &p.lay, &p.logs
+	index := at.index
+	isBelow := here && at.isRemoved && n.below
 	p.drawRole(c, y, n)
 	if lay.sameW > 0 {
 		l.DrawBefore(c, lay.same, y, lay.sameW, n.Node, lay.first-1)
 	}
 	for i := lay.first; i > 0 && i <= lay.last; i++ {
-		l.Draw(c, lay.x(i), y, lay.cellW, n.Node, i, here && index == i, signs)
+		l.Draw(c, lay.x(i), y, lay.cellW, n.Node, i, here && !isBelow && index == i, signs)
 	}
 	if at := n.Committed; at > 0 && at+1 >= lay.first && at <= lay.last {
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
@@ -31,13 +32,16 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 		p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
 	}
 	if n.below {
-		p.drawRemoved(c, y+1, n)
+		p.drawRemoved(c, y+1, n, isBelow, index)
 	}
 	if pane.IsDown(n.State) && !here {
 		c.Repaint(lay.term, y, lay.same-lay.term, theme.Down)
 	}
 	if !here {
 		return
+	}
+	if isBelow {
+		y++
 	}
 	c.Rune(0, y, theme.Strong, theme.Cursor)
 	if index < max(1, lay.first) || index > lay.last { // no cell is selected
@@ -46,12 +50,12 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	}
 }
 
-// drawRemoved draws the row of the entries that a node has removed.
-func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node) {
+// drawRemoved draws the row of the entries that a node has removed. If here is set, the cursor is on the one at index.
+func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node, here bool, index uint64) {
 	lay, r := &p.lay, n.Truncated
 	c.Text(min(lay.star+2, lay.same-len("removed ")), y, theme.Soft, "removed")
 	for i := max(lay.first, r.First); i <= min(lay.last, r.Last); i++ {
-		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.Node, i)
+		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.Node, i, here && index == i)
 	}
 	lay.table.shade(c, y)
 	if r.First < lay.first || r.Last > lay.last { // some have no cell

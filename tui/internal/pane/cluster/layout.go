@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/facts"
@@ -91,7 +92,7 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 	if narrow, most, fits := p.addTable(w, s, &lay, keeps, least); fits {
 		lay, n = narrow, most
 	}
-	p.window(&lay, n, least, p.anchor(s, selected, unequal, least))
+	p.window(&lay, n, least, p.scrollTo(selected, n, least, p.anchor(s, unequal, least)))
 
 	noneFolded := need == 0 || n > 0 && lay.first <= unequal && lay.last == l.Last
 	lay.timers = noneFolded || onlyLags && s.Heartbeats
@@ -218,10 +219,7 @@ func (p *Pane) fit(lay *layout, end int, least uint64) uint64 {
 
 // anchor returns the index that needs a cell more than the newest ones do, or 0. unequal is the first one at which the
 // nodes differ, or 0.
-func (p *Pane) anchor(s *pane.Scene, selected, unequal, least uint64) uint64 {
-	if selected > 0 {
-		return selected
-	}
+func (p *Pane) anchor(s *pane.Scene, unequal, least uint64) uint64 {
 	for i := range p.nodes {
 		if n := &p.nodes[i]; n.Recalled != nil {
 			return n.Truncated.First
@@ -237,17 +235,39 @@ func (p *Pane) anchor(s *pane.Scene, selected, unequal, least uint64) uint64 {
 	return 0
 }
 
-// window chooses the n entries that have a cell: the newest ones, or those from an anchor on.
+// scrollTo returns the anchor with which the selected index is among n cells. The cells only move if it is not, so a click leaves
+// its cell under the mouse. usual is the anchor while no entry is selected.
+func (p *Pane) scrollTo(selected, n, least, usual uint64) (anchor uint64) {
+	if selected == 0 {
+		p.scrolled = 0
+		return usual
+	}
+
+	first, last := p.indexes(n, least, cmp.Or(p.scrolled, usual))
+	if selected < first || selected > last {
+		p.scrolled = selected
+	}
+	return cmp.Or(p.scrolled, usual)
+}
+
+// indexes returns the first and the last one of n entries: the newest ones, or those from an anchor on.
+func (p *Pane) indexes(n, least, anchor uint64) (first, last uint64) {
+	last = p.logs.Last
+	first = max(least, last-min(last, n)+1)
+	if anchor > 0 && anchor < first {
+		return anchor, anchor + n - 1
+	}
+	return first, last
+}
+
+// window chooses the n entries that have a cell.
 func (p *Pane) window(lay *layout, n, least, anchor uint64) {
 	l := &p.logs
 	lay.same, lay.doing = lay.cells, lay.cells
 	if l.Last == 0 || n == 0 {
 		return
 	}
-	lay.first, lay.last = max(least, l.Last-min(l.Last, n)+1), l.Last
-	if anchor > 0 && anchor < lay.first {
-		lay.first, lay.last = anchor, anchor+n-1
-	}
+	lay.first, lay.last = p.indexes(n, least, anchor)
 	used := int(lay.last - lay.first + 1)
 	if lay.first > 1 {
 		lay.sameW = p.sameW(lay)

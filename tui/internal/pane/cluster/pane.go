@@ -9,7 +9,8 @@ import (
 // Pane is the cluster region. It implements pane.Pane. The zero value has its cursor on the first node.
 type Pane struct {
 	pane.Base
-	cursor cursor
+	cursor   cursor
+	scrolled uint64 // the anchor that keeps the selected entry in sight; 0: none is needed
 
 	// Of the last drawing:
 	logs  pane.Logs
@@ -89,7 +90,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	var signs pane.EntrySigns
 	for _, i := range p.shown {
 		n := &p.nodes[i]
-		p.drawRow(c, n.y, n, focused && n.Name == at.node, at.index, &signs)
+		p.drawRow(c, n.y, n, focused && n.Name == at.node, at, &signs)
 	}
 	p.drawHeader(c, &signs)
 	p.drawNotes(c)

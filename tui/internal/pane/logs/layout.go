@@ -80,7 +80,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	shown := max(1, min(len(nodes), room/lay.cellW))
 	for i := range nodes {
 		if nodes[i].Name == at {
-			lay.first = max(0, i-shown+1)
+			lay.first = max(0, i-shown+1, min(p.lay.first, i, len(nodes)-shown)) // it only scrolls if the node has no column
 		}
 	}
 	lay.more = lay.first + shown
