@@ -33,7 +33,7 @@ const (
 
 var lawsOfEveryCrawl = []law{
 	keyWorks, dimKeyRefuses, backspaceReturns, escReturns, causeIsAbove, timeIsPositive, leadsBack, hasDiskWork, stepIsTold,
-	headlineFits, hitIsOpened, clickIsKey,
+	headlineFits, hitIsOpened, clickIsKey, doubleClickIsEnter, filterKeepsTree,
 }
 
 var (
@@ -104,6 +104,7 @@ func (k *crawler) checkPlace(row crawlRow, isFirst bool) {
 	k.checkOfferedKeys(row, isFirst)
 	k.checkWaysBack(row, isFirst)
 	k.checkClicks(row, isFirst)
+	k.checkOpened(row, isFirst)
 	if isFirst {
 		k.checkSteps(row)
 	}

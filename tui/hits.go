@@ -393,13 +393,13 @@ func (m *Model) searchStep() pane.Step {
 	}}
 }
 
-// setFilter shows only matching events, and searches for them. An empty filter shows all again.
+// setFilter narrows the lists to what matches, and searches for that. An empty filter shows all again.
 func (m *Model) setFilter(f replay.Filter) {
 	m.scene.Filter = f
 	m.setHits(&hits{dir: 1})
 	if !f.Empty() {
 		m.hits.list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
-		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")
+		m.message.say("lists show only " + f.String() + " (n next, N previous, esc ends)")
 	}
 	m.showMatches()
 	m.scene.Touch()

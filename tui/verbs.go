@@ -43,7 +43,7 @@ func init() {
 			help: "go back to the last change of a node's field. The key < goes to the change before that"},
 		{name: "filter", args: "[CONDITION | TEXT]", label: cond.TextLabel,
 			do:   sets(prompt.ReadFilter, (*Model).setFilter),
-			help: "show only operations and events that match a condition or a text. Without one, show all"},
+			help: "list only operations and events that match a condition or a text. Without one, list all"},
 		{name: "undo", args: "[N]", is: moves | usesCluster, notOnWall: errWallUndo,
 			do:   takes(grammar.ReadUndo, undoCommand),
 			help: "go back to before the last command that changed the cluster, or the last N. What followed stays as a branch"},

@@ -3,6 +3,7 @@ package pane
 import (
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
@@ -75,7 +76,7 @@ type Scene struct {
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
 
-	Filter  replay.Filter // which machines and events are shown
+	Filter  replay.Filter // which rows the lists have. It never narrows an opened operation
 	Found   replay.Filter // what was searched for; the zero value: nothing
 	Matches Matches       // of Listed; only a long run keeps it up to date
 	Names   bool          // the tree shows names like append#94 instead of words
@@ -123,6 +124,12 @@ func (s *Scene) Listed() replay.Filter {
 		return s.Found
 	}
 	return s.Filter
+}
+
+// FilterName returns as much of a filter's text as the title of a list shows.
+func FilterName(text string) string {
+	const most = 60
+	return grid.Clean(human.Clip(text, most))
 }
 
 // Summed is Covered for the whole run. If that is long, its timeline can be another one than that of View.

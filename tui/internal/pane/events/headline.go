@@ -48,7 +48,7 @@ func matches(l *list, s *pane.Scene) string {
 	} else if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
-	what = grid.Clean(human.Clip(what, filterMax))
+	what = pane.FilterName(what)
 	switch {
 	case !done:
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
@@ -59,9 +59,6 @@ func matches(l *list, s *pane.Scene) string {
 	}
 	return fmt.Sprintf("%s of %s events %s %s.", human.Thousands(n), all, human.Pick(n, one, many), what)
 }
-
-// filterMax is how much of a filter the headline shows.
-const filterMax = 60
 
 // sentence says what matters about the machine at the cursor, after the whole instant: in the middle
 // of one, a leader may not have counted its votes yet.

@@ -60,7 +60,7 @@ func (p *Story) Finding() *replay.Machine { return p.findings.selected() }
 func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 	switch f, all := p.findings.selected(), len(p.findings.all); {
 	case !p.listing:
-		return narrate.HeadlineOf(whole(s.View), nil)
+		return linesHeadline(s)
 	case p.findings.onChronology():
 		return narrate.Headline{Text: p.findings.chronology.Headline}
 	case f != nil:
@@ -69,6 +69,15 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 		return narrate.Headline{Text: "These logs have no findings.", More: "Press enter to read their lines."}
 	}
 	return narrate.Headline{Text: "What was read, and what is known about the clocks."}
+}
+
+// linesHeadline says how the cluster is, after the filter that narrows the lines.
+func linesHeadline(s *pane.Scene) narrate.Headline {
+	h := narrate.HeadlineOf(whole(s.View), nil)
+	if !s.Filter.Empty() {
+		h.Text = narrate.JoinSentences("The lines are filtered by "+pane.FilterName(s.Filter.String())+".", h.Text)
+	}
+	return h
 }
 
 // Draw implements pane.Pane.

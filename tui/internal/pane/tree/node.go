@@ -59,9 +59,7 @@ func (g *grower) addWork(height int) {
 	clear(g.skips)
 	g.rows = g.rows[:1]
 	for _, m := range slices.Backward(g.newest) {
-		if g.wanted(m, 1) {
-			g.rows = append(g.rows, row{MachineView: g.v.Of(m), Depth: 1})
-		}
+		g.rows = append(g.rows, row{MachineView: g.v.Of(m), Depth: 1})
 	}
 
 	omitted := all.size() - len(g.newest)

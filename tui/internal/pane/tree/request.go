@@ -46,7 +46,7 @@ func (q *request) isRetried() bool { return len(q.Attempts) > 1 }
 // read gathers the facts about a root, and pins what has happened to its entries.
 func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
 	*q = request{Verdict: *s.Verdict(), joined: q.joined}
-	if !q.exists() || !s.Filter.Empty() {
+	if !q.exists() {
 		return
 	}
 

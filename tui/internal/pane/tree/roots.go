@@ -147,10 +147,16 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if r.group == 0 && !r.sifts {
 		return narrate.HeadlineOf(s.View, nil)
 	}
-	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
+
+	title := cmp.Or(groups[r.group].what, "What happened")
 	if r.diskOf != "" {
-		h.Text = "The disk operations of " + r.diskOf + ", newest first."
+		title = "The disk operations of " + r.diskOf
 	}
+	if !s.Filter.Empty() {
+		title += ", filtered by " + pane.FilterName(s.Filter.String())
+	}
+
+	h := narrate.Headline{Text: title + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
 	if s.View.Timeline().FirstEvent() > 0 {
 		h.More = "The list is complete " + pane.Loaded(s.View) + "."
 	}

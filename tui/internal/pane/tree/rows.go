@@ -11,11 +11,10 @@ import (
 
 // Limits of a tree. A recording can contain anything, such as a machine with a million effects.
 const (
-	childrenMax = 24   // effects of a machine that are shown at first
-	childrenAdd = 100  // and how many more each time the user asks
-	rowsMax     = 200  // from then on, nothing unfolds by itself
-	depthMax    = 256  // of rows that the user unfolds
-	filterMax   = 2000 // machines that a filter checks at a time
+	childrenMax = 24  // effects of a machine that are shown at first
+	childrenAdd = 100 // and how many more each time the user asks
+	rowsMax     = 200 // from then on, nothing unfolds by itself
+	depthMax    = 256 // of rows that the user unfolds
 )
 
 // row is a machine in the tree.
@@ -28,8 +27,7 @@ func hidden(r *row) int { return r.Omitted + r.Outside + r.Reloaded }
 type grower struct {
 	walk    replay.TreeWalk
 	rows    []row
-	body    []line // the lines above the table
-	checked map[*replay.Machine]bool
+	body    []line                   // the lines above the table
 	skips   map[*replay.Machine]bool // the rows whose direct cause has none
 	pins    pins
 	whole   wholeTrees
@@ -37,7 +35,6 @@ type grower struct {
 	isDrawn bool // so the height is known
 
 	v        replay.View
-	filter   replay.Filter
 	folds    map[*replay.Machine]int // how many effects the user wants to see
 	apart    bool                    // the user wants a line for each of the rows that failed alike
 	hasNames bool                    // of machines, which commands can use
@@ -55,7 +52,7 @@ type grower struct {
 
 // grow makes the rows for the scene's subject, with as much detail as fits into the height of the pane.
 func (g *grower) grow(s *pane.Scene, height int) {
-	g.v, g.filter = s.View, s.Filter
+	g.v = s.View
 	root := g.v.Machine(s.Subject)
 	g.read(s, root)
 	g.isDrawn = height > 0
@@ -80,7 +77,7 @@ func (g *grower) grow(s *pane.Scene, height int) {
 // withSelection returns the machines that need a line if one is selected. In the tree of an entry, a copy and its disk write only
 // come together.
 func (g *grower) withSelection(root, selected replay.MachineView) []replay.MachineView {
-	if facts.Is(root, catalog.Entry) && g.filter.Empty() {
+	if facts.Is(root, catalog.Entry) {
 		entry := selected
 		if !replay.SameEntry(root.Machine, selected.Machine) {
 			entry = facts.CopyOn(g.v, selected.Node(), root.Machine)
@@ -103,7 +100,7 @@ func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 	g.whole.read(&g.step, g.roots(root), g.request.storyRoots())
 	g.lost.writes = facts.RemovedWrites(g.v, facts.Truncation(g.v, root))
 	g.disk.isDisk = facts.UsesDisk(root)
-	if !root.Known() || !s.Filter.Empty() {
+	if !root.Known() {
 		return
 	}
 
@@ -113,10 +110,10 @@ func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 	g.pins.addHeld(g.v, root)
 }
 
-// roots returns the machines whose trees can have folded rows. What a filter hides is not folded, and a node causes nothing.
+// roots returns the machines whose trees can have folded rows. A node causes nothing.
 func (g *grower) roots(root replay.MachineView) []replay.MachineView {
 	switch attempts := g.request.Attempts; {
-	case !root.Known() || !g.filter.Empty() || facts.Is(root, catalog.Node):
+	case !root.Known() || facts.Is(root, catalog.Node):
 		return nil
 	case len(attempts) > 1:
 		return attempts[max(0, len(attempts)-accountsMax):]
@@ -179,7 +176,6 @@ func (g *grower) growInto(height int, root replay.MachineView) {
 
 // walkFrom sets the rows to the tree of a machine.
 func (g *grower) walkFrom(root replay.MachineView) {
-	clear(g.checked)
 	g.walk.Walk(root)
 	g.rows = g.walk.Rows
 }
@@ -218,35 +214,8 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceSkip
 	case newer >= limit || r.Depth >= depthMax:
 		return replay.PlaceOmit
-	case !g.wanted(m.Machine, r.Depth):
-		return replay.PlaceSkip
 	}
 	return replay.PlaceRow
-}
-
-// wanted reports whether the filter selects a machine or something that it caused. If that takes too
-// long to find out, the answer is yes.
-func (g *grower) wanted(m *replay.Machine, depth int) bool {
-	if g.filter.Empty() {
-		return true
-	}
-	if yes, known := g.checked[m]; known {
-		return yes
-	}
-	if len(g.checked) >= filterMax || depth >= depthMax {
-		return true
-	}
-	w := g.v.Of(m)
-	g.checked[m] = false // ends circles
-	yes := g.filter.Machine(w)
-	for l := range g.walk.Effects(w) {
-		if yes {
-			break
-		}
-		yes = l.Machine != nil && g.v.Of(l.Machine).Known() && g.wanted(l.Machine, depth+1)
-	}
-	g.checked[m] = yes
-	return yes
 }
 
 // find returns the row of a machine, or -1.

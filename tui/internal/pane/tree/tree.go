@@ -51,7 +51,7 @@ func (t *Tree) Move(to *replay.Timeline) {
 		folds[pane.Same(m, to)] = shown
 	}
 	unfolded, apart := t.disk.unfolded, t.apart
-	t.grower, t.root = grower{checked: map[*replay.Machine]bool{}, skips: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
+	t.grower, t.root = grower{skips: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
 	t.disk.unfolded = unfolded
 	t.apart = apart
 	t.walk.Place, t.walk.All = t.place, t.asked
