@@ -42,9 +42,11 @@ func (m *Model) showStop(stop debugger.Stop) {
 		m.changed = lastChange{} // else it would skip this change if it has shown it before
 		if m.goToChange(target{node: watch.Node, field: replay.Field(watch.Field)}) {
 			stop.Why = m.message.text
+			m.message.say(stop.String())
+			return
 		}
 	}
-	m.message.say(stop.String())
+	m.tellStop(stop)
 }
 
 // showHit sets the subject and the selection for a breakpoint's hit at position i, whatever they were before.

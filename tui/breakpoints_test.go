@@ -37,7 +37,7 @@ func TestBreakInThePastAnswersAtOnce(t *testing.T) {
 	if c.submit("break election"); c.busy() {
 		t.Error("it waits for a cluster")
 	}
-	c.shows("PAST", "breakpoint 1: election")
+	c.shows("PAST", "breakpoint 1 waits until a node becomes a candidate")
 	c.keys("end").types("kill leader ; continue").shows("breakpoint 1 (election)")
 }
 

@@ -43,7 +43,7 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 	c.press("space")
 	c.until(func() bool { return !c.running() && !c.busy() })
 	c.settle()
-	c.shows("breakpoint 1", "append#")
+	c.shows("breakpoint 1", "n1 starts writing entry 3 to disk")
 	w := c.selected()
 	if w.Kind().Model() != catalog.Append || w.Node() != "n1" || w.StateName() != catalog.Writing {
 		t.Fatalf("%s of %s in %s is selected", w.Name(), w.Node(), w.StateName())

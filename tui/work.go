@@ -167,7 +167,8 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 		m.message.fail(err)
 	case r.Hit != nil:
 		m.halt()
-		if m.message.say(r.Hit.String()); m.current().Moment().End { // do not move a user who is looking at the past
+		m.tellStop(*r.Hit)
+		if m.current().Moment().End { // do not move a user who is looking at the past
 			m.showStop(*r.Hit)
 		}
 		return true

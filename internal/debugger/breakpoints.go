@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
@@ -71,7 +72,7 @@ func (k *Breakpoints) amend(r Request, at replay.View) (said string, err error) 
 			b.Typed = verbAndOptions.ReplaceAllString(r.Typed, "")
 		}
 		b.N, err = k.Add(b, at)
-		said = fmt.Sprintf("breakpoint %d: %s", b.N, b.Label())
+		said = fmt.Sprintf("breakpoint %d waits until %s", b.N, narrate.Condition(at, b.Cond))
 	case grammar.Enable:
 		err = k.Enable(c.N)
 	case grammar.Disable:

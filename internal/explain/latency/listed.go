@@ -91,6 +91,7 @@ func (t *tracer) listed(w finish) (l Listed) {
 	l.Brief = Brief{
 		ID: w.exec.ID(), Event: w.event, Name: w.exec.Name(), Command: strings.Clone(w.exec.Command()),
 		Label: strings.Clone(labelOf(t.v, call, w.answer)), Answer: w.answer, Took: w.took, Waits: waitsOf(w.exec, path),
+		Awaits: awaitedBy(t.v, w.exec, w.answer),
 	}
 	l.json = WriteJSON{
 		Machine: l.Name, Label: strings.Clone(w.exec.Label()), Answer: w.answer.String(), Took: w.took,
@@ -131,6 +132,15 @@ type Brief struct {
 	Took          sm.Time
 	Waits         []Wait
 	Path          []Stretch // without machines and chains
+	Awaits        string    // the name of what it waits for now; empty unless it is in flight
+}
+
+// awaitedBy returns the Awaits of a write with some answer.
+func awaitedBy(v replay.View, first *replay.Machine, answer Answer) string {
+	if answer != InFlight {
+		return ""
+	}
+	return strings.Clone(PendingCall(v, facts.LastAttempt(v, first)).Name())
 }
 
 // Longest returns the name of the MainCause, and its time. short renames its nodes.

@@ -115,6 +115,7 @@ func (m *Member) complete(paths *tracer) {
 	m.Command = strings.Clone(first.Command())
 	m.Error = strings.Clone(catalog.ShortError(m.Error))
 	m.Waits = waitsOf(first, path)
+	m.Awaits = awaitedBy(paths.v, first, m.Answer)
 
 	m.Path = slices.Clone(path)
 	for i := range m.Path {

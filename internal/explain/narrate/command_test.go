@@ -27,6 +27,8 @@ func TestCommandsAreSentences(t *testing.T) {
 		"hold append n1 count=1":                      "A disk write on n1 will be held.",
 		"drop append-rpc n1>n2 count=3 for=2s":        "AppendEntries from n1 to n2 will be dropped, 3 in all, for 2 s.",
 		"freeze n1 until=leader n2 or commit n3 >= 5": "n1 is frozen until n2 leads or the commit index of n3 is at least 5.",
+		"break kind:truncate state:DONE":              "A breakpoint waits until a node has truncated its log.",
+		"break kind:append node:n1 state:writing":     "A breakpoint waits until an operation of the kind append on n1 enters the state writing.",
 		"break kind:append and not node:n1":           "A breakpoint waits until an operation of the kind append changes and (it is not true that an event is on n1).",
 		"teleport n1":                                 `The command "teleport n1" runs.`,
 	} {

@@ -5,12 +5,22 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
 
+// Condition words a condition as a clause that can follow "until".
+func Condition(v replay.View, condition cond.Cond) string {
+	return human.Clean(conditionWords(v, condition))
+}
+
 // conditionWords words a condition as a clause that can follow "until".
 func conditionWords(v replay.View, condition cond.Cond) string {
+	if words := cmp.Or(namedEvent(condition), operationCondition(condition)); words != "" {
+		return words
+	}
+
 	switch c := condition.(type) {
 	case cond.Not:
 		return "it is not true that " + operandWords(v, c.C)

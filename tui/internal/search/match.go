@@ -44,7 +44,7 @@ func Words(t *replay.Timeline, f replay.Filter, i int, u Unit) string {
 	case u == Events: // view 5 lists them in this form
 		return t.Describe(i, false)
 	}
-	return eventWords(t, i)
+	return EventWords(t, i)
 }
 
 func labelOf(v replay.View, m *replay.Machine) string {

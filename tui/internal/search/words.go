@@ -13,8 +13,8 @@ import (
 	"raftscope/sm"
 )
 
-// eventWords says in plain words what the event at position i is: "n2 entry 3 x=1: stored". That is never empty.
-func eventWords(t *replay.Timeline, i int) string {
+// EventWords says in plain words what the event at position i is: "n2 entry 3 x=1: stored". That is never empty.
+func EventWords(t *replay.Timeline, i int) string {
 	e := t.Event(i)
 	m := t.Machine(e.Machine)
 	_, isAboutCache := reasons.ParseCacheNote(&e)

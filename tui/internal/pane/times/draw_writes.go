@@ -68,12 +68,17 @@ func (p *Pane) drawWrites(c canvas, s *pane.Scene) {
 	}
 }
 
-// drawWhy draws the error of a write, or else its longest part.
+// drawWhy draws the error of a write, what it still waits for, or else its longest part.
 func drawWhy(c grid.Canvas, s *pane.Scene, write *latency.Member, unit human.Unit) {
 	const errorMax, numberWidth = 200, 6
 	w, _ := c.Size()
 	if write.Error != "" {
 		c.Cut(0, 0, w, theme.Ink, grid.CleanFor(s.Alias.In(write.Error), errorMax))
+		return
+	}
+
+	if write.Answer == latency.InFlight {
+		c.Cut(0, 0, w, theme.Ink, s.Shown("in flight: "+write.Awaits))
 		return
 	}
 
@@ -83,10 +88,7 @@ func drawWhy(c grid.Canvas, s *pane.Scene, write *latency.Member, unit human.Uni
 	} else {
 		name = ""
 	}
-	switch {
-	case write.Answer == latency.InFlight:
-		name = "in flight: " + name
-	case write.Answer == latency.Unseen:
+	if write.Answer == latency.Unseen {
 		name = "end not recorded: " + name
 	}
 	c.Cut(0, 0, w-numberWidth, theme.Ink, name)

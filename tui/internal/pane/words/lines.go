@@ -192,13 +192,14 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 
 		l := line{text: text, rows: []string{text}, place: above + used, machine: n.Machine, at: n.At}
 		timed := withDelay(text, n.At-v.Now())
+		isStillHeld := n.At == 0 && isHeld(after, n) // that is part of the present, but a recorded release comes next
 		switch isFirst := len(lines) == len(earlier)+1; {
 		case isFirst && n.At > v.Now() && grid.Fits(timed, w):
 			l.when = nextLabel
 			l.rows[0] = timed
 		case n.At > v.Now():
 			l.when = "+" + human.Duration(n.At-v.Now())
-		case isFirst && !isHeld(after, n):
+		case isFirst && !isStillHeld:
 			l.when = nextLabel
 		}
 		lines = append(lines, l)
