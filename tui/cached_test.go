@@ -6,7 +6,7 @@ func TestCachedWriteIsSafeAtTheFlush(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "run until logs equal and idle", "disk n2 nosync flush=1s", "stop n3")
 	c.command("write n1 set x 1 wait")
-	c.shows("°t2 x=1", "no sync", "° majority", "○ safe", "is committed, but only cached", "cached write", "It is not safe yet")
+	c.shows("°t2 x=1", "no sync", "° 2 copies", "○ safe", "is committed, but only cached", "cached write", "It is not safe yet")
 	c.keys("2").shows("° cached", "If n2 loses power, n2 or n3 can win without entry 3.")
 
 	c.keys("1").command("advance 2s")

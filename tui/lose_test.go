@@ -81,7 +81,7 @@ func TestTwoOfFourCopiesAreSafe(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=4 leader=n1", 120, 36, "run until leader", "advance 100ms", "cut n1 n2 | n3 n4")
 	c.command("set x 1 ; advance 20ms")
 
-	if !regexp.MustCompile(`(?s)is safe, but not committed yet.*✓ sent ── ✓ safe ── ○ majority`).MatchString(c.screen()) {
+	if !regexp.MustCompile(`(?s)is safe, but not committed yet.*✓ sent ── ✓ safe ── ○ 3 copies`).MatchString(c.screen()) {
 		t.Errorf("it is not safe before its majority:\n%s", c.screen())
 	}
 	if fate := c.at().Outcome(c.subject().Machine).Fate; fate != replay.FateUndecided {

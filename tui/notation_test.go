@@ -23,7 +23,7 @@ var notations = map[string]*regexp.Regexp{
 
 // Each of these may stand where it has a notation.
 var (
-	fraction   = regexp.MustCompile(`majority \d/\d`)
+	fraction   = regexp.MustCompile(`(?:majority|copies) \d/\d`)
 	ruleLegend = regexp.MustCompile(`(─ |  )rule \d+: .*`)
 
 	// A menu shows what to type for the selected choice, and then what that does.

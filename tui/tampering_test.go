@@ -9,7 +9,7 @@ func TestTheSourceViewSetsAVariable(t *testing.T) {
 	c.keys("enter", "enter").isFine()
 
 	c.command("write n1 set x 1 wait")
-	c.keys("1").shows("○ majority", "○ safe", "✓ committed")
+	c.keys("1").shows("○ 2 copies", "○ safe", "✓ committed")
 	c.command("advance 4s")
 	c.says("Before that, you set n1's commitment.matchIndexes[n2] to 3")
 }

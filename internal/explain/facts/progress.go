@@ -34,7 +34,7 @@ type Progress struct {
 	Alone   bool            // the leader needs no other node, so Sent is no step on the way
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
-	Decider *replay.Machine // the disk write that made the majority, or nil
+	Decider *replay.Machine // the disk write that made it safe, or nil
 
 	SkipsSync bool       // the leader's write goes or went to its cache
 	Weak      WeakCopies // now
@@ -139,11 +139,26 @@ func (p *Progress) findMajority(v replay.View, entry replay.MachineView) {
 		// An unrecorded voter may have stored it earlier, and a snapshot or a change of members may have made the majority.
 		if earlier, _ := copiesAmongVoters(before, p.Leader, entry); complete && earlier < needs {
 			p.Majority.At = after.Now()
-			p.Decider = diskWriteOf(v, s.copy)
 		}
 		return
 	}
 	p.Copies, _ = copiesAmongVoters(v, p.Leader, entry)
+}
+
+// findDecider sets Decider, given the point of no return. It stays nil if no new copy has made the entry safe, but a flush, an election
+// or an entry of a later term.
+func (p *Progress) findDecider(v, point replay.View) {
+	t := v.Timeline()
+	before := t.At(point.Events() - 1)
+	term, index, _ := p.Entry.Position()
+
+	for _, s := range storingsOf(v, v.Of(p.Entry)) {
+		node := s.copy.Node()
+		isNew := !stores(before, node, term, index) && stores(point, node, term, index) // several writes can end in one instant
+		if isNew && t.At(s.event+1).Now() == point.Now() {
+			p.Decider = diskWriteOf(v, s.copy)
+		}
+	}
 }
 
 // copiesOf yields an entry as each life of each node has had it, the newest first.

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/sm/catalog"
 )
 
 func TestPowerCutLeavesMilestones(t *testing.T) {
@@ -19,7 +20,8 @@ func TestPowerCutLeavesMilestones(t *testing.T) {
 func TestTwinIsNeitherCopyNorLoss(t *testing.T) {
 	v := scenariotest.Run(t, "forgotten-vote").View()
 	p, _ := facts.ProgressOf(v, v.LastExec())
-	if p.Decider == nil || p.Decider.Node() != "n2" {
+	_, stored, ok := facts.CopyOn(v.Timeline().AtTime(p.Committed.At), "n2", p.Entry).Entered(catalog.EntryStored)
+	if !ok || p.Majority.At != stored {
 		t.Errorf("the majority is not n2's write: %+v", p)
 	}
 	if facts.IsTakenBack(v, v, v.LastExec().Machine) {

@@ -9,13 +9,12 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// naiveMajority follows the disk writes that have succeeded, and returns the one after which most nodes have had a write's entry.
+// naiveCopies follows the disk writes that have succeeded, and returns those that have given a node a write's entry.
 // In these runs, all nodes vote, and none stores an entry again after it has removed it.
-func naiveMajority(v replay.View, entry *replay.Machine) (decider *replay.Machine, at sm.Time) {
+func naiveCopies(v replay.View, entry *replay.Machine) (writes []replay.MachineView) {
 	term, index, _ := entry.Position()
 	var nodes []string
 	for _, disk := range v.Finished(catalog.Append, entry.BornEvent()) {
@@ -26,11 +25,9 @@ func naiveMajority(v replay.View, entry *replay.Machine) (decider *replay.Machin
 			continue
 		}
 		nodes = append(nodes, disk.Node())
-		if 2*len(nodes) > len(v.Roster()) {
-			return disk, w.Since()
-		}
+		writes = append(writes, w)
 	}
-	return nil, 0
+	return writes
 }
 
 // At every instant of a write, its progress agrees with the disks, the leader and the client.
@@ -51,9 +48,18 @@ func TestProgress(t *testing.T) {
 				}
 			}
 			if decided == 0 {
-				t.Error("no write has reached a majority")
+				t.Error("no disk write has made a write safe")
 			}
 		})
+	}
+}
+
+// Two of four voters can block every election, so the second copy makes an entry safe. The third one makes the majority.
+func TestSafeBeforeTheMajority(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster nodes=4 ; run until leader ; advance 200ms ; write leader set x 1 wait").View()
+	p := checkProgress(t, v, v.LastExec().Machine)
+	if second := naiveCopies(v, p.Entry)[1]; p.Decider != second.Machine || p.Safe.At >= p.Majority.At {
+		t.Errorf("expected it to be safe by %s, got %+v", second.Name(), p)
 	}
 }
 
@@ -67,10 +73,20 @@ func checkProgress(t *testing.T, v replay.View, write *replay.Machine) facts.Pro
 		return p
 	}
 
-	decider, at := naiveMajority(v, p.Entry)
-	if p.Decider != decider || p.Majority.At != at || p.Majority.Reached != (decider != nil) {
-		t.Fatalf("%s after %d events: expected the majority at %d by %v, got %+v", write.Name(), v.Events(), at, decider, p)
+	var majority facts.Milestone
+	var decider *replay.Machine
+	for i, disk := range naiveCopies(v, p.Entry) {
+		if i == len(v.Roster())/2 {
+			majority = facts.Milestone{Reached: true, At: disk.Since()}
+		}
+		if disk.Since() == p.Safe.At {
+			decider = disk.Machine
+		}
 	}
+	if p.Majority != majority || p.Decider != decider {
+		t.Fatalf("%s after %d events: expected the majority %v, and safe by %v, got %+v", write.Name(), v.Events(), majority, decider, p)
+	}
+
 	inOrder := [...]facts.Milestone{p.Stored, p.Majority, p.Committed, p.Applied}
 	for i, later := range inOrder[1:] {
 		if earlier := inOrder[i]; later.Reached && (!earlier.Reached || later.At > 0 && later.At < earlier.At) {

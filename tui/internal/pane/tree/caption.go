@@ -39,7 +39,7 @@ type caption struct {
 	isFound       bool // by a search
 	isCommand     bool // its name gives way to the axis
 	isMishap      bool // the remark says what went wrong with a message or a copy
-	isDeciding    bool // this disk write made the majority
+	isDeciding    bool // this disk write made the entry safe
 }
 
 // remark is what follows a name, in a long and in a brief form. Each can be empty.
@@ -60,8 +60,8 @@ const (
 	cutMin     = 8 // a remark that is cut shorter says nothing
 )
 
-// majorityRemark follows the disk write that made the majority.
-const majorityRemark = string(theme.Back) + " majority"
+// safeRemark follows the disk write that made the entry safe.
+const safeRemark = string(theme.Back) + " safe"
 
 // captionOf returns the caption of a row.
 func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
@@ -98,7 +98,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	case caching == reasons.InCache:
 		c.remark = remark{long: strings.TrimPrefix(label.Detail+", only cached", ", "), brief: "cached", matters: true}
 	case c.isDeciding:
-		c.remark = remark{long: majorityRemark, brief: majorityRemark, matters: true}
+		c.remark = remark{long: safeRemark, brief: safeRemark, matters: true}
 	case t.repeatsError(r):
 	case why != "" && c.ending != latency.BarHeld:
 		c.remark = reasonRemark(s, r.MachineView, why)

@@ -192,7 +192,7 @@ func (t *Tree) addInside(l *line, c *caption) {
 		switch {
 		case m.Machine == t.request.Progress.Decider:
 			c.isDeciding = true
-			c.remark = remark{long: majorityRemark, isMinor: true}
+			c.remark = remark{long: safeRemark, isMinor: true}
 		case c.hasMoved || !t.step.changes(m):
 		case facts.IsDisk(m):
 			c.remark = remark{long: "disk " + stateOf(t.v, m), isMinor: true}

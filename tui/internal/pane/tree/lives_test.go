@@ -76,7 +76,7 @@ elect n2
 advance 1s`).View()
 	s := scene(v, v.Exec(1).Machine)
 	screen := draw(tree.New(), s, 100, 10) + statusOf(s, (*tree.Tree).DrawMarks)
-	for _, want := range []string{"✓ sent", "reloaded", "AppendEntries to n1 ◀ majority"} {
+	for _, want := range []string{"✓ sent", "reloaded", "AppendEntries to n1 ◀ safe"} {
 		if !strings.Contains(screen, want) {
 			t.Errorf("the screen lacks %q:\n%s", want, screen)
 		}

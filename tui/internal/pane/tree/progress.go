@@ -6,6 +6,8 @@ import (
 
 	"raftscope/internal/explain/testfail"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -17,7 +19,7 @@ import (
 
 // progressLine has the check marks of a write:
 //
-//	✓ n2's disk ── ✓ sent ── ✓ majority ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
+//	✓ n2's disk ── ✓ sent ── ✓ 2 copies ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
 type progressLine []stop
 
 // stop is a place on that line.
@@ -96,13 +98,13 @@ func progressLineOf(s *pane.Scene, p *facts.Progress) progressLine {
 		if !p.Alone {
 			add("sent", p.Sent)
 		}
-		majority := add("majority", p.Majority)
+		copies := add(copiesName(p.Voters), p.Majority)
 		switch {
 		case !p.Majority.Reached || p.Safe.Reached:
 		case p.HasLostMajority:
-			majority.sign = removed
+			copies.sign = removed
 		case len(p.Weak.Cached) > 0:
-			majority.sign = cached
+			copies.sign = cached
 		}
 
 		if p.IsGone() {
@@ -123,7 +125,18 @@ func progressLineOf(s *pane.Scene, p *facts.Progress) progressLine {
 	return line
 }
 
-// withSafe adds the point of no return to a line that ends with the majority. It adds nothing if the risk is unknown.
+// copiesName names the stop at which more than half of the voters have the entry. The word "majority" belongs to the responses
+// that commit it, which come later and can be from other nodes.
+func copiesName(voters int) string {
+	if voters == 0 { // the events do not name them
+		return "copies"
+	}
+
+	needed := majority.Of(voters)
+	return fmt.Sprint(needed, human.Pick(needed, " copy", " copies"))
+}
+
+// withSafe adds the point of no return to a line that ends with the copies. It adds nothing if the risk is unknown.
 func (line progressLine) withSafe(p *facts.Progress) progressLine {
 	if p.Risk == facts.UnknownRisk {
 		return line

@@ -104,7 +104,7 @@ func TestSmallTreeHasTheCriticalPath(t *testing.T) {
 	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
 	p, s := tree.New(), scene(v, v.Exec(1).Machine)
 	got := draw(p, s, 80, 11)
-	for row, want := range map[string]int{"proposal": 1, "disk write": 2, "◀ majority": 1, "stores entr": 1, "AppendEntries": 2} {
+	for row, want := range map[string]int{"proposal": 1, "disk write": 2, "◀ safe": 1, "stores entr": 1, "AppendEntries": 2} {
 		if strings.Count(got, row) != want {
 			t.Errorf("expected %q %d times:\n%s", row, want, got)
 		}
