@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/explain/facts"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 )
 
@@ -29,11 +32,12 @@ const (
 	hitIsOpened      law = "a hit is opened"
 	replayIsSame     law = "a replay looks the same"
 	clickIsKey       law = "a click equals its key"
+	followersShow    law = "each follower has a row or is counted"
 )
 
 var lawsOfEveryCrawl = []law{
 	keyWorks, dimKeyRefuses, backspaceReturns, escReturns, causeIsAbove, timeIsPositive, leadsBack, hasDiskWork, stepIsTold,
-	headlineFits, hitIsOpened, clickIsKey, doubleClickIsEnter, filterKeepsTree,
+	headlineFits, hitIsOpened, clickIsKey, doubleClickIsEnter, filterKeepsTree, followersShow,
 }
 
 var (
@@ -41,6 +45,10 @@ var (
 	stateMoment  = regexp.MustCompile(`([a-z-]+)(?: [●✓✗])? at (−?[\d.]+ (?:µs|ms|s))\b`)
 	namedWrite   = regexp.MustCompile(`set \S+ [\w-]+`)
 	rowWord      = regexp.MustCompile(`[\w.]+`)
+
+	followerCount = regexp.MustCompile(`\+(\d+) follower`)
+	sharedRow     = regexp.MustCompile(`[├└] Append\S* to (\d+) nodes`)
+	scrolledRows  = regexp.MustCompile(`rows (\d+)–(\d+) of (\d+)`)
 )
 
 func unless(holds bool, fault string) string {
@@ -153,6 +161,8 @@ func (c *cockpit) hasDone(key, words string, from whereabouts, screen string) bo
 		return to.events < from.events || to.now < from.now
 	case "space", "R":
 		return c.running() || to.events != from.events
+	case "+":
+		return strings.HasPrefix(c.message(), "pace: ")
 	case "end":
 		return c.position().atEnd
 	case "w", "x", "X", "L", ":", "/", "|":
@@ -259,6 +269,10 @@ func (k *crawler) checkScreen(at path) {
 		k.check(headlineFits, at, k.headlineFault(subject, c.headlineWords()+" "+c.rowsOf(c.layout().notices)))
 	}
 
+	if w.page == pageTree && facts.Is(c.subject(), catalog.Exec) {
+		k.check(followersShow, at, c.followerFault())
+	}
+
 	if last := len(at) - 1; at[last][0] == '/' || last > 0 && at[last-1][0] == '/' && len(at[last]) == 1 {
 		k.checkHit(at, c)
 	}
@@ -270,6 +284,38 @@ func (k *crawler) checkScreen(at path) {
 	if k.way == crawlPast {
 		k.looks[key] = seen
 	}
+}
+
+// followerFault says how the tree of a write miscounts the nodes to which its entry was sent, or returns "".
+func (c *cockpit) followerFault() string {
+	c.frame()
+	v := c.at()
+	tree, _, _ := strings.Cut(c.rowsOf(c.layout().subject), " meanwhile") // the messages of later leaders follow
+	entry := v.Of(v.Outcome(c.subject().Machine).Entry)
+	if !entry.Known() {
+		return ""
+	}
+
+	lacksRow := map[string]bool{}
+	for effect := range entry.EffectsBack {
+		if message := v.Of(effect.Machine); facts.Is(message, catalog.AppendRPC) {
+			_, to, _ := message.Ends()
+			if !regexp.MustCompile(`[├└] Append\S* to [\w, ]*\b` + to + `\b`).MatchString(tree) {
+				lacksRow[to] = true
+			}
+		}
+	}
+
+	number := func(pattern *regexp.Regexp, group int) (n int) {
+		if found := pattern.FindStringSubmatch(tree); found != nil {
+			n, _ = strconv.Atoi(found[group])
+		}
+		return n
+	}
+	counted := number(followerCount, 1)
+	scrolledOut := max(0, number(scrolledRows, 1)-1) + number(scrolledRows, 3) - number(scrolledRows, 2)
+	isRight := counted <= len(lacksRow) && len(lacksRow) <= counted+number(sharedRow, 1)+scrolledOut
+	return unless(isRight, fmt.Sprintf("%d followers have no row, but it counts %d", len(lacksRow), counted))
 }
 
 // headlineFault says how a headline fails to be about its subject, or returns "".

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -81,6 +84,44 @@ func TestCrawl(t *testing.T) {
 				})
 			}
 		})
+	}
+}
+
+// TestCrawlFollowers checks one law in larger clusters, at each step of a write. The scenes of TestCrawl have three nodes.
+func TestCrawlFollowers(t *testing.T) {
+	const stepsMax = 60
+	stories := []struct{ name, keys string }{
+		{"plain", "w enter"},
+		{"crash", "w enter s s s s :crash_leader"},
+		{"late-crash", "w enter :advance_5ms :crash_leader"}, // all followers have a message, and the election needs rows too
+		{"lost", "w enter s s X enter"},
+	}
+
+	for nodes := 3; nodes <= 9; nodes++ {
+		for _, story := range stories {
+			t.Run(fmt.Sprint(nodes, "/", story.name), func(t *testing.T) {
+				tier.QuickIf(t, nodes == 9)
+				t.Parallel()
+				c := liveCockpit(t, fmt.Sprintf("cluster seed=1 nodes=%d", nodes), 80, 24, "run until leader", "advance 200ms")
+				for key := range strings.FieldsSeq(story.keys) {
+					c.walks(strings.ReplaceAll(key, "_", " "))
+				}
+
+				write := c.subject().Machine
+				for step := 0; step < stepsMax && !facts.IsSettled(c.at(), write); step++ {
+					c.keys("s")
+					for _, size := range []tea.WindowSizeMsg{{Width: 120, Height: 36}, {Width: 100, Height: 28}, {Width: 80, Height: 24}} {
+						c.tell(size)
+						if fault := c.followerFault(); fault != "" {
+							t.Fatalf("%s: %s\n%s", followersShow, fault, c.screen())
+						}
+					}
+				}
+				if story.name == "plain" { // nothing else needs the rows
+					c.hides(" followers", "+1 follower")
+				}
+			})
+		}
 	}
 }
 

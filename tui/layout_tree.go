@@ -32,6 +32,8 @@ const (
 	treeMin  = 4 // the axis, a request and two more rows
 	nowRows  = 2
 	fixedTop = 2 // the header and the timeline
+
+	boardNodes = 5 // that keep their rows on the board, even if the tree lacks some for its followers
 )
 
 // frameOf begins with the smallest parts. Each then grows in turn, if that leaves the tree enough rows.
@@ -103,6 +105,10 @@ func leastFrame(s shape) treeFrame {
 	free -= f.page + f.words
 	if hasBoard {
 		f.board = min(1+s.nodes, max(clusterMin, free-treeMin))
+	}
+	if s.page == 0 { // the text of a page is about the board too
+		followers := s.nodes + 1 // the axis, the request, and a row for each follower
+		f.board = min(f.board, max(1+boardNodes, free-followers))
 	}
 	f.tree = free - f.board
 	return f

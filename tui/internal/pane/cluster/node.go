@@ -133,7 +133,7 @@ func (p *Pane) divideRows(s *pane.Scene, w, rows int, at string) (overflow strin
 }
 
 // choose decides which nodes have a row if there is only room for some: the one at the cursor, the one whose truncation is
-// the subject, the leader, those with a fault, those that are doing something, and then the others.
+// the subject, the leader, those with a fault, and then the others. Being busy earns no row, or the rows would change with each step.
 func (p *Pane) choose(rows int, at string) {
 	p.shown = p.shown[:0]
 	for i := range p.nodes {
@@ -152,10 +152,8 @@ func (p *Pane) choose(rows int, at string) {
 			return 2
 		case len(n.Faults) > 0 || n.WrongFrom > 0:
 			return 3
-		case n.doing != "":
-			return 4
 		}
-		return 5
+		return 4
 	}
 	slices.SortStableFunc(p.shown, func(a, b int) int { return rank(a) - rank(b) })
 	p.shown = p.shown[:max(0, rows)]

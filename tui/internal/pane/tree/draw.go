@@ -78,8 +78,9 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 
 	_, h := c.Size()
 	const y = 0
+	followers := t.followersNote()
 	if lines, room := t.lines(), h-t.head(height); lines > room {
-		rows := fmt.Sprintf("rows %d–%d of %d", top+1, min(lines, top+room), lines)
+		rows := joinNotes(followers, fmt.Sprintf("rows %d–%d of %d", top+1, min(lines, top+room), lines), cols.labelW-stateWidth-1)
 		withOthers := rows + ", " + human.Count(len(t.request.neighbors), "other write")
 		if t.hidesNeighbors() && !t.request.crowded && grid.Fits(withOthers, cols.labelW-stateWidth-1) {
 			rows = withOthers
@@ -87,7 +88,7 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 		x := c.Text(cols.label, y, theme.Soft, rows)
 		c.Cut(x+1, y, cols.label+cols.labelW-stateWidth-x-2, theme.Change, t.newsOutside(top, room))
 	} else {
-		c.Cut(cols.label, y, cols.labelW-stateWidth-1, theme.Soft, t.otherWrites())
+		c.Cut(cols.label, y, cols.labelW-stateWidth-1, theme.Soft, joinNotes(followers, t.otherWrites(), cols.labelW-stateWidth-1))
 	}
 	c.Text(cols.label+cols.labelW-stateWidth, y, theme.Soft, "state")
 	t.axis.draw(c.Rows(y, 1), cols.bar)
@@ -96,6 +97,24 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	if t.showsNode() {
 		t.drawLane(c, cols, &t.axis, y+1)
 	}
+}
+
+// joinNotes joins two notes of the heading, each of which can be empty. If they do not fit a width, the first one stays.
+func joinNotes(first, second string, width int) string {
+	both := first + ", " + second
+	if first != "" && second != "" && grid.Fits(both, width) {
+		return both
+	}
+	return cmp.Or(first, second)
+}
+
+// followersNote counts the followers that have no line. It is empty if all have one.
+func (t *Tree) followersNote() string {
+	hidden := t.hiddenFollowers()
+	if len(hidden) == 0 {
+		return ""
+	}
+	return "+" + human.Count(len(hidden), "follower")
 }
 
 // newsOutside says on which side of the visible lines the step has changed others. It is empty if it has not.

@@ -177,6 +177,32 @@ func (g *grower) lineOfPeer(r *row, lines map[*replay.Machine]*line) *line {
 	return nil
 }
 
+// hiddenFollowers returns the nodes to which the root's entry was sent, and whose messages are all folded into the leader's lines.
+func (t *Tree) hiddenFollowers() (hidden []string) {
+	if !t.request.exists() && !facts.Is(t.rows[0].MachineView, catalog.Entry) {
+		return nil
+	}
+
+	for at := range t.body {
+		l := &t.body[at]
+		if l.kind != rowLine || facts.IsMessage(l.machine) {
+			continue
+		}
+		for _, m := range l.inside {
+			isOwnMessage := facts.Is(m, catalog.AppendRPC) && m.Node() == l.machine.Node() // and not that of a later leader
+			if isOwnMessage && !slices.Contains(hidden, peerOf(m)) {
+				hidden = append(hidden, peerOf(m))
+			}
+		}
+	}
+	return slices.DeleteFunc(hidden, t.hasMessageTo)
+}
+
+// hasMessageTo reports whether a message to a node has a row.
+func (t *Tree) hasMessageTo(node string) bool {
+	return slices.ContainsFunc(t.rows, func(r row) bool { return facts.IsMessage(r.MachineView) && peerOf(r.MachineView) == node })
+}
+
 // addInside adds to a caption what the machines in its line are doing.
 func (t *Tree) addInside(l *line, c *caption) {
 	c.hasMoved = c.hasMoved || slices.ContainsFunc(l.alike, t.step.changes)
