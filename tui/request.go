@@ -12,8 +12,8 @@ import (
 // The screen stays on the user's request until that has succeeded, or the user moves on. An election that decides its fate is a part of its story, and does not
 // become the subject by itself.
 
-// isUnsettled reports whether a machine stands for a request of the user that has no answer, whose fate is open, or whose lost
-// entry is still in a log.
+// isUnsettled reports whether a machine stands for a request of the user that has no answer, whose fate is open, that no node
+// has applied yet, or whose lost entry is still in a log.
 func isUnsettled(v replay.View, m replay.MachineView) bool {
 	if facts.Is(m, catalog.Read) { // it has no entry
 		return m.Open() && v.Client(m.Machine) == 0
@@ -21,7 +21,7 @@ func isUnsettled(v replay.View, m replay.MachineView) bool {
 
 	stake, _ := facts.StakeOf(v, m)
 	isOwn := stake.Call.Known() && v.Client(stake.Call.Machine) == 0
-	return isOwn && (stake.Call.Open() || stake.Fate == replay.FateUndecided || stake.Fate == replay.FateLost)
+	return isOwn && (stake.Call.Open() || !facts.IsFinal(stake.Fate))
 }
 
 // hasFailed reports whether a machine stands for a write of the user that has ended without an ok.

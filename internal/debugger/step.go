@@ -58,7 +58,7 @@ func (c Cursor) pauseAhead(m *replay.Machine, end int) int {
 }
 
 // Finish advances until the selected machine has finished. If it is a write whose client has an
-// error already, that is when its entry is committed or lost.
+// error already, that is when its entry is committed or lost. A committed one finishes when a node has applied it.
 func (c Cursor) Finish() Trip {
 	w := c.At.Machine(c.Selected)
 	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
@@ -80,7 +80,9 @@ func (c Cursor) Finish() Trip {
 		events = c.pauseAhead(w.Machine, events)
 	}
 	if ok && events <= c.At.Events() {
-		if !c.hasEnd() && c.Part.View().Outcome(w.Machine).Fate == replay.FateUndecided {
+		fate := c.Part.View().Outcome(w.Machine).Fate
+		endsInLaterPart := fate == replay.FateUndecided || fate == replay.FateCommitted
+		if !c.hasEnd() && endsInLaterPart {
 			return c.beyond(1, nil, Cursor.Finish)
 		}
 		events = c.pauseAhead(w.Machine, Ended(c.Part, w.Machine))
@@ -105,6 +107,9 @@ func finishAtPresent(v replay.View, w replay.MachineView) Trip {
 	case v.Outcome(w.Machine).Fate == replay.FateUndecided:
 		return Trip{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
 			Late: "this write is still undecided: neither its entry nor another one in its place is committed yet"}
+	case v.Outcome(w.Machine).Fate == replay.FateCommitted:
+		return Trip{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateCommitted}}, Timeout: fateMax},
+			Late: "this write is committed, but no node has applied it yet"}
 	}
 	return alreadyFinished()
 }
