@@ -77,6 +77,7 @@ func (m *Model) runInRealTime() {
 	if m.current().OnWallClock() || m.queue.stopped {
 		return
 	}
-	m.pace.use(realTime)
+	m.pace.suit(forLoad)
+	m.pace.setting = settingOf(realTime)
 	m.onPace(m.pace.start(true, hurry{}))
 }

@@ -97,7 +97,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
-	m.pace.use(firstSpeed)
+	m.pace.speeds = firstSpeeds()
 	m.message.fail(m.settings.read(opt.Settings, &m.display, &m.pace))
 	if src.Lesson != nil {
 		m.branch().walk = walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events())

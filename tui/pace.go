@@ -19,11 +19,10 @@ import (
 
 // pace is the state of a run.
 type pace struct {
+	speeds
+
 	on        bool
-	live      bool // the cluster is running, else the cursor moves through the past
-	speed     prompt.Pace
-	chosen    bool       // the user has set the speed
-	fromSteps bool       // the speed is in steps, or + has led from there to it
+	live      bool       // the cluster is running, else the cursor moves through the past
 	step      stepStart  // of the last one
 	plays     sm.ID      // the run stops at the end of this machine; may be 0
 	gen       int        // number of the run; ticks of older runs are ignored
@@ -81,28 +80,10 @@ func (p *pace) rate() int {
 	return max(p.speed.PerSecond, p.page.rate, p.least)
 }
 
-// set sets the speed of the current run and of later ones.
+// set sets the speed of the current run and of all later ones.
 func (p *pace) set(to prompt.Pace) {
-	p.use(to)
+	p.useForAll(to)
 	p.least, p.slices = 0, timeSlices{}
-	p.chosen = true
-}
-
-// use is set for a speed that the cockpit picks before a run.
-func (p *pace) use(speed prompt.Pace) {
-	p.speed = speed
-	p.fromSteps = speed.PerSecond > 0
-}
-
-// suit picks the speed for a user who has not. A few steps per second would take minutes for a second of load.
-func (p *pace) suit(load bool) {
-	switch {
-	case p.chosen:
-	case load:
-		p.use(realTime)
-	default:
-		p.use(firstSpeed)
-	}
 }
 
 func (p *pace) about() string {
@@ -125,7 +106,7 @@ func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
 
 // start starts a run, and returns its first tick.
 func (p *pace) start(live bool, page hurry) paceMsg {
-	*p = pace{on: true, live: live, speed: p.speed, chosen: p.chosen, fromSteps: p.fromSteps, gen: p.gen + 1, page: page}
+	*p = pace{on: true, live: live, speeds: p.speeds, gen: p.gen + 1, page: page}
 	return paceMsg{p.gen}
 }
 
@@ -208,7 +189,10 @@ func hurryFrom(t *replay.Timeline, events, end int) hurry {
 }
 
 // runOrStop starts or stops a run.
-func (m *Model) runOrStop() {
+func (m *Model) runOrStop() { m.runOrStopFor(0) }
+
+// runOrStopFor is runOrStop for a run that stops at the end of a machine. plays may be 0.
+func (m *Model) runOrStopFor(plays sm.ID) {
 	if m.pace.on {
 		m.pace.on = false
 		return
@@ -223,19 +207,20 @@ func (m *Model) runOrStop() {
 		return
 	}
 	m.subjects().uncover(&m.scene)
-	m.pace.suit(m.playsLoad())
+	m.pace.suit(m.situation(plays != 0).purpose())
 	first := m.pace.start(b.AtPresent(), hurry{})
+	m.pace.plays = plays
 	if m.stage().Task() != nil && b.AtPresent() {
 		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
 	m.onPace(first)
 }
 
-// changePace changes the speed of the current run and of later ones.
+// changePace changes the speed of the current run, and of later ones with the same purpose.
 func (m *Model) changePace(by int) {
 	m.settings.forgetPace()
 	if !m.pace.on { // start from the speed that space would use
-		m.pace.suit(m.playsLoad())
+		m.pace.suit(m.situation(false).purpose())
 	}
 
 	m.pace.change(by)
@@ -272,6 +257,7 @@ func (m *Model) onPace(msg paceMsg) {
 		return
 	}
 
+	m.returnToLoad()
 	if m.pace.rate() == 0 {
 		m.runSlice(msg)
 	} else {

@@ -59,10 +59,7 @@ func (m *Model) goToRequest(w replay.MachineView, then func(first sm.ID)) {
 
 // playAgain goes back to the start of a machine, and plays until its end.
 func (m *Model) playAgain(w replay.MachineView) {
-	m.goToRequest(w, func(first sm.ID) {
-		m.runOrStop()
-		m.pace.plays = first
-	})
+	m.goToRequest(w, m.runOrStopFor)
 }
 
 // stepRow begins to step the write of the recap's selected row.

@@ -57,7 +57,6 @@ func (p *pace) change(by int) {
 		p.speed.PerSecond = p.least
 	}
 	p.least = 0
-	p.chosen = true
 
 	ladder := p.ladder()
 	at, isRung := slices.BinarySearchFunc(ladder, p.speed, compareSpeeds)

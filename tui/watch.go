@@ -181,13 +181,6 @@ func (w *watch) release() {
 	}
 }
 
-// playsLoad reports whether a run would show the live view, now or later in a recording.
-func (m *Model) playsLoad() bool {
-	hasChosen := m.subjects().chosen != 0 || m.subjects().wantsOverview() // the live view does not replace the user's choice
-	hasChosen = hasChosen && m.display.page() != pageRecap
-	return m.scene.Traffic != nil || m.current().IsRecording() && !hasChosen && health.Steady(m.scene.Last)
-}
-
 // show returns to the live view, because new load has begun.
 func (w *watch) show(d *display) {
 	d.subjects.history = place.History{}
