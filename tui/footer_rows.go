@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 )
 
@@ -131,6 +132,26 @@ var (
 	}
 )
 
+// The live view has no subject to finish. The pace and the load take the places of keys that are as wide, so no other key moves.
+var (
+	liveClusterRow   = clusterRow.with("+-", "f").with("L", "]").with("L", "[")
+	liveRecordingRow = recordingRow.with("+-", "f")
+	liveJoinedRow    = joinedRow.with("+-", "f")
+)
+
+// with returns a row in which a key takes the place of an old one, at each width that lacks it.
+func (r keyRow) with(name, old string) keyRow {
+	r.choices = slices.Clone(r.choices)
+	for i, choice := range r.choices {
+		names := strings.Fields(choice)
+		if at := slices.Index(names, old); at >= 0 && !slices.Contains(names, name) {
+			names[at] = name
+			r.choices[i] = strings.Join(names, " ")
+		}
+	}
+	return r
+}
+
 // turnPage stands for two keys. A row calls it {}.
 var turnPage = hint{"{ }", "pages"}
 
@@ -160,8 +181,11 @@ func (r *keyRow) placeAll(spans []keySpan, names string, gap int, lacks string) 
 }
 
 func (r *keyRow) hintFor(name string) hint {
-	if name == "{}" {
+	switch name {
+	case "{}":
 		return turnPage
+	case "+-":
+		return paceKeys
 	}
 	if words, ok := r.words[name]; ok {
 		return hint{name, words}

@@ -83,6 +83,7 @@ func (c *cockpit) hasDistinctWords() {
 
 func TestEveryKeyRowFitsEveryWidth(t *testing.T) {
 	rows := []*keyRow{&clusterRow, &wallRow, &recordingRow, &joinedRow, &recapRow, &scenarioRow, &lessonRow, &bugRow, &logsRow, &filesRow}
+	rows = append(rows, &liveClusterRow, &liveRecordingRow, &liveJoinedRow)
 	for _, row := range rows {
 		for w := widthMin; w <= 250; w++ {
 			room := roomFor(w, w-len("  ? help "))
@@ -90,6 +91,19 @@ func TestEveryKeyRowFitsEveryWidth(t *testing.T) {
 			hasNoWords := slices.ContainsFunc(spans, func(k keySpan) bool { return k.does == "" })
 			if hasNoWords || spans[len(spans)-1].to > room.end {
 				t.Fatalf("%d columns: %v", w, spans)
+			}
+		}
+	}
+}
+
+func TestLiveViewMovesNoOtherKey(t *testing.T) {
+	for usual, live := range map[*keyRow]*keyRow{&clusterRow: &liveClusterRow, &recordingRow: &liveRecordingRow, &joinedRow: &liveJoinedRow} {
+		for w := widthMin; w <= 250; w++ {
+			room := roomFor(w, w-len("  ? help "))
+			want, _ := usual.place(nil, room, "")
+			got, _ := live.place(nil, room, "")
+			if !slices.EqualFunc(got, want, func(a, b keySpan) bool { return a.from == b.from && a.to == b.to }) {
+				t.Fatalf("%d columns: got %v, want the places of %v", w, got, want)
 			}
 		}
 	}

@@ -29,6 +29,7 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) {
+	isLive := d.page() == pageLive
 	switch {
 	case d.page() == pageRecap:
 		return &recapRow, ""
@@ -40,10 +41,16 @@ func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) 
 		return &scenarioRow, ""
 	case st.Wall:
 		return &wallRow, ""
+	case st.Cluster && isLive:
+		return &liveClusterRow, ""
 	case st.Cluster:
 		return &clusterRow, ""
+	case st.Run.Joined() && isLive:
+		return &liveJoinedRow, ""
 	case st.Run.Joined():
 		return &joinedRow, ""
+	case isLive:
+		return &liveRecordingRow, ""
 	}
 	return &recordingRow, ""
 }
