@@ -109,6 +109,7 @@ func (m *Model) arrive() {
 		m.leaveRange(from)
 		m.history().Arrive(m.waypoint())
 	}
+	m.noteReplacement()
 }
 
 // isOnItsWay reports whether the last input still leads somewhere.
@@ -123,7 +124,7 @@ func (m *Model) browse(move func()) {
 	m.arrive()
 }
 
-// back returns to the previous waypoint. From the first one, it goes to the overview.
+// back returns to the previous waypoint. From the first one, it goes home: to the live view, or without load to the lists.
 func (m *Model) back() {
 	m.message.clear() // it was about the subject
 
@@ -140,9 +141,7 @@ func (m *Model) back() {
 			m.showMatches()
 		}
 		m.returnTo(to)
-	case d.page() == pageLive:
-		m.showOverview(pageLists)
-	default:
+	case d.page() != pageLive:
 		m.showOverview(pageLive)
 	}
 }

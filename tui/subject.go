@@ -20,6 +20,8 @@ type subjects struct {
 	wish
 	history place.History
 
+	replacement sm.ID // the last subject that came by itself
+
 	offered offered
 	stall   stall
 	awaited awaited

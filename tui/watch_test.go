@@ -52,7 +52,9 @@ func TestStoryWatchLoad(t *testing.T) {
 		t.Errorf("the cursor has stayed on %s", now)
 	}
 
-	c.keys("backspace").hides(liveTitle)
+	c.keys("backspace").shows(liveTitle, "+ - pace", "L load")
+	c.keys("p").hides(liveTitle, "+ - pace")
+	c.keys("backspace").shows(liveTitle)
 	c.keys("backspace").shows(liveTitle)
 	c.keys("w", "enter").shows("›n1  set x", "backspace up")
 	c.keys("backspace").shows(liveTitle)
@@ -101,8 +103,10 @@ func TestPaceSuitsLoad(t *testing.T) {
 	c := newCockpit(t, runSource(run), 120, 36)
 	c.keys("home", "space").shows("playing 1x")
 	c.keys("space", "end").shows(liveTitle)
-	c.keys("g", "enter", "space").shows("playing 4/s")
-	c.keys("+", "space", "home", "space").shows("playing 16/s")
+	c.keys("g", "enter", "space").shows("playing 1x") // the write has ended
+	c.keys("+", "space", "R").shows("playing 4/s")
+	c.keys("+").shows("playing 16/s")
+	c.keys("space", "home", "space").shows("playing 2x")
 }
 
 func TestStoryCrashUnderLoad(t *testing.T) {

@@ -21,6 +21,8 @@ type Waypoint struct {
 	// These are set once the user has left it.
 	Way     Way
 	arrival pane.Select // what the cursor was on at the next place
+
+	isReplaced bool // the user has not left it
 }
 
 // Shown is what the screen has made of a wish.
@@ -66,6 +68,7 @@ const waypointsMax = 100
 type History struct {
 	waypoints []Waypoint // the newest one last
 	left      *Waypoint  // where the current input began; nil once that has arrived
+	rest      *Waypoint  // where the screen has been since then; nil if that is not known
 }
 
 // Leave begins an input. If the last one has not arrived yet, it ends here.
@@ -90,6 +93,7 @@ func (h *History) Arrive(here Waypoint) {
 		return
 	}
 	h.left = nil
+	h.rest = &here
 
 	from.Way = wayBetween(from, &here)
 	from.arrival = here.Cursor.Selected
@@ -98,14 +102,21 @@ func (h *History) Arrive(here Waypoint) {
 		return
 	}
 
-	if len(h.waypoints) == waypointsMax {
+	h.insert(len(h.waypoints), *from)
+}
+
+func (h *History) insert(at int, w Waypoint) {
+	h.waypoints = slices.Insert(h.waypoints, at, w)
+	if len(h.waypoints) > waypointsMax {
 		h.waypoints = slices.Delete(h.waypoints, 0, 1)
 	}
-	h.waypoints = append(h.waypoints, *from)
 }
 
 // Stay ends an input that is no move, wherever it leads.
-func (h *History) Stay() { h.left = nil }
+func (h *History) Stay() {
+	h.left = nil
+	h.rest = nil
+}
 
 // dropAsides forgets the ways back into a pane, if the cursor has returned there by itself.
 func (h *History) dropAsides(now Depth) {

@@ -10,6 +10,7 @@
 //	down          only the row         Stay    there is no waypoint
 //
 // Steps and commands change the moment and the subject too, but they are no moves. The cockpit arrives before it begins them.
+// If the subject is replaced between two inputs, [History.Replace] keeps the old one, as if the user had opened the new one.
 package place
 
 import (
