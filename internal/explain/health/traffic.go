@@ -38,6 +38,7 @@ type Traffic struct {
 	Table    periods.Table    // of at most the last Counted; its last period ends now
 	Present  periods.Period   // that period. While it is very young, it includes the one before
 	Sentence string           // restates it
+	Rated    periods.Period   // the time and the counts for the figures next to the charts; never shorter than a column
 	Parts    []periods.Period // the time of the table, in its shortest periods
 	MainWait periods.Share    // of the whole table; zero if nothing stands out
 	Outage   *Outage          // nil unless there is one now
@@ -97,6 +98,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.MainWait = mainWaitOf(&f.Table)
 	f.stalls = periods.StallsOf(parts, &w.log)
 	f.Outage = f.outage()
+	f.Rated = w.rated(f)
 	leader := v.NewestLeader()
 	f.Nodes = make([]NodeTraffic, len(v.Roster()))
 	for i, name := range v.Roster() {

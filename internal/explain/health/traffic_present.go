@@ -1,6 +1,8 @@
 package health
 
 import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/sm"
 )
@@ -41,5 +43,32 @@ func (f *Traffic) sentence() string {
 
 	table := f.Table
 	table.HasCauses = table.HasCauses && f.Present.Slow
-	return "In the last " + lasting(f.Present.Took()) + ", " + table.Clauses(&f.Present)
+
+	length := lasting(f.Present.Took())
+	if roundsToNothing := f.Present.Took() < 1e6; roundsToNothing {
+		length = human.Duration(f.Present.Took())
+	}
+	return "In the last " + length + ", " + table.Clauses(&f.Present)
+}
+
+// Headlined returns the period that the headline is about.
+func (f *Traffic) Headlined() *periods.Period {
+	if f.Outage != nil {
+		return &f.Outage.Period
+	}
+	return &f.Present
+}
+
+// rated returns Traffic.Rated. That is the headline's period, so that the two agree. But a burst of 122 errors in 0.15 ms is no rate of
+// 800,000 a second. So the newest columns of the charts stand in for a period that is shorter than one.
+func (w *TrafficWindow) rated(f *Traffic) periods.Period {
+	p := *f.Headlined()
+	if p.Took() < slotTime && f.Outage == nil { // the band of an outage hides the successes before it
+		recent := w.recent()
+		newest := recent[max(0, len(recent)-2):] // the last one is incomplete
+		p = periods.Period{Span: latency.Span{From: newest[0].start, To: f.View.Now()}, Counts: countsOf(newest)}
+	}
+
+	p.From = min(p.From, p.To-slotTime) // the charts also draw an incomplete column to the scale of a complete one
+	return p
 }

@@ -170,15 +170,20 @@ func cachedPointOf(slots []*slot) Point {
 }
 
 func pointOf(slots []*slot) Point {
-	sum := slots[0].total
-	if len(slots) > 1 {
-		all := make([]periods.Period, len(slots))
-		for i, s := range slots {
-			all[i].Counts = s.total
-		}
-		sum = periods.Join(all...).Counts
-	}
-
+	sum := countsOf(slots)
 	unknown := slices.ContainsFunc(slots, func(s *slot) bool { return s.unknown })
 	return Point{OK: sum.OK, Failed: sum.Failed + sum.Never, P50: sum.Median(), P99: sum.P99(), Unknown: unknown}
+}
+
+// countsOf adds up at least one slot.
+func countsOf(slots []*slot) periods.Counts {
+	if len(slots) == 1 {
+		return slots[0].total
+	}
+
+	all := make([]periods.Period, len(slots))
+	for i, s := range slots {
+		all[i].Counts = s.total
+	}
+	return periods.Join(all...).Counts
 }

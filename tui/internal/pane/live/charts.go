@@ -96,7 +96,7 @@ func (all *charts) drawSuccesses() {
 	}
 
 	drawFigure(words, "ok/s", theme.Strong, all.labels.ok)
-	now := &all.figures.Present
+	now := &all.figures.Rated
 	charted := most * float64(len(all.series.Points)) * 1e9 / float64(all.span)
 	peak := "peak " + rate(max(charted, now.PerSecond(now.OK)))
 	all.drawSide(words, theme.Soft, peak+"   "+all.labels.reads, all.labels.reads)
@@ -173,7 +173,7 @@ func (all *charts) drawMainWait(rows grid.Canvas, most float64) {
 }
 
 func (all *charts) drawLatencies() {
-	now := &all.figures.Present
+	now := &all.figures.Rated
 	_, words := all.area(p50Chart)
 	peak := all.drawLatency(p50Chart, now.Median(), func(x health.Point) float64 { return float64(x.P50) })
 	drawFigure(words, "p50", theme.Strong, all.labels.p50)

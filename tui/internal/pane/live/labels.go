@@ -9,7 +9,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// labels are the words next to the charts and the lists. The figures are those of the headline's period, so the two always agree.
+// labels are the words next to the charts and the lists.
 type labels struct {
 	ok, failed, inFlight, p50, p99 string
 
@@ -22,13 +22,10 @@ type labels struct {
 
 func labelsOf(s *pane.Scene) labels {
 	f := s.Traffic
-	now := &f.Present
-	if f.Outage != nil {
-		now = &f.Outage.Period
-	}
+	now := &f.Rated
 
 	l := labels{ok: rate(now.PerSecond(now.OK)), failed: rate(now.PerSecond(now.Failed + now.Never)), p50: "–", p99: "–"}
-	l.inFlight = f.Table.CellsOf(now).InFlight
+	l.inFlight = f.Table.CellsOf(f.Headlined()).InFlight
 	if now.OK > 0 {
 		l.p50 = human.Duration(now.Median())
 		l.p99 = human.Duration(now.P99())
