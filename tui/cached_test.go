@@ -46,6 +46,6 @@ func TestLiveViewCountsWhatAPowerCutLost(t *testing.T) {
 	c.hides("were lost")
 
 	c.command("crash all power for=1s ; advance 5s")
-	c.matches(`\d\d acknowledged writes were lost\. Press O to see why\.`)
+	c.matches(`\d\d acknowledged writes were lost\. Raft cannot prevent that: n\d, n\d and n\d lost power at`)
 	c.hides("lost their majority")
 }

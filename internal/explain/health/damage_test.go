@@ -1,6 +1,7 @@
 package health_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -45,9 +46,26 @@ func TestLiveViewCountsTheLostWrites(t *testing.T) {
 	want, _ := surveyOfView(t, run.View()).Outcome.Worst(outcome.Lost)
 	for _, end := range []replay.View{run.View(), windowtest.Roll(t, run, 1000, nil).Newest().View()} {
 		f := new(health.TrafficWindow).At(end)
-		if f.LossWords() != want.Harm() || len(f.Wrong.Of(health.Violation)) > 0 {
-			t.Errorf("got %q and %q, want only %q", f.LossWords(), f.Wrong.Texts(), want.Harm())
+		if !strings.HasPrefix(f.LossWords(), want.Harm()) || len(f.Wrong.Of(health.Violation)) > 0 {
+			t.Errorf("got %q and %q, want %q first, and no violation", f.LossWords(), f.Wrong.Texts(), want.Harm())
 		}
+	}
+}
+
+func TestLiveViewNamesTheCauseOfAllLostWrites(t *testing.T) {
+	tier.Slow(t)
+	const cause = `^\d+ acknowledged writes were lost\. Raft cannot prevent that: n\d, n\d and n\d lost power at [\d.]+ s`
+	for _, c := range []struct{ name, more, want string }{
+		{"one power cut", "", cause + `, and had not synced entries \d+–\d+\.$`},
+		{"two", "; crash all power for=1s; advance 6s", cause + ` and n\d, n\d and n\d at [\d.]+ s, with unsynced writes\.$`},
+		{"and a restore", "; snapshot n1 wait; restore from=n1 wait; advance 1s", `^\d+ acknowledged writes were lost\.$`},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := new(health.TrafficWindow).At(scenariotest.Breaking(t, powerCut+c.more).View())
+			if !regexp.MustCompile(c.want).MatchString(f.LossWords()) {
+				t.Errorf("got  %s\nwant %s", f.LossWords(), c.want)
+			}
+		})
 	}
 }
 

@@ -1,9 +1,12 @@
 package health
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
@@ -71,20 +74,60 @@ func (l *lostWrites) at(v replay.View) int {
 	return l.count
 }
 
-// addWrong sets Traffic.Lost and Traffic.Wrong. The count of lost writes says more than the violation that announces them.
+// addWrong sets Traffic.Lost, LostAfter and Wrong. The count of lost writes says more than the violation that announces them.
 func (w *TrafficWindow) addWrong(f *Traffic) {
 	state := StateAt(f.View)
 	f.Lost = w.lost.at(f.View)
 	if f.Lost > 0 && len(state.Violations) > 0 && firstOf(state.Violations).Rule == rules.AcknowledgedWrite {
+		f.LostAfter = blameForLoss(f.View)
 		state.Violations = nil
 	}
 	f.Wrong = state.wrong(f.View, narrate.SpelledOut)
 }
 
-// LossWords returns the outcome's sentence for the Lost writes, or "".
+// blameForLoss returns what the user has done before the first loss, with the power cuts of all losses. The count covers all of them, so
+// it has no power cuts unless they explain each one.
+func blameForLoss(v replay.View) (blamed reasons.Tampering) {
+	isOther := func(b rules.Violation) bool { return b.Rule != rules.AcknowledgedWrite }
+	losses := slices.DeleteFunc(v.BrokenRules(), isOther)
+	if len(losses) == 0 {
+		return blamed
+	}
+	blamed = losses[0].InternalReason().Tampering
+	blamed.Outages = nil
+
+	hasOtherCause := func(b rules.Violation) bool { return len(b.InternalReason().Tampering.Outages) == 0 }
+	isRestored := v.Newest(catalog.UserRestore, "").Known() // that loses writes without a violation
+	if isRestored || slices.ContainsFunc(losses, hasOtherCause) {
+		return blamed
+	}
+
+	for _, b := range losses {
+		blamed.Outages = append(blamed.Outages, b.InternalReason().Tampering.Outages...)
+	}
+	blamed.Outages = withSimultaneous(v, blamed.Outages)
+	return blamed
+}
+
+// withSimultaneous returns some power cuts in order, with those of the same instants that have also taken entries. An invariant
+// breaks at the cut that takes the majority, so it does not know the rest of "crash all power".
+func withSimultaneous(v replay.View, blamed reasons.Outages) reasons.Outages {
+	all := slices.Clone(blamed)
+	for _, cut := range facts.PowerCuts(v) {
+		o := facts.OutageOf(v, cut)
+		if o.Entries.Last > 0 && slices.ContainsFunc(blamed, func(b reasons.Outage) bool { return b.At == o.At }) {
+			all = append(all, o)
+		}
+	}
+
+	slices.SortStableFunc(all, func(a, b reasons.Outage) int { return cmp.Compare(a.Seq, b.Seq) })
+	return slices.CompactFunc(all, func(a, b reasons.Outage) bool { return a.Seq == b.Seq })
+}
+
+// LossWords returns the outcome's sentence for the Lost writes and then their cause, or "".
 func (f *Traffic) LossWords() string {
 	if f.Lost == 0 {
 		return ""
 	}
-	return outcome.LostClause(f.Lost) + "."
+	return human.Clean(outcome.LostClause(f.Lost)+f.LostAfter.Postscript()) + "."
 }

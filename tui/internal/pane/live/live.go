@@ -175,12 +175,21 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 
 	all := newsOf(f)
 	if f.Lost > 0 {
-		all = slices.Insert(all, 0, string(theme.Failed)+" "+f.LossWords()+" Press O to see why.")
+		all = slices.Insert(all, 0, lossOf(f))
 	}
 	for _, shipment := range f.Shipments {
 		all = append(all, shipment+".")
 	}
 	return narrate.Headline{Text: all[0], More: narrate.JoinSentences(all[1:]...)}
+}
+
+// lossOf returns the count of the lost writes, with their cause or the way to it.
+func lossOf(f *health.Traffic) string {
+	text := string(theme.Failed) + " " + f.LossWords()
+	if f.LostAfter.IsZero() {
+		text += " Press O to see why."
+	}
+	return text
 }
 
 // newsOf returns the parts of the headline, the worst first.
