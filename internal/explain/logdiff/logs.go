@@ -104,6 +104,31 @@ func (l *Logs) FirstMissing() (index uint64) {
 	return index
 }
 
+// UnequalFrom returns how many entries in a row are not the same on all nodes, from an index on. It counts up to a limit.
+func (l *Logs) UnequalFrom(first, limit uint64) (n uint64) {
+	for n < limit && l.isUnequalAt(first+n) {
+		n++
+	}
+	return n
+}
+
+// isUnequalAt reports whether a node lacks an entry, has another one there, or has just removed one.
+func (l *Logs) isUnequalAt(index uint64) bool {
+	for n := range l.eachNode {
+		lacks := 0 < n.Last() && n.Last() < index
+		hasRival := 0 < n.Differs && n.Differs <= index || n.Diverges == index
+		if lacks || hasRival || n.Truncated.Has(index) {
+			return true
+		}
+
+		// After a divergence, logs can agree again. Raft has seen none of this, so only the terms say where.
+		if 0 < n.Diverges && n.Diverges < index && n.TermAt(index) != l.Best().TermAt(index) {
+			return true
+		}
+	}
+	return false
+}
+
 // lowest returns the lowest index that is not 0, or else 0.
 func lowest(indexes ...uint64) (low uint64) {
 	for _, index := range indexes {

@@ -84,15 +84,20 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 		}
 	}
 
-	// The table takes no cell from entries that differ. Under load, some node always lags, and the table would flicker.
-	keeps := min(n, need)
+	// The table takes no cell from entries that differ, up to the next one that is equal on all nodes. Under load, some node always
+	// lags, and the table would flicker.
+	keeps := l.UnequalFrom(unequal, min(n, need))
 	if onlyLags && (n < need || hasTraffic(s)) {
 		keeps = 0
 	}
+	anchor := p.anchor(s, unequal, least)
 	if narrow, most, fits := p.addTable(w, s, &lay, keeps, least); fits {
+		if skipsEqual := 0 < keeps && keeps < min(n, need); skipsEqual { // so the entries that it keeps are not the newest
+			anchor = cmp.Or(anchor, unequal)
+		}
 		lay, n = narrow, most
 	}
-	p.window(&lay, n, least, p.scrollTo(selected, n, least, p.anchor(s, unequal, least)))
+	p.window(&lay, n, least, p.scrollTo(selected, n, least, anchor))
 
 	noneFolded := need == 0 || n > 0 && lay.first <= unequal && lay.last == l.Last
 	lay.timers = noneFolded || onlyLags && s.Heartbeats
