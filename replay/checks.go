@@ -4,7 +4,9 @@ import (
 	"math"
 
 	"raftscope/internal/base/persist"
+	"raftscope/internal/keyframe"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 )
 
 // checks is the state of a timeline's rules. Unlike the rest of a timeline, it needs every event of the run.
@@ -24,6 +26,21 @@ func (t asWindow) ResumeRules(saved persist.Image) error {
 
 	t.continueChecks(loaded)
 	return nil
+}
+
+func (t asWindow) Liveness() keyframe.Liveness {
+	l := &t.live
+
+	// A live run may have reached later checks. The result must only depend on the events.
+	step := checkEvery(sm.Time(t.At(t.Events()).leastPatience()))
+	untilCheck := ((l.next-t.now-1)%step+step)%step + 1
+	return keyframe.Liveness{
+		CalmSince: l.calm.since, CalmSeq: l.calm.seq, Unread: l.calm.lost, Forged: l.calm.forge, NextCheck: t.now + untilCheck,
+	}
+}
+
+func (t asWindow) SetLiveness(l keyframe.Liveness) {
+	t.live = liveness{calm: calm{since: l.CalmSince, seq: l.CalmSeq, lost: l.Unread, forge: l.Forged}, next: l.NextCheck}
 }
 
 // continueChecks makes a timeline check the rules from now on. It must know exactly what they have found so far.

@@ -119,6 +119,11 @@ type Window interface {
 	SaveRules() persist.Image
 	// ResumeRules is TakeOver from a state that was saved after the same event. It must know the findings up to then, and no others.
 	ResumeRules(persist.Image) error
+	// Liveness returns the state of the liveness rules after the newest instant. It must be checking them.
+	Liveness() Liveness
+	// SetLiveness is for a timeline without events, whose Watcher has got them instead. No rule may have found anything, also not
+	// before the next event. Then SaveRules works as if the timeline had these events.
+	SetLiveness(Liveness)
 	// Watcher returns what checks the safety rules, or nil.
 	Watcher() *rules.Watcher
 }

@@ -22,8 +22,8 @@ type BranchOptions struct {
 // reads about one window. A short run stays whole, so it reads all of that. The parent may grow meanwhile, and neither run
 // needs the other afterward.
 //
-// A recording has no savepoints, and another program can overwrite it. So its first branch reads all events, and later ones
-// share the past of that branch.
+// A recording has no savepoints, and another program can overwrite it. So its first branch copies all events, see skim.go. Later
+// ones share the past of that branch.
 //
 // Branch fails like Events, with ErrDisk, or with the error of an option.
 func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Roller, error) {
@@ -54,7 +54,7 @@ func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptio
 	}
 
 	if opt.Branches && opt.Retired == nil {
-		if err := b.inherit(ctx, parent.state); err != nil {
+		if err := b.inherit(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -87,20 +87,25 @@ func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) e
 }
 
 // inherit brings the roller to the last savepoint before the fork, if there is one.
-func (b *brancher) inherit(ctx context.Context, parent state) error {
-	// One at the fork itself will not do. The branch may add to its instant, and its rules may have seen time pass after it.
-	h := parent.heritage
-	all := h.savepointsFor(b.run.size, b.run.now().kinds)
-	n := sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork })
+func (b *brancher) inherit(ctx context.Context) error {
+	if len(b.savepoints()) == 0 {
+		if err := b.skim(ctx); err != nil {
+			return err
+		}
+	}
+
+	all := b.savepoints()
+	n := len(all)
 	if n == 0 {
 		return nil
 	}
 
+	h := b.parent.heritage
 	from := all[n-1]
 	b.taken = from.events
 	b.at = from.at
 	b.bequest = bequest{hashed: from.hashed, savepoints: all[:n:n], due: never}
-	b.run.change(func(s *state) { s.digests = parent.digestsUpTo(from.events) })
+	b.run.change(func(s *state) { s.digests = b.parent.digestsUpTo(from.events) })
 
 	windows := from.closes
 	if windows < len(h.closes) && h.closes[windows].Events < b.fork { // the savepoint's own one
@@ -111,6 +116,13 @@ func (b *brancher) inherit(ctx context.Context, parent state) error {
 		b.planSavepoint()
 	}
 	return b.resumeTimeline(ctx, h, from)
+}
+
+// savepoints returns those of the parent that the branch can begin at.
+func (b *brancher) savepoints() []savepoint {
+	// One at the fork itself will not do. The branch may add to its instant, and its rules may have seen time pass after it.
+	all := b.parent.heritage.savepointsFor(b.run.size, b.run.now().kinds)
+	return all[:sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork })]
 }
 
 // shareWindows takes the first n windows of a heritage.

@@ -122,14 +122,24 @@ func checkBranches(t *testing.T, whole *replay.Timeline, positions []int) {
 	plain := windowtest.Roll(t, whole, f.size, nil)
 	want := f.contents(plain)
 
+	check := func(what string, parent *window.Run, position int) *window.Run {
+		branch, _ := f.fork(parent, whole.EndOfInstant(position))
+		run := f.finish(branch, whole)
+		d.compare(fmt.Sprint("the end of the ", what, " from ", position), want, f.contents(run))
+		if !reflect.DeepEqual(run.Newest().Internal().Watcher(), plain.Newest().Internal().Watcher()) {
+			t.Errorf("the rules of the %s from %d end in another state", what, position)
+		}
+		return run
+	}
+
+	// Like a recording, a plain run has no savepoints. It learns them from its first branch.
+	for _, position := range [...]int{slices.Max(positions), positions[0]} {
+		check("first branch", windowtest.Roll(t, whole, f.size, nil), position)
+	}
+
 	run := f.root(whole)
 	for _, position := range positions {
-		branch, _ := f.fork(run, whole.EndOfInstant(position))
-		run = f.finish(branch, whole)
-		d.compare(fmt.Sprint("the end of the branch from ", position), want, f.contents(run))
-		if !reflect.DeepEqual(run.Newest().Internal().Watcher(), plain.Newest().Internal().Watcher()) {
-			t.Errorf("the rules of the branch from %d end in another state", position)
-		}
+		run = check("branch", run, position)
 	}
 	d.compare("the end of the saved branch", f.saved(plain), f.saved(run))
 }
@@ -247,6 +257,25 @@ func TestBranchesOutliveTheirRecording(t *testing.T) {
 		for _, r := range []*window.Roller{first, second} {
 			differences{t, map[string]int{}}.compare("the end", want, f.contents(f.finish(r, b)))
 		}
+	}
+}
+
+func TestFirstBranchTakesTheWindowsOfItsRecording(t *testing.T) {
+	tier.Slow(t)
+	windowtest.Tiny(t, 1000)
+	a, b, common := twoFutures(t)
+	path := windowtest.Save(t, family{t, 1000}.root(a).Newest())
+
+	for size, fits := range map[int]bool{1000: true, 700: false, 1500: false} {
+		f := family{t, size}
+		file, _ := open(t, path)
+		branch, _ := f.fork(file.Run(), common)
+		if isTaken := &branch.Run().Windows()[0].Commands[0] == &file.Run().Windows()[0].Commands[0]; isTaken != fits {
+			t.Errorf("windows of %d events: the branch has taken the first one: %v, want %v", size, isTaken, fits)
+		}
+
+		want := f.contents(windowtest.Roll(t, b, f.size, nil))
+		differences{t, map[string]int{}}.compare(fmt.Sprint("windows of ", size), want, f.contents(f.finish(branch, b)))
 	}
 }
 

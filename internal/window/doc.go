@@ -21,6 +21,8 @@
 //	|-- shared windows --|-- run-up --|-- checked again --|-- its own events
 //	                  keyframe    savepoint              fork
 //
+// A recording has no savepoints, so its first branch makes some from its windows: see skim.go.
+//
 // A recording can grow again, as the same run: see reopen.go. A [Shelf] keeps a run without any timeline.
 //
 // The cluster's process has a roller too, which is often far behind. With [Roller.Skip], it borrows the past from the main process.

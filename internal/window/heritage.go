@@ -32,7 +32,7 @@ type closing struct {
 }
 
 // savepoint is a moment at which the state of the rules is saved. There is one in the middle of each window. The liveness rules
-// look back, so a timeline can only take them over there, when its keyframe has a run-up.
+// look back, so a timeline can only take them over there, when its keyframe has a run-up. A skimmed window has its own at its end.
 type savepoint struct {
 	hashed
 	at       sm.Time

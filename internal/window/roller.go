@@ -178,7 +178,9 @@ func (r *Roller) turn() error {
 		return nil
 	}
 	if !r.opt.Forget {
-		r.waiting = append(r.waiting, closedWindow{summarize(r.closed, r.now.At(k.Events), false), k})
+		summary := summarize(r.closed, r.now.At(k.Events), false)
+		summary.Liveness = r.now.Internal().Liveness()
+		r.waiting = append(r.waiting, closedWindow{summary, k})
 	}
 	r.closed, r.due = k.Point, r.taken+r.run.size.after(k)
 	r.noteClosing()
@@ -222,11 +224,11 @@ func (r *Roller) store() error {
 	}
 	for len(r.waiting) > 0 {
 		w, number := r.waiting[0], len(r.run.Windows())
-		var events replay.View
+		var events batches
 		if !r.recorded {
-			events = r.now.At(w.summary.To.Events)
+			events = batchesOf(r.now.At(w.summary.To.Events), w.summary.From.Events)
 		}
-		if err := r.scratch.add(number, w.keyframe, events, w.summary.From.Events); err != nil {
+		if err := r.scratch.add(number, w.keyframe, events); err != nil {
 			return err
 		}
 		r.run.change(func(s *state) {

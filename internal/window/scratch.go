@@ -30,17 +30,31 @@ type scratch struct {
 	events    []wire.Located
 }
 
-// add appends a window: its keyframe, and the events of a view from a position on. The zero view has none. If add fails, the file
-// is as it was.
-func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) error {
+// batches calls do with some events, until that fails.
+type batches func(do func([]sm.Event) error) error
+
+// batchesOf returns the events of a view from a position on.
+func batchesOf(v replay.View, from int) batches {
+	return func(do func([]sm.Event) error) error {
+		for events := range v.BatchesFrom(from) {
+			if err := do(events); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+// add appends a window: its keyframe, and its events unless they are nil. If add fails, the file is as it was.
+func (s *scratch) add(window int, k keyframe.Keyframe, events batches) error {
 	w := scratchWriter{scratch: s, end: s.size}
 	payload, err := encodeKeyframe(k)
 	for _, frame := range framesOf(wire.FrameKeyframe, window, payload) {
 		_, failed := w.Write(frame)
 		err = cmp.Or(err, failed)
 	}
-	if err == nil && v.Events() > 0 {
-		err = w.writeEvents(v, from)
+	if err == nil && events != nil {
+		err = w.writeEvents(events)
 	}
 	if err != nil {
 		return cmp.Or(w.failed, err)
@@ -52,7 +66,7 @@ func (s *scratch) add(window int, k keyframe.Keyframe, v replay.View, from int) 
 // spoolEvents returns a scratch that only has the events of a view from a position on.
 func spoolEvents(v replay.View, from int) (*scratch, error) {
 	w := scratchWriter{scratch: &scratch{file: new(Spool)}}
-	if err := w.writeEvents(v, from); err != nil {
+	if err := w.writeEvents(batchesOf(v, from)); err != nil {
 		return nil, cmp.Or(w.failed, err)
 	}
 
@@ -96,15 +110,18 @@ type scratchWriter struct {
 	failed  error
 }
 
-// writeEvents writes the events of a view from a position on.
-func (w *scratchWriter) writeEvents(v replay.View, from int) error {
+func (w *scratchWriter) writeEvents(each batches) error {
 	enc := recorder.NewEncoder(w)
-	for events := range v.BatchesFrom(from) {
+	err := each(func(events []sm.Event) error {
 		for i := range events {
 			if err := enc.Add(&events[i]); err != nil {
 				return err
 			}
 		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
 	return enc.Flush()
 }

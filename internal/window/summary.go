@@ -26,6 +26,7 @@ type Summary struct {
 
 	Commands []Command          `json:"commands,omitempty"`
 	Findings []keyframe.Finding `json:"findings,omitempty"`
+	Liveness keyframe.Liveness  `json:"liveness,omitzero"` // at its end; zero for the final one
 
 	Overview overview.Digest `json:"overview"` // for the time bar
 }
