@@ -60,6 +60,10 @@ const eventsAfterLife = 1 << 14
 
 // needsCompat reports whether a run only repeats with compat=on.
 func needsCompat(ctx context.Context, v replay.View, c grammar.Cluster) (bool, error) {
+	if !slices.ContainsFunc(window.Commands(v, 0), mayMeetCompat) { // this saves a load for each old life
+		return false, nil
+	}
+
 	found := either
 	for _, node := range v.ByKind(catalog.Node) {
 		last := v
@@ -81,6 +85,17 @@ func needsCompat(ctx context.Context, v replay.View, c grammar.Cluster) (bool, e
 		}
 	}
 	return found == earlier, nil
+}
+
+// mayMeetCompat reports whether a command can hold a request, or take the vote of a leader. Without one, compat changes nothing.
+func mayMeetCompat(e window.Command) bool {
+	switch grammar.ClassOf(e.Text) {
+	case grammar.FaultClass:
+		return grammar.VerbIn(e.Text).Name == string(grammar.Hold)
+	case grammar.AdminClass, grammar.EditClass, grammar.UnknownClass:
+		return true
+	}
+	return false
 }
 
 // meaningOfHolds looks at the requests that were held just before their sender went down.
