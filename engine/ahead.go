@@ -16,7 +16,7 @@ import (
 const restAfter = 200 * time.Millisecond
 
 // Ahead resumes a run while the user still looks at its past, so that the session is ready when the
-// user acts. It prepares one moment at a time, and none late in a long run: that takes minutes. Its methods may be called from any goroutine.
+// user acts. It prepares one moment at a time, and none whose commands read files. Its methods may be called from any goroutine.
 type Ahead struct {
 	Options SessionOptions
 
@@ -119,11 +119,7 @@ func (a *Ahead) Close() {
 
 // awaitStart waits until it is time to resume, or ctx ends. It reports whether somebody already waits for the session.
 func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trailer) (isWanted bool) {
-	var rested <-chan time.Time
-	if at.Timeline().FirstEvent() == 0 {
-		rested = time.After(restAfter)
-	}
-
+	rested := time.After(restAfter)
 	for {
 		select {
 		case <-ctx.Done():
@@ -138,16 +134,39 @@ func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trail
 	}
 }
 
+// awaitJournal returns the journal of a moment when it is time to run it.
+func (t *attempt) awaitJournal(ctx context.Context, at replay.View, trailer *Trailer) (*Journal, error) {
+	isWanted := t.awaitStart(ctx, at, trailer)
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	j, err := journalAfter(ctx, nil, at)
+	if err != nil {
+		return nil, err
+	}
+
+	if len(j.Files()) == 0 {
+		j.isGuess = !isWanted
+		return j, nil
+	}
+
+	// Someone else may have written the commands, so they only read files when the user acts.
+	select {
+	case <-t.hurry:
+		return j, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
 func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
-	isWanted := t.awaitStart(ctx, at, opt.Trailer)
+	var s *Session
+	j, err := t.awaitJournal(ctx, at, opt.Trailer)
 	if ctx.Err() != nil {
 		return
 	}
 
-	var s *Session
-	j, err := journalAfter(ctx, nil, at)
 	if err == nil {
-		j.isGuess = !isWanted
 		t.progress.Store(j.progress)
 		s, err = Resume(ctx, j, opt)
 	}

@@ -38,10 +38,12 @@ func (all *dialogs) showText(title, text string) {
 	}
 }
 
-// offered reports whether a dialog is open whose commands may act.
-func (all dialogs) offered() bool {
-	switch all.top().(type) {
-	case *dialog.Prompt, *dialog.Menu:
+// aboutToAct reports whether a menu of commands is open, or the prompt holds a command that acts.
+func (all dialogs) aboutToAct() bool {
+	switch d := all.top().(type) {
+	case *dialog.Prompt:
+		return purposeOf(d.Line()) == toAct
+	case *dialog.Menu:
 		return true
 	}
 	return false

@@ -117,7 +117,16 @@ func (c *cockpit) offered() []keySpan {
 func (c *cockpit) dialog() dialog.Dialog { return c.m.display.dialogs.top() }
 
 // asks reports whether the prompt or a menu is open.
-func (c *cockpit) asks() bool { return c.m.display.dialogs.offered() }
+func (c *cockpit) asks() bool {
+	switch c.m.display.dialogs.top().(type) {
+	case *dialog.Prompt, *dialog.Menu:
+		return true
+	}
+	return false
+}
+
+// prepared returns the moment that the cockpit asks its pool to prepare, or the zero View.
+func (c *cockpit) prepared() replay.View { return c.m.momentToPrepare() }
 
 // underCursor returns what y would copy.
 func (c *cockpit) underCursor() string { return c.m.display.focused().Copy(c.scene()) }

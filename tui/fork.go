@@ -24,12 +24,33 @@ func (m *Model) lineNotice(line string) string {
 	if m.display.files.alone {
 		return "all others need a run, and these are only files"
 	}
-	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
-	class := grammar.ClassOf(cmp.Or(habit.Verb(word), word))
-	if onlyLooks := class == grammar.UnknownClass || class.Passive(); complete && onlyLooks {
+	if purposeOf(line) == toLook {
 		return ""
 	}
 	return m.dbg.ForkNotice()
+}
+
+// purpose is what the first command of a line at the prompt is for.
+type purpose uint8
+
+const (
+	notYetKnown purpose = iota // its verb is incomplete
+	toLook
+	toAct
+)
+
+func purposeOf(line string) purpose {
+	word, _, isComplete := strings.Cut(strings.TrimLeft(line, " "), " ")
+	if !isComplete {
+		return notYetKnown
+	}
+
+	name := cmp.Or(habit.Verb(word), word)
+	isOfLanguage := grammar.ClassOf(name) != grammar.UnknownClass
+	if isOfLanguage && languageVerbs.named(name).has(acts) {
+		return toAct
+	}
+	return toLook
 }
 
 // agrees reports whether a key that has no dialog may act. In a recording, it takes a second press.
@@ -152,14 +173,24 @@ func (m *Model) showFocus() {
 	})
 }
 
-// prepare tells the pool where the user may act soon. It runs nothing for a user who only looks at what a file has.
+// prepare tells the pool where the user may act soon.
 func (m *Model) prepare() {
-	var at replay.View
-	if !m.current().AtPresent() && !m.pace.on && (!m.current().OnlyRead() || m.display.dialogs.offered()) && m.dbg.CanAct() == nil {
-		at = m.scene.View
-	}
 	if m.src.Pool != nil && !m.queue.forking() {
-		m.src.Pool.Prepare(at)
+		m.src.Pool.Prepare(m.momentToPrepare())
 		m.dbg.Trail()
 	}
+}
+
+// momentToPrepare returns the moment at which a branch may soon begin, or the zero View.
+func (m *Model) momentToPrepare() replay.View {
+	if m.current().AtPresent() || m.pace.on {
+		return replay.View{}
+	}
+
+	// Looking at a file runs nothing. Late in a long run, each step would cost seconds of work.
+	needsSign := m.current().OnlyRead() || m.scene.View.Timeline().FirstEvent() > 0
+	if needsSign && !m.display.dialogs.aboutToAct() || m.dbg.CanAct() != nil {
+		return replay.View{}
+	}
+	return m.scene.View
 }

@@ -88,6 +88,9 @@ func NewPrompt(text string, o PromptOptions) *Prompt {
 	return p
 }
 
+// Line returns the text so far.
+func (p *Prompt) Line() string { return p.line.Text() }
+
 // Key implements Dialog.
 func (p *Prompt) Key(key, text string) Result {
 	p.says = ""
