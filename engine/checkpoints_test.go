@@ -55,3 +55,21 @@ func TestCheckpointForUndoStays(t *testing.T) {
 		t.Errorf("the checkpoint at %d goes first, want that at %d", got.work, later.work)
 	}
 }
+
+func TestLongRepetitionSkipsCheckpointsThatWouldBeThinned(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		last, now, end int
+		want           bool
+	}{
+		{"soon after the last one, far from the end", 1e6, 1.1e6, 3e6, true},
+		{"long after the last one", 1e6, 1.4e6, 3e6, false},
+		{"the same gap near the end", 2.7e6, 2.8e6, 3e6, false},
+		{"at the end", 3e6, 3e6, 3e6, false},
+		{"in a short run", 100, 200, 20_000, false},
+	} {
+		if got := wouldBeThinned(c.last, c.now, c.end); got != c.want {
+			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
+		}
+	}
+}

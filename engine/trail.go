@@ -7,6 +7,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/window"
 )
 
 // trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it
@@ -39,10 +40,22 @@ func (s *Session) extendTrail(report *protocol.Copy, memory int64) {
 		}
 	}
 
+	if r := s.again; r != nil && t.last != nil && wouldBeThinned(t.last.at.Events, r.events, r.journal.end.Events) {
+		return
+	}
+
 	// Without room, the debuggee gets no order until it has shrunk, or memory is free again.
 	if t.link != nil && t.open == nil && cs.wanted() && cs.admits(memory+max(t.files, s.copies)) {
 		t.open, _ = t.link.Order(datadir.NextTo(s.dir), "") // the next status tries again
 	}
+}
+
+// wouldBeThinned reports whether a checkpoint is not worth its cost in a repetition that continues to end. All three are numbers of
+// events. Old checkpoints only survive with wide gaps, see leastUseful, and each one makes the debuggee copy its pages.
+func wouldBeThinned(last, now, end int) bool {
+	const gapsToEnd = 4 // so going back from the end repeats at most a quarter of that distance
+	left := max(0, end-now)
+	return !window.AreFew(uint64(left)) && now-last < left/gapsToEnd
 }
 
 // close must be called after the debuggee has exited, which drops an order that it has not taken.
