@@ -42,7 +42,7 @@ func (all *dialogs) showText(title, text string) {
 func (all dialogs) aboutToAct() bool {
 	switch d := all.top().(type) {
 	case *dialog.Prompt:
-		return purposeOf(d.Line()) == toAct
+		return useOf(d.Line()) == toAct
 	case *dialog.Menu:
 		return true
 	}

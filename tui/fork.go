@@ -24,22 +24,22 @@ func (m *Model) lineNotice(line string) string {
 	if m.display.files.alone {
 		return "all others need a run, and these are only files"
 	}
-	if purposeOf(line) == toLook {
+	if useOf(line) == toLook {
 		return ""
 	}
 	return m.dbg.ForkNotice()
 }
 
-// purpose is what the first command of a line at the prompt is for.
-type purpose uint8
+// lineUse is what the first command of a line at the prompt is for.
+type lineUse uint8
 
 const (
-	notYetKnown purpose = iota // its verb is incomplete
+	notYetKnown lineUse = iota // its verb is incomplete
 	toLook
 	toAct
 )
 
-func purposeOf(line string) purpose {
+func useOf(line string) lineUse {
 	word, _, isComplete := strings.Cut(strings.TrimLeft(line, " "), " ")
 	if !isComplete {
 		return notYetKnown
