@@ -125,12 +125,12 @@ func (l *nodeLife) machineKind() *sm.Kind { return catalog.Node }
 // bornNode starts a life.
 func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n := w.nodeOf(e.Node)
+	w.drop(n)      // before the log is copied, because reading a log changes which of its pages are open
 	if n.loading { // the last life never finished reading its log
 		w.loading--
 	} else {
 		n.before, n.beforeKnown = n.log, n.known || n.life == 0 && n.complete
 	}
-	w.drop(n)
 	n.log, n.loading = log{}, true
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
