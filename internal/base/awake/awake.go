@@ -12,6 +12,7 @@ package awake
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -60,13 +61,23 @@ func (s *Stopwatch) Stop() { s.timer.Stop() }
 // AfterFunc calls f on its own goroutine once this process has run for d, unless stop is called first. stop does not wait for f,
 // and may be called more than once.
 func AfterFunc(d time.Duration, f func()) (stop func()) {
+	var due atomic.Pointer[func()] // stop clears it, so that a goroutine which has not ended yet keeps nothing in memory
+	due.Store(&f)
+
 	stopped := make(chan struct{})
 	go func() {
-		if runsFor(d, stopped) {
-			f()
+		if !runsFor(d, stopped) {
+			return
+		}
+		if call := due.Swap(nil); call != nil {
+			(*call)()
 		}
 	}()
-	return sync.OnceFunc(func() { close(stopped) })
+
+	return sync.OnceFunc(func() {
+		due.Store(nil)
+		close(stopped)
+	})
 }
 
 // runsFor waits until this process has run for d. It returns false if stopped is closed first.
