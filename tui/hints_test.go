@@ -91,7 +91,7 @@ var hintCases = []hintCase{
 	{before: "run 100ms ; set x 1 ; step 2", line: "truncate n2 from=3"},
 	{before: "disk n2 full", line: "disk n2 full only=growth"},
 	{before: "disk n2 nosync", line: "disk n2 nosync flush=5s"},
-	{before: "run 100ms ; disk all nosync ; set x 1 wait", line: "truncate exec@1"},
+	{open: finishOfAHeldTruncation},
 	{before: "run 100ms ; disk n2 full ; set x 1 ; step 2", line: "truncate exec@1"},
 	{before: "load 5", line: "truncate n2 from=9"},
 	{before: "hold disk n1 ; set x 1 ; run 9ms ; pause n2 ; fill n3 ; kill n3 ; bandwidth n1 | n2 1Mbit", line: "reconnect all"},
@@ -282,4 +282,10 @@ func TestEveryHintNamesALineThatWorks(t *testing.T) {
 			t.Errorf("%s: no case provokes %q", path, text)
 		}
 	}
+}
+
+// finishOfAHeldTruncation returns a cockpit in which f cannot go on.
+func finishOfAHeldTruncation(t *testing.T) *cockpit {
+	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 200ms")
+	return c.keys("x", "%", "H", "w", "enter", "s", "s", "X", "enter", "f", "f")
 }

@@ -177,7 +177,7 @@ func (s *situation) check() {
 	}
 
 	s.try("advance 20ms")
-	goal := s.goal()
+	goal := s.goal(from)
 	s.settle()
 
 	log := readRawLog(s.session.Timeline(), from)
@@ -216,19 +216,33 @@ func (s *situation) settle() {
 }
 
 // goal returns the entry of the write that the line names, or else that of the plan's last write. It is zero if that has none.
-func (s *situation) goal() (goal catalog.Position) {
+// A plan for any entries needs no write if a node has some to lose. Then the goal is one that was removed since an event.
+func (s *situation) goal(from int) (goal catalog.Position) {
 	v := s.view()
 	write := v.Machine(s.write).Machine
-	for _, call := range v.ByKind(catalog.Exec) {
-		if strings.Contains(s.line, "entries=") && v.Client(call) == 0 {
-			write = call
+	if strings.Contains(s.line, "entries=") {
+		write = lastWriteOfPlan(v)
+	}
+	if write == nil {
+		for removed := range readRawLog(s.session.Timeline(), from).truncated {
+			return removed
 		}
+		return goal
 	}
 
 	if entry := v.Outcome(write).Entry; entry != nil {
 		goal.Term, goal.Index, _ = entry.Position()
 	}
 	return goal
+}
+
+func lastWriteOfPlan(v replay.View) (write *replay.Machine) {
+	for _, call := range v.ByKind(catalog.Exec) {
+		if strings.HasPrefix(call.Label(), "set demo") {
+			write = call
+		}
+	}
+	return write
 }
 
 // rawLog is what the moves of entries say, without any derived fact.
