@@ -84,6 +84,7 @@ func TestAdviceOfRefusalsWorks(t *testing.T) {
 		{"", "disk n2 full" + write, "exec@1", "First type: disk n2 heal", "disk n2 heal ; truncate exec@1"},
 		{"", "write n1 set x 1 ; advance 10ms ; cut n1 | n2 n3" + write + " ; advance 5ms ; crash n1", "exec@2", "First type: restart n1", "restart n1 ; truncate exec@2"},
 		{"nodes=5", "crash n2 ; freeze n3 ; crash n4" + write, "exec@1", "First type: restart n2 ; thaw n3", "restart n2 ; thaw n3 ; truncate exec@1"},
+		{"nodes=5", "crash n2 ; crash n3 ; crash n4", "n2", "First type: restart n2 ; restart n3", "restart n2 ; restart n3 ; truncate n2"},
 		{"", isolated, "n1 from=5 entries=2", "Use from=3", "truncate n1 from=3 entries=2"},
 		{"", isolated, "n1 entries=5", "Use entries=3", "truncate n1 entries=3"},
 		{"", isolated + " ; advance 4s", "n1 from=4 entries=3", "Use from=3", "truncate n1 from=3 entries=3"},

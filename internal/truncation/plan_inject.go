@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -106,7 +105,7 @@ func (p *planner) checkCall(call replay.MachineView) error {
 	case p.View.Node(node).Role != catalog.Leader:
 		return fmt.Errorf("%s does not lead, so it gives this request no entry", node)
 	case !p.isAble(node):
-		return obstacle.Unable(p.whyUnable(node))
+		return p.electable(node)
 	case len(p.others(node)) >= p.majority():
 		return nil
 	}

@@ -12,8 +12,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// electable returns an error if the other voters cannot elect a leader without the node's
-// entries.
+// electable returns an error if a node cannot lose entries, or the other voters cannot elect a leader without them.
 func (p *planner) electable(node string) error {
 	voters := p.voters()
 	switch all := len(voters) == len(p.Nodes); {
@@ -27,20 +26,27 @@ func (p *planner) electable(node string) error {
 		return fmt.Errorf("with only %s and %s as voters nothing is truncated, because only the one with the more up-to-date log can win an election", voters[0], voters[1])
 	}
 
-	needed, able := p.majority(), p.others(node)
-	if len(able) >= needed {
+	missing := p.missingVoters(node)
+	switch {
+	case !p.isAble(node):
+		return obstacle.Unable(slices.Insert(missing, 0, p.whyUnable(node))...)
+	case len(p.others(node)) >= p.majority():
 		return nil
 	}
+	return fmt.Errorf("the others must elect a leader without %s, which takes %s, but %w",
+		node, human.Plural(p.majority(), "vote"), obstacle.Unable(missing...))
+}
 
-	var unable []facts.Unable
-	for _, name := range voters {
-		if name != node && !slices.Contains(able, name) {
-			unable = append(unable, p.whyUnable(name))
+// missingVoters returns as many unable voters as an election without a node still needs.
+func (p *planner) missingVoters(node string) (missing []facts.Unable) {
+	able := p.others(node)
+	for _, name := range p.voters() {
+		isNeeded := len(able)+len(missing) < p.majority()
+		if isNeeded && name != node && !slices.Contains(able, name) {
+			missing = append(missing, p.whyUnable(name))
 		}
 	}
-	missing := min(needed-len(able), len(unable))
-	return fmt.Errorf("the others must elect a leader without %s, which takes %s, but %w",
-		node, human.Plural(needed, "vote"), obstacle.Unable(unable[:missing]...))
+	return missing
 }
 
 // isAble reports whether a node can vote and store entries. A plan that waits has always counted on a full disk.

@@ -106,11 +106,8 @@ const fillMax = 1000
 
 // possible returns an error if no plan can exist, whatever the logs contain.
 func (p *planner) possible(node string, from uint64) error {
-	switch {
-	case p.config.Of(node) == replay.Outside:
+	if p.config.Of(node) == replay.Outside {
 		return fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries", node)
-	case !p.isAble(node):
-		return obstacle.Unable(p.whyUnable(node))
 	}
 	if err := p.electable(node); err != nil {
 		return err

@@ -8,9 +8,11 @@ import (
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 const (
@@ -53,11 +55,18 @@ func (p Plan) Explain(v replay.View, own replay.MachineView) string {
 
 // Warning names the obstructions at a moment, or returns "". It must stay out of a plan's note, because that is an event.
 func Warning(v replay.View) string {
-	faults, _ := injected.Summary(obstructions(v))
-	if faults == "" {
+	var names []string
+	for _, r := range obstructions(v) {
+		names = append(names, r.What)
+	}
+	if leader := v.Leader(); leader != "" && facts.IsOpen(v.Newest(catalog.Transfer, leader)) { // it refuses writes, and may step down
+		names = append(names, leader+" is transferring its leadership")
+	}
+
+	if len(names) == 0 {
 		return ""
 	}
-	return "Other faults may prevent this: " + faults + "."
+	return "Other faults may prevent this: " + strings.Join(names, ", ") + "."
 }
 
 // steps words the commands, and what follows them.
