@@ -69,9 +69,7 @@ func (c Cluster) hasFrozenMember() bool {
 
 // beforeChange returns a planner with the members from before a change that only the leader has. ok is false without one.
 func (p *planner) beforeChange() (_ *planner, ok bool) {
-	leader := p.View.Leader()
-	hasSpread := slices.ContainsFunc(p.rest(leader), func(node string) bool { return facts.GetsNewestConfiguration(p.View, node) })
-	if leader == "" || !p.config.Pending() || hasSpread {
+	if p.View.Leader() == "" || !p.config.Pending() || changeHasSpread(p.View) {
 		return nil, false
 	}
 
@@ -102,4 +100,9 @@ func (c Cluster) runs(node string) bool {
 // others returns the other voters that are able.
 func (p *planner) others(node string) []string {
 	return slices.DeleteFunc(p.voters(), func(name string) bool { return name == node || !p.isAble(name) })
+}
+
+// changeHasSpread reports whether another node than the leader has its newest configuration, or is about to store it.
+func changeHasSpread(v replay.View) bool {
+	return slices.ContainsFunc(v.Roster(), func(node string) bool { return node != v.Leader() && facts.GetsNewestConfiguration(v, node) })
 }

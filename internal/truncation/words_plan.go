@@ -62,6 +62,9 @@ func Warning(v replay.View) string {
 	if leader := v.Leader(); leader != "" && facts.IsOpen(v.Newest(catalog.Transfer, leader)) { // it refuses writes, and may step down
 		names = append(names, leader+" is transferring its leadership")
 	}
+	if v.Configuration().Pending() && changeHasSpread(v) { // the others may then disagree on who votes
+		names = append(names, "the members are changing")
+	}
 
 	if len(names) == 0 {
 		return ""
