@@ -27,6 +27,7 @@ type TreeWait struct {
 	Cause      string   // "n2's disk"
 	Text       string   // the whole sentence
 	On         *Machine // the operation that blocked it; nil for a timer or a node that is down
+	Partly     bool     // On only explains a part of the wait, so the row does not have its name
 }
 
 // Tree is a machine with its effects, their effects and so on, or with its causes. A machine that

@@ -127,7 +127,7 @@ func (p *treePrinter) printWaits(more bool) {
 		if !more && i == len(p.waits)-1 {
 			name = "└─ wait"
 		}
-		if w.On != nil {
+		if w.On != nil && !w.Partly {
 			what, about, id = p.name(w.On, w.On.About())
 			name += " for " + p.nounOf(w.On, what)
 			node = w.On.Node()

@@ -51,12 +51,13 @@ func WaitRows(path []Stretch) (all []WaitRow) {
 
 func waitRowOf(t Total) WaitRow {
 	w := WaitRow{Stretch: t.Detail(), total: t}
-	w.From = t.stretches[0].From
 	w.Took = t.Took
 	w.Open = Last(t.stretches).Open
 	for _, s := range t.stretches {
-		w.Spans = append(w.Spans, Span{s.From, s.end()})
+		from := cmp.Or(s.began, s.From)
+		w.Spans = append(w.Spans, Span{from, from + s.Took})
 	}
+	w.From = w.Spans[0].From
 	return w
 }
 
@@ -69,9 +70,21 @@ func (w *WaitRow) Sentence() string { return w.total.Sentence() }
 // TreeWaits returns the WaitRows of a machine for replay.Options. Only a write has some.
 func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
 	for _, w := range WaitRows(Path(v, root)) {
-		all = append(all, replay.TreeWait{From: w.From, Took: w.Took, Cause: w.Cause.Awaited(), Text: w.Sentence(), On: w.Operation()})
+		all = append(all, replay.TreeWait{
+			From: w.From, Took: w.Took, Cause: w.Cause.Awaited(), Text: w.Sentence(), On: w.Operation(), Partly: !w.IsForOne(),
+		})
 	}
 	return all
+}
+
+// IsForOne reports whether all the row's time is a wait for its Operation. Only then may the row have that name.
+func (w *WaitRow) IsForOne() bool {
+	isForOther := func(s Stretch) bool {
+		op, ok := s.lastOperation()
+		_, hasEnded := s.Root().(Setback) // the write waits for the timer after that request
+		return s.Took > 0 && (!ok || hasEnded || op.Count > 1 || op.Machine != w.Operation())
+	}
+	return w.Operation() != nil && !slices.ContainsFunc(w.total.stretches, isForOther)
 }
 
 // Where returns the node of the work that blocks the write, or "" if there is none.
@@ -105,6 +118,8 @@ func (w *WaitRow) ShortNoun() string {
 	}
 
 	switch what := op.workOnEntries(); {
+	case what != "" && op.varies:
+		return human.Clean(w.Cause.Awaited())
 	case what == "" || op.Entries.First == 0:
 		return w.Noun()
 	case op.Entries.First == op.Entries.Last:

@@ -67,8 +67,14 @@ func (c Cause) Renamed(name func(node string) string) Cause {
 	return c
 }
 
-// IsSame is ==, but it ignores which of the Alternatives a path has followed.
-func (c Cause) IsSame(other Cause) bool { return c == other || c.among != "" && c.among == other.among }
+// IsSame reports whether two causes have one name. It ignores which of the Alternatives a path has followed, and a node that
+// the name leaves out, as "CommitTimeout" does.
+func (c Cause) IsSame(other Cause) bool {
+	if c.among != "" || other.among != "" {
+		return c.among == other.among
+	}
+	return c.Resource == other.Resource && (c.Node == other.Node || !strings.Contains(resourceWords[c.Resource].noun, "@"))
+}
 
 // isAbsence reports whether a resource stands for a node that cannot talk to the leader.
 func (r Resource) isAbsence() bool {

@@ -20,11 +20,14 @@ type Culprits struct {
 
 // Name returns the causes as a noun.
 func (c Culprits) Name() string {
-	names := make([]string, len(c.Causes))
+	var names []string
 	for i, cause := range c.Causes {
-		names[i] = cause.Name()
-		if i > 0 && cause.Resource == OnBandwidth && c.Causes[i-1].Resource == OnBandwidth {
-			names[i] = cause.Node
+		switch {
+		case slices.ContainsFunc(c.Causes[:i], cause.IsSame):
+		case i > 0 && cause.Resource == OnBandwidth && c.Causes[i-1].Resource == OnBandwidth:
+			names = append(names, cause.Node)
+		default:
+			names = append(names, cause.Name())
 		}
 	}
 	return human.JoinAnd(names) + inParentheses(c.Payload)

@@ -20,7 +20,7 @@ func TestLogReplayIsNamed(t *testing.T) {
 		write := v.LastExec().Machine
 		most := latency.MainCause(latency.Path(v, write))
 
-		saysReplay := strings.Contains(most.Sentence(), "replaying entries")
+		saysReplay := strings.Contains(most.Sentence(), "was replaying")
 		if most.Cause.Resource != want || latency.Waits(v, write)[0].Resource != want || saysReplay != (want == latency.OnReplay) {
 			t.Errorf("%s: the write %s", commands, most.Sentence())
 		}

@@ -12,14 +12,15 @@ import (
 )
 
 // Operation is a Blocker that has a machine: a disk operation, an entry in FSM.Apply, a message or another call. It can stand for
-// several of the same kind and node.
+// several of the same kind and node. Its words then only say what is true of each.
 type Operation struct {
 	Machine *replay.Machine // the one that took longest
 	Count   int
-	Entries catalog.Range // that they write, remove or apply; zero if there are none
+	Entries catalog.Range // that they write, remove or apply; zero if there are none, or if they vary
 
 	took     sm.Time            // of Machine
 	ends     [2]*replay.Machine // the first and the last of several
+	varies   bool               // they do not all have the same entries
 	later    bool               // the entries come after that of the write
 	replays  bool               // of entries: their node has found them on its disk after a restart
 	captures bool               // of a snapshot: it is in FSM.Snapshot, and not on the disk
@@ -47,8 +48,21 @@ func (op Operation) latest() *replay.Machine { return cmp.Or(op.ends[1], op.Mach
 
 func (op Operation) alike(b Blocker) bool {
 	other, ok := b.(Operation)
-	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node() &&
-		(op.Entries.Last == 0) == (other.Entries.Last == 0) && op.replays == other.replays
+	if !ok || op.Machine.Kind() != other.Machine.Kind() || op.Machine.Node() != other.Machine.Node() {
+		return false
+	}
+	if op.kind() == catalog.Exec { // its noun is its command
+		return op.Machine == other.Machine
+	}
+	return op.hasEntries() == other.hasEntries() && op.replays == other.replays && op.captures == other.captures
+}
+
+func (op Operation) hasEntries() bool { return op.varies || op.Entries.Last > 0 }
+
+// isFollowedBy reports whether two waits for an FSM cover its entries without a gap. One range then names exactly those.
+func (op Operation) isFollowedBy(next Operation) bool {
+	isNext := op.Entries.First <= next.Entries.First && next.Entries.First <= op.Entries.Last+1
+	return op.kind() == catalog.Entry && !op.varies && !next.varies && isNext
 }
 
 func (op Operation) merge(b Blocker) Blocker {
@@ -60,7 +74,14 @@ func (op Operation) merge(b Blocker) Blocker {
 	}
 	op.ends = [2]*replay.Machine{op.earliest(), other.latest()}
 
-	op.Entries = catalog.Range{First: min(op.Entries.First, other.Entries.First), Last: max(op.Entries.Last, other.Entries.Last)}
+	switch {
+	case op.isFollowedBy(other):
+		op.Entries.Last = max(op.Entries.Last, other.Entries.Last)
+	case other.varies || other.Entries != op.Entries:
+		op.varies = true
+		op.Entries = catalog.Range{}
+	}
+
 	if other.Machine == op.Machine {
 		op.took += other.took
 	} else if other.took > op.took {
@@ -99,6 +120,9 @@ func (op Operation) after(before Blocker, is string) string {
 		}
 		return ", mostly for " + noun
 	case SharedDisk:
+		if op.Count > 1 {
+			return ", which " + is + " writing snapshots"
+		}
 		return ", which " + is + " writing a snapshot up to entry " + strconv.FormatUint(op.Machine.Now().Number(catalog.AttrIndex), 10)
 	case MainGoroutine, StateMachine:
 		if doing != "" {
@@ -131,7 +155,7 @@ func (op Operation) wordsAfter(its string) (doing, noun string) {
 	work := diskwork.Of(op.kind())
 	switch work.Object {
 	case diskwork.NewEntries:
-		return work.Doing + " " + op.entries() + op.batches(), its + work.NounOf(op.entries())
+		return work.Doing + " " + op.entries(), its + work.NounOf(op.entries())
 	case diskwork.OldEntries:
 		return work.Doing + " " + op.entries(), its + work.NounOf(op.entries())
 	case diskwork.TermOrVote:
@@ -168,8 +192,12 @@ func (op Operation) wordsAfter(its string) (doing, noun string) {
 	return "", m.Name()
 }
 
-// entries returns "entry 7" or "entries 4 to 17".
+// entries returns "entry 7", "entries 4 to 17" or "several batches".
 func (op Operation) entries() string {
+	if op.varies {
+		return op.severalEntries()
+	}
+
 	first, the := strconv.FormatUint(op.Entries.First, 10), ""
 	if op.later {
 		the = "the later "
@@ -180,9 +208,13 @@ func (op Operation) entries() string {
 	return the + "entries " + first + " to " + strconv.FormatUint(op.Entries.Last, 10)
 }
 
-func (op Operation) batches() string {
-	if op.Count < 2 {
-		return ""
+func (op Operation) severalEntries() string {
+	what := "entries"
+	if diskwork.Of(op.kind()).Object == diskwork.NewEntries {
+		what = "batches"
 	}
-	return " in " + strconv.Itoa(op.Count) + " batches"
+	if op.later {
+		return "several later " + what
+	}
+	return "several " + what
 }

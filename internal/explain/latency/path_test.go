@@ -159,7 +159,7 @@ func TestSlowNamesCauses(t *testing.T) {
 		"fsm-queue": {`^n2's FSM queue +·+ +2[78]\d$`, `^n2's FSM.Apply +▂+ +20$`,
 			`^exec#\d+ waited 5\d\d ms for n2's FSM, which was applying entries 4 to 32\. See entry#\d+\.$`},
 		"key-queue":    {`Writes waited for earlier writes on the key \(9\d %\)`, `^exec#\d+ waited \d+ ms for 99 earlier writes on the key\.$`},
-		"group-commit": {`^exec#\d+ spent \d\d\d ms on n1's disk, most of it waiting for n\d's main goroutine, which was writing .*entries \d+ to \d+ in \d+ batches\.`},
+		"group-commit": {`^exec#\d+ spent \d\d\d ms on n1's disk, most of it waiting for n\d's main goroutine, which was writing several batches\.`},
 		"persist":      {`\A4 writes: all ok\. 3 calls of set warm 1 and set a 1 took .* to \d\d?\.\d+ ms`, `!snapshot write`},
 		"single-voter": {`Writes waited for n1's disk \((9\d|100) %\)`, `^commit waits for n1's disk`, `!majority`},
 	} {

@@ -27,11 +27,11 @@ func (g MainGoroutine) after(before Blocker, is string) string {
 func requestNoun(op Operation) string {
 	switch {
 	case op.kind() == catalog.InstallRPC:
-		return "the snapshot"
-	case op.Entries.Last == 0:
-		return "an update of the commit index"
+		return human.Pick(op.Count, "the snapshot", strconv.Itoa(op.Count)+" snapshots")
 	case op.Count > 1: // each can have other entries
 		return strconv.Itoa(op.Count) + " requests"
+	case op.Entries.Last == 0:
+		return "an update of the commit index"
 	}
 	return "the request with " + op.entries()
 }
@@ -191,11 +191,17 @@ func (b FullBatches) Noun() string {
 type Backoff struct {
 	Peer     string
 	Failures int // in a row
+
+	varies bool // it stands for several pauses, and Failures is that of the longest
 }
 
 // Noun implements Blocker.
 func (b Backoff) Noun() string {
-	return "raft's backoff for " + b.Peer + " (" + human.Plural(b.Failures, "failure") + ")"
+	failures := human.Plural(b.Failures, "failure")
+	if b.varies {
+		failures = "up to " + failures
+	}
+	return "raft's backoff for " + b.Peer + " (" + failures + ")"
 }
 
 func (b Backoff) introduce(request string) string { return ", after " + request }
@@ -206,7 +212,9 @@ func (b Backoff) alike(other Blocker) bool {
 }
 
 func (b Backoff) merge(other Blocker) Blocker {
-	b.Failures = max(b.Failures, other.(Backoff).Failures)
+	o := other.(Backoff)
+	b.varies = b.varies || o.varies || b.Failures != o.Failures
+	b.Failures = max(b.Failures, o.Failures)
 	return b
 }
 
@@ -260,10 +268,21 @@ func (f Setback) after(Blocker, string) string {
 
 func (f Setback) alike(other Blocker) bool {
 	o, ok := other.(Setback)
-	return ok && o.Cause == f.Cause && o.Text == f.Text && o.Root == f.Root && (o.Behind.Machine == nil) == (f.Behind.Machine == nil)
+	if !ok || o.Cause != f.Cause || o.Text != f.Text || o.Root != f.Root {
+		return false
+	}
+	if f.Behind.Machine == nil || o.Behind.Machine == nil {
+		return f.Behind.Machine == o.Behind.Machine
+	}
+	return f.Behind.alike(o.Behind)
 }
 
-func (f Setback) merge(other Blocker) Blocker { return other }
+func (f Setback) merge(other Blocker) Blocker {
+	if f.Behind.Machine != nil {
+		f.Behind = f.Behind.merge(other.(Setback).Behind).(Operation)
+	}
+	return f
+}
 
 // Loss is why a request, or its answer, did not arrive.
 type Loss struct {

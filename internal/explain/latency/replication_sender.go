@@ -267,7 +267,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	case lack.Cause == facts.LackVariable:
 		t.wait(OnVariable.at(u.leader), from, to, Variable(lack.Blockage))
 	case u.state == catalog.Backoff:
-		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))}, from, to)
+		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{Peer: u.peer, Failures: int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):

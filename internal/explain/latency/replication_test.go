@@ -70,7 +70,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"backoff after timeouts", "rpc-timeout=20ms", onlyN1 + "delay append n1 by=2s count=1 ; " + write + "advance 1990ms ; " + write + answered,
 			"raft's backoff for n1 (8 failures), after the request with entry 4 had timed out behind n1's write of entry 4 to a slow disk (rule 1)"},
 		{"catching up", "MaxAppendEntries=2", onlyN1 + "write n2 set a 1 x60 wait ; restart n3 ; run until last n3 > 4 ; crash n1 ; " + write + answered,
-			"n3 to catch up, one batch at a time, behind n3's main goroutine, which was writing entries 4 to 63 in 30 batches"},
+			"n3 to catch up, one batch at a time, behind n3's main goroutine, which was writing several batches"},
 		{"stepping back", "start=off", "forge n1 terms=1,2x20 term=3 ; forge n2 terms=1,3x20 term=3 ; start n1 n2 ; run until leader n2 ; " + write + answered,
 			"the search for where n1's log matches, one rejection at a time: 19 requests, answered and on the way back from n1"},
 		{"installing a snapshot", "TrailingLogs=1", onlyN1 + "write n2 set a 1 x5 wait ; snapshot n2 wait ; delay restore n3 by=300ms ; restart n3 ; run until count install n3 >= 1 ; crash n1 ; " + write + answered,

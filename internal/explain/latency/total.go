@@ -127,7 +127,7 @@ next:
 		}
 		s = simplify(s)
 		for i := range reasons {
-			isOtherWork := s.Own && s.Stage != reasons[i].Stage
+			isOtherWork := s.Own && (s.Stage != reasons[i].Stage || s.Node != reasons[i].Node)
 			if !isOtherWork && reasons[i].join(s) {
 				continue next
 			}

@@ -62,6 +62,7 @@ func checkClaims(t *testing.T, end replay.View) {
 	})
 	t.Run("periods", func(t *testing.T) { checkPeriods(t, end, whole) })
 	t.Run("health", func(t *testing.T) { checkHealth(t, end, whole) })
+	t.Run("rows", func(t *testing.T) { checkRows(t, end) })
 	t.Run("windows", func(t *testing.T) {
 		long := windowtest.Roll(t, end.Timeline(), end.Events()/(5+end.Events()%8), nil)
 		last, err := long.End(t.Context())

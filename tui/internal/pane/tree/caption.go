@@ -67,7 +67,7 @@ const safeRemark = string(theme.Back) + " safe"
 func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	label := t.labels.of(s, r.MachineView)
 	c := caption{depth: r.Depth, name: label.What, folded: hidden(r), state: stateOf(t.v, r.MachineView)}
-	if r.Fault().Verb != "" || r.IsHeld() {
+	if hasFaultMark(r.MachineView) {
 		c.marks = " " + string(theme.Fault)
 	}
 	if r.InferredLink {
@@ -114,6 +114,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	}
 	return c
 }
+
+func hasFaultMark(m replay.MachineView) bool { return m.Fault().Verb != "" || m.IsHeld() }
 
 // showsTracedRemoval reports whether an entry of dqlite is removed within the axis. It leaves the memory before it leaves the disk,
 // so no other row has that moment.
@@ -213,7 +215,7 @@ func (t *Tree) detailOf(s *pane.Scene, r *row) remark {
 func waitCaption(s *pane.Scene, w *latency.WaitRow) caption {
 	c := caption{depth: 1, name: strings.TrimSpace(latency.WaitsFor)}
 	c.remark = remark{long: s.Shown(w.Noun()), brief: s.Shown(w.ShortNoun()), matters: true, mayBeCut: true}
-	if s.Names && w.Operation() != nil {
+	if s.Names && w.IsForOne() {
 		c.remark.long = grid.Clean(w.Operation().Name())
 		c.remark.brief = c.remark.long
 	}

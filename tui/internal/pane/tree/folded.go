@@ -165,6 +165,9 @@ func (g *grower) lineOfPeer(r *row, lines map[*replay.Machine]*line) *line {
 	if !facts.IsMessage(r.MachineView) {
 		return nil
 	}
+	if shared := lines[g.request.setbacks.sharers[r.Machine]]; shared != nil && shared.kind == rowLine {
+		return shared
+	}
 	for _, other := range g.whole.rows[r.Parent+1:] {
 		if other.Parent < r.Parent {
 			break
@@ -233,7 +236,7 @@ func (t *Tree) drawInside(b *bar, l *line) {
 	setbacks := &t.request.setbacks
 	for _, m := range l.tries {
 		x := b.a.column(m.Since())
-		isCounted := setbacks.tries[l.machine.Machine] > 1 && setbacks.isRepeat(m.Machine) // in its state
+		isCounted := setbacks.isRepeat(m.Machine) && l.has(setbacks.sharers[m.Machine]) // in its state
 		if isCounted && b.a.has(m.Since()) && b.c.HasOnly(x, 0, 1, ' ', theme.Edge) {
 			ending, _ := latency.EndingOf(t.v, m)
 			endSign(m, ending).draw(b.c, x, 0)

@@ -34,6 +34,11 @@ type line struct {
 	hasNewsInside bool                 // the step has changed one of either
 }
 
+// has reports whether a line stands for a machine.
+func (l *line) has(m *replay.Machine) bool {
+	return l.machine.Machine == m || slices.ContainsFunc(l.alike, func(other replay.MachineView) bool { return other.Machine == m })
+}
+
 type lineKind uint8
 
 const (
@@ -94,10 +99,10 @@ func (g *grower) lineToShare(r *row) *line {
 
 // failedAlike reports whether two effects of one row have failed in the same way.
 func (g *grower) failedAlike(a, b *row) bool {
-	isRetry := a.Failed() && b.Failed() && a.Node() == b.Node() && a.Reason() == b.Reason()
+	isRetry := a.Failed() && b.Failed() && failureOf(g.v, a.MachineView) == failureOf(g.v, b.MachineView)
 	switch {
 	case g.isRemoval(a):
-		return isRetry
+		return isRetry && a.Label() == b.Label()
 	case !g.request.exists():
 		return false
 	case pane.IsWrite(a.MachineView):

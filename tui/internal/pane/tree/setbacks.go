@@ -4,14 +4,16 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
-// setbacks is what the accounts of a request mean for its rows. A node's failed tries to send an entry to a peer share the row of the
-// try that got furthest. Unfolding the entry brings the others back.
+// setbacks is what the accounts of a request mean for its rows. A node's tries to send an entry to a peer share a row if they have
+// failed in the same words. It is that of the try that got furthest. Unfolding the entry brings the others back.
 type setbacks struct {
 	tries   map[*replay.Machine]int               // how many tries the row of a request stands for; 0 if another row stands for it
+	sharers map[*replay.Machine]*replay.Machine   // the request whose row stands for a try
 	applies map[*replay.Machine]facts.SetbackKind // the spoiled ones
 }
 
@@ -29,27 +31,63 @@ func (s *setbacks) add(v replay.View, c *facts.Copy) {
 	}
 }
 
-// addTries chooses the rows for the failed requests to one peer, one for each life of each sender. They come the newest first.
+// failure is what the row of a failed operation says. Only operations with the same one may share a row.
+type failure struct {
+	node, state, why string
+	isMarked         bool // as the work of a fault
+}
+
+func failureOf(v replay.View, m replay.MachineView) failure {
+	f := failure{node: m.Node(), state: stateOf(v, m), isMarked: hasFaultMark(m)}
+	_, f.why = latency.EndingOf(v, m)
+	if !facts.IsMessage(m) {
+		return f
+	}
+
+	if trip := facts.TripOf(v, m); trip.IsLost() {
+		f.why, _ = latency.LossWords(trip)
+	}
+	return f
+}
+
+// addTries chooses the rows for the failed requests to one peer: one for each failure in each life of a sender. They come the newest first.
 func (s *setbacks) addTries(v replay.View, tries []replay.MachineView) {
 	if len(tries) < 2 {
 		return
 	}
 	if s.tries == nil {
 		s.tries = map[*replay.Machine]int{}
+		s.sharers = map[*replay.Machine]*replay.Machine{}
 	}
 
-	for len(tries) > 0 {
-		n := 0
-		furthest := tries[0]
-		for ; n < len(tries) && tries[n].Node() == furthest.Node() && tries[n].Life() == furthest.Life(); n++ {
-			s.tries[tries[n].Machine] = 0
-			if s.reach(v, tries[n]) >= s.reach(v, furthest) && !isHeldByUser(furthest) { // that one is pinned
-				furthest = tries[n]
-			}
-		}
-		s.tries[furthest.Machine] = n
-		tries = tries[n:]
+	type key struct {
+		failure
+		life uint32
 	}
+	groups := map[key][]replay.MachineView{}
+	for _, try := range tries {
+		k := key{failureOf(v, try), try.Life()}
+		groups[k] = append(groups[k], try)
+	}
+	for _, alike := range groups {
+		s.share(v, alike)
+	}
+}
+
+// share gives some tries one row.
+func (s *setbacks) share(v replay.View, alike []replay.MachineView) {
+	furthest := alike[0]
+	for _, try := range alike {
+		if s.reach(v, try) >= s.reach(v, furthest) && !isHeldByUser(furthest) { // that one is pinned
+			furthest = try
+		}
+	}
+
+	for _, try := range alike {
+		s.tries[try.Machine] = 0
+		s.sharers[try.Machine] = furthest.Machine
+	}
+	s.tries[furthest.Machine] = len(alike)
 }
 
 // reach ranks a failed request by how much its row has to show.
