@@ -3,6 +3,7 @@ package replay
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"sync/atomic"
 
 	"raftscope/internal/base/reasons"
@@ -176,6 +177,8 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		t.afterPowerCut(l, e, event)
 		l.log.ends(event) // the new log may be empty
 		old = l
+	} else if _, text, _ := catalog.ParseForged(e.Text); strings.HasPrefix(text, reasons.KeptLog+", "+reasons.NoSnapshots) {
+		old.loseSnapshots(event)
 	}
 	set(&old.terms, event, uint64(max(e.Num, 0)))
 }

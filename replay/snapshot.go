@@ -34,6 +34,12 @@ func (l *life) showSaved(event uint32) {
 	}
 }
 
+// loseSnapshots records that a user has deleted the snapshots of a stopped node.
+func (l *life) loseSnapshots(event uint32) {
+	l.saved = catalog.Position{}
+	set(&l.snapshots, event, l.saved)
+}
+
 // restoreMoved records that the FSM has restored a snapshot. This implies that all entries in the
 // snapshot are committed and applied.
 func (l *life) restoreMoved(m *Machine, to sm.State, event uint32) {

@@ -194,7 +194,7 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 		return err
 	}
 	defer db.Close()
-	log, snapshots := reasons.KeptLog, "no snapshots"
+	log, snapshots := reasons.KeptLog, reasons.NoSnapshots
 	if f.OwnEntries = !cmd.NoLog; cmd.NoLog {
 		log = "no raft.db"
 	}

@@ -95,6 +95,9 @@ type ForgedLog struct {
 // KeptLog begins the description of forged files that still have the node's log. It is part of a run's digest.
 const KeptLog = "the log it had"
 
+// NoSnapshots follows KeptLog if the snapshots are deleted. It is part of a run's digest too.
+const NoSnapshots = "no snapshots"
+
 // ParseForgedLog parses a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7".
 func ParseForgedLog(note string) *ForgedLog {
 	_, text, _ := catalog.ParseForged(note)

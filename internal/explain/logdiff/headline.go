@@ -126,7 +126,7 @@ func (l *Logs) diverged() (h narrate.Headline) {
 	return h
 }
 
-// holed says which member lacks entries in the middle of its log.
+// holed says which member lacks entries before the end of its log.
 func (l *Logs) holed() (h narrate.Headline) {
 	for n := range l.eachNode {
 		if !n.counts() || n.Hole.First == 0 {

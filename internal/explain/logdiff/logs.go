@@ -48,7 +48,8 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
 		n.Role = n.role(v)
 		n.Cached = facts.CachedEntries(v, name)
-		if mayHaveHoles {
+		n.Hole = n.holeAtFront()
+		if mayHaveHoles && n.Hole.First == 0 {
 			n.Hole = n.hole()
 		}
 		if first := n.Span.First; first > 0 && (l.First == 0 || first < l.First) {

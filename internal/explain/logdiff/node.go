@@ -1,11 +1,15 @@
 package logdiff
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/faultlist"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -71,7 +75,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to, n.WrongFrom > 0 && n.WrongFrom <= to:
 		return "differs", "!"
 	case n.Hole.First > 0 && n.Hole.First <= to:
-		return "has a hole", "!"
+		return "has a hole", "hole"
 	case stored < to && (last >= to || stored == 0):
 		return "writing", "~"
 	case last < to:
@@ -115,7 +119,30 @@ func (n *Node) lastTerm() uint64 {
 	return n.TermAt(n.Last())
 }
 
-// hole returns the value of Hole. Raft applies nothing beyond one, so only the later entries need a look.
+// holeAtFront returns the entries before the log that no snapshot covers. That takes a fault such as a deleted snapshot.
+func (n *Node) holeAtFront() catalog.Range {
+	gap := catalog.Range{First: n.Span.Snapshot + 1, Last: max(1, cmp.Or(n.Span.Untracked.First, n.Span.First)) - 1}
+	if gap.Last < gap.First || n.keeps(gap.First) {
+		return catalog.Range{}
+	}
+
+	// The events only show a forged snapshot once its node has restored it.
+	knowsSnapshot := n.Span.Snapshot > 0 && n.Forged.Last() == 0 || n.hasLostSnapshots()
+	if !knowsSnapshot || !facts.Simulated(n.view) || n.view.Missing() > 0 {
+		return catalog.Range{}
+	}
+	return gap
+}
+
+// hasLostSnapshots reports whether a user has deleted the node's snapshots.
+func (n *Node) hasLostSnapshots() bool {
+	return slices.ContainsFunc(facts.Injected(n.view).All(), func(f *faultlist.Fault) bool {
+		forge, _ := f.Command.(grammar.Forge)
+		return forge.NoSnapshots && slices.Contains(forge.Nodes, n.Name)
+	})
+}
+
+// hole returns the first entries that are missing inside the log. Raft applies nothing beyond one, so only the later entries need a look.
 func (n *Node) hole() catalog.Range {
 	next := max(n.Span.First, max(n.State.Applied, n.Span.Covered())+1)
 	for _, entry := range n.view.LogBetween(n.Name, next, n.Span.Last) {
