@@ -49,7 +49,11 @@ func (r *reader) atWork(op replay.MachineView, doing Detail) Cell {
 
 // stoppedBy returns the cell of a setback.
 func stoppedBy(s facts.Setback, d Detail) Cell {
-	return Cell{Status: Stopped, Detail: d, Op: s.Last.Op, Tries: s.Count}
+	cell := Cell{Status: Stopped, Detail: d, Op: s.Last.Op, Tries: s.Count}
+	if s.Varies { // the cell has the error of the last one
+		cell.Tries = 1
+	}
+	return cell
 }
 
 // unreached returns the cell of a stage on the way to the apply, for which the copy has no event.

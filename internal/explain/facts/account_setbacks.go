@@ -15,6 +15,7 @@ type Setback struct {
 	Kind        SetbackKind
 	First, Last Evidence
 	Count       int
+	Varies      bool // the operations have not all failed with the same error
 }
 
 // Evidence shows a setback.
@@ -77,6 +78,7 @@ func (c *Copy) add(kind SetbackKind, op replay.MachineView, event int) {
 
 	s := &c.Setbacks[at]
 	s.Count++
+	s.Varies = s.Varies || op.Reason() != s.First.Op.Reason()
 	if event < s.First.Event {
 		s.First = evidence
 	}
