@@ -151,13 +151,9 @@ func newestRequest(v replay.View, election replay.MachineView) (newest replay.Ma
 	return newest
 }
 
-// conflicting returns the request of a leader that has made a node remove a lost entry. Until then, it is the newest one to that node.
+// conflicting returns the request of a leader that has made a node remove a lost entry. Until then, it is the zero view.
 func conflicting(v replay.View, o replay.Outcome, leader string) replay.MachineView {
 	own := facts.CopyOn(v, o.Entry.Node(), o.Entry)
-	if requests := v.Requests(leader, own.Node()); !facts.IsRemoved(own) && len(requests) > 0 {
-		return v.Of(requests[len(requests)-1])
-	}
-
 	handling := facts.CauseAs(v, own.RemovedBy(), catalog.TruncatesBy)
 	if request := facts.CauseAs(v, handling, catalog.ArrivesAs); request.Known() && request.Node() == leader {
 		return request
