@@ -31,7 +31,7 @@ var repeatedKeys = map[string]struct {
 }
 
 // verdictLine matches the end of a truncation, or its obstacle.
-var verdictLine = regexp.MustCompile(`(?m)^ *(× .* removed entr|✓ .* survived)|● now +n\d has truncated|it removed its own|To end them, type`)
+var verdictLine = regexp.MustCompile(`(?m)^ *(× .* removed entr|✓ .* survived)|● now +n\d has truncated|it removed entry|To end them, type`)
 
 // detour is one extra key.
 type detour struct {

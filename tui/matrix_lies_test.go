@@ -12,11 +12,11 @@ import (
 // The lies change the last screen of a lost write. Its reason is:
 //
 //	Only n2 stored entry 3. n2 was cut off. n2 stepped down, because its lease (LeaderLeaseTimeout=500ms) expired.
-//	n3 became leader and stored another entry 3. When n2 heard from n3, it removed its own.
+//	n3 became leader and stored another entry 3. When n2 heard from n3, it removed entry 3.
 var plantedLies = []struct{ name, truth, lie string }{
 	{"a lost entry is committed", "and stored another entry 3", "and committed entry 3"},
 	{"a freeze that never was", "n2 was cut off.", "n2 was cut off. n3 was frozen."},
-	{"a disk that never was full", "removed its own.", "removed its own. The disk became full on n1."},
+	{"a disk that never was full", "it removed entry 3.", "it removed entry 3. The disk became full on n1."},
 	{"a copy that ends up elsewhere", "Only n2 stored entry 3.", "Entry 3 still ended up on n1."},
 	{"an entry that misses its own leader", "n2 was cut off.", "n2 was cut off, so entry 3 did not reach n2."},
 	{"another index", "n2 stored entry 3", "n2 stored entry 9"},

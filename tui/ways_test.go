@@ -53,7 +53,7 @@ var ways = []way{
 }
 
 // The same moment of the same run must read the same, however you reach it. This needs no oracle, and so it cannot find
-// what is wrong in every way. ways_allowed_test.go has the exceptions.
+// what is wrong in every way. ways_allowed_test.go has the exceptions. A later moment must also agree with an earlier one: see checkPast.
 //
 // Each seeded run has five moments. At each, the test compares views 1 to 4, the inspector, the fault menu and the output of commands.
 // The full tier has a run for each form of fault in TestMatrix. This reads one run in one way, and prints the run's commands:
@@ -75,6 +75,7 @@ func TestEveryWay(t *testing.T) {
 			run := newWayRun(t, seed, forms[seed%len(forms)])
 			t.Log(run.cluster)
 			compareWays(t, run)
+			t.Run("forward", func(t *testing.T) { checkPast(t, newWayReader(t, run, false).open(runtest.Replayed, run.file).run().View()) })
 		})
 	}
 }

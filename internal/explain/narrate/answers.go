@@ -118,11 +118,11 @@ func (s *scene) describeFSMApplies() {
 		}
 	}
 
-	switch len(all) {
-	case 0:
-	case 1:
-		s.say(rankApplied, fsmApplyWords(all[0].m))
-	default:
-		s.say(rankApplied, fsmApplyWords(all[0].m), " (and ", human.Count(len(all)-1, "more entry"), ")")
+	for _, alike := range groupBy(all, func(c *change) string { return c.node + " " + c.m.StateName() }) {
+		more := ""
+		if len(alike) > 1 {
+			more = " (and " + human.Count(len(alike)-1, "more entry") + ")"
+		}
+		s.say(rankApplied, fsmApplyWords(alike[0].m), more)
 	}
 }

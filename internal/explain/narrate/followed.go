@@ -80,7 +80,7 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 		_, holders := facts.AccountOf(v, o.Entry).Holders()
 		switch {
 		case o.Fate == replay.FateUndecided:
-			return Sentence(v, entry+" is waiting for a leader to commit it, or another entry in its place")
+			return Sentence(v, entry+" is waiting for a leader to commit "+toCommit(facts.ProspectOf(v, o.Entry)))
 		case o.Fate == replay.FateCommitted:
 			return Sentence(v, entry+" is committed, and is waiting to be applied")
 		case len(holders) > 0 && !slices.ContainsFunc(holders, isUp):
@@ -91,6 +91,17 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 		return Sentence(v, entry+" is lost")
 	}
 	return Sentence(v, "the fate of the write is not known yet")
+}
+
+// toCommit says what a leader can still commit at the index of an undecided entry.
+func toCommit(p facts.Prospect) string {
+	switch p {
+	case facts.WillTakeEffect:
+		return "it"
+	case facts.CannotTakeEffect:
+		return "another entry in its place"
+	}
+	return "it, or another entry in its place"
 }
 
 // NextFor returns what an unsettled write does next: the result of the soonest operation that steps watch, or else what it waits for.

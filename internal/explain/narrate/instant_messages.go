@@ -75,7 +75,11 @@ func (s *scene) sayUnderway(where, obstacle string) {
 func (s *scene) describeConfirmed(c *change) {
 	from, to := c.from, c.to
 	if c.kind == catalog.Heartbeat {
-		s.say(rankArrived, from, " gets ", to, "'s response to its heartbeat: ", to, " still follows it")
+		follows := ""
+		if s.leads(from) {
+			follows = ": " + to + " still follows it"
+		}
+		s.say(rankArrived, from, " gets ", to, "'s response to its heartbeat", follows)
 		return
 	}
 	first, last, ok := carried(c.m)
@@ -206,35 +210,29 @@ func (s *scene) unanswered(c *change, what string) string {
 func (s *scene) describeSent(c *change) {
 	from := c.node
 	var sent []*change
-	again, alone := false, s.hasFault(c)
 	s.find(c.kind, from, catalog.Sent, func(o *change) {
-		if !o.born || o.m.Label() != c.m.Label() || len(o.moves) > 1 || o != c && (alone || s.hasFault(o)) {
-			return
+		if o.born && len(o.moves) == 1 && (o == c || s.areSentAlike(c, o)) {
+			o.described = true
+			sent = append(sent, o)
 		}
-		o.described = true
-		sent = append(sent, o)
-		again = again || earlierFailures(s.after, o)
 	})
 	c.described = true
 	if len(sent) == 0 {
 		return
 	}
+
 	peers, lost := receivers(s.after, sent...)
-	blocked := s.blockedOnPipeline(c)
-	cut := lost + blocked + s.withFault(c, false)
+	cut := lost + s.blockedOnPipeline(c) + s.withFault(c, false)
 	_, _, ok := carried(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
-		s.say(rankSent, from, ", leader of term ", c.digits(catalog.AttrTerm), ", sends ", List(peers), " a heartbeat", cut)
+		s.say(rankSent, from, Around(", ", s.title(c), ","), " sends ", List(peers), " a heartbeat", cut)
 	case !ok:
 		s.describeEmptyAppend(c, peers, cut)
 	default:
-		how := ""
-		switch {
-		case again:
-			how = " again"
-		case blocked == "" && followsUnanswered(s.after, c.m):
-			how = " before the last response is back"
+		how := s.howSent(c)
+		if slices.ContainsFunc(sent, func(o *change) bool { return s.howSent(o) != how }) {
+			how = ""
 		}
 		prev := ""
 		if p := c.num(catalog.AttrPrevIndex); p > 0 {
@@ -244,16 +242,54 @@ func (s *scene) describeSent(c *change) {
 	}
 }
 
+// areSentAlike reports whether the words for one new message are true of another one from the same node.
+func (s *scene) areSentAlike(a, b *change) bool {
+	if a.m.Label() != b.m.Label() || s.hasFault(a) || s.hasFault(b) || s.blockedOnPipeline(a) != s.blockedOnPipeline(b) {
+		return false
+	}
+	if _, _, hasEntries := carried(a.m); hasEntries || a.kind == catalog.Heartbeat {
+		return true
+	}
+	if s.isProbe(a) != s.isProbe(b) {
+		return false
+	}
+	return !s.isProbe(a) || a.num(catalog.AttrPrevIndex) == b.num(catalog.AttrPrevIndex)
+}
+
+// howSent relates a new request with entries to the earlier ones to its peer. It may be empty.
+func (s *scene) howSent(c *change) string {
+	switch {
+	case earlierFailures(s.after, c):
+		return " again"
+	case s.blockedOnPipeline(c) == "" && followsUnanswered(s.after, c.m):
+		return " before the last response is back"
+	}
+	return ""
+}
+
+// title returns "leader of term 2" for the sender of a message. It is empty after a step-down, which raft's senders can outlast.
+func (s *scene) title(c *change) string {
+	if !s.leads(c.node) || s.after.Node(c.node).Term != c.num(catalog.AttrTerm) {
+		return ""
+	}
+	return "leader of term " + c.digits(catalog.AttrTerm)
+}
+
+// isProbe reports whether a request without entries serves to compare the logs, and not to announce a commit.
+func (s *scene) isProbe(c *change) bool {
+	before := previousRequest(s.after, c.m)
+	return c.num(catalog.AttrCommit) == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm)
+}
+
 func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 	commit := c.num(catalog.AttrCommit)
 	news := false
 	for _, p := range peers {
 		news = news || s.before.Node(p).Commit < commit
 	}
-	before := previousRequest(s.after, c.m)
 	switch {
-	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
-		s.say(rankSent, c.node, ", as leader of term ", c.digits(catalog.AttrTerm), ", asks ", List(peers), " without sending entries whether ",
+	case s.isProbe(c):
+		s.say(rankSent, c.node, Around(", as ", s.title(c), ","), " asks ", List(peers), " without sending entries whether ",
 			human.Pick(len(peers), "it has", "they have"), " entry ", c.digits(catalog.AttrPrevIndex), " of term ", c.digits(catalog.AttrPrevTerm), " too", cut)
 	case news:
 		s.say(rankSent, c.node, " tells ", List(peers), " that it has committed up to entry ", itoa(commit), ofTerm(s.after, c.node, commit, commit), cut)

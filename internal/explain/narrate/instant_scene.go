@@ -176,6 +176,20 @@ func (s *scene) cover(kind *sm.Kind, node, state string, describe func(*change))
 	})
 }
 
+// groupBy groups the changes that have the same words, in the order in which those first occur.
+func groupBy(all []*change, words func(*change) string) (groups [][]*change) {
+	places := map[string]int{}
+	for _, c := range all {
+		text := words(c)
+		if _, isKnown := places[text]; !isKnown {
+			places[text] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[places[text]] = append(groups[places[text]], c)
+	}
+	return groups
+}
+
 // first returns the first change that find finds, or nil.
 func (s *scene) first(kind *sm.Kind, node, state string) (found *change) {
 	s.find(kind, node, state, func(c *change) {

@@ -19,7 +19,7 @@ import (
 //	n1 and n3 crashed while writing it.              two faults, with the setback that they caused
 //	n2 stepped down.
 //	n1 became leader and stored another entry 3.     the successor
-//	When n2 heard from n1, it removed its own.
+//	When n2 heard from n1, it removed entry 3.
 //
 // Package blame has chosen the faults. This file only words them.
 

@@ -108,7 +108,7 @@ func (t *teller) tellRemovals() {
 				continue
 			}
 			leader, _ := endsOf(request)
-			c = does(row.Departure.Event, row.Node, " heard from "+leader+", it removed its own", " heard from "+leader+", they removed their own")
+			c = does(row.Departure.Event, row.Node, " heard from "+leader+", it removed "+t.entry, " heard from "+leader+", they removed "+t.entry)
 			c.before = "When "
 		case reasons.LeftBySnapshot:
 			c = does(row.Departure.Event, row.Node, " got a snapshot without "+t.entry, " got a snapshot without "+t.entry)

@@ -19,12 +19,12 @@ func TestReasonIsInTheOrderOfTheEvents(t *testing.T) {
 	for commands, want := range map[string]string{
 		// The old leader only learns of the new one when it continues.
 		"write n1 set x 1 ; step 2 ; freeze n1 fully for=5s ; advance 8s": "Only n1 stored entry 3. n1 was frozen. " +
-			"n3 became leader and stored another entry 3. n1 stepped down. When n1 heard from n3, it removed its own.",
+			"n3 became leader and stored another entry 3. n1 stepped down. When n1 heard from n3, it removed entry 3.",
 
 		// The rule is older than the write, but hits last.
 		"fail truncate n1 count=1 ; cut n1 until=commit-term > 2 ; write n1 set x 1 ; advance 6s": "n1 was cut off. " +
 			"Only n1 stored entry 3. n1 stepped down. n3 became leader and stored another entry 3. " +
-			"A truncation on n1 failed (input/output error). When n1 heard from n3, it removed its own.",
+			"A truncation on n1 failed (input/output error). When n1 heard from n3, it removed entry 3.",
 
 		// n1 never gets its copy back.
 		"disk n1 nosync ; write n1 set x 1 ; advance 1ms ; crash n1 power ; advance 5s": "n1 stopped syncing its disk. " +

@@ -42,7 +42,7 @@ func VerdictForms(call facts.Call, verdict facts.Verdict, p *facts.Progress) (fo
 		forms = append(forms, name+" can still be lost, or take effect.", "It can still be lost, or take effect.")
 	case verdict == facts.VerdictSafe && hasError:
 		forms = append(forms, name+" is safe, and will take effect despite the error.")
-	case verdict == facts.VerdictCommitted && p.Safe.At > 0:
+	case verdict == facts.VerdictCommitted && p.Safe.At > 0 && len(call.Attempts) == 1: // p is only one of the attempts
 		safe := name + " is committed. It was safe at " + human.Duration(p.Safe.At-call.Attempts[0].Born())
 		if len(p.Synced) > 0 {
 			forms = append(forms, safe+", when "+whatSynced(p)+".")

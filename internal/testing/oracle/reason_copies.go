@@ -12,7 +12,7 @@ var copyForms = []form{
 	formOf(`(?P<only>Only )?NODES stored ENTRY`, provesStored),
 	formOf(`NODES failed to apply ENTRY \((?P<error>.+)\)`+wrongData, spoiledBy("fail")),
 	formOf(`NODES applied ENTRY with a wrong result`+wrongData, spoiledBy("corrupt")),
-	formOf(`When NODES heard from PEER, (?:it removed its|they removed their) own`, provesTruncation),
+	formOf(`When NODES heard from PEER, (?:it|they) removed ENTRY`, provesTruncation),
 	formOf(`NODES got a snapshot without ENTRY`, func(s *scene, c claim) bool { return s.movesCopy(c, "REPLACED") }),
 	formOf(`NODES overwrote (?:its|their) old ENTRY`, func(s *scene, c claim) bool { return s.movesCopy(c, "OVERWRITTEN") }),
 	formOf(`NODE still counted (?P<owners>OWNERS) cop(?:y|ies), and committed ENTRY`, provesMiscount),

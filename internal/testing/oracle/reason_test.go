@@ -33,7 +33,7 @@ func TestEachWordOfAReasonNeedsProof(t *testing.T) {
 		"n3 became leader with entry 3.":              false,
 		"n3 became leader and had another entry 3.":   false,
 		"n1 became leader without entry 3.":           false, // only after the fate was decided
-		"When n2 heard from n3, it removed its own.":  false,
+		"When n2 heard from n3, it removed entry 3.":  false,
 		"n2 failed to apply entry 3 (no space left).": false,
 	} {
 		trial := lostTrial().add(Event{Type: "moved", Node: "n1", Kind: "node", From: "candidate", To: "leader", At: time.Minute})
