@@ -75,7 +75,9 @@ func TestEveryWay(t *testing.T) {
 			run := newWayRun(t, seed, forms[seed%len(forms)])
 			t.Log(run.cluster)
 			compareWays(t, run)
-			t.Run("forward", func(t *testing.T) { checkPast(t, newWayReader(t, run, false).open(runtest.Replayed, run.file).run().View()) })
+			t.Run("forward", func(t *testing.T) {
+				checkPast(t, newWayReader(t, run, false).open(runtest.Replayed, run.file).run().View())
+			})
 		})
 	}
 }

@@ -242,17 +242,22 @@ func (l *Logs) changes() (h narrate.Headline) {
 // their disks.
 func (l *Logs) writing() (h narrate.Headline) {
 	var names []string
-	they := span{First: l.Last}
+	var spans []span
 	for n := range l.eachNode {
 		if n.Span.Last > n.Span.Stored && !n.State.Unseen {
 			names = append(names, n.Name)
-			they = span{min(they.First, max(n.Span.Stored+1, n.Span.First)), max(they.Last, min(n.Span.Last, indexMax))}
+			spans = append(spans, span{min(l.Last, max(n.Span.Stored+1, n.Span.First)), min(n.Span.Last, indexMax)})
 		}
 	}
 	if len(names) == 0 {
 		return h
 	}
-	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + they.String() + l.toDisk(names...) + "."
+
+	what := "entries"
+	if len(slices.Compact(spans)) == 1 {
+		what = spans[0].String()
+	}
+	h.Text = human.JoinAnd(names) + human.Pick(len(names), " is writing ", " are writing ") + what + l.toDisk(names...) + "."
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"maps"
 	"slices"
 	"time"
 
@@ -79,21 +80,21 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 	if log := c.v.LogSpan(name); log.Stored < log.Last { // a leader only sends what is on its disk
 		last = log.Stored
 	}
-	var behind []string
-	next := last + 1
+	behind := map[uint64][]string{} // by the first entry that they lack
 	for _, peer := range c.v.Nodes() {
 		p := c.v.Progress(name, peer)
 		switch n := c.v.Node(peer); {
 		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
 		case facts.MissingFor(c.v, name, peer) > 0, facts.LackOf(c.v, name, peer).Cause.Lasts():
 		case p.Next <= last:
-			behind, next = append(behind, peer), min(next, p.Next)
+			behind[p.Next] = append(behind[p.Next], peer)
 		case n.Commit < leader.Commit:
 			untold = append(untold, peer)
 		}
 	}
-	if len(behind) > 0 {
-		c.say(nil, name, human.Pick(len(behind), " sends ", " starts to send "), entriesOn(c.v, name, next, last), " to ", List(behind))
+	for _, next := range slices.Sorted(maps.Keys(behind)) {
+		peers := behind[next]
+		c.say(nil, name, human.Pick(len(peers), " sends ", " starts to send "), entriesOn(c.v, name, next, last), " to ", List(peers))
 	}
 	return untold
 }

@@ -254,14 +254,22 @@ func (s *scene) fsmTakes(node string) string {
 }
 
 func (s *scene) describeAppliedOn(node string) {
-	var applied []*change
-	s.cover(catalog.Entry, node, catalog.Applied, func(c *change) { applied = append(applied, c) })
-
-	var ends []string
-	for _, alike := range groupBy(applied, func(c *change) string { return hasApplied(c.m, "") + whyWrong(c.m) }) {
-		ends = append(ends, s.appliedWords(node, alike))
+	var indexes []uint64
+	what, last := "", replay.MachineView{}
+	s.cover(catalog.Entry, node, catalog.Applied, func(c *change) {
+		if _, index, ok := c.m.Position(); ok {
+			indexes = append(indexes, index)
+			what, last = content(c.m), c.m
+		}
+	})
+	if len(indexes) != 1 {
+		what = ""
 	}
-	text := node + "'s FSM " + strings.Join(ends, ". It ")
+	text := node + "'s FSM " + hasApplied(last, listOn(s.after, node, indexes)+what)
+	if why := whyWrong(last); why != "" {
+		s.important = true
+		text += ", because of " + why + ". Raft takes no notice"
+	}
 	text += Around(" and continues with ", s.batch(node), "")
 	s.cover(catalog.Entry, node, catalog.Applying, func(c *change) {
 		if _, index, ok := c.m.Position(); ok {
@@ -272,54 +280,26 @@ func (s *scene) describeAppliedOn(node string) {
 	s.say(rankApplied, text)
 }
 
-// appliedWords says how the apply of some entries has ended. That must be the same for all.
-func (s *scene) appliedWords(node string, alike []*change) string {
-	first := alike[0].m
-	what := listOn(s.after, node, changedIndexes(alike))
-	if len(alike) == 1 {
-		what += content(first)
-	}
-
-	text := hasApplied(first, what)
-	if why := whyWrong(first); why != "" {
-		s.important = true
-		text += ", because of " + why + ". Raft takes no notice"
-	}
-	return text
-}
-
-// changedIndexes returns the indexes of some entries.
-func changedIndexes(entries []*change) (indexes []uint64) {
-	for _, c := range entries {
-		if _, index, ok := c.m.Position(); ok {
-			indexes = append(indexes, index)
-		}
-	}
-	return indexes
-}
-
 // batch describes the entries that a node's state machine begins to apply in one call. It returns ""
 // unless there are several.
 func (s *scene) batch(node string) string {
 	var all []*change
+	var indexes []uint64
 	for _, c := range s.changes {
 		if c.kind == catalog.Entry && c.node == node && c.entered(catalog.Applying) && !c.entered(catalog.Applied) {
-			all = append(all, c)
+			_, index, _ := c.m.Position()
+			all, indexes = append(all, c), append(indexes, index)
 		}
 	}
 	if len(all) < 2 {
 		return ""
 	}
-
-	faults := map[*change]string{}
+	var faults string // all entries of a batch have the same
 	for _, c := range all {
-		c.described = true
-		faults[c] = s.withFault(c, false)
+		c.described, faults = true, s.withFault(c, false)
 	}
-	for _, alike := range groupBy(all, func(c *change) string { return faults[c] }) {
-		if fault := faults[alike[0]]; fault != "" {
-			s.say(rankApplied, node, "'s apply of ", entryList(changedIndexes(alike)), ": ", strings.TrimPrefix(fault, "; "))
-		}
+	if faults != "" {
+		s.say(rankApplied, node, "'s apply of ", entryList(indexes), ": ", strings.TrimPrefix(faults, "; "))
 	}
-	return entryList(changedIndexes(all)) + " as one batch"
+	return entryList(indexes) + " as one batch"
 }
