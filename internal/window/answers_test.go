@@ -282,7 +282,7 @@ expect violation follower-catches-up and count install n1 DONE > 400`)
 	}
 
 	want := story(whole.View())
-	if !strings.Contains(want, "backoff for n1 (3 failures)") {
+	if !strings.Contains(want, "backoff for n1 (up to 3 failures)") {
 		t.Fatalf("the write has not waited for three backoffs:\n%s", want)
 	}
 	end := windowtest.Roll(t, whole, 2000, nil).Newest().View()
