@@ -70,3 +70,15 @@ func TestNeighborsAreInTheOrderOfTheLog(t *testing.T) {
 		}
 	}
 }
+
+// A power cut has taken the entry, so no request of the new leader conflicts with it.
+func TestStoryHasNoRequestThatRemovedNothing(t *testing.T) {
+	v := scenariotest.Breaking(t, "cluster leader=n1 seed=304\nrun until leader ; run until logs equal and idle\n"+
+		"disk n1 nosync ; disk n2 nosync ; cut n3 for=1s ; write n1 set x 1 wait ; crash n1 n2 power for=1s ; advance 5s").View()
+	reason := blame.Explain(v, v.Exec(1), nil)
+	s := meanwhile.Of(v, facts.CallOf(v, v.Exec(1).Machine), &reason)
+
+	if !s.Rival.Known() || s.Message.Known() {
+		t.Errorf("the story has a rival entry: %t, and a request: %t", s.Rival.Known(), s.Message.Known())
+	}
+}
