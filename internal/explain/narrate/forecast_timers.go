@@ -3,8 +3,8 @@ package narrate
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
