@@ -27,6 +27,7 @@ func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
 	}
 
 	f := &Failure{Failure: failure, Place: then.Test.Place, Then: then}
+	f.Events = max(f.Events, then.Test.lateFailure)
 	if worst, ok := f.Suspect(); ok && worst.Operation.ID != 0 {
 		f.Operation = worst.Operation
 	}

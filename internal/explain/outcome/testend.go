@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,6 +27,8 @@ type TestEnd struct {
 
 	isRecorded bool // otherwise At is where the nodes begin to stop
 	hung       []Item
+
+	lateFailure int // the events up to a failure that came after all nodes had stopped, or 0
 }
 
 // NodeEnd is a node at the end of a test.
@@ -63,8 +66,17 @@ func testEndOf(last replay.View) *TestEnd {
 		return nil
 	}
 	v := stuck.End(last)
+	lateFailure := 0
+	if _, fails := testfail.At(last); fails {
+		if before, ok := stuck.BeforeCleanup(last); ok {
+			v = before
+			lateFailure = last.Events()
+		}
+	}
+
 	e := &TestEnd{At: v.Now(), Place: Place{Events: v.Events()}, Leader: strings.Clone(v.NewestLeader())}
 	_, e.isRecorded = stuck.TestEnd(last)
+	e.lateFailure = lateFailure
 
 	for write := range v.Recent(catalog.Exec, "", writesBack) {
 		if write.Text(catalog.AttrTold) == catalog.ToldOK {

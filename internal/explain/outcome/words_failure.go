@@ -54,6 +54,10 @@ func FailureHeadline(v replay.View) (_ narrate.Headline, ok bool) {
 }
 
 func (e *TestEnd) atFailure(f testfail.Failure) string {
+	if e.lateFailure > 0 {
+		return e.describe("All nodes had stopped by then. Before that")
+	}
+
 	switch f.Kind {
 	case testfail.Noticed:
 		return e.describe("At the test's end")

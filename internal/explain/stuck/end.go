@@ -23,8 +23,28 @@ func End(v replay.View) replay.View {
 	if end, ok := TestEnd(v); ok {
 		return end
 	}
+	return beforeStops(v, v.Now())
+}
 
-	from := v.Now() - together
+// BeforeCleanup returns the moment before the nodes of a test began to stop. ok is false unless all have stopped, and no write has
+// come since.
+func BeforeCleanup(v replay.View) (before replay.View, ok bool) {
+	var last sm.Time
+	for _, node := range v.Nodes() {
+		life := v.Newest(catalog.Node, node)
+		if !facts.IsIn(life, catalog.Stopped) && !facts.IsIn(life, catalog.Crashed) {
+			return v, false
+		}
+		last = max(last, life.Since())
+	}
+
+	before = beforeStops(v, last)
+	return before, before.Events() < v.Events()
+}
+
+// beforeStops returns the moment before the first of the lives that end together, up to a time. It is v if none does.
+func beforeStops(v replay.View, until sm.Time) replay.View {
+	from := until - together
 	if facts.IsTest(v) { // a test can be shorter than that, and stop a node halfway
 		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Node} {
 			if m := v.Newest(kind, ""); m.Known() {

@@ -81,7 +81,7 @@ func TestFailedTestsKeepAllClusters(t *testing.T) {
 		dir = line[1]
 		got = append(got, line[2]+line[3])
 	}
-	want := []string{"TestFailsInSteps.start", "TestFailsApart --cluster 1", "TestFailsApart --cluster 2", "TestChild"}
+	want := []string{"TestFailsInSteps.start", "TestFailsApart --cluster 2", "TestFailsApart --cluster 1", "TestChild"}
 	if !slices.Equal(got, want) {
 		t.Fatalf("the lines open %q, want %q:\n%s", got, want, stderr)
 	}

@@ -21,7 +21,7 @@ type testRun struct {
 	unwatched error  // see build
 }
 
-// finishTests reports the clusters of failed tests, and any other that has broken an invariant. It deletes the other temporary recordings.
+// finishTests reports each failure once, and any other cluster that has broken an invariant. It deletes the other temporary recordings.
 func (c Command) finishTests(ctx context.Context, run testRun) {
 	clusters, err := collectClusters(context.WithoutCancel(ctx), run.dir)
 	if err != nil {
@@ -29,9 +29,11 @@ func (c Command) finishTests(ctx context.Context, run testRun) {
 	}
 
 	var reported []string
-	for _, cluster := range clusters {
-		for _, line := range run.report(ctx, cluster) {
+	for _, r := range reportsOf(run.read(ctx, clusters)) {
+		for _, line := range r.lines() {
 			c.say("%s", line)
+		}
+		for _, cluster := range r {
 			reported = append(reported, cluster.Dir)
 		}
 	}
@@ -49,36 +51,21 @@ func (c Command) finishTests(ctx context.Context, run testRun) {
 	}
 }
 
-// report returns the lines about a cluster, or none.
-func (run testRun) report(ctx context.Context, c testCluster) []string {
-	isSuspect := run.failed && c.Result != ledger.Passed
-	if c.Test == "" || !isSuspect && !needsOutcome(ctx, c.source) {
-		return nil
-	}
+// read returns the clusters that are worth a report: those of failed tests, and any other that has broken an invariant.
+func (run testRun) read(ctx context.Context, clusters []testCluster) (all []suspect) {
+	for _, c := range clusters {
+		isOfFailedTest := run.failed && c.Result != ledger.Passed
+		if c.Test == "" || !isOfFailedTest && !needsOutcome(ctx, c.source) {
+			continue
+		}
 
-	advice := "To open its cluster, type: " + human.Advice("raftscope replay") + " --worst " + c.args()
-	o, err := outcomeOf(ctx, c.source)
-	violation, isBroken := o.Worst(outcome.Violation)
-
-	var lines []string
-	switch {
-	case err != nil:
-		lines = []string{c.ending() + " Cannot tell what happened: " + human.OneLine(err)}
-	case run.failed && o.Failure != nil:
-		lines = o.TestLines()
-	case isSuspect:
-		lines = append([]string{c.ending()}, o.TestLines()...)
-	case isBroken:
-		return []string{"warning: " + c.ending() + " " + violation.Harm() + " " + advice}
-	default:
-		return nil
+		s := readCluster(ctx, c)
+		s.hasFailed = isOfFailedTest || run.failed && s.outcome.Failure != nil
+		if s.hasFailed || s.err != nil || s.outcome.Has(outcome.Violation) {
+			all = append(all, s)
+		}
 	}
-
-	lines = append(lines, advice)
-	for i := 1; i < len(lines); i++ {
-		lines[i] = "  " + lines[i]
-	}
-	return lines
+	return all
 }
 
 // ending says what the ledger knows about the cluster's test.
@@ -105,11 +92,17 @@ func needsOutcome(ctx context.Context, source join.Recordings) (found bool) {
 	return found
 }
 
-func outcomeOf(ctx context.Context, source join.Recordings) (outcome.Outcome, error) {
-	reader := window.OpenSource(source, window.Options{})
+// readCluster sums up the run of a cluster.
+func readCluster(ctx context.Context, c testCluster) suspect {
+	reader := window.OpenSource(c.source, window.Options{})
 	defer reader.Close()
 
+	s := suspect{testCluster: c}
 	var run health.Survey
-	err := reader.Scan(ctx, func(p window.Part) error { return run.Add(ctx, p) })
-	return run.Outcome, err
+	s.err = reader.Scan(ctx, func(p window.Part) error {
+		s.noteUse(p.View)
+		return run.Add(ctx, p)
+	})
+	s.outcome = run.Outcome
+	return s
 }

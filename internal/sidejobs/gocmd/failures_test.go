@@ -1,6 +1,7 @@
 package gocmd
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os/exec"
@@ -161,4 +162,9 @@ func (q *quoting) Apply(log *raft.Log) any {
 		s.check(err)
 		s.wantText(strings.Join(o.TestLines(), "\n"), want)
 	}
+}
+
+func outcomeOf(ctx context.Context, source join.Recordings) (outcome.Outcome, error) {
+	s := readCluster(ctx, testCluster{source: source})
+	return s.outcome, s.err
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,6 +38,34 @@ func (s shop) wantReports(stderr string, want ...string) {
 	}
 }
 
+// afterCleanup describes the nodes for a failure that comes after their shutdown.
+const afterCleanup = "All nodes had stopped by then. Before that, a led."
+
+func TestEachFailureIsToldOnce(t *testing.T) {
+	s := newBugs(t)
+	_, stderr := s.run(1, "test", "./bugs", "-run", "TestSuite")
+
+	others := regexp.MustCompile(`raftscope:   The test had (.*)\. To open \w+, type: raftscope replay --worst ['"]?(.*TestSuite[\w-]*).*\n`)
+	s.wantReports(others.ReplaceAllString(stderr, ""),
+		`TestSuiteOnce failed at .* 4 writes: all ok.\n`+afterCleanup,
+		`TestSuiteTwice failed at .* 4 writes: all ok.\nAt the failure, a led.`,
+		`TestSuiteTwice failed at .* 6 writes: all ok.\nAt the failure, a led.`,
+		`TestSuiteHarm failed at .* 7 writes: all ok.\n`+afterCleanup,
+	)
+
+	var got []string
+	for _, line := range others.FindAllStringSubmatch(stderr, -1) {
+		got = append(got, line[1])
+		if len(recordingsIn(line[2])) == 0 {
+			t.Errorf("%s is not kept", line[2])
+		}
+	}
+	want := []string{"4 other clusters", "1 other cluster", "2 other clusters", "5 other clusters. The worst had errors of the FSM"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestMomentsOfFailures(t *testing.T) {
 	s := newBugs(t)
 	stdout, stderr := s.run(1, "test", "./bugs", "-run", "Moment")
@@ -44,8 +73,8 @@ func TestMomentsOfFailures(t *testing.T) {
 	s.wantReports(stderr,
 		`TestMomentHeals failed at moments_test.go:38: "Not equal: 1 and 2".\nUntil then, raft did nothing notable. 3 writes: all ok.\n.*had not applied write 3.*`,
 		`TestMomentLeaves failed at moments_test.go:48.\n.*\nAt the failure, a led.`,
-		`TestMomentStopped failed at moments_test.go:55: "at once".*no node led; a, b and c had stopped.`,
-		`TestMomentClosed failed at moments_test.go:63: "much later".*no node led; a, b and c had stopped.`,
+		`TestMomentStopped failed at moments_test.go:55: "at once".\nUntil then, raft did nothing notable. 2 writes: all ok.\n`+afterCleanup,
+		`TestMomentClosed failed at moments_test.go:63: "much later".\nUntil then, raft did nothing notable. 2 writes: all ok.\n`+afterCleanup,
 		`TestMomentTable/counts failed at moments_test.go:73: "got 2".*Since the last test that passed.* 1 write: ok. Before that, there were errors of the FSM.*`,
 		`TestMomentParent failed at an unknown moment.*`,
 		`TestMomentShowsLater failed.* on c. That only showed after the failure.\n2 writes.*`,
