@@ -3,11 +3,9 @@ package tui
 import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/explain/stops"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
 
@@ -27,17 +25,14 @@ type branch struct {
 	breaksBefore []breaks.Break // while it runs pages again: those that the user had before
 	pageAtHit    bool           // a breakpoint has stopped the playback of a page, and the screen has stayed in the past
 
-	writes    perMoment[string]             // what became of them
-	allWrites pane.Scan[rundiff.WriteTally] // the same for all of a long run
-
-	unloadedWrites string // the same while it is unread; empty if they are not counted
+	counted writeCount // use writes
 }
 
-// forgetRun drops all that would keep the run of an unread branch in memory.
-func (b *branch) forgetRun(writes string) {
+// forgetRun drops all that would keep the run of an unread branch in memory. It keeps the count of its writes since a fork.
+func (b *branch) forgetRun(fork int, writes string) {
 	b.stops = stops.Finder{Subject: b.stops.Subject}
-	b.allWrites = pane.Scan[rundiff.WriteTally]{}
-	b.unloadedWrites = writes
+	b.counted = countSince(fork)
+	b.counted.unloaded = writes
 }
 
 // branches has the screen's state for the branches that it has shown or listed.

@@ -22,7 +22,7 @@ func (m *Model) listBranches() {
 		if err != nil {
 			return "This is the only branch. To start another one, go back with [ and act there, or undo with u."
 		}
-		return m.scene.Alias.In(rundiff.Parting(c.Old, c.New, c.Shared))
+		return m.scene.Alias.In(rundiff.Parting(c.Old, c.New, c.Fork.Events))
 	}
 	m.whenChecked(func(saved debugger.Saved) {
 		m.display.dialogs.open(dialog.NewBranches(m.branchRows(saved, nil, 0), parting))

@@ -7,6 +7,8 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
+	"raftscope/internal/window"
+	"raftscope/replay"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )
@@ -14,32 +16,60 @@ import (
 // The list of branches fills in its rows in the background, one at a time. Each branch that it has read for that is unloaded again,
 // and only the texts stay.
 
+// writeCount says what became of the writes of a branch since its fork.
+type writeCount struct {
+	recent   perMoment[string]             // of those in memory
+	all      pane.Scan[rundiff.WriteTally] // if that is not all of them
+	unloaded string                        // while the branch is unread; empty if they are not counted
+}
+
+// countSince returns a count that has not begun.
+func countSince(fork int) writeCount {
+	return writeCount{all: pane.Scan[rundiff.WriteTally]{From: fork}}
+}
+
+// writes returns the count for the branch's fork. That moves when the user drops its parent.
+func (b *branch) writes() *writeCount {
+	if fork := b.of.Shared(); fork != b.counted.all.From {
+		b.counted = countSince(fork)
+	}
+	return &b.counted
+}
+
+// isInMemory reports whether all events since the fork are, so that the writes can be counted at once.
+func (b *branch) isInMemory() bool { return !b.of.Unread() && window.Has(b.of.End(), b.of.Shared()) }
+
 // writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
 func (b *branch) writesText() string {
 	counted := b.countedWrites()
 	if b.of.Unread() || counted != "" {
 		return cmp.Or(counted, "not read yet")
 	}
-	return b.writes.of(b.of.End(), rundiff.Writes)
+	return b.recentWrites()
+}
+
+func (b *branch) recentWrites() string {
+	return b.writes().recent.of(b.of.End(), func(end replay.View) string { return rundiff.Writes(end, b.of.Shared()) })
 }
 
 // countedWrites is writesText if all writes of the branch are counted, and else empty.
 func (b *branch) countedWrites() string {
-	switch {
+	switch w := b.writes(); {
 	case b.of.Unread():
-		return b.unloadedWrites
-	case !b.of.Whole().Long():
-		return b.writes.ifAt(b.of.End())
+		return w.unloaded
+	case b.isInMemory():
+		return w.recent.ifAt(b.of.End())
 	case b.countWrites().Of != nil:
 		return ""
-	case b.allWrites.Err() != nil:
-		return b.writes.of(b.of.End(), rundiff.Writes)
+	case w.all.Err() != nil:
+		return b.recentWrites()
+	default:
+		return w.all.Result().String()
 	}
-	return b.allWrites.Result().String()
 }
 
 // countWrites returns the next step toward the writes of a long branch.
-func (b *branch) countWrites() pane.Step { return b.allWrites.Toward(b.of.End()) }
+func (b *branch) countWrites() pane.Step { return b.writes().all.Toward(b.of.End()) }
 
 // neededByList returns the branches whose runs the list needs now, the most urgent one first.
 func (m *Model) neededByList() (all []*debugger.Branch) {
@@ -51,7 +81,7 @@ func (m *Model) neededByList() (all []*debugger.Branch) {
 	if compared := m.dbg.Compared(list.Selected()); compared != nil {
 		all = append(all, compared)
 	}
-	for _, b := range slices.Insert(m.dbg.Branches(), 0, m.current()) { // the others begin with its count
+	for _, b := range slices.Insert(m.dbg.Branches(), 0, m.current()) {
 		if missing := m.neededByRow(b); len(missing) > 0 {
 			return append(all, missing...)
 		}
@@ -63,14 +93,13 @@ func (m *Model) neededByList() (all []*debugger.Branch) {
 func (m *Model) neededByRow(b *debugger.Branch) []*debugger.Branch {
 	row := m.branches.of(b)
 	lacksBeginning := b.BeganWith(m.src.Name) == ""
-	isShort := !b.Unread() && !b.Whole().Long() // it is counted at once
 	switch {
 	case row.unreadable != nil:
 	case lacksBeginning && b.Unread():
 		return []*debugger.Branch{b}
 	case lacksBeginning && b.Parent() != nil && m.branches.of(b.Parent()).unreadable == nil && b.Parent().Unread():
 		return []*debugger.Branch{b, b.Parent()}
-	case !isShort && row.countedWrites() == "":
+	case !row.isInMemory() && row.countedWrites() == "":
 		return []*debugger.Branch{b}
 	}
 	return nil
@@ -101,22 +130,10 @@ func (m *Model) stepForRow(b *branch) pane.Step {
 		return pane.Step{}
 	case b.of.Unread():
 		return m.readForList(b)
-	case !b.of.Whole().Long():
+	case b.isInMemory():
 		return pane.Step{}
 	}
-
-	if !b.allWrites.HasBegun() {
-		b.allWrites = m.countedRelative(b.of).allWrites.In(b.of.Whole())
-	}
 	return b.countWrites()
-}
-
-// countedRelative returns a branch whose count of writes may have some of the past of another one.
-func (m *Model) countedRelative(of *debugger.Branch) *branch {
-	if parent := m.branches[of.Parent()]; parent != nil && parent.allWrites.HasBegun() {
-		return parent
-	}
-	return m.branch()
 }
 
 // readForList returns the step that reads a branch, and fills in its row.

@@ -26,7 +26,7 @@ func (m *Model) compare(pair func() (debugger.Comparison, error), then sequel) {
 				}
 				return nil
 			}
-			d, err := rundiff.Of(ctx, c.Old, c.New)
+			d, err := rundiff.OfBranches(ctx, c.Old, c.New, c.Fork)
 			if err == nil {
 				text = d.Text(width, human.Advice(seeAll))
 			}

@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -185,6 +186,23 @@ func TestGoBackAndSaveTheWrite(t *testing.T) {
 	c.graded("solved")
 	c.command("branch 1")
 	c.shows(backTask)
+}
+
+// Either branch can be the shorter one.
+func TestSecondChanceComparesBothFates(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for _, rest := range []string{"run until fate exec@1 committed or fate exec@1 applied", "advance 5s"} {
+		c := lessonAt(t, "second-chance", 3)
+		c.command("undo ; step ; crash n3 ; " + rest)
+		c.keys("|").shows("1 failed (1 lost)", " anyway)")
+
+		c.keys("up", "d").shows("From the fork at ")
+		text := c.dialogText() + c.keys("pgdown").dialogText()
+		if !regexp.MustCompile(`(?s)set x 1 .*(lost.*(committed|applied)|(committed|applied).*lost)`).MatchString(text) {
+			t.Errorf("after %q, a fate is missing:\n%s", rest, text)
+		}
+	}
 }
 
 func TestSolutionGoesBack(t *testing.T) {

@@ -22,18 +22,19 @@ func (m *Model) unload() {
 	b := m.branches.of(spare[0])
 	end := b.of.End()
 	task := m.dbg.Unload(b.of)
+	fork := b.of.Shared()
 	writes := b.countedWrites()
-	isShort := !b.of.Whole().Long()
+	isInMemory := b.isInMemory()
 	m.unloading = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
-		if writes == "" && isShort { // otherwise the list of branches would have to read it again
-			writes = rundiff.Writes(end)
+		if writes == "" && isInMemory { // otherwise the list of branches would have to read it again
+			writes = rundiff.Writes(end, fork)
 		}
 
 		commit := task(ctx)
 		return func(canceled bool) {
 			commit(canceled || m.mayNeed(b.of)) // if the disk is full, it only stays in memory
 			if b.of.Unread() {
-				b.forgetRun(writes)
+				b.forgetRun(fork, writes)
 			}
 		}
 	})

@@ -73,3 +73,37 @@ func TestEveryWayToALeftBranch(t *testing.T) {
 		})
 	}
 }
+
+// writesInList returns what the list of branches says about the writes of each.
+func (c *cockpit) writesInList() (all []string) {
+	c.keys("|")
+	for _, row := range c.m.branchRows(c.m.checked, nil, 0) {
+		all = append(all, row.Writes)
+	}
+	c.keys("esc")
+	return all
+}
+
+func TestListCountsFromEachFork(t *testing.T) {
+	for name, size := range map[string]int{"short": 0, "long": 300} {
+		t.Run(name, func(t *testing.T) {
+			tier.SlowIf(t, size > 0)
+			if size > 0 {
+				windowtest.Tiny(t, size)
+			}
+
+			c := seven(t, 120, 36).types("set a 1 ; advance 3s ; crash follower")
+			for range 5 { // each is a branch of the one before, and the first ones are unloaded
+				c.types("undo ; set b 1 ; set b 2 ; advance 6s ; crash follower")
+			}
+			if got, want := c.writesInList(), []string{"1 ok", "2 ok", "2 ok", "2 ok", "2 ok", "2 ok"}; !slices.Equal(got, want) {
+				t.Errorf("got %q, want %q", got, want)
+			}
+
+			c.types("branch 2 drop")
+			if got, want := c.writesInList(), []string{"1 ok", "4 ok", "2 ok", "2 ok", "2 ok"}; !slices.Equal(got, want) {
+				t.Errorf("without branch 2: got %q, want %q", got, want)
+			}
+		})
+	}
+}

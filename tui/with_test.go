@@ -12,7 +12,7 @@ import (
 func TestWithRepeatsAndCompares(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "client rate=100 set=1", "advance 500ms", "crash n2", "advance 10ms")
+	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "client rate=100 set=1", "advance 1500ms", "crash n2", "advance 10ms")
 	c.keys("[").command("with leader=n1 seed=5 net=20ms") // the whole run, even from its past
 	c.shows("diff of branch 1 and branch 2", "no metrics", `"crash n2" was about the leader`, ":branch 1 ; with seed=5 net=20ms")
 	c.hides("grew most")
@@ -27,7 +27,7 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 	c.shows("seed 1")
 	c.command("branch 2")
 	c.command("branch 1 ; with seed=5 net=20ms")
-	c.shows("diff of branch 1 and branch 4", "p99", "grew most")
+	c.shows("diff of branch 1 and branch 4", "From the start to the end of branch 1", "p99", "grew most")
 }
 
 func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {

@@ -92,6 +92,9 @@ func (b *Branch) Parent() *Branch { return b.parent }
 // Began returns when it left its parent.
 func (b *Branch) Began() sm.Time { return b.began }
 
+// Shared returns how many of its first events it has from its parent.
+func (b *Branch) Shared() int { return b.shared }
+
 // Notes returns a copy of the notes on its moments, including those that it has in common with other branches.
 func (b *Branch) Notes() notes.List { return slices.Clone(b.notes) }
 

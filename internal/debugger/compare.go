@@ -17,7 +17,7 @@ var ErrOneBranch = errors.New("there is only one branch")
 // Comparison is two runs to compare, the older one first. It can be used on any goroutine.
 type Comparison struct {
 	Old, New rundiff.Run
-	Shared   int      // events that they are known to have in common
+	Fork     rundiff.Fork
 	Unfair   []string // paragraphs that say why the runs are different experiments. A client shows them in place of any figures
 }
 
@@ -46,7 +46,10 @@ func (d *Debugger) Compare(number int) (Comparison, error) {
 	if a.number > b.number {
 		a, b = b, a
 	}
-	return Comparison{Old: a.named(), New: b.named(), Shared: a.sharedWith(b), Unfair: unfair(a, b)}, nil
+
+	var fork rundiff.Fork
+	fork.Events, fork.At = a.partingWith(b)
+	return Comparison{Old: a.named(), New: b.named(), Fork: fork, Unfair: unfair(a, b)}, nil
 }
 
 // unfair returns Comparison.Unfair. A misfit that both branches descend from makes no difference between them.

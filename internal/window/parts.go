@@ -5,6 +5,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm"
 )
 
 // OnlyPart returns all that a view has as the only part. That is the whole run, unless the run is long.
@@ -37,6 +38,50 @@ func LoadBetween(ctx context.Context, v replay.View, from, to int) (replay.View,
 	return t.At(v.Events()).Later(v.Now()), nil
 }
 
+// LoadUntil returns the moment at a time, or the end of v if that is earlier. The time must not be before a position. If one part has
+// room for all events since that position, the view answers for them too.
+func LoadUntil(ctx context.Context, v replay.View, from int, at sm.Time) (replay.View, error) {
+	at = min(at, v.Now())
+	if !Has(v, from) {
+		to, err := eventsUntil(ctx, v, from, at)
+		if err != nil {
+			return v, err
+		}
+		if to > RunOf(v.Timeline()).endOfPart(from) {
+			from = to
+		}
+
+		v, err = LoadBetween(ctx, v, from, to)
+		if err != nil {
+			return v, err
+		}
+	}
+
+	t := v.Timeline()
+	return t.At(min(t.AtTime(at).Events(), v.Events())).Later(at), nil
+}
+
+// eventsUntil returns how many events a view has up to a time, given that it has at least some. It builds no timeline.
+func eventsUntil(ctx context.Context, v replay.View, least int, at sm.Time) (int, error) {
+	if at >= v.Now() {
+		return v.Events(), nil
+	}
+
+	n := least
+	for _, w := range RunOf(v.Timeline()).Windows() {
+		if w.To.At <= at {
+			n = max(n, w.To.Events)
+		}
+	}
+
+	events := NewCursor(ctx, v.Timeline())
+	defer events.Close()
+	for n < v.Events() && events.Err() == nil && events.Event(n).At <= at {
+		n++
+	}
+	return n, events.Err()
+}
+
 // Scan calls do with the whole run up to a view, part by part.
 func Scan(ctx context.Context, v replay.View, do func(Part) error) error {
 	return ScanBetween(ctx, v, 0, v.Events(), do)
@@ -47,7 +92,7 @@ func ScanBetween(ctx context.Context, v replay.View, from, to int, do func(Part)
 	if to < v.Events() {
 		v = v.Timeline().At(to)
 	}
-	if Has(v, 0) {
+	if Has(v, from) {
 		return do(Part{View: v, From: min(max(from, OnlyPart(v).From), to), Last: true})
 	}
 	now := v.Now()

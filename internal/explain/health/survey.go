@@ -22,6 +22,8 @@ type Survey struct {
 	latency.Wants
 	WantsBugs bool
 
+	OldViolations int // how many of the run's first violations it leaves out, with their bugs
+
 	// These are complete after the last part, and so is Table.
 	Outcome outcome.Outcome
 	State
@@ -94,6 +96,7 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	if s.WantsBugs {
 		s.Bugs = knownbugs.ExplainRules(p.View)
 	}
+	s.dropOldViolations()
 	s.Findings = s.Wrong(p.View)
 	s.Outcome = s.outcomeAt(p.View, memo)
 	if err := s.Outcome.LocateWrites(ctx, p.View); err != nil {
@@ -103,6 +106,22 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	s.Incidents = s.tracker.At(p.View)
 	s.LeaderChanges, s.Downtimes = s.tracker.LeaderChanges(p.View), s.tracker.Downtimes(p.View)
 	return nil
+}
+
+// newViolations returns those of all violations of a run that follow the OldViolations.
+func (s *Survey) newViolations(all []rules.Violation) []rules.Violation {
+	return all[min(s.OldViolations, len(all)):]
+}
+
+// dropOldViolations takes the OldViolations out of the State.
+func (s *Survey) dropOldViolations() {
+	all := s.Violations
+	s.Violations = s.newViolations(all)
+
+	old := all[:len(all)-len(s.Violations)]
+	s.Bugs = slices.DeleteFunc(s.Bugs, func(d knownbugs.Diagnosis) bool {
+		return slices.ContainsFunc(old, func(b rules.Violation) bool { return b.Rule == d.Violation.Rule && b.Seq == d.Violation.Seq })
+	})
 }
 
 // endTable decides which time the table covers. It leaves out the idle times at the ends of the run, unless the user has chosen these ends.

@@ -195,7 +195,7 @@ type located struct {
 
 // locateViolation notes the place of the worst violation, in the first part that knows it. A later part may lack its machines.
 func (s *Survey) locateViolation(v replay.View) {
-	broken := v.BrokenRules()
+	broken := s.newViolations(v.BrokenRules())
 	if len(broken) == 0 || worstOf(broken).Rule == s.violated.rule {
 		return
 	}

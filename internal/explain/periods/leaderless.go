@@ -36,7 +36,11 @@ func (l *Log) Leaderless(span latency.Span) (sum sm.Time) {
 }
 
 // LeaderlessUntil returns for how long no node led, from the first leader up to a time. Without any leader, that is all of it.
+// In a chosen span, it counts from the start of that.
 func (l *Log) LeaderlessUntil(end sm.Time) sm.Time {
+	if l.Since > 0 {
+		return l.Leaderless(latency.Span{From: l.Since, To: end})
+	}
 	if l.leader.Node == "" {
 		return end
 	}

@@ -15,7 +15,7 @@ func BenchmarkDiff(b *testing.B) {
 	for name, do := range map[string]func(){
 		"Text":    func() { mustOf(x, y).Text(80, seeAll) },
 		"Parting": func() { Parting(x, x, 0) },
-		"Writes":  func() { Writes(x.View) },
+		"Writes":  func() { Writes(x.View, 0) },
 	} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {

@@ -2,6 +2,7 @@ package rundiff
 
 import (
 	"context"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -9,6 +10,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Run is one of the two runs.
@@ -34,7 +36,8 @@ func ready(a, b Run) [2]Run {
 
 // Diff is the comparison of two runs. It never changes, even if their timelines grow.
 type Diff struct {
-	runs      [2]Run
+	runs      [2]Run // at the end of the span
+	span      span
 	parting   parting // at the first command or event that differs
 	effect    parting // at the first event that differs and is no command
 	sides     [2]side
@@ -53,11 +56,22 @@ type side struct {
 	since              sm.Time           // see listedSince
 }
 
-// Of compares two runs. The time that it takes grows in proportion to their length. It reads a long run again, and fails like
+// Of compares two whole runs. The time that it takes grows in proportion to their length. It reads a long run again, and fails like
 // window.Scan.
-func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
-	d = &Diff{runs: ready(a, b)}
-	if d.parting, err = part(ctx, d.runs, [2]int{}, isPassive); err != nil {
+func Of(ctx context.Context, a, b Run) (*Diff, error) { return compare(ctx, ready(a, b), span{}) }
+
+// OfBranches is Of for the time from a fork to the end of the shorter branch.
+func OfBranches(ctx context.Context, a, b Run, fork Fork) (*Diff, error) {
+	runs := ready(a, b)
+	return compare(ctx, runs, sharedSpan(runs, fork))
+}
+
+func compare(ctx context.Context, ends [2]Run, within span) (d *Diff, err error) {
+	d = &Diff{span: within}
+	if d.runs, err = within.cut(ctx, ends); err != nil {
+		return nil, err
+	}
+	if d.parting, err = part(ctx, d.runs, [2]int{within.fork.Events, within.fork.Events}, isPassive); err != nil {
 		return nil, err
 	}
 	if d.effect, err = part(ctx, d.runs, [2]int{d.parting.places[0].next, d.parting.places[1].next}, isRemark); err != nil {
@@ -68,19 +82,10 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 			return nil, err
 		}
 	}
-	for s, r := range d.runs {
-		d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), r.View.Timeline().FirstEvent() > 0)
-		tally := &health.Survey{WantsBugs: true}
-		add := func(p window.Part) error {
-			d.items[s].add(p)
-			return tally.Add(ctx, p)
-		}
-		if err := window.Scan(ctx, r.View, add); err != nil {
+	for s := range d.runs {
+		if err := d.sumUp(ctx, s); err != nil {
 			return nil, err
 		}
-		d.figures[s] = health.FiguresOf(r.View, tally)
-		d.figures[s].Seed = facts.OptionsOf(r.View).Seed
-		d.summaries[s] = summaryOf(tally)
 	}
 	x, y := d.items[0], d.items[1]
 	kept := min(x.kept, y.kept)
@@ -96,7 +101,40 @@ func Of(ctx context.Context, a, b Run) (d *Diff, err error) {
 	if d.haveRoles() {
 		d.entries, d.leaders = pairingOf(&x.entries, &y.entries, kept), pairingOf(&x.leaders, &y.leaders, whole)
 	}
-	return d, nil
+
+	if longer := slices.Index(within.isCut[:], true); longer >= 0 && !d.isAboutLoad() && !within.isEmpty() {
+		err = d.followCalls(ctx, longer, ends[longer].View)
+	}
+	return d, err
+}
+
+// sumUp reads the span of run s, and fills in its items, figures and summary.
+func (d *Diff) sumUp(ctx context.Context, s int) error {
+	end := d.runs[s].View
+	atFork, err := d.span.forkIn(ctx, end)
+	if err != nil {
+		return err
+	}
+
+	d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), end.Timeline().FirstEvent() > 0)
+	survey := &health.Survey{WantsBugs: true, OldViolations: len(atFork.BrokenRules())}
+	err = d.span.scan(ctx, s, end, func(p window.Part) error {
+		d.items[s].add(p)
+		return survey.Add(ctx, p)
+	})
+	if err != nil {
+		return err
+	}
+
+	d.figures[s] = health.FiguresOf(end, survey)
+	d.figures[s].Seed = facts.OptionsOf(end).Seed
+	d.figures[s].Installs -= atFork.Count(catalog.Install, catalog.Done)
+
+	d.summaries[s] = summaryOf(survey)
+	if atFork.Events() > 0 {
+		d.summaries[s].lostEarlier, err = lostEarlier(ctx, atFork, end, &survey.Outcome)
+	}
+	return err
 }
 
 func (d *Diff) sideOf(ctx context.Context, s int) (x side, err error) {

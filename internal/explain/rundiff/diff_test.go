@@ -191,7 +191,7 @@ func TestWrites(t *testing.T) {
 		"2 ok, 2 failed (1 lost)":           b,
 		"1 ok, 1 failed (1 applied anyway)": run(t, oneFollower+"crash n2\nheal\nelect n1\nrun until fate exec@2 applied"),
 	} {
-		if got := Writes(v); got != want {
+		if got := Writes(v, 0); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

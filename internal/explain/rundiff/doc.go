@@ -2,6 +2,7 @@
 //
 // It begins with what went wrong in each, what made writes slower, and the table of periods of each run with trouble.
 // Then it finds the moment at which they part, and compares what clients were told, the entries and the leaders.
+// Files are compared whole, and branches over the time that both have: see span.go.
 // It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //
 //	d, err := rundiff.Of(ctx, rundiff.Run{Name: "a.rsc", View: a}, rundiff.Run{Name: "b.rsc", View: b})

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -42,6 +43,11 @@ type Item struct {
 
 	lastNode string   // of a call: where its newest attempt went
 	reached  []string // of an entry: the nodes that have ever stored it
+
+	// Only a call has these.
+	ref       cond.Ref // of its first attempt
+	isSettled bool     // see facts.IsSettled
+	later     *Item    // the same at the end of its branch, or nil: see followCalls
 }
 
 // items is what a diff compares of one run.
@@ -56,6 +62,9 @@ type items struct {
 	indexes                map[uint64]catalog.Range // of the entries of earlier parts, by term
 	listed                 map[identity]int         // positions in entries
 	leading                map[sm.ID]int            // positions in leaders, by life
+
+	isBegun   bool
+	committed uint64 // the highest commit index before the first part
 }
 
 type identity struct {
@@ -82,17 +91,19 @@ func newItems(since sm.Time, long bool) *items {
 // add adds the next part of the run.
 func (all *items) add(p window.Part) {
 	seen := map[identity]bool{}
+	if !all.isBegun {
+		all.isBegun = true
+		all.addOpen(p.Timeline().At(p.From), seen)
+	}
+
 	for _, m := range p.Machines() {
 		switch model := m.Kind().Model(); {
 		case model == catalog.Node:
 			all.addLeaders(p, m)
 		case m.BornEvent() < p.From:
 		case catalog.IsCall(catalog.Ordinary(model)):
-			if facts.FirstAttempt(p.View, m) == m {
-				all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
-			}
-			all.noteLabel(m)
-		case model == catalog.Entry:
+			all.addCall(p.View, m)
+		case model == catalog.Entry && !all.isOldEntry(p.View, m):
 			all.addEntry(m, seen)
 		}
 	}
@@ -111,6 +122,53 @@ func (all *items) add(p window.Part) {
 		slices.SortStableFunc(all.entries.items, byPosition)
 		slices.SortStableFunc(all.leaders.items, byPosition)
 	}
+}
+
+// addOpen adds what can still end in different ways at a fork. It notes the other entries as seen.
+func (all *items) addOpen(fork replay.View, seen map[identity]bool) {
+	for _, node := range fork.Nodes() {
+		all.committed = max(all.committed, fork.Node(node).Commit)
+		if life := fork.Newest(catalog.Node, node); life.Known() && life.StateName() == catalog.Leader {
+			all.addLeader(life.Machine, life.Since(), fork.Node(node).Term)
+		}
+	}
+
+	for _, m := range fork.Machines() {
+		switch model := m.Kind().Model(); {
+		case catalog.IsCall(catalog.Ordinary(model)):
+			if isOpenAt(fork, m) {
+				all.addCall(fork, m)
+			}
+		case model != catalog.Entry:
+		case fork.Fate(m) == replay.FateUndecided:
+			all.addEntry(m, seen)
+		default:
+			term, index, ok := m.Position()
+			if ok && index > all.committed {
+				seen[identity{term, index, m.Label()}] = true
+			}
+		}
+	}
+}
+
+// isOldEntry reports whether a copy is of an entry that was decided at the fork, like one for a follower that catches up. Only a
+// leader that is cut off still makes new entries at a committed index.
+func (all *items) isOldEntry(v replay.View, m *replay.Machine) bool {
+	term, index, _ := m.Position()
+	if all.committed == 0 || index > all.committed {
+		return false
+	}
+
+	maker := v.Timeline().At(m.BornEvent() + 1).Node(m.Node())
+	return maker.Role != catalog.Leader || maker.Term != term
+}
+
+// addCall adds a call if this is its first attempt.
+func (all *items) addCall(v replay.View, m *replay.Machine) {
+	if facts.FirstAttempt(v, m) == m {
+		all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
+	}
+	all.noteLabel(m)
 }
 
 func (all *items) noteLabel(m *replay.Machine) {
@@ -141,7 +199,7 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 func (all *items) settle(p window.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		it.Item = callOf(p.View, m.Machine)
-		return facts.IsSettled(p.View, m.Machine)
+		return it.isSettled
 	}, func(it openItem) {
 		if it.Type == typeRead {
 			all.reads++
@@ -178,6 +236,7 @@ func callOf(v replay.View, first *replay.Machine) Item {
 	it := Item{
 		Type: typeWrite, Label: strings.Clone(first.Label()), Node: first.Node(), At: first.Born(), Ended: o.Answered && !call.Pending,
 		Told: strings.Clone(call.Told), Result: strings.Clone(o.Result), Fate: fateOf(v, call), Machine: first.Name(), lastNode: last.Node(),
+		ref: first.Ref(), isSettled: facts.IsSettled(v, first),
 	}
 
 	if it.Fate == "" {
@@ -221,9 +280,13 @@ func (all *items) addLeaders(p window.Part, life *replay.Machine) {
 			delete(all.leading, life.ID())
 		}
 		if life.Kind().StateName(mv.State) == catalog.Leader {
-			slot, term := all.leaders.reserve(mv.At), p.Timeline().At(mv.Event+1).Node(life.Node()).Term
-			all.leaders.put(slot, Item{Type: typeLeader, Node: life.Node(), At: mv.At, Term: term, Machine: life.Name()})
-			all.leading[life.ID()] = slot
+			all.addLeader(life, mv.At, p.Timeline().At(mv.Event+1).Node(life.Node()).Term)
 		}
 	}
+}
+
+func (all *items) addLeader(life *replay.Machine, since sm.Time, term uint64) {
+	slot := all.leaders.reserve(since)
+	all.leaders.put(slot, Item{Type: typeLeader, Node: life.Node(), At: since, Term: term, Machine: life.Name()})
+	all.leading[life.ID()] = slot
 }

@@ -62,13 +62,22 @@ func (t *table) fold(all []pair) {
 	if all = t.foldEqual(all, typeCounts{}); len(all) == 0 {
 		return
 	}
-	order := ""
-	if slices.ContainsFunc(all, func(p pair) bool { return p[1].Moved }) {
-		order = " but another order"
-	}
+
 	var counts typeCounts
+	moved := 0
 	for _, p := range all {
 		counts.add(p.item().Type)
+		if p[1].Moved {
+			moved++
+		}
+	}
+
+	order := ""
+	switch {
+	case moved == len(all):
+		order = " but another order"
+	case moved > 0:
+		order = fmt.Sprintf(", %d of them in another order", moved)
 	}
 	text := counts.text("has", "have")
 	if all[0][0].Type == typeEntry {
@@ -123,7 +132,19 @@ func (d *Diff) cell(p pair, s int) string {
 		}
 		return text
 	}
-	return answer(it, p[1-s])
+	return answer(it, p[1-s]) + sequel(it)
+}
+
+// sequel returns a line with what has become of a write after the span, or "" if nothing has.
+func sequel(it *Item) string {
+	switch later := it.later; {
+	case later == nil:
+	case later.Ended != it.Ended:
+		return "\nlater: " + answer(later, nil)
+	case later.Fate != it.Fate:
+		return "\nlater: " + later.Fate
+	}
+	return ""
 }
 
 // answer says what a client was told and when, and the fate of its write. What a write returned

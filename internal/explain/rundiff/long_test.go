@@ -32,8 +32,8 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 	if len(want.Caveats) != 0 || !strings.Contains(strings.Join(j.Caveats, " "), "calls from") {
 		t.Errorf("caveats: %q of the whole runs, and %q of the long ones", want.Caveats, j.Caveats)
 	}
-	if all := got.items[1].writes.String(); all != Writes(whole[1].View) || !strings.HasPrefix(Writes(long[1].View), "since ") {
-		t.Errorf("writes: %s, and in the last timeline %s", all, Writes(long[1].View))
+	if all := got.items[1].writes.String(); all != Writes(whole[1].View, 0) || !strings.HasPrefix(Writes(long[1].View, 0), "since ") {
+		t.Errorf("writes: %s, and in the last timeline %s", all, Writes(long[1].View, 0))
 	}
 }
 

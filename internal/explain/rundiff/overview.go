@@ -20,6 +20,8 @@ type summary struct {
 	outcome outcome.JSON
 	table   string         // its periods, if they show trouble
 	waits   []latency.Wait // of an average write
+
+	lostEarlier int // see lostEarlier
 }
 
 // tableLines is how long the table of each run can be.
@@ -46,6 +48,28 @@ func summaryOf(s *health.Survey) summary {
 
 // items returns the lines before the totals.
 func (x summary) items() []string { return x.lines[:max(0, len(x.lines)-1)] }
+
+// allLines returns the lines, after the one about the writes from before the fork.
+func (x summary) allLines() []string {
+	if x.lostEarlier == 0 {
+		return x.lines
+	}
+
+	lost := []string{lostEarlierSentence(x.lostEarlier)}
+	if x.outcome.Writes.All() == 0 { // "There were no writes" would contradict it
+		return slices.Concat(lost, x.items())
+	}
+	return slices.Concat(lost, x.lines)
+}
+
+// rank orders summaries from the worst to the best.
+func (x summary) rank() int {
+	worst := x.outcome.WorstKind()
+	if x.lostEarlier > 0 {
+		worst = outcome.Lost
+	}
+	return slices.Index(append(outcome.Kinds(), ""), worst)
+}
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
 func optionsOf(runs [2]Run) (own [2][]string) {
@@ -83,6 +107,14 @@ func (d *Diff) isAboutLoad() bool {
 	return max(d.figures[0].Writes(), d.figures[1].Writes()) >= manyWrites
 }
 
+// hasAverages reports whether the average times of successful writes can be compared. A span often has only a few writes. Then one
+// that only a what-if sends would decide the average, although no write has become slower.
+func (d *Diff) hasAverages() bool {
+	a, b := d.figures[0].OK, d.figures[1].OK
+	hasExtraWrites := d.span.isShared && a != b && max(a, b) < manyWrites
+	return a > 0 && b > 0 && !hasExtraWrites
+}
+
 // slower returns the run whose writes take longer. ok is false if chance can explain that: with another seed, the average of many
 // writes moves by up to a tenth, and that of a few by half.
 func slower(runs [2]health.RunFigures) (s int, ok bool) {
@@ -102,7 +134,7 @@ func slower(runs [2]health.RunFigures) (s int, ok bool) {
 // growth returns nil if neither run is clearly slower.
 func (d *Diff) growth() (most *Growth) {
 	s, ok := slower(d.figures)
-	if !ok {
+	if !ok || !d.hasAverages() {
 		return nil
 	}
 	before := map[latency.Stage]sm.Time{}
@@ -142,12 +174,12 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 	return most
 }
 
-// growthSentence is empty if a run has no write that succeeded.
+// growthSentence is empty unless the diff hasAverages.
 func (d *Diff) growthSentence() string {
 	a, b := human.Duration(d.figures[0].Average), human.Duration(d.figures[1].Average)
 	s, clearly := slower(d.figures)
 	switch {
-	case d.figures[0].OK == 0 || d.figures[1].OK == 0:
+	case !d.hasAverages():
 		return ""
 	case a == b:
 		return fmt.Sprintf("On average, a successful write takes %s in both runs.", a)
@@ -173,24 +205,23 @@ func (d *Diff) outcomes(width int) string {
 		return human.Indent("", "In "+name+": "+strings.Join(lines, " "), width)
 	}
 	a, b := d.summaries[0], d.summaries[1]
-	if slices.Equal(a.lines, b.lines) {
-		return section("both runs", a.lines)
+	if slices.Equal(a.allLines(), b.allLines()) {
+		return section("both runs", a.allLines())
 	}
 
 	shared := slices.DeleteFunc(slices.Clone(a.items()), func(line string) bool { return !slices.Contains(b.items(), line) })
 	isShared := func(line string) bool { return slices.Contains(shared, line) }
 	var own []string
 	for s, x := range d.summaries {
-		own = append(own, section(d.runs[s].Name, slices.DeleteFunc(slices.Clone(x.lines), isShared)))
+		own = append(own, section(d.runs[s].Name, slices.DeleteFunc(slices.Clone(x.allLines()), isShared)))
 	}
 
-	worstFirst := append(outcome.Kinds(), "")
-	if slices.Index(worstFirst, b.outcome.WorstKind()) < slices.Index(worstFirst, a.outcome.WorstKind()) {
+	if b.rank() < a.rank() {
 		slices.Reverse(own)
 	}
 
 	both := section("both runs", shared)
-	if haveSameWorst := len(shared) > 0 && a.lines[0] == b.lines[0]; haveSameWorst {
+	if haveSameWorst := len(shared) > 0 && a.allLines()[0] == b.allLines()[0]; haveSameWorst {
 		return both + own[0] + own[1]
 	}
 	return own[0] + own[1] + both

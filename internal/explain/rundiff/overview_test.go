@@ -2,6 +2,7 @@ package rundiff
 
 import (
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -56,6 +57,9 @@ func TestChanceIsNoGrowth(t *testing.T) {
 	}
 }
 
+// lengths matches the only sentences that come before the answer.
+var lengths = regexp.MustCompile(`^The runs differ in length: .*? its own end\. `)
+
 func TestAnswerComesFirstAndOnce(t *testing.T) {
 	tier.Slow(t)
 	const (
@@ -81,7 +85,7 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 		"unset option": {run(t, start), run(t, leads), "The runs differ", "and no option leader"},
 	} {
 		full := of(tt.a, tt.b).Text(80, seeAll)
-		text := strings.Join(strings.Fields(full), " ")
+		text := lengths.ReplaceAllString(strings.Join(strings.Fields(full), " "), "")
 		if !strings.HasPrefix(text, tt.begins) || strings.Count(text, tt.once) != 1 {
 			t.Errorf("%s: want %q first, and %q once:\n%s", name, tt.begins, tt.once, full)
 		}

@@ -18,11 +18,19 @@ import (
 // a few pages. If it leaves some out, it ends with the sentence seeAll.
 func (d *Diff) Text(width int, seeAll string) string {
 	width = max(width, widthMin)
+	heading := ""
+	if sentence := d.span.sentence(d.runs); sentence != "" {
+		heading = human.Indent("", sentence, width)
+	}
+	if d.span.isEmpty() {
+		return heading
+	}
+
 	outcomes, details := d.outcomes(width), d.details(width, seeAll)
 	if d.Same() {
-		return details + outcomes
+		return heading + details + outcomes
 	}
-	paragraphs := slices.Concat([]string{outcomes}, d.overview(width), []string{details})
+	paragraphs := slices.Concat([]string{heading + outcomes}, d.overview(width), []string{details})
 	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
 }
 
@@ -42,14 +50,19 @@ func (d *Diff) details(width int, seeAll string) string {
 	t.say("")
 	t.add("", func(s int) string { return d.runs[s].Name })
 	t.rule()
-	t.add("length", func(s int) string {
-		v := d.runs[s].View
-		return human.Plural(v.Events(), "event") + ", " + seconds(v.Now())
-	})
+	headings := len(t.rows)
+	if !d.span.isShared {
+		t.add("length", func(s int) string {
+			v := d.runs[s].View
+			return human.Plural(v.Events(), "event") + ", " + seconds(v.Now())
+		})
+	}
 	if e := &d.effect; d.parting.shared && !e.ended(0) && !e.ended(1) && !e.gap[0] && !e.gap[1] {
 		t.add("first difference", d.firstDifference)
 	}
-	t.say("")
+	if len(t.rows) > headings {
+		t.say("")
+	}
 	t.add("writes", func(s int) string { return d.items[s].writes.String() })
 	if d.items[0].reads+d.items[1].reads > 0 {
 		t.add("reads", func(s int) string { return count(d.items[s].reads) })

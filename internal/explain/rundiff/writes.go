@@ -15,29 +15,34 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Writes counts the writes of a run by their answers: "3 ok, 4 failed (3 lost)", or "none". The parentheses have the fates that
-// an answer does not suggest.
+// Writes counts the writes of a run after some events by their answers: "3 ok, 4 failed (3 lost)", or "none". It includes those that
+// are in flight there. The parentheses have the fates that an answer does not suggest.
 // In a long run, it only counts those of the view's timeline, and says so.
-func Writes(v replay.View) string {
+func Writes(v replay.View, fork int) string {
 	if v.Timeline() == nil {
 		return "none"
 	}
 
 	recent := window.OnlyPart(v)
+	recent.From = max(recent.From, min(fork, v.Events()))
 	text := WriteTally{}.with(recent).String()
-	if recent.From > 0 { // this comes first, because a narrow column cuts off the end
+	if recent.From > fork { // this comes first, because a narrow column cuts off the end
 		text = "since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1) + ": " + text
 	}
 	return text
 }
 
-// WriteTally is Writes for all of a run that comes in parts. The zero value has no writes.
+// WriteTally is Writes for a run that comes in parts. The first part begins at the fork. The zero value has no writes.
 type WriteTally struct {
-	counts [calls.Statuses]int
-	fates  [calls.Statuses]latency.FateCounts
-	open   window.Backlog[result]
+	counts  [calls.Statuses]int
+	fates   [calls.Statuses]latency.FateCounts
+	open    window.Backlog[result]
+	isBegun bool
 
 	otherErrors int // of calls that may have been reads. A diff can list them, but they are no failed writes
+
+	earlier      int // writes that had failed before the fork, and have got their fate since
+	earlierFates latency.FateCounts
 }
 
 // With returns the tally after the next part. It never fails.
@@ -48,17 +53,42 @@ func (t WriteTally) With(_ context.Context, next window.Part) (WriteTally, error
 func (t WriteTally) with(next window.Part) WriteTally {
 	var born []*replay.Machine
 	for _, kind := range next.Timeline().Kinds() {
-		if kind.Ordinary() == catalog.Exec {
-			born = append(born, next.Born(next.ByKind(kind))...)
+		if kind.Ordinary() != catalog.Exec {
+			continue
 		}
+		if !t.isBegun {
+			t.addOpen(next.Timeline().At(next.From), kind)
+		}
+		born = append(born, next.Born(next.ByKind(kind))...)
 	}
+	t.isBegun = true
 
 	t.open.AddAll(born)
 	t.open.Settle(next, func(m replay.MachineView, r *result) (final bool) {
+		isEarlier := r.isEarlier
 		*r = resultOf(next.View, m.Machine)
+		r.isEarlier = isEarlier
 		return r.isFinal
 	}, t.add)
 	return t
+}
+
+// addOpen adds the newest attempt of each write that can still end in different ways at a fork.
+func (t *WriteTally) addOpen(fork replay.View, kind replay.AnyKind) {
+	for _, m := range fork.ByKind(kind) {
+		if !fork.RetriedAs(m).Known() && isOpenAt(fork, m) {
+			t.open.Add(m, result{isEarlier: facts.HasFailed(fork, m)})
+		}
+	}
+}
+
+// isOpenAt reports whether the call of an attempt waits for its answer at a fork, or has failed and may still take effect.
+func isOpenAt(fork replay.View, attempt *replay.Machine) bool {
+	last := facts.LastAttempt(fork, attempt)
+	if last.Open() || facts.IsRetried(last) {
+		return true
+	}
+	return facts.HasFailed(fork, last.Machine) && facts.FateOf(fork, last.Machine) == facts.Undecided
 }
 
 // result is what an attempt adds to a WriteTally.
@@ -67,6 +97,7 @@ type result struct {
 	status      calls.Status
 	awaitsRetry bool // so no open attempt stands for its write
 	isFinal     bool
+	isEarlier   bool // its write had failed before the fork
 
 	fate      facts.Fate
 	showsFate bool
@@ -92,6 +123,13 @@ func resultOf(v replay.View, attempt *replay.Machine) result {
 }
 
 func (t *WriteTally) add(r result) {
+	if r.isEarlier {
+		if r.showsFate && r.fate != facts.Undecided {
+			t.earlier++
+			t.earlierFates[r.fate]++
+		}
+		return
+	}
 	if !r.isWrite {
 		if r.status == calls.Failed {
 			t.otherErrors++
@@ -124,6 +162,9 @@ func (t WriteTally) String() string {
 	}
 	if n := t.counts[calls.Retried]; n > 0 {
 		texts = append(texts, human.Plural(n, "retried attempt"))
+	}
+	if t.earlier > 0 {
+		texts = append(texts, strconv.Itoa(t.earlier)+" failed earlier"+fatesText(t.earlierFates))
 	}
 	if t.otherErrors > 0 {
 		texts = append(texts, human.Plural(t.otherErrors, "error")+" without an entry")

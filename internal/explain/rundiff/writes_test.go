@@ -54,7 +54,7 @@ hold fsm leader; advance 1500ms; stop leader; advance 100ms; clear 1; advance 60
 
 	pattern := fmt.Sprintf(`^%d ok, %d failed \(.*\d lost\), %d never answered.*, %d pending, %d retried attempts$`,
 		want.ok, want.failed, want.never, s.Writes.Pending, table.Retried)
-	if got := Writes(v); !regexp.MustCompile(pattern).MatchString(got) {
+	if got := Writes(v, 0); !regexp.MustCompile(pattern).MatchString(got) {
 		t.Errorf("diff: got %q, want %s", got, pattern)
 	}
 }

@@ -41,7 +41,7 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 // allSaid returns what several views say at the end of a run.
 func allSaid(t *testing.T, v replay.View) string {
 	r := readRun(t, v)
-	lines := slices.Concat(r.Findings.Texts(), r.Outcome.Texts(), []string{"diff: " + rundiff.Writes(v)})
+	lines := slices.Concat(r.Findings.Texts(), r.Outcome.Texts(), []string{"diff: " + rundiff.Writes(v, 0)})
 	for _, x := range r.Incidents {
 		lines = append(lines, health.TextOf(v, x))
 	}

@@ -33,7 +33,8 @@ type Sum[T any] interface {
 
 // Scan adds up a run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
 type Scan[T Sum[T]] struct {
-	Empty T // the sum of no events
+	Empty T   // the sum of no events
+	From  int // how many events Toward leaves out
 
 	run    *window.Run
 	marks  []mark[T] // ascending
@@ -73,9 +74,6 @@ func (s *Scan[T]) Progress(v replay.View) (percent int, soFar T) {
 	return min(99, int(100*int64(from.events)/int64(max(1, v.Events())))), from.sum
 }
 
-// HasBegun reports whether the scan has any sum, or has failed.
-func (s *Scan[T]) HasBegun() bool { return len(s.marks) > 0 || s.result != nil || s.err != nil }
-
 // Err returns why the scan has stopped for this run, or nil.
 func (s *Scan[T]) Err() error { return s.err }
 
@@ -94,12 +92,12 @@ func (s *Scan[T]) before(v replay.View) mark[T] {
 			return m
 		}
 	}
-	return mark[T]{sum: s.Empty}
+	return mark[T]{sum: s.Empty, events: s.From}
 }
 
 // In returns a scan of another branch, with the sums of their common past.
 func (s *Scan[T]) In(run *window.Run) Scan[T] {
-	next := Scan[T]{Empty: s.Empty, run: run}
+	next := Scan[T]{Empty: s.Empty, From: s.From, run: run}
 	if s.run == nil {
 		return next
 	}
