@@ -126,6 +126,7 @@ func (d *Diff) sumUp(ctx context.Context, s int) error {
 		return err
 	}
 
+	d.span.clip(survey.Outcome.Items)
 	d.figures[s] = health.FiguresOf(end, survey)
 	d.figures[s].Seed = facts.OptionsOf(end).Seed
 	d.figures[s].Installs -= atFork.Count(catalog.Install, catalog.Done)

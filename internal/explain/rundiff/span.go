@@ -86,6 +86,14 @@ func (x span) scan(ctx context.Context, s int, end replay.View, do func(window.P
 	})
 }
 
+// clip lets no item begin before the fork. A write that is in flight there has waited before, but equally in both branches.
+func (x span) clip(items []outcome.Item) {
+	for i := range items {
+		items[i].From = max(items[i].From, x.fork.At)
+		items[i].To = max(items[i].To, x.fork.At)
+	}
+}
+
 // sentence names the span. For whole runs, it is empty unless their lengths differ.
 func (x span) sentence(runs [2]Run) string {
 	a, b := runs[0], runs[1]

@@ -196,6 +196,11 @@ func TestSpansAgreeInWindowsAndInAllCounters(t *testing.T) {
 			if tally.counts[statusWords[0].status] != counts.OK || tally.counts[statusWords[1].status] != counts.Failed {
 				t.Errorf("fork %d: the row has %s, and the outcome %+v", i, tally, counts)
 			}
+			for _, item := range f.Outcome.Items {
+				if item.From < x.fork.At || item.To > want.span.until {
+					t.Errorf("fork %d at %s: this is outside of the span: %s", i, seconds(x.fork.At), item.Text)
+				}
+			}
 			if listed := want.items[s].calls.count; listed < counts.All() || want.items[s].entries.count > listed+5 {
 				t.Errorf("fork %d: %d calls and %d entries for %+v", i, listed, want.items[s].entries.count, counts)
 			}
