@@ -12,6 +12,7 @@ import (
 	"weak"
 
 	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -322,4 +323,31 @@ func (u *collector) finish() {
 			u.t.Errorf("%s is incomplete, or has the digest %s, want %s", path, got, u.digests[number])
 		}
 	}
+}
+
+func TestFileHasAnUnloadedBranchOnlyIfItsEventsAreEqual(t *testing.T) {
+	inBothSizes(t, func(t *testing.T) {
+		u := newUser(t, 7)
+		u.enter(pastOfBranches)
+		first := u.d.current
+		u.leave()
+		u.must(save.Write(t.Context(), "same.rsc", first.End(), save.Options{}))
+
+		other := newUser(t, 8)
+		other.enter(pastOfBranches + " ; advance 1s")
+		u.must(save.Write(t.Context(), "other.rsc", other.d.current.End(), save.Options{}))
+
+		u.unloadSpare()
+		u.mustHaveUnread(1)
+		for path, want := range map[string]uint64{"same.rsc": uint64(first.Events()), "other.rsc": 0} {
+			file, err := save.Open(path)
+			u.must(err)
+			defer file.Close()
+
+			got, err := file.Has(t.Context(), []save.Branch{first.snapshot()}, "")
+			if err != nil || got[0] != want {
+				t.Errorf("%s has %v of the events, want %d: %v", path, got, want, err)
+			}
+		}
+	})
 }
