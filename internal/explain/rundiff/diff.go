@@ -74,6 +74,7 @@ func compare(ctx context.Context, ends [2]Run, within span) (d *Diff, err error)
 	if d.parting, err = part(ctx, d.runs, [2]int{within.fork.Events, within.fork.Events}, isPassive); err != nil {
 		return nil, err
 	}
+	d.parting.isCut = within.isCut
 	if d.effect, err = part(ctx, d.runs, [2]int{d.parting.places[0].next, d.parting.places[1].next}, isRemark); err != nil {
 		return nil, err
 	}

@@ -18,6 +18,7 @@ type parting struct {
 	gap     [2]bool  // events are missing right before that
 	shared  bool     // some events before it are the same
 	passive bool     // the runs differ before it, but only in events that were skipped
+	isCut   [2]bool  // see span
 }
 
 // part compares the runs from these positions on, without the events that skip reports. It fails like window.Events.

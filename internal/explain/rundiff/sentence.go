@@ -81,7 +81,7 @@ func (p *parting) there() string {
 		switch {
 		case p.gap[s]:
 			return r.Name + " is damaged, and events are missing"
-		case p.ended(s) && r.View.Now() == p.at():
+		case p.ended(s) && !p.isCut[s] && r.View.Now() == p.at():
 			return r.Name + " ends, and " + p.does(1-s)
 		}
 	}

@@ -153,6 +153,14 @@ func TestNamesOfSpans(t *testing.T) {
 	}
 }
 
+func TestOnlyTheShorterBranchEnds(t *testing.T) {
+	for _, last := range []string{"heal", "heal; advance 10ms"} {
+		if text := flatText(forked(t, leads, "advance 1s", "advance 1ms; "+last).diff(t)); strings.Contains(text, "branch 1 ends") {
+			t.Errorf("after %q: %s", last, text)
+		}
+	}
+}
+
 func TestOneMoreWriteIsNotSlower(t *testing.T) {
 	const slowDisks = "delay append all by=50ms\n"
 	x := forked(t, leads, sets("a")+"advance 1s", sets("a")+slowDisks+sets("b")+"advance 1s")
