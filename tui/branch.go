@@ -26,6 +26,7 @@ type branch struct {
 	pageAtHit    bool           // a breakpoint has stopped the playback of a page, and the screen has stayed in the past
 
 	counted writeCount // use writes
+	span    forkedSpan
 }
 
 // forgetRun drops all that would keep the run of an unread branch in memory. It keeps the count of its writes since a fork.

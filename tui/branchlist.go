@@ -32,6 +32,9 @@ func (m *Model) listBranches() {
 // branchRows returns the rows for the descendants of a branch, each before its own children.
 func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth int) (rows []dialog.Branch) {
 	for _, b := range m.dbg.Children(below) {
+		if below == nil {
+			m.limitFirstRow(m.branches.of(b))
+		}
 		rows = append(rows, dialog.Branch{
 			Number: b.Number(), Depth: depth, Here: b == m.current(),
 			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.Until(), 3),

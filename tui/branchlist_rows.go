@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )
@@ -36,13 +37,64 @@ func (b *branch) writes() *writeCount {
 	return &b.counted
 }
 
+// forkedSpan is the time from the first fork of all branches to the end of the last one, with the first branch's writes in it.
+type forkedSpan struct {
+	fork   rundiff.Fork
+	until  sm.Time // 0 if the row counts all of its branch
+	writes string  // empty until they are counted
+}
+
+// limitFirstRow chooses the span of a branch without a parent. It has no fork of its own, and its totals under a long load cannot be
+// compared with a what-if of a few seconds. So it counts the time that the other branches cover.
+func (m *Model) limitFirstRow(root *branch) {
+	var span forkedSpan
+	forks := m.dbg.Those(func(b *debugger.Branch) bool { return b.Parent() != nil })
+	if len(forks) > 0 && root.of.Events() > quickEvents {
+		first := slices.MinFunc(forks, func(a, b *debugger.Branch) int { return cmp.Compare(a.Began(), b.Began()) })
+		last := slices.MaxFunc(forks, func(a, b *debugger.Branch) int { return cmp.Compare(a.Until(), b.Until()) })
+		span.fork = rundiff.Fork{Events: min(first.Shared(), root.of.Events()), At: first.Began()}
+		span.until = min(last.Until(), root.of.Until())
+	}
+
+	if span.fork != root.span.fork || span.until != root.span.until {
+		root.span = span
+	}
+}
+
+// isLimited reports whether the row only counts the forkedSpan.
+func (b *branch) isLimited() bool { return b.span.until > 0 && b.of.Parent() == nil }
+
+// countSpan returns the step that counts the writes of the forkedSpan. It is zero if they are counted.
+func (m *Model) countSpan(b *branch) pane.Step {
+	if b.span.writes != "" {
+		return pane.Step{}
+	}
+
+	span, end := b.span, b.of.End()
+	return pane.Step{Of: &b.span, Loads: true, Run: func(ctx context.Context) func() error {
+		writes, err := rundiff.WritesInSpan(ctx, end, span.fork, span.until)
+		if err != nil {
+			writes = "not counted"
+		}
+		return func() error {
+			if b.span == span { // else the user has dropped a branch meanwhile
+				b.span.writes = writes
+				m.updateBranchList()
+			}
+			return err
+		}
+	}}
+}
+
 // isInMemory reports whether all events since the fork are, so that the writes can be counted at once.
-func (b *branch) isInMemory() bool { return !b.of.Unread() && window.Has(b.of.End(), b.of.Shared()) }
+func (b *branch) isInMemory() bool {
+	return !b.of.Unread() && !b.isLimited() && window.Has(b.of.End(), b.of.Shared())
+}
 
 // writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
 func (b *branch) writesText() string {
 	counted := b.countedWrites()
-	if b.of.Unread() || counted != "" {
+	if b.of.Unread() || b.isLimited() || counted != "" {
 		return cmp.Or(counted, "not read yet")
 	}
 	return b.recentWrites()
@@ -55,6 +107,8 @@ func (b *branch) recentWrites() string {
 // countedWrites is writesText if all writes of the branch are counted, and else empty.
 func (b *branch) countedWrites() string {
 	switch w := b.writes(); {
+	case b.isLimited():
+		return b.span.writes
 	case b.of.Unread():
 		return w.unloaded
 	case b.isInMemory():
@@ -130,6 +184,8 @@ func (m *Model) stepForRow(b *branch) pane.Step {
 		return pane.Step{}
 	case b.of.Unread():
 		return m.readForList(b)
+	case b.isLimited():
+		return m.countSpan(b)
 	case b.isInMemory():
 		return pane.Step{}
 	}

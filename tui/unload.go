@@ -24,6 +24,9 @@ func (m *Model) unload() {
 	task := m.dbg.Unload(b.of)
 	fork := b.of.Shared()
 	writes := b.countedWrites()
+	if b.isLimited() { // its span keeps that text
+		writes = ""
+	}
 	isInMemory := b.isInMemory()
 	m.unloading = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
 		if writes == "" && isInMemory { // otherwise the list of branches would have to read it again

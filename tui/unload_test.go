@@ -107,3 +107,23 @@ func TestListCountsFromEachFork(t *testing.T) {
 		})
 	}
 }
+
+func TestFirstRowUnderLoadCountsTheTimeOfTheOthers(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := seven(t, 120, 36).types("client rate=400 set=1 ; advance 5s")
+	if events := c.m.current().Events(); events <= quickEvents {
+		t.Fatalf("the run only has %d events", events)
+	}
+	whole := c.writesInList()
+
+	c.types("goto 3s ; heal ; advance 500ms")
+	if got := c.writesInList(); got[0] != "3.000–3.500 s: "+got[1] {
+		t.Errorf("both have the same writes, but got %q", got)
+	}
+
+	c.types("branch 1 ; branch 2 drop")
+	if got := c.writesInList(); !slices.Equal(got, whole) {
+		t.Errorf("got %q, want %q", got, whole)
+	}
+}

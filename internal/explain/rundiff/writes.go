@@ -10,8 +10,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -30,6 +32,21 @@ func Writes(v replay.View, fork int) string {
 		text = "since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1) + ": " + text
 	}
 	return text
+}
+
+// WritesInSpan is Writes from a fork to a time, in a run of any length. It names that span, and fails like window.Scan.
+func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) (string, error) {
+	end, err := window.LoadUntil(ctx, v, fork.Events, until)
+	if err != nil {
+		return "", err
+	}
+
+	var all WriteTally
+	err = window.ScanBetween(ctx, end, fork.Events, end.Events(), func(p window.Part) error {
+		all = all.with(p)
+		return nil
+	})
+	return periods.Seconds(fork.At) + "–" + periods.Seconds(end.Now()) + " s: " + all.String(), err
 }
 
 // WriteTally is Writes for a run that comes in parts. The first part begins at the fork. The zero value has no writes.
