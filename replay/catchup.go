@@ -8,7 +8,7 @@ import (
 // CatchUp is the time in which a real server fetches committed entries that it has missed.
 type CatchUp struct {
 	First, Last *Machine // the requests that it accepted: of kind append-follower or install
-	Start       *Machine // the node machine, if the server lacked the entries when it started; or else nil
+	Start       *Machine // the node machine, if the server lacked the entries when it restarted; or else nil
 	From        uint64   // the first entry that it lacked
 	Has         uint64   // the last entry that it has got
 	Commit      uint64   // the leader's commit index in the last request; 0 if that was a snapshot
@@ -53,13 +53,19 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 		if q.snapshot == 0 {
 			c.From = q.prev + 1
 		}
-		if first {
+		if first && hasOnlyFollowed(node) && node.Life() > 1 {
 			c.Start = node.Machine
 		}
 	}
 	c.Last, c.Has, c.Commit = m, has, commit
 	set(&l.catchUps, event, c)
 	return c.Done()
+}
+
+// hasOnlyFollowed reports whether a node has not led since its start. A leader accepts no entries, although it lacks none.
+func hasOnlyFollowed(node MachineView) bool {
+	_, _, hasLed := node.Entered(catalog.NodeLeader)
+	return !hasLed
 }
 
 // CatchUp returns the newest catch-up of a real server since its start, or since a gap in its recording. ok is false if there

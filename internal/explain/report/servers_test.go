@@ -166,6 +166,25 @@ func TestLaterShutdownExplainsNothing(t *testing.T) {
 	}
 }
 
+// The old leader accepts its first entries long after its start, but it has not lacked any then.
+func TestServerThatNeverRestartedHasNoStart(t *testing.T) {
+	tier.Slow(t)
+	var node string
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		old := c.Leader()
+		node = old.ID()
+		c.Write(1, 2)
+		old.Cut(true)
+		c.Sleep(5 * time.Second)
+		c.Write(1, 5)
+		old.Cut(false)
+		c.Sleep(15 * time.Second)
+	})...)
+	if c, ok := run.View().CatchUp(node); !ok || c.Start != nil {
+		t.Errorf("want a catch-up without a start, got %+v", c)
+	}
+}
+
 func TestRestartedServerWaitsForBackoff(t *testing.T) {
 	tier.Slow(t)
 	var node string
