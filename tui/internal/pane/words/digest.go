@@ -30,7 +30,7 @@ func (d *digest) read(v replay.View) {
 	}
 	old := len(d.events)
 	for i := t.NextNotable(d.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
-		if e := t.Event(i); e.Type != sm.Command && (len(t.BrokenAt(i)) > 0 || !repeats(t, &e) && !startsCluster(t, &e)) {
+		if e := t.Event(i); e.Type != sm.Command && (len(t.BrokenAt(i)) > 0 || !repeats(t, &e) && !startsCluster(t, &e) && !restatesCommand(&e)) {
 			d.events = append(d.events, i)
 		}
 	}
@@ -49,6 +49,9 @@ func startsCluster(t *replay.Timeline, e *sm.Event) bool {
 	m := t.Machine(e.Machine)
 	return e.Type == sm.Born && m != nil && m.Kind().Model() == catalog.Node && e.Life == 1 && !t.At(m.BornEvent()).Newest(catalog.Election, "").Known()
 }
+
+// restatesCommand reports whether an event only freezes or thaws a node. The line of its command says that already.
+func restatesCommand(e *sm.Event) bool { return e.Type == sm.Attributed && e.Key == catalog.AttrFrozen }
 
 // repeats reports whether a notable event is of a sort that can happen to every request: an error, or the hit of a fault rule.
 func repeats(t *replay.Timeline, e *sm.Event) bool {
