@@ -61,7 +61,11 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 	case grammar.Elect:
 		return was(c.Node, "told to campaign")
 	case grammar.Transfer:
-		return says(event, "A leadership transfer"+Around(" to ", c.Node, "")+tense(" begins", " began"))
+		target := c.Node
+		if before.Suffrage(c.Node) == replay.Nonvoter {
+			target = "the nonvoter " + c.Node
+		}
+		return says(event, "A leadership transfer"+Around(" to ", target, "")+tense(" begins", " began"))
 	case grammar.Change:
 		return says(event, "The leader"+is+"asked to "+string(c.Verb)+" "+c.Node)
 	case grammar.Address:

@@ -31,6 +31,9 @@ var faultForms = []form{
 	formOf(`The timeouts of NODES were multiplied by (?P<value>[\d.]+)`, byCommand(`timeouts $node x$value`)),
 	formOf(`NODES WAS told to campaign`, byCommand(`elect $node`)),
 	formOf(`A leadership transfer to NODE began`, byCommand(`transfer $node`)),
+	formOf(`A leadership transfer to the nonvoter NODE began`, func(s *scene, c claim) bool {
+		return byCommand(`transfer $node`)(s, c) && s.hasCommand("^(cluster .*nonvoters=|(add nonvoter|demote) (new )?"+c.parts["nodes"]+")")
+	}),
 	formOf(`A leadership transfer began`, byCommand(`transfer$`)),
 	formOf(`The leader was asked to (?P<verb>add \w+|demote|remove) NODE`, byCommand(`$verb (new )?$node`)),
 	formOf(`NODES (?:was|were each) cut off`+lostAnswers, provesIsolation),
