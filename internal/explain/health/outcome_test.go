@@ -35,7 +35,7 @@ func TestOutcomeBeginsWithTheHarm(t *testing.T) {
 		{"leader without clients", "cut n1; advance 900ms", `^At .* n1 stepped down: its lease .* That came after "cut n1 `},
 		{"flapping", "client rate=15 set=1 retry=on; advance 1s; drop heartbeat all>all for=9s; drop append-rpc all>all for=9s; advance 13s",
 			`^No write succeeded for (9|1\d)\.\d+ s, .* after "drop heartbeat .*" and "drop append-rpc .* its lease .* \d+ more step-downs followed`},
-		{"crash that ends before any timer fires", load + "crash n1 n3; advance 500ms; restart n3; advance 5s", `^No write succeeded for .* after the crash of the leader n1\.`},
+		{"crash that ends before any timer fires", load + "crash n1 n3; advance 500ms; restart n3; advance 5s", `^No write succeeded for .* after the crash of n3 and the leader n1\.`},
 		{"crashes", load + "crash n1 n3; advance 4s; restart n3; advance 5s", `^No write succeeded for .* after the crash of n3 and the leader n1\.`},
 		{"repaired fault", load + "delay append n3 by=1ms; advance 1s; clear 1; advance 1s; crash n1; advance 5s", `s, after the crash of the leader n1\.`},
 		{"stall that ends with the run", load + "client stop 1; hold append n1 for=800ms; write n1 set x 1 wait", `^No write succeeded for `},
@@ -150,19 +150,22 @@ func checkAgainstNaiveCount(t *testing.T, v replay.View, o *outcome.Outcome) {
 		}
 		return n
 	}
-	inItems := 0
 	for _, x := range o.Items {
 		if x.Kind == outcome.Stall && between(ok, x.From+1, x.To-1) != x.Count {
 			t.Errorf("%d writes succeeded, but: %s", between(ok, x.From+1, x.To-1), x.Text())
-		}
-		if x.Kind == outcome.Failed {
-			inItems += x.Count
 		}
 		if x.Kind == outcome.Failed && len(x.Writes) == 0 && between(failed, x.From, x.To) != x.Count {
 			t.Errorf("%d writes failed, but: %s", between(failed, x.From, x.To), x.Text())
 		}
 		if x.Kind.IsHarm() && !v.Timeline().At(x.Events).Find(x.Operation).Known() {
 			t.Errorf("%v does not exist after %d events: %s", x.Operation, x.Events, x.Text())
+		}
+	}
+
+	inItems := 0
+	for _, x := range o.JSON().Items {
+		if x.Kind == outcome.Failed {
+			inItems += x.Count
 		}
 	}
 	if inItems != len(failed) {

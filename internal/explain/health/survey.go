@@ -138,7 +138,18 @@ func (s *Survey) endTable(p window.Part) {
 	}
 	if !facts.MayLackAnswers(p.View) {
 		s.sheet.Open = s.Writes.Pending
+		s.sheet.OpenSince = openSince(latency.OpenCalls(p.View))
 	}
+}
+
+// openSince returns when the oldest of some writes began, or 0 if there is none.
+func openSince(open []*replay.Machine) (since sm.Time) {
+	for i, first := range open {
+		if i == 0 || first.Born() < since {
+			since = first.Born()
+		}
+	}
+	return since
 }
 
 // PeriodsMax is the largest number of periods that anybody wants to see.

@@ -1,11 +1,6 @@
 package health
 
-import (
-	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/periods"
-	"raftscope/replay/cond"
-	"raftscope/sm"
-)
+import "raftscope/internal/explain/periods"
 
 // FirstLeader returns the event of the run's first leader. A table only lists it if clients have waited for it.
 func (s *Survey) FirstLeader() (_ periods.Event, ok bool) {
@@ -15,17 +10,4 @@ func (s *Survey) FirstLeader() (_ periods.Event, ok bool) {
 		}
 	}
 	return periods.Event{}, false
-}
-
-// ElectionAwaitedAt returns the election of the next leader, if no node led at a time. Otherwise, it returns the zero value.
-func (s *Survey) ElectionAwaitedAt(at sm.Time) cond.Ref {
-	if s.log.Leaderless(latency.Span{From: at, To: at + 1}) == 0 {
-		return cond.Ref{}
-	}
-	for _, e := range s.log.Events {
-		if e.Kind == periods.Leader && e.At > at {
-			return e.Election
-		}
-	}
-	return cond.Ref{}
 }

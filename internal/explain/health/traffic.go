@@ -98,7 +98,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.Present = presentOf(&f.Table)
 	f.Sentence = f.sentence()
 	f.MainWait = mainWaitOf(&f.Table)
-	f.stalls = periods.StallsOf(parts, &w.log)
+	f.stalls = periods.StallsOf(parts, &w.log, openSince(open))
 	f.Outage = f.outage()
 	f.Rated = w.rated(f)
 	leader := v.NewestLeader()

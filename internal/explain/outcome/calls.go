@@ -29,6 +29,7 @@ type Calls struct {
 	stale    tally
 	unseen   unseenWrites
 	program  program
+	disks    program // outside of a test
 	answers  answers
 	examples examples
 
@@ -49,13 +50,17 @@ type Calls struct {
 type tally struct {
 	count       int
 	first, last periods.Sample
+	slowest     periods.Sample
 }
 
 func (t *tally) add(call replay.MachineView) {
 	answered, _, _ := call.Entered(call.State())
-	t.last = periods.Sample{ID: call.ID(), Position: answered, At: call.Since()}
+	t.last = periods.Sample{ID: call.ID(), Position: answered, At: call.Since(), Took: call.Since() - call.Born()}
 	if t.count == 0 {
 		t.first = t.last
+	}
+	if t.count == 0 || t.last.Took > t.slowest.Took {
+		t.slowest = t.last
 	}
 	t.count++
 }
@@ -82,6 +87,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 	}
 	c.unseen.read(p)
 	c.program.read(p)
+	c.disks.readDiskErrors(p)
 	c.answers.read(p)
 	c.examples.read(p, events, memo)
 

@@ -12,6 +12,7 @@
 //  3. A group is counted. If its members differ, the words say "mostly" or give a count.
 //  4. A run with a handful of writes names them, and has no medians or percentages.
 //  5. The cleanup of a test is no item, see testend.go. A failed test also has an outcome up to its failure, see failure.go.
+//  6. One incident has one item of each kind, see incidents.go. It leads to the write with its harm that waited longest, see waiters.go.
 //
 // # Which faults an item quotes
 //
@@ -23,5 +24,6 @@
 //   - It has changed the files or variables of a node that lost a write or broke an invariant.
 //   - It is a power cut that explains a violation, or the nosync before it.
 //
-// The commands of a truncation's plan count as one fault.
+// The commands of a truncation's plan count as one fault, if the truncation has happened. Nodes that crash together with a leader
+// are quoted with it.
 package outcome

@@ -144,7 +144,7 @@ func TestFaultBelongsToItsHarm(t *testing.T) {
 
 func TestOutcomeLeavesOut(t *testing.T) {
 	for _, c := range []struct{ name, options, commands, says, never string }{
-		{"a step-down after the stall", "", load + "freeze n1 fully for=4s; advance 6s", "for the frozen node n1.\n", `for=4s". At `},
+		{"a step-down after the stall", "", load + "freeze n1 fully for=4s; advance 6s", "for=4s\". Writes mostly waited for the frozen node n1.\n", "n1. At "},
 		{"a crash next to a harm", "nodes=5", load + "remove n5 wait; crash n5; remove n1; advance 5s", `after "remove n1"`, "n5"},
 		{"no crash without a harm", "nodes=5", load + "remove n5 wait; crash n5; advance 1s", "n5 crashed", "No write"},
 		{"the limits of a lag", "", load + "advance 2s; add nonvoter n4 wait; advance 2s", "n4 was up to", " s, "},

@@ -23,6 +23,7 @@ type example struct {
 	call      sm.ID // the first attempt
 	attempt   sm.ID // of a write
 	isRetried bool
+	isCutOff  bool   // it has no recorded response, because its node went down
 	node      string // that lags
 	causes    blame.Causes
 }
@@ -38,6 +39,8 @@ type examples struct {
 	picked   map[class]pick
 	firsts   []sm.ID // of the first calls, up to a handful
 	measured sm.Time // when a write has last led to addLags
+
+	unanswered []periods.Sample // of the writes that end together without a recorded response, the oldest
 }
 
 // class is what the calls share that one example stands for.
@@ -46,6 +49,7 @@ type class struct {
 	node      string
 	failure   catalog.Failure
 	isRetried bool
+	isCutOff  bool
 }
 
 // pick is the newest example of a class.
@@ -60,6 +64,7 @@ func (all *examples) read(p window.Part, events []periods.Event, memo *latency.M
 		return
 	}
 	all.all = slices.Clip(all.all)
+	all.unanswered = slices.Clone(all.unanswered)
 	all.events = maps.Collect(maps.All(all.events))
 	all.requests = maps.Collect(maps.All(all.requests))
 	all.picked = maps.Collect(maps.All(all.picked))
@@ -130,10 +135,16 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 
 func (all *examples) addWrite(v replay.View, e latency.Completion) {
 	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == calls.Retried}
-	c := class{kind: Slow}
+	x.isCutOff = e.Status == calls.Never || e.Status == calls.Unseen
+	if x.isCutOff {
+		x.To = e.First.Born() + e.Took // it has waited for longer than until its last move
+		all.addUnanswered(e)
+	}
+
+	c := class{kind: Slow, isCutOff: x.isCutOff}
 	if e.Error != "" {
 		x.kind = Failed
-		c = class{Failed, e.Attempt.Node(), catalog.ParseFailure(e.Error), x.isRetried}
+		c = class{Failed, e.Attempt.Node(), catalog.ParseFailure(e.Error), x.isRetried, false}
 	}
 
 	if len(all.firsts) < Handful && !slices.Contains(all.firsts, x.call) {
@@ -149,6 +160,17 @@ func (all *examples) addWrite(v replay.View, e latency.Completion) {
 		if c := (class{kind: Twice}); len(applied) > 1 && all.wants(c, x.Span) {
 			all.pick(c, example{kind: Twice, Span: x.Span, causes: blame.Error(v, applied[0])})
 		}
+	}
+}
+
+func (all *examples) addUnanswered(e latency.Completion) {
+	s := periods.Sample{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took}
+	last := len(all.unanswered) - 1
+	switch isNew := last < 0 || s.At-all.unanswered[last].At > periods.Step; {
+	case isNew && len(all.unanswered) < examplesMax:
+		all.unanswered = append(all.unanswered, s)
+	case !isNew && s.Took > all.unanswered[last].Took:
+		all.unanswered[last] = s
 	}
 }
 

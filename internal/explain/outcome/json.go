@@ -38,7 +38,9 @@ func (o *Outcome) JSON() JSON {
 	if o.Failure != nil {
 		j.TestFailure = &o.Failure.Failure
 	}
-	for _, x := range o.Items {
+	items := slices.Concat(o.Items, o.inStalls)
+	slices.SortStableFunc(items, worseFirst)
+	for _, x := range items {
 		item := ItemJSON{Kind: x.Kind, Span: x.Span, Open: x.Open, Count: x.Count, Text: x.Text()}
 		item.Node = x.Subject.Node
 		item.Write = x.Subject.Write

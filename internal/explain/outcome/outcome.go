@@ -22,11 +22,11 @@ const (
 	Stuck     Kind = "stuck"        // at the end; see stuck.Item
 	Undecided Kind = "undecided"    // events are missing, so something may be stuck
 	Unjoined  Kind = "never-joined" // real servers
-	Stall     Kind = "stall"        // the single writes that succeeded in it
+	Stall     Kind = "stall"        // the writes that succeeded in it, or between its Stalls
 	Failed    Kind = "failed-writes"
 	Slow      Kind = "slow-writes" // those that succeeded meanwhile
 
-	// These have a Fault, and count its calls on one node. Only tests have the last two.
+	// These have a Fault, and count its calls on one node. Only tests have ApplyError.
 	Panic      Kind = "panic"
 	ApplyError Kind = "apply-error"
 	StoreError Kind = "store-error" // also of a snapshot or a restore
@@ -57,6 +57,8 @@ type Outcome struct {
 
 	Failure *Failure // nil unless the run has that of a test
 
+	inStalls []Item // the failed writes within stalls. Only JSON has them, because the totals count them
+
 	busiest string // restates the row with the most writes
 	isReal  bool   // the run is from real servers
 	isTrace bool   // of dqlite
@@ -84,6 +86,7 @@ type Item struct {
 	isForScreen   bool         // see ForScreen
 
 	Period  periods.Period // of the kinds that come from sums
+	Stalls  []latency.Span // of a Stall. Writes have succeeded between them
 	Writes  []Write        // if the run has only a handful
 	Finding string         // of the kinds that another package has worded: whole sentences
 	Remarks []string       // further sentences, such as the known bug behind a violation
@@ -140,10 +143,19 @@ type Run struct {
 	Summary  *latency.Summary
 	Calls    *Calls
 	Wrong    []Item // violations, wrong data and what is stuck, each with its Finding
+
+	waiters []waiter
 }
 
 // Of returns the outcome of a run.
 func Of(r Run) Outcome {
+	r.Table.Events = periods.WithoutFailedPlans(r.Table.Events)
+	r.waiters = r.findWaiters()
+	if isInService := r.Table.Zero != "" && r.Calls.test == nil; isInService { // a test only writes when it wants to
+		r.Episodes.Stalls = r.withFailovers()
+	}
+	r.Episodes.Stalls = where(r.Episodes.Stalls, func(p periods.Period) bool { return !r.isBetweenBatches(p) })
+
 	s := r.Summary
 	o := Outcome{Writes: r.Calls.few, Events: r.Table.Events, End: r.Calls.end, isReal: r.Table.Zero != ""}
 	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
@@ -173,12 +185,10 @@ func Of(r Run) Outcome {
 
 	for i := range o.Items {
 		x := &o.Items[i]
-		linked := r.linkedTo(x)
-		if x.Kind == Slow && len(x.Writes) == 0 {
-			x.Span = r.slowSpan(&x.Period, linked)
-		}
-		x.quote(linked)
+		x.beginAtItsFault(r.linkedTo(x))
+		x.quote(r.linkedTo(x))
 	}
+	o.Items = r.withoutUsual(o.Items)
 	o.Items = append(o.Items, r.unquoted(o.Items)...)
 	if o.Test != nil {
 		o.Items = o.Test.withoutCleanup(o.Items)
@@ -186,7 +196,12 @@ func Of(r Run) Outcome {
 	if o.HasHarm() {
 		o.Items = slices.DeleteFunc(o.Items, Item.looksLikeCause)
 	}
+	o.Items = r.withDiskErrors(o.Items)
 	r.rank(o.Items)
+
+	ranked := o.Items
+	o.inStalls = where(ranked, func(x Item) bool { return x.isInStall(ranked) })
+	o.Items = where(ranked, func(x Item) bool { return !x.isInStall(ranked) })
 	return o
 }
 
@@ -228,7 +243,7 @@ func (o *Outcome) Opening() (_ Place, ok bool) {
 	case !ok && o.Test != nil:
 		return o.Test.Place, true
 	case worst.Kind == Failed && len(worst.Writes) > 0:
-		return worst.Writes[0].Place, true
+		return worst.Example().Place, true
 	case worst.Kind == Lost && o.Test != nil && worst.From <= o.Test.At: // after the cleanup, no node has a role
 		return Place{o.Test.Events, worst.Operation}, true
 	}

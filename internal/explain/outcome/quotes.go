@@ -30,7 +30,22 @@ func (r *Run) linkedTo(x *Item) []periods.Event {
 			found = append(found, blame.Causes{e.Position})
 		}
 	}
+	if x.Kind == Stall || x.Kind == Failed {
+		found = append(found, r.crashesWithLeader(linked))
+	}
 	return r.eventsOf(blame.Join(found...))
+}
+
+// crashesWithLeader returns all crashes in the instants in which one of some causes is the crash of a leader.
+func (r *Run) crashesWithLeader(causes blame.Causes) (all blame.Causes) {
+	crashes := where(r.Table.Events, func(e periods.Event) bool { return e.Kind == periods.Crash })
+	ofLeaders := where(crashes, func(e periods.Event) bool { return e.Led && causes.Has(e.Position) })
+	for _, e := range crashes {
+		if slices.ContainsFunc(ofLeaders, func(leader periods.Event) bool { return leader.At == e.At }) {
+			all = append(all, e.Position)
+		}
+	}
+	return all
 }
 
 // eventsOf returns the events of the table for some causes and their roots.
@@ -48,6 +63,9 @@ func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
 // beginsShutdown reports whether an event is a command whose shutdown ends later.
 func beginsShutdown(e periods.Event) bool { return e.Kind == periods.Command && e.Until > e.At }
 
+// isQuickShutdown reports whether such a shutdown ends too soon to do any harm of its own.
+func isQuickShutdown(e periods.Event) bool { return beginsShutdown(e) && !e.Disturbs() }
+
 // isExampleOf reports whether an example has suffered the harm of an item.
 func (r *Run) isExampleOf(x *Item, e example) bool {
 	took := e.To - e.From
@@ -56,14 +74,19 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 		return (isSlow || e.kind == Failed) && slices.ContainsFunc(x.Writes, func(w Write) bool { return w.first == e.call })
 	}
 
+	if len(x.Stalls) > 1 {
+		return slices.ContainsFunc(x.Stalls, func(s latency.Span) bool { return r.isExampleOf(&Item{Kind: Stall, Span: s}, e) })
+	}
+
 	endsIn := x.From <= e.To && e.To <= x.To
 	waitsIn := x.Overlap(e.Span) > min(took, x.To-x.From)/2
 	switch x.Kind {
 	case Stall:
 		if e.kind == Failed {
-			return endsIn || waitsIn
+			beginsIn := x.From <= e.From && e.From < x.To
+			return beginsIn && endsIn || waitsIn && x.Overlap(e.Span) >= periods.StallMin/2
 		}
-		return isSlow && waitsIn && took >= periods.StallMin/2
+		return isSlow && waitsIn && (took >= periods.StallMin/2 || e.isCutOff)
 	case Slow:
 		if e.kind == Failed {
 			fillsIt := x.Overlap(e.Span) > (x.To-x.From)/2
@@ -74,7 +97,8 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 	case Failed:
 		return e.kind == Failed && !e.isRetried && endsIn
 	case Lag:
-		return e.kind == Lag && e.node == x.Period.Behind[0].Node && endsIn
+		isItsNode := func(lag periods.Lag) bool { return lag.Node == e.node }
+		return e.kind == Lag && endsIn && slices.ContainsFunc(x.Period.Lagging(), isItsNode)
 	}
 	return e.kind == x.Kind
 }
@@ -86,9 +110,33 @@ func (x *Item) includes(e periods.Event) bool {
 		return e.Kind == periods.Violation && e.At == x.From
 	case Stall:
 		endsLeadership := e.Led && e.Kind != periods.Unrecorded
-		return endsLeadership && x.From <= e.At && e.At <= x.To
+		return endsLeadership && slices.ContainsFunc(x.Stalls, func(s latency.Span) bool { return s.From <= e.At && e.At <= s.To })
 	}
 	return false
+}
+
+// beginAtItsFault moves the start of a stall or of slow writes to a linked fault that follows it closely. The first write that such
+// a fault harms is often in flight already, and was not late until then.
+func (x *Item) beginAtItsFault(linked []periods.Event) {
+	if x.Kind != Stall && x.Kind != Slow || len(x.Writes) > 0 {
+		return
+	}
+
+	i := slices.IndexFunc(linked, func(e periods.Event) bool { return e.At >= x.From && !isQuickShutdown(e) })
+	if i < 0 || !isPlain(linked[i]) {
+		return
+	}
+	const sameMoment = 1e6 // a node fails its writes while it shuts down
+	at := linked[i].At
+	hasFailed := x.Period.FirstFailed.Exists() && x.Period.FirstFailed.At < at-sameMoment
+	if at-x.From > periods.Noticeable || at >= x.To || hasFailed {
+		return
+	}
+
+	x.From = at
+	if x.Kind == Stall {
+		x.Stalls[0].From = at
+	}
 }
 
 // quote sets After and During. An event that is later than the harm has not caused it, whatever links the two.
@@ -104,7 +152,7 @@ func (x *Item) quote(linked []periods.Event) {
 	}
 
 	// The end of a quick shutdown stands for its command, unless a write has failed in between.
-	isToldByItsEnd := func(e periods.Event) bool { return beginsShutdown(e) && !e.Disturbs() && e.Until <= ends }
+	isToldByItsEnd := func(e periods.Event) bool { return isQuickShutdown(e) && e.Until <= ends }
 	linked = slices.DeleteFunc(slices.Clone(linked), isToldByItsEnd)
 
 	x.After = where(linked, func(e periods.Event) bool { return e.At <= begins })
@@ -114,25 +162,54 @@ func (x *Item) quote(linked []periods.Event) {
 // unquoted returns items for the crashes, step-downs and errors that no item quotes.
 func (r *Run) unquoted(items []Item) (all []Item) {
 	events := r.Table.Events
-	var quoted told
-	for i := range items {
-		quoted.add(items[i].After...)
-		quoted.add(items[i].During...)
-	}
-	rest := slices.DeleteFunc(quoted.without(events), func(e periods.Event) bool {
+	rest := slices.DeleteFunc(unnamedIn(items, events), func(e periods.Event) bool {
 		followsPanic := e.Kind == periods.Crash && slices.ContainsFunc(items, func(x Item) bool { return x.panickedBefore(e, events) })
 		return followsPanic || !e.Disturbs() || e.Kind == periods.Command || e.Kind == periods.Stop
 	})
 
-	for _, alike := range grouped(rest) {
+	for _, alike := range r.groupedByFaults(rest) {
 		first := alike[0]
 		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike}
 		x.Span = latency.Span{From: first.At, To: alike[len(alike)-1].At}
 		if !isPlain(first) {
 			x.weight = 1
 		}
-		x.After = where(r.eventsOf(r.Calls.examples.events[first.Position]), isPlain)
+		x.After = r.faultsBehind(first)
 		all = append(all, x)
+	}
+	return all
+}
+
+// unnamedIn returns those of some events that no item quotes.
+func unnamedIn(items []Item, events []periods.Event) []periods.Event {
+	quoted := map[int]bool{}
+	for i := range items {
+		for _, e := range slices.Concat(items[i].After, items[i].During) {
+			quoted[e.Position] = true
+		}
+	}
+	return where(events, func(e periods.Event) bool { return !quoted[e.Position] })
+}
+
+func (r *Run) faultsBehind(e periods.Event) []periods.Event {
+	return where(r.eventsOf(r.Calls.examples.events[e.Position]), isPlain)
+}
+
+// groupedByFaults is grouped, but the events of a group also have the same faults behind them.
+func (r *Run) groupedByFaults(events []periods.Event) (all [][]periods.Event) {
+	for _, alike := range grouped(events) {
+		first := len(all)
+		var faults [][]int // of each group from the first on
+		for _, e := range alike {
+			own := faultsAmong(r.faultsBehind(e))
+			i := slices.IndexFunc(faults, func(other []int) bool { return slices.Equal(own, other) })
+			if i < 0 {
+				i = len(faults)
+				faults = append(faults, own)
+				all = append(all, nil)
+			}
+			all[first+i] = append(all[first+i], e)
+		}
 	}
 	return all
 }
@@ -182,21 +259,4 @@ func grouped(events []periods.Event) (all [][]periods.Event) {
 		}
 	}
 	return all
-}
-
-// told is a set of events. The zero value is ready.
-type told struct{ positions map[int]bool }
-
-func (t *told) add(events ...periods.Event) {
-	if t.positions == nil {
-		t.positions = map[int]bool{}
-	}
-	for _, e := range events {
-		t.positions[e.Position] = true
-	}
-}
-
-// without returns the events that are not in the set.
-func (t *told) without(events []periods.Event) []periods.Event {
-	return slices.DeleteFunc(slices.Clone(events), func(e periods.Event) bool { return t.positions[e.Position] })
 }

@@ -3,11 +3,12 @@ package outcome_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"raftscope/internal/explain/periods"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
@@ -76,8 +77,9 @@ func TestTruncationIsCalledThat(t *testing.T) {
 	}
 }
 
-// The experiment adds a delay of microseconds to a harmful run. It hits the very operations that the harmful fault does.
-func TestTinyFaultIsNeverQuoted(t *testing.T) {
+// The experiment adds a harmless rule within 150 ms of a real fault. One kind never matches, and must change nothing. The other one
+// delays the very operations that the fault hits, but only by microseconds, and must not be quoted.
+func TestIdleRuleChangesNothing(t *testing.T) {
 	targets := []string{"disk all", "message all>all", "fsm all", "append n1", "append n2", "append-rpc n1>all answers", "heartbeat all>all", "meta all"}
 	faults := []string{
 		"cut %s", "crash %s", "stop %s", "freeze %s", "disk %s full", "hold append %s", "hold fsm %s", "fail append %s",
@@ -85,30 +87,55 @@ func TestTinyFaultIsNeverQuoted(t *testing.T) {
 	}
 	for seed := range tier.Size(48) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			tier.SlowIf(t, seed > 2)
+			tier.SlowIf(t, seed > 1)
 			r := rand.New(rand.NewPCG(uint64(seed), 5))
 			var lines []string
 			for _, node := range []string{"n1", "n2"}[:1+r.IntN(2)] {
 				lines = append(lines, fmt.Sprintf(faults[r.IntN(len(faults))]+" for=%dms", node, 800+r.IntN(2000)))
 			}
-			tiny := r.IntN(len(lines) + 1)
-			lines = slices.Insert(lines, tiny, fmt.Sprintf("delay %s by=%dus", targets[r.IntN(len(targets))], 1+r.IntN(200)))
-
+			harm := strings.Join(lines, "; ") + "; write n1 set x 1"
 			clients := []string{load, "client rate=10 set=1 retry=on; advance 1s; ", ""}[r.IntN(3)]
-			commands := fmt.Sprintf("%s%s; write n1 set x 1; advance %dms", clients, strings.Join(lines, "; "), 1500+r.IntN(3000))
-			t.Log(commands)
-			run := runOf(t, fmt.Sprint("seed=", seed+1), commands)
-			o := outcomeOf(t, run.View())
+			offset := []int{-130, -70, -10, 0, 10, 70, 130}[r.IntN(7)]
+			end := fmt.Sprintf("advance %dms", 1500+r.IntN(3000))
+			outcomeWith := func(rule string) *outcome.Outcome {
+				commands := clients + around(harm, rule, offset) + end
+				t.Log(commands)
+				return outcomeOf(t, runOf(t, fmt.Sprint("seed=", seed+1), commands).View())
+			}
 
-			position := int(run.View().Faults()[tiny])
-			for _, x := range o.Items {
-				if slices.ContainsFunc(slices.Concat(x.After, x.During), func(e periods.Event) bool { return e.Position == position }) {
+			target := targets[r.IntN(len(targets))]
+			want := outcomeWith("")
+			got := outcomeWith("delay " + target + " by=50ms skip=1000000")
+			if withoutRuleNumbers(got) != withoutRuleNumbers(want) {
+				t.Errorf("with the rule: %q\nwithout it: %q", got.Texts(), want.Texts())
+			}
+
+			tiny := outcomeWith(fmt.Sprintf("delay %s by=%dus", target, 1+r.IntN(200)))
+			for _, x := range tiny.Items {
+				if slices.ContainsFunc(faultsOf(x), func(fault string) bool { return strings.HasSuffix(fault, "µs") || strings.HasSuffix(fault, "us") }) {
 					t.Error("it quotes the tiny fault:", x.Text())
 				}
 			}
-			if worst, _ := o.Worst(); len(faultsOf(worst)) == 0 { // or quoting nothing would pass
-				t.Error("it quotes no cause:", worst.Text())
+			for _, o := range []*outcome.Outcome{got, tiny} {
+				if worst, _ := o.Worst(); len(faultsOf(worst)) == 0 { // or quoting nothing would pass
+					t.Error("it quotes no cause:", worst.Text())
+				}
 			}
 		})
 	}
+}
+
+// withoutRuleNumbers returns the texts of an outcome. Any rule changes the numbers of the later ones.
+func withoutRuleNumbers(o *outcome.Outcome) string {
+	return regexp.MustCompile(`rule \d+`).ReplaceAllString(strings.Join(o.Texts(), "\n"), "rule")
+}
+
+// around returns commands that inject a rule some milliseconds after a harm. The rule can be empty, and the offset negative.
+func around(harm, rule string, offset int) string {
+	steps := []string{rule, fmt.Sprintf("advance %dms", max(offset, -offset)), harm}
+	if offset > 0 {
+		slices.Reverse(steps)
+	}
+	steps = slices.DeleteFunc(steps, func(step string) bool { return step == "" || step == "advance 0ms" })
+	return strings.Join(steps, "; ") + "; "
 }

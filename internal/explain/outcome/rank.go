@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
+	"raftscope/sm"
 )
 
 // tier orders items before their size does.
@@ -34,10 +35,13 @@ func (r *Run) rank(items []Item) {
 	for i := range items {
 		items[i].suffering = r.suffering(&items[i])
 	}
-	slices.SortStableFunc(items, func(a, b Item) int {
-		bySuffering := cmp.Or(cmp.Compare(a.tier(), b.tier()), cmp.Compare(b.suffering, a.suffering))
-		return cmp.Or(bySuffering, a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight))
-	})
+	slices.SortStableFunc(items, worseFirst)
+}
+
+// worseFirst compares two items that have their suffering.
+func worseFirst(a, b Item) int {
+	bySuffering := cmp.Or(cmp.Compare(a.tier(), b.tier()), cmp.Compare(b.suffering, a.suffering))
+	return cmp.Or(bySuffering, a.Kind.rank()-b.Kind.rank(), cmp.Compare(b.weight, a.weight))
 }
 
 // shortStall is the suffering of the shortest stall.
@@ -52,9 +56,9 @@ func (r *Run) suffering(x *Item) float64 {
 
 	switch x.Kind {
 	case Stall:
-		return length
+		return float64(x.stalled())
 	case Slow: // a write that is late by a short stall is as bad as none
-		return min(length, r.Table.Harm(&x.Period)/shortStall)
+		return min(length-r.stalledIn(x.Span), r.Table.Harm(&x.Period)/shortStall)
 	case Failed:
 		return r.timeOfFailures(x)
 	case Twice:
@@ -92,6 +96,14 @@ func (r *Run) timeOfFailures(x *Item) float64 {
 
 	betweenWrites := float64(r.Table.Loaded()) / float64(max(1, r.Summary.Finished())) // even one failure takes its turn
 	return share*length + min(betweenWrites, shortStall)
+}
+
+// stalled returns the length of all Stalls together.
+func (x *Item) stalled() (sum sm.Time) {
+	for _, stall := range x.Stalls {
+		sum += stall.To - stall.From
+	}
+	return sum
 }
 
 func (r *Run) stalledIn(span latency.Span) (sum float64) {

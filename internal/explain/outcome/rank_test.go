@@ -20,7 +20,7 @@ func TestOrderOfKinds(t *testing.T) {
 		"outage and a stuck follower": {load + "disk n3 full; advance 2s; freeze n2 for=1s; advance 3s", kinds{outcome.Stall, outcome.Stuck}},
 		"one refusal and a slow disk": {load + "write n2 set x 1; advance 1s; delay append n1 by=150ms; advance 3s", kinds{outcome.Slow, outcome.Failed}},
 		"many refusals and a hiccup":  {load + "delay append n1 by=60ms for=1s; advance 2s; client rate=10 set=1 node=n2; advance 2s", kinds{outcome.Failed, outcome.Slow}},
-		"errors of an outage":         {load + "crash n1; advance 5s", kinds{outcome.Stall, outcome.Failed}},
+		"errors of an outage":         {load + "crash n1; advance 5s", kinds{outcome.Stall}},
 		"writes that still wait":      {load + "hold fsm n1; advance 2s", kinds{outcome.Stuck, outcome.Stall}},
 		"lost data and an outage":     {load + "snapshot n1 wait; hold fsm n1 for=1s; advance 2s; restore from=n1 wait", kinds{outcome.Lost, outcome.Stall}},
 		"end in a truncation":         {"cut n1; write n1 set x 1; advance 5s; heal; run until logs equal", kinds{outcome.Failed}},

@@ -33,11 +33,10 @@ func (o *Outcome) wholeLines(items int) []string {
 	return append(all, narrate.JoinSentences(o.Totals(), o.Truncations(), o.leftOut(len(all))))
 }
 
-// Texts words each item. A later one does not repeat the events that those before it have quoted.
+// Texts words each item.
 func (o *Outcome) Texts() (all []string) {
-	var earlier told
 	for i := range o.Items {
-		all = append(all, o.Items[i].text(&earlier))
+		all = append(all, o.Items[i].Text())
 	}
 	return all
 }
@@ -49,12 +48,11 @@ func (o *Outcome) Lead() string {
 		return o.Lines(1)[0]
 	}
 
-	var earlier told
 	var all []string
 	failed := slices.IndexFunc(o.Items, func(x Item) bool { return x.Kind == Failed && len(x.Writes) > 0 })
 	for i := range o.Items {
 		if i == 0 || i == failed || o.Items[i].Kind == WrongData {
-			all = append(all, o.Items[i].text(&earlier))
+			all = append(all, o.Items[i].Text())
 		}
 	}
 	return narrate.JoinSentences(all...)

@@ -57,7 +57,11 @@ func nounOf(alike []periods.Event) string {
 	case periods.Stop:
 		return "the shutdown of " + nodesOf(alike)
 	default:
-		return `"` + human.Clip(e.Text, commandMax) + `"`
+		quote := `"` + human.Clip(e.Text, commandMax) + `"`
+		if e.IsToNonvoter {
+			return quote + " (to a nonvoter)"
+		}
+		return quote
 	}
 }
 
@@ -77,8 +81,8 @@ func nodesOf(events []periods.Event) string {
 	return human.JoinAnd(slices.Compact(append(followers, leaders...)))
 }
 
-// sentencesOf words the events that say most, in their order, and adds them to those that are told.
-func (x Item) sentencesOf(events []periods.Event, earlier *told) (all []string) {
+// sentencesOf words the events that say most, in their order.
+func (x Item) sentencesOf(events []periods.Event) (all []string) {
 	const sentencesMax = 2
 	rank := func(alike []periods.Event) int {
 		return slices.Index([]periods.Kind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
@@ -90,7 +94,6 @@ func (x Item) sentencesOf(events []periods.Event, earlier *told) (all []string) 
 
 	for _, alike := range groups {
 		all = append(all, x.sentenceOf(alike))
-		earlier.add(alike...)
 	}
 	return all
 }

@@ -19,36 +19,26 @@ import (
 func (x Item) Harm() string { return human.Sentence(human.Clean(x.harm())) }
 
 // Text says all about an item in sentences, and begins like Harm.
-func (x Item) Text() string { return x.text(new(told)) }
-
-// Context returns the sentences that follow Harm, for a view that shows that as a title. It can be empty.
-func (x Item) Context() string {
-	var earlier told
-	after := x.after(&earlier)
-	return human.Clean(narrate.JoinSentences(x.cameAfter(after), x.rest(&earlier)))
-}
-
-// text leaves out the events that are told already, and adds its own to them.
-func (x Item) text(earlier *told) string {
-	after := x.after(earlier)
+func (x Item) Text() string {
+	after := x.after()
 	opening := narrate.JoinSentences(x.Harm(), x.cameAfter(after))
 	if isOneClause := x.Finding == "" && x.Kind != Other; isOneClause && after != "" {
 		opening = x.harm() + ", after " + after + "."
 	}
-	return human.Clean(narrate.JoinSentences(opening, x.rest(earlier)))
+	return human.Clean(narrate.JoinSentences(opening, x.rest()))
 }
 
-// after lists the plain events before an item, unless all are told. Half of that list would seem to be all of it.
-func (x Item) after(earlier *told) string {
-	isNamed := func(e periods.Event) bool { return x.Named.Has(e.Position) }
-	earlier.add(where(x.After, isNamed)...)
+// Context returns the sentences that follow Harm, for a view that shows that as a title. It can be empty.
+func (x Item) Context() string {
+	return human.Clean(narrate.JoinSentences(x.cameAfter(x.after()), x.rest()))
+}
 
-	plain := slices.DeleteFunc(where(x.After, isPlain), isNamed)
-	if len(earlier.without(plain)) == 0 {
-		return ""
-	}
-	earlier.add(plain...)
+// isNamed reports whether the Finding of an item has an event that came before it.
+func (x Item) isNamed(e periods.Event) bool { return x.Named.Has(e.Position) }
 
+// after lists the plain events before an item.
+func (x Item) after() string {
+	plain := slices.DeleteFunc(where(x.After, isPlain), x.isNamed)
 	if x.Fault.Call == "" {
 		return x.listOf(plain)
 	}
@@ -68,13 +58,14 @@ func (x Item) cameAfter(nouns string) string {
 }
 
 // rest returns the sentences on the other events, and on the writes.
-func (x Item) rest(earlier *told) string {
+func (x Item) rest() string {
 	var events []string
 	if x.Kind != Other {
 		// The plan of one truncation has several steps.
 		namesPlan := slices.ContainsFunc(x.After, func(e periods.Event) bool { return e.IsPlanned })
 		during := where(x.During, func(e periods.Event) bool { return !e.IsPlanned || !namesPlan })
-		events = x.sentencesOf(earlier.without(slices.Concat(x.After, during)), earlier)
+		before := where(x.After, func(e periods.Event) bool { return !isPlain(e) && !x.isNamed(e) })
+		events = x.sentencesOf(slices.Concat(before, during))
 	}
 	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
 }
@@ -124,6 +115,10 @@ func (x Item) stall() string {
 	if x.isPartial {
 		noun = "recorded write"
 	}
+	if len(x.Stalls) > 1 {
+		return x.stalls(noun)
+	}
+
 	subject := "No " + noun
 	if x.Count > 0 {
 		subject = "Only " + human.Count(x.Count, noun)
@@ -137,6 +132,15 @@ func (x Item) stall() string {
 		return subject + " succeeded in " + length + ", " + when(x.Span)
 	}
 	return subject + " succeeded for " + length + ", " + when(x.Span)
+}
+
+// stalls words several of them.
+func (x Item) stalls(noun string) string {
+	var longest sm.Time
+	for _, stall := range x.Stalls {
+		longest = max(longest, stall.To-stall.From)
+	}
+	return human.Capital(noun) + "s stalled " + human.Times(len(x.Stalls)) + " " + when(x.Span) + ", for up to " + human.Duration(longest)
 }
 
 // fateWords continue a sentence about failed writes, after "was" or "were".

@@ -108,39 +108,55 @@ func (w Write) mainCause() (_ latency.Cause, ok bool) {
 
 // faredLike reports whether one sentence is true of two writes.
 func (w Write) faredLike(earlier Write) bool {
-	const together = 100e6
 	own, _ := w.mainCause()
 	other, _ := earlier.mainCause()
 	endedAlike := w.Error == earlier.Error && w.Fate == earlier.Fate && w.Prospect == earlier.Prospect
-	return w.From <= earlier.To+together && endedAlike && (own == other || !w.OK)
+	return endedAlike && (own == other || !w.OK)
 }
 
 // named returns the failed and the slow ones of a handful of writes.
 func (r *Run) named() (all []Item) {
 	for _, w := range r.Calls.few {
-		x := Item{Span: w.Span, Place: w.Place}
+		x := Item{Span: w.Span, Writes: []Write{w}, Count: 1, Causes: w.causes}
 		switch took := w.To - w.From; {
 		case w.Error != "":
 			x.Kind = Failed
 			x.weight = -float64(w.Fate)
-			x.Events = r.Calls.events // its fate is often decided long after its answer
 		case w.OK && r.Table.IsSlow(took):
 			x.Kind = Slow
 		default:
 			continue
 		}
 
-		i := slices.IndexFunc(all, func(other Item) bool { return w.faredLike(other.Writes[0]) })
+		i := slices.IndexFunc(all, func(other Item) bool { return w.faredLike(other.Writes[0]) && r.isOneIncident(&other, &x) })
 		if i < 0 {
-			i = len(all)
 			all = append(all, x)
+			continue
 		}
 		all[i].Writes = append(all[i].Writes, w)
 		all[i].Causes = blame.Join(all[i].Causes, w.causes)
 		all[i].Count++
 		all[i].To = max(all[i].To, w.To)
 	}
+
+	for i := range all {
+		x := &all[i]
+		x.Place = x.Example().Place
+		if x.Kind == Failed { // its fate is often decided long after its answer
+			x.Events = r.Calls.events
+		}
+	}
 	return all
+}
+
+// isOneIncident reports whether the write of an item comes together with those of an earlier one, or has the same faults behind it.
+func (r *Run) isOneIncident(earlier, x *Item) bool {
+	const together = 100e6
+	if x.From <= earlier.Writes[0].To+together {
+		return true
+	}
+	own := faultsAmong(r.linkedTo(x))
+	return len(own) > 0 && slices.Equal(own, faultsAmong(r.linkedTo(earlier)))
 }
 
 // where returns the values that pass a test, in a new slice.

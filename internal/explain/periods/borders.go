@@ -102,9 +102,17 @@ func (t *Table) IsSlow(waited sm.Time) bool {
 	const (
 		factor     = 3
 		negligible = sm.Time(5e6)
-		noticeable = sm.Time(40e6)
 	)
-	return waited >= min(max(factor*t.usual, negligible), noticeable)
+	return waited >= min(max(factor*t.usual, negligible), Noticeable)
+}
+
+// Noticeable is the wait from which a write is slow in any run.
+const Noticeable = sm.Time(40e6)
+
+// IsUsual reports whether a wait is near what most writes of the run take. If it is Noticeable, most writes may have suffered. Then
+// it must also be near what the quick ones take.
+func (t *Table) IsUsual(waited sm.Time) bool {
+	return waited < 2*t.median && (waited < Noticeable || waited < 3*t.usual)
 }
 
 // lags reports whether a follower lacked more than the entries that are on their way to it.

@@ -15,10 +15,10 @@ type Episodes struct {
 
 	// Each of these reaches from one failed write to the last one before a pause. Together, they have all failed writes.
 	Failures []Period
-}
 
-// StallMin is the length of the shortest stall.
-const StallMin sm.Time = 500e6
+	// Parts are those of the sheet, but they do not end at a command. So a command without any effect does not change them.
+	Parts []Period
+}
 
 // pause is the quiet time that ends an episode. Clients that write once a second leave shorter ones.
 const pause sm.Time = 2e9
@@ -29,7 +29,8 @@ func (s *Sheet) Episodes(log *Log, span latency.Span) (all Episodes) {
 		return all
 	}
 	parts := s.Parts(log, span)
-	all.Stalls = StallsOf(parts, log)
+	all.Stalls = StallsOf(parts, log, s.OpenSince)
+	all.Parts = acrossCommands(parts, log)
 
 	fails := func(p *Period) bool { return p.Failed > 0 }
 	for _, r := range clusters(parts, fails, func(*Period) bool { return false }) {
@@ -38,13 +39,19 @@ func (s *Sheet) Episodes(log *Log, span latency.Span) (all Episodes) {
 	return all
 }
 
-// StallsOf returns Episodes.Stalls for the result of Sheet.Parts.
-func StallsOf(parts []Period, log *Log) (all []Period) {
-	succeeds := func(p *Period) bool { return p.OK > 0 }
-	isTroubled := func(p *Period) bool { return len(p.Waits) > 0 || p.Failed+p.Retried > 0 || p.Leaderless > 0 }
-	for _, r := range clusters(parts, isTroubled, succeeds) {
-		if stall, ok := stallOf(parts, r, log); ok {
-			all = append(all, stall)
+// acrossCommands joins the parts that only a command divides.
+func acrossCommands(parts []Period, log *Log) (all []Period) {
+	onlyCommands := map[sm.Time]bool{}
+	for _, e := range log.Events {
+		only, isKnown := onlyCommands[e.At]
+		onlyCommands[e.At] = e.Kind == Command && (only || !isKnown)
+	}
+
+	for _, p := range parts {
+		if last := len(all) - 1; last >= 0 && onlyCommands[p.From] && p.From%Step != 0 {
+			all[last] = Join(all[last], p)
+		} else {
+			all = append(all, p)
 		}
 	}
 	return all
@@ -84,39 +91,4 @@ func clusters(parts []Period, isMember, isStop func(*Period) bool) (all []indexe
 		}
 	}
 	return all
-}
-
-// stallOf widens some parts without a success up to the successes next to them. ok is false if they are no stall.
-func stallOf(parts []Period, r indexes, log *Log) (stall Period, ok bool) {
-	stall = Join(parts[r.first:r.end]...)
-	if r.first > 0 && parts[r.first-1].OK > 0 {
-		stall.LastOK = parts[r.first-1].LastOK
-		stall.From = stall.LastOK.At
-	}
-	if r.end < len(parts) && parts[r.end].OK > 0 {
-		stall.To = parts[r.end].FirstOK.At
-		stall.FirstOK = parts[r.end].FirstOK
-		stall.Slowest.keepSlowest(parts[r.end].Slowest)
-	}
-
-	// The time between a fault and the write before or after it is only the usual gap between two writes.
-	const usualGap sm.Time = 250e6
-	earliest := stall.From - usualGap
-	for i := r.first - 1; i >= 0 && parts[i].To >= earliest; i-- {
-		earliest = max(earliest, parts[i].LastOK.At)
-	}
-	damages := func(e Event) bool { return e.Disturbs() && e.IsFault() }
-	asksOrLoads := func(e Event) bool { return e.Disturbs() || e.Effect == Loads }
-	for _, canBegin := range [...]func(Event) bool{damages, asksOrLoads} {
-		i := slices.IndexFunc(log.Events, func(e Event) bool { return e.At >= earliest && e.At <= stall.From+usualGap && canBegin(e) })
-		if i >= 0 {
-			stall.From = log.Events[i].At
-			break
-		}
-	}
-	stall.Leaderless = log.Leaderless(stall.Span)
-
-	const several = 3
-	keptTrying := stall.Failed+stall.Retried >= several || stall.Waited() >= stall.Took()/2
-	return stall, keptTrying && stall.Took() >= StallMin
 }

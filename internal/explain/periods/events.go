@@ -72,6 +72,8 @@ type Event struct {
 
 	Words narrate.CommandClauses // of a Command
 
+	IsToNonvoter bool // a Command transfers the leadership to a node without a vote
+
 	IsRepairable bool // a Violation only says that a power cut has left a write without its majority
 
 	// Only Folded sets these.
@@ -82,6 +84,10 @@ type Event struct {
 	postscript string // to the Text of a panic: see reasons.Tampering
 	isRoutine  bool   // it is a part of the cluster's first start
 	command    grammar.Command
+
+	// The node and the entry that the plan of an event names, if it does.
+	loser string
+	lost  uint64
 
 	stall facts.HeldStall // zero unless a Violation is one
 }
@@ -108,7 +114,7 @@ type Log struct {
 	leader   Event          // the newest
 	firstLed sm.Time
 	members  string
-	plan     []string // the commands of a truncation that are still to come
+	plan     catalog.Plan // of a truncation, with the commands that are still to come
 }
 
 // Fork returns a copy that continues on its own.

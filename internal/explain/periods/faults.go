@@ -42,6 +42,9 @@ func commandEvent(t *replay.Timeline, position uint32) Event {
 	if timed, ok := e.command.(grammar.Timed); ok {
 		e.command = timed.Command
 	}
+	if transfer, ok := e.command.(grammar.Transfer); ok {
+		e.IsToNonvoter = t.At(int(position)).Suffrage(transfer.Node) == replay.Nonvoter
+	}
 	if grammar.IsExpiry(raw.Text) {
 		e.Effect = Undoes
 	}

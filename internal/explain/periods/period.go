@@ -71,6 +71,9 @@ func (p *Period) Waited() (sum sm.Time) {
 // InFlight returns the average number of writes without a final answer.
 func (p *Period) InFlight() float64 { return float64(p.Waited()) / float64(max(1, p.Took())) }
 
+// PerWrite returns for how long a write waited in the period on average.
+func (p *Period) PerWrite() sm.Time { return shapeOf(p).perWrite() }
+
 // PerSecond returns the rate of a count.
 func (p *Period) PerSecond(n int) float64 { return float64(n) * 1e9 / float64(max(1, p.Took())) }
 

@@ -5,25 +5,48 @@ import (
 
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 // markPlanned sets IsPlanned in the events of a part, which has some commands. A run does not record the command truncate, but a
 // note with its plan, and then the commands of that.
 func (l *Log) markPlanned(t *replay.Timeline, commands []uint32, events []Event) {
-	planned := make([]bool, len(commands))
+	planned := make([]*catalog.Plan, len(commands))
 	for i, position := range commands {
 		if plan, ok := recorded.At(t, int(position)).Plan(); ok {
-			l.plan = plan.Lines
-		} else if len(l.plan) > 0 && l.plan[0] == t.Event(int(position)).Text {
-			l.plan = l.plan[1:]
-			planned[i] = true
+			l.plan = plan
+			l.plan.Loser = detached(plan.Loser)
+		} else if len(l.plan.Lines) > 0 && l.plan.Lines[0] == t.Event(int(position)).Text {
+			l.plan.Lines = l.plan.Lines[1:]
+			planned[i] = new(l.plan)
 		}
 	}
 
 	for i := range events {
 		e := &events[i]
 		next, _ := slices.BinarySearch(commands, uint32(e.Position+1))
-		followsPlan := next > 0 && planned[next-1] && t.Event(int(commands[next-1])).At == e.At
+		followsPlan := next > 0 && planned[next-1] != nil && t.Event(int(commands[next-1])).At == e.At
 		e.IsPlanned = followsPlan && (e.Kind == Command || e.Kind == Crash)
+		if e.IsPlanned {
+			e.loser = planned[next-1].Loser
+			e.lost = planned[next-1].Lost.Index
+		}
 	}
+}
+
+// WithoutFailedPlans returns a copy of some events in which only those are IsPlanned whose truncation has happened. The others are
+// ordinary faults.
+func WithoutFailedPlans(events []Event) []Event {
+	events = slices.Clone(events)
+	for i := range events {
+		e := &events[i]
+		e.IsPlanned = e.IsPlanned && slices.ContainsFunc(events[i:], e.isFulfilledBy)
+	}
+	return events
+}
+
+// isFulfilledBy reports whether a later event is the truncation of an event's plan. A plan that waits for it does not name it.
+func (e *Event) isFulfilledBy(later Event) bool {
+	hasEntry := later.Node == e.loser && later.Index <= e.lost && e.lost < later.Index+later.Entries
+	return later.Kind == Truncation && (e.loser == "" || hasEntry)
 }

@@ -1,6 +1,9 @@
 package periods
 
-import "raftscope/internal/base/human"
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+)
 
 // seriesMin is the number of events from which a view only has the first.
 const seriesMin = 3
@@ -10,6 +13,7 @@ type series struct {
 	after               int // counts the earlier events that never fold
 	kind                Kind
 	node, text, request string
+	stall               facts.HeldStall
 }
 
 // Folded returns events as a view lists them: the first of a series has the others as its Repeats. Only violations, installs and
@@ -24,7 +28,7 @@ func Folded(events []Event) []Event {
 			after++
 			continue
 		}
-		all[i] = series{after, e.Kind, e.Node, e.Text, e.Operation.Kind}
+		all[i] = series{after, e.Kind, e.Node, e.Text, e.Operation.Kind, e.stall}
 		lengths[all[i]]++
 	}
 	if len(lengths) == 0 {

@@ -20,6 +20,8 @@ import (
 type Sheet struct {
 	Open int // writes without a final answer. Their waits end with the sheet, so its owner says how many they are
 
+	OpenSince sm.Time // when the oldest of those began; 0 if that is not known
+
 	slices    []*slice // in order
 	doublings int      // of the step
 
@@ -197,6 +199,7 @@ func (p *pen) Waited(c latency.Cause, during latency.Span, writes int) {
 func (p *pen) Answered(a latency.Answered) {
 	answer := Sample{ID: a.ID, Position: a.Position, At: a.At, Took: a.Took}
 	s := p.sliceOf(answer, a.Status == calls.OK)
+	s.Oldest.keepOldest(answer)
 	switch a.Status {
 	case calls.OK:
 		s.OK++
@@ -214,12 +217,14 @@ func (p *pen) Answered(a latency.Answered) {
 		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1})
 		s.FirstFailed.keepFirst(answer)
 		s.LastFailed.keepLast(answer)
+		s.SlowestFailed.keepSlowest(answer)
 		s.Slowest.keepSlowest(answer)
 	}
 
 	if a.Twice {
 		s.Twice++
 		s.FirstTwice.keepFirst(answer)
+		s.SlowestTwice.keepSlowest(answer)
 	}
 }
 

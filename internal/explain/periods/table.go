@@ -18,6 +18,7 @@ type Table struct {
 	KeepsFaults bool // Lines has every fault and request, however many lines that takes
 
 	usual  sm.Time // see usualTime
+	median sm.Time // of all successful writes
 	hasFew bool    // at most a Handful of writes
 }
 
@@ -36,6 +37,8 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 	parts := s.Parts(log, span)
 	parts[len(parts)-1].Open = s.Open
 	t.usual = t.usualTime(parts)
+	whole := s.Total()
+	t.median = whole.Median()
 	writes := s.Open
 	for i := range parts {
 		writes += parts[i].OK + parts[i].Failed + parts[i].Never

@@ -60,11 +60,7 @@ func (p *Period) Shares() (all []Share) {
 			all = append(all, Share{Resource: w.Resource})
 			sums = append(sums, 0)
 		}
-		for _, c := range causes {
-			if !slices.Contains(all[i].Causes, c) {
-				all[i].Causes = append(all[i].Causes, c)
-			}
-		}
+		all[i].addCauses(causes)
 		sums[i] += w.Took
 	}
 
@@ -89,6 +85,14 @@ func withEachCauseOnce(all []Share) []Share {
 		}
 	}
 	return all
+}
+
+func (s *Share) addCauses(causes []latency.Cause) {
+	for _, c := range causes {
+		if !slices.Contains(s.Causes, c) {
+			s.Causes = append(s.Causes, c)
+		}
+	}
 }
 
 // briefest is the shortest time that a table shows. The events of one moment can be microseconds apart.
@@ -219,14 +223,23 @@ func (p *Period) LagSentence() string {
 func (p *Period) LagClause() string {
 	furthest := p.Behind[0]
 	text := furthest.Node + " was up to " + human.Count(furthest.Entries, "entry") + " behind"
+	for _, lag := range p.Lagging()[1:] {
+		text += ", and " + lag.Node + " up to " + human.Thousands(lag.Entries)
+	}
+	return human.Clean(text)
+}
+
+// Lagging returns the followers that LagClause names: the one that is furthest behind, and the others that lag.
+func (p *Period) Lagging() []Lag {
+	all := []Lag{p.Behind[0]}
 	for _, lag := range p.Behind[1:] {
 		own := shapeOf(p)
 		own.behind = lag.Entries
 		if own.lags() {
-			text += ", and " + lag.Node + " up to " + human.Thousands(lag.Entries)
+			all = append(all, lag)
 		}
 	}
-	return human.Clean(text)
+	return all
 }
 
 // Clauses is Sentence without the time, for a view that says it in another way. It begins without a capital.

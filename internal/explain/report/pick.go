@@ -50,15 +50,15 @@ func exampleOf(ctx context.Context, end replay.View, run *health.Survey, x outco
 	}
 
 	choice := Choice{x.Operation, "an example of the " + x.Kind.Topic()}
+	if x.Kind == outcome.Stall && x.Operation.Kind == catalog.Election.Name() {
+		choice.Why = "the election that ended the time without a leader"
+	}
 	if x.Operation.Kind != catalog.Exec.Name() {
 		return choice, nil
 	}
 	err := window.VisitMachines(ctx, end, []cond.Ref{x.Operation}, func(v replay.View, write *replay.Machine) {
 		call := facts.CallOf(v, write)
-		isOneOfManyRefusals := len(x.Writes) == 0 && len(call.Attempts) == 1 && v.Outcome(write).Fate == replay.FateNeverStored
-		switch election := run.ElectionAwaitedAt(write.Born()); {
-		case isOneOfManyRefusals && election.ID != 0:
-			choice = Choice{election, "the election that ended the time without a leader"}
+		switch {
 		case x.Kind == outcome.Slow || x.Kind == outcome.Stall: // the last attempt was quick
 			choice.Operation = call.Attempts[0].Ref()
 		case x.Kind == outcome.Twice && len(call.Applied) > 0:

@@ -33,7 +33,7 @@ func TestPageIsAboutTheWorstHarm(t *testing.T) {
 		why, has, lacks string
 	}{
 		{wipe, catalog.Exec, "lost writes", "◆ forge n3 empty", "where the time went"},
-		{"crash n2; " + load + "advance 4s", catalog.Election, "without a leader", "the leader n2 crashes", "Nothing was stored"},
+		{"crash n2; " + load + "advance 4s", catalog.Exec, "stalls", "the leader n2 crashes", "writes failed with"},
 		{"client rate=10 set=1 node=n1; advance 2s; client stop; transfer n3 wait", catalog.Exec, "example", "not the leader", "won the election"},
 		{load + "delay append n2 by=2s count=1; advance 3s; write n1 set x 1 wait", catalog.Exec, "stalls", "| n2's disk", "## set x 1"},
 		{load + "cut n3; advance 3s", catalog.Node, "stuck", "## n3 is", "where the time went"},

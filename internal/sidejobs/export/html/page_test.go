@@ -138,7 +138,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"which undoes 1 acknowledged write", "2 ok (1 lost later), 1 failed (lost).", "n1 has installed a snapshot up to entry 6"}, "installed 1 snapshot",
 		},
 		{
-			servers("1"), "Writes were slow from 0.285 to 0.436 s (median 57.5 ms).",
+			servers("1"), "Writes were slow from 0.285 to 0.434 s (median 57.5 ms).",
 			[]string{"Writes waited for consul-server-1's disk (97 %).", "At the end: consul-server-1 stopped recording", "269 writes: 268 ok, 1 not recorded", "0 s is 00:00:00", "slow writes"}, "No server is recorded",
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
@@ -231,7 +231,7 @@ func TestFailover(t *testing.T) {
 	if rows := rowsOf(page); p.content.AllPeriods != nil || !strings.Contains(strings.Join(rows, " "), `40 got "node is not the leader"`) {
 		t.Errorf("the table does not sum up the errors: %q", rows)
 	}
-	if !strings.Contains(p.content.Headline, `40 writes failed with "node is not the leader"`) || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
+	if !strings.Contains(p.content.Headline, `40 writes failed with "node is not the leader"`) || !strings.HasPrefix(p.content.First.Why, "an example of the failed writes") {
 		t.Errorf("the headline is %q, and the first picture is %s", p.content.Headline, p.content.First.Why)
 	}
 	if got := p.content.Subheads[0]; !strings.Contains(got, "after the crash of the leader n3") {

@@ -189,7 +189,7 @@ func (r *Run) itemRow(x outcome.Item) row {
 		is.isWrite = true
 	}
 	if x.Kind == outcome.Failed && len(x.Writes) > 0 {
-		is.place.Events = cmp.Or(r.settled(x.Writes[0]), x.Events)
+		is.place.Events = cmp.Or(r.settled(x.Example()), x.Events)
 	}
 	return is
 }

@@ -1,0 +1,48 @@
+package outcome
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
+	"raftscope/sm/catalog"
+)
+
+// readDiskErrors is readStoreErrors for a run that is no test. Raft often gets over such errors without any harm to a client.
+func (g *program) readDiskErrors(p window.Part) {
+	if facts.IsTest(p.View) || !facts.RecordsOf(p.Timeline()).Raft {
+		return
+	}
+
+	g.items = slices.Clone(g.items)
+	for _, work := range storeWork {
+		if work.kind == catalog.Snapshot || work.kind == catalog.Restore { // these also fail with a healthy disk
+			continue
+		}
+
+		for event, m := range p.Finished(work.kind, p.From) {
+			if op := p.Of(m); op.Failed() && !op.Abandoned() {
+				reason, _, _ := op.Failure()
+				x := faultAt(StoreError, p.Timeline().At(event+1), Subject{Node: m.Node()})
+				x.Operation = m.Ref()
+				x.Causes = blame.Operation(p.View, op)
+				x.SparesClients = true
+				g.add(x, work.call, reason)
+			}
+		}
+	}
+}
+
+// withDiskErrors adds the errors of disks whose faults no item names.
+func (r *Run) withDiskErrors(items []Item) []Item {
+	for _, x := range r.Calls.disks.items {
+		x.quote(r.eventsOf(x.Causes))
+		faults := where(x.After, periods.Event.IsFault)
+		if len(faults) == 0 || len(unnamedIn(items, faults)) > 0 {
+			items = append(slices.Clip(items), x)
+		}
+	}
+	return items
+}

@@ -1,0 +1,117 @@
+package outcome
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/periods"
+	"raftscope/sm"
+)
+
+// The sums of a run cut one incident into pieces. A slow disk answers in bursts, and a transfer interrupts any harm:
+//
+//	pieces   slow, stall, slow, stall, slow    each after "delay disk n2"
+//	items    slow from the first to the last, and one item for both stalls
+
+// nearby is the longest calm time within an incident, unless its pieces have the same faults.
+const nearby sm.Time = 2e9
+
+// incidents joins the pieces of one kind that belong to one incident. The items are in order, and do not overlap.
+func (r *Run) incidents(pieces []Item) (all []Item) {
+	slices.SortStableFunc(pieces, func(a, b Item) int { return cmp.Compare(a.From, b.From) })
+
+	var faults []int // of the last item
+	for _, x := range pieces {
+		own := faultsAmong(r.linkedTo(&x))
+		if last := len(all) - 1; last >= 0 {
+			if x.continues(&all[last], own, faults) {
+				all[last] = r.joined(all[last], x)
+				faults = append(faults, own...)
+				continue
+			}
+			x.From = max(x.From, all[last].To)
+		}
+		all = append(all, x)
+		faults = own
+	}
+	return all
+}
+
+// faultsAmong returns the positions of the events that no other event explains, such as commands.
+func faultsAmong(events []periods.Event) (positions []int) {
+	for _, e := range where(events, isPlain) {
+		positions = append(positions, e.Position)
+	}
+	return positions
+}
+
+// continues reports whether a piece with its own faults belongs to the incident of an earlier item with some faults.
+func (x *Item) continues(earlier *Item, own, faults []int) bool {
+	isOld := func(fault int) bool { return slices.Contains(faults, fault) }
+	hasNoNewFault := len(own) > 0 && len(where(own, isOld)) == len(own)
+	waitsAlike := x.waitsLike(earlier)
+	hasNoFaults := len(own)+len(faults) == 0
+
+	switch x.Kind {
+	case Slow:
+		isWithin := x.To <= earlier.To
+		isBacklog := len(own) == 0 && x.From <= earlier.To
+		return hasNoNewFault || isWithin || isBacklog || waitsAlike && (hasNoFaults || slices.ContainsFunc(own, isOld))
+	case Stall:
+		return hasNoNewFault || waitsAlike && hasNoFaults
+	case Lag:
+		return hasNoNewFault && x.Period.Behind[0].Node == earlier.Period.Behind[0].Node
+	}
+	return hasNoNewFault
+}
+
+// waitsLike reports whether the writes of a piece wait for the same resource as those of one just before it.
+func (x *Item) waitsLike(earlier *Item) bool {
+	return x.From-earlier.To < nearby && waitForOneResource(&earlier.Period, &x.Period)
+}
+
+// shareCause reports whether the writes of two pieces wait alike, and one fault is behind both.
+func (r *Run) shareCause(earlier, later *Item) bool {
+	if !later.waitsLike(earlier) {
+		return false
+	}
+	faults := faultsAmong(r.linkedTo(earlier))
+	return slices.ContainsFunc(faultsAmong(r.linkedTo(later)), func(fault int) bool { return slices.Contains(faults, fault) })
+}
+
+func waitForOneResource(a, b *periods.Period) bool {
+	return len(a.Waits) > 0 && len(b.Waits) > 0 && a.Waits[0].Resource == b.Waits[0].Resource
+}
+
+// joined returns one item for two pieces and the time between them.
+func (r *Run) joined(a, b Item) Item {
+	span := latency.Span{From: a.From, To: max(a.To, b.To)}
+	switch a.Kind {
+	case Slow:
+		return r.slow(span, periods.Join(a.Period, b.Period))
+	case Lag:
+		return r.lag(periods.Join(a.Period, b.Period))
+	case Stall:
+		p := periods.Join(a.Period, b.Period)
+		p.OK += r.successesIn(latency.Span{From: a.To, To: b.From})
+		p.FirstOK = b.Period.FirstOK
+		x := r.stall(p)
+		x.Stalls = slices.Concat(a.Stalls, b.Stalls)
+		return x
+	}
+
+	p := periods.Join(a.Period, b.Period)
+	p.OK += r.successesIn(latency.Span{From: a.To, To: b.From})
+	return r.failures(p)
+}
+
+// successesIn counts those in a span that begins and ends where no write succeeds for a while.
+func (r *Run) successesIn(span latency.Span) (count int) {
+	for i := range r.Episodes.Parts {
+		if p := &r.Episodes.Parts[i]; span.From <= p.FirstOK.At && p.LastOK.At <= span.To {
+			count += p.OK
+		}
+	}
+	return count
+}

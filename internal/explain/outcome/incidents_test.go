@@ -1,0 +1,85 @@
+package outcome_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/outcome"
+	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
+	"raftscope/sm"
+)
+
+func kindsOf(o *outcome.Outcome) (all []outcome.Kind) {
+	for _, x := range o.Items {
+		all = append(all, x.Kind)
+	}
+	slices.Sort(all)
+	return all
+}
+
+func TestIncidentHasOneItemOfEachKind(t *testing.T) {
+	type kinds = []outcome.Kind
+	for i, c := range []struct {
+		name, options, commands string
+		want                    kinds
+		slowFor                 sm.Time // at least
+	}{
+		{"transfers", "", load + "delay append all by=30ms; advance 1s; transfer n2; advance 1s; transfer n3; advance 2s", nil, 3500e6},
+		{"bursts", "seed=21", "client rate=200 set=1; advance 2s; delay disk n1 60ms..140ms for=4s; advance 6s", nil, 3900e6},
+		{"failover", "", load + "delay append all by=30ms; advance 2s; crash n1; advance 6s", kinds{outcome.Slow, outcome.Stall}, 7500e6},
+		{"one rule, two stalls", "", load + "delay fsm n1 by=700ms p=0.05; advance 12s", nil, 0},
+		{"a handful", "", "delay append n1 by=50ms; write n1 set x 1; advance 1s; write n1 set y 1; advance 1s", kinds{outcome.Slow}, 1e9},
+		{"usual latency", "disk=30ms..35ms", load + "advance 2s", kinds{}, 0},
+		{"disk errors", "", load + "fail append n3 count=2; advance 2s", kinds{outcome.StoreError}, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			tier.SlowIf(t, i > 0)
+			o := outcomeOf(t, runOf(t, c.options, c.commands).View())
+			got := kindsOf(o)
+			if c.want != nil && !slices.Equal(got, c.want) || len(slices.Compact(got)) < len(o.Items) {
+				t.Errorf("want %v, and no kind twice: %q", c.want, o.Texts())
+			}
+			if slow, _ := o.Worst(outcome.Slow); slow.To-slow.From < c.slowFor {
+				t.Errorf("want slow writes for %v: %q", time.Duration(c.slowFor), o.Texts())
+			}
+		})
+	}
+}
+
+func TestItemNamesWhatHappened(t *testing.T) {
+	for _, c := range []struct{ name, options, commands, says, never string }{
+		{"a healed truncation", "", load + "truncate entries=3 wait=off; advance 400ms; heal; advance 3s", `after "cut n1`, "truncation"},
+		{"a nonvoter", "nodes=4 voters=3 nonvoters=1", load + "transfer n4; advance 5s", `"transfer n4" (to a nonvoter)`, "writes failed"},
+		{"two lags", "nodes=5", load + "crash n2 n3 for=4s; advance 9s", "behind, and n3 up to", "crashed"},
+		{"a voter", "", load + "drop timeout-now n1>n2; transfer n2; advance 3s", `"transfer n2"`, "nonvoter"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			tier.Slow(t)
+			got := strings.Join(outcomeOf(t, runOf(t, c.options, c.commands).View()).Texts(), "\n")
+			if !strings.Contains(got, c.says) || strings.Contains(got, c.never) {
+				t.Errorf("want %q and no %q in:\n%s", c.says, c.never, got)
+			}
+		})
+	}
+}
+
+// No client writes while there is no leader, as if the refusals were not recorded.
+func TestFailoverOfServersIsAStall(t *testing.T) {
+	tier.Slow(t)
+	for name, stopsLeader := range map[string]bool{"failover": true, "pause": false} {
+		paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+			c.Write(1, 10)
+			if stopsLeader {
+				c.Leader().Stop()
+			}
+			c.Sleep(time.Second)
+			c.Write(1, 10)
+		})
+		if o := outcomeOf(t, servertest.Join(t, paths...).View()); o.Has(outcome.Stall) != stopsLeader {
+			t.Errorf("%s: %q", name, o.Texts())
+		}
+	}
+}
