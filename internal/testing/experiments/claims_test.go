@@ -61,6 +61,7 @@ func checkClaims(t *testing.T, end replay.View) {
 		checkTotals(t, end, whole)
 	})
 	t.Run("periods", func(t *testing.T) { checkPeriods(t, end, whole) })
+	t.Run("outcome", func(t *testing.T) { checkOutcome(t, end, whole) })
 	t.Run("health", func(t *testing.T) { checkHealth(t, end, whole) })
 	t.Run("rows", func(t *testing.T) { checkRows(t, end) })
 	t.Run("windows", func(t *testing.T) {
