@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/blame"
@@ -35,12 +36,15 @@ func (g *program) readDiskErrors(p window.Part) {
 	}
 }
 
-// withDiskErrors adds the errors of disks whose faults no item names.
+// withDiskErrors adds the errors of disks whose faults no item names. An error without a fault can follow from an earlier one.
 func (r *Run) withDiskErrors(items []Item) []Item {
-	for _, x := range r.Calls.disks.items {
+	inOrder := slices.SortedStableFunc(slices.Values(r.Calls.disks.items), func(a, b Item) int { return cmp.Compare(a.Events, b.Events) })
+	for _, x := range inOrder {
 		x.quote(r.eventsOf(x.Causes))
 		faults := where(x.After, periods.Event.IsFault)
-		if len(faults) == 0 || len(unnamedIn(items, faults)) > 0 {
+		precedes := func(earlier Item) bool { return earlier.Kind == StoreError && x.From-earlier.To < nearby }
+		isNews := len(unnamedIn(items, faults)) > 0 || len(faults) == 0 && !slices.ContainsFunc(items, precedes)
+		if isNews {
 			items = append(slices.Clip(items), x)
 		}
 	}
