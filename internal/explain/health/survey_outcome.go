@@ -22,7 +22,8 @@ import (
 
 // outcomeAt returns the outcome after the last part, which has this view.
 func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
-	run := outcome.Run{Table: s.Table(PeriodsMax), Episodes: s.sheet.Episodes(&s.log, s.span), Summary: &s.Writes, Calls: &s.calls}
+	episodes := s.sheet.Episodes(&s.log, s.span, s.calls.Harmful())
+	run := outcome.Run{Table: s.Table(PeriodsMax), Episodes: episodes, Summary: &s.Writes, Calls: &s.calls}
 	for _, f := range s.Findings {
 		if f.Kind == Bug && len(run.Wrong) > 0 { // it follows the violation that it explains
 			run.Wrong[0].Remarks = append(run.Wrong[0].Remarks, f.Text)

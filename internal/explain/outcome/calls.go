@@ -106,6 +106,17 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 	return c.finish(ctx, p.View, onLoss)
 }
 
+// Harmful returns the positions of the events that are known to have harmed a call or a follower.
+func (c *Calls) Harmful() map[int]bool {
+	all := map[int]bool{}
+	for _, x := range c.examples.all {
+		for _, position := range x.causes {
+			all[position] = true
+		}
+	}
+	return all
+}
+
 func (c *Calls) note(first *replay.Machine) {
 	if len(c.first) <= Handful {
 		c.first = append(slices.Clip(c.first), first.Ref())

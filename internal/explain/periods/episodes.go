@@ -16,21 +16,22 @@ type Episodes struct {
 	// Each of these reaches from one failed write to the last one before a pause. Together, they have all failed writes.
 	Failures []Period
 
-	// Parts are those of the sheet, but they do not end at a command. So a command without any effect does not change them.
+	// Parts are those of the sheet, but they only end at the commands that have done harm. So an idle one does not change them.
 	Parts []Period
 }
 
 // pause is the quiet time that ends an episode. Clients that write once a second leave shorter ones.
 const pause sm.Time = 2e9
 
-// Episodes returns those of a span, in order. The span is that of Table.
-func (s *Sheet) Episodes(log *Log, span latency.Span) (all Episodes) {
+// Episodes returns those of a span, in order. The span is that of Table. harmful has the positions of the commands
+// that have done harm.
+func (s *Sheet) Episodes(log *Log, span latency.Span, harmful map[int]bool) (all Episodes) {
 	if !s.isInUse {
 		return all
 	}
 	parts := s.Parts(log, span)
 	all.Stalls = StallsOf(parts, log, s.OpenSince)
-	all.Parts = acrossCommands(parts, log)
+	all.Parts = acrossCommands(parts, log, harmful)
 
 	fails := func(p *Period) bool { return p.Failed > 0 }
 	for _, r := range clusters(parts, fails, func(*Period) bool { return false }) {
@@ -39,12 +40,12 @@ func (s *Sheet) Episodes(log *Log, span latency.Span) (all Episodes) {
 	return all
 }
 
-// acrossCommands joins the parts that only a command divides.
-func acrossCommands(parts []Period, log *Log) (all []Period) {
+// acrossCommands joins the parts that only harmless commands divide.
+func acrossCommands(parts []Period, log *Log, harmful map[int]bool) (all []Period) {
 	onlyCommands := map[sm.Time]bool{}
 	for _, e := range log.Events {
 		only, isKnown := onlyCommands[e.At]
-		onlyCommands[e.At] = e.Kind == Command && (only || !isKnown)
+		onlyCommands[e.At] = e.Kind == Command && !harmful[e.Position] && (only || !isKnown)
 	}
 
 	for _, p := range parts {
