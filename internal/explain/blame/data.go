@@ -23,7 +23,7 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 
 	for _, id := range broken.Machines {
 		for _, step := range facts.Origin(v, v.Machine(id), 0) {
-			all = Join(all, failureOf(v, v.Of(step)))
+			all = Join(all, Failure(v, v.Of(step)))
 		}
 		if m := v.Machine(id); facts.Is(m, catalog.Entry) {
 			all = Join(all, departures(v, facts.AccountOf(v, m.Machine)))
@@ -32,7 +32,7 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 	for _, node := range broken.Nodes {
 		switch broken.Rule {
 		case rules.CachedLastEntry: // raft updates that after each write
-			all = Join(all, failureOf(v, v.Newest(catalog.Append, node)))
+			all = Join(all, Failure(v, v.Newest(catalog.Append, node)))
 		case rules.ElectionSafety:
 			if won := v.Newest(catalog.Election, node); won.Known() {
 				all = Join(all, edits(v, 0, facts.BallotOf(v, won).Peers(facts.Granted)...))

@@ -157,7 +157,7 @@ func (q *inquiry) askWrongCommits(winner facts.Successor) {
 		for handler := range then.Recent(catalog.AppendFollower, c.Node, requestsBack) {
 			if handler.BornEvent() > winner.Event && facts.IsIn(handler, catalog.Rejected) {
 				refused := then.Timeline().At(facts.LastMove(handler) + 1)
-				q.add(failureOf(then, facts.FailedDisk(then, handler)), refusal(refused, winner.Node, handler))
+				q.add(Failure(then, facts.FailedDisk(then, handler)), refusal(refused, winner.Node, handler))
 				break
 			}
 		}

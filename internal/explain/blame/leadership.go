@@ -18,7 +18,7 @@ func StepDown(v replay.View, node string, position int) Causes {
 	case facts.LeaseExpired:
 		return expiredLease(then, s)
 	case facts.StoreError:
-		return Join(failureOf(v, s.By), storedChange(v, s.By))
+		return Join(Failure(v, s.By), storedChange(v, s.By))
 	case facts.HandedOver, facts.ToldToCampaign:
 		return handover(then)
 	case facts.NewerAnswer, facts.NewerCandidate, facts.OtherLeader:
@@ -206,7 +206,7 @@ func Crash(v replay.View, node string, position int) (all Causes) {
 		for op := range then.Recent(kind, node, requestsBack) {
 			isLastWork := isByRaft && facts.EndOf(then, op.Machine) == life.Since()
 			if op.Life() == life.Life() && (isLastWork || op.CrashedAt()) {
-				all = Join(all, failureOf(then, op))
+				all = Join(all, Failure(then, op))
 			}
 		}
 	}

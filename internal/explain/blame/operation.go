@@ -99,8 +99,8 @@ func faultsOf(v replay.View, op replay.MachineView, waited sm.Time) (all Causes)
 	return all
 }
 
-// failureOf returns the faults that have failed an operation.
-func failureOf(v replay.View, op replay.MachineView) Causes { return faultsOf(v, op, facts.Forever) }
+// Failure returns the faults that have failed an operation.
+func Failure(v replay.View, op replay.MachineView) Causes { return faultsOf(v, op, facts.Forever) }
 
 // Operation returns why an operation hangs, is slow, or has failed. It may be the zero view.
 func Operation(v replay.View, op replay.MachineView) Causes {
@@ -109,7 +109,7 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 	}
 
 	if op.IsHeld() { // however briefly so far
-		return Join(holdsOn(v, op), failureOf(v, op))
+		return Join(holdsOn(v, op), Failure(v, op))
 	}
 
 	began := op.Born()

@@ -45,13 +45,19 @@ func (w wait) obstacles(peer string) Causes {
 	}
 
 	all := w.onRequests(peer)
-	if busy := facts.BlockerOf(w.View, peer).Root; w.messages != contact || facts.Is(busy, catalog.Meta) { // heartbeats bypass the log
+	if busy := facts.BlockerOf(w.View, peer).Root; w.messages != contact || blocksHeartbeats(busy) {
 		all = Join(all, faultsOf(w.View, busy, w.took), faultsOf(w.View, facts.BlockingApply(w.View, peer), w.took))
 	}
 	if len(all) == 0 { // most runs have no events for heartbeats
 		return w.pastAbsences(peer)
 	}
 	return all
+}
+
+// blocksHeartbeats reports whether a node answers none during an operation. Heartbeats bypass the log. But they can write the term,
+// and a node only listens once it has restored the snapshot that it starts with.
+func blocksHeartbeats(op replay.MachineView) bool {
+	return facts.Is(op, catalog.Meta) || facts.Is(op, catalog.Restore) && op.Text(catalog.AttrWhy) == catalog.WhyStart
 }
 
 // onRequests returns the faults that the requests to a peer have met during the wait.

@@ -67,6 +67,12 @@ var courses = []struct{ name, options, commands, faults string }{
 		"; crash n3 ; write n1 set a 1 x5 wait ; snapshot n1 wait ; delay restore all by=200ms ; restart n3 ; advance 50ms ; crash n2" + write + "advance 3s",
 		"crash n3, delay restore, crash n2",
 	},
+	{
+		"a slow start costs the lease", "",
+		"; write n1 set a 1 wait ; advance 1s ; snapshot n2 wait ; crash n2 ; delay restore n2 by=9s ; restart n2 ; advance 2s ; crash n3 ; advance 1s" +
+			write + "advance 1s",
+		"delay restore, crash n3",
+	},
 	{"all disks are slow", "", "; delay append all by=200ms ; crash n2" + write + "advance 3s", "delay append all"},
 	{"thin link of a minority", "nodes=5", "; bandwidth n1 | n2 1Mbit" + write + "advance 1s", ""},
 	{"small delays add up", "", "; delay append n1 by=1ms ; delay fsm n1 by=1ms" + write + "advance 1s", "delay append n1, delay fsm n1"},

@@ -72,14 +72,14 @@ func behind(v replay.View, node string, kind facts.SetbackKind, e facts.Evidence
 		return lostMessage(v, e, node)
 	case facts.Refused:
 		handler := facts.EffectAs(v, e.Op, catalog.ArrivesAs)
-		return Join(failureOf(v, facts.FailedDisk(v, handler)), refusal(began, sender, handler))
+		return Join(Failure(v, facts.FailedDisk(v, handler)), refusal(began, sender, handler))
 	case facts.CrashedWriting, facts.FailedRemoval:
 		if e.Op.Abandoned() {
 			return endOf(v, lifeOf(v, e.Op))
 		}
-		return failureOf(v, e.Op)
+		return Failure(v, e.Op)
 	case facts.DiskError, facts.FailedApply, facts.WrongApply:
-		return failureOf(v, e.Op)
+		return Failure(v, e.Op)
 	}
 	return slowing(e.Op)
 }
