@@ -22,19 +22,23 @@ func marksOf(rows []row, until sm.Time) pane.Marks {
 
 		m := pane.Mark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place}
 		m.IsRoutine = r.sign == theme.Done || r.sign == theme.NotYet
-		switch {
-		case r.isOutage:
-			m.Rest = theme.Outage
-		case r.sign == theme.Slow:
+		if r.sign == theme.Slow {
 			m.Rest = theme.Slow
-		}
-		if m.Rest != 0 {
 			m.To = max(r.at, r.span.To)
 		}
 		if r.signStyle() == theme.Ink { // on the line, it would look like a leader
 			m.Style = theme.Strong
 		}
-		marks.All = append(marks.All, m)
+		if len(r.stalls) == 0 {
+			marks.All = append(marks.All, m)
+		}
+
+		for _, stall := range r.stalls { // writes have succeeded between them
+			m.Rest = theme.Outage
+			m.From = stall.From
+			m.To = pane.RangeAround(stall.From, stall.To).To
+			marks.All = append(marks.All, m)
+		}
 	}
 
 	slices.SortStableFunc(marks.All, func(a, b pane.Mark) int {

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/grammar"
@@ -22,18 +23,18 @@ import (
 
 // row is one thing that happened.
 type row struct {
-	at       sm.Time
-	span     pane.Range // of a row that lasts for a time
-	order    int        // within its instant
-	sign     rune
-	text     string
-	detail   string // all about an item; empty for other rows
-	plain    words  // text and detail without commands; empty where they are the same
-	isWrite  bool   // its place has one
-	isOutage bool
-	lost     int // writes, if it is a truncation
-	rank     rank
-	place    debugger.Place
+	at      sm.Time
+	span    pane.Range // of a row that lasts for a time
+	order   int        // within its instant
+	sign    rune
+	text    string
+	detail  string         // all about an item; empty for other rows
+	plain   words          // text and detail without commands; empty where they are the same
+	isWrite bool           // its place has one
+	stalls  []latency.Span // of an outage
+	lost    int            // writes, if it is a truncation
+	rank    rank
+	place   debugger.Place
 }
 
 // words are the text and the detail of a row.
@@ -183,7 +184,7 @@ func (r *Run) itemRow(x outcome.Item) row {
 	is := row{at: x.Moment(), order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
 	is.place = debugger.Place{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
 	is.span = pane.RangeAround(x.From, x.To)
-	is.isOutage = x.Kind == outcome.Stall
+	is.stalls = x.Stalls
 	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.Write) bool { return standsFor(x, w) }) {
 		is.order = r.writes[x.Operation].began
 		is.isWrite = true

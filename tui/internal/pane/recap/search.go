@@ -16,7 +16,7 @@ func Searchable(run *Run, s *pane.Scene) (all []search.Row) {
 		}
 		plain := map[string]string{r.text: r.plain.text, r.detail: r.plain.detail}
 		found := search.Row{At: r.at, Place: r.place, Text: r.text, More: more, Plain: plain}
-		if r.isOutage { // the live view's word for it
+		if len(r.stalls) > 0 { // the live view's word for it
 			found.Topic = "outage"
 		}
 		all = append(all, found)
