@@ -57,6 +57,16 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 	return CallError{}
 }
 
+// FailedByValue reports whether the built-in store has refused an attempt because of its key's value, as it does with a cas.
+// A healthy cluster gives such errors too.
+func FailedByValue(v replay.View, m replay.MachineView) bool {
+	isRaftsError := catalog.ParseFailure(m.Text(catalog.AttrTold)) != ""
+	if isRaftsError || !Simulated(v) {
+		return false
+	}
+	return m.Text(catalog.AttrStored) == catalog.StoredYes || ErrorOf(v, m).Cause == Rejected
+}
+
 // TimeoutStage says why the timeout of Raft.Apply has not ended a write. It is zero without a timeout, or if the write has ended in time.
 type TimeoutStage uint8
 

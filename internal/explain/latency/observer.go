@@ -32,6 +32,7 @@ type Answered struct {
 	Error    string  // if it has failed or is retried
 	Status   calls.Status
 	Twice    bool // more than one attempt has been applied by then
+	ByValue  bool // see facts.FailedByValue
 }
 
 // ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
@@ -202,5 +203,6 @@ func (t *tracer) tellAnswer(e Completion) {
 	if e.First != e.Attempt.Machine && e.Status != calls.Retried {
 		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, e.Attempt), e.First).Applied) > 1
 	}
+	a.ByValue = e.Status == calls.Failed && facts.FailedByValue(t.v, e.Attempt)
 	t.observer.Answered(a)
 }

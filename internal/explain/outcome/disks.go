@@ -28,7 +28,7 @@ func (g *program) readDiskErrors(p window.Part) {
 				reason, _, _ := op.Failure()
 				x := faultAt(StoreError, p.Timeline().At(event+1), Subject{Node: m.Node()})
 				x.Operation = m.Ref()
-				x.Causes = blame.Operation(p.View, op)
+				x.Causes = blame.Failure(p.View, op)
 				x.SparesClients = true
 				g.add(x, work.call, reason)
 			}

@@ -54,6 +54,8 @@ func TestItemNamesWhatHappened(t *testing.T) {
 		{"a healed truncation", "", load + "truncate entries=3 wait=off; advance 400ms; heal; advance 3s", `after "cut n1`, "truncation"},
 		{"a nonvoter", "nodes=4 voters=3 nonvoters=1", load + "transfer n4; advance 5s", `"transfer n4" (to a nonvoter)`, "writes failed"},
 		{"two lags", "nodes=5", load + "crash n2 n3 for=4s; advance 9s", "behind, and n3 up to", "crashed"},
+		{"cas", "", "client rate=90 cas=1 keys=1; advance 2s; crash n1 for=1s; advance 6s", `after the crash of the leader n1`, "node is down"},
+		{"a slow disk fails", "", load + "delay append n3 by=20ms; fail append n3 count=1; advance 2s", `after "fail append n3`, "delay"},
 		{"a voter", "", load + "drop timeout-now n1>n2; transfer n2; advance 3s", `"transfer n2"`, "nonvoter"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

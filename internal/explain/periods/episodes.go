@@ -33,10 +33,25 @@ func (s *Sheet) Episodes(log *Log, span latency.Span, harmful map[int]bool) (all
 	all.Stalls = StallsOf(parts, log, s.OpenSince)
 	all.Parts = acrossCommands(parts, log, harmful)
 
-	fails := func(p *Period) bool { return p.Failed > 0 }
-	for _, r := range clusters(parts, fails, func(*Period) bool { return false }) {
+	for _, r := range failureClusters(parts) {
 		all.addFailures(Join(parts[r.first:r.end]...))
 	}
+	return all
+}
+
+// failureClusters returns the groups of parts with failed writes, in order. A cas can fail at any time, so such errors do not
+// lengthen a group of other errors.
+func failureClusters(parts []Period) []indexes {
+	hasOtherErrors := func(p *Period) bool { return p.Failed > p.ByValue }
+	all := clusters(parts, hasOtherErrors, func(*Period) bool { return false })
+
+	isTaken := func(p *Period) bool {
+		return slices.ContainsFunc(all, func(r indexes) bool { return parts[r.first].From <= p.From && p.From <= parts[r.end-1].From })
+	}
+	byValue := clusters(parts, func(p *Period) bool { return p.Failed > 0 }, isTaken)
+
+	all = append(all, byValue...)
+	slices.SortFunc(all, func(a, b indexes) int { return a.first - b.first })
 	return all
 }
 

@@ -26,6 +26,7 @@ type Period struct {
 type Counts struct {
 	OK, Failed int          // the final answers to writes
 	LostLater  int          // those of the OK that are lost at the end of the run
+	ByValue    int          // those of the Failed that their key's value has caused
 	Retried    int          // errors after which the client tried again
 	Never      int          // writes that raft left without an answer when it shut down
 	Twice      int          // writes with a final answer that had been applied more than once by then
@@ -99,6 +100,7 @@ func (c *Counts) add(other *Counts) {
 	c.OK += other.OK
 	c.Failed += other.Failed
 	c.LostLater += other.LostLater
+	c.ByValue += other.ByValue
 	c.Retried += other.Retried
 	c.Never += other.Never
 	c.Twice += other.Twice

@@ -221,6 +221,9 @@ func (p *pen) Answered(a latency.Answered) {
 		s.Slowest.keepSlowest(answer)
 	}
 
+	if a.ByValue {
+		s.ByValue++
+	}
 	if a.Twice {
 		s.Twice++
 		s.FirstTwice.keepFirst(answer)
