@@ -82,7 +82,7 @@ func (w *WaitRow) IsForOne() bool {
 	isForOther := func(s Stretch) bool {
 		op, ok := s.lastOperation()
 		_, hasEnded := s.Root().(Setback) // the write waits for the timer after that request
-		return s.Took > 0 && (!ok || hasEnded || op.Count > 1 || op.Machine != w.Operation())
+		return s.Took > 0 && (!ok || hasEnded || op.Count > 1 || op.Machine != w.Operation() || s.explainedBy(op) < s.Took)
 	}
 	return w.Operation() != nil && !slices.ContainsFunc(w.total.stretches, isForOther)
 }
@@ -143,11 +143,12 @@ func (w *WaitRow) work() (all Operation, ok bool) {
 		if !ok || !example.alike(op) {
 			continue
 		}
+
+		took += s.explainedBy(op)
 		if all.Machine != nil {
 			op = all.merge(op).(Operation)
 		}
 		all = op
-		took += s.Took
 	}
 	return all, w.total.isNearlyWhole(took)
 }

@@ -138,6 +138,19 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 	t.wait(c, from, to, chain...)
 }
 
+// explainedBy returns how much of a stretch is a wait for its last operation. A chain through earlier writes only has the longest
+// wait of one of them.
+func (s Stretch) explainedBy(last Operation) sm.Time {
+	isQueue := func(b Blocker) bool {
+		_, ok := b.(EarlierWrites)
+		return ok
+	}
+	if slices.ContainsFunc(s.Chain, isQueue) {
+		return min(s.Took, last.took)
+	}
+	return s.Took
+}
+
 // blockersOf returns the chain of the longest stretch that another write had in some time.
 func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 	other := tracer{v: t.v, explains: true, nested: true}

@@ -146,3 +146,12 @@ func TestOnlyFollowersThatWouldHelpAreNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestWaitBehindEarlierWritesHasNoOperationsName(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 300ms; delay append n1 by=90ms; "+
+		"write n1 incr a; advance 1ms; write n1 incr b; advance 2s").View()
+	rows := latency.WaitRows(latency.Path(v, v.Newest(catalog.Exec, "").Machine))
+	if len(rows) == 0 || rows[0].IsForOne() || strings.Contains(rows[0].Label(), "entr") {
+		t.Errorf("want a row without the name of a disk write, got %+v", rows)
+	}
+}
