@@ -21,8 +21,9 @@ func TestSharesHaveEachCauseOnce(t *testing.T) {
 		shares []Share
 		want   []string
 	}{
-		{[]Share{share(83, latency.OnNetwork, "n2", "n3"), share(15, latency.OnNetwork, "n2", "n3", "n4")}, []string{"the network to n2, n3 or n4 98"}},
-		{[]Share{share(40, latency.OnDisk, "n2"), share(30, latency.OnDisk, "n3"), share(20, latency.OnDisk, "n2", "n3")}, []string{"n2's or n3's disk 90"}},
+		{[]Share{share(83, latency.OnNetwork, "n2", "n3"), share(15, latency.OnNetwork, "n2", "n3", "n4")}, []string{"the network to n2 or n3 98"}},
+		{[]Share{share(40, latency.OnDisk, "n2"), share(30, latency.OnDisk, "n3"), share(20, latency.OnDisk, "n2", "n3")}, []string{"n2's disk 60", "n3's disk 30"}},
+		{[]Share{share(20, latency.OnDisk, "n2", "n3"), share(79, latency.OnDisk, "n3")}, []string{"n3's disk 99"}},
 		{[]Share{share(70, latency.OnCommitTimeout, "n2"), share(20, latency.OnCommitTimeout, "n3")}, []string{"CommitTimeout 90"}},
 		{[]Share{share(70, latency.OnDisk, "n1"), share(20, latency.OnDisk, "n2")}, []string{"n1's disk 70", "n2's disk 20"}},
 	} {

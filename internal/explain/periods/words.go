@@ -68,17 +68,17 @@ func (p *Period) Shares() (all []Share) {
 		all[i].Percent = int(math.Round(100 * float64(sums[i]) / total))
 	}
 	all = withEachCauseOnce(slices.DeleteFunc(all, func(s Share) bool { return s.Percent < percentMin }))
-	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })
 	return all[:min(len(all), sharesMax)]
 }
 
-// withEachCauseOnce adds up the shares that have a cause in common, such as "n2's or n3's disk" and "n3's disk".
+// withEachCauseOnce adds up the shares that have a cause in common, such as "n2's or n3's disk" and "n3's disk". The sum keeps the
+// name of the larger one, which is true of both. The largest comes first.
 func withEachCauseOnce(all []Share) []Share {
+	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })
 	for i := range all {
 		isNamed := func(c latency.Cause) bool { return slices.ContainsFunc(all[i].Causes, c.IsSame) }
 		for k := i + 1; k < len(all); k++ {
 			if slices.ContainsFunc(all[k].Causes, isNamed) {
-				all[i].Causes = append(all[i].Causes, slices.DeleteFunc(all[k].Causes, isNamed)...)
 				all[i].Percent = min(100, all[i].Percent+all[k].Percent)
 				return withEachCauseOnce(slices.Delete(all, k, k+1))
 			}
