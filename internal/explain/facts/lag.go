@@ -38,8 +38,8 @@ func LagOf(v replay.View, leader, follower string) Lag {
 	switch {
 	case last > l.Last, slices.ContainsFunc(v.LogBetween(follower, last, last), conflicts):
 		return Lag{certain, goal}
-	case last < n.Last:
-		return Lag{max(certain, min(last, Stored(v, follower))), goal}
+	case last < n.Last: // after a lost write, even committed entries can conflict
+		return Lag{max(n.Snapshot, min(last, Stored(v, follower))), goal}
 	}
 	return Lag{Stored(v, follower), goal}
 }

@@ -47,6 +47,14 @@ func TestLagIgnoresConflictingEntries(t *testing.T) {
 	}
 }
 
+func TestLagIgnoresLostCommits(t *testing.T) {
+	v := after(t, "nodes=5", "disk n1 nosync; cut n2 n3 | n1 n4 n5; write n1 set a 1 x9 wait; advance 1s; "+
+		"crash n1 power; freeze n4 n5 fully; heal; restart n1; advance 6s; expect violation")
+	if got, want := facts.LagOf(v, v.NewestLeader(), "n4"), (facts.Lag{Has: 2, Goal: 3}); got != want {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
 // Phases names one message, and a Majority all voters that are as close as that one.
 func TestMajorityAgreesWithPhases(t *testing.T) {
 	for _, fault := range []string{"advance 1ms", "crash n2", "delay append n2 by=30ms; delay append n3 by=40ms; crash n4", "cut n1 | n4 n5", "hold append n3",
