@@ -57,7 +57,7 @@ func (x *Item) continues(earlier *Item, own, faults []int) bool {
 	case Slow:
 		isWithin := x.To <= earlier.To
 		isBacklog := len(own) == 0 && x.From <= earlier.To
-		return hasNoNewFault || isWithin || isBacklog || waitsAlike && (hasNoFaults || slices.ContainsFunc(own, isOld))
+		return hasNoNewFault || isWithin || isBacklog || waitsAlike && (len(own) == 0 || slices.ContainsFunc(own, isOld))
 	case Stall:
 		return hasNoNewFault || waitsAlike && hasNoFaults
 	case Lag:

@@ -30,6 +30,12 @@ func TestIncidentHasOneItemOfEachKind(t *testing.T) {
 		{"transfers", "", load + "delay append all by=30ms; advance 1s; transfer n2; advance 1s; transfer n3; advance 2s", nil, 3500e6},
 		{"bursts", "seed=21", "client rate=200 set=1; advance 2s; delay disk n1 60ms..140ms for=4s; advance 6s", nil, 3900e6},
 		{"failover", "", load + "delay append all by=30ms; advance 2s; crash n1; advance 6s", kinds{outcome.Slow, outcome.Stall}, 7500e6},
+		{
+			"a backlog outlasts its stall", "nodes=4 disk-mode=pipelined",
+			"client rate=30 append=50 set=50 retry=on; delay message n1<>n3 by=180ms for=4s; advance 1s; crash n2 for=4s; " +
+				"advance 1200ms; transfer n3; advance 6s",
+			kinds{outcome.Slow, outcome.Stall}, 3500e6,
+		},
 		{"one rule, two stalls", "", load + "delay fsm n1 by=700ms p=0.05; advance 12s", nil, 0},
 		{"a handful", "", "delay append n1 by=50ms; write n1 set x 1; advance 1s; write n1 set y 1; advance 1s", kinds{outcome.Slow}, 1e9},
 		{"usual latency", "disk=30ms..35ms", load + "advance 2s", kinds{}, 0},
@@ -56,6 +62,7 @@ func TestItemNamesWhatHappened(t *testing.T) {
 		{"two lags", "nodes=5", load + "crash n2 n3 for=4s; advance 9s", "behind, and n3 up to", "crashed"},
 		{"cas", "", "client rate=90 cas=1 keys=1; advance 2s; crash n1 for=1s; advance 6s", `after the crash of the leader n1`, "node is down"},
 		{"a slow disk fails", "", load + "delay append n3 by=20ms; fail append n3 count=1; advance 2s", `after "fail append n3`, "delay"},
+		{"the time of a lag", "", load + "cut n3 for=2s; advance 6s", " s, n3 was up to", "stalled"},
 		{"a voter", "", load + "drop timeout-now n1>n2; transfer n2; advance 3s", `"transfer n2"`, "nonvoter"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

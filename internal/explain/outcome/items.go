@@ -66,13 +66,14 @@ func (r *Run) oddities() (all []Item) {
 // lags returns the times in which a follower lagged, unless there was worse then.
 func (r *Run) lags(worse []Item) (all []Item) {
 	for _, p := range r.Table.Streaks((*periods.Period).Lags, nil) {
-		overlaps := func(x Item) bool { return x.From <= p.To && p.From <= x.To }
-		if p.Took() < periods.LagMin || slices.ContainsFunc(worse, overlaps) {
-			continue
+		if p.Took() >= periods.LagMin {
+			all = append(all, r.lag(p))
 		}
-		all = append(all, r.lag(p))
 	}
-	return r.incidents(all)
+
+	return slices.DeleteFunc(r.incidents(all), func(lag Item) bool {
+		return slices.ContainsFunc(worse, func(x Item) bool { return x.From <= lag.To && lag.From <= x.To })
+	})
 }
 
 func (r *Run) lag(p periods.Period) Item {

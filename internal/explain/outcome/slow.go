@@ -33,7 +33,7 @@ func (r *Run) slowTimes() (all []Item) {
 		if i+1 < len(streaks) {
 			in.ends.To = streaks[i+1].From
 		}
-		pieces[i] = r.slow(r.slowSpan(streak.Span, in), streak)
+		pieces[i] = r.slow(r.slowSpan(&streak, in), streak)
 	}
 
 	for i := range pieces {
@@ -66,14 +66,23 @@ func (r *Run) restates(row *periods.Period) bool {
 		retriesItsWrites := row.Waits[0].Resource == latency.OnRetry && (row.From <= soon || row.Retried == 0)
 		isDraining := hasItsWrites || row.To <= soon || retriesItsWrites
 		if row.From >= stall.From && isDraining {
-			return true
+			return !r.delaysNewWrites(row, stall.To)
 		}
 	}
 	return stalled > row.Took()/2 || stalled > 0 && !r.Table.IsSlow(row.Median())
 }
 
+// delaysNewWrites reports whether a write that began after a stall has waited in a row for as long as a stall lasts.
+func (r *Run) delaysNewWrites(row *periods.Period, since sm.Time) bool {
+	return slices.ContainsFunc(r.waiters, func(w waiter) bool {
+		isInStall := func(stall periods.Period) bool { return stall.Overlap(w.Span) > 0 }
+		return w.From >= since && w.Overlap(row.Span) >= periods.StallMin && !slices.ContainsFunc(r.Episodes.Stalls, isInStall)
+	})
+}
+
 // slowSpan returns the time of the slow writes in some rows, and of those that follow each other up to these rows or after them.
-func (r *Run) slowSpan(rows latency.Span, in room) latency.Span {
+func (r *Run) slowSpan(streak *periods.Period, in room) latency.Span {
+	rows := streak.Span
 	isOwn := func(w waiter) bool { return r.isSlow(w) && in.has(w) }
 	own := where(r.waiters, isOwn)
 	inRows := where(own, func(w waiter) bool { return w.Overlap(rows) > 0 })
@@ -89,6 +98,9 @@ func (r *Run) slowSpan(rows latency.Span, in room) latency.Span {
 	for _, w := range inRows {
 		widen(w)
 	}
+
+	// A healthy cluster has a slow write now and then. One that is far quicker than those in the rows is no part of their harm.
+	own = where(own, func(w waiter) bool { return w.To-w.From >= streak.Median()/5 })
 	for _, w := range own {
 		if w.To > span.To && w.From <= span.To+periods.Step {
 			widen(w)

@@ -30,11 +30,11 @@ func (x Item) listOf(events []periods.Event) string {
 	}
 
 	var all []string
-	if older > 0 {
-		all = append(all, olderWords)
-	}
 	for _, alike := range groups {
 		all = append(all, wordsOf(alike))
+	}
+	if older > 0 { // in front, it would seem to introduce the next one
+		all = append(all, olderWords)
 	}
 	return human.JoinAnd(all)
 }
