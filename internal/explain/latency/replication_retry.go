@@ -51,7 +51,7 @@ func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
 	}
 	since := u.machine.Since()
 	if u.last == nil || t.endOf(u.last)+promptly < since || !t.v.Of(u.last).Failed() {
-		if u.state == catalog.Backoff {
+		if u.state == catalog.Backoff && !t.followsSnapshot(u) {
 			return []Blocker{timer, EmptyRequest{Failed: true}}
 		}
 		return []Blocker{timer}
@@ -61,4 +61,11 @@ func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
 	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
 	r := t.request(sent[len(sent)-max(n, 1)])
 	return []Blocker{timer, r.operation(0), t.failure(r)}
+}
+
+// followsSnapshot reports whether a replication has just tried to send a snapshot. That can fail without any request, when the
+// leader cannot read it.
+func (t *tracer) followsSnapshot(u round) bool {
+	before := t.v.Timeline().At(facts.LastMove(u.machine))
+	return before.Of(u.machine.Machine).StateName() == catalog.SendingSnapshot
 }

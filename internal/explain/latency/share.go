@@ -44,9 +44,11 @@ func Most(path []Stretch) (what string, took sm.Time) {
 		}
 	}
 
-	if 4*slowestDisk.Took > 3*disks.Took { // the others do not matter
+	byTime := func(a, b Total) int { return cmp.Compare(a.Took, b.Took) }
+	rival := slices.MaxFunc(append(all, network), byTime)
+	if 4*slowestDisk.Took > 3*disks.Took && slowestDisk.Took >= rival.Took { // the other disks do not matter
 		disks = Total{Name: slowestDisk.Cause.Name(), Took: slowestDisk.Took}
 	}
-	most := slices.MaxFunc(append(all, disks, network), func(a, b Total) int { return cmp.Compare(a.Took, b.Took) })
+	most := slices.MaxFunc(append(all, disks, network), byTime)
 	return most.Name, most.Took
 }

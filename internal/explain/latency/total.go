@@ -20,7 +20,43 @@ type Total struct {
 
 // Totals adds up the path of one write by cause, in the order in which the causes first occur.
 func Totals(path []Stretch) []Total {
-	return totalsBy(path, func(a, b Stretch) bool { return a.Cause.IsSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
+	all := totalsBy(path, func(a, b Stretch) bool { return a.Cause.IsSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
+	return withAlternativesWhole(all)
+}
+
+// withAlternativesWhole adds the time on "n3's disk" to that on "the offline node n2 or n3's disk". Else the larger one would
+// seem to be all the time on that disk. The sum has the cause of the larger one, which is true of both.
+func withAlternativesWhole(all []Total) []Total {
+	for i := 0; i < len(all); i++ {
+		if all[i].Cause.among == "" {
+			continue
+		}
+
+		choices := all[i].Cause.Alternatives()
+		k := slices.IndexFunc(all, func(t Total) bool { return slices.Contains(choices, t.Cause) })
+		if k < 0 {
+			continue
+		}
+
+		first, second := min(i, k), max(i, k)
+		all[first] = all[i].plus(all[k])
+		all = slices.Delete(all, second, second+1)
+		i = first - 1
+	}
+	return all
+}
+
+// plus returns the sum of two totals, with the cause of the larger one.
+func (t Total) plus(other Total) Total {
+	if other.Took > t.Took {
+		t, other = other, t
+	}
+
+	t.Took += other.Took
+	t.stretches = slices.Concat(t.stretches, other.stretches)
+	slices.SortStableFunc(t.stretches, func(a, b Stretch) int { return cmp.Compare(a.From, b.From) })
+	t.label()
+	return t
 }
 
 // Steps is Totals for the path of an average write. It keeps the stages apart, because the nodes of its causes can vary.

@@ -10,6 +10,8 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // The headline, the list of the slowest and the live view all have the sum of the newest write's main cause.
@@ -74,5 +76,37 @@ func TestAFaultThatHasJustEndedIsPast(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestDiskKeepsItsTimeBesideAlternatives(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n2 nodes=5 disk-mode=pipelined seed=3027\nrun until leader; client rate=40 set=1; "+
+		"isolate n4 n5; advance 800ms; delay append n3 by=180ms..260ms; advance 1500ms").View()
+	for _, exec := range v.ByKind(catalog.Exec) {
+		path := latency.Path(v, exec)
+		_, took := v.Of(exec).Motion()
+		if most := latency.MainCause(path); took > 300e6 && most.Took < took*4/5 {
+			t.Errorf("%s took %v, but only %s", exec.Name(), human.Duration(took), most.Sentence())
+		}
+	}
+}
+
+func TestDisksCountAsOne(t *testing.T) {
+	disk := func(stage latency.Stage, node string, took sm.Time) latency.Stretch {
+		return latency.Stretch{Part: latency.Part{Stage: stage, Node: node, Took: took}, Cause: latency.Cause{Resource: latency.OnDisk, Node: node}, Own: true}
+	}
+	network := latency.Stretch{Part: latency.Part{Stage: latency.ToFollower, Took: 42}, Cause: latency.Cause{Resource: latency.OnNetwork, Node: "n2"}, Own: true}
+
+	what, took := latency.Most([]latency.Stretch{disk(latency.LeaderDisk, "n1", 10), network, disk(latency.FollowerDisk, "n2", 37)})
+	if what != "disk writes" || took != 47 {
+		t.Errorf("got %s with %d, want disk writes with 47", what, took)
+	}
+}
+
+func TestUnreadableSnapshotIsNoEmptyRequest(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n2 TrailingLogs=1\nrun until leader; crash n1; write n2 set a 1 x5 wait; snapshot n2 wait; "+
+		"advance 1s; fail restore n2; restart n1; advance 3s; crash n3; write n2 set x 1; advance 3s").View()
+	if got := latency.MainCause(latency.Path(v, v.LastExec().Machine)).Sentence(); !strings.Contains(got, "backoff") || strings.Contains(got, "empty") {
+		t.Errorf("want a backoff without an empty request, got %q", got)
 	}
 }
