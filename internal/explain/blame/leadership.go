@@ -145,11 +145,14 @@ func Leaderless(v replay.View) Causes {
 
 // unelectable returns the faults that keep each voter from winning. It is nil if one of them can.
 func unelectable(v replay.View) Causes {
-	var down, denied Causes
+	var down, denied, wiped Causes
 	isTried := false // a fault that ends before the first timer fires has cost nothing
 	for _, node := range v.Nodes() {
 		n := v.Node(node)
 		if !v.Quorum(node).HasVote() {
+			if members, _ := v.Members(node); n.Up && members != nil && len(members.Voters) == 0 { // it knows no peers, so it never campaigns
+				wiped = Join(wiped, edits(v, 0, node))
+			}
 			continue
 		}
 		if !n.Up {
@@ -172,9 +175,9 @@ func unelectable(v replay.View) Causes {
 
 	switch {
 	case len(denied) == 0: // no voter runs
-		return down
+		return Join(down, wiped)
 	case isTried:
-		return denied
+		return Join(denied, wiped)
 	}
 	return nil
 }
