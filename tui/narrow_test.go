@@ -44,7 +44,7 @@ func TestSlowWriteIn80Columns(t *testing.T) {
 		}
 	}
 	c.keys("enter")
-	c.matches(`waits for write of entries \d+ to \d+ ◆ +·`)
+	c.matches(`waits for write of several batches ◆ +·`)
 	c.matches(`is committed\..* ─+ client  ok`)
 }
 

@@ -82,14 +82,14 @@ elect n3 ; run until leader n3
 read n3 get x ; write n3 set y 1 ; advance 900ms
 `
 	v := scenariotest.Lines(t, restarted).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's FSM, which is replaying entries 1 to 3 after a restart, delayed by rule 1. "+
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's FSM, which is replaying several entries after a restart, delayed by rule 1. "+
 		"Applies on all nodes were delayed by 500 ms. A majority has entry 8, "+
 		"so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
 	wantFinding(t, v, catalog.Read, "", "The barrier of get x is committed, but is waiting for n3's FSM, which is replaying entry 3 after a restart, delayed by rule 1. Once n3 has applied the barrier, it has applied all earlier writes too. Then get x sees them.")
 	wantFinding(t, v, catalog.Node, "n3", "n3 is the leader of term 3. It is applying entry 3 of 9, which you delay.")
 	wantDoing(t, v, "n3", "applying 3 of 9")
 	v = scenariotest.Lines(t, restarted+"run until answered").View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's FSM, which was replaying entries 1 to 6 after a restart, delayed by rule 1. "+
+	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's FSM, which was replaying several entries after a restart, delayed by rule 1. "+
 		"Applies on all nodes were delayed by 500 ms.")
 }
 

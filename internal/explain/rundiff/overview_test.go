@@ -81,7 +81,7 @@ func TestAnswerComesFirstAndOnce(t *testing.T) {
 		"panic":        {run(t, start), run(t, start+"disk n2 full\nrestart n2\nadvance 1s"), "In b.rsc: At 1.419 s, n2 crashed: raft would panic", "In b.rsc:"},
 		"known bug":    {tornVote, healthy, "In a.rsc: set y 1 was acknowledged and then lost", "bug torn-vote"},
 		"same bug":     {tornVote, tornVote, "Both runs are the same. In both runs:", "bug torn-vote"},
-		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs: No write succeeded", "103 writes failed"},
+		"same outage":  {run(t, crash), run(t, crash+"advance 100ms"), "In both runs: No write succeeded", "the crash of the leader n1"},
 		"unset option": {run(t, start), run(t, leads), "The runs differ", "and no option leader"},
 	} {
 		full := of(tt.a, tt.b).Text(80, seeAll)
