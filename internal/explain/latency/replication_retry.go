@@ -67,5 +67,5 @@ func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
 // leader cannot read it.
 func (t *tracer) followsSnapshot(u round) bool {
 	before := t.v.Timeline().At(facts.LastMove(u.machine))
-	return before.Of(u.machine.Machine).StateName() == catalog.SendingSnapshot
+	return facts.IsIn(before.Of(u.machine.Machine), catalog.SendingSnapshot)
 }
