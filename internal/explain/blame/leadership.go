@@ -156,7 +156,9 @@ func unelectable(v replay.View) Causes {
 			continue
 		}
 		if !n.Up {
-			down = Join(down, endOf(v, v.Newest(catalog.Node, node)))
+			if !hasLostItsVote(v, node) {
+				down = Join(down, endOf(v, v.Newest(catalog.Node, node)))
+			}
 			continue
 		}
 
@@ -180,6 +182,18 @@ func unelectable(v replay.View) Causes {
 		return Join(denied, wiped)
 	}
 	return nil
+}
+
+// hasLostItsVote reports whether the last leader had committed a configuration in which a node is no voter. The node itself may
+// not have heard of that.
+func hasLostItsVote(v replay.View, node string) bool {
+	last, ok := lastStepDown(v)
+	if !ok {
+		return false
+	}
+
+	newest, committed := v.Timeline().At(last.Event).Members(last.Node)
+	return newest != nil && committed != nil && newest.Of(node) != replay.Voter && committed.Of(node) != replay.Voter
 }
 
 // lastStepDown returns the end of the newest leadership, also if its node has restarted since.

@@ -74,6 +74,7 @@ var courses = []struct{ name, options, commands, faults string }{
 		"delay restore, crash n3",
 	},
 	{"wiped majority", "", "; stop all ; advance 1s ; forge n1 n3 empty ; start n1 ; start n3 ; advance 3s" + write + "advance 1s", "stop n1, stop n2, forge"},
+	{"removed node", "", "; remove n3 wait ; remove n2 wait ; crash n2 ; advance 1s ; crash n1 ; advance 1s" + write + "advance 1s", "crash n1"},
 	{"all disks are slow", "", "; delay append all by=200ms ; crash n2" + write + "advance 3s", "delay append all"},
 	{"thin link of a minority", "nodes=5", "; bandwidth n1 | n2 1Mbit" + write + "advance 1s", ""},
 	{"small delays add up", "", "; delay append n1 by=1ms ; delay fsm n1 by=1ms" + write + "advance 1s", "delay append n1, delay fsm n1"},
