@@ -84,10 +84,15 @@ func wasDown(v replay.View, life, call replay.MachineView) string {
 	if life.StateName() == catalog.Stopped {
 		how = " shut down "
 	}
+
+	request := "the request"
+	if call.Number(catalog.AttrAttempt) > 1 {
+		request = "attempt " + attemptNumber(call)
+	}
 	if ago := call.Born() - life.Since(); ago > 0 {
-		when = human.Duration(ago) + " before the request"
+		when = human.Duration(ago) + " before " + request
 	} else if facts.LastMove(life) < call.BornEvent() {
-		when = "just before the request"
+		when = "just before " + request
 	}
 	return human.Sentence(call.Node() + how + when + Colon(whyEnded(v, life)))
 }
