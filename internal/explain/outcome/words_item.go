@@ -99,7 +99,7 @@ func (x Item) harm() string {
 	case StaleReads:
 		return human.Count(x.Count, "stale read") + " returned old data " + when(x.Span)
 	case Lag:
-		return human.Capital(when(x.Span)) + ", " + x.Period.LagClause()
+		return "Around " + moment(x.Moment()) + ", " + x.Period.LagClause()
 	case Other:
 		return x.sentenceOf(x.During)
 	}
