@@ -33,7 +33,7 @@ func TestCausesOfAnswers(t *testing.T) {
 		"lease of a read":      {"", "cut n2 | n1 n3; read n2 get a wait; advance 5s", read, 1, "LeaderLeaseTimeout=500ms|is the leader now"},
 		"lease of a change":    {"", "cut n2 | n1 n3; demote n3 wait; advance 5s", change, 1, "is lost|LeaderLeaseTimeout=500ms"},
 		"former leader":        {"", "transfer n1 wait; advance 100ms; write n2 set a 1 wait", write, 1, "after a leadership transfer|n1 is the leader now"},
-		"down at a retry":      {"", "crash n3; write n3 set a 1 retry; run until count exec = 2", write, 2, "before attempt 2"},
+		"down at a retry":      {"", "crash all; write n3 set a 1 retry; advance 1s", write, 2, "before attempt 2"},
 		"down":                 {"", "crash n3; advance 2s; write n3 set a 1 wait", write, 1, "n3 crashed 2.00 s before the request|n2 is the leader now"},
 		"crash":                {"", "read n2 get a; advance 1ms; crash n2; advance 1ms", read, 1, "n2 crashed before it answered|no leader now"},
 		"removed":              {"", "remove n2 wait; advance 10ms; write n2 set a 1 wait", write, 1, "n2 shut down"},

@@ -147,7 +147,7 @@ func TestOutcomeLeavesOut(t *testing.T) {
 		{"a step-down after the stall", "", load + "freeze n1 fully for=4s; advance 6s", "for=4s\". Writes mostly waited for the frozen node n1.\n", "n1. At "},
 		{"a crash next to a harm", "nodes=5", load + "remove n5 wait; crash n5; remove n1; advance 5s", `after "remove n1"`, "n5"},
 		{"no crash without a harm", "nodes=5", load + "remove n5 wait; crash n5; advance 1s", "n5 crashed", "No write"},
-		{"the limits of a lag", "", load + "advance 2s; add nonvoter n4 wait; advance 2s", "n4 was up to", " s, "},
+		{"the limits of a lag", "", load + "advance 2s; add nonvoter n4 wait; advance 2s", "n4 was up to", "From "},
 		{
 			"the responses to a stall", "nodes=1 apply=10ms..14ms",
 			"client rate=50 set=1; advance 7s; client stop; run until idle; restart n1; run until state n1 follower; run until leader; " +
