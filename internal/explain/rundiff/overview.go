@@ -192,13 +192,8 @@ func (d *Diff) growthSentence() string {
 	if len(before) == 0 || len(after) == 0 { // a trace shows no causes
 		return text
 	}
-
 	most := grownWait(before, after)
-	text += " What grew most is " + human.Clean(most.Name())
-	if isPart := most.Took <= d.figures[s].Average-d.figures[1-s].Average; isPart { // other waits can shrink
-		text += ", by " + human.Duration(most.Took)
-	}
-	return text + "."
+	return fmt.Sprintf("%s What grew most is %s, by %s.", text, human.Clean(most.Name()), human.Duration(most.Took))
 }
 
 // outcomes says what happened in each run, the worse one first. It says once what happened in both.
