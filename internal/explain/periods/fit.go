@@ -58,6 +58,7 @@ type severity int
 const (
 	unnoticed severity = iota
 	troubled
+	failing
 	stalled
 	damaged
 )
@@ -68,7 +69,9 @@ func (p *Period) severity() severity {
 		return damaged
 	case p.IsStall():
 		return stalled
-	case p.Slow || p.Failed+p.Retried+p.Never+p.FailedReads > 0:
+	case p.Failed > p.ByValue || p.Never > 0: // a healthy cluster refuses a cas too
+		return failing
+	case p.Slow || p.Failed+p.Retried+p.FailedReads > 0:
 		return troubled
 	}
 	return unnoticed
