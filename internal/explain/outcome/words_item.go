@@ -166,7 +166,12 @@ func (x Item) failed() string {
 
 	text := human.Count(x.Count, "write") + " failed"
 	most := slices.MaxFunc(x.Period.Errors, func(a, b periods.ErrorCount) int { return cmp.Compare(a.Final, b.Final) })
+	isMostlyByValue := x.Period.ByValue > most.Final
 	switch {
+	case x.Period.ByValue == x.Count && (isMostlyByValue || most.Error == ""):
+		return text + " " + periods.ByValue + " " + when(x.Span)
+	case isMostlyByValue:
+		return fmt.Sprintf("%s %s (%s %s)", text, when(x.Span), human.Thousands(x.Period.ByValue), periods.ByValue)
 	case most.Error == "":
 		return text + " " + when(x.Span)
 	case most.Final == x.Count:

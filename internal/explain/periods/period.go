@@ -46,6 +46,8 @@ type ErrorCount struct {
 	Error  string `json:"error"` // as recorded; empty for all beyond the first errorsMax different ones
 	Writes int    `json:"writes"`
 	Final  int    `json:"-"` // those of them that were not retried
+
+	isByValue bool // see Counts.ByValue
 }
 
 // errorsMax is how many errors a period tells apart. A store can put anything into its errors.

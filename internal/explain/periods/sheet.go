@@ -214,7 +214,7 @@ func (p *pen) Answered(a latency.Answered) {
 		s.Never++
 	case calls.Failed:
 		s.Failed++
-		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1})
+		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1, isByValue: a.ByValue})
 		s.FirstFailed.keepFirst(answer)
 		s.LastFailed.keepLast(answer)
 		s.SlowestFailed.keepSlowest(answer)

@@ -180,12 +180,19 @@ func sharesText(p *Period, before, after, between string) string {
 	return strings.Join(all, between)
 }
 
+// ByValue follows "failed" for several writes of Counts.ByValue. Each of their errors names another key or value.
+const ByValue = "because of their key's value"
+
 // errorsText has the most frequent error, and the writes that were applied more than once.
 func errorsText(p *Period) string {
 	var all []string
-	if len(p.Errors) > 0 && p.Errors[0].Error != "" {
-		most := p.Errors[0]
-		all = append(all, human.Thousands(most.Writes)+" got "+Quote(most.Error))
+	countsByValue := p.ByValue > 1
+	most := slices.IndexFunc(p.Errors, func(e ErrorCount) bool { return !countsByValue || !e.isByValue })
+	if most >= 0 && p.Errors[most].Error != "" {
+		all = append(all, human.Thousands(p.Errors[most].Writes)+" got "+Quote(p.Errors[most].Error))
+	}
+	if countsByValue {
+		all = append(all, human.Thousands(p.ByValue)+" failed "+ByValue)
 	}
 	if p.Twice > 0 {
 		all = append(all, human.Thousands(p.Twice)+" applied twice or more")
