@@ -51,7 +51,7 @@ func (r *Run) crashesWithLeader(causes blame.Causes) (all blame.Causes) {
 // eventsOf returns the events of the table for some causes and their roots.
 func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
 	causes = r.Calls.examples.withRoots(causes)
-	for _, e := range r.Table.Events {
+	for _, e := range slices.Concat(r.Table.Earlier, r.Table.Events) {
 		isCause := causes.Has(e.Position) || e.CutBy > 0 && causes.Has(e.CutBy)
 		if isCause && (e.Disturbs() || e.Effect == periods.Loads || beginsShutdown(e)) {
 			all = append(all, e)

@@ -108,6 +108,8 @@ type Log struct {
 	Events []Event // in order
 	Origin
 
+	earlier []Event // see Table.Earlier
+
 	next     int // the position at which it continues
 	isBegun  bool
 	gaps     []latency.Span // without a leader, in order. The last one may last forever
@@ -161,6 +163,7 @@ func (l *Log) begin(p window.Part) {
 	l.HasCauses = facts.RecordsOf(t).Raft
 	if p.From > 0 {
 		l.Since = max(p.Since, before.Now())
+		l.earlier = faultsIn(before)
 	}
 	if t.Joined() {
 		l.Zero = t.Calendar().Short(0)

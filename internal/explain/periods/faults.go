@@ -33,6 +33,22 @@ func (e Event) Disturbs() bool {
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }
 
+// faultsIn returns the events for the newest commands that have injected a fault.
+func faultsIn(v replay.View) (all []Event) {
+	for _, position := range slices.Backward(v.Commands()) {
+		c := recorded.At(v.Timeline(), int(position))
+		if isListed(c) && effectOf(c) == Injects && len(all) < eventsMax {
+			e := commandEvent(v.Timeline(), position)
+			e.detach()
+			e.Until = e.At
+			all = append(all, e)
+		}
+	}
+
+	slices.Reverse(all)
+	return all
+}
+
 // commandEvent returns the event for the command at a position.
 func commandEvent(t *replay.Timeline, position uint32) Event {
 	raw := t.Event(int(position))

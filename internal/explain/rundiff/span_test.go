@@ -61,6 +61,15 @@ run until leader; client rate=40 set=1; crash n3 for=1500ms; delay disk leader 8
 	fits(t, d)
 }
 
+func TestHarmNamesItsFaultFromBeforeTheFork(t *testing.T) {
+	const past = `cluster leader=n1
+run until leader; client rate=40 set=1; advance 1s; delay append n3 by=1ms; delay message n1>all by=80ms; advance 300ms`
+	text := flatText(forked(t, past, "advance 2s", "clear all; advance 2s").diff(t))
+	if !strings.Contains(text, `after "delay message n1>all by=80ms"`) || strings.Contains(text, "delay append") {
+		t.Errorf("want the fault that slows the writes, and no other:\n%s", text)
+	}
+}
+
 func TestWritesInFlightShowBothFates(t *testing.T) {
 	const (
 		heals = "heal; run until exec@2 DONE"
