@@ -64,7 +64,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"timer after a broken pipeline", "", onlyN1 + "fail append-rpc n2>n1 count=1 ; " + write + answered,
 			"the timer that wakes the replication to n1 (CommitTimeout=50ms), after the request with entry 4 had failed (connection reset by peer, by rule 1)"},
 		{"backoff after disk errors", "", onlyN1 + "fail append n1 count=9 ; " + write + answered,
-			"raft's backoff for n1 (7 failures), after 7 requests had failed in n1's write of entry 4 (input/output error, by rule 1)"},
+			"raft's backoff for n1 (up to 7 failures), after 7 requests had failed in n1's write of entry 4 (input/output error, by rule 1)"},
 		{"backoff after a restart", "", onlyN1 + "advance 4s ; restart n3 ; advance 600ms ; crash n1 ; " + write + answered,
 			"raft's backoff for n3 (10 failures), after an update of the commit index had failed (connection refused: n3 is down)"},
 		{"backoff after timeouts", "rpc-timeout=20ms", onlyN1 + "delay append n1 by=2s count=1 ; " + write + "advance 1990ms ; " + write + answered,

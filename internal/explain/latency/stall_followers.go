@@ -121,9 +121,10 @@ func (s Stretch) among(kept []Stretch) Stretch {
 	return s
 }
 
-// isObstacle reports whether a wait for a follower goes back to a fault or a failure, and not to work that takes its time.
+// isObstacle reports whether a wait for a follower goes back to a fault, a failure or a full link, and not to work that takes
+// its time.
 func (s Stretch) isObstacle() bool {
-	return slices.ContainsFunc(s.Chain, func(b Blocker) bool {
+	return s.Cause.Resource == OnBandwidth || slices.ContainsFunc(s.Chain, func(b Blocker) bool {
 		switch b.(type) {
 		case Absent, Halted, Fault, Loss, FailingDisk, Setback, Backoff, Deadlock:
 			return true

@@ -156,6 +156,7 @@ func (t Total) Detail() Stretch {
 // longestReason joins the stretches that have the same chain after simplify, and returns the longest.
 func longestReason(all []Stretch, simplify func(Stretch) Stretch) Stretch {
 	var reasons []Stretch
+	var longest []sm.Time // of each reason's stretches
 next:
 	for _, s := range all {
 		if !s.HasReason() {
@@ -164,11 +165,20 @@ next:
 		s = simplify(s)
 		for i := range reasons {
 			isOtherWork := s.Own && (s.Stage != reasons[i].Stage || s.Node != reasons[i].Node)
-			if !isOtherWork && reasons[i].join(s) {
-				continue next
+			if isOtherWork || !reasons[i].join(s) {
+				continue
 			}
+
+			// What kept the other followers can change under one reason, and a moment of it must not name the whole wait.
+			if s.Took > longest[i] {
+				longest[i] = s.Took
+				reasons[i].Cause = s.Cause
+				reasons[i].Others = s.Others
+			}
+			continue next
 		}
 		reasons = append(reasons, s)
+		longest = append(longest, s.Took)
 	}
 
 	if len(reasons) == 0 {

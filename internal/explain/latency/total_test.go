@@ -110,3 +110,13 @@ func TestUnreadableSnapshotIsNoEmptyRequest(t *testing.T) {
 		t.Errorf("want a backoff without an empty request, got %q", got)
 	}
 }
+
+func TestMomentOfAnotherFollowerDoesNotNameTheWait(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster leader=n1 nodes=4 seed=3
+run until leader; advance 200ms; drop message n1>n3 answers; drop message n1>n4 answers; drop message n3>n1; drop message n4>n1
+write n1 set x 1; advance 1800ms`).View()
+	most := latency.MainCause(latency.Path(v, v.LastExec().Machine))
+	if got := most.Sentence(); !strings.Contains(got, "the same problem") || strings.Contains(got, "disk") {
+		t.Errorf("both responses are dropped, but it %s", got)
+	}
+}
