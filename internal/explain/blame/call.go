@@ -58,13 +58,26 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 	if origin := facts.Origin(v, op, 0); len(origin) > 0 && !s.Faulted() {
 		isUsualWrite := facts.Is(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
 		if !isUsualWrite {
-			all = append(all, hit{Request(v, v.Of(origin[0])), s.Took})
+			all = append(all, hit{Join(Request(v, v.Of(origin[0])), largeLoad(v, v.Of(origin[0]))), s.Took})
 		}
 		if forced := endedCampaign(v, op); len(forced) > 0 {
 			all = append(all, hit{forced, s.Took})
 		}
 	}
 	return all
+}
+
+// largeLoad returns the command of a write's background client, if that command gives its writes a size.
+func largeLoad(v replay.View, op replay.MachineView) Causes {
+	if !facts.Is(op, catalog.Exec) {
+		return nil
+	}
+
+	client, position, ok := facts.ClientCommand(v, op)
+	if !ok || client.Size == 0 {
+		return nil
+	}
+	return Causes{position}
 }
 
 // Error returns why an attempt of a write, a read or an administrator's request has failed.

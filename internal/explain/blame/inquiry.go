@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // inquiry collects the causes for one attempt, or for an entry that no client has written.
@@ -26,6 +27,15 @@ func inquiryOf(v replay.View, attempt replay.MachineView) *inquiry {
 }
 
 func (q *inquiry) add(more ...Causes) { q.causes = Join(append(more, q.causes)...) }
+
+// beforeRetry returns for how long the client had waited when it made the attempt. A delay that is large for a retry can be nothing
+// next to that.
+func (q *inquiry) beforeRetry() sm.Time {
+	if !q.attempt.Known() {
+		return 0
+	}
+	return q.attempt.Born() - facts.FirstAttempt(q.v, q.attempt.Machine).Born()
+}
 
 // accountAt returns the account of the entry at a moment.
 func (q *inquiry) accountAt(v replay.View) facts.Account {

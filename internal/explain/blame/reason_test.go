@@ -74,7 +74,7 @@ var courses = []struct{ name, options, commands, faults string }{
 		"delay restore, crash n3",
 	},
 	{"wiped majority", "", "; stop all ; advance 1s ; forge n1 n3 empty ; start n1 ; start n3 ; advance 3s" + write + "advance 1s", "stop n1, stop n2, forge"},
-	{"removed node", "", "; remove n3 wait ; remove n2 wait ; crash n2 ; advance 1s ; crash n1 ; advance 1s" + write + "advance 1s", "crash n1"},
+	{"removed node", "", "; remove n3 wait ; remove n2 wait ; crash n2 ; advance 1s ; crash n1 ; advance 1s" + write + "advance 1s ; restart n1", "crash n1"},
 	{"all disks are slow", "", "; delay append all by=200ms ; crash n2" + write + "advance 3s", "delay append all"},
 	{"thin link of a minority", "nodes=5", "; bandwidth n1 | n2 1Mbit" + write + "advance 1s", ""},
 	{"small delays add up", "", "; delay append n1 by=1ms ; delay fsm n1 by=1ms" + write + "advance 1s", "delay append n1, delay fsm n1"},
@@ -82,6 +82,7 @@ var courses = []struct{ name, options, commands, faults string }{
 	{"wipe after the commit", "", storing + cutOff + "; advance 6s ; crash n2 ; forge n2 terms=1 ; advance 1s", "cut n1"},
 	{"start index", "", "; corrupt raft n1 commitment.startIndex=9" + write + "advance 1s", "corrupt raft"},
 	{"retry", "", ";" + cutOff + "; write n1 set x 1 retry ; advance 8s", "cut n1"},
+	{"small delays of a retry", "", "; crash n3 ; delay message n1>n2 by=2ms ; delay append n2 by=3ms ; cut n2 for=2s ; write n1 set x 1 retry ; advance 12s", "crash n3, cut n2"},
 	{"backup", "", "; write n1 set a 1 wait ; snapshot n1 wait" + write + "advance 1s ; restore from=n1 wait ; advance 1s", "restore"},
 	{"wipe", "", write + "advance 1s ; crash all ; forge n1 n2 n3 terms=1,2 ; start all ; advance 5s", "crash n1, forge"},
 	{

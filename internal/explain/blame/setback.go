@@ -31,7 +31,7 @@ func (q *inquiry) stopsAt(v replay.View, matters func(*facts.Copy, facts.Setback
 
 			// A second fault can take over from the one that began a series.
 			for _, evidence := range slices.Compact([]facts.Evidence{s.First, s.Last}) {
-				if found := behind(v, c.Node, s.Kind, evidence, v.Now()-q.entry.Born()); len(found) > 0 {
+				if found := behind(v, c.Node, s.Kind, evidence, q.beforeRetry()+v.Now()-q.entry.Born()); len(found) > 0 {
 					all = append(all, Stop{c.Node, s.Kind, found})
 				}
 			}

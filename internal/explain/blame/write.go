@@ -62,7 +62,7 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 	case attempt.Open():
 		q.add(waits(v, attempt, path, 0), q.standstill())
 	default:
-		q.add(waits(v, attempt, path, 0))
+		q.add(waits(v, attempt, path, q.beforeRetry()))
 	}
 
 	if answered.Of(q.entry).Known() && len(v.Faults()) > 0 {

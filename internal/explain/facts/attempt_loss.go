@@ -63,11 +63,12 @@ func retriesAfterError(v replay.View, attempt replay.MachineView) bool {
 		return number < bounds.AttemptsMax
 	}
 
+	if client, _, ok := ClientCommand(v, attempt); ok {
+		return client.Retry
+	}
+
 	commands := v.Commands()
 	born, _ := slices.BinarySearch(commands, uint32(attempt.BornEvent()))
-	if client := v.Client(attempt.Machine); client > 0 {
-		return clientCommand(v.Timeline(), commands[:born], client).Retry
-	}
 	if born == 0 {
 		return false
 	}
@@ -76,9 +77,16 @@ func retriesAfterError(v replay.View, attempt replay.MachineView) bool {
 	return write.Retry
 }
 
-// clientCommand returns the command that has started a background client, or the zero value. Clients count from 1, in that order.
-func clientCommand(t *replay.Timeline, commands []uint32, number int) grammar.Client {
-	for _, position := range commands {
+// ClientCommand returns the command that has started the background client of an attempt, and its position. ok is false if the
+// attempt has no such client.
+func ClientCommand(v replay.View, attempt replay.MachineView) (_ grammar.Client, position int, ok bool) {
+	number := v.Client(attempt.Machine) // clients count from 1, in the order of their commands
+	if number == 0 {
+		return grammar.Client{}, 0, false
+	}
+
+	t := v.Timeline()
+	for _, position := range v.Commands() {
 		if !strings.HasPrefix(t.Event(int(position)).Text, "client") { // parsing each step of a session would be slow
 			continue
 		}
@@ -89,8 +97,8 @@ func clientCommand(t *replay.Timeline, commands []uint32, number int) grammar.Cl
 		}
 		number--
 		if number == 0 {
-			return client
+			return client, int(position), true
 		}
 	}
-	return grammar.Client{}
+	return grammar.Client{}, 0, false
 }
