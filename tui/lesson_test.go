@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -80,8 +81,19 @@ func wrongAnswer(q *lesson.Question, right string) string {
 	return "1"
 }
 
+var (
+	listingRows = regexp.MustCompile(`─ hashicorp/raft v.*\n( [▶ ] +\d+.*\n)+`)
+	codeInRow   = regexp.MustCompile(`(?m)^( [▶ ] +\d+) .*$`)
+)
+
+// withoutCode leaves only the line numbers of raft's source, which no golden file may hold.
+func withoutCode(screens string) string {
+	return listingRows.ReplaceAllStringFunc(screens, func(rows string) string { return codeInRow.ReplaceAllString(rows, "$1") })
+}
+
 // TestEveryLesson plays each lesson as a learner who gets everything right, and as one who gets everything wrong. With -v,
-// it prints all pages.
+// it prints all pages. The slides of the first learner at 80x24 are golden: if one changes, check that its picture still
+// shows what its text says.
 func TestEveryLesson(t *testing.T) {
 	files, _ := fs.Glob(raftscope.Lessons, "*.txt")
 	for i, file := range files {
@@ -89,22 +101,31 @@ func TestEveryLesson(t *testing.T) {
 		for j, size := range [][2]int{{80, 24}, {120, 36}} {
 			for k, right := range []bool{true, false} {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
-					tier.Sample(t, i+2*j+k) // each lesson in one of its four variants
+					isGolden := j == 0 && right
+					tier.QuickIf(t, isGolden || tier.Has(i+2*j+k)) // the other variants take turns
 					tier.SlowIf(t, i > 0)
 					t.Parallel()
-					playLesson(newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, name))), size[0], size[1]), right)
+
+					c := newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, name))), size[0], size[1])
+					slides := playLesson(c, right)
+					if isGolden {
+						golden.Same(t, "testdata/lessons/"+file, withoutCode(slides))
+					}
 				})
 			}
 		}
 	}
 }
 
-func playLesson(c *cockpit, right bool) {
+// playLesson returns the screen of each slide. The slide after a question or a task shows its answer or solution.
+func playLesson(c *cockpit, right bool) string {
+	var slides strings.Builder
 	l := c.lesson()
 	c.command("pace max")
 	c.command("") // removes the message about the pace
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
+		fmt.Fprintf(&slides, "=== slide %d\n%s\n", number+1, c.screen())
 		c.shows(fmt.Sprintf("slide %d of %d", number+1, len(l.Pages)))
 		c.hides("space shows the rest")
 		c.wholeFrame()
@@ -141,6 +162,7 @@ func playLesson(c *cockpit, right bool) {
 	if grades, err := l.Check(c.run()); err != nil || grades[0].Solved != right {
 		c.t.Errorf("as homework: %v, %v", grades, err)
 	}
+	return slides.String()
 }
 
 const smallLesson = `# How many nodes does a write need?
