@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -16,7 +17,7 @@ func (r *runner) tellBroken(v replay.View) {
 		return
 	}
 	for _, b := range v.BrokenRules()[r.toldBroken:] {
-		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(b.String()))
+		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(narrate.BrokenLine(b)))
 		r.toldBroken++
 	}
 }

@@ -77,8 +77,37 @@ func TestExpectedViolations(t *testing.T) {
 		t.Errorf("early: %v, %+v\n%s", err, v.Violations, early)
 	}
 	explained, v, err := runText(t, before+"expect violation", Options{Explain: true})
-	if err != nil || !v.OK() || strings.Count(explained, "\n! ") != 6 || !strings.Contains(explained, "the invariant state-machine-safety is broken: ") {
+	if err != nil || !v.OK() || strings.Count(explained, "\n! ") != 6 || !strings.Contains(explained, "  state-machine-safety: entry 3/4 is committed on n2") {
 		t.Errorf("explained: %v\n%s", err, explained)
+	}
+}
+
+func TestViolationIsToldOnceInWords(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	text, err := os.ReadFile(filepath.Join(scenarios, "findings", "empty-commit.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, opt := range []Options{{}, {Explain: true}} {
+		out, _, err := runText(t, string(text), opt)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		events, _, _ := strings.Cut(out, "\n= ")
+		for words, want := range map[string]int{
+			"  catalogue: n1's entry 4 (term 2) was truncated after it was applied (event ": 1,
+			"after it was applied":                      1,
+			"is committed on n2, and at the same index": 1,
+			"APPLIED": 0,
+		} {
+			if got := strings.Count(events, words); got != want {
+				t.Errorf("explain=%v: %q appears %d times, want %d", opt.Explain, words, got, want)
+			}
+		}
 	}
 }
 

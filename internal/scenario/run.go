@@ -380,7 +380,7 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 		}
 		from = i + 1
 	}
-	if text := narrate.TellInstant(t, from, to); text != "" {
+	if text := narrate.ExplainInstant(t, from, to); text != "" {
 		r.w.event(t.Event(from).At, text)
 	}
 }

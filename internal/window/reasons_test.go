@@ -46,7 +46,7 @@ func TestReasonsSurviveTheIndex(t *testing.T) {
 		Cause:      reasons.ForbiddenMove,
 		Move:       reasons.Move{From: catalog.Applied, To: catalog.Truncated},
 		Entry:      catalog.Position{Term: 2, Index: 4},
-		SpelledOut: "went from APPLIED to TRUNCATED, which is not allowed",
+		SpelledOut: "was truncated after it was applied",
 	}
 	openTwice(t, "testdata/released/b9ca0549/recordings/wrong-commit.rsc", 200, func(end replay.View) {
 		var got []reasons.Violation

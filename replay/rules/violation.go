@@ -116,7 +116,7 @@ func (w *Watcher) misbehaved(e *sm.Event) {
 		f.reason = reasons.Violation{
 			Cause:      reasons.ForbiddenMove,
 			Move:       move,
-			SpelledOut: "went from " + move.From + " to " + move.To + objection,
+			SpelledOut: move.SpelledOut(objection),
 		}
 		if x, isEntry := w.subject(e.Machine).(*entry); isEntry {
 			f.reason.Entry = x.position()

@@ -57,3 +57,22 @@ type Move struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
+
+// The moves that remove an entry too late, in words.
+var (
+	removals = map[string]string{catalog.Truncated: "was truncated", catalog.Overwritten: "was overwritten"}
+	tooLate  = map[string]string{
+		catalog.Committed: "after it was committed",
+		catalog.Applying:  "while it was being applied",
+		catalog.Applied:   "after it was applied",
+	}
+)
+
+// SpelledOut words a forbidden move, without its subject. objection comes from ParseMove.
+func (m Move) SpelledOut(objection string) string {
+	removal, when := removals[m.To], tooLate[m.From]
+	if removal != "" && when != "" {
+		return removal + " " + when
+	}
+	return "went from " + m.From + " to " + m.To + objection
+}

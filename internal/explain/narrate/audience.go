@@ -3,6 +3,7 @@ package narrate
 import (
 	"cmp"
 
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -15,6 +16,7 @@ type audience uint8
 const (
 	forTranscript audience = iota // its reader types these names into commands, and a search finds them
 	forScreen                     // its reader selects an operation instead
+	forRun                        // forTranscript, where each violation has a line of its own: see BrokenLine
 )
 
 // either picks the words for the audience.
@@ -45,10 +47,15 @@ func (a audience) request(m replay.MachineView) string {
 
 // violation returns a violation with the sentence for the audience.
 func (a audience) violation(b rules.Violation) rules.Violation {
-	if a == forScreen {
+	if a == forScreen || b.InternalReason().Cause == reasons.ForbiddenMove {
 		return SpelledOut(b)
 	}
 	return b
+}
+
+// listsViolation reports whether a line of its own tells the violation that is event i. A repetition can lack such a line.
+func (a audience) listsViolation(t *replay.Timeline, i int) bool {
+	return a == forRun && len(t.BrokenAt(i)) > 0
 }
 
 // plainName names a machine by what it does, and where.

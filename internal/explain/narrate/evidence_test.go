@@ -24,7 +24,7 @@ func TestCompactionBeyondTheSnapshot(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", node, got, want)
 		}
 	}
-	if got := narrate.SpelledOut(v.BrokenRules()[0]).Sentence; !strings.HasPrefix(got, "n3's entry 8 (term 2) went from APPLIED") {
+	if got := narrate.SpelledOut(v.BrokenRules()[0]).Sentence; !strings.HasPrefix(got, "n3's entry 8 (term 2) was truncated after it was applied") {
 		t.Errorf("%q does not name the node and the entry", got)
 	}
 }

@@ -52,6 +52,11 @@ func TellInstant(t *replay.Timeline, from, to int) string {
 	return tellInstant(t, from, to, Focus{}, forTranscript)
 }
 
+// ExplainInstant is TellInstant for a transcript, which leaves violations to BrokenLine.
+func ExplainInstant(t *replay.Timeline, from, to int) string {
+	return tellInstant(t, from, to, Focus{}, forRun)
+}
+
 // ShowInstant is TellInstant for the screen. It has no names like exec#44, and spells out terms and indexes.
 func ShowInstant(t *replay.Timeline, from, to int) string {
 	return tellInstant(t, from, to, Focus{}, forScreen)

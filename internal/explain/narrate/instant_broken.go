@@ -22,9 +22,10 @@ func (s *scene) describeBrokenRules() {
 	for i := s.from; i < s.to; i++ {
 		for _, v := range s.t.BrokenAt(i) {
 			switch stall, isStall := facts.HeldStallOf(v); {
-			case v.Rule == rules.Catalogue && s.t.Event(i).Type == sm.Violation:
+			case isViolationEvent(s.t, i, v):
 			case isStall:
 				s.say(rankViolation, HeldStall(stall))
+			case s.reader == forRun:
 			case first == "" && v.App:
 				first = strings.TrimSuffix(Violation(s.reader.violation(v)), ".")
 			case first == "":
@@ -44,12 +45,18 @@ func (s *scene) describeBrokenRules() {
 	}
 }
 
+// isViolationEvent reports whether event i says itself what a violation that it shows says.
+func isViolationEvent(t *replay.Timeline, i int, b rules.Violation) bool {
+	return b.Rule == rules.Catalogue && t.Event(i).Type == sm.Violation
+}
+
 // describeRunEvents describes violations of the catalog, panics of raft, and notes.
 func (s *scene) describeRunEvents() {
 	for i := range s.events {
 		e := &s.events[i]
 		switch {
 		case e.Type == sm.Violation && s.repeatsLoss(e):
+		case e.Type == sm.Violation && s.reader.listsViolation(s.t, s.t.AtSeq(e.Seq).Events()-1):
 		case e.Type == sm.Violation:
 			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e, s.reader))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:

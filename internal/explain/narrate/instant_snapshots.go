@@ -191,10 +191,9 @@ func (s *scene) describeInstallRPCs() {
 			}
 			s.say(rankArrived, from, " hears that ", to, " begins an election", place)
 		case c.failed:
-			s.say(rankArrived, s.unanswered(c, "its request to begin an election"))
+			s.say(rankArrived, s.timeoutNowFails(c))
 		case c.born:
-			_, lost := receivers(s.after, c)
-			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", lost, s.withFault(c, false))
+			s.say(rankSent, s.timeoutNowLeaves(c))
 		default:
 			s.say(rankArrived, from, "'s TimeoutNow is at ", to, s.withFault(c, true))
 		}

@@ -37,10 +37,11 @@ func SpelledOut(b rules.Violation) rules.Violation {
 
 // moverOf names the machine that has made a forbidden move.
 func moverOf(b rules.Violation) string {
+	node := List(b.Nodes[:min(1, len(b.Nodes))]) // the others belong to what explains the move
 	if entry := b.InternalReason().Entry; entry.Index > 0 {
-		return fmt.Sprintf("%s's entry %d (term %d)", List(b.Nodes), entry.Index, entry.Term)
+		return fmt.Sprintf("%s's entry %d (term %d)", node, entry.Index, entry.Term)
 	}
-	return "an operation" + Around(" of ", List(b.Nodes), "")
+	return "an operation" + Around(" of ", node, "")
 }
 
 // WithoutAssignments returns a violation that does not list the changed variables, for a text that quotes their commands.

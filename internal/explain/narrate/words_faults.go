@@ -21,7 +21,7 @@ func violationOf(v replay.View, m replay.MachineView, e *sm.Event, reader audien
 
 	what := e.Text
 	if move, objection, ok := reasons.ParseMove(e.Text); ok {
-		what = reader.either(e.Text, "it went from "+move.From+" to "+move.To+objection)
+		what = "it " + move.SpelledOut(objection)
 	}
 	return "an invariant is broken by " + name + ": " + clipReason(what) + facts.TamperingAt(v).Postscript()
 }

@@ -156,7 +156,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{
 			scenario("findings/wrong-commit"), "An invariant is broken: entry 4 (term 3) is committed on n2, and at the same index entry 4 (term 2) on n3.",
-			[]string{"Nodes disagreed about committed data.", "A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
+			[]string{"Nodes disagreed about committed data.", "A node removed an entry that it had already applied.", "on n3 was truncated after it was applied"}, "APPLIED > TRUNCATED",
 		},
 		{
 			scenario("restart-replay"), "At 1.168 s, n1 crashed. 2 more crashes followed.",
