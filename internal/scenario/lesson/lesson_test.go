@@ -180,28 +180,50 @@ func TestProgress(t *testing.T) {
 	}
 }
 
-// The keys are those under which releases 0.7.0 and 0.8.0 store their results.
+// The keys are those under which releases 0.6.0 to 1.0.0 store their results.
 func TestReleasedProgressCounts(t *testing.T) {
 	for _, key := range []string{
 		"one-write 443a4110", "election a775182e", "majority e3fe7991", "three-crashes c7b435ef", "two-facts d61de06a",
 		"figure7 0d02c303", "figure8 ff69921d", "pre-vote 6f9595bc", "reads 9ae8369c", "restart ce8b8abc",
 		"members e9caa440", "torn-vote 6856566d", "second-chance 3b413dba", "source 3b28390d", "no-return ce0757f3",
-		"last-term 62b25934", "match-index 9b54aa1a", "own-term f965c089",
+		"last-term 62b25934", "match-index 9b54aa1a", "own-term f965c089", "fsync 44abcf83",
 	} {
 		name, _, _ := strings.Cut(key, " ")
 		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
 		if err != nil {
 			t.Fatal(err)
 		}
-		l := parse(t, string(text))
-		l.Name = name
+		expectProgressUnder(t, key, string(text))
+	}
+}
 
-		p := lesson.Progress{key: {Pages: 2}}
-		found := p.Of(l)
-		p.Keep(l, lesson.Result{Pages: 3})
-		if found.Pages != 2 || len(p) != 1 {
-			t.Errorf("an edit has reset the progress in %s. Its keys belong into reworded: %q", name, p.Lines())
+// A learner may have a copy of a lesson that a release has shipped.
+func TestProgressInAReleasedTextCounts(t *testing.T) {
+	for key, file := range map[string]string{
+		"no-return ce0757f3":   "044ce31e/homework/no-return.txt",
+		"match-index 9b54aa1a": "78b971c1/homework/match-index.txt",
+		"fsync 44abcf83":       "3ec249a5/homework/fsync.txt",
+		"figure8 ff69921d":     "cbb8d1f6/homework/figure8.txt",
+	} {
+		text, err := os.ReadFile("../../../testdata/released/" + file)
+		if err != nil {
+			t.Fatal(err)
 		}
+		expectProgressUnder(t, key, string(text))
+	}
+}
+
+// expectProgressUnder checks that the results of a lesson's text are read from a key, and written to it.
+func expectProgressUnder(t *testing.T, key, text string) {
+	t.Helper()
+	l := parse(t, text)
+	l.Name, _, _ = strings.Cut(key, " ")
+
+	p := lesson.Progress{key: {Pages: 2}}
+	found := p.Of(l)
+	p.Keep(l, lesson.Result{Pages: 3})
+	if found.Pages != 2 || len(p) != 1 {
+		t.Errorf("an edit has reset the progress in %s. Its keys belong into reworded: %q", l.Name, p.Lines())
 	}
 }
 

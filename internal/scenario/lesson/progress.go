@@ -156,19 +156,38 @@ func (p Progress) Keep(l *Lesson, r Result) {
 }
 
 // reworded maps the key of a shipped lesson to the key that it had in a release, if only its wording has changed since.
-// Its results stay under the old key, where that release finds them too.
+// Its results stay under the old key, where that release finds them too. The keys of released texts stay, for copies of them.
 var reworded = map[string]string{
+	"election 4d9041f4":      "election a775182e",
 	"election bb33719c":      "election a775182e",
+	"figure7 6cb348c1":       "figure7 0d02c303",
 	"figure8 0f608cb2":       "figure8 ff69921d",
+	"figure8 64b9d837":       "figure8 ff69921d",
+	"fsync 9151ceb0":         "fsync 44abcf83",
+	"last-term b60210eb":     "last-term 62b25934",
+	"majority 53407d6f":      "majority e3fe7991",
+	"match-index 2d49257c":   "match-index 9b54aa1a",
 	"match-index 791fbc7f":   "match-index 9b54aa1a",
 	"members 4d7ef017":       "members e9caa440",
+	"members 937615a1":       "members e9caa440",
+	"no-return 2a148584":     "no-return ce0757f3",
 	"no-return e813c013":     "no-return ce0757f3",
+	"one-write 1fe76ab7":     "one-write 443a4110",
 	"one-write 708269d4":     "one-write 443a4110",
+	"own-term 599ac504":      "own-term f965c089",
 	"own-term eb4abc2b":      "own-term f965c089",
+	"pre-vote 0d4b03dc":      "pre-vote 6f9595bc",
 	"pre-vote 3c52f58f":      "pre-vote 6f9595bc",
+	"reads 85d79d85":         "reads 9ae8369c",
+	"restart 1245fc2a":       "restart ce8b8abc",
 	"restart c8da69ee":       "restart ce8b8abc",
 	"second-chance 58723fcc": "second-chance 3b413dba",
+	"second-chance 7a1f198c": "second-chance 3b413dba",
+	"source f7014e9b":        "source 3b28390d",
+	"three-crashes 518c52f4": "three-crashes c7b435ef",
 	"torn-vote 136de048":     "torn-vote 6856566d",
+	"torn-vote 31cda0b2":     "torn-vote 6856566d",
+	"two-facts 909683d9":     "two-facts d61de06a",
 }
 
 func progressKey(l *Lesson) string {
