@@ -170,7 +170,7 @@ var reworded = map[string]string{
 	"match-index 791fbc7f":   "match-index 9b54aa1a",
 	"members 4d7ef017":       "members e9caa440",
 	"members 937615a1":       "members e9caa440",
-	"no-return 2a148584":     "no-return ce0757f3",
+	"no-return 75b8cad7":     "no-return ce0757f3",
 	"no-return e813c013":     "no-return ce0757f3",
 	"one-write 1fe76ab7":     "one-write 443a4110",
 	"one-write 708269d4":     "one-write 443a4110",
