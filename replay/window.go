@@ -152,3 +152,7 @@ func (t *Timeline) named(id sm.ID) *Machine {
 
 // onlyNamed reports whether a machine from named has no events.
 func (m *Machine) onlyNamed() bool { return m.life == nil }
+
+func (t asWindow) SetLesson(l *keyframe.Lesson) { t.lesson.Store(l) }
+
+func (t asWindow) Lesson() *keyframe.Lesson { return t.lesson.Load() }

@@ -115,8 +115,8 @@ func TestBugStaleRead(t *testing.T) {
 	for _, name := range []string{"late-answer", "nonvoter-read"} {
 		c := bugCockpit(t, name, 120, 36).keys("s", "1")
 		c.says(`A stale read: get x returned "1"`)
-		c.says("although set x 2 was confirmed before")
-		c.says("n3 lacks the confirmed write set x 2")
+		c.says("although set x 2 was acknowledged before")
+		c.says("n3 lacks the acknowledged write set x 2")
 	}
 }
 

@@ -47,7 +47,7 @@ func narratedStep(v replay.View) int {
 
 // legendForms say which commands made the fault rules that the panes mention by number. Each form has one rule less.
 func (d *display) legendForms() (forms []string) {
-	if len(d.scene.Last.Faults()) == 0 {
+	if len(d.scene.Last.Faults()) == 0 || facts.InLesson(d.scene.View) {
 		return nil
 	}
 

@@ -163,6 +163,7 @@ func (m *Model) look() {
 	m.followPart()
 	views := window.Views()
 	s.View, s.Last, s.End, s.Outline = views.At, views.Last, views.End, views.Outline
+	m.markLesson()
 	s.Refused, s.Notes, s.Fork = b.Refusals(), b.Notes(), b.ForkPoint()
 	switch {
 	case b.IsRecording():

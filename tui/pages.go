@@ -1,9 +1,12 @@
 package tui
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/internal/debugger"
+	"raftscope/internal/keyframe"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
@@ -17,6 +20,18 @@ func (m *Model) stage() walk.Stage {
 		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.current().Moment().End,
 		Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 		AtHit: m.branch().pageAtHit,
+	}
+}
+
+// markLesson tells the timelines of the scene that a lesson shows them.
+func (m *Model) markLesson() {
+	if !m.walk().IsLesson() {
+		return
+	}
+
+	lesson := &keyframe.Lesson{Staging: m.walk().Staging()}
+	for _, v := range [...]replay.View{m.scene.View, m.scene.End} {
+		v.Timeline().Internal().SetLesson(lesson)
 	}
 }
 
@@ -98,7 +113,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 			m.play(m.walk(), m.walk().Undone(a, w, m.current().Run().Events())...)
 		})
 	case walk.Finish:
-		m.play(w, w.Finish(m.scene.End, m.subjects().chosen)...)
+		m.play(w, w.Finish(m.scene.End, cmp.Or(m.subjects().copy, m.subjects().chosen))...)
 	case walk.Rest:
 		m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:

@@ -16,13 +16,13 @@ func (d *display) here() place.Place {
 		Tree: p.tree.Arrangement(), Times: p.times.Bookmark(), Outcome: p.recap.Bookmark(), Event: p.events.Bookmark(),
 	}
 	return place.Place{
-		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Page: place.Page(u.asked), IsCovered: u.isCovered},
+		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Copy: u.copy, Page: place.Page(u.asked), IsCovered: u.isCovered},
 		Via: d.scene.Request, List: p.tree.Listing(), Range: d.scene.Range, Cursor: cursor,
 	}
 }
 
 func wishOf(p place.Place) wish {
-	return wish{chosen: p.Wish.Chosen, asked: viewPage(p.Wish.Page), isCovered: p.Wish.IsCovered}
+	return wish{chosen: p.Wish.Chosen, copy: p.Wish.Copy, asked: viewPage(p.Wish.Page), isCovered: p.Wish.IsCovered}
 }
 
 func (r region) depth() place.Depth {

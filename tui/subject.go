@@ -196,6 +196,7 @@ func (u *subjects) pick(s *pane.Scene, id sm.ID) {
 	s.Choose(pane.Select{Machine: id})
 	s.Subject = id
 	u.liftCopy(s)
+	u.showCopy(s)
 }
 
 // liftCopy replaces a chosen copy of an entry with the root of that entry's tree. The copy stays selected.
@@ -209,12 +210,22 @@ func (u *subjects) liftCopy(s *pane.Scene) {
 		s.Subject = root
 		s.Touch()
 	}
+	u.copy = u.chosen
 	u.chosen = root
+}
+
+// showCopy gives the scene the copy that its headline is about.
+func (u *subjects) showCopy(s *pane.Scene) {
+	if s.Copy != u.copy {
+		s.Copy = u.copy
+		s.Touch()
+	}
 }
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
 	m.subjects().liftCopy(&m.scene) // it may only just have been loaded
+	m.subjects().showCopy(&m.scene)
 	if m.dbg.Window().Lacks(m.neededSubject()) && m.subjects().asked != pageVoters {
 		m.followAwaited() // it replaces the subject, so it need not wait for that one's tree
 	}
@@ -325,6 +336,8 @@ func (m *Model) openSubject(id sm.ID) {
 	}
 	if m.display.view == viewTree && s.Subject == id {
 		m.subjects().uncover(s)
+		m.subjects().copy = 0
+		m.subjects().showCopy(s)
 		s.Choose(pane.Select{Machine: id})
 		return
 	}

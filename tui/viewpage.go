@@ -80,7 +80,13 @@ func (d *display) turnTo(v view, p viewPage) {
 }
 
 // placePage turns view 1 to the page that fits the scene and what the user has asked for.
-func (d *display) placePage() { d.turnTo(viewTree, d.fittingPage()) }
+func (d *display) placePage() {
+	d.turnTo(viewTree, d.fittingPage())
+	if hasVoters := d.page() == pageVoters; hasVoters != d.scene.HasVoters {
+		d.scene.HasVoters = hasVoters
+		d.scene.Touch()
+	}
+}
 
 func (d *display) fittingPage() viewPage {
 	s, u := d.scene, d.subjects

@@ -8,6 +8,7 @@ import (
 // wish is place.Wish with the cockpit's pages. The moment may not have it: see display.fittingPage.
 type wish struct {
 	chosen sm.ID // the subject; 0: see subjects.follow
+	copy   sm.ID // of an entry, that chosen has replaced: see subjects.liftCopy
 
 	// asked is noPage if the subject decides. Three pages mean more than their names say:
 	//   - pageTree is the tree of the chosen election, in place of its voters.

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/base/persist"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/faultlist"
+	"raftscope/internal/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -74,6 +75,10 @@ type Window interface {
 	Cache(events int, node string) reasons.Cache
 	// PowerCuts returns those that have taken writes within a number of events, the oldest first.
 	PowerCuts(events int) []reasons.PowerCut
+	// SetLesson notes that a lesson shows the run. It changes how faults are worded, and no fact.
+	SetLesson(*Lesson)
+	// Lesson returns what was set, or nil.
+	Lesson() *Lesson
 	// TrustsCommits reports whether a commit proves that an entry is safe, after a number of events.
 	TrustsCommits(events int) bool
 	// Electorate returns the logs of all nodes after a number of events, and which of them have an entry. That may be 0.
@@ -126,4 +131,9 @@ type Window interface {
 	SetLiveness(Liveness)
 	// Watcher returns what checks the safety rules, or nil.
 	Watcher() *rules.Watcher
+}
+
+// Lesson is what explanations know of the lesson that shows a run.
+type Lesson struct {
+	Staging []grammar.Timeouts // the author's, which only decide who campaigns first
 }

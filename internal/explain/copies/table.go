@@ -68,6 +68,9 @@ func (c Cell) HasWords() bool { return c.Detail != NoDetail || c.At > 0 }
 // IsAboutRequest reports whether a cell says why the node has not taken the entry from a request.
 func (c Cell) IsAboutRequest() bool { return NotRecorded <= c.Detail && c.Detail <= Rejected }
 
+// IsAboutResponse reports whether a cell says why the leader has not heard of a stored copy.
+func (c Cell) IsAboutResponse() bool { return c.Detail == Answering || c.Detail == AnswerLost }
+
 // Row is the copy of one node.
 type Row struct {
 	Node  string

@@ -111,7 +111,7 @@ func (e Ending) IsBad() bool {
 func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	if facts.IsMessage(m) && m.Open() {
 		if trip := facts.TripOf(v, m); trip.IsLost() {
-			why, _ = LossWords(trip)
+			why, _ = LossWords(v, trip)
 			return BarLost, why
 		}
 	}

@@ -88,7 +88,12 @@ func (p Part) EndsWithArrival(v replay.View) bool {
 }
 
 // LossWords says how a trip was lost, in a long and in a brief form. They are not cleaned.
-func LossWords(trip facts.Trip) (long, brief string) {
+func LossWords(v replay.View, trip facts.Trip) (long, brief string) {
+	if facts.InLesson(v) {
+		trip.Request.Loss.Fault.By = ""
+		trip.Answer.Loss.Fault.By = ""
+	}
+
 	switch {
 	case trip.Request.Refusal == catalog.PeerUnknown:
 		return "wrong address", "wrong address"

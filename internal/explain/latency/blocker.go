@@ -105,7 +105,7 @@ type Fault struct {
 }
 
 // Noun implements Blocker.
-func (f Fault) Noun() string { return f.By.String() }
+func (f Fault) Noun() string { return facts.CauseWords(f.By) }
 
 // effect returns what the fault does to any operation: "held by rule 1".
 func (f Fault) effect(is string) string {

@@ -295,7 +295,7 @@ func (l Loss) Noun() string {
 	if l.By.Cause == 0 {
 		return "a cut link"
 	}
-	return l.By.String()
+	return facts.CauseWords(l.By)
 }
 
 func (l Loss) after(before Blocker, _ string) string {

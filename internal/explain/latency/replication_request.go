@@ -242,7 +242,7 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 	l.Answer = back
 	switch f := t.faultOn(r, back); {
 	case f.Verb == catalog.FaultDropped:
-		l.By = facts.FaultOf(f).By
+		l.By = t.causeOf(f)
 		return l, true
 	case f.Verb == catalog.FaultLost:
 		return l, true
@@ -280,7 +280,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
 		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
 			if fault = nil; t.faultOn(r, back).Verb == catalog.FaultDelayed {
-				fault = []Blocker{Fault{By: facts.FaultOf(t.faultOn(r, back)).By}}
+				fault = []Blocker{Fault{By: t.causeOf(t.faultOn(r, back))}}
 			}
 		}
 		t.add(c, own, from, to, slices.Concat(via, fault))
@@ -351,7 +351,7 @@ func (t *tracer) failure(r request) (f Setback) {
 	if op := facts.FailedDisk(t.v, t.v.Of(there)); op.Known() {
 		f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
 		if by := facts.FaultOn(op).By; by.Cause == catalog.HoldByRule {
-			f.Root = Fault{By: by}
+			f.Root = Fault{By: facts.Cited(t.v, by)}
 		}
 		return f
 	}
@@ -360,7 +360,7 @@ func (t *tracer) failure(r request) (f Setback) {
 	case r.state == catalog.Rejected:
 		return t.rejection(r, there)
 	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
-		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: facts.FaultOf(fault).By}}
+		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: t.causeOf(fault)}}
 	case !catalog.IsTimeout(reason):
 		return Setback{Cause: CallFailed, Text: reason}
 	}
@@ -398,3 +398,6 @@ func (t *tracer) rejection(r request, there *replay.Machine) Setback {
 		return Setback{Cause: Refused, Text: reason}
 	}
 }
+
+// causeOf returns what a chain cites for a fault.
+func (t *tracer) causeOf(f catalog.Fault) catalog.Hold { return facts.Cited(t.v, facts.FaultOf(f).By) }

@@ -288,7 +288,7 @@ func (t *tracer) reading(u round, from, to sm.Time) {
 		t.withPayload(u.machine.Machine, p, func() { t.wait(OnDiskRate.at(u.leader), from, to, via...) })
 	})
 	if f := facts.Slowing(u.machine); f.Slows() {
-		via = t.then(via, Fault{f.Held(), f.By})
+		via = t.then(via, Fault{f.Held(), facts.Cited(t.v, f.By)})
 	}
 	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(OnDisk.at(u.leader), from, to, via...) })
 }

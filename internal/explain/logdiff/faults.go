@@ -23,7 +23,7 @@ func (l *Logs) readFaults(short func(node string) string) {
 		return
 	}
 
-	active := injected.Active(l.View)
+	active := slices.DeleteFunc(injected.Active(l.View), func(f injected.Fault) bool { return facts.SetsStage(l.View, &f.Origin) })
 	for n := range l.eachNode {
 		l.readGraveFaults(n, active)
 	}

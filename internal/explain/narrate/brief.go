@@ -143,7 +143,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	case e.Key != catalog.AttrFault:
 		return ""
 	}
-	f, _ := parseFault(e.Text)
+	f, _ := parseFault(v, e.Text)
 	switch f.Verb {
 	case catalog.FaultDropped:
 		return what + " is lost"

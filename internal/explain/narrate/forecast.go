@@ -156,7 +156,7 @@ func (c *coming) held(all []replay.Held) {
 		}
 		who := "you are"
 		if h.By != "" && h.By != "hand" {
-			who = injected(h.By) + " is"
+			who = injected(c.v, h.By) + " is"
 		}
 		c.say(h.Machine, who, " holding ", OperationWords(c.v, m, m.StateName() == catalog.Answered))
 	}

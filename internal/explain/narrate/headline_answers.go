@@ -58,7 +58,7 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string) find
 	case stale:
 		f.Why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
 	case missed.Earlier.Known():
-		f.Text = "A stale read: " + text + ", although " + called(missed.Earlier) + " was confirmed before."
+		f.Text = "A stale read: " + text + ", although " + called(missed.Earlier) + " was acknowledged before."
 		f.Why = m.Node() + " answered as the leader, but had not applied that write."
 	}
 	return f
@@ -132,12 +132,12 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
-			if e := v.Of(o.Entry); whyWrong(e) != "" {
-				f := found(what + " is committed, but " + node + " " + hasApplied(e, "it"))
-				f.Lead = afterWrongApply(e)
+			if e := v.Of(o.Entry); whyWrong(v, e) != "" {
+				f := found(what + " is committed, but " + node + " " + hasApplied(v, e, "it"))
+				f.Lead = afterWrongApply(v, e)
 				return f
 			}
-			return found(what + " was applied, and the FSM returned an error" + stuck.ByUser(v.Of(o.Entry)))
+			return found(what + " was applied, and the FSM returned an error" + stuck.ByUser(v, v.Of(o.Entry)))
 		}
 		return withRisk(v, found(what+" was applied"+but), o.Entry)
 	case replay.FateCommitted:

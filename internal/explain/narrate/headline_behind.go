@@ -64,9 +64,9 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	case v.Node(node).Commit >= at:
 		text := node + " knew that " + index + " was committed, but had not applied it."
 		if busy := facts.Applying(v, node); busy.Known() {
-			text += " Its FSM was applying entry " + indexOf(busy) + stuck.ByUser(busy) + "."
+			text += " Its FSM was applying entry " + indexOf(busy) + stuck.ByUser(v, busy) + "."
 		} else if busy := facts.Capturing(v, node); busy.Known() {
-			text += " Its FSM was in FSM.Snapshot" + stuck.ByUser(busy) + "."
+			text += " Its FSM was in FSM.Snapshot" + stuck.ByUser(v, busy) + "."
 		}
 		return text
 	case facts.IsIn(own, catalog.Stored):

@@ -5,7 +5,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
-	"raftscope/sm/catalog"
 )
 
 // violationSeenFrom words a violation at its moment or a later one. A stall can end, and the sentence of its
@@ -47,7 +46,7 @@ func heldStallSeenFrom(v replay.View, s facts.HeldStall) (text, more string) {
 	}
 
 	disk := "disk"
-	if by := facts.FaultOn(v.Timeline().AtSeq(s.Seq).Of(op.Machine)).By; by.Cause == catalog.HoldByRule {
+	if by := facts.FaultOn(v.Timeline().AtSeq(s.Seq).Of(op.Machine)).By; facts.CitesRule(facts.Cited(v, by)) {
 		disk += " (" + by.String() + ")"
 	}
 	if !op.IsHeld() {

@@ -31,8 +31,8 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 }
 
 // afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".
-func afterWrongApply(entry replay.MachineView) string {
-	why := whyWrong(entry)
+func afterWrongApply(v replay.View, entry replay.MachineView) string {
+	why := whyWrong(v, entry)
 	if why == "" {
 		return ""
 	}
@@ -67,7 +67,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Applying:
 		return found(node + " is applying " + entry)
 	case catalog.Applied:
-		return withRisk(v, found(node+" "+hasApplied(m, entry), afterWrongApply(m)), m.Machine)
+		return withRisk(v, found(node+" "+hasApplied(v, m, entry), afterWrongApply(v, m)), m.Machine)
 	case catalog.Truncated:
 		f := found(node + " removed its " + entry)
 		f.More = Durability(v, m.RemovedBy())

@@ -19,7 +19,7 @@ func whyError(v replay.View, m replay.MachineView, told string) (cause, next str
 		return notLeader(v, m, e.StepDown)
 	case facts.LostLeadership:
 		if entry := v.Of(v.Outcome(m.Machine).Entry); e.StepDown.Cause == facts.StoreError && entry.Known() {
-			return node + " could not write entry " + indexOf(entry) + " to its own disk" + stuck.ByUser(e.StepDown.By) + ", so it stepped down.", "That does not keep it from running for leader again."
+			return node + " could not write entry " + indexOf(entry) + " to its own disk" + stuck.ByUser(v, e.StepDown.By) + ", so it stepped down.", "That does not keep it from running for leader again."
 		}
 		return node + " stepped down before it answered" + becauseOf(e.StepDown) + ".", leaderNow(v, m)
 	case facts.NodeDown:

@@ -65,13 +65,13 @@ func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string
 		how = " failed with " + quoted(clipReason(step.Reason()))
 	}
 	busy := ""
-	if _, to, ok := step.Ends(); ok && stuck.ByUser(step) == "" {
+	if _, to, ok := step.Ends(); ok && stuck.ByUser(v, step) == "" {
 		if s, ok := latency.BehindMain(then, to, step.Born()); ok {
 			s.Open = false
 			busy = "It waited for " + s.Reason() + "."
 		}
 	}
-	return JoinSentences(what+how+stuck.ByUser(step)+".", busy)
+	return JoinSentences(what+how+stuck.ByUser(v, step)+".", busy)
 }
 
 // transferResult says what became of a transfer after a call had failed. The transfer may be the zero view.

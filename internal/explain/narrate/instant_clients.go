@@ -37,7 +37,7 @@ func (s *scene) describeWriteOK(c *change) {
 			ec.described = true
 		}
 		if _, index, ok := e.Position(); ok {
-			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s FSM " + hasApplied(e, "it")
+			why = ": entry " + itoa(index) + " is committed, and " + e.Node() + "'s FSM " + hasApplied(s.after, e, "it")
 		}
 	}
 	if err := facts.ApplyError(s.after, c.m); err != "" {
@@ -64,7 +64,7 @@ func (s *scene) readAnswer(c *change) string {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
 		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
-			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + called(write)
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the acknowledged write " + called(write)
 		}
 		if facts.IsTampered(s.after) {
 			return text + ": VerifyLeader has succeeded"

@@ -265,8 +265,8 @@ func (s *scene) describeAppliedOn(node string) {
 	if len(indexes) != 1 {
 		what = ""
 	}
-	text := node + "'s FSM " + hasApplied(last, listOn(s.after, node, indexes)+what)
-	if why := whyWrong(last); why != "" {
+	text := node + "'s FSM " + hasApplied(s.after, last, listOn(s.after, node, indexes)+what)
+	if why := whyWrong(s.after, last); why != "" {
 		s.important = true
 		text += ", because of " + why + ". Raft takes no notice"
 	}

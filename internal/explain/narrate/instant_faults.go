@@ -31,7 +31,7 @@ func (s *scene) faultsOn(c *change, answer bool) faults {
 		case onAnswer != answer:
 		case e.Key == catalog.AttrFault && e.IsText && e.Text != "":
 			f := fault{text: clipReason(e.Text)}
-			if known, ok := parseFault(e.Text); ok {
+			if known, ok := parseFault(s.after, e.Text); ok {
 				f = fault{Fault: known}
 			}
 			all.injected = append(all.injected, f)

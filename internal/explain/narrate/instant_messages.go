@@ -319,7 +319,7 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 	before := s.before.Of(c.m.Machine)
 	var d catalog.Fault
 	if answeredBefore(before, facts.SetAt(before, catalog.AttrFault)) == answer {
-		d, _ = parseFault(before.Text(catalog.AttrFault))
+		d, _ = parseFault(s.before, before.Text(catalog.AttrFault))
 	}
 	by := d.By
 	switch {

@@ -45,11 +45,11 @@ func applyText(entry replay.MachineView, commit uint64) string {
 }
 
 // whyWrong names the injected fault that has spoiled an entry's apply, or returns "".
-func whyWrong(entry replay.MachineView) string {
+func whyWrong(v replay.View, entry replay.MachineView) string {
 	if !entry.Known() {
 		return ""
 	}
-	switch f, _ := parseFault(entry.Text(catalog.AttrFault)); f.Verb {
+	switch f, _ := parseFault(v, entry.Text(catalog.AttrFault)); f.Verb {
 	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCorrupted:
 		return cmp.Or(f.By, "an injected fault")
 	}
@@ -57,9 +57,9 @@ func whyWrong(entry replay.MachineView) string {
 }
 
 // hasApplied says how the apply of an entry has ended. what names the entry, or its batch.
-func hasApplied(entry replay.MachineView, what string) string {
+func hasApplied(v replay.View, entry replay.MachineView, what string) string {
 	switch {
-	case whyWrong(entry) == "":
+	case whyWrong(v, entry) == "":
 		return "has applied " + what
 	case entry.Fault().Verb == catalog.FaultCorrupted:
 		return "has applied " + what + " with a wrong result"

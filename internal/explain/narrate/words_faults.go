@@ -37,19 +37,23 @@ func deathWords(v replay.View, e *sm.Event) string {
 
 // parseFault parses the fault attribute of an operation. It returns false for lost messages too:
 // their text is a sentence already.
-func parseFault(text string) (f catalog.Fault, ok bool) {
+func parseFault(v replay.View, text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = injected(f.By), clipReason(f.How), clipReason(f.Error)
+	f.By, f.How, f.Error = injected(v, f.By), clipReason(f.How), clipReason(f.Error)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
 // injected says what a rule is, because the faults menu does not show its number.
-func injected(by string) string {
+func injected(v replay.View, by string) string {
 	by = clipLabel(by)
-	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
-		return "an injected fault (" + by + ")"
+	_, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule)
+	switch {
+	case !isRule:
+		return by
+	case facts.InLesson(v):
+		return "an injected fault"
 	}
-	return by
+	return "an injected fault (" + by + ")"
 }
 
 // What a user does to an operation, as the end of a sentence.

@@ -73,13 +73,13 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 	case facts.LackOversized:
 		return leader + "'s request to " + node + is + "too large for its deadline"
 	case facts.LackBusyDisk:
-		return node + is + "waiting for " + latency.NounOf(l.Op.Machine) + stuck.ByUser(l.Op)
+		return node + is + "waiting for " + latency.NounOf(l.Op.Machine) + stuck.ByUser(v, l.Op)
 	case facts.LackFullQueue:
-		return node + "'s FSM queue" + is + "full" + stuck.ByUser(l.Op)
+		return node + "'s FSM queue" + is + "full" + stuck.ByUser(v, l.Op)
 	case facts.LackSnapshotRead:
-		return leader + is + "still reading the snapshot for " + node + stuck.ByUser(l.Op)
+		return leader + is + "still reading the snapshot for " + node + stuck.ByUser(v, l.Op)
 	case facts.LackUnreadableSnapshot:
-		return leader + cannot + "read the snapshot for " + node + stuck.ByUser(l.Op)
+		return leader + cannot + "read the snapshot for " + node + stuck.ByUser(v, l.Op)
 	case facts.LackSnapshot:
 		return node + when(" needs", " needed") + " a snapshot from " + leader
 	case facts.LackLost:
@@ -92,7 +92,7 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 	case facts.LackBackoff:
 		return leader + is + "waiting to retry " + node
 	case facts.LackAnswer:
-		if fault := stuck.ByUser(l.Op); fault != "" {
+		if fault := stuck.ByUser(v, l.Op); fault != "" {
 			return leader + is + "waiting for " + node + "'s response" + fault
 		}
 	}

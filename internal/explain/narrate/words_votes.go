@@ -81,7 +81,7 @@ func voteReasonWords(r facts.VoteReason, candidate string, tense tense) string {
 		detour, _ := r.Op.Detour()
 		return detour.String()
 	case facts.MessageFault:
-		return messageFaultWords(r.Fault, message, tense)
+		return messageFaultWords(r.At, r.Fault, message, tense)
 	case facts.InFlight:
 		return message + is + "still in flight"
 	case facts.StoringVote, facts.MainBlocked:
@@ -167,9 +167,9 @@ func cutWords(r facts.VoteReason, message, is string) string {
 	return "the link from " + from + " to " + to + is + "cut"
 }
 
-func messageFaultWords(f facts.Fault, message string, tense tense) string {
+func messageFaultWords(v replay.View, f facts.Fault, message string, tense tense) string {
 	rule := ""
-	if f.By.Cause == catalog.HoldByRule {
+	if facts.CitesRule(facts.Cited(v, f.By)) {
 		rule = " (" + f.By.String() + ")"
 	}
 	switch {

@@ -22,7 +22,7 @@ func (m moment) hungApply(node string) []Item {
 	_, index, _ := entry.Position()
 	lacks := int(max(index, committed(m.View, node), committed(m.View, m.leader)) - index + 1)
 	line := fmt.Sprintf("%s's FSM is %s behind: entry %d has been in FSM.Apply for %s%s",
-		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(entry))
+		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(m.View, entry))
 	return m.item(StateMachine, node, lacks, entry.Since(), line, entry)
 }
 
@@ -95,6 +95,6 @@ func (m moment) slowApply(node string) []Item {
 		return nil
 	}
 	line := fmt.Sprintf("%s's FSM is %s behind: an entry takes %s in FSM.Apply%s",
-		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
+		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(m.View, entry))
 	return with(onlySlow, m.item(StateMachine, node, int(lacks(m.View)), began.Now(), line, entry))
 }

@@ -130,7 +130,7 @@ func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 		return "no voter can reach a majority", replay.MachineView{}
 	}
 	if op := m.Newest(catalog.Meta, candidate); op.Known() && op.Failed() {
-		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + ByUser(op), op
+		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + ByUser(m.View, op), op
 	}
 	// A voter may only refuse because it campaigns too. A request that gets no answer says more.
 	for _, state := range []string{catalog.Failed, catalog.Rejected} {

@@ -29,7 +29,7 @@ func (m moment) healed(op replay.MachineView) string {
 		return ". Its disk has been repaired since"
 	}
 	if by := facts.FaultBehind(m.View, op).By; by.Cause == catalog.HoldByRule && m.isCleared(by.Rule) {
-		return ". " + human.Capital(by.String()) + " has been cleared since"
+		return ". " + human.Capital(facts.CauseWords(facts.Cited(m.View, by))) + " has been cleared since"
 	}
 	return ""
 }

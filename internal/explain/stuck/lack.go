@@ -33,11 +33,11 @@ func (m moment) whyStalled(l facts.Lack) string {
 	case facts.LackBusyDisk:
 		return m.busyText(l.Op)
 	case facts.LackFullQueue:
-		return "the queue of its FSM is full" + ByUser(l.Op)
+		return "the queue of its FSM is full" + ByUser(m.View, l.Op)
 	case facts.LackSnapshotRead:
-		return l.Leader + " is still reading the snapshot for it" + ByUser(l.Op)
+		return l.Leader + " is still reading the snapshot for it" + ByUser(m.View, l.Op)
 	case facts.LackUnreadableSnapshot:
-		return l.Leader + " cannot read the snapshot for it, with " + quote(facts.ReadError(l.Op)) + ByUser(l.Op)
+		return l.Leader + " cannot read the snapshot for it, with " + quote(facts.ReadError(l.Op)) + ByUser(m.View, l.Op)
 	case facts.LackBackoff:
 		return l.Leader + " is waiting to retry it"
 	}
@@ -64,7 +64,7 @@ func (m moment) evidenceOf(l facts.Lack) replay.MachineView {
 // fateOf says what has become of a request that is in flight, or has failed.
 func (m moment) fateOf(request replay.MachineView, follower string) string {
 	if request.Open() {
-		return fmt.Sprintf("%s has had no response to %s for %s%s", m.leader, latency.NounOf(request.Machine), m.since(request.Born()), ByUser(request))
+		return fmt.Sprintf("%s has had no response to %s for %s%s", m.leader, latency.NounOf(request.Machine), m.since(request.Born()), ByUser(m.View, request))
 	}
 
 	text := m.leader + "'s last request failed with "

@@ -135,14 +135,14 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 			limit = ""
 		}
 		pace := lasting(took(write)) + " for " + human.Count(entriesIn(write), "entry")
-		return ": its disk takes " + pace + m.ofBytes(write) + ByUser(write) + limit, write
+		return ": its disk takes " + pace + m.ofBytes(write) + ByUser(m.View, write) + limit, write
 	}
 	if failed := m.recentFailure(node); failed.Known() {
 		return ": a recent request to it failed with " + m.why(failed), failed
 	}
 	if request.Known() {
 		pace := human.Count(entries, "entry") + " takes " + lasting(took(request))
-		return ": a request with " + pace + m.ofBytes(request) + ByUser(request) + limit, request
+		return ": a request with " + pace + m.ofBytes(request) + ByUser(m.View, request) + limit, request
 	}
 	return "", request
 }

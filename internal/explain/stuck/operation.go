@@ -32,7 +32,7 @@ func (m moment) busyText(op replay.MachineView) string {
 	if facts.Is(op, catalog.Restore) {
 		what = "it has been restoring a snapshot"
 	}
-	return what + " for " + m.since(m.beganWork(op)) + ByUser(op)
+	return what + " for " + m.since(m.beganWork(op)) + ByUser(m.View, op)
 }
 
 // beganWork returns when a disk operation left the queue: it began to run, or a user held it.
@@ -74,13 +74,15 @@ func isSlowed(op replay.MachineView) bool {
 
 // ByUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none, or only a delay that
 // explains nothing.
-func ByUser(op replay.MachineView) string {
-	switch f := facts.FaultOn(op); {
+func ByUser(v replay.View, op replay.MachineView) string {
+	f := facts.FaultOn(op)
+	by := facts.CauseWords(facts.Cited(v, f.By))
+	switch {
 	case f.Slows() && !isSlowed(op):
 	case f.Slows(), f.Verb == catalog.FaultDropped:
-		return " (" + f.Verb + " by " + human.Clip(f.By.String(), reasonMax) + ")"
+		return " (" + f.Verb + " by " + human.Clip(by, reasonMax) + ")"
 	case f.By.Cause == catalog.HoldByRule:
-		return " (" + f.By.String() + ")"
+		return " (" + by + ")"
 	}
 	return ""
 }
@@ -89,9 +91,9 @@ func ByUser(op replay.MachineView) string {
 func (m moment) why(request replay.MachineView) string {
 	arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs)
 	if !arrived.Known() || !arrived.Failed() || arrived.Reason() == "" {
-		return quote(request.Reason()) + ByUser(request)
+		return quote(request.Reason()) + ByUser(m.View, request)
 	}
-	return quote(arrived.Reason()) + ByUser(facts.FailedDisk(m.View, arrived))
+	return quote(arrived.Reason()) + ByUser(m.View, facts.FailedDisk(m.View, arrived))
 }
 
 // quote sets off an error or a reason, which has its own punctuation.

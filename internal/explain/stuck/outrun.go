@@ -41,7 +41,7 @@ func (m moment) outrun(node string) []Item {
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
 		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(sm.Time(slow.Number(catalog.AttrRead))+took(slow)), m.installBytes(slow)+ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View, m.leader))
+		lasting(sm.Time(slow.Number(catalog.AttrRead))+took(slow)), m.installBytes(slow)+ByUser(m.View, culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View, m.leader))
 	return with(outrunByLeader, m.item(Install, node, len(installed), sent[len(sent)-1].Born(), line, culprit))
 }
 

@@ -35,17 +35,17 @@ func (m moment) awaitedText(op replay.MachineView) string {
 	_, peer, _ := op.Ends()
 	switch kind := op.Kind().Model(); {
 	case facts.IsReading(op):
-		return "its disk to read the snapshot for " + peer + ByUser(op)
+		return "its disk to read the snapshot for " + peer + ByUser(m.View, op)
 	case kind == catalog.Replication:
 		return "its deadlocked replication to " + peer + " (see raftscope bug stuck-replication)"
 	case kind == catalog.Entry:
-		return fmt.Sprintf("its FSM.Apply of entry %d%s", facts.IndexOf(op.Machine), ByUser(op))
+		return fmt.Sprintf("its FSM.Apply of entry %d%s", facts.IndexOf(op.Machine), ByUser(m.View, op))
 	case facts.Capturing(m.View, op.Node()).Machine == op.Machine:
 		return "its FSM.Snapshot"
 	case catalog.IsDisk(kind):
-		return "its disk to finish " + latency.NounOf(op.Machine) + ByUser(op)
+		return "its disk to finish " + latency.NounOf(op.Machine) + ByUser(m.View, op)
 	}
-	return peer + " to answer " + latency.NounOf(op.Machine) + ByUser(op) + ", or for rpc-timeout"
+	return peer + " to answer " + latency.NounOf(op.Machine) + ByUser(m.View, op) + ", or for rpc-timeout"
 }
 
 // keptByHeartbeats returns the nodes that still follow a stopping leader because of its heartbeats. Those to a peer only end with

@@ -95,7 +95,7 @@ func (m moment) installTime(node string) string {
 		case !install.Open():
 			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
 		case began <= m.due && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
-			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(m.blocker(node)))
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(m.View, m.blocker(node)))
 		}
 	}
 	if op := m.blocker(node); op.Known() {
@@ -126,7 +126,7 @@ func isOwnSnapshot(op replay.MachineView) bool {
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
 	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
-		return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(op)), op)
+		return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(m.View, op)), op)
 	}
 	var first, last replay.MachineView
 	count := 0
@@ -135,7 +135,7 @@ func (m moment) snapshots(node string) []Item {
 			break
 		}
 		if m.hangs(op) {
-			return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(op)), op)
+			return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(m.View, op)), op)
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
@@ -146,7 +146,7 @@ func (m moment) snapshots(node string) []Item {
 	if count < again {
 		return nil
 	}
-	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, the last time with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
+	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, the last time with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(m.View, last))
 	return m.item(Snapshot, node, count, first.Born(), line+m.healed(last), last)
 }
 

@@ -54,7 +54,7 @@ func remedyFor(v replay.View, voter string, r facts.VoteReason) Remedy {
 	case r.Cause == facts.MainBlocked && r.Fault.Held(), r.Cause == facts.StoringVote && r.Fault.Held():
 		return remedy("release "+voter+"'s disk", releases(v.Of(r.Op.Machine))...)
 	case r.Cause == facts.MessageFault && r.Fault.By.Cause == catalog.HoldByRule && facts.RuleActsUntil(v, r.Op) == facts.Forever:
-		return remedy("end fault rule "+strconv.Itoa(r.Fault.By.Rule), grammar.Clear{Rule: r.Fault.By.Rule})
+		return remedy("end "+ruleName(v, r.Fault.By.Rule), grammar.Clear{Rule: r.Fault.By.Rule})
 	case r.Cause == facts.MessageFault && r.Fault.Held():
 		return remedy("release the message of "+voter, releases(v.Of(r.Op.Machine))...)
 	case r.Cause == facts.StoreFailed && lacksRoomToVote, r.Cause == facts.Refusal && lacksRoomToVote:
@@ -100,4 +100,11 @@ func releases(op replay.MachineView) (all []grammar.Command) {
 		}
 	}
 	return all
+}
+
+func ruleName(v replay.View, number int) string {
+	if facts.InLesson(v) {
+		return "this fault"
+	}
+	return "fault rule " + strconv.Itoa(number)
 }

@@ -42,7 +42,7 @@ var raftWords = []helpBlock{
 		{"snapshot", "A copy of the FSM on disk. It replaces old entries."},
 		{"barrier", "An empty entry. Once it is applied, all earlier ones are too."},
 		{"stale read", "A node answers from its own data without asking a quorum. The value may be old."},
-		{"linearizable", "Clients see one copy of the data: a read returns every write that was confirmed before the read began."},
+		{"linearizable", "Clients see one copy of the data: a read returns every write that was acknowledged before the read began."},
 	}),
 	glossary("raftscope's words", []definition{
 		{"operation", "A row of the tree: a request, an entry, a message or a disk write. It moves from state to state. JSON and exports call it a machine."},

@@ -48,6 +48,7 @@ type Scene struct {
 
 	FoldsPages bool // a lesson has opened the subject, and is not about bbolt
 	Guided     bool // the pages of a lesson or a scenario choose the subject
+	HasVoters  bool // the screen has the table of voters
 	Truncating bool // a truncation is in progress
 
 	Range   Range // that the user has chosen, or the zero value
@@ -72,6 +73,7 @@ type Scene struct {
 	Silent map[string]sm.Time // by node: since when a followed server has recorded nothing
 
 	Subject  sm.ID  // the root of the tree; 0: none
+	Copy     sm.ID  // the copy of an entry that was opened, if its tree has another root; else 0
 	Request  sm.ID  // where the last Origin began; it does not change Version
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node

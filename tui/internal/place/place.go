@@ -40,6 +40,7 @@ type Page uint8
 // Wish is what the user wants to see in view 1. The moment may not have it.
 type Wish struct {
 	Chosen    sm.ID // 0: a rule chooses the subject
+	Copy      sm.ID // of the chosen entry, that the user has opened; 0: that entry itself
 	Page      Page
 	IsCovered bool // by the outcome
 }

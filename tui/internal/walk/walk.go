@@ -128,6 +128,18 @@ func New(l *lesson.Lesson, name string, c *Course, events int) *Walk {
 // IsLesson reports whether the walk has questions or tasks, or belongs to a course. w may be nil.
 func (w *Walk) IsLesson() bool { return w != nil && w.lesson }
 
+// Staging returns the author's changes of timeouts. Those in the solution of a task are what the learner should find.
+func (w *Walk) Staging() (all []grammar.Timeouts) {
+	for _, p := range w.pages {
+		for _, cmd := range p.Commands {
+			if c, ok := cmd.(grammar.Timeouts); ok && p.Solves == nil {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
+
 // Over reports whether the last page has run.
 func (w *Walk) Over() bool { return w.at >= len(w.pages) }
 

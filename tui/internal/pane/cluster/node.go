@@ -65,7 +65,7 @@ func (n *node) read(s *pane.Scene) {
 	n.tally = tallyOf(s, n.Name)
 	is := narrate.Doing(v, n.Name)
 	m := v.Of(is.Machine)
-	if !m.Known() && v.CutOff(n.Name) {
+	if !m.Known() && v.CutOff(n.Name) || is.Text == narrate.Campaigning && leavesVotesToTable(s) {
 		return
 	}
 	n.doing = grid.CleanFor(s.Alias.In(is.Text), 60)

@@ -135,6 +135,10 @@ func (t *table) drawStages(line grid.Canvas, row *copies.Row) {
 // drawFurthest names the stage in the cell, where its words do not.
 func (t *table) drawFurthest(line grid.Canvas, row *copies.Row) {
 	stage := row.Furthest()
+	if row.Cells[stage].IsAboutResponse() { // by itself, that would look like a missing copy
+		stage = copies.Stored
+	}
+
 	cell := row.Cells[stage]
 	drawCell(line, 1, t.w, stage, cell, t.WordsAlone(stage, cell))
 }

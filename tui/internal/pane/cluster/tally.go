@@ -17,7 +17,7 @@ type tally struct{ facts.Ballot }
 func tallyOf(s *pane.Scene, node string) tally {
 	v := s.View
 	e := v.Newest(catalog.Election, node)
-	if !e.Known() || v.Timeline().Traced() {
+	if !e.Known() || v.Timeline().Traced() || leavesVotesToTable(s) {
 		return tally{}
 	}
 	won := e.StateName() == catalog.Won && v.Node(node).Role == catalog.Leader && (s.Heartbeats || e.Since() == v.Now())
@@ -26,6 +26,9 @@ func tallyOf(s *pane.Scene, node string) tally {
 	}
 	return tally{facts.BallotOf(v, e)}
 }
+
+// leavesVotesToTable reports whether a lesson shows the table of voters. That has the votes in words.
+func leavesVotesToTable(s *pane.Scene) bool { return s.HasVoters && facts.InLesson(s.View) }
 
 // draw draws a sign for each voter, in the order of the rows, and how many the node needs. It returns the column for what
 // follows, or x if there is no room before end.

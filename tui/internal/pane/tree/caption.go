@@ -99,7 +99,11 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 		c.remark = remark{long: strings.TrimPrefix(label.Detail+", only cached", ", "), brief: "cached", matters: true}
 	case c.isDeciding:
 		c.remark = remark{long: safeRemark, brief: safeRemark, matters: true}
-	case t.repeatsError(r):
+	case t.repeatsError(r), hasRawReason(t.v, r.MachineView):
+	case c.folded > 0 && isStoredUnheard(t.v, r.MachineView):
+		c.remark = storedRemark(s, r.MachineView, why)
+	case c.ending == latency.BarStored && r.AfterRestart() != "":
+		c.remark = remark{long: why, brief: "before restart", matters: true}
 	case why != "" && c.ending != latency.BarHeld:
 		c.remark = reasonRemark(s, r.MachineView, why)
 		c.isMishap = facts.IsMessage(r.MachineView)
@@ -129,6 +133,11 @@ func (t *Tree) repeatsError(r *row) bool {
 		return r.Failed()
 	}
 	return r.Parent >= 0 && facts.Is(r.MachineView, catalog.Apply) && r.Failed() && r.Reason() == t.rows[r.Parent].Reason()
+}
+
+// hasRawReason reports whether a lesson would quote raft's log for a denied vote. The headline and the table of voters say why in words.
+func hasRawReason(v replay.View, m replay.MachineView) bool {
+	return facts.InLesson(v) && facts.Is(m, catalog.Vote) && facts.IsIn(m, catalog.Rejected)
 }
 
 // isNeverStored reports whether a machine is a write that has reached no log. Its error then says all that became of it.

@@ -16,11 +16,33 @@ import (
 
 // lossRemark says what became of a lost message. Its state only says what the sender knows.
 func lossRemark(s *pane.Scene, trip facts.Trip) remark {
-	long, brief := latency.LossWords(trip)
+	long, brief := latency.LossWords(s.View, trip)
 	if trip.Request.Loss.Cause == reasons.CutLink { // the cut has a line of its own
 		brief = catalog.FaultDropped
 	}
 	return remark{long: s.Shown(errtext.Clip(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+}
+
+// isStoredUnheard reports whether a follower has stored the entries of a request, and the sender will never hear of that.
+func isStoredUnheard(v replay.View, m replay.MachineView) bool {
+	if !facts.Is(m, catalog.AppendRPC) || !wasCutShort(v, m) && !facts.TripOf(v, m).Answer.Fate.IsLost() {
+		return false
+	}
+
+	handler := facts.EffectAs(v, m, catalog.ArrivesAs)
+	isDone := facts.IsIn(handler, catalog.Done)
+	return isDone && handler.Number(catalog.AttrNewEntries) > 0
+}
+
+// storedRemark names the receiver's result first, because the state of such a request looks like a loss.
+func storedRemark(s *pane.Scene, m replay.MachineView, why string) remark {
+	const stored = "stored"
+	reason := reasonRemark(s, m, why)
+	is := remark{long: stored + ", " + reason.long, brief: stored, matters: true, mayBeCut: true}
+	if !wasCutShort(s.View, m) { // no other row says what became of the response
+		is.brief += ", " + reason.brief
+	}
+	return is
 }
 
 // lostAlike reports whether two messages get no answer, and one remark and one bar are true of both.

@@ -45,7 +45,7 @@ func failureOf(v replay.View, m replay.MachineView) failure {
 	}
 
 	if trip := facts.TripOf(v, m); trip.IsLost() {
-		f.why, _ = latency.LossWords(trip)
+		f.why, _ = latency.LossWords(v, trip)
 	}
 	return f
 }

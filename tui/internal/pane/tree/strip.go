@@ -70,6 +70,9 @@ func (t *Tree) DrawStates(c grid.Canvas, s *pane.Scene) bool {
 	}
 	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero || t.showsTracedRemoval(m)
 	for visit := range states.Visits(t.v, m) {
+		if facts.InLesson(t.v) && isPassedBarrier(m, visit) {
+			continue
+		}
 		if len(st.visits) == visitsMax {
 			st.skipFirst()
 		}
@@ -86,6 +89,11 @@ func (t *Tree) DrawStates(c grid.Canvas, s *pane.Scene) bool {
 	x := 0
 	st.each(s, func(style grid.Style, text string) { x = c.Cut(x, 0, w-x, style, text) })
 	return true
+}
+
+// isPassedBarrier reports whether a truncation has not had to wait for earlier disk operations.
+func isPassedBarrier(m replay.MachineView, visit states.Visit) bool {
+	return m.Kind().StateName(visit.State) == catalog.AwaitBarrier && !visit.Last && visit.Took() == 0
 }
 
 // fieldsOf returns what a follower checks in an AppendEntries, as far as that is recorded. It is empty for other machines.

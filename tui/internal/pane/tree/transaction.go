@@ -46,6 +46,10 @@ func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bo
 	}
 
 	result := s.Pages.Known(s.View, op)
+	if result.Obstacle != 0 && facts.InLesson(s.View) { // nobody has asked why there are no pages
+		return transaction{}
+	}
+
 	x := transaction{Section: pages.SectionOf(s.View, op, result, !unfolded), isTight: true}
 	steps := 0
 	for _, r := range x.Rows {

@@ -67,6 +67,10 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 		return t.roots.headline(s)
 	}
 	root := s.View.Machine(s.Subject)
+	if asked := s.View.Machine(s.Copy); asked.Known() && facts.RootOf(s.View, asked) == root {
+		root = asked
+	}
+
 	h, _ := s.Describe(root.Machine)
 	if disk := s.Disk(root); disk != nil {
 		return narrate.WithWaiters(s.View, h, root, disk)

@@ -1,0 +1,45 @@
+package facts
+
+import (
+	"slices"
+
+	"raftscope/internal/faultlist"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// InLesson reports whether a lesson shows the run. Its readers have not typed the fault rules, and do not know raftscope's internals.
+func InLesson(v replay.View) bool { return v.Timeline().Internal().Lesson() != nil }
+
+// SetsStage reports whether a lesson only uses a fault to decide who campaigns first.
+func SetsStage(v replay.View, f *faultlist.Origin) bool {
+	lesson := v.Timeline().Internal().Lesson()
+	c, isTimeouts := f.Command.(grammar.Timeouts)
+	if lesson == nil || !isTimeouts {
+		return false
+	}
+
+	return slices.ContainsFunc(lesson.Staging, func(staged grammar.Timeouts) bool {
+		return staged.Node == c.Node && staged.Factor == c.Factor
+	})
+}
+
+// Cited returns the cause of a fault as an explanation may cite it. In a lesson, a rule has no number.
+func Cited(v replay.View, by catalog.Hold) catalog.Hold {
+	if InLesson(v) {
+		by.Rule = 0
+	}
+	return by
+}
+
+// CitesRule reports whether a result of Cited is a rule with its number.
+func CitesRule(by catalog.Hold) bool { return by.Cause == catalog.HoldByRule && by.Rule > 0 }
+
+// CauseWords names a result of Cited: "rule 2", or "a fault".
+func CauseWords(by catalog.Hold) string {
+	if by.Cause == catalog.HoldByRule && !CitesRule(by) {
+		return "a fault"
+	}
+	return by.String()
+}
