@@ -18,7 +18,8 @@ import (
 //
 // Other subjects have their headline in place of the verdict. It moves below the hairline if that has the path to the subject.
 type treeHeadline struct {
-	from headlineFrom
+	from  headlineFrom
+	spare int // the rows that it could take from the tree
 
 	crumbs      breadcrumbs
 	sign        styledText // zero unless the title is a verdict
@@ -26,7 +27,6 @@ type treeHeadline struct {
 	titleRow    int
 	side, value string
 	body        []string
-	rest        string // of the title and the body, for the notices
 }
 
 // statement is a treeHeadline before it is laid out. Its texts are clean.
@@ -124,10 +124,13 @@ func (d *display) layOutTreeHeadline(bug bugView) {
 	h := &d.frame.treeHeadline
 	at := d.layout.headline
 	from := headlineFrom{d.drawnFrom(d.viewPane(), at, d.layout.gap > 0), bug.headline(d.view)}
-	if h.from != from {
-		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap)
+	spare := d.spareRows()
+	if h.from != from || h.spare != spare {
+		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap, spare)
 		h.from = from
+		h.spare = spare
 	}
+	d.layout.growHeadline(h.titleRow + len(h.title) + len(h.body))
 
 	d.frame.crumbs = h.crumbs
 	if len(h.crumbs) > 0 {
@@ -135,11 +138,20 @@ func (d *display) layOutTreeHeadline(bug bugView) {
 	}
 }
 
+// spareRows returns how many rows a long headline may take from the tree. A slide has its own text, and needs its picture.
+func (d *display) spareRows() int {
+	l := &d.layout
+	if !l.page.Empty() {
+		return 0
+	}
+	return max(0, max(l.subject.H, l.explain.H)-foldedHeight(d.frame.nodes))
+}
+
 // dashesMin is the least that remains of the hairline, with a blank on each side.
 const dashesMin = 4
 
-// layOut fits a statement into some rows. Only what must be said takes the last ones, which are the gap.
-func (st statement) layOut(crumbs breadcrumbs, w, rows, gap int) treeHeadline {
+// layOut fits a statement into some rows. Only what must be said takes the last ones, which are the gap, and then the spare ones.
+func (st statement) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHeadline {
 	h := treeHeadline{sign: st.sign, side: st.Side, value: st.Value}
 	titles := st.verdicts
 	if titles == nil {
@@ -173,31 +185,28 @@ func (st statement) layOut(crumbs breadcrumbs, w, rows, gap int) treeHeadline {
 		h.titleRow = 1
 	}
 
+	if isRoutine := st.verdicts != nil && st.reason.Brief == ""; isRoutine { // the tree stays still for such a request
+		spare = 0
+	}
+
 	left := rows - h.titleRow - len(h.title)
-	if left < 0 {
-		h.title, h.rest = overflow(h.title, rows-h.titleRow)
-		h.rest = narrate.JoinSentences(h.rest, st.detail, st.reason.Brief)
+	if left+spare < 0 {
+		h.title = wholeSentences(width, rows+spare-h.titleRow, title)
 		return h
 	}
-	h.body, h.rest = st.body(width, left-gap, left)
+	h.body = st.body(width, left-gap, left+spare)
 	return h
 }
 
-// body returns the longest text that fits the usual rows. The shortest has little but the faults, so it may take all rows, and more.
-func (st statement) body(w, usual, all int) (lines []string, rest string) {
+// body returns the longest text that fits the usual rows. The shortest has little but the faults, so it may take all rows.
+func (st statement) body(w, usual, all int) []string {
 	shortest := narrate.JoinSentences(st.detail, st.reason.Brief)
-	lines = grid.Wrap(shortest, w, 0)
+	lines := grid.Wrap(shortest, w, 0)
 	if shortest == "" {
 		lines = nil
 	}
 	if len(lines) > all {
-		if detail := grid.Wrap(st.detail, w, 0); st.detail != "" && len(detail) <= all {
-			return detail, st.reason.Brief
-		}
-		if gist, _, _ := strings.Cut(st.detail, ": "); all > 0 && gist != st.detail && st.reason.Brief == "" && grid.Fits(gist, w-1) {
-			return []string{gist + "."}, "" // the rest of the sentence would stand below the tree
-		}
-		return overflow(lines, all)
+		return st.abridged(w, all)
 	}
 
 	usual = max(usual, len(lines))
@@ -208,28 +217,41 @@ func (st statement) body(w, usual, all int) (lines []string, rest string) {
 		narrate.JoinSentences(st.detail, st.More, st.reason.Brief),
 	} {
 		if longer := grid.Wrap(text, w, 0); len(longer) <= usual {
-			return longer, ""
+			return longer
 		}
 	}
-	return lines, ""
+	return lines
 }
 
-// overflow keeps the sentences that fit some rows, and returns the others. It only divides a sentence that is too long by itself.
-func overflow(lines []string, rows int) (kept []string, rest string) {
-	kept = lines[:rows]
-	rest = strings.Join(lines[rows:], " ")
-	for y := rows - 1; y >= 0; y-- {
-		if end := strings.LastIndex(kept[y]+" ", ". "); end >= 0 {
-			rest = narrate.JoinSentences(strings.TrimSpace(kept[y][end+1:]), strings.Join(lines[y+1:], " "))
-			kept[y] = kept[y][:end+1]
-			return kept[:y+1], rest
+// abridged returns whole sentences for rows that are too few for the shortest text. The inspector has the others.
+func (st statement) abridged(w, rows int) []string {
+	texts := []string{narrate.JoinSentences(st.detail, st.reason.Brief)}
+	for _, mark := range [...]string{": ", "; "} { // the clause before it can stand alone
+		if gist, _, found := strings.Cut(st.detail, mark); found {
+			texts = append(texts, narrate.JoinSentences(gist+".", st.reason.Brief))
+		}
+	}
+	return wholeSentences(w, rows, append(texts, st.reason.Brief)...)
+}
+
+// wholeSentences returns the sentences that fit some rows, from the first text that has any. If none has, it cuts the first text.
+func wholeSentences(w, rows int, texts ...string) []string {
+	if rows <= 0 || texts[0] == "" {
+		return nil
+	}
+
+	for _, text := range texts {
+		for end := len(text); end > 0; end = strings.LastIndex(text[:end], ". ") + 1 {
+			if lines := grid.Wrap(text[:end], w, 0); len(lines) <= rows {
+				return lines
+			}
 		}
 	}
 
-	if rows > 0 {
-		kept[rows-1] += string(grid.Ellipsis)
-	}
-	return kept, rest
+	lines := grid.Wrap(texts[0], w, rows)
+	last := &lines[len(lines)-1]
+	*last = grid.Clip(*last, w)
+	return lines
 }
 
 // indent returns the column of the texts.

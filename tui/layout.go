@@ -201,6 +201,16 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 	return l
 }
 
+// growHeadline gives the headline at least some rows. It takes the first ones of the view.
+func (l *layout) growHeadline(rows int) {
+	more := max(0, rows-l.headline.H)
+	l.headline.H += more
+	for _, part := range [...]*grid.Rect{&l.subject, &l.explain, &l.tree} {
+		part.Y += more
+		part.H = max(0, part.H-more)
+	}
+}
+
 // takeNotices gives some of the view's last rows to the notices. The view keeps three rows, or less in the lowest frames.
 func (l *layout) takeNotices(rows int) {
 	const viewMin = 3

@@ -16,7 +16,8 @@ import "raftscope/tui/internal/grid"
 //	● now       Entry 3 is on n1's disk.     two rows
 //	  next      n2 learns that.
 //
-// The page of a scenario takes the place of the words, so its length counts too.
+// The page of a scenario takes the place of the words, so its length counts too. The tree only moves down if the text has no room
+// for the faults: see spareRows.
 
 // treeFrame has the heights of those parts.
 type treeFrame struct {
@@ -48,9 +49,9 @@ func frameOf(s shape) treeFrame {
 
 	// The heights of a write's tree, with its axis:
 	followers := max(treeMin, s.nodes+1) // only the request, and a row for each follower
-	folded := s.nodes + 3                // also the entry and the leader's disk write
-	roomy := 2*s.nodes + 7               // several followers are unfolded
-	whole := 4*s.nodes + 5               // all of them, with room for a story
+	folded := foldedHeight(s.nodes)
+	roomy := 2*s.nodes + 7 // several followers are unfolded
+	whole := 4*s.nodes + 5 // all of them, with room for a story
 
 	switch {
 	case s.zoom:
@@ -81,6 +82,9 @@ func frameOf(s shape) treeFrame {
 	}
 	return f
 }
+
+// foldedHeight returns the rows of a write's tree with its axis, its entry, the leader's disk write and a row for each follower.
+func foldedHeight(nodes int) int { return nodes + 3 }
 
 // leastFrame gives the tree all rows that the other parts can do without. The text of a page needs room first.
 func leastFrame(s shape) treeFrame {

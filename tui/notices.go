@@ -12,7 +12,7 @@ import (
 )
 
 // Notices stand below a view. They say what is wrong besides the subject, whose headline would otherwise look like an all-clear.
-// They also take the texts that have no room in a fixed frame.
+// They also take the faults that have no room in a fixed frame.
 
 // styledRows are rows of texts in several styles.
 type styledRows [][]styledText
@@ -53,7 +53,6 @@ var faultSign = styledText{theme.Ink, string(theme.Fault)}
 func (d *display) notices() (rows styledRows) {
 	w, shown := d.size.W, d.scene.Shown
 	if d.hasTreeFrame() {
-		rows = rows.with(styledText{theme.Soft, string(grid.Ellipsis)}, d.frame.treeHeadline.rest, w, 0)
 		rows = rows.with(failedSign, shown(d.violationBehindSubject()), w, 2)
 		rows = rows.with(failedSign, shown(d.wrongDataBehindSubject()), w, 1)
 		rows = append(rows, d.truncationNews()...)
