@@ -21,7 +21,8 @@ type column struct {
 	first, last uint64 // the entries that may have a box; first is 0 if there are none
 	rows        []row
 	followed    followed
-	lastAlike   *column // of the last page that got no column because it looks like this one, or nil
+	rejections  []string // only the present column shows them, in the rows of an entry that none follows
+	lastAlike   *column  // of the last page that got no column because it looks like this one, or nil
 }
 
 // row is a node in a column.
@@ -73,6 +74,7 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 
 	c.caption = c.captionSince(before)
 	c.followed = c.follow(before)
+	c.rejections = c.rejectionLines(before)
 }
 
 // latest returns the logs of the last page that the column stands for.

@@ -40,7 +40,24 @@ func (lay *layout) draw(c grid.Canvas) {
 		w, _ := c.Size()
 		c.Right(w-1, lay.indexes, theme.Soft, strconv.Itoa(lay.hidden)+" more")
 	}
+	lay.drawRejections(c)
 	lay.drawLegend(c, used)
+}
+
+// drawRejections draws them below the present column. They are wider than a short log, so they may begin further left.
+func (lay *layout) drawRejections(c grid.Canvas) {
+	if lay.summary < 0 {
+		return
+	}
+
+	w, _ := c.Size()
+	x := lay.columns[len(lay.columns)-1].x
+	for _, line := range lay.rejections {
+		x = max(1, min(x, w-1-grid.Width(line)))
+	}
+	for i, line := range lay.rejections {
+		c.Line(x, lay.summary+i, theme.Strong, line)
+	}
 }
 
 // drawCursor marks the name of a node.

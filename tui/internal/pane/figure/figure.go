@@ -4,7 +4,7 @@
 // It takes the place of the logs view while the user presents a scenario, and on the pages of a lesson that print the logs.
 //
 //   - column.go reads the logs of one page, and caption.go says what has happened on it.
-//   - followed.go follows an entry on which the nodes disagree through the pages.
+//   - followed.go follows an entry on which the nodes disagree through the pages, and rejections.go counts rejected requests.
 //   - layout.go chooses the columns and their size, and draw.go draws them.
 package figure
 

@@ -5,6 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"raftscope/internal/base/election"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -33,7 +36,26 @@ func (c *column) follow(before *column) followed {
 	if term == 0 {
 		return followed{}
 	}
-	return c.count(catalog.Position{Term: term, Index: index})
+
+	f := c.count(catalog.Position{Term: term, Index: index})
+	if c.onlyAwaitsCommit(f) {
+		return followed{}
+	}
+	return f
+}
+
+// onlyAwaitsCommit reports whether a majority has an uncommitted entry, and no node without it can win. Nothing is at stake then.
+func (c *column) onlyAwaitsCommit(f followed) bool {
+	if f.isCommitted() || f.copies < majority.Of(f.nodes) {
+		return false
+	}
+
+	winners := facts.Winners(c.logs.View)
+	lacksEntry := func(w election.Winner) bool {
+		n := c.logs.Find(w.Name)
+		return n == nil || n.TermAt(f.Index) != f.Term
+	}
+	return len(winners) > 0 && !slices.ContainsFunc(winners, lacksEntry)
 }
 
 func (f followed) isOpen() bool { return f.copies > 0 && !f.isCommitted() }

@@ -15,6 +15,8 @@ type layout struct {
 	state   int      // where the states of the nodes begin
 	words   bool     // there is room for their words
 
+	rejections []string // that take the rows of the summary
+
 	digits int // of the widest number in or above a box
 	pad    int // blanks on each side of it
 	height int // of a box
@@ -130,11 +132,18 @@ func (lay *layout) arrangeRows(present *column, h, pad int, cursor string) {
 	for _, c := range lay.columns {
 		lines = max(lines, len(c.followed.lines()))
 	}
+	least := summaryRows
+	if lines == 0 {
+		lay.rejections = present.rejections
+		lines = len(lay.rejections)
+		least = 1
+	}
+
 	indexes := take(1, true)
 	labels := take(1, true)
 	captions := take(1, true)
-	summary := take(summaryRows, lines > 0)
-	summary += take(min(lines-summaryRows, spare), summary > 0 && lines > summaryRows) // if some do not fit, they are below the canvas
+	summary := take(least, lines > 0)
+	summary += take(min(lines-least, spare), summary > 0 && lines > least) // if some do not fit, they are below the canvas
 	legend := take(1, true)
 	aboveSummary := take(1, summary > 0)
 	aboveLegend := take(1, legend > 0)
