@@ -8,7 +8,7 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// keyAt returns the key that a click at a column presses. In "{ } pages", only the second name presses the second key.
+// keyAt returns the key that a click at a column presses. In "{ } slides", only the second name presses the second key.
 func (k keySpan) keyAt(x int) string {
 	names := strings.Fields(k.key)
 	if len(names) != 2 {

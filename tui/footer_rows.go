@@ -111,6 +111,13 @@ var (
 		last:  len(":solution give up"),
 	}
 
+	// questionRow is for a question that has the cursor. It offers no key that would change the cluster before the answer.
+	questionRow = keyRow{
+		choices: []string{"tab q", "tab r q", "tab W r q", "tab W {} r q"},
+		words:   map[string]string{"tab": "look around"},
+		last:    len("0-9 type a number"),
+	}
+
 	bugRow = keyRow{
 		choices: []string{"s a space", "s a 6 space", "s a 6 space [ ]", "s a 6 space [ ] x w q", "s a 6 space f [ ] x w u i q"},
 		words:   map[string]string{"space": "continue"},
@@ -153,7 +160,7 @@ func (r keyRow) with(name, old string) keyRow {
 }
 
 // turnPage stands for two keys. A row calls it {}.
-var turnPage = hint{"{ }", "pages"}
+var turnPage = hint{"{ }", "slides"}
 
 // place returns the columns of the steady keys, and the column at which the last place begins. It leaves out the keys in lacks.
 func (r *keyRow) place(spans []keySpan, room rowRoom, lacks string) (_ []keySpan, last int) {

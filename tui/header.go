@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"raftscope/internal/base/human"
@@ -74,7 +75,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 			wanted += 2 + grid.Width(part.text)
 		}
 	}
-	right, named := d.drawViews(c, x+2+needed, wanted)
+	right, named := d.drawViews(c, x+2+needed, wanted, !st.stage.Answering())
 	if !named && !d.onFiles() && st.showsSeed() { // it matters less than the names of the views
 		parts = parts[:len(parts)-1]
 	}
@@ -237,8 +238,8 @@ func (st *status) problems() (out []string) {
 
 // drawViews draws the views at the right end, after column from. It returns the column where
 // they begin, and whether all have their names. Without room, it names the current one, and
-// as many of the first ones as fit after column spare.
-func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bool) {
+// as many of the first ones as fit after column spare. hasKeys is false while the digits answer a question.
+func (d *display) drawViews(c grid.Canvas, from, spare int, hasKeys bool) (begin int, named bool) {
 	w, _ := c.Size()
 	all := prompt.Views()
 	if name := viewPages[d.pageOf(viewTree)].name; name != "" {
@@ -278,7 +279,12 @@ func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bo
 					style = theme.Line
 				}
 				d.frame.views[i+1] = x + try.gap
-				x = c.Text(x+try.gap, 0, style, texts[i])
+				text := texts[i]
+				if !hasKeys { // the names keep their places
+					_, text, _ = strings.Cut(text, " ")
+				}
+				x += try.gap + len(texts[i])
+				c.Right(x, 0, style, text)
 			}
 			return w - width, try.names
 		}

@@ -128,6 +128,7 @@ func playLesson(c *cockpit, right bool) string {
 		fmt.Fprintf(&slides, "=== slide %d\n%s\n", number+1, c.screen())
 		c.shows(fmt.Sprintf("slide %d of %d", number+1, len(l.Pages)))
 		c.hides("space shows the rest")
+		c.hidesInternals()
 		c.wholeFrame()
 		if c.message() != "" || c.view() == viewTree && c.layout().cluster.H <= l.File.Cluster.Nodes {
 			c.t.Fatalf("there is a message, or a node is hidden:\n%s", c.screen())

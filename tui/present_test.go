@@ -71,7 +71,7 @@ func TestFigureAtEverySize(t *testing.T) {
 func TestFirstPageFollowsCover(t *testing.T) {
 	t.Parallel()
 	c := newCockpit(t, scenarioSource(t, "figure8-overwritten"), 100, 30)
-	c.shows("Can an entry be lost", "5 pages")
+	c.shows("Can an entry be lost", "5 slides")
 	c.hides("Only n1 and n2", "slide 1")
 	c.page().shows("Only n1 and n2", "slide 1 of 5")
 	c.matches(`(?s)n1 [^\n]* t1 +t2 .*n2 [^\n]* t1 +t2.*n3 .*n4 .*\n n5 `)

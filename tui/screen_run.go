@@ -35,6 +35,8 @@ func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) 
 		return &recapRow, ""
 	case st.bug.Exhibit != nil:
 		return &bugRow, ""
+	case st.stage.Answering():
+		return &questionRow, ""
 	case st.stage.Walk.IsLesson():
 		return &lessonRow, ""
 	case st.stage.Walk != nil:

@@ -26,7 +26,7 @@ step 3
 // not run again.
 func TestPageStaysAtWhatFailed(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory, "step 1")
-	c.shows("3 pages", "space continue")
+	c.shows("3 slides", "space continue")
 	c.page().shows("One.", "slide 1 of 3")
 	g.fail["step 2"] = errors.New("refused for once")
 	c.page().shows("refused for once", "Two.", "slide 2 of 3")

@@ -64,7 +64,7 @@ func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
 	w := s.walk
 	where := fmt.Sprintf(" slide %d of %d ", s.number+1, len(w.pages))
 	if w.onCover() {
-		where = " " + human.Plural(len(w.pages), "page") + " "
+		where = " " + human.Plural(len(w.pages), "slide") + " "
 	}
 	end := at.W - grid.Width(where) - 5
 	x := c.Cut(2, at.Y-1, end-2, theme.Strong, " "+grid.Clean(w.name)+" ")
