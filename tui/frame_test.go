@@ -252,7 +252,7 @@ func TestLessonsShowOnlyWhatTheyTeach(t *testing.T) {
 	c.shows("What does it take to win an election?")
 
 	c = newCockpit(t, lessonSource(t, shippedLesson(t, "members")), 120, 36).played()
-	for !facts.IsDisk(c.subject()) {
+	for !facts.IsDisk(c.subject()) && !c.walk().Over() {
 		c.played("}")
 	}
 	c.shows("in raft.db", " steps")
