@@ -90,7 +90,7 @@ var Motion = keys.Map{Name: "move", Bindings: []keys.Binding{
 	{Verb: PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "move up a page"},
 	{Verb: Top, Keys: []string{"g"}, Help: "go to the first row"},
 	{Verb: Bottom, Keys: []string{"G"}, Help: "go to the last row"},
-	{Verb: Open, Keys: []string{"enter"}, Short: "open", Help: "make the selected thing the subject"},
+	{Verb: Open, Keys: []string{"enter"}, Short: "open", Help: "open what is selected"},
 }}
 
 // Cells is a pane that shows logs. Its cursor can be on an index that has no entry, which the
