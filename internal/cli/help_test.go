@@ -86,6 +86,25 @@ func TestManualPage(t *testing.T) {
 	}
 }
 
+func TestManualPageListsTheEnvironment(t *testing.T) {
+	_, man, _ := command(t, "help", "--man")
+	_, section, _ := strings.Cut(man, "\n.SH ENVIRONMENT\n")
+	for _, v := range envVariables {
+		for _, name := range v.names {
+			if !regexp.MustCompile(`(?m)^\.B .*\b` + name + `\b`).MatchString(section) {
+				t.Errorf("%s is missing", name)
+			}
+		}
+	}
+}
+
+func TestHelpSaysHowToBegin(t *testing.T) {
+	_, out, _ := command(t, "--help")
+	if !regexp.MustCompile(`\bw\b.*write.*\bs\b.*step.*\bX\b.*truncate`).MatchString(out) {
+		t.Errorf("no line says how to write, step and truncate:\n%s", out)
+	}
+}
+
 func TestHelpFitsOneScreen(t *testing.T) {
 	_, out, _ := command(t, "--help")
 	if n := strings.Count(out, "\n"); n > 40 {

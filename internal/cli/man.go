@@ -15,8 +15,8 @@ import (
 // roff escapes text for a manual page.
 var roff = strings.NewReplacer(`\`, `\e`, "-", `\-`, "\n.", "\n\\&.", "\n'", "\n\\&'")
 
-// manEnd is the part of the manual page that no command's help contains.
-const manEnd = `.SH EXIT STATUS
+// manExitStatus is a section of the manual page that no command's help contains.
+const manExitStatus = `.SH EXIT STATUS
 .TP
 0
 Success.
@@ -30,22 +30,9 @@ The command line or a file is wrong, or a scenario's command was refused or time
 .TP
 128 + N
 Signal N ended the program. After an interrupt the status is 130.
-.SH ENVIRONMENT
-.TP
-NO_COLOR
-If it is not empty, no screen uses colors.
-.TP
-RAFTSCOPE_DATA
-The directory for the nodes' files. The default is /dev/shm, or else the system's temporary directory. With --clock=wall, it is TMPDIR, or else /var/tmp.
-.TP
-XDG_CONFIG_HOME
-The cockpit keeps your theme, pace and labels in raftscope/settings below this directory.
-.TP
-XDG_STATE_HOME
-The cockpit keeps the lines that you type in raftscope/history below this directory.
 `
 
-// writeMan writes the manual page, in roff. It consists of the help of all commands.
+// writeMan writes the manual page, in roff. It has the help of all commands, the exit statuses and the environment.
 func writeMan(w io.Writer, root *cobra.Command) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, ".TH RAFTSCOPE 1 \"\" \"raftscope %s\"\n.ad l\n.nh\n", engine.Versions()["raftscope"])
@@ -72,8 +59,21 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 			fmt.Fprintf(&b, ".PP\nFrom OPTIONS above: %s.\n", roff.Replace(strings.Join(same, ", ")))
 		}
 	}
-	b.WriteString(manEnd)
+	b.WriteString(manExitStatus)
+	writeManEnvironment(&b)
 	return emit(w, b.String())
+}
+
+func writeManEnvironment(b *strings.Builder) {
+	b.WriteString(".SH ENVIRONMENT\n")
+	for _, v := range envVariables {
+		text := strings.ReplaceAll(v.effect, "`", "")
+		page, _, _ := strings.Cut(v.page, "#")
+		if page != "" {
+			text += " See " + page + "."
+		}
+		fmt.Fprintf(b, ".TP\n.B %s\n%s\n", strings.Join(v.names, ", "), roff.Replace(text))
+	}
 }
 
 // describe returns the description and the examples of a command, in roff.

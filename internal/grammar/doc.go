@@ -28,7 +28,7 @@
 //
 // They ask for these things:
 //
-//   - Every command needs an example in docs/reference/language.md.
+//   - Every command needs an example in docs/reference/language.md. For a row in a table there, add its name to the table's marker.
 //   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in internal/strip/command.go.
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
 //     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
