@@ -16,7 +16,7 @@ import (
 
 const root = "../../.."
 
-var long = flag.Bool("long", false, "build raftscope as docs/dev/patching-raft.md says, and do the exercises of docs/teach/course.md")
+var long = flag.Bool("long", false, "build raftscope as docs/dev/patching-raft.md says, and do the exercises of docs/teach/experiments.md")
 
 var (
 	shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
@@ -38,7 +38,7 @@ func manual(t *testing.T) (blocks []string, exercises [][]string) {
 	for _, m := range shellBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, m[1])
 	}
-	for _, m := range exercise.FindAllStringSubmatch(string(read(t, root, "docs/teach/course.md")), -1) {
+	for _, m := range exercise.FindAllStringSubmatch(string(read(t, root, "docs/teach/experiments.md")), -1) {
 		exercises = append(exercises, m[1:])
 	}
 	if len(blocks) != 4 || len(exercises) != 5 {
