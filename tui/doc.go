@@ -52,7 +52,8 @@
 //
 // # Add a page to view 1
 //
-// The table of voters is an example: search for pageVoters.
+// The table of voters is an example: search for pageVoters. If your content belongs to a view that exists, add it to that view's
+// pane instead, as tui/internal/pane/logs/winners.go does for view 2.
 //
 //  1. Write its pane, and create it: newPanes in display.go. If it is a pane.Mover, add it to display.move.
 //  2. Add its constant and its row to viewpage.go. The layout, the header and the headline follow from the row's traits.
