@@ -21,16 +21,22 @@ var requestRow = regexp.MustCompile(`AppendEntries to (n\d(, )?)+`)
 // receivers returns the nodes that the messages of a row go to.
 func (r row) receivers() []string { return nodeName.FindAllString(requestRow.FindString(r.label), -1) }
 
+// resendsFillTree allows a row for each way in which requests have failed, because a fold only says what is true of all its members.
 func resendsFillTree(s *scene) string {
 	const tooMany = 3
 	tries := map[string]int{}
+	endings := map[string]map[string]bool{}
 	for _, r := range s.tree {
 		if r.state != "failed" && r.state != "rejected" {
 			continue
 		}
 		for _, peer := range r.receivers() {
+			if endings[peer] == nil {
+				endings[peer] = map[string]bool{}
+			}
+			endings[peer][r.label+r.state] = true
 			tries[peer]++
-			if tries[peer] == tooMany {
+			if repeats := tries[peer] > len(endings[peer]); repeats && tries[peer] >= tooMany {
 				return "to " + peer
 			}
 		}
