@@ -10,7 +10,9 @@ import (
 )
 
 // InLesson reports whether a lesson shows the run. Its readers have not typed the fault rules, and do not know raftscope's internals.
-func InLesson(v replay.View) bool { return v.Timeline().Internal().Lesson() != nil }
+func InLesson(v replay.View) bool {
+	return v.Timeline() != nil && v.Timeline().Internal().Lesson() != nil
+}
 
 // SetsStage reports whether a lesson only uses a fault to decide who campaigns first.
 func SetsStage(v replay.View, f *faultlist.Origin) bool {
@@ -42,4 +44,12 @@ func CauseWords(by catalog.Hold) string {
 		return "a fault"
 	}
 	return by.String()
+}
+
+// Invariant returns "the invariant log-matching". In a lesson, an invariant has no name.
+func Invariant(v replay.View, name string) string {
+	if InLesson(v) {
+		return "an invariant"
+	}
+	return "the invariant " + name
 }

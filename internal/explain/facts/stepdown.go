@@ -48,6 +48,8 @@ type StepDown struct {
 
 	Lease  sm.Time   // zero if it is not recorded
 	Silent []Silence // the voters that let the lease expire
+
+	InLesson bool `json:"-"` // its reader does not know raft's settings
 }
 
 // Silence is how long a leader has not heard from a peer, according to raft's log.
@@ -91,7 +93,7 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 	if role != catalog.Leader && role != catalog.Candidate || next == catalog.Leader || next == catalog.Unseen {
 		return s, false
 	}
-	s = StepDown{Node: node, Led: role == catalog.Leader, Term: t.At(event).Node(node).Term, Event: event, At: at}
+	s = StepDown{Node: node, Led: role == catalog.Leader, Term: t.At(event).Node(node).Term, Event: event, At: at, InLesson: InLesson(v)}
 	if next == catalog.Crashed {
 		s.Cause = NodeCrashed
 		return s, true

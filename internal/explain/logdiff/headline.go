@@ -41,6 +41,15 @@ func (l *Logs) Headline() narrate.Headline {
 	return l.same()
 }
 
+// HeadlineWithoutForecast is Headline, but does not say who can win, or which of the entries that differ will survive.
+func (l *Logs) HeadlineWithoutForecast() narrate.Headline {
+	h := l.Headline()
+	if l.firstDifferent() != nil {
+		h.More = ""
+	}
+	return h
+}
+
 // same is the headline if the logs of all members end with the same entry.
 func (l *Logs) same() narrate.Headline {
 	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
@@ -76,7 +85,8 @@ func (l *Logs) same() narrate.Headline {
 	case outsiders && len(members) == 1:
 		h.Text = members[0] + " is the only member."
 	case len(members) > 1 && l.View.CountBroken(rules.StateMachineSafety) > 0: // snapshots can hide the difference
-		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: "The invariant " + rules.StateMachineSafety + " was broken."}
+		broken := facts.Invariant(l.View, rules.StateMachineSafety) + " was broken."
+		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: human.Capital(broken)}
 	case outsiders:
 		h.Text = "All members have the same log."
 	}

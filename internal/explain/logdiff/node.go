@@ -76,9 +76,9 @@ func (n *Node) Before(to uint64) (text, short string) {
 		return "differs", "!"
 	case n.Hole.First > 0 && n.Hole.First <= to:
 		return "has a hole", "hole"
-	case stored < to && (last >= to || stored == 0):
+	case stored == 0 && to > 0, stored < to && last >= to && !facts.InLesson(n.view): // a lesson is about what the disk has
 		return "writing", "~"
-	case last < to:
+	case stored < to:
 		return "up to " + strconv.FormatUint(stored, 10), "to " + strconv.FormatUint(stored, 10)
 	case n.Span.Covered() >= to && !n.keeps(to):
 		return Snapshot, "all"

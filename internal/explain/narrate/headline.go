@@ -134,7 +134,7 @@ func completed(v replay.View, f finding, w replay.MachineView) finding {
 func withViolation(v replay.View, f finding, w replay.MachineView) finding {
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
-			f.More = "This breaks the invariant " + clipLabel(b.Rule) + "."
+			f.More = "This breaks " + facts.Invariant(v, clipLabel(b.Rule)) + "."
 			return f
 		}
 		f.Broken = new(b)

@@ -1,10 +1,12 @@
 package narrate_test
 
 import (
+	"strings"
 	"testing"
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/sm/catalog"
 )
 
 // TestHeadlineOfLostWrites checks two writes of a leader that was cut off. The next leader has
@@ -57,5 +59,28 @@ run until commit n1 >= 4 and commit n2 >= 4
 		"They remove it when they hear from the leader."
 	if got := narrate.Explain(v, v.Exec(2).Machine); got != want {
 		t.Errorf("got %q\nwant %q", got, want)
+	}
+}
+
+func TestOnlyHolderAtFirst(t *testing.T) {
+	v := scenariotest.Lines(t, `
+cluster leader=n1
+run until leader ; run until idle
+cut n1 | n2 n3
+write n1 set x 1 ; advance 20ms
+crash n2 ; crash n1 ; heal ; restart n1
+advance 20s
+`).View()
+	const want = "At first, only n1 stored entry 3."
+	if _, why := narrate.Describe(v, v.Exec(1).Machine, nil); !strings.Contains(why, want) {
+		t.Errorf("got %q, want %q in it", why, want)
+	}
+}
+
+func TestWriteOfVoteTermIsNoWholeVote(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n1\ncrash last-vote-term n1 after count=1\nadvance 3s").View()
+	const want = "n1 wrote the term of its vote (2) to disk, and went down right after that."
+	if h, _ := narrate.Describe(v, v.Newest(catalog.Meta, "n1").Machine, nil); h.Text != want {
+		t.Errorf("got %q, want %q", h.Text, want)
 	}
 }

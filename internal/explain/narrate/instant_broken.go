@@ -31,7 +31,7 @@ func (s *scene) describeBrokenRules() {
 			case first == "":
 				var sentence string
 				sentence, postscript = splitViolation(s.reader.violation(v))
-				first = "the invariant " + v.Rule + " is broken: " + clipReason(sentence)
+				first = facts.Invariant(s.after, v.Rule) + " is broken: " + clipReason(sentence)
 			default:
 				more++
 			}

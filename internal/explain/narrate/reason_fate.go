@@ -43,11 +43,19 @@ func (t *teller) tellHolders(then replay.View) {
 	// A real server that is not recorded may have it too.
 	isAll := facts.RecordsOf(t.v.Timeline()).Faults && t.v.Missing() == 0
 	if isAll && len(holders) < then.Quorum(t.Entry.Node()).Needs() {
-		text = "Only " + text
+		text = t.only(holders) + text
 	}
 	c := says(t.v.Timeline().AtTime(last-1).Events(), text)
 	c.isMinor = true
 	t.add(c)
+}
+
+// only returns the words before the few nodes that had stored the entry by some moment. Others may have stored it since.
+func (t *teller) only(holders []string) string {
+	if all := t.Nodes.Where(func(c *facts.Copy) bool { return c.Stored.Reached }); len(all) > len(holders) {
+		return "At first, only "
+	}
+	return "Only "
 }
 
 func (t *teller) successorWords(s facts.Successor, fate string) string {

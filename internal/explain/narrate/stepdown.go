@@ -50,6 +50,9 @@ func whyStepsDown(s facts.StepDown, tense tense) string {
 		}
 		return tense("it cannot", "it could not") + " store entries on its own disk"
 	case facts.LeaseExpired:
+		if s.InLesson {
+			return "its lease" + tense(" has expired", " expired")
+		}
 		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + tense(") has expired", ") expired")
 	case facts.VerifyRefused:
 		return "a peer's response " + tense("shows", "showed") + " a newer term during VerifyLeader"

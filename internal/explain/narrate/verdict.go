@@ -4,8 +4,11 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -49,7 +52,12 @@ func VerdictForms(call facts.Call, verdict facts.Verdict, p *facts.Progress) (fo
 		}
 		forms = append(forms, safe+".")
 	}
-	return append(forms, name+" "+is+".", "It "+is+".")
+
+	forms = append(forms, name+" "+is+".")
+	if verdict == facts.VerdictSafe {
+		forms = append(forms, name+" is safe, not committed yet.")
+	}
+	return append(forms, "It "+is+".")
 }
 
 // whatSynced says what made a write safe that was stored, but only cached.
@@ -86,6 +94,16 @@ func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch)
 
 	h, _ = f.cleaned()
 	return h, f.Broken == nil
+}
+
+// CourseTellsReason reports whether CourseOf says that the leader is cut off, and that cut is the request's whole reason.
+func CourseTellsReason(v replay.View, request replay.MachineView, path []latency.Stretch, r *blame.Reason) bool {
+	if len(r.Causes) != 1 || !request.Open() || !v.CutOff(request.Node()) {
+		return false
+	}
+
+	_, isCut := recorded.At(v.Timeline(), r.Causes[0]).Done().(grammar.Cut)
+	return isCut && callOutcome(v, request, it, path).Absent
 }
 
 func withSince(f finding, since string) string {

@@ -69,7 +69,10 @@ func actionOf(v replay.View, m replay.MachineView) action {
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
-	if form := formOf(m); form == catalog.LabelVoteFor || form == catalog.LabelVoteTerm {
+	switch label := metaLabel(m); label.Form {
+	case catalog.LabelVoteTerm: // the candidate takes another write
+		return "the term of its vote (" + itoa(label.Term) + ")"
+	case catalog.LabelVoteFor:
 		return "its " + savedNoun(m)
 	}
 	return savedNoun(m)

@@ -62,7 +62,7 @@ func metaWords(v replay.View, m replay.MachineView) string {
 	case catalog.LabelVoteFor:
 		return "the candidate it votes for (" + clipLabel(label.Text) + ")"
 	case catalog.LabelVoteTerm:
-		return "the term of its vote (" + itoa(label.Term) + ")"
+		return savedWords(m)
 	case catalog.LabelTerm:
 		was := facts.Before(v, m).Node(m.Node()).Term
 		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote

@@ -1,8 +1,10 @@
 package lesson
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // MissingForScreen is Missing for the learner. A teacher's report keeps where logs or data differ, which has hashes, and terms and
@@ -12,6 +14,9 @@ func (task *Task) MissingForScreen(v replay.View, from int) string {
 	for _, c := range parts(task.Goal) {
 		if words := stillDiffers(c); words != "" && !v.Holds(c) && missing == v.Saw(c) {
 			return words
+		}
+		if m := v.Find(machineOf(c)); isHandler(m) && missing == instead(v, c, m) {
+			return ""
 		}
 	}
 	return missing
@@ -26,4 +31,9 @@ func stillDiffers(c cond.Cond) string {
 		return "the nodes do not have the same data"
 	}
 	return ""
+}
+
+// isHandler reports whether a machine is a node's work on a request. Its label says what the node does, so no sentence can begin with it.
+func isHandler(m replay.MachineView) bool {
+	return facts.Is(m, catalog.AppendFollower) || facts.Is(m, catalog.Vote) || facts.Is(m, catalog.Install)
 }

@@ -9,7 +9,7 @@ const wrongData = `(?P<wrong>, so (?:its|their) data is wrong)?`
 
 // copyForms has the sentences about what nodes have done with the write's entry.
 var copyForms = []form{
-	formOf(`(?P<only>Only )?NODES stored ENTRY`, provesStored),
+	formOf(`(?P<only>Only |(?P<first>At first, only ))?NODES stored ENTRY`, provesStored),
 	formOf(`NODES failed to apply ENTRY \((?P<error>.+)\)`+wrongData, spoiledBy("fail")),
 	formOf(`NODES applied ENTRY with a wrong result`+wrongData, spoiledBy("corrupt")),
 	formOf(`When NODES heard from PEER, (?:it|they) removed ENTRY`, provesTruncation),
@@ -33,6 +33,10 @@ func provesStored(s *scene, c claim) bool {
 	isOmitted := func(e Event) bool {
 		return e.To == "stored" && s.write.isCopy(s.byName[e.Machine]) && !slices.Contains(named, e.Node)
 	}
+	if c.parts["first"] != "" && !slices.ContainsFunc(s.events, isOmitted) {
+		return false
+	}
+
 	end := c.position
 	if c.parts["only"] != "" { // that lasts until the next leader
 		end += max(0, slices.IndexFunc(s.events[end:], func(e Event) bool { return e.Kind == "node" && e.To == "leader" }))
