@@ -47,13 +47,30 @@ func (d *display) breadcrumbs() breadcrumbs {
 
 	all := breadcrumbs{{text: "all"}}
 	for _, m := range chain {
-		text := m.Name()
-		if !s.Names {
-			text = narrate.LabelOf(s.View, m).What
+		setsStage := facts.InLesson(s.View) && facts.Is(s.View.Of(m), catalog.TimeoutNow) && m != subject.Machine
+		if !setsStage {
+			all = append(all, d.crumbOf(m))
 		}
-		all = append(all, crumb{machine: m.ID(), text: s.Shown(text)})
 	}
 	return all
+}
+
+// subjectCrumb returns a path that only has the subject, if there is one.
+func (d *display) subjectCrumb() breadcrumbs {
+	subject := d.scene.View.Machine(d.scene.Subject)
+	if d.page() != pageTree || !subject.Known() {
+		return nil
+	}
+	return breadcrumbs{d.crumbOf(subject.Machine)}
+}
+
+func (d *display) crumbOf(m *replay.Machine) crumb {
+	s := d.scene
+	text := m.Name()
+	if !s.Names {
+		text = narrate.LabelOf(s.View, m).What
+	}
+	return crumb{machine: m.ID(), text: s.Shown(text)}
 }
 
 func isEntry(m replay.MachineView) bool { return m.Known() && m.Kind().Ordinary() == catalog.Entry }

@@ -255,8 +255,25 @@ func TestLessonsShowOnlyWhatTheyTeach(t *testing.T) {
 	for !facts.IsDisk(c.subject()) && !c.walk().Over() {
 		c.played("}")
 	}
-	c.shows("in raft.db", " steps")
-	c.hides("fdatasync")
+	c.hides("in raft.db", "fdatasync")
 	c.command("root append@n3")
 	c.shows("fdatasync")
+}
+
+func TestOpenQuestionHasNoForecast(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "last-term")), 120, 36).played()
+	c.shows("n1's entries 3–5 differ from n2's.", "Can it win an election?")
+	c.hides("cannot win an election")
+}
+
+func TestReadBelowFigureShowsItsResult(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, "torn-vote"))), 80, 24)
+	playLesson(c, true)
+	c.shows("[~5]")
+
+	c.command("read leader get x wait")
+	c.hides("A box shows")
+	c.matches(`get x.*client `)
 }

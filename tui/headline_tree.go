@@ -37,6 +37,7 @@ type statement struct {
 	verdicts []string // the forms of the title, the longest first. Without any, Text is the title
 	detail   string   // it must follow the title
 	reason   narrate.Reason
+	subject  breadcrumbs // stands on a hairline that has no room for the title
 }
 
 var (
@@ -72,8 +73,11 @@ func (d *display) statement(bug string) statement {
 	if !hasVerdict {
 		st.Headline = d.viewPane().Headline(s)
 	}
-	if d.page() == pageTree {
+	if repeatsCourse := hasVerdict && d.courseTellsReason(); d.page() == pageTree && !repeatsCourse {
 		st.reason = s.Reason().Words
+	}
+	if !hasVerdict && st.Value != "" && facts.InLesson(s.View) {
+		st.subject = d.subjectCrumb()
 	}
 
 	switch subject := s.View.Machine(s.Subject); {
@@ -93,6 +97,13 @@ func (d *display) statement(bug string) statement {
 	return st
 }
 
+// courseTellsReason reports whether a lesson would only repeat the course of a request with its reason.
+func (d *display) courseTellsReason() bool {
+	s := d.scene
+	request := s.View.Machine(s.Subject)
+	return facts.InLesson(s.View) && narrate.CourseTellsReason(s.View, request, s.Path(request).Stretches, &s.Reason().Reason)
+}
+
 // verdict returns the statement about a request. ok is false if the subject has no verdict.
 func (d *display) verdict() (st statement, ok bool) {
 	s := d.scene
@@ -110,6 +121,9 @@ func (d *display) verdict() (st statement, ok bool) {
 	st.sign = verdictSigns[is.Is]
 	for _, form := range narrate.VerdictForms(is.Call, is.Is, &is.Progress) {
 		st.verdicts = append(st.verdicts, s.Shown(form))
+	}
+	if facts.InLesson(s.View) { // the shortest form does not name the request
+		st.verdicts = st.verdicts[:len(st.verdicts)-1]
 	}
 	st.detail = st.Text
 	if reasonTellsAll := is.Is == facts.VerdictLost && s.Reason().Words.Full != ""; reasonTellsAll {
@@ -182,6 +196,7 @@ func (st statement) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHead
 		h.titleRow = 1
 	case grid.Fits(title, hairline-h.sideWidth()):
 	case fitsBelow || h.value != "":
+		h.crumbs = st.subject
 		h.titleRow = 1
 	}
 

@@ -199,6 +199,7 @@ func (m *Model) look() {
 	m.follow()
 	m.followTruncation()
 	m.foldLessonPages()
+	m.noteQuestion()
 	m.display.placeFigure(m.stage())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
 	m.timers.onlyRead = m.current().OnlyRead()

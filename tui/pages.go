@@ -43,6 +43,14 @@ func (m *Model) foldLessonPages() {
 	}
 }
 
+// noteQuestion tells the panes whether a question is open.
+func (m *Model) noteQuestion() {
+	if asks := m.stage().Question() != nil; asks != m.scene.Asks {
+		m.scene.Asks = asks
+		m.scene.Touch()
+	}
+}
+
 // author returns who has given the command that starts now. What the user types during a page waits until that has run.
 func (m *Model) author() debugger.Author {
 	switch w := m.walk(); {

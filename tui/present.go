@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"raftscope/internal/grammar"
 	"raftscope/tui/internal/walk"
 )
 
@@ -45,6 +46,14 @@ func (m *Model) keepFigure() func() {
 		if presents && m.display.presents && m.history().Len() == moves && !m.display.presentsFigure() {
 			m.showFigure(false)
 		}
+	}
+}
+
+// leaveFigureFor shows the tree if the learner has started a read. A slide's figure has no place for its result.
+func (m *Model) leaveFigureFor(cmd grammar.Command) {
+	_, isRead := cmd.(grammar.Read)
+	if isRead && m.display.printsLogs && !m.display.presents && !m.walk().Busy() {
+		m.show(viewTree)
 	}
 }
 

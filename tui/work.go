@@ -211,6 +211,7 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 		return
 	}
 	if w := m.scene.View.LastExec(); isCall(cmd) && b.Moment().End && w.Known() {
+		m.leaveFigureFor(cmd)
 		m.display.pick(w.ID())
 	}
 }

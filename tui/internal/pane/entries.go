@@ -87,6 +87,14 @@ func IndexOfSubject(s *Scene) (index uint64) {
 	return index
 }
 
+// HeadlineIn returns the headline of the logs. A forecast would answer an open question.
+func (l *Logs) HeadlineIn(s *Scene) narrate.Headline {
+	if s.Asks {
+		return l.HeadlineWithoutForecast()
+	}
+	return l.Headline()
+}
+
 // KeepsApart reports whether the entries that a node has removed belong in a row of their own, and not in its log's cells.
 func (l *Logs) KeepsApart(n *logdiff.Node) bool { return l.Apart && n.Recalled != nil }
 

@@ -47,6 +47,7 @@ type Scene struct {
 	EarlierRows int // of the words, above the present
 
 	FoldsPages bool // a lesson has opened the subject, and is not about bbolt
+	Asks       bool // a lesson waits for the answer to a question
 	Guided     bool // the pages of a lesson or a scenario choose the subject
 	HasVoters  bool // the screen has the table of voters
 	Truncating bool // a truncation is in progress

@@ -146,6 +146,9 @@ func (lay *layout) drawBox(c grid.Canvas, x, top int, b box, committed bool) {
 		style = theme.Box(b.term)
 	}
 	w, y := lay.boxW(), top+lay.height/2
+	if hasSign := !b.snapshot && (b.writing || b.cached); hasSign && grid.Digits(b.term)+len("[]") == w {
+		w++ // into the gap after it
+	}
 
 	if lay.height == 1 {
 		drawBetween(c, x, y, w, style, style, '[', ' ', ']')

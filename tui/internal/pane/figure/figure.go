@@ -119,7 +119,7 @@ func (p *View) readEarlier(s *pane.Scene, pages []Page) {
 // Headline implements pane.View. It says how the logs differ.
 func (p *View) Headline(s *pane.Scene) narrate.Headline {
 	p.present.logs.Read(s)
-	return p.present.logs.Headline()
+	return p.present.logs.HeadlineIn(s)
 }
 
 // at returns the node at the cursor.

@@ -79,7 +79,7 @@ func (p *View) Headline(s *pane.Scene) narrate.Headline {
 	if p.ballot.isShown() {
 		return p.ballot.outlook.Headline()
 	}
-	return p.logs.Headline()
+	return p.logs.HeadlineIn(s)
 }
 
 // Busy implements pane.Worker. Until the user moves, the view shows the newest entries. What is selected

@@ -80,6 +80,9 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	caching := facts.CachingOf(t.v, r.MachineView).State
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
+	if countsAsDelivered(t.v, r.MachineView) {
+		c.ending = latency.BarStored
+	}
 	source, briefSource := r.Source()
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
@@ -102,8 +105,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	case t.repeatsError(r), hasRawReason(t.v, r.MachineView):
 	case c.folded > 0 && isStoredUnheard(t.v, r.MachineView):
 		c.remark = storedRemark(s, r.MachineView, why)
-	case c.ending == latency.BarStored && r.AfterRestart() != "":
-		c.remark = remark{long: why, brief: "before restart", matters: true}
+	case c.ending == latency.BarStored && r.AfterRestart() != "", wasAppliedBeforeRestart(t.v, r.MachineView):
+		c.remark = remark{long: "before restart", matters: true}
 	case why != "" && c.ending != latency.BarHeld:
 		c.remark = reasonRemark(s, r.MachineView, why)
 		c.isMishap = facts.IsMessage(r.MachineView)
@@ -117,6 +120,11 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 		c.remark = t.detailOf(s, r)
 	}
 	return c
+}
+
+// wasAppliedBeforeRestart reports whether a copy was applied in an earlier life of its node, which may not have it applied now.
+func wasAppliedBeforeRestart(v replay.View, m replay.MachineView) bool {
+	return facts.Is(m, catalog.Entry) && facts.IsIn(m, catalog.Applied) && m.Life() < v.Node(m.Node()).Life
 }
 
 func hasFaultMark(m replay.MachineView) bool { return m.Fault().Verb != "" || m.IsHeld() }
@@ -152,6 +160,9 @@ func stateOf(v replay.View, m replay.MachineView) string {
 	}
 	if _, isForgotten := facts.ForgottenAt(v, m); isForgotten {
 		return "lost"
+	}
+	if countsAsDelivered(v, m) {
+		return catalog.Delivered
 	}
 	if wasCutShort(v, m) {
 		return "abandoned"

@@ -34,6 +34,11 @@ func isStoredUnheard(v replay.View, m replay.MachineView) bool {
 	return isDone && handler.Number(catalog.AttrNewEntries) > 0
 }
 
+// countsAsDelivered reports whether a lesson shows a request by its success at the receiver, although its sender went down.
+func countsAsDelivered(v replay.View, m replay.MachineView) bool {
+	return facts.InLesson(v) && wasCutShort(v, m) && isStoredUnheard(v, m)
+}
+
 // storedRemark names the receiver's result first, because the state of such a request looks like a loss.
 func storedRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 	const stored = "stored"

@@ -21,3 +21,13 @@ func TestRowSaysWhatBecameOfAMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestCopyOfEarlierLifeSaysSo(t *testing.T) {
+	const applied = "write n1 set x 1 wait ; advance 200ms"
+	for commands, want := range map[string]bool{applied: false, applied + " ; crash n1 ; restart n1 ; advance 10ms": true} {
+		words := strings.Join(wordsOf(afterCommands(t, "", commands), 20), "\n")
+		if strings.Contains(words, "entry 3 before restart") != want {
+			t.Errorf("%s:\n%s", commands, words)
+		}
+	}
+}

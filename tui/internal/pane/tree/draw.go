@@ -79,7 +79,9 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	_, h := c.Size()
 	const y = 0
 	followers := t.followersNote()
-	if lines, room := t.lines(), h-t.head(height); lines > room {
+	lines, room := t.lines(), h-t.head(height)
+	lessonShowsTree := facts.InLesson(t.v) && top == 0 && t.treeLines() <= room // the count would seem to be about the tree
+	if lines > room && !lessonShowsTree {
 		rows := joinNotes(followers, fmt.Sprintf("rows %d–%d of %d", top+1, min(lines, top+room), lines), cols.labelW-stateWidth-1)
 		withOthers := rows + ", " + human.Count(len(t.request.neighbors), "other write")
 		if t.hidesNeighbors() && !t.request.crowded && grid.Fits(withOthers, cols.labelW-stateWidth-1) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/pages"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -127,6 +128,9 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 	g.tableGap = 0
 	wantsPages := slices.Contains(g.disk.unfolded, allPages)
 	g.transaction = transactionOf(s, root, height-1, wantsPages)
+	if s.FoldsPages && !wantsPages && pages.IsStoreCall(root) {
+		g.transaction = transaction{}
+	}
 	g.growInto(height, root)
 
 	var lists diskListing
