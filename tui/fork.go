@@ -88,9 +88,18 @@ func (m *Model) undo(n int, then sequel) {
 	from := m.branch()
 	m.perform(goingBack(from), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() {
 		m.recoverSubject(&from.subjects)
-		m.message.say(m.message.text + ". Press U to redo")
+		m.message.say(m.message.text + ". Press U to redo" + m.wayToLeftRun(from.of))
 		then()
 	})
+}
+
+// wayToLeftRun says where the rest of the run is, if an undo has led back to the moment at which a branch began. Else it is empty.
+func (m *Model) wayToLeftRun(undone *debugger.Branch) string {
+	isAtFork := m.current().Shared() >= undone.Shared() && m.scene.End.Now() <= undone.Began()
+	if undone.Parent() == nil || !isAtFork || m.isGuided() {
+		return ""
+	}
+	return fmt.Sprintf(", or | to return to branch %d, which you left here", undone.Parent().Number())
 }
 
 // redo repeats the next action that was undone.

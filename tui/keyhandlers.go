@@ -241,7 +241,7 @@ func holdKey(m *Model) intent {
 
 	target := holdTarget(s, s.View.Of(selected.Machine))
 	if !target.Known() {
-		return m.declines("no message, disk write or truncation of this is in flight, so there is nothing to hold")
+		return m.declines("there is nothing to hold on the selected row. Select a message, disk write or truncation in flight")
 	}
 
 	verb := "hold"

@@ -22,7 +22,7 @@ type nodeBoxes struct {
 
 // Every letter and every digit has a meaning already. These keys are the usual ones for check boxes.
 var boxKeys = keyMap(menuKeys.Name, nil,
-	bind("next", "next node", "tab"),
+	bind("next", "move cursor", "tab"),
 	bind("previous", "", "shift+tab"),
 	bind("toggle", "add/remove", "space"),
 	bind("all", "all nodes", "*"),
