@@ -8,11 +8,14 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// openHit opens what a search has found in the event at position i. The screen is at its moment, and its machine is selected.
+// openHit opens what a search has found in the event at position i. The screen is at its moment.
 func (d *display) openHit(i int) {
 	v, e := d.scene.View, d.run().Event(i)
 	found := v.Machine(e.Machine)
 	stake, _ := facts.StakeOf(v, found)
+	if found.Known() { // on the way here, the live view may have taken the selection
+		d.scene.Choose(pane.Select{Machine: found.ID()})
+	}
 
 	switch election := campaignAt(v, e); {
 	case d.view == viewEvents: // it has a row for the event itself

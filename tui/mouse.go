@@ -6,7 +6,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
 
@@ -91,16 +90,21 @@ func (m *Model) clickFirst(at tea.Mouse) {
 		m.display.inspect()
 		return
 	}
-	m.display.focus = r
-	m.clickPane(at, l.region(r))
+	m.clickPane(at, r)
 }
 
-// clickPane passes a click to the focused pane, which fills a part of the screen.
-func (m *Model) clickPane(at tea.Mouse, in grid.Rect) {
+// clickPane moves the cursor into a region, and passes a click to its pane.
+func (m *Model) clickPane(at tea.Mouse, r region) {
 	wasOnRecap := m.display.page() == pageRecap
-	hit := m.display.focused()
+	wasElsewhere := m.display.focus != r
+	m.display.focus = r
+
+	hit, in := m.display.focused(), m.display.layout.region(r)
 	action, canOpen := hit.Click(at.X-in.X, at.Y-in.Y, &m.scene)
 	m.act(action)
+	if action == nil && wasElsewhere { // it has hit no row, but keys must act on the one that is marked now
+		m.display.enter(r)
+	}
 
 	switch {
 	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap:

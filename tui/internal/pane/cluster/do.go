@@ -150,7 +150,7 @@ func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	}
 
 	if p.logs.RemovedAt(p.nodes[row].Node, at.index) == nil {
-		return nil, false
+		return p.pick(cursor{node: at.node}), false
 	}
 	at.isRemoved = true
 	return p.pick(at), true

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -15,6 +16,10 @@ type cursor struct {
 
 // chosen returns the place of what is selected. It reports false if that has none here.
 func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
+	if at, ok := p.chosenRemoval(s); ok {
+		return at, true
+	}
+
 	m := s.Machine()
 	if m.Known() && m.Kind().Ordinary() == catalog.Exec {
 		m = s.View.Of(s.View.Outcome(m.Machine).Entry)
@@ -24,6 +29,16 @@ func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
 	}
 	_, index, _ := m.Position()
 	return cursor{m.Node(), min(index, p.logs.Last)}, true
+}
+
+// chosenRemoval returns the place of the first entry that a selected truncation removes. It reports false if none is selected.
+func (p *View) chosenRemoval(s *pane.Scene) (at cursor, ok bool) {
+	m := s.Machine()
+	if !facts.Is(m, catalog.Truncate) || p.logs.Find(m.Node()) == nil {
+		return cursor{}, false
+	}
+	first, _, ok := m.Range()
+	return cursor{m.Node(), min(first, p.logs.Last)}, ok && first > 0
 }
 
 // at returns where the cursor is: on what is selected, if that has a place here.

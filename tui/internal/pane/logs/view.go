@@ -39,6 +39,10 @@ func (p *View) Move(*replay.Timeline) {
 func (p *View) read(s *pane.Scene) {
 	p.logs.Read(s)
 	p.ballot.read(s)
+
+	if _, ok := p.chosenRemoval(s); ok { // a breakpoint can select it while this view is open
+		p.moved = true
+	}
 }
 
 // FullWidth implements pane.Sized. The logs make room for an explanation.
