@@ -36,6 +36,8 @@ func TestPastOfRetriedWrites(t *testing.T) {
 	for name, lines := range map[string]string{
 		"two attempts commit":     "delay append-rpc n1>all answers by=150ms ; write n1 set x 1 retry ; advance 100ms ; crash n1 ; advance 5s",
 		"an open attempt is lost": "freeze n1 for=4s ; write n1 set x 1 retry ; advance 6s",
+		"the retry is only cached": "delay append-rpc n1>all answers by=150ms ; write n1 set x 1 retry ; advance 100ms ; crash n1 ; " +
+			"run until commit n2 >= 3 or commit n3 >= 3 ; disk all nosync ; advance 5s",
 	} {
 		t.Run(name, func(t *testing.T) {
 			end := scenariotest.Lines(t, "cluster leader=n1 seed=3\nrun until leader ; advance 200ms\n"+lines).View()

@@ -35,7 +35,12 @@ func ProgressOfCall(v replay.View, call Call) (best Progress, attempt int, ok bo
 
 // rank orders attempts by how close they are to taking effect.
 func (p *Progress) rank() int {
+	isSafe := p.Risk == Safe // without syncs, a retry can be applied but only cached, while an earlier attempt is safe
 	switch {
+	case p.Fate == replay.FateApplied && isSafe:
+		return 6
+	case p.Fate == replay.FateCommitted && isSafe:
+		return 5
 	case p.Fate == replay.FateApplied:
 		return 4
 	case p.Fate == replay.FateCommitted:
