@@ -158,12 +158,12 @@ func (p Progress) Keep(l *Lesson, r Result) {
 // reworded maps the key of a shipped lesson to the key that it had in a release, if only its wording has changed since.
 // Its results stay under the old key, where that release finds them too. The keys of released texts stay, for copies of them.
 var reworded = map[string]string{
-	"election a03a83c9":      "election a775182e",
+	"election 47a3509a":      "election a775182e",
 	"election bb33719c":      "election a775182e",
 	"figure7 3962efdf":       "figure7 0d02c303",
 	"figure8 0f608cb2":       "figure8 ff69921d",
-	"figure8 00038b6e":       "figure8 ff69921d",
-	"fsync 6200d3fa":         "fsync 44abcf83",
+	"figure8 518d80c8":       "figure8 ff69921d",
+	"fsync 1bae1f14":         "fsync 44abcf83",
 	"last-term b60210eb":     "last-term 62b25934",
 	"majority 53407d6f":      "majority e3fe7991",
 	"match-index 9536a5e7":   "match-index 9b54aa1a",
@@ -183,8 +183,8 @@ var reworded = map[string]string{
 	"restart c8da69ee":       "restart ce8b8abc",
 	"second-chance 58723fcc": "second-chance 3b413dba",
 	"second-chance 7a1f198c": "second-chance 3b413dba",
-	"source 2242ba76":        "source 3b28390d",
-	"three-crashes 630fd237": "three-crashes c7b435ef",
+	"source b0755aad":        "source 3b28390d",
+	"three-crashes 588749ba": "three-crashes c7b435ef",
 	"torn-vote 136de048":     "torn-vote 6856566d",
 	"torn-vote 4d3f9116":     "torn-vote 6856566d",
 	"two-facts 909683d9":     "two-facts d61de06a",
