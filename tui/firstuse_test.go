@@ -105,3 +105,16 @@ func TestLeaderForAName(t *testing.T) {
 	c.keys(":", "crash lea", "tab", "enter").shows("n1 ✗ crashed")
 	c.keys(":", "crash leader", "enter").says("there is no leader")
 }
+
+func TestMenuOffersTheNodeInItsTitle(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader ; advance 200ms")
+	c.command("cut n2 ; delay append n3 by=50ms")
+	c.keys("w", "enter").command("advance 10ms")
+	c.keys("x").shows("faults on n3's disk write", "c  crash n1", "N  all faults on n1…")
+
+	c.clicksAt(c.placeOf("all faults on n3…", 0)).keys("c")
+	if c.at().Node("n3").Up || !c.at().Node("n1").Up {
+		t.Errorf("want only n3 to be down:\n%s", c.screen())
+	}
+}

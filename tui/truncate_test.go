@@ -172,3 +172,18 @@ func TestUndoCountsATruncationOnce(t *testing.T) {
 	c := plain(t).types("set a 1 wait").types("set b 2 wait").keys("X", "1")
 	c.types("undo 2").says("undid set b 2 wait and 1 later command")
 }
+
+func TestTruncationMenuOpensOnAPossibleChoice(t *testing.T) {
+	t.Parallel()
+	for _, load := range []string{"advance 1ms", "client rate=40 set=1"} {
+		c := liveCockpit(t, "cluster nodes=5 leader=n1", 80, 24, "run until leader ; advance 200ms")
+		c.command(load + " ; crash n5")
+		c.clicksAt(c.placeOf("n5 ", new(c.layout()).region(regionCluster).Y))
+
+		c.keys("X").hides("Not possible")
+		c.keys("down").shows("n5 is not running")
+		if c.keys("up", "enter"); !c.truncation().InProgress() {
+			t.Errorf("enter has begun no truncation:\n%s", c.screen())
+		}
+	}
+}

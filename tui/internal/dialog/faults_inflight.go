@@ -27,7 +27,10 @@ func (b *builder) operation(m, selected replay.MachineView) []Page {
 	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
 		about = "the message has arrived, and is waiting for this"
 	}
-	node := b.nodeColumn(selected, cmp.Or(selected.Node(), m.Node()))
+
+	own := cmp.Or(selected.Node(), m.Node())
+	node := b.nodeColumn(selected, own)
+	node.Items = append(node.Items, b.otherNodes(m, own)...)
 	page := func(scope string, items []Item) Page {
 		return b.withActive(Page{
 			Title: "faults on " + title, About: about, Scope: scope, First: "H",
@@ -55,8 +58,25 @@ func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column
 			c.Items = append(c.Items, it)
 		}
 	}
-	c.Items = append(c.Items, Item{Key: "N", Label: "all faults on " + name + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: all})
+	c.Items = append(c.Items, b.allFaults("N", node, all))
 	return c
+}
+
+// otherNodes returns the way to the faults of each node in an operation's title, except the one that has the letters.
+func (b *builder) otherNodes(m replay.MachineView, own string) (items []Item) {
+	from, to, _ := m.Ends()
+	for _, node := range b.Roster() {
+		isInTitle := node == m.Node() || node == from || node == to
+		if isInTitle && node != own {
+			items = append(items, b.allFaults("", node, b.nodeMenu(node, 0)))
+		}
+	}
+	return items
+}
+
+// allFaults returns the choice that opens the menu of a node.
+func (b *builder) allFaults(key, node string, menu *Menu) Item {
+	return Item{Key: key, Label: "all faults on " + b.name(node) + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: menu}
 }
 
 // called returns what an operation is called, and its name with what it is about.

@@ -46,7 +46,7 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 	marked := 0
 	if s.Node != "" {
 		marked = len(items)
-		items = append(items, b.newEntries(s.Node))
+		items = append(items, b.newEntriesNear(s.Node)...)
 	}
 	items = append(items, b.nodeChoice(), b.interruptOnAny(s.Node))
 
@@ -61,6 +61,18 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 func CanLoseNewEntries(v replay.View) bool {
 	_, err := truncation.PlanFor(truncation.ClusterAt(v), grammar.Truncate{Entries: 1, NoWait: true})
 	return err == nil
+}
+
+// newEntriesNear offers new entries on a node. If only other nodes can lose any, that choice comes first.
+func (b *builder) newEntriesNear(name string) []Item {
+	own := b.newEntries(name)
+	if own.Refused == "" {
+		return []Item{own}
+	}
+	if other := b.newEntries(""); other.Refused == "" {
+		return []Item{other, own}
+	}
+	return []Item{own}
 }
 
 // nodeChoice opens a menu that has new entries on each node.

@@ -189,7 +189,7 @@ func (d *Menu) press(i int) Result {
 	return Result{}
 }
 
-// Click implements Dialog. It chooses an item, or toggles a node. A click above the menu closes it.
+// Click implements Dialog. It chooses an item or a page, or toggles a node. A click above the menu closes it.
 func (d *Menu) Click(x, y int) Result {
 	if y < d.drawn.top {
 		return Result{Close: true}
@@ -198,6 +198,10 @@ func (d *Menu) Click(x, y int) Result {
 		d.boxes.at = box
 		d.boxes.toggle(box)
 		d.showChosenNodes()
+		return Result{}
+	}
+	if i := slices.IndexFunc(d.drawn.scopes, func(at grid.Rect) bool { return at.Contains(x, y) }); i >= 0 {
+		d.turn(i + 1)
 		return Result{}
 	}
 
@@ -249,8 +253,9 @@ var refusedKeys = keys.Map{Name: menuKeys.Name, Bindings: onePageKeys.Bindings[2
 
 // menuDrawn is where a menu was last drawn.
 type menuDrawn struct {
-	top   int       // row of the title
-	items grid.Rect // the choices
+	top    int         // row of the title
+	items  grid.Rect   // the choices
+	scopes []grid.Rect // of the pages after the current one
 
 	size [2]int // of the screen
 	rows int    // that the menu has asked for

@@ -174,7 +174,7 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if d.boxes.exist() {
 		d.boxes.draw(c, grid.Rect{X: area.X, Y: area.Y, W: area.W, H: min(head, area.H)})
 	} else if head > 0 {
-		d.drawScopes(in)
+		d.drawScopes(in, area)
 	}
 
 	foot := d.footHeight(area.H - body)
@@ -210,11 +210,13 @@ func (d *Menu) headRows(sh int) (head, gap int) {
 }
 
 // drawScopes draws what the choices act on, and what tab changes that to.
-func (d *Menu) drawScopes(in grid.Canvas) {
+func (d *Menu) drawScopes(in grid.Canvas, area grid.Rect) {
 	x := in.Text(indent, 0, theme.Strong, d.pages[d.page].Scope)
 	x = in.Text(x+6, 0, theme.Strong, "tab")
 	for i := 1; i < len(d.pages); i++ {
-		x = in.Text(x+2, 0, theme.Soft, d.pages[(d.page+i)%len(d.pages)].Scope)
+		from := x + 2
+		x = in.Text(from, 0, theme.Soft, d.pages[(d.page+i)%len(d.pages)].Scope)
+		d.drawn.scopes = append(d.drawn.scopes, grid.Rect{X: area.X + from, Y: area.Y, W: x - from, H: 1})
 	}
 }
 

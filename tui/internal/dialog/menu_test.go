@@ -95,6 +95,9 @@ func TestLetterHasOneMeaning(t *testing.T) {
 	eachRow(t, func(s *pane.Scene) {
 		eachPage(*FaultMenu(s), func(menu Menu) {
 			for i, it := range menu.items() {
+				if isOtherNode := it.Key == "" && it.Menu != nil && it.Menu.boxes.exist(); isOtherNode {
+					continue
+				}
 				if menu.find(it.Key) != i {
 					t.Fatalf("%s is twice in %q", it.Key, menu.pages[menu.page].Title)
 				}
