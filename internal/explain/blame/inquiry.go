@@ -14,8 +14,9 @@ type inquiry struct {
 	attempt replay.MachineView // may be the zero view
 	entry   *replay.Machine    // may be nil
 
-	causes Causes
-	stops  []Stop
+	causes  Causes
+	failure Causes // why the answer is an error
+	stops   []Stop
 
 	// Several questions need the same of these.
 	accounts map[replay.View]facts.Account

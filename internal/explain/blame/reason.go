@@ -22,6 +22,9 @@ type Reason struct {
 	Causes Causes
 	Stops  []Stop
 
+	// Failure has those of the causes that have made the answer an error.
+	Failure Causes
+
 	// Aftermath has the faults of applies and truncations, and the power cuts that have hit a copy. It is no cause of the answer or the fate.
 	Aftermath Causes
 
@@ -172,6 +175,7 @@ func (q *inquiry) reason() Reason {
 	r := Reason{Attempt: q.attempt, Entry: q.entry, Nodes: q.accountAt(q.v)}
 	r.Causes = asCommands(q.v, q.withRoots(q.causes))
 	r.Causes = slices.DeleteFunc(r.Causes, Request(q.v, q.attempt).Has) // a change of members is not its own cause
+	r.Failure = asCommands(q.v, q.withRoots(q.failure))
 	for _, s := range q.stops {
 		s.Causes = asCommands(q.v, s.Causes)
 		r.Stops = append(r.Stops, s)

@@ -53,12 +53,14 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 
 	switch {
 	case attempt.Abandoned():
-		q.add(waits(v, attempt, path, 0), endOf(v, lifeOf(v, attempt)))
+		q.failure = endOf(v, lifeOf(v, attempt))
+		q.add(waits(v, attempt, path, 0), q.failure)
 	case attempt.Failed():
 		// A delay that is large for a refusal is still far too small to make a write fail.
 		lease := facts.TimeoutsOf(facts.Before(v, attempt), attempt.Node()).Lease
 		patience := cmp.Or(sm.Time(attempt.Number(catalog.AttrTimeout)), lease, v.Overdue())
-		q.add(waits(v, attempt, path, patience), Error(v, attempt))
+		q.failure = Error(v, attempt)
+		q.add(waits(v, attempt, path, patience), q.failure)
 	case attempt.Open():
 		q.add(waits(v, attempt, path, 0), q.standstill())
 	default:

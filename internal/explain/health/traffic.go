@@ -27,7 +27,7 @@ type Traffic struct {
 	Never  int     // the same for those that are never answered
 
 	ByFate  facts.FailedWrites                // those of Failed and Never
-	Reasons [len(facts.FailedWrites{})]string // how the reason of the newest write of each fate begins; empty if it has none
+	Reasons [len(facts.FailedWrites{})]string // the main clause of the reason of the newest write of each fate; empty if it has none
 	Nodes   []NodeTraffic
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight

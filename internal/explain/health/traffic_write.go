@@ -78,7 +78,7 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 	return x
 }
 
-// example is the newest write of a fate, with the start of its reason.
+// example is the newest write of a fate, with the main clause of its reason.
 type example struct {
 	write    *replay.Machine
 	reason   string

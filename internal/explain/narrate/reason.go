@@ -29,7 +29,7 @@ type Reason struct {
 	Plain string // without raft's rules
 	Brief string // also without the steps that follow from the others
 
-	First string // no form, but only the first clause, for a row of a list
+	First string // no form, but only one clause, for a row of a list: what has failed the write, or else the first one
 }
 
 // teller collects the statements of a reason.
@@ -83,6 +83,7 @@ func (t *teller) tellCauses() {
 			c = t.withEffect(c)
 			c.event = t.FirstHit(t.v, position)
 			c.isCause = true
+			c.failsWrite = t.Failure.Has(position) && !c.isMinor
 			t.add(c)
 		}
 	}
@@ -111,6 +112,7 @@ func (t *teller) tellError() (told blame.Causes) {
 		return nil
 	}
 	c := says(facts.LastMove(m), cause)
+	c.failsWrite = true
 	told = blame.Causes{e.StepDown.Event}
 	if e.Cause == facts.NodeDown && e.By.Known() {
 		told = blame.End(t.v, e.By)

@@ -13,6 +13,8 @@ type statement struct {
 	event int
 	nodes []string
 	words
+
+	failsWrite bool // it tells why the answer is an error
 }
 
 // words stand around the nodes of a statement.
@@ -34,7 +36,7 @@ func says(event int, text string) statement {
 
 // does returns a statement that begins with a node.
 func does(event int, node, one, many string) statement {
-	return statement{event, []string{node}, words{one: one, many: many}}
+	return statement{event: event, nodes: []string{node}, words: words{one: one, many: many}}
 }
 
 // formsOf puts statements in order, and words them at each length.
@@ -56,13 +58,14 @@ func formsOf(all []statement) Reason {
 	return Reason{full, plain, cmp.Or(paragraph(all), plain), first}
 }
 
-// firstClauseOf returns what a reason begins with. A latent cause explains nothing by itself, so the next one on its node
-// takes its place.
+// firstClauseOf returns the first cause of a write's error, or else what its reason begins with. A latent cause explains nothing by
+// itself, so the next one on its node takes its place.
 func firstClauseOf(all []statement) string {
 	if len(all) == 0 {
 		return ""
 	}
 
+	all = all[max(0, slices.IndexFunc(all, func(s statement) bool { return s.failsWrite })):]
 	if first := all[0]; first.isLatent {
 		doesHarm := func(s statement) bool { return s.isCause && !s.isLatent && slices.Equal(s.nodes, first.nodes) }
 		all = all[max(0, slices.IndexFunc(all, doesHarm)):]
