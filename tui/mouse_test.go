@@ -43,3 +43,20 @@ func TestDrag(t *testing.T) {
 		t.Errorf("dragging from the subject leads from event %d to %d", dragged, got)
 	}
 }
+
+func TestClickOnATabOpensItsList(t *testing.T) {
+	t.Parallel()
+	for _, c := range []*cockpit{underLoad(t, 80, 24), written(t, 120, 36)} {
+		c.keys("d").shows("h l other lists")
+		_, y := c.placeOf("requests  entries", 0)
+		c.clicksAt(c.placeOf("requests", y)).shows("All requests")
+		c.doubleClicksAt(c.placeOf("elections", y)).shows("All elections")
+	}
+}
+
+func TestClickOnAScopeOpensItsPage(t *testing.T) {
+	t.Parallel()
+	c := sending(t).keys("x")
+	c.clicksAt(c.placeOf("every one from", 0)).shows("Each one waits")
+	c.clicksAt(c.placeOf("this one", 0)).shows("It waits")
+}

@@ -57,6 +57,8 @@ type roots struct {
 	found  foundList
 	sifts  bool // found takes the place of kinds
 	window []*replay.Machine
+
+	tabs [len(groups)]grid.Rect // where the name of each group was last drawn; empty if it was hidden
 }
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
@@ -226,8 +228,13 @@ func (r *roots) turn(by int, s *pane.Scene) pane.Action {
 	return r.enter(s)
 }
 
-func (r *roots) click(y int, s *pane.Scene) (pane.Action, bool) {
+func (r *roots) click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	r.sync(s)
+	if tab := slices.IndexFunc(r.tabs[:], func(at grid.Rect) bool { return at.Contains(x, y) }); tab >= 0 {
+		r.group = tab
+		return r.enter(s), false
+	}
+
 	at := r.list.Top + y - r.head()
 	isOnRow := at >= r.list.Top && at < r.size()
 	if isOnRow {
@@ -245,7 +252,9 @@ func (r *roots) wheel(lines int, s *pane.Scene) pane.Action {
 // copy returns the visible part of the list as text.
 func (r *roots) copy(s *pane.Scene) string {
 	g := grid.New(copyWidth, r.height)
+	onScreen := r.tabs
 	r.draw(g.All(), s, false)
+	r.tabs = onScreen
 	return g.Plain()
 }
 
@@ -267,6 +276,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	cols.took, cols.ended = cols.began+11, cols.began+13
 	head := r.head()
+	clear(r.tabs[:])
 	if !r.fresh {
 		r.drawGroups(c)
 		c.Text(c.Text(1, 1, theme.Strong, "h l")+1, 1, theme.Soft, "other lists")
@@ -351,6 +361,7 @@ func (r *roots) drawGroups(c grid.Canvas) {
 		if x+len(groups[i].name) > w {
 			break
 		}
+		r.tabs[i] = grid.Rect{X: x, W: len(groups[i].name), H: 1}
 		x = c.Text(x, 0, style, groups[i].name) + 2
 	}
 }

@@ -251,7 +251,7 @@ func (t *Tree) cause(s *pane.Scene) pane.Action {
 func (t *Tree) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	t.Touch()
 	if s.Subject == 0 {
-		return t.roots.click(y, s)
+		return t.roots.click(x, y, s)
 	}
 	t.sync(s)
 	at := t.list.Top + y - t.head(t.size.H)
