@@ -44,6 +44,11 @@ func (m *Model) onKey(name, text string) {
 
 // doVerb passes a verb to the focused pane.
 func (m *Model) doVerb(v keys.Verb) {
+	if v == pane.Bottom && m.showsFrozenListsElsewhere() { // they say "G follows again"
+		m.watch.pane.Follow()
+		return
+	}
+
 	action := m.display.focused().Do(v, &m.scene)
 	if _, opens := action.(pane.Subject); !opens && v != pane.Open { // even if the moment or the list follows the cursor
 		m.history().Stay()

@@ -199,6 +199,13 @@ func (m *Model) resumeLive() {
 	m.runOrStop()
 }
 
+// showsFrozenListsElsewhere reports whether the live view is on the screen with frozen lists, while the cursor is in another region.
+func (m *Model) showsFrozenListsElsewhere() bool {
+	d := &m.display
+	isShown := d.page() == pageLive && d.layout.region(regionSubject).H > 0
+	return isShown && m.watch.pane.IsFrozen() && d.focus != regionSubject
+}
+
 // liveKeys returns the keys that lead out of the live view, or back to it.
 func (d *display) liveKeys(st *status) []hint {
 	switch {

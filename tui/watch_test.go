@@ -277,3 +277,29 @@ func TestLiveViewShowsItsAge(t *testing.T) {
 		t.Errorf("the figures are still %v old", lag)
 	}
 }
+
+func TestListsFollowAgainFromAnotherRegion(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		c := underLoad(t, size[0], size[1]).keys("k")
+		c.clicksAt(c.placeOf("n2 ", new(c.layout()).region(regionCluster).Y)).shows("G follows again")
+
+		c.keys("G").hides("G follows again", "(frozen)")
+		if got := c.scene().Node; got != "n2" {
+			t.Errorf("G has moved the cursor from n2 to %q", got)
+		}
+		if got := c.keys("G").scene().Node; got != "n3" {
+			t.Errorf("the next G leads to %q, want the last node", got)
+		}
+	}
+}
+
+func TestExampleNamesWhatFailedTheWrite(t *testing.T) {
+	t.Parallel()
+	for fault, want := range map[string]string{"crash n1": "n1 crashed", "stop n1": "n1 (shut|was)", "cut n1": "n1 was cut off"} {
+		c := liveCockpit(t, "cluster nodes=5 leader=n1", 80, 24, "run until leader ; advance 200ms")
+		c.command("write n1 set x 1 ; run until kind:append node:n5 state:writing ; crash n5 ; step ; " + fault + " ; advance 3s")
+		c.command("client rate=1 set=1")
+		c.matches(`› [a-z ]+ 1 +set x 1 +` + want)
+	}
+}

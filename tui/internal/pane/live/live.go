@@ -50,6 +50,9 @@ func (p *Pane) Follow() {
 	p.Touch()
 }
 
+// IsFrozen reports whether the lists keep their writes until Follow.
+func (p *Pane) IsFrozen() bool { return p.pinned }
+
 // Move implements pane.Mover. The lists stay frozen if the timeline has their writes.
 func (p *Pane) Move(to *replay.Timeline) {
 	rows := slices.Clone(p.rows)
