@@ -132,7 +132,7 @@ func completed(v replay.View, f finding, w replay.MachineView) finding {
 }
 
 func withViolation(v replay.View, f finding, w replay.MachineView) finding {
-	if b, ok := brokenBy(v, w); ok {
+	if b, ok := brokenBy(v, w); ok && !hasOutlivedStall(v, w, b) {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks " + facts.Invariant(v, clipLabel(b.Rule)) + "."
 			return f

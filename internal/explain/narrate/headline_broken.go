@@ -5,6 +5,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 // violationSeenFrom words a violation at its moment or a later one. A stall can end, and the sentence of its
@@ -31,6 +32,18 @@ func violationSeenFrom(v replay.View, b rules.Violation) (text, more string) {
 		return past + node + " did not catch up with its leader" + end, ""
 	}
 	return Violation(b), ""
+}
+
+// hasOutlivedStall reports whether a violation is a stall that is over, and a request has not succeeded since. What keeps it from
+// that matters more.
+func hasOutlivedStall(v replay.View, m replay.MachineView, b rules.Violation) bool {
+	stall, ok := facts.HeldStallOf(b)
+	if !ok || !isCall(m.Kind().Model()) {
+		return false
+	}
+
+	op := v.Machine(stall.Disk)
+	return op.Known() && !op.IsHeld() && m.Text(catalog.AttrTold) != catalog.ToldOK
 }
 
 // HeldStall returns a clause that is true however the stall has continued. So it has no duration.

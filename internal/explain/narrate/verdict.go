@@ -74,7 +74,7 @@ const it = "it"
 // CourseOf is the headline of a request for a reader who has its verdict. It says what the request waits for, or where its time went,
 // and is empty if the verdict says it all. path is the request's critical path, or nil.
 //
-// ok is false if the request has broken an invariant, because that matters more than any verdict.
+// ok is false if the request has broken an invariant, because that matters more than any verdict. A held disk does not count.
 func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch) (h Headline, ok bool) {
 	f := callOutcome(v, request, it, path)
 	if began := facts.FirstAttempt(v, request.Machine).Born(); f.Since > began {
@@ -93,7 +93,7 @@ func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch)
 	}
 
 	h, _ = f.cleaned()
-	return h, f.Broken == nil
+	return h, f.Broken == nil || facts.IsHeldStall(*f.Broken)
 }
 
 // CourseTellsReason reports whether CourseOf says that the leader is cut off, and that cut is the request's whole reason.
