@@ -195,8 +195,7 @@ func (d *Menu) Click(x, y int) Result {
 		return Result{Close: true}
 	}
 	if box := d.boxes.boxAt(x, y); box >= 0 {
-		d.boxes.at = box
-		d.boxes.toggle(box)
+		d.boxes.click(box)
 		d.showChosenNodes()
 		return Result{}
 	}
@@ -221,7 +220,7 @@ func (d *Menu) Click(x, y int) Result {
 func (d *Menu) Keys() *keys.Map {
 	switch {
 	case d.boxes.exist():
-		return &boxMenuKeys
+		return d.boxes.keys()
 	case len(d.pages) > 1:
 		return &menuKeys
 	case d.takesCount() && d.items()[d.at].Refused != "":

@@ -15,6 +15,7 @@ type nodeBoxes struct {
 	checked []bool   // for each node. Copies of a menu share it, so it is replaced and never changed
 	first   int      // the node that was checked when the menu opened
 	at      int      // the box at the cursor
+	toggled bool     // until then, the check mark follows the cursor, and checked has only first
 
 	pageFor func(checked []bool) Page
 	drawn   []grid.Rect // each box on the screen; empty if it is hidden
@@ -60,15 +61,43 @@ func (r *nodeBoxes) checkOnly(node int) {
 }
 
 func (r *nodeBoxes) isChecked(box int) bool {
-	if box < len(r.names) {
-		return r.checked[box]
+	shown := r.checked
+	if !r.toggled {
+		shown = r.chosen()
 	}
-	return !slices.Contains(r.checked, false)
+
+	if box < len(r.names) {
+		return shown[box]
+	}
+	return !slices.Contains(shown, false)
 }
 
-// chosen returns the nodes that the menu acts on. If none is checked, it is the box at the cursor, as in a file manager.
+// keys returns the keys of the menu. While the check mark is away from the first node, they say that space brings that node back.
+func (r *nodeBoxes) keys() *keys.Map {
+	addsToFirst := !r.toggled && r.at != r.first && r.at < len(r.names)
+	if !addsToFirst {
+		return &boxMenuKeys
+	}
+
+	all := boxMenuKeys
+	all.Bindings = slices.Clone(all.Bindings)
+	space := slices.IndexFunc(all.Bindings, func(b keys.Binding) bool { return b.Verb == "toggle" })
+	all.Bindings[space].Short = "add to " + r.names[r.first]
+	return &all
+}
+
+// click toggles a box as the screen shows it.
+func (r *nodeBoxes) click(box int) {
+	if !r.toggled {
+		r.checked = r.chosen()
+	}
+	r.at = box
+	r.toggle(box)
+}
+
+// chosen returns the nodes that the menu acts on. If the user has checked none, it is the box at the cursor, as in a file manager.
 func (r *nodeBoxes) chosen() []bool {
-	if slices.Contains(r.checked, true) {
+	if r.toggled && slices.Contains(r.checked, true) {
 		return r.checked
 	}
 
@@ -81,6 +110,7 @@ func (r *nodeBoxes) chosen() []bool {
 
 // toggle checks or unchecks a box. Unchecking all nodes returns to the first one, because nobody wants none.
 func (r *nodeBoxes) toggle(box int) {
+	r.toggled = true
 	switch {
 	case box < len(r.names):
 		r.checked = slices.Clone(r.checked)

@@ -17,7 +17,10 @@ func TestKeysChooseNodes(t *testing.T) {
 
 	for keys, want := range map[string]string{
 		"c":                         "crash n1",
-		"tab c":                     "crash n1",
+		"tab c":                     "crash n2",
+		"tab tab c":                 "crash n3",
+		"shift+tab c":               "crash all",
+		"tab space tab c":           "crash n1 n2",
 		"space tab space c":         "crash n2",
 		"tab space p":               "cut n1 n2 | n3 n4 n5",
 		"down tab space enter":      "cut n1 n2 > n3 n4 n5",
