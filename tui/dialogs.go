@@ -60,11 +60,17 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 
 // promptOr opens the prompt with the beginning of a command. If the user only presses enter,
 // rest completes it.
-func (m *Model) promptOr(text, rest string) {
+func (m *Model) promptOr(text, rest string) { m.openPrompt(text, dialog.PromptOptions{Rest: rest}) }
+
+// openPrompt adds the required options, and opens the prompt.
+func (m *Model) openPrompt(text string, o dialog.PromptOptions) {
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
-	m.display.dialogs.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: m.parser(), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
-	}))
+
+	o.Parser = m.parser()
+	o.Scope = m.completion
+	o.History = m.entered
+	o.Notice = m.lineNotice
+	m.display.dialogs.open(dialog.NewPrompt(text, o))
 }
 
 // parser returns the parser for lines that the user types.

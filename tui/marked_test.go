@@ -74,8 +74,10 @@ func TestHoldOnFinishedWriteSaysWhatToSelect(t *testing.T) {
 	settled(t).keys("w", "enter", "f", "H").says("nothing to hold on the selected row. Select a message")
 }
 
-func TestNodeBoxesSayThatTabOnlyMovesTheCursor(t *testing.T) {
-	seven(t, 80, 24).types("advance 100ms").keys("x", "tab").shows("tab move cursor", "space add/remove", "letter choose")
+func TestCheckMarkFollowsTheCursorUntilSpace(t *testing.T) {
+	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader ; advance 200ms")
+	c.keys("x", "tab").shows("[ ] n1", "›[x] n2", "tab move cursor", "space add to n1", "letter choose")
+	c.keys("space", "tab").shows("[x] n1", "[x] n2", "›[ ] n3", "space add/remove")
 }
 
 func TestUndoAtAForkNamesTheBranchThatWasLeft(t *testing.T) {
@@ -85,4 +87,10 @@ func TestUndoAtAForkNamesTheBranchThatWasLeft(t *testing.T) {
 	c = afterLoad(t, 80, 24).keys("/", "k7", "enter").types("crash n1")
 	c.keys("u").says("or | to return to branch 1, which you left here")
 	c.keys("u").hides("to return to branch")
+}
+
+func TestListSaysHowManyRowsAreAbove(t *testing.T) {
+	c := afterLoad(t, 80, 24).keys("d", "G")
+	c.matches(`took \(ms\) +\d+ above`)
+	c.keys("g").hides(" above")
 }

@@ -161,6 +161,11 @@ func (m *Model) act(a pane.Action) {
 		m.lineOrChoice(a)
 	case pane.Prompt:
 		m.prompt(a.Text)
+	case pane.SaveAndQuit:
+		m.openPrompt(a.Text, dialog.PromptOptions{QuitsAfterSave: true})
+	case pane.Say:
+		m.message.clear()
+		m.message.say(a.Text)
 	case pane.Search:
 		if m.display.onFiles() {
 			m.display.files.view.Search(a.Text)

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"strings"
 	"testing"
 
 	"raftscope/internal/testing/tier"
@@ -41,4 +42,27 @@ func TestAStallHidesNoViolation(t *testing.T) {
 	t.Parallel()
 	c := plain(t).keys("w", "enter", "s", "H", "f")
 	c.types("release all ; advance 1s ; stop n1 ; forge n1 terms=1,2,2 ; start n1 ; advance 1s").keys("O").says("An invariant is broken")
+}
+
+func TestAStallHidesNoVerdict(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "s", "H", "f")
+	c.says("set x 1 can still be lost.")
+	c.says("because you hold its disk.")
+
+	c.keys("H", "f", "X", "enter", "f").says("set x 1 is lost.")
+	c.hides("stalled")
+	c.keys("2").hides("stalled")
+}
+
+func TestTheOutcomeListsAStallOnce(t *testing.T) {
+	t.Parallel()
+	c := plain(t).keys("w", "enter", "s", "H", "f", "H", "f", "X", "enter", "f", "O")
+	if got := strings.Count(c.screen(), "✗ n2 stalled"); got != 1 {
+		t.Errorf("the stall has %d rows, want 1:\n%s", got, c.screen())
+	}
+
+	c.keys("l").says("no later problem")
+	c.keys("h").hides("no later problem")
+	c.keys("h").says("no earlier problem")
 }

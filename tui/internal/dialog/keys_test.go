@@ -48,7 +48,7 @@ func TestKeys(t *testing.T) {
 		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
 		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{Close: true, Action: pane.Quit{Save: "a b.rsc"}}},
-		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
+		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", Result{Close: true, Action: pane.SaveAndQuit{Text: `save "a b.rsc"`}}},
 		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{Action: pane.Quit{Keep: true}}},
 		{"quit: keep, or else lose", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}},
 		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{Close: true, Action: pane.Quit{}}},

@@ -14,7 +14,7 @@ import (
 	"raftscope/tui/internal/prompt"
 )
 
-// PromptOptions configure a prompt. All but Rest are required.
+// PromptOptions configure a prompt. All but Rest and QuitsAfterSave are required.
 type PromptOptions struct {
 	Parser  grammar.Parser      // checks lines before they are accepted
 	Scope   func() prompt.Scope // what completion can offer
@@ -25,6 +25,9 @@ type PromptOptions struct {
 
 	// Rest completes the line if the user presses enter without changing it.
 	Rest string
+
+	// QuitsAfterSave adds quit to a line that ends with a save command.
+	QuitsAfterSave bool
 }
 
 // Prompt is the line at the bottom of the screen where you type commands.
@@ -298,7 +301,17 @@ func (p *Prompt) accept() Result {
 		return Result{Close: true}
 	}
 	p.o.History.Add(strings.TrimSpace(text))
-	return Result{Close: true, Action: pane.Command{Line: strings.TrimSpace(line.Text)}}
+
+	command := strings.TrimSpace(line.Text)
+	if p.o.QuitsAfterSave && endsWithSave(command) {
+		command += " ; quit"
+	}
+	return Result{Close: true, Action: pane.Command{Line: command}}
+}
+
+func endsWithSave(line string) bool {
+	all := prompt.LastCommand(line).Words
+	return len(all) > 0 && all[0].Text == "save"
 }
 
 // Paste implements Dialog. It joins several lines into one, with separators.

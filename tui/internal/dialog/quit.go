@@ -48,7 +48,7 @@ func (d *Quit) Key(key, _ string) Result {
 	case "save":
 		return Result{Close: true, Action: pane.Quit{Save: d.save.File, All: d.save.All}}
 	case "name":
-		return Result{Close: true, Action: pane.Prompt{Text: d.save.String()}}
+		return Result{Close: true, Action: pane.SaveAndQuit{Text: d.save.String()}}
 	case "discard":
 		return Result{Close: true, Action: pane.Quit{}}
 	case "keep": // people press ctrl+c repeatedly, without reading the question

@@ -62,6 +62,10 @@ type (
 	}
 	// Prompt opens the prompt with the beginning of a command.
 	Prompt struct{ Text string }
+	// SaveAndQuit opens the prompt with a save command, and quits once that has succeeded.
+	SaveAndQuit struct{ Text string }
+	// Say replaces the message. Without a text, it only removes it.
+	Say struct{ Text string }
 	// Search goes to the first hit of a text. Without a text, it ends the search and goes
 	// back to where it began.
 	Search struct{ Text string }
@@ -97,6 +101,8 @@ func (GoToIncident) action() {}
 func (Find) action()         {}
 func (Command) action()      {}
 func (Prompt) action()       {}
+func (SaveAndQuit) action()  {}
+func (Say) action()          {}
 func (Search) action()       {}
 func (Copy) action()         {}
 func (Load) action()         {}

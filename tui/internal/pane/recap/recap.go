@@ -189,29 +189,34 @@ func (p *Pane) Keys() *keys.Map { return &ownKeys }
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, _ *pane.Scene) pane.Action {
+	var answer pane.Action
 	switch v {
 	case pane.Open:
 		return pane.GoToRow{}
 	case pane.Unfold:
-		p.selectItem(1)
+		answer = p.selectItem(1, "no later problem")
 	case pane.Fold:
-		p.selectItem(-1)
+		answer = p.selectItem(-1, "no earlier problem")
 	default:
 		p.list.Do(v, len(p.rows), p.height)
 	}
 	p.chosen = p.selected().bookmark()
 	p.Touch()
-	return nil
+	return answer
 }
 
-// selectItem moves the cursor to the nearest item in a direction, if there is one.
-func (p *Pane) selectItem(dir int) {
+// selectItem moves the cursor to the nearest item in a direction. If there is none, it says so.
+func (p *Pane) selectItem(dir int, none string) pane.Action {
 	for i := p.list.At + dir; 0 <= i && i < len(p.rows); i += dir {
 		if p.rows[i].isItem() {
 			p.list.At = i
-			return
+			return pane.Say{}
 		}
 	}
+	if p.run == nil { // the items are not known yet
+		return nil
+	}
+	return pane.Say{Text: none}
 }
 
 // Click implements pane.Pane. It opens the row at once.

@@ -56,8 +56,10 @@ const fateWidth = len("committed anyway ")
 func drawFailedHeader(c grid.Canvas, cols rootColumns, y int) {
 	c.Right(cols.began, y, theme.Soft, "at (s)")
 	c.Text(cols.began+2, y, theme.Soft, "fate")
-	c.Text(cols.began+2+fateWidth, y, theme.Soft, "client was told")
+	c.Text(cols.began+2+fateWidth, y, theme.Soft, toldHeading)
 }
+
+const toldHeading = "client was told"
 
 // drawFailed draws the write at a place of the list.
 func (r *roots) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, place int) {

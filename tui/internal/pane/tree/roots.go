@@ -287,6 +287,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		c.Right(cols.began, head-1, theme.Soft, "began (s)")
 		c.Right(cols.took, head-1, theme.Soft, "took (ms)")
 	}
+	r.drawAbove(c, cols)
 	for i := range shown {
 		switch {
 		case r.group == failedGroup:
@@ -310,6 +311,19 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		c.Text(1, head, theme.Soft, "none")
 	case shown == 0 && !r.sifts && (r.group != failedGroup || r.failed.percent == 100):
 		c.Text(1, head, theme.Soft, "nothing yet")
+	}
+}
+
+// drawAbove says how many rows have scrolled out at the top, if there is room after the column headings.
+func (r *roots) drawAbove(c grid.Canvas, cols rootColumns) {
+	end := cols.took
+	if r.group == failedGroup {
+		end = cols.began + 2 + fateWidth + len(toldHeading)
+	}
+
+	w, _ := c.Size()
+	if need := len("  above ") + len(human.Thousands(r.list.Top)); end+need <= w {
+		pane.DrawHidden(c, w, r.head()-1, r.list.Top, 0)
 	}
 }
 
