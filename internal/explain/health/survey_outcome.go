@@ -139,6 +139,7 @@ func (s *Survey) violation(v replay.View) outcome.Item {
 	first := worstOf(s.Violations)
 	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
 	x.Finding = narrate.Violation(narrate.WithoutAssignments(narrate.SpelledOut(first)))
+	x.HeldStall, _ = facts.HeldStallOf(first)
 	x.Place = s.violated.Place
 	x.Causes = s.violated.causes
 	if isSetLastEntry(first) {

@@ -94,6 +94,7 @@ type Item struct {
 	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
 
 	Responses []facts.Response // of the nodes, for the entry of the Subject
+	HeldStall facts.HeldStall  // zero unless a Violation is one
 
 	suffering float64 // see Run.suffering
 	weight    float64 // orders the items of a kind with equal suffering

@@ -89,7 +89,7 @@ type Event struct {
 	loser string
 	lost  uint64
 
-	stall facts.HeldStall // zero unless a Violation is one
+	HeldStall facts.HeldStall // zero unless a Violation is one
 }
 
 // Origin says what kind of run a table is about.
@@ -240,7 +240,7 @@ func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	for _, b := range t.BrokenAt(i) {
 		stall, _ := facts.HeldStallOf(b)
 		isRepairable := facts.LacksMajority(b.InternalReason())
-		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, IsRepairable: isRepairable, stall: stall})
+		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, IsRepairable: isRepairable, HeldStall: stall})
 	}
 
 	if m := t.At(i + 1).Machine(raw.Machine); m.Known() && facts.IsMove(raw.Type) {

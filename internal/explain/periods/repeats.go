@@ -28,7 +28,7 @@ func Folded(events []Event) []Event {
 			after++
 			continue
 		}
-		all[i] = series{after, e.Kind, e.Node, e.Text, e.Operation.Kind, e.stall}
+		all[i] = series{after, e.Kind, e.Node, e.Text, e.Operation.Kind, e.HeldStall}
 		lengths[all[i]]++
 	}
 	if len(lengths) == 0 {

@@ -384,8 +384,8 @@ func (e Event) words() string {
 	case Deadlock:
 		return who + "'s replication to " + text + " deadlocks"
 	}
-	if e.stall != (facts.HeldStall{}) {
-		return narrate.HeldStall(e.stall)
+	if e.HeldStall != (facts.HeldStall{}) {
+		return narrate.HeldStall(e.HeldStall)
 	}
 	return "the invariant " + cmp.Or(text, "without a name") + " is broken"
 }

@@ -166,7 +166,7 @@ func (r *Run) withItems(all []row) []row {
 		at := slices.IndexFunc(r.events, func(e periods.Event) bool {
 			return x.Kind == outcome.Other && e.Position == x.During[0].Position && e.Kind == x.During[0].Kind
 		})
-		if same := r.eventThatRepeats(x); same >= 0 {
+		if same := r.eventOfStall(x); same >= 0 {
 			at = same
 			all[at] = r.itemRow(x)
 		}
@@ -184,17 +184,13 @@ func (r *Run) withItems(all []row) []row {
 	return all
 }
 
-// eventThatRepeats returns the index of the event whose row would say the same as that of a violation, or -1. A stall is found
-// between events, so that row can be much later.
-func (r *Run) eventThatRepeats(x outcome.Item) int {
-	if x.Kind != outcome.Violation {
+// eventOfStall returns the index of the event for an item's held stall, or -1. A stall is found between events, so the time of
+// that event can be much later.
+func (r *Run) eventOfStall(x outcome.Item) int {
+	if x.HeldStall == (facts.HeldStall{}) {
 		return -1
 	}
-
-	text := r.itemRow(x).text
-	return slices.IndexFunc(r.events, func(e periods.Event) bool {
-		return e.Kind == periods.Violation && e.At >= x.From && e.String() == text
-	})
+	return slices.IndexFunc(r.events, func(e periods.Event) bool { return e.HeldStall == x.HeldStall })
 }
 
 func (r *Run) itemRow(x outcome.Item) row {
