@@ -12,9 +12,14 @@ import (
 func TestInterruptedTruncation(t *testing.T) {
 	t.Parallel()
 	for i, cluster := range []string{"disk-mode=pipelined", "nodes=3", "nodes=9", "nodes=9 disk-mode=pipelined"} {
+		failure := "input/output error"
+		if strings.HasPrefix(cluster, "nodes=9") { // the headline has no room for that sentence, so the table must tell
+			failure = "✗ I/O error"
+		}
+
 		for _, k := range []struct{ key, says, row, remedy string }{
 			{"H", "n1's truncation is held. To continue, type: release all", "appends new entries", "H"},
-			{"f", "input/output error", "removes entry 3", ""},
+			{"f", failure, "removes entry 3", ""},
 			{"<", "n1 still has the entry", "no effect", "x r"},
 			{"a", "n1 crashed after the truncation, and has stored no new entry yet", "took effect", "x r"},
 		} {
