@@ -66,7 +66,7 @@ func (c *cockpit) showsInterruption(sentence, row string) {
 func TestMenuOfTruncationsInterruptsAnyNode(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader", "advance 200ms")
-	c.keys("X", "G", "enter", "tab", "space").shows("hold truncate n1 n2 count=1")
+	c.keys("X", "G", "enter", "space", "tab", "space").shows("hold truncate n1 n2 count=1")
 }
 
 func TestFailedTruncationHasItsOwnError(t *testing.T) {

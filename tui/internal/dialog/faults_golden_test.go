@@ -26,7 +26,7 @@ func TestGolden(t *testing.T) {
 		{"node-crashed", "cluster seed=7", writing + " ; crash n2", onNode("n2"), "c"},
 		{"node-frozen", "cluster seed=7", writing + " ; freeze n2 ; disk n2 full ; hold append n1", onNode("n2"), "z"},
 		{"node-of-nine", "cluster nodes=9 seed=7", writing + " ; cut n3 n4 | n1 n2 n5 n6 n7 n8 n9 ; cut n1 > n2 ; cut n9 | n1 n2 n3 n4 n5 n6 n7 n8", onNode("n5"), "left up"},
-		{"several", "cluster nodes=5 seed=7", writing, onNode("n1"), "tab space"},
+		{"several", "cluster nodes=5 seed=7", writing, onNode("n1"), "space tab space"},
 		{"all", "cluster seed=7", writing + " ; disk n1 nosync ; disk n2 nosync ; write leader set x 2 wait", onNode("n2"), "* g down"},
 		{"membership", "cluster seed=7", writing, onNode("n2"), "m down"},
 		{"more", "cluster seed=7", writing, onNode("n2"), "M down"},

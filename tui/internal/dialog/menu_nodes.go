@@ -15,7 +15,7 @@ type nodeBoxes struct {
 	checked []bool   // for each node. Copies of a menu share it, so it is replaced and never changed
 	first   int      // the node that was checked when the menu opened
 	at      int      // the box at the cursor
-	toggled bool     // until then, the check mark follows the cursor, and checked has only first
+	isKept  bool     // until then, the check mark follows the cursor, and checked has only first
 
 	pageFor func(checked []bool) Page
 	drawn   []grid.Rect // each box on the screen; empty if it is hidden
@@ -36,6 +36,13 @@ var boxMenuKeys = keyMap(menuKeys.Name, boxKeys.Bindings,
 	bind("do", "do it", "enter"),
 	bind("edit", "edit the command", ":"),
 )
+
+// followingKeys are boxMenuKeys while the check mark follows the cursor.
+var followingKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
+	bind("next", "move", "tab"),
+	bind("previous", "", "shift+tab"),
+	bind("toggle", "keep, add more", "space"),
+}, boxMenuKeys.Bindings[3:])}
 
 const (
 	checkedBox   = "[x] "
@@ -62,7 +69,7 @@ func (r *nodeBoxes) checkOnly(node int) {
 
 func (r *nodeBoxes) isChecked(box int) bool {
 	shown := r.checked
-	if !r.toggled {
+	if !r.isKept {
 		shown = r.chosen()
 	}
 
@@ -72,32 +79,41 @@ func (r *nodeBoxes) isChecked(box int) bool {
 	return !slices.Contains(shown, false)
 }
 
-// keys returns the keys of the menu. While the check mark is away from the first node, they say that space brings that node back.
+// keys returns the keys of the menu.
 func (r *nodeBoxes) keys() *keys.Map {
-	addsToFirst := !r.toggled && r.at != r.first && r.at < len(r.names)
-	if !addsToFirst {
+	if r.isKept {
 		return &boxMenuKeys
 	}
+	return &followingKeys
+}
 
-	all := boxMenuKeys
-	all.Bindings = slices.Clone(all.Bindings)
-	space := slices.IndexFunc(all.Bindings, func(b keys.Binding) bool { return b.Verb == "toggle" })
-	all.Bindings[space].Short = "add to " + r.names[r.first]
-	return &all
+// keep ends the following. The check marks stay as the screen shows them.
+func (r *nodeBoxes) keep() {
+	if !r.isKept {
+		r.checked = r.chosen()
+		r.isKept = true
+	}
+}
+
+// space keeps the check marks the first time. After that, it toggles the box at the cursor.
+func (r *nodeBoxes) space() {
+	if r.isKept {
+		r.toggle(r.at)
+	} else {
+		r.keep()
+	}
 }
 
 // click toggles a box as the screen shows it.
 func (r *nodeBoxes) click(box int) {
-	if !r.toggled {
-		r.checked = r.chosen()
-	}
+	r.keep()
 	r.at = box
 	r.toggle(box)
 }
 
 // chosen returns the nodes that the menu acts on. If the user has checked none, it is the box at the cursor, as in a file manager.
 func (r *nodeBoxes) chosen() []bool {
-	if r.toggled && slices.Contains(r.checked, true) {
+	if r.isKept && slices.Contains(r.checked, true) {
 		return r.checked
 	}
 
@@ -110,7 +126,7 @@ func (r *nodeBoxes) chosen() []bool {
 
 // toggle checks or unchecks a box. Unchecking all nodes returns to the first one, because nobody wants none.
 func (r *nodeBoxes) toggle(box int) {
-	r.toggled = true
+	r.isKept = true
 	switch {
 	case box < len(r.names):
 		r.checked = slices.Clone(r.checked)
@@ -132,7 +148,7 @@ func (d *Menu) onBoxKey(v keys.Verb) {
 	case "previous":
 		d.boxes.at = (d.boxes.at + all) % (all + 1)
 	case "toggle":
-		d.boxes.toggle(d.boxes.at)
+		d.boxes.space()
 	case "all":
 		d.boxes.toggle(all)
 	}
