@@ -53,7 +53,7 @@ func loadMenu(loaded bool, nodes int, ofApp bool) *dialog.Menu {
 	if !ofApp {
 		columns = append(columns, mixed)
 	}
-	return dialog.NewMenu(dialog.Page{Title: "load", About: "runs in real time", First: "2", Columns: columns})
+	return dialog.NewMenu(dialog.Page{Title: "load", About: "a digit runs it in real time", First: "2", Columns: columns})
 }
 
 // setLoad replaces the clients in the background with another one, and runs in real time. With nil, it only stops them.

@@ -114,3 +114,11 @@ func TestMessageSaysThatASizeWasTakenAsTheValue(t *testing.T) {
 	c.command("write leader set dump size=15MB")
 	c.shows("size=15MB was taken as the value")
 }
+
+func TestLoadMenuPromisesRealTimeOnlyForADigit(t *testing.T) {
+	c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader")
+	c.keys("L").shows("a digit runs it in real time")
+	c.keys(":", "enter").shows("paused  load 200/s")
+	c.keys("L", "1").shows("running 1x  load 20/s")
+	c.keys("space")
+}
