@@ -7,11 +7,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/habit"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )
 
@@ -86,11 +89,28 @@ func goingBack(from *branch) job { return job{label: "going back", forks: true, 
 // undo starts a branch before the last n actions up to the moment on the screen.
 func (m *Model) undo(n int, then sequel) {
 	from := m.branch()
-	m.perform(goingBack(from), func() (debugger.Task, error) { return m.dbg.Undo(n) }, func() {
+	var left sm.Time
+	begin := func() (debugger.Task, error) {
+		left = m.scene.View.Now()
+		return m.dbg.Undo(n)
+	}
+
+	m.perform(goingBack(from), begin, func() {
 		m.recoverSubject(&from.subjects)
-		m.message.say(m.message.text + ". Press U to redo" + m.wayToLeftRun(from.of))
+		m.message.say(m.message.text + rewindWords(left, m.scene.End.Now()) + ". Press U to redo" + m.wayToLeftRun(from.of))
 		then()
 	})
+}
+
+// noticeableRewind is how far an undo must turn the clock back for its message to say so.
+const noticeableRewind = sm.Time(time.Second)
+
+// rewindWords says where an undo has led, if that is noticeably earlier. Else it is empty.
+func rewindWords(from, to sm.Time) string {
+	if from-to < noticeableRewind {
+		return ""
+	}
+	return ", back at " + human.Rounded(to, 2)
 }
 
 // wayToLeftRun says where the rest of the run is, if an undo has led back to the moment at which a branch began. Else it is empty.

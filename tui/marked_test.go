@@ -1,8 +1,10 @@
 package tui
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -88,6 +90,13 @@ func TestUndoAtAForkNamesTheBranchThatWasLeft(t *testing.T) {
 	c = afterLoad(t, 80, 24).keys("/", "k7", "enter").types("crash n1")
 	c.keys("u").says("or | to return to branch 1, which you left here")
 	c.keys("u").hides("to return to branch")
+}
+
+func TestUndoSaysHowFarTheClockWentBack(t *testing.T) {
+	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader ; advance 200ms")
+	c.types("crash n2").types("advance 10ms").keys("u").shows("undid crash n2. Press U to redo")
+	c.types("crash n2").types("advance 2s").keys("u")
+	c.shows(fmt.Sprintf("undid crash n2, back at %.2f s. Press U to redo", time.Duration(c.at().Now()).Seconds()))
 }
 
 func TestListSaysHowManyRowsAreAbove(t *testing.T) {
