@@ -55,6 +55,7 @@ const usualStride = 8
 // checkPast checks that the past does not change: a write's verdict only moves forward, and a sentence in the past tense keeps its numbers.
 func checkPast(t *testing.T, end replay.View) {
 	edits := slices.DeleteFunc(slices.Clone(end.Commands()), func(at uint32) bool { return !rewritesPast(end.Timeline().Event(int(at)).Text) })
+	recovery := firstRecovery(end)
 
 	for i, write := range end.ByKind(catalog.Exec) {
 		isUsual := end.Of(write).StateName() == catalog.Done && i%usualStride != 0
@@ -64,12 +65,26 @@ func checkPast(t *testing.T, end replay.View) {
 
 		var told pastOfWrite
 		for _, v := range momentsOf(end, write) {
+			if v.Events() > recovery {
+				break
+			}
 			if slices.ContainsFunc(edits, func(at uint32) bool { return told.events <= int(at) && int(at) < v.Events() }) {
 				told = pastOfWrite{}
 			}
 			told.add(t, v, write)
 		}
 	}
+}
+
+// firstRecovery returns its position, or the end of a run without one. The nodes that a recovery leaves out can form a second
+// cluster at any later time, so no verdict after it is final.
+func firstRecovery(end replay.View) int {
+	for _, at := range end.Commands() {
+		if _, ok := grammar.Recorded(end.Timeline().Event(int(at)).Text).(grammar.Recover); ok {
+			return int(at)
+		}
+	}
+	return end.Events()
 }
 
 // rewritesPast reports whether a command breaks the rules that a verdict relies on.
