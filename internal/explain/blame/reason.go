@@ -22,7 +22,7 @@ type Reason struct {
 	Causes Causes
 	Stops  []Stop
 
-	// Failure has those of the causes that have made the answer an error.
+	// Failure has the causes of the error that the client got.
 	Failure Causes
 
 	// Aftermath has the faults of applies and truncations, and the power cuts that have hit a copy. It is no cause of the answer or the fate.

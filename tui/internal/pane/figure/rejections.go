@@ -18,7 +18,7 @@ type rejections struct {
 // requestsMax limits how many of a node's requests rejectionsOf looks at.
 const requestsMax = 1000
 
-// rejectionsOf returns those of a node after a number of events. It returns none if there are too many requests to count them.
+// rejectionsOf returns the requests that a node has rejected since an event. It returns none if there are too many requests to count.
 func rejectionsOf(v replay.View, node string, since int) (all rejections) {
 	requests := 0
 	for m := range v.Recent(catalog.AppendFollower, node, requestsMax) {
