@@ -199,6 +199,9 @@ func (c *cockpit) stage() walk.Stage      { return c.m.stage() }
 // running reports whether the run continues by itself, as after space.
 func (c *cockpit) running() bool { return c.m.pace.on }
 
+// onWallClock reports whether a cluster runs by itself. A recording of one does not.
+func (c *cockpit) onWallClock() bool { return c.m.current().OnWallClock() }
+
 // busy reports whether a command or another job is in progress.
 func (c *cockpit) busy() bool { return c.m.queue.busy }
 

@@ -95,11 +95,11 @@ func clipboardText(msg tea.Msg) (string, bool) {
 	return "", false
 }
 
-// settle waits until nothing is running, except a run or the wall clock, whose ticks never end.
+// settle waits until nothing is running, except a run or a cluster on the wall clock, whose ticks never end.
 func (c *cockpit) settle() {
 	c.t.Helper()
 	c.until(func() bool {
-		if c.running() || c.run().WallClock() {
+		if c.running() || c.onWallClock() {
 			return !c.busy()
 		}
 		return c.idle()

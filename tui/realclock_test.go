@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"context"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -11,11 +12,13 @@ import (
 )
 
 func TestSearchAndStepsOnTheWallClock(t *testing.T) {
-	c := replayCockpit(t, "../testdata/recordings/steps/wall-write.rsc", 200, 50)
+	// The reader is ahead of the cockpit, which thus knows of the wall clock before it hears that the file is read.
+	src := readSource(t, "../testdata/recordings/steps/wall-write.rsc")
+	src.Load = func(context.Context) error { return nil }
+	c := newCockpit(t, src, 200, 50)
 	const now = "now       "
 
 	c.keys("home").types(`find "appends set x"`)
-	c.until(func() bool { return !c.m.hits.seeking() }) // on the wall clock, keys do not wait for background work
 	c.shows(now + "n1 appends set x=1")
 	c.keys("]").shows(now + "Entry 3 is on n1's disk")
 	c.keys("]").shows(now + "n3's log matches n1's up to entry 2")
