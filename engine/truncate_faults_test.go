@@ -23,6 +23,9 @@ func TestTruncateBesideFaults(t *testing.T) {
 		{"a failing snapshot", "", "fail snapshot n3" + write, "exec@1", "rule 1 (fail snapshot n3"},
 		{"a frozen nonvoter", "nodes=4 nonvoters=1", "freeze n4", "n1", "n4 is frozen"},
 		{"a frozen voter", "nodes=5", "freeze n5", "n1", "n5 is frozen"},
+		{"an index, and a frozen voter lags", "nodes=5", "freeze n5 ; write n1 set a 1 wait", "n1 from=4", "n5 is frozen"},
+		{"a later index, and a frozen voter", "nodes=5", "freeze n5", "n2 from=6", "n5 is frozen"},
+		{"an index, and a voter gets nothing", "nodes=5", "drop append-rpc all>n5 ; write n1 set a 1 wait", "n1 from=5", "rule 1 (drop"},
 		{"a frozen leader", "nodes=5", "freeze n1", "", "n1 is frozen"},
 		{"a full disk", "nodes=5", "disk n5 full" + write, "exec@1", "n5 has a bad disk"},
 		{"behind its own removal", "nodes=5", "delay message n1>all by=50ms ; remove n1 ; advance 5ms" + write, "exec@1", "rule 1 (delay"},
@@ -61,11 +64,26 @@ func TestStuckPlanNamesTheFaults(t *testing.T) {
 }
 
 func TestCrashAfterDeleteRangeEndsThePlan(t *testing.T) {
-	s := startStepper(t, "cluster leader=n1")
-	s.must("run until leader ; advance 200ms ; crash truncate n1 after ; truncate n1")
-	enginetest.Expect(t, s.session.Timeline(), "count entry n1 TRUNCATED = 1")
-	if now := s.session.Now(); now > sm.Time(10e9) {
-		t.Errorf("it has waited until %v", now)
+	for node, from := range map[string]string{"n1": "", "n3": " from=3"} {
+		s := startStepper(t, "cluster leader=n1")
+		s.must("run until leader ; advance 200ms ; crash truncate " + node + " after ; truncate " + node + from)
+		enginetest.Expect(t, s.session.Timeline(), "count entry "+node+" TRUNCATED = 1")
+		if now := s.session.Now(); now > sm.Time(10e9) {
+			t.Errorf("%s: it has waited until %v", node, now)
+		}
+	}
+}
+
+func TestRefusalEndsNoHold(t *testing.T) {
+	for _, form := range []string{" wait=off", ""} {
+		s := startStepper(t, "cluster leader=n1")
+		s.must("run until leader ; advance 200ms ; crash n3 ; hold append n2 ; write n1 set a 1")
+		if err := s.try("truncate exec@1" + form); err == nil || !strings.HasSuffix(err.Error(), "First type: restart n3") {
+			t.Errorf("%q: got %v", form, err)
+		}
+
+		s.must("advance 100ms")
+		enginetest.Expect(t, s.session.Timeline(), "commit n1 = 2")
 	}
 }
 

@@ -18,7 +18,7 @@ func (p *planner) fresh(node string, from uint64) Plan {
 	if from == 0 {
 		from = last + 1
 	}
-	pl := fill(from - last - 1)
+	pl := p.fill(node, last, from-1)
 	switch {
 	case p.canFollow(node, leader):
 		p.withLeader(&pl, node, leader, from)
@@ -30,12 +30,12 @@ func (p *planner) fresh(node string, from uint64) Plan {
 	return pl
 }
 
-// fill commits n entries, which give the lost one the right index.
-func fill(n uint64) (pl Plan) {
-	if n > 0 {
-		kept := writes(grammar.LeaderNode, keptValue, n)
+// fill commits the entries after last and up to an index. They give the one that a node loses the right index.
+func (p *planner) fill(node string, last, upTo uint64) (pl Plan) {
+	if upTo > last {
+		kept := writes(grammar.LeaderNode, keptValue, upTo-last)
 		kept.Wait = true
-		pl.add(kept, runUntil(cond.LogsEqual{}))
+		pl.add(kept, p.catchUp(node, upTo))
 	}
 	return pl
 }

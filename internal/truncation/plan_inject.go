@@ -98,9 +98,9 @@ func (p *planner) loseSuffix(node string, from uint64) (Plan, error) {
 func (p *planner) checkCall(call replay.MachineView) error {
 	node := call.Node()
 	switch {
-	case !p.injects:
+	case !p.injects && !p.blocked: // scenarios depend on the steps before that refusal. But no hold may end in vain
 		return nil
-	case p.View.Timeline().WallClock():
+	case p.injects && p.View.Timeline().WallClock():
 		return errWallRace
 	case p.View.Node(node).Role != catalog.Leader:
 		return fmt.Errorf("%s does not lead, so it gives this request no entry", node)
@@ -122,7 +122,7 @@ func (p *planner) injectFresh(node string, from uint64) (pl Plan) {
 	next := p.View.Node(leader).Last + 1
 	switch {
 	case from > next:
-		pl = fill(from - next)
+		pl = p.fill(node, next-1, from-1)
 		pl.Incomplete = true
 	case p.canFollow(node, leader):
 		pl = p.cutAndWrite(node, leader)

@@ -89,7 +89,7 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	case !p.isAble(leader):
 		return Plan{}, obstacle.Unable(p.whyUnable(leader))
 	}
-	if prepare := p.prepare(); len(prepare.Commands) > 0 {
+	if prepare := p.prepare(node); len(prepare.Commands) > 0 {
 		if leader := p.View.Leader(); leader != "" && !p.canFollow(node, leader) {
 			prepare.promotes = node
 		}
@@ -201,11 +201,14 @@ func (p *planner) truncated(goal Goal) grammar.RunUntil {
 	done := cond.Count{
 		Kind: "truncate", Node: goal.Node, State: "DONE", Op: cond.Greater, N: uint64(p.View.CountOn(catalog.Truncate, goal.Node, catalog.Done)),
 	}
-	if !p.blocked || goal.Term == 0 {
+	if !p.blocked {
 		return runUntil(done)
 	}
 
 	// If a fault crashes the node after DeleteRange, the entry is gone although the operation never ends.
+	if goal.Term == 0 {
+		return runUntil(either(done, oneMore(p.View, catalog.Entry, goal.Node, catalog.Truncated)))
+	}
 	return runUntil(either(done, cond.MachineIs{Machine: goal.Ref(), State: catalog.Truncated}))
 }
 
@@ -284,25 +287,6 @@ func (p *planner) replaceLeader(leader string) (pl Plan) {
 		pl.add(grammar.Heal{})
 	}
 	pl.add(runUntil(someLeader(p.others(leader))))
-	pl.Incomplete = true
-	return pl
-}
-
-// prepare brings the cluster into the state that fresh needs: no cuts, a leader, equal logs,
-// and a committed configuration.
-func (p *planner) prepare() (pl Plan) {
-	if !p.healthy(p.members()) {
-		pl.add(grammar.Heal{})
-	}
-	if p.View.Leader() == "" || len(pl.Commands) > 0 {
-		pl.add(runUntil(cond.Leader{}))
-	}
-	if equal, _ := p.View.LogsEqual(); !p.unequal && (!equal || len(pl.Commands) > 0) {
-		pl.add(runUntil(cond.LogsEqual{}))
-	}
-	if p.config.Pending() {
-		pl.add(runUntil(cond.Index{What: cond.Commit, Node: cond.AllNodes, Op: cond.GreaterEqual, N: p.config.Newest.Index}))
-	}
 	pl.Incomplete = true
 	return pl
 }
