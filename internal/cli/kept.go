@@ -119,11 +119,17 @@ func newestKept(w io.Writer) (path, notice string, err error) {
 	case len(runs) == 0:
 		return "", "", errors.New("no run is kept. To continue a recording, type: raftscope resume FILE")
 	}
+	state := kept.StateOf(runs[0].Path) // Announce removes the sign of an outdated copy
 	runs[0].Announce()
 	for _, r := range runs[1:] {
 		advise(w, "For the older run of %s, type: raftscope resume %s\n", r.Ended.Format(keptTime), human.ShellWord(r.Path))
 	}
-	notice = "this is your run of " + runs[0].Ended.Format(keptTime)
+
+	what := "your run"
+	if state == kept.Outdated {
+		what = "only an earlier copy of your run"
+	}
+	notice = fmt.Sprintf("this is %s of %s", what, runs[0].Ended.Format(keptTime))
 	if open > 0 {
 		notice += ", not the one that is still open in another cockpit"
 	}

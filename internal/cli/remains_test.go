@@ -2,6 +2,8 @@ package cli
 
 import (
 	"errors"
+	"io"
+	"os"
 	"strings"
 	"testing"
 
@@ -32,6 +34,27 @@ func TestLastLinesSayEitherKeptOrNot(t *testing.T) {
 		hint, _, _ := strings.Cut(remainsHint(c.left), ".")
 		if loss := lossLine(c.left); hint != c.hint || loss != c.loss {
 			t.Errorf("%+v: got %q and %q, want %q and %q", c.left, hint, loss, c.hint, c.loss)
+		}
+	}
+}
+
+func TestResumeSaysIfTheCopyIsOutdated(t *testing.T) {
+	for want, isOutdated := range map[string]bool{"this is your run of": false, "this is only an earlier copy of your run of": true} {
+		for _, variable := range []string{"HOME", "AppData", "LocalAppData", "XDG_STATE_HOME"} {
+			t.Setenv(variable, t.TempDir())
+		}
+		slot, err := keptRuns().NewSlot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(slot.Path, []byte("x"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		slot.SetOutdated(isOutdated)
+		slot.Release(kept.Crashed)
+
+		if _, notice, err := newestKept(io.Discard); !strings.HasPrefix(notice, want) {
+			t.Errorf("got %q and %v, want %q", notice, err, want)
 		}
 	}
 }
