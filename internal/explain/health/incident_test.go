@@ -84,3 +84,16 @@ func TestTriggerIsNoCause(t *testing.T) {
 		}
 	}
 }
+
+// The writes before and after the command wait for the same links.
+func TestStallBeginsAtItsCommand(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster bandwidth=100Mbit rpc-timeout=10s"+leads+
+		"write n1 set dump x size=15MB wait; client concurrency=12 set=1 size=15MB; advance 1m").View()
+	s := surveyOfView(t, v)
+	table := s.Table(health.PeriodsMax)
+
+	all := s.AllIncidents(&table)
+	if len(all) != 1 || all[0].Kind != health.Stall || all[0].To-all[0].From != 60e9 {
+		t.Errorf("want one stall of a minute, got %+v in:\n%s", all, s.FullText())
+	}
+}

@@ -76,6 +76,11 @@ func (c Cause) IsSame(other Cause) bool {
 	return c.Resource == other.Resource && (c.Node == other.Node || !strings.Contains(resourceWords[c.Resource].noun, "@"))
 }
 
+// Compare orders causes. It only returns zero for equal ones.
+func (c Cause) Compare(other Cause) int {
+	return cmp.Or(cmp.Compare(c.Resource, other.Resource), cmp.Compare(c.Node, other.Node), cmp.Compare(c.among, other.among))
+}
+
 // isAbsence reports whether a resource stands for a node that cannot talk to the leader.
 func (r Resource) isAbsence() bool {
 	return r == OnDown || r == OnFreeze || r == OnCut || r == OnAddress

@@ -227,7 +227,8 @@ func (t *Table) difference(a, b shape) float64 {
 	hasOtherCause := !hasOneCause || b.afterEvent && !a.main().IsSame(b.main().Cause)
 	hasCaughtUp := a.lags() && !b.lags() && b.ok > 0
 	hasFallenBehind := b.afterEvent && b.lags() && !a.lags() && a.ok > 0
-	if aIsSlow && bIsSlow && hasOtherCause || hasCaughtUp || hasFallenBehind {
+	hasStalled := b.afterEvent && b.isStall() && !a.isStall() && a.ok > 0
+	if aIsSlow && bIsSlow && hasOtherCause || hasCaughtUp || hasFallenBehind || hasStalled {
 		change = lasts
 	}
 	if b.afterEvent {

@@ -171,9 +171,7 @@ func Join(all ...Period) Period {
 		}
 	}
 
-	slices.SortFunc(sum.Waits, func(a, b latency.Wait) int {
-		return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Node, b.Node))
-	})
+	slices.SortFunc(sum.Waits, func(a, b latency.Wait) int { return cmp.Or(cmp.Compare(b.Took, a.Took), a.Compare(b.Cause)) })
 	slices.SortFunc(sum.Errors, func(a, b ErrorCount) int { return cmp.Or(b.Writes-a.Writes, cmp.Compare(a.Error, b.Error)) })
 	slices.SortFunc(sum.Behind, func(a, b Lag) int { return cmp.Or(b.Entries-a.Entries, cmp.Compare(a.Node, b.Node)) })
 	return sum

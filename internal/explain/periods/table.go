@@ -14,6 +14,7 @@ type Table struct {
 	Omitted []Period // those for which Fit had no room. Only they leave gaps
 	Events  []Event  // in order, also those before the first period and after the last
 	Earlier []Event  // the faults that commands have injected before a chosen span. They can still do harm in it
+	Since   sm.Time  // when that span begins
 	Origin
 
 	KeepsFaults bool // Lines has every fault and request, however many lines that takes
@@ -30,7 +31,7 @@ const Handful = 8
 // the sheet must have nothing after it. So it can begin at the start of Active, at the log's Since, or at a multiple of Step.
 // The table has the events up to a time, which may be after the span.
 func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) Table {
-	t := Table{Origin: log.Origin, Events: log.listed(span.From, until), Earlier: log.earlier}
+	t := Table{Origin: log.Origin, Events: log.listed(span.From, until), Earlier: log.earlier, Since: log.Since}
 	if !s.isInUse {
 		return t
 	}
