@@ -30,7 +30,7 @@ func (g *program) readDiskErrors(p window.Part) {
 				x.Operation = m.Ref()
 				x.Causes = blame.Failure(p.View, op)
 				x.SparesClients = true
-				g.add(x, work.call, reason)
+				g.addAmong(func(old Item) bool { return slices.Equal(old.Causes, x.Causes) }, x, work.call, reason)
 			}
 		}
 	}

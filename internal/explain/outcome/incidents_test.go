@@ -6,9 +6,14 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
@@ -64,7 +69,13 @@ func TestItemNamesWhatHappened(t *testing.T) {
 		{"only cas", "", "client rate=90 cas=1 keys=2; delay append all by=40ms; advance 3s", "failed because of their key's value", "differs"},
 		{"large writes", "bandwidth=100Mbit", load + "client rate=7 set=1 size=2MB for=2s; advance 6s", `after "client rate=7`, "rate=10"},
 		{"full links", "bandwidth=100Mbit rpc-timeout=10s", "client concurrency=4 set=1 size=15MB; advance 9s", "the bandwidth to n2 or n3", "disk"},
+		{
+			"a stall right after another", "bandwidth=100Mbit rpc-timeout=10s",
+			"write n1 set dump x size=15MB wait; client concurrency=12 set=1 size=15MB; advance 30s", "Only 1 write succeeded in the last 29.9 s", "followed",
+		},
 		{"a slow disk fails", "", load + "delay append n3 by=20ms; fail append n3 count=1; advance 2s", `after "fail append n3`, "delay"},
+		{"two disks fail alike", "", load + "fail append n2 count=1; advance 5s; fail append n3 count=1; advance 2s", `after "fail append n3`, "n2 and n3"},
+		{"stalls between batches", "", "client rate=4 set=1; advance 1s; delay append n1 by=900ms; advance 40s", "stalled repeatedly", "times"},
 		{"the time of a lag", "", load + "cut n3 for=2s; advance 6s", " s, n3 was up to", "stalled"},
 		{"a voter", "", load + "drop timeout-now n1>n2; transfer n2; advance 3s", `"transfer n2"`, "nonvoter"},
 	} {
@@ -75,6 +86,47 @@ func TestItemNamesWhatHappened(t *testing.T) {
 				t.Errorf("want %q and no %q in:\n%s", c.says, c.never, got)
 			}
 		})
+	}
+}
+
+func TestStallWithoutAnEventSaysWhatWritesWaitedFor(t *testing.T) {
+	wait := func(r latency.Resource, took sm.Time) latency.Wait {
+		return latency.Wait{Cause: latency.Cause{Resource: r, Node: "n1"}, Took: took}
+	}
+	for want, waits := range map[string][]latency.Wait{
+		"Writes mostly waited for n1's disk.":                     {wait(latency.OnDisk, 7e9), wait(latency.OnSnapshot, 3e9)},
+		"Writes waited for n1's disk, and for n1's FSM.Snapshot.": {wait(latency.OnDisk, 5e9), wait(latency.OnSnapshot, 4e9)},
+		"Writes waited for n1's FSM.Snapshot.":                    {wait(latency.OnRetry, 7e9), wait(latency.OnSnapshot, 3e9)},
+	} {
+		span := latency.Span{From: 1e9, To: 2e9}
+		stall := outcome.Item{Kind: outcome.Stall, Span: span, Period: periods.Period{Span: span, Waits: waits}}
+		if got := stall.Text(); !strings.HasSuffix(got, " s. "+want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+// The writes that were retried through the stall end after the span has begun.
+func TestSlowWritesBeginWithinTheSpan(t *testing.T) {
+	tier.Slow(t)
+	const since = 5e9
+	run := scenariotest.Lines(t, "cluster leader=n1 seed=7\nrun until leader; client rate=10 keys=3 set=5 cas=5 retry=on; advance 1s; "+
+		"crash n1; advance 596ms; restart n1; advance 2178ms; delay disk n1 by=60ms; delay disk n2 by=300ms; advance 2s")
+	stretch, err := window.Locate(t.Context(), since, run.Now(), run.View(), run)
+	if err != nil {
+		t.Fatal(err)
+	}
+	part, err := stretch.Part(t.Context(), stretch.From, run)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var s health.Survey
+	if err := s.Add(t.Context(), part); err != nil {
+		t.Fatal(err)
+	}
+	if slow, _ := s.Outcome.Worst(outcome.Slow); slow.From < since || len(faultsOf(slow)) == 0 {
+		t.Errorf("want slow writes that name a delay, and none before 5 s: %q", s.Outcome.Texts())
 	}
 }
 

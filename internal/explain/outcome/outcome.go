@@ -90,7 +90,7 @@ type Item struct {
 	Writes  []Write        // if the run has only a handful
 	Finding string         // of the kinds that another package has worded: whole sentences
 	Remarks []string       // further sentences, such as the known bug behind a violation
-	Subject Subject        // only on real servers
+	Subject Subject        // of an item with a Fault, and of the writes in a test
 	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
 
 	Responses []facts.Response // of the nodes, for the entry of the Subject

@@ -18,7 +18,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Subject is where something happened on a real server. What does not apply is zero.
+// Subject is where something happened. What does not apply is zero.
 type Subject struct {
 	Node        string
 	Write       int    // its number in the run
@@ -26,7 +26,7 @@ type Subject struct {
 	Command     string // of the first one, if a test has recorded it
 }
 
-// Fault is a call of a real server's own code that went wrong.
+// Fault is a call of a store, or of a real server's own code, that went wrong.
 type Fault struct {
 	Call   string   // "FSM.Apply", or "taking a snapshot"
 	Text   string   // of the error or the panic, as recorded. It can be empty
@@ -45,7 +45,7 @@ var storeWork = [...]struct {
 	{catalog.Meta, "storing a term or a vote"}, {catalog.Snapshot, "taking a snapshot"}, {catalog.Restore, "FSM.Restore"},
 }
 
-// program collects the faults of real servers' own code. A copy continues on its own.
+// program collects items that have a Fault. A copy continues on its own.
 type program struct {
 	items    []Item
 	rejected int // writes for which the state machine has returned an error
@@ -81,10 +81,13 @@ func (g *program) readPanics(p window.Part) {
 	}
 	slices.Sort(events)
 
+	t := p.Timeline()
 	for _, event := range events {
-		e := p.Timeline().Event(event)
+		e := t.Event(event)
 		if found, ok := reasons.ParsePanic(e.Text); ok {
-			x := faultAt(Panic, p.Timeline().At(event+1), Subject{Node: e.Node, First: found.First, Last: found.Last})
+			// If the entry arrives in the instant of the panic, the entry's events are sorted after the panic.
+			v := t.At(t.EndOfInstant(event))
+			x := faultAt(Panic, v, Subject{Node: e.Node, First: found.First, Last: found.Last})
 			g.add(x, found.Method, found.Text)
 		}
 	}
@@ -134,7 +137,13 @@ func (g *program) readStoreErrors(p window.Part) {
 
 // add counts a fault for an item that is alike, or else makes it one.
 func (g *program) add(x Item, call, text string) {
-	i := slices.IndexFunc(g.items, func(old Item) bool { return old.Kind == x.Kind && old.Fault.Call == call && old.Fault.Text == text })
+	g.addAmong(func(Item) bool { return true }, x, call, text)
+}
+
+// addAmong is add if only some items may count the fault.
+func (g *program) addAmong(mayCount func(Item) bool, x Item, call, text string) {
+	isAlike := func(old Item) bool { return old.Kind == x.Kind && old.Fault.Call == call && old.Fault.Text == text }
+	i := slices.IndexFunc(g.items, func(old Item) bool { return isAlike(old) && mayCount(old) })
 	if i < 0 {
 		isOfKind := func(old Item) bool { return old.Kind == x.Kind }
 		if len(where(g.items, isOfKind)) == faultsMax {

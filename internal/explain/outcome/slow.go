@@ -27,8 +27,9 @@ func (r *Run) slowTimes() (all []Item) {
 		if i > 0 {
 			in.ends.From = streaks[i-1].To
 		}
+		in.begins = r.Table.Since
 		if !isNews(i - 1) {
-			in.begins = in.ends.From
+			in.begins = max(in.begins, in.ends.From)
 		}
 		if i+1 < len(streaks) {
 			in.ends.To = streaks[i+1].From
@@ -46,7 +47,8 @@ func (r *Run) slowTimes() (all []Item) {
 	return all
 }
 
-// room says which writes can belong to some slow rows. The others have waited in a stall before them, or end in other slow rows.
+// room says which writes can belong to some slow rows. The others began before the table does, have waited in a stall before the
+// rows, or end in other slow rows.
 type room struct {
 	begins sm.Time // at the earliest
 	ends   latency.Span
@@ -126,7 +128,7 @@ func (r *Run) observedPartOf(rows latency.Span) latency.Span {
 		return slices.ContainsFunc(r.Table.Events, func(e periods.Event) bool { return e.At == at && e.Kind != periods.Command })
 	}
 	if !isObserved(rows.From) {
-		rows.From = longest.From
+		rows.From = max(longest.From, r.Table.Since)
 	}
 	if !isObserved(rows.To) {
 		rows.To = longest.To

@@ -19,8 +19,9 @@ func (r *Run) stalls() (all []Item) {
 // appendStall joins stalls that only a single success parts, and counts it in OK.
 func (r *Run) appendStall(all []Item, p periods.Period) []Item {
 	last := len(all) - 1
-	if last < 0 || !p.LastOK.Exists() || all[last].Period.FirstOK != p.LastOK {
-		return append(all, r.stall(p))
+	x := r.stall(p)
+	if last < 0 || !p.LastOK.Exists() || all[last].Period.FirstOK != p.LastOK || r.hasNewCause(&x) {
+		return append(all, x)
 	}
 
 	both := periods.Join(all[last].Period, p)
@@ -28,6 +29,13 @@ func (r *Run) appendStall(all []Item, p periods.Period) []Item {
 	both.FirstOK = p.FirstOK
 	all[last] = r.stall(both)
 	return all
+}
+
+// hasNewCause reports whether a stall goes back to something that happened since the success before it.
+func (r *Run) hasNewCause(stall *Item) bool {
+	return slices.ContainsFunc(r.linkedTo(stall), func(e periods.Event) bool {
+		return e.Position > stall.Period.LastOK.Position && e.At <= stall.From
+	})
 }
 
 func (r *Run) stall(p periods.Period) Item {
@@ -43,6 +51,27 @@ func (r *Run) stall(p periods.Period) Item {
 		x.Place = r.placeOfFailover(p.Span)
 	}
 	return x
+}
+
+// Awaited returns what the writes of a stall have waited for. That is the one share that has most of their time. If there is none,
+// and no event explains the stall either, it is the smaller shares.
+func (x Item) Awaited() (shares []periods.Share, isMost bool) {
+	const most = 60 // percent. The figures of a stall lack its ends
+
+	// Writes that are refused at once hardly wait, and a client's pause before a retry is no cause.
+	p := &x.Period
+	if p.Leaderless >= p.Took()/2 || p.Waited() < p.Took()/2 {
+		return nil, false
+	}
+	shares = where(p.Shares(), func(s periods.Share) bool { return s.Resource != latency.OnRetry && s.Resource != latency.OnElection })
+
+	switch {
+	case len(shares) > 0 && shares[0].Percent >= most:
+		return shares[:1], true
+	case len(x.After)+len(x.During) > 0:
+		return nil, false
+	}
+	return shares, false
 }
 
 // placeOfFailover returns the place of a stall in which no recorded write has suffered: the election that ends it, or else its

@@ -134,13 +134,13 @@ func (x Item) stall() string {
 	return subject + " succeeded for " + length + ", " + when(x.Span)
 }
 
-// stalls words several of them.
+// stalls words several of them. It gives no count, because the item lacks those between the batches of a slow disk.
 func (x Item) stalls(noun string) string {
 	var longest sm.Time
 	for _, stall := range x.Stalls {
 		longest = max(longest, stall.To-stall.From)
 	}
-	return human.Capital(noun) + "s stalled " + human.Times(len(x.Stalls)) + " " + when(x.Span) + ", for up to " + human.Duration(longest)
+	return human.Capital(noun) + "s stalled repeatedly " + when(x.Span) + ", once for " + human.Duration(longest)
 }
 
 // fateWords continue a sentence about failed writes, after "was" or "were".
@@ -200,7 +200,7 @@ func (x Item) details() []string {
 	case x.Kind == Lost && len(x.Writes) == 0:
 		return []string{human.Pick(x.Count, "It was", "They were") + " acknowledged " + when(p.Span) + "."}
 	case x.Kind == Stall:
-		return stallDetails(p)
+		return x.stallDetails()
 	case x.Kind == Slow && len(x.Writes) == 0:
 		return []string{narrate.Around("Writes waited for ", p.SharesText(), ".")}
 	case x.Kind == Slow:
@@ -211,17 +211,22 @@ func (x Item) details() []string {
 	return nil
 }
 
-func stallDetails(p *periods.Period) (all []string) {
-	if p.Leaderless > p.Took()/20 {
+func (x Item) stallDetails() (all []string) {
+	if p := &x.Period; p.Leaderless > p.Took()/20 {
 		all = append(all, "No node led for "+human.Duration(p.Leaderless)+" of that time.")
 	}
 
-	// Writes that are refused at once hardly wait, and a client's pause before a retry is no cause.
-	const most = 60 // percent. The figures of a stall lack its ends
-	if shares := p.Shares(); len(shares) > 0 && shares[0].Percent >= most && p.Leaderless < p.Took()/2 && p.Waited() >= p.Took()/2 {
-		if s := shares[0]; s.Resource != latency.OnRetry && s.Resource != latency.OnElection {
-			all = append(all, "Writes mostly waited for "+s.Name()+".")
-		}
+	shares, isMost := x.Awaited()
+	var awaited []string
+	for _, s := range shares {
+		awaited = append(awaited, s.Name())
+	}
+
+	switch {
+	case isMost:
+		all = append(all, "Writes mostly waited for "+awaited[0]+".")
+	case len(awaited) > 0:
+		all = append(all, "Writes waited for "+strings.Join(awaited, ", and for ")+".")
 	}
 	return all
 }

@@ -35,6 +35,7 @@ func TestOutcomesOfFailedTests(t *testing.T) {
 		{"Hangs", `^On c, FSM.Apply had not finished write 3 "wait on c" \(entry 5\) after (3\d\d|40[01]) ms`, ""}, // c hears of the commit within 100 ms
 		{"Timeout", `^On a, FSM.Apply had not finished write 3 "wait on a" \(entry 5\)`, "test timed out"},
 		{"LossyStore", `^On b, raft panicked at write 3 "drop on b" \(entry 5\): "log not found"`, "processLogs"},
+		{"LateLoss", `^On b, raft panicked at write 3 "drop on b" \(entry 5\): "log not found"`, "processLogs"},
 		{"StaleStore", `^An invariant is broken: b applied entry 5 \(term 1\), "old", but the committed one is .*"stale on b"`, ""},
 		{"FullStore", `^On b, LogStore.StoreLogs failed for .*entry 5.*"disk full". That happened \d+ times on b.\n`, ""},
 		{"NotLeader", `^write 3 "" failed with "node is not the leader" and was never stored.* went to b`, ""},

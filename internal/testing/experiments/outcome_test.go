@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	runoutcome "raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -53,7 +56,9 @@ func checkOutcome(t *testing.T, end replay.View, r reading) {
 				t.Errorf("these overlap:\n%s\n%s", other.Text(), x.Text())
 			}
 		}
-		checkCauseIsNamed(t, x, r.Outcome.Events)
+		if !namesCause(x, r.Outcome.Events) {
+			t.Errorf("it names no cause: %s", x.Text())
+		}
 	}
 }
 
@@ -115,14 +120,30 @@ func checkStallIsWhole(t *testing.T, x runoutcome.Item, stall latency.Span, writ
 	}
 }
 
-// checkCauseIsNamed tests that an item after a fault quotes something. Writes can also wait for a limit of the cluster, and then the
+// namesCause reports whether an item after a fault quotes something. Writes can also wait for a limit of the cluster, and then the
 // item must say what for.
-func checkCauseIsNamed(t *testing.T, x runoutcome.Item, events []periods.Event) {
+func namesCause(x runoutcome.Item, events []periods.Event) bool {
 	followsFault := slices.ContainsFunc(events, func(e periods.Event) bool { return e.IsFault() && e.At <= x.From })
-	shares := x.Period.Shares()
-	limits := []latency.Resource{latency.OnBandwidth, latency.OnDiskRate, latency.OnSnapshot}
-	namesLimit := len(shares) > 0 && (x.Kind == runoutcome.Slow || slices.Contains(limits, shares[0].Resource))
-	if followsFault && !namesLimit && len(x.After)+len(x.During) == 0 {
-		t.Errorf("it names no cause: %s", x.Text())
+	limits := []latency.Resource{latency.OnBandwidth, latency.OnDiskRate, latency.OnSnapshot, latency.OnPersist}
+	isLimit := func(s periods.Share) bool { return slices.Contains(limits, s.Resource) }
+
+	awaited, _ := x.Awaited()
+	namesLimit := x.Kind == runoutcome.Slow && len(x.Period.Shares()) > 0 || x.Kind == runoutcome.Stall && slices.ContainsFunc(awaited, isLimit)
+	return !followsFault || namesLimit || len(x.After)+len(x.During) > 0
+}
+
+// This is the control of namesCause.
+func TestStallMustQuoteItsFault(t *testing.T) {
+	end := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=20 set=1; advance 1s; hold append n1 for=2s; advance 3s").View()
+	var s health.Survey
+	if err := s.Add(t.Context(), window.Part{View: end, Last: true}); err != nil {
+		t.Fatal(err)
+	}
+
+	stall, _ := s.Outcome.Worst(runoutcome.Stall)
+	silent := stall
+	silent.After = nil
+	if !namesCause(stall, s.Outcome.Events) || namesCause(silent, s.Outcome.Events) {
+		t.Errorf("only the first should pass:\n%s\n%s", stall.Text(), silent.Text())
 	}
 }
