@@ -55,6 +55,9 @@ func (m *Model) limitFirstRow(root *branch) {
 		span.fork = rundiff.Fork{Events: min(first.Shared(), root.of.Events()), At: first.Began()}
 		span.until = min(last.Until(), root.of.Until())
 	}
+	if span.until <= span.fork.At { // as right after an undo
+		span = forkedSpan{}
+	}
 
 	if span.fork != root.span.fork || span.until != root.span.until {
 		root.span = span

@@ -117,7 +117,12 @@ func TestFirstRowUnderLoadCountsTheTimeOfTheOthers(t *testing.T) {
 	}
 	whole := c.writesInList()
 
-	c.types("goto 3s ; heal ; advance 500ms")
+	c.types("goto 3s ; heal")
+	if got := c.writesInList(); got[0] != whole[0] {
+		t.Errorf("the other branch covers no time: got %q, want %q", got[0], whole[0])
+	}
+
+	c.types("advance 500ms")
 	if got := c.writesInList(); got[0] != "3.000–3.500 s: "+got[1] {
 		t.Errorf("both have the same writes, but got %q", got)
 	}
