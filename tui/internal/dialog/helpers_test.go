@@ -38,6 +38,12 @@ var someVerbs = []grammar.Verb{{Name: "goto", Usage: "goto TIME", Doc: "go to a 
 	return grammar.Step{Pos: r.At}
 }}}
 
+// withSave is a parser with the cockpit's command save.
+var withSave = grammar.Parser{More: []grammar.Verb{{Name: "save", Read: func(r *grammar.Reader) grammar.Command {
+	prompt.ReadSave(r)
+	return grammar.Step{Pos: r.At}
+}}}}
+
 // promptOf returns a prompt for a run.
 func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
 	return promptWith(text, PromptOptions{

@@ -56,6 +56,7 @@ func TestKeys(t *testing.T) {
 		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
 		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{Close: true, Action: pane.Command{Line: "write leader set x 1"}}},
+		{"prompt: quit after a comment", promptWith("save ä.rsc # mine", PromptOptions{Parser: withSave, QuitsAfterSave: true}), "enter", Result{Close: true, Action: pane.Command{Line: "save ä.rsc ; quit"}}},
 		{"prompt: the line was changed", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
 		{"text: copy", NewText("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.Copy{Text: "a    b\n\"c\\x1b[m\""}}},
 		{"text: close", NewText("t", ""), "q", closes},

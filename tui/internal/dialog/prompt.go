@@ -304,9 +304,16 @@ func (p *Prompt) accept() Result {
 
 	command := strings.TrimSpace(line.Text)
 	if p.o.QuitsAfterSave && endsWithSave(command) {
-		command += " ; quit"
+		command = withoutComment(command) + " ; quit"
 	}
 	return Result{Close: true, Action: pane.Command{Line: command}}
+}
+
+func withoutComment(line string) string {
+	if at := prompt.LastCommand(line).Comment; at >= 0 {
+		return strings.TrimSpace(string([]rune(line)[:at]))
+	}
+	return line
 }
 
 func endsWithSave(line string) bool {
