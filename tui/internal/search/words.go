@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // EventWords says in plain words what the event at position i is: "n2 entry 3 x=1: stored". That is never empty.
@@ -38,7 +39,12 @@ func EventWords(t *replay.Timeline, i int) string {
 	case sm.Moved, sm.Failed:
 		return what + ": " + states.Name(m.Kind(), e.State) + narrate.Colon(human.Clip(e.Text, narrate.ReasonMax))
 	case sm.Attributed:
-		if a, ok := t.At(i + 1).Of(m).Attr(e.Key); ok {
+		switch a, ok := t.At(i + 1).Of(m).Attr(e.Key); {
+		case sm.IsReal(e.Key): // it differs between equal runs
+			return what + ": " + states.Name(m.Kind(), v.Of(m).State())
+		case ok && !a.IsText && catalog.IsTime(e.Key):
+			return what + ": " + e.Key + " is " + human.Duration(sm.Time(a.Num))
+		case ok:
 			return what + ": " + e.Key + " is " + human.Clip(a.String(), narrate.ReasonMax)
 		}
 	case sm.Linked:
