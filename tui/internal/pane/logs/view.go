@@ -13,7 +13,7 @@ import (
 type View struct {
 	pane.Base
 	cursor cursor
-	moved  bool   // the user has chosen an entry, so it stays on the screen
+	moved  bool   // the user has chosen an entry or a truncation, so it stays on the screen
 	top    uint64 // the first entry on the screen; 0: the newest ones are
 	ballot ballot
 
@@ -27,7 +27,7 @@ type View struct {
 	lay     layout
 }
 
-// New returns the view. It shows the newest entries until the user moves.
+// New returns the view. It shows the newest entries until one is chosen.
 func New() *View { return &View{logs: pane.Logs{Recalls: true}} }
 
 // Move implements pane.Mover.
@@ -86,7 +86,7 @@ func (p *View) Headline(s *pane.Scene) narrate.Headline {
 	return p.logs.HeadlineIn(s)
 }
 
-// Busy implements pane.Worker. Until the user moves, the view shows the newest entries. What is selected
+// Busy implements pane.Worker. Until an entry is chosen, the view shows the newest entries. What is selected
 // may have no row anymore, but keys must act on what the cursor is on.
 func (p *View) Busy(s *pane.Scene) bool {
 	if !p.focused || p.moved || p.lay.to == 0 || p.ballot.picked != "" {
