@@ -17,7 +17,7 @@ import (
 	"raftscope/replay"
 )
 
-var benchEvents = flag.Int("events", 1000, "the longest run of the benchmarks; docs/dev/figures.md uses 100000")
+var benchEvents = flag.Int("events", 1000, "the longest run of the benchmarks")
 
 // typing is how long a very fast user takes to enter a command.
 const typing = 600 * time.Millisecond

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about 75 minutes.
+# Measures docs/dev/figures.md and bench/reality/results.md in one run. Keep the machine quiet for about an hour.
 # It needs GNU time, tmux, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -14,16 +14,6 @@ measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | gre
 timed() {
   env time -q -o "$tmp/took" -f '%e s, %U + %S s of CPU, %M KiB, status %x' "$@" &> /dev/null || true
   echo "${*#"$tmp"/}: $(cat "$tmp/took")"
-}
-
-# once ARG... times a command of raftscope.
-once() {
-  rm -rf "$tmp"/out*
-  timed "$raftscope" "$@"
-}
-
-thrice() {
-  for _ in 1 2 3; do once "$@"; done
 }
 
 build() {
@@ -50,35 +40,9 @@ cluster() {
   measure ./engine/internal/cluster '^BenchmarkWorld$' -benchtime 11x
   measure ./engine/internal/cluster '^BenchmarkAppState$' -benchtime 5x
   measure ./engine '^BenchmarkLoadedCluster$' -benchtime 5x
-  "$raftscope" run --verify 100 --pause 1ms stress | tail -n 1
 }
 
-travel() {
-  measure ./engine '^BenchmarkStepBack$/./100000/repeat' -benchtime 11x -events 100000
-  measure ./engine '^BenchmarkStepBack$/./100000/checkpoints' -benchtime 21x -events 100000
-  measure ./engine '^BenchmarkLook$/./100000' -benchtime 21x -events 100000
-}
-
-cockpit() {
-  scripts/stopwatch.sh "$raftscope"
-  measure ./internal/debugger '^BenchmarkTravel$/^10x300s' -benchtime 1x
-}
-
-disks() {
-  measure ./engine/internal/cluster NoSync -count 3
-  measure ./internal/explain/pages . -cpu 1
-}
-
-files() {
-  measure ./internal/stores/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  go test -vet=off ./internal/sidejobs/incident/serverlog -run '^$' -bench '^BenchmarkRead$' -log-mib 256 -log-dir "$tmp" > /dev/null
-  for log in one-percent only-raft seven-servers; do
-    once open --text "$tmp/$log.log"
-    rm "$tmp/$log.log"
-  done
-  measure ./internal/sidejobs/dqlite '^BenchmarkImport$' -benchtime 1x -mb 100 -traces "$tmp" > /dev/null
-  thrice import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
-}
+cockpit() { scripts/stopwatch.sh "$raftscope"; }
 
 search() {
   go test -vet=off ./internal/sidejobs/explore/random -run '^TestMutants$' -v -timeout 0 -mutants 2 -harmful
@@ -87,55 +51,18 @@ search() {
   go test -vet=off ./internal/sidejobs/explore/random -run '^TestYield$' -v -timeout 0 -first 51000 -seeds 16
 }
 
-exports() {
-  "$raftscope" run --record "$tmp/million.rsc" - <<END | tail -n 1
-cluster nodes=3 SnapshotInterval=10s
-run until leader
-client rate=300 ; client rate=300
-advance 2s ; crash n2 ; advance 3s ; start n2 ; advance 30s
-END
-  wc -c < "$tmp/million.rsc"
-  thrice slow "$tmp/million.rsc"
-  for format in perfetto otlp parquet csv ndjson html; do
-    thrice export "$tmp/million.rsc" --to "$format" -o "$tmp/out"
-    du -cb "$tmp"/out* | tail -n 1
-  done
-}
-
 long() {
   local -x XDG_CACHE_HOME=$tmp/cache
   printf 'run until leader\nclient rate=2000 set=1\nadvance 90s\n' > "$tmp/10m.txt"
   sed s/90s/900s/ "$tmp/10m.txt" > "$tmp/100m.txt"
   for events in 10m 100m; do
-    once run --record "$tmp/$events.rsc" "$tmp/$events.txt"
+    timed "$raftscope" run --record "$tmp/$events.rsc" "$tmp/$events.txt"
   done
   wc -c "$tmp"/{10m,100m}.rsc
   for command in tree slow check; do
-    once "$command" "$tmp/10m.rsc"
-    once "$command" "$tmp/100m.rsc"
+    timed "$raftscope" "$command" "$tmp/10m.rsc"
+    timed "$raftscope" "$command" "$tmp/100m.rsc"
   done
-}
-
-# The later a follower restarts, the more entries stay open in the keyframes.
-restart() {
-  local -x XDG_CACHE_HOME=$tmp/cache
-  "$raftscope" run --record "$tmp/restart.rsc" - <<END | tail -n 1
-cluster leader=n1
-run until leader
-client rate=1500 set=1
-advance 58s ; crash n3 ; advance 2s ; start n3 ; advance 15s
-END
-  thrice tree "$tmp/restart.rsc" exec@80000
-  thrice tree "$tmp/restart.rsc" exec@93000
-}
-
-whatif() {
-  local cluster='cluster leader=n1 bandwidth=10Gbit disk-rate=1GB/s rpc-timeout=10s TrailingLogs=10'
-  echo "$cluster ; run until leader ; write n1 set a 1 size=15MB x1000 wait" > "$tmp/entries.txt"
-  echo "$cluster snapshot-size=10GB ; run until leader ; stop n3 ; write n1 set a 1 x100 wait ; snapshot n1 wait ; restart n3 ; advance 1m" > "$tmp/snapshot.txt"
-  once run "$tmp/entries.txt"
-  once run "$tmp/snapshot.txt"
-  thrice run wide-network --seeds 20 --with '' --with inflight=2
 }
 
 # With fsync, the disk's noise hides the recorder's cost.
@@ -149,7 +76,7 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
-[ $# -gt 0 ] || set -- build screens cluster disks cockpit travel long restart events recording search exports files whatif reality
+[ $# -gt 0 ] || set -- build screens cluster cockpit long events recording search reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
   "$section"

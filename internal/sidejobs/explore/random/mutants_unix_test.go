@@ -53,12 +53,12 @@ const (
 // The times include the run on unchanged raft. For each other mutant, a language model read raft's source and judged whether it can
 // break safety, liveness or a promise of raft's API. testdata/survivors.txt has these model-labelled mutants, each with its reason.
 //
-// The search misses these harmful mutants:
+// The search misses these harmful mutants, or needs over half a minute for them:
 //
 //	configuration.go:201:6:drop   It needs a server without an ID, and no command adds one.
 //	raft.go:1157:5:drop           It needs a backup that is cut short, and no command restores one.
-//	raft.go:1905:26:drop          A follower's store must keep a snapshot and report an error, which the search does not cause in time.
-//	raft.go:1462:37:drop          It widens the race of falling-term, which the search does not hit.
+//	raft.go:1905:26:drop          A follower's store must keep a snapshot and report an error, which the search rarely causes.
+//	raft.go:1462:37:drop          It widens the race of falling-term, which the search rarely hits.
 func TestMutants(t *testing.T) {
 	if *inChild {
 		fmt.Println(untilNew(t))
