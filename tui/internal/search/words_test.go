@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
-
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
