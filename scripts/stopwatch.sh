@@ -77,16 +77,20 @@ reopen() {
   done
 }
 
+# act_in FILE times the first command after resume, and quitting.
+act_in() {
+  enter "clear; $raftscope resume $1" 'branch 3 of 3'
+  timed 'from then until a command has run' 'noted at' ':advance 1ms ; note awake' Enter
+  enter ":save again-$1" 'To continue it'
+  timed 'q after a save' 'shell>$' q
+}
+
 saved() {
   for duration in 120s 1200s; do
     undo_after 200 "$duration"
     reopen "200x$duration.rsc"
+    act_in "200x$duration.rsc"
   done
-
-  enter "clear; $raftscope resume 200x120s.rsc" 'branch 3 of 3'
-  timed 'from then until a command has run' 'noted at' ':advance 1ms ; note awake' Enter
-  enter ':save again.rsc' 'To continue it'
-  timed 'q after a save' 'shell>$' q
 }
 
 undo() { undo_after 2000 360s; }
