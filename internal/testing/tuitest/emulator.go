@@ -14,8 +14,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"charm.land/cvt"
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/vt"
 )
 
 // Features are what the emulator says of itself when it is asked.
@@ -29,13 +29,13 @@ type Features struct {
 // terminals draw after a time anyway.
 const syncLimit = time.Second
 
-// Emulator is a terminal in this process. The library vt keeps the screen and
+// Emulator is a terminal in this process. The library cvt keeps the screen and
 // answers most questions. The emulator adds what the library does not know, and
 // notes what a program leaves switched on and what it writes that terminals do
 // not understand.
 type Emulator struct {
 	mu       sync.Mutex
-	vt       *vt.Emulator
+	vt       *cvt.Emulator
 	features Features
 	reply    io.Writer // where answers go; they are small
 	part     []byte    // the beginning of a character whose rest is still to come
@@ -53,10 +53,10 @@ var cutOff = regexp.MustCompile(`\x1b(\[[ -?]*|\][^\a\x1b]*)\x1b[^\\]`)
 
 // NewEmulator returns a terminal of a size; reply takes its answers.
 func NewEmulator(cols, rows int, f Features, reply io.Writer) *Emulator {
-	e := &Emulator{vt: vt.NewEmulator(cols, rows), features: f, reply: reply}
+	e := &Emulator{vt: cvt.NewEmulator(cols, rows), features: f, reply: reply}
 	e.vt.SetScrollbackSize(1) // nobody looks at it, and it can become large
 	e.vt.SetLogger(libraryLog{e})
-	e.vt.SetCallbacks(vt.Callbacks{
+	e.vt.SetCallbacks(cvt.Callbacks{
 		Title:       func(title string) { e.title = title },
 		EnableMode:  func(m ansi.Mode) { e.setMode(m, true) },
 		DisableMode: func(m ansi.Mode) { e.setMode(m, false) },
@@ -144,7 +144,7 @@ func (e *Emulator) Screen() Screen {
 // matters.
 type libraryLog struct{ e *Emulator }
 
-// Printf implements [vt.Logger].
+// Printf implements [cvt.Logger].
 func (l libraryLog) Printf(format string, args ...any) {
 	if what, ok := strings.CutPrefix(fmt.Sprintf(format, args...), "unhandled sequence: "); ok {
 		l.e.invalid(what)
