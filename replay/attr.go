@@ -112,8 +112,8 @@ func (m MachineView) EffectsBack(yield func(Link) bool) { m.linksBack(true, yiel
 
 func (m MachineView) linksBack(effects bool, yield func(Link) bool) {
 	events := m.events()
-	for i := len(events) - 1; i >= 0; i-- {
-		w := m.row(events[i])
+	for _, event := range slices.Backward(events) {
+		w := m.row(event)
 		if w.typ != sm.Linked || (w.machine != m.id) != effects {
 			continue
 		}
@@ -125,7 +125,7 @@ func (m MachineView) linksBack(effects bool, yield func(Link) bool) {
 		if inferred && role == catalog.Proposes {
 			role = catalog.InferProposes // programs compare with this released name
 		}
-		if !yield(Link{Machine: m.t().machine(other), Role: role, Inferred: inferred, At: w.at, Event: int(events[i])}) {
+		if !yield(Link{Machine: m.t().machine(other), Role: role, Inferred: inferred, At: w.at, Event: int(event)}) {
 			return
 		}
 	}

@@ -27,10 +27,10 @@ func TestRoster(t *testing.T) {
 		{"cluster nodes=3 nonvoters=3", "", "", ""},
 	} {
 		s := recordertest.New()
-		for _, line := range strings.Split(test.lines, ";") {
+		for line := range strings.SplitSeq(test.lines, ";") {
 			s.Add(sm.Event{Type: sm.Command, Text: line})
 		}
-		for _, name := range strings.Fields(test.starts) {
+		for name := range strings.FieldsSeq(test.starts) {
 			s.Born("node", name, 1, "", name, "")
 		}
 		tl := build(t, [][]sm.Event{s.Events})

@@ -31,7 +31,7 @@ func TestCuts(t *testing.T) {
 		for _, name := range []string{"n1", "n2", "n3"} {
 			s.Born("node", name, 1, "", name, "")
 		}
-		for _, line := range strings.Split(test.lines, ";") {
+		for line := range strings.SplitSeq(test.lines, ";") {
 			s.Add(sm.Event{Type: sm.Command, Text: line})
 		}
 		v := build(t, [][]sm.Event{s.Events}).View()

@@ -231,11 +231,11 @@ func TestNextWrite(t *testing.T) {
 		t.Errorf("behind the last write is %s", next.Name())
 	}
 	cursor = tl.Events()
-	for i := len(want) - 1; i >= 0; i-- {
-		if next := tl.NextWrite(cursor, -1); next != want[i] {
-			t.Fatalf("on the way back write %d is %v, want %s", i, next, want[i].Name())
+	for i, w := range slices.Backward(want) {
+		if next := tl.NextWrite(cursor, -1); next != w {
+			t.Fatalf("on the way back write %d is %v, want %s", i, next, w.Name())
 		}
-		cursor = want[i].BornEvent() + 1
+		cursor = w.BornEvent() + 1
 	}
 	if next := tl.NextWrite(cursor, -1); next != nil {
 		t.Errorf("before the first write is %s", next.Name())

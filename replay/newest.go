@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"slices"
 	"sync"
 
 	"raftscope/sm"
@@ -41,9 +42,9 @@ func (m MachineView) newest(events []uint32, wanted topic) (event uint32, ok boo
 		return t.topics.newest(m.Machine, events, wanted)
 	}
 
-	for i := len(events) - 1; i >= 0; i-- {
-		if t.topicOf(t.rows.at(events[i])) == wanted {
-			return events[i], true
+	for _, event := range slices.Backward(events) {
+		if t.topicOf(t.rows.at(event)) == wanted {
+			return event, true
 		}
 	}
 	return 0, false

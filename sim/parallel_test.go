@@ -67,10 +67,10 @@ func TestJobsFor(t *testing.T) {
 	searching.Add(-3)
 
 	requests := 0
-	counting := &app.Registered{App: app.App{Command: func(*rand.Rand) []byte {
+	counting := &app.Registered{Command: func(*rand.Rand) []byte {
 		requests++
 		return fmt.Append(nil, requests)
-	}}}
+	}}
 	if jobsFor(counting) != nil {
 		t.Error("a Command with a counter runs in parallel")
 	}

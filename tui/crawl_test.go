@@ -238,7 +238,7 @@ func (k *crawler) crawlAll() {
 	}
 	k.crawl(path{"O"}, 3, 1)
 	k.crawl(path{"1"}, 2, 1)
-	for _, view := range strings.Fields("2 3 4 5 6") {
+	for view := range strings.FieldsSeq("2 3 4 5 6") {
 		k.crawl(root.then(view), 2, 1)
 	}
 

@@ -124,7 +124,7 @@ func (s stateOnly) Now() sm.Time { return s.report.At }
 func (s stateOnly) State() debugger.Report { return s.report }
 
 func reporting(run *replay.Timeline, r debugger.Report) Source {
-	return Source{Config: debugger.Config{Timeline: run, Process: stateOnly{r}}}
+	return Source{Timeline: run, Process: stateOnly{r}}
 }
 
 // failedSource returns a cluster whose first commands have failed.

@@ -134,16 +134,16 @@ func (f *fixture[T]) get(build func() T) T {
 var truncatedRun fixture[*replay.Timeline]
 
 // runSource returns a run that the user can only look at.
-func runSource(run *replay.Timeline) Source { return Source{Config: debugger.Config{Timeline: run}} }
+func runSource(run *replay.Timeline) Source { return Source{Timeline: run} }
 
 // namedSource is runSource with a name for the header.
 func namedSource(run *replay.Timeline, name string) Source {
-	return Source{Config: debugger.Config{Timeline: run}, Name: name}
+	return Source{Timeline: run, Name: name}
 }
 
 // savableSource is namedSource for a run that the user can save.
 func savableSource(run *replay.Timeline, name string) Source {
-	return Source{Config: debugger.Config{Timeline: run, Saver: newSaver()}, Name: name}
+	return Source{Timeline: run, Saver: newSaver(), Name: name}
 }
 
 // resumableSource returns a recorded run in whose past the user can act.
@@ -153,7 +153,7 @@ func resumableSource(t testing.TB, run *replay.Timeline) Source {
 
 // loadingSource returns a run that is still being read. Reading ends with err, which may be nil.
 func loadingSource(run *replay.Timeline, err error) Source {
-	return Source{Config: debugger.Config{Timeline: run}, Load: func(context.Context) error { return err }}
+	return Source{Timeline: run, Load: func(context.Context) error { return err }}
 }
 
 // recordedTruncation returns the path of a recording with a truncation.
@@ -178,7 +178,7 @@ func recordingSource(t testing.TB, path string) Source {
 	}
 	t.Cleanup(func() { l.Close() })
 	return withPool(t, debugger.Options{}, Source{
-		Config: debugger.Config{Timeline: l.Timeline()}, Name: filepath.Base(path), Seed: l.Header().Seed, Target: looker(t),
+		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Target: looker(t),
 		Load: l.Run, Loading: l.Progress,
 	})
 }

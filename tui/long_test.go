@@ -416,7 +416,7 @@ func TestLongRunOfServers(t *testing.T) {
 	}
 	short.openRow("the slowest write")
 	long.openRow("the slowest write")
-	for _, key := range strings.Fields("1 { { home } } ] end [ { { home f") {
+	for key := range strings.FieldsSeq("1 { { home } } ] end [ { { home f") {
 		if short.keys(key); long.keys(key).where() != short.where() {
 			t.Fatalf("%s: %s, expected %s", key, long.where(), short.where())
 		}

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/pages"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/background"
@@ -82,7 +81,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		message: message{clock: opt.clock},
 		stats:   stats{clock: opt.clock},
 	}
-	m.scene.Pages = &pane.Pages{Repeater: pages.Repeater{UsesBolt: app.UsesBolt}}
+	m.scene.Pages = &pane.Pages{UsesBolt: app.UsesBolt}
 	context.AfterFunc(ctx, m.scene.Pages.Close)
 	m.dbg, m.branches = debugger.New(src.Config), branches{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines

@@ -50,7 +50,7 @@ func TestSavedPositionsOutsideTheRun(t *testing.T) {
 	src, far := liveSource(t, "cluster seed=7", "run until leader", "break kind:truncate"), notes.Moment{Seq: 1 << 60, At: 1 << 60}
 	saved := save.Investigation{Recorded: 2, Current: 9, View: 99, Branches: []save.Branch{
 		{Number: 1, Run: src.Timeline.View()},
-		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Focus: save.Focus{Subject: 1 << 30, Selected: 1 << 30, Node: "nobody"}, Notes: notes.List{{Moment: far, Text: "far"}}},
+		{Number: 2, Parent: 1, Undone: true, Fork: far, Cursor: &far, Subject: 1 << 30, Selected: 1 << 30, Node: "nobody", Notes: notes.List{{Moment: far, Text: "far"}}},
 	}}
 	saved.Branches[1].Breaks = src.Process.State().Breaks
 	c := newCockpit(t, returningTo(saved, src), 120, 36)

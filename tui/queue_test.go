@@ -18,9 +18,9 @@ func queueWith(t *testing.T, j job) *queue {
 }
 
 func TestQueueKeepsOrder(t *testing.T) {
-	q := queueWith(t, job{Request: debugger.Request{Command: grammar.Step{N: 99}}})
+	q := queueWith(t, job{Command: grammar.Step{N: 99}})
 	for n := range queueMax {
-		if !q.add(job{Request: debugger.Request{Command: grammar.Step{N: n}}}) {
+		if !q.add(job{Command: grammar.Step{N: n}}) {
 			t.Fatalf("job %d has no room", n)
 		}
 	}

@@ -53,7 +53,7 @@ func TestNotableKeysStayUntilTheRemoval(t *testing.T) {
 	c := atRisk(t)
 	write := c.scene().Subject
 	c.types("cut n1 | n2 n3")
-	for _, key := range strings.Fields("e e E e end") {
+	for key := range strings.FieldsSeq("e e E e end") {
 		c.keys(key).isOn(write)
 	}
 

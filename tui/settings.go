@@ -39,8 +39,7 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 	wrong := func(i int, text string) { first = cmp.Or(first, fmt.Errorf("%s, line %d: %s", file, i+1, text)) }
 	for i, line := range lines {
 		all, err := grammar.Parser{More: cockpitVerbs().syntax()}.Line(1, line)
-		var at *words.Error
-		if errors.As(err, &at) {
+		if at, ok := errors.AsType[*words.Error](err); ok {
 			wrong(i, at.Message())
 			continue
 		}

@@ -56,7 +56,7 @@ func (m *Model) take(t debugger.Trip) {
 
 // jobOf returns the job for a trip that has a command.
 func jobOf(t debugger.Trip) job {
-	return job{Request: debugger.Request{Command: t.Command, More: t.More}, late: t.Late}
+	return job{Command: t.Command, More: t.More, late: t.Late}
 }
 
 // travel takes a trip that needs no cluster. If that succeeds, it calls then at its end.

@@ -169,7 +169,7 @@ func (m *Model) awaitTruncation(then sequel) {
 		return
 	}
 
-	m.do(job{Request: debugger.Request{Command: first, More: script}, late: debugger.LateTruncation, after: func(r debugger.Result) {
+	m.do(job{Command: first, More: script, late: debugger.LateTruncation, after: func(r debugger.Result) {
 		switch p := m.display.truncation; {
 		case r.Hit != nil || !m.current().Moment().End:
 		case m.display.subjectIsRemoved():

@@ -148,7 +148,7 @@ func (t verbTable) named(name string) *verb {
 func (t verbTable) syntax() (all []grammar.Verb) {
 	for _, v := range t {
 		all = append(all, grammar.Verb{
-			Name: v.name, Read: v.read, Traits: grammar.Traits{Label: v.label},
+			Name: v.name, Read: v.read, Label: v.label,
 			Usage: strings.TrimSpace(v.name + " " + v.args), Doc: v.help,
 		})
 	}

@@ -174,7 +174,7 @@ func TestSenderWithoutID(t *testing.T) {
 		w := &wire{in: make(chan raft.RPC)}
 		tr, stop := p.Transport(w)
 		defer stop()
-		for _, req := range []*raft.RequestVoteRequest{{RPCHeader: raft.RPCHeader{Addr: []byte("n1")}}, {Candidate: []byte("n2")}} {
+		for _, req := range []*raft.RequestVoteRequest{{Addr: []byte("n1")}, {Candidate: []byte("n2")}} {
 			back := w.ask(req)
 			rpc := <-tr.Consumer()
 			rpc.Respond(&raft.RequestVoteResponse{Granted: true}, nil)

@@ -53,7 +53,7 @@ func SizeLabel(bytes int) string {
 }
 
 func (p *Probe) logOf(log *raft.Log) Log {
-	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: tap.Size(log), Exec: ordinal(log.Extensions)}
+	l := Log{Term: log.Term, Index: log.Index, Type: log.Type, Bytes: tap.Size(log), Exec: ordinal(log.Extensions)}
 	l.modeled = l.Bytes - len(log.Data)
 	switch c := configOf(log); {
 	case c != nil:

@@ -98,7 +98,7 @@ func TestWhyRefused(t *testing.T) {
 		{name: "truncation fails", fail: "delete", req: after(3, 2, 1, entries(3, 3)...), want: "store failed: disk full"},
 		{name: "read of the previous entry fails", fail: "get", req: after(3, 3, 2, entries(4, 2)...), want: "store failed: disk full"},
 		{name: "read of an entry fails", fail: "get", req: after(3, 4, 2, entries(4, 2)...), want: "store failed: disk full"},
-		{name: "protocol", req: &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ID: []byte("n1")}, Term: 3, Entries: entries(5, 3)},
+		{name: "protocol", req: &raft.AppendEntriesRequest{ID: []byte("n1"), Term: 3, Entries: entries(5, 3)},
 			failed: "operation not supported with current protocol version"},
 
 		{name: "vote granted", req: voteFor("n1", 4, 4, 2)},

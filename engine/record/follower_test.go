@@ -122,7 +122,7 @@ func followerStory(t *testing.T, o record.Options, step func(*server)) recording
 		Configuration: members("n1", "n2", "n4"), ConfigurationIndex: 40})
 	ask(appendEntries(3, 3, 50, 0, command("c"), command("d")))
 	//lint:ignore SA1019 an old raft has no sender in its header
-	ask(&raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: 3}, Term: 3, Leader: []byte("n1:1")})
+	ask(&raft.AppendEntriesRequest{ProtocolVersion: 3, Term: 3, Leader: []byte("n1:1")})
 	ask(&raft.AppendEntriesRequest{Term: 3})
 	must(t, s.Shutdown().Error())
 	s.start()

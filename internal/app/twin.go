@@ -81,7 +81,7 @@ type Twin struct {
 // NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
 // first is the new state machine of the first node. It shows which fields belong to a node.
 func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
-	t := &Twin{reader: reader{app: a, walker: walkerOf(a)}, spares: NewSpares(a, dir, OfTwin)}
+	t := &Twin{app: a, walker: walkerOf(a), spares: NewSpares(a, dir, OfTwin)}
 	var err error
 	if t.own, err = t.spares.New(Current); err != nil {
 		return nil, err

@@ -202,7 +202,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 	return p.showBranches(ctx, all, tui.Source{
-		Config: debugger.Config{Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil},
+		Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil,
 		Notice: sentences(append(run.saved.Problems(), run.notice, notice)...), FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: source.RaftChanges(),
 	})
@@ -218,7 +218,7 @@ func (p *cockpit) showDormant(ctx context.Context, all *debugger.Pool, process d
 	}
 
 	err := p.showBranches(ctx, all, tui.Source{
-		Config: debugger.Config{Timeline: run.journal.Past().Timeline(), Process: process, Saved: run.saved, Return: true},
+		Timeline: run.journal.Past().Timeline(), Process: process, Saved: run.saved, Return: true,
 		Notice: sentences(append(run.saved.Problems(), run.notice)...),
 		Name:   run.name, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
 	})

@@ -73,7 +73,7 @@ func (j *exportJob) readStrippedPage(ctx context.Context) (r *recording, err err
 func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
 	const advice = "A page needs all that it shows in memory. To show a shorter part, add flags like --from 90s --to 100s"
 	if !j.in.cutsLater() {
-		r, err := j.in.open(ctx, "", needs{Options: window.Options{Fresh: true, Size: math.MaxInt}}, j.s.err)
+		r, err := j.in.open(ctx, "", needs{Fresh: true, Size: math.MaxInt}, j.s.err)
 		if errors.Is(err, memory.ErrFull) || errors.Is(err, frames.ErrTooLarge) {
 			err = fmt.Errorf("%w. %s", err, advice)
 		}

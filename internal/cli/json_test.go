@@ -38,9 +38,9 @@ func TestJSONIsDocumented(t *testing.T) {
 		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, knownbugs.Class{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
-		for i := range typ.NumField() {
-			name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
-			if typ.Field(i).IsExported() && !typ.Field(i).Anonymous && name != "-" && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
+		for field := range typ.Fields() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+			if field.IsExported() && !field.Anonymous && name != "-" && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
 				t.Errorf("docs/formats/json.md does not name %s of %s", name, typ.Name())
 			}
 		}
@@ -52,7 +52,7 @@ func TestJSONIsDocumented(t *testing.T) {
 // checkFields checks that a page names the fields in indented JSON.
 func checkFields(t *testing.T, doc, out string) {
 	t.Helper()
-	for _, line := range strings.Split(out, "\n") {
+	for line := range strings.SplitSeq(out, "\n") {
 		name, _, ok := strings.Cut(strings.TrimLeft(line, ` {"`), `":`)
 		if ok && !strings.ContainsAny(name, ` -"`) && !strings.Contains(doc, "`"+name+"`") && !isAttribute(name) {
 			t.Errorf("docs/formats/json.md does not name %q", name)

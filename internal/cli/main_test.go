@@ -172,7 +172,7 @@ func TestKinds(t *testing.T) {
 	if status != statusOK || stderr != "" {
 		t.Fatalf("status %d, stderr %q", status, stderr)
 	}
-	for _, line := range strings.Split(out, "\n") {
+	for line := range strings.SplitSeq(out, "\n") {
 		if len([]rune(line)) > docWidth {
 			t.Errorf("line of more than %d columns: %q", docWidth, line)
 		}

@@ -86,7 +86,7 @@ func TestPromiseCommandsAndFlags(t *testing.T) {
 			t.Fatal(err)
 		}
 		flags := 0
-		for _, page := range strings.Split("\n"+string(help), "\n=====") {
+		for page := range strings.SplitSeq("\n"+string(help), "\n=====") {
 			name, text, _ := strings.Cut(page, "\n")
 			c, _, err := root.Find(strings.Fields(name))
 			if err != nil || c == root && name != "" {

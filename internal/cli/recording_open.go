@@ -21,7 +21,7 @@ type needs struct {
 
 var (
 	// verified is for a command that prints as it reads on. It cannot begin again, so damage must show first.
-	verified = needs{Options: window.Options{Verify: true}}
+	verified = needs{Verify: true}
 	// repeatable is for a command that runs the cluster again.
 	repeatable = needs{noServers: engine.ErrReal, simulated: true}
 )

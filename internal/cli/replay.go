@@ -82,7 +82,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 
 	ctx := c.Context()
 	err = cleanly(c, s, func() error {
-		for src := (tui.Source{Config: debugger.Config{Follow: follow}, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
+		for src := (tui.Source{Follow: follow, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			in.prepareFollowing()
 			err := p.showRecording(c.Context(), in, src)
 			switch f := in.followed; {

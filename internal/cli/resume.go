@@ -132,7 +132,7 @@ func (p *cockpit) showInstead(ctx context.Context, paths []string, why error) er
 	reason := human.OneLine(why)
 	say(p.s.err, "%s cannot continue live: %s", in, reason) // the cockpit may only have room for a part of it
 	notice := "your run is back, but it cannot continue live: " + human.Clip(reason, 200)
-	return p.showRecording(ctx, in, tui.Source{Config: debugger.Config{Return: true}, Notice: notice})
+	return p.showRecording(ctx, in, tui.Source{Return: true, Notice: notice})
 }
 
 // notLive is why a recording that opens cannot continue live.

@@ -63,7 +63,7 @@ func newSlow(s streams) *cobra.Command {
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			run := health.Survey{Wants: latency.Wants{Calls: true, Top: top}, WantsBugs: true}
+			run := health.Survey{Calls: true, Top: top, WantsBugs: true}
 			if !asJSON && !c.Flags().Changed("top") {
 				run.Top = slowestInText
 			}

@@ -12,7 +12,7 @@ import (
 
 // cursorAt returns a cursor after some events of a recording.
 func cursorAt(run *replay.Timeline, events int) Cursor {
-	return Cursor{Part: run, Run: run, Moment: Moment{Events: events}, Views: Views{At: run.At(events), Last: run.View(), End: run.View()}}
+	return Cursor{Part: run, Run: run, Moment: Moment{Events: events}, At: run.At(events), Last: run.View(), End: run.View()}
 }
 
 func TestCursorAtTheEdges(t *testing.T) {

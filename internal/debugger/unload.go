@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/save"
 	"raftscope/internal/window"
 )
 
@@ -100,9 +99,8 @@ func (d *Debugger) takeRun(b *Branch, journal []byte) {
 		b.process = d.pool.rest(b)
 	}
 
-	b.unread = &unread{Branch: save.Branch{
-		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, Shelf: b.shelf, Journal: journal,
-	}}
+	b.unread = &unread{
+		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, Shelf: b.shelf, Journal: journal}
 	b.run = nil
 	b.outline = Branch{}.outline
 

@@ -29,7 +29,7 @@ func (p *logsPicture) cells(l *logsPanel, n *logdiff.Node) (all []cell) {
 	if text, _ := n.Before(p.from - 1); p.from > 1 && text != "" {
 		first = 1
 		if text != logdiff.Snapshot || !cellAt(&l.Logs, n, p.from).snapshot {
-			all = append(all, cell{Range: catalog.Range{First: 1, Last: p.from - 1}, text: text})
+			all = append(all, cell{First: 1, Last: p.from - 1, text: text})
 			first = p.from
 		}
 	}
@@ -47,7 +47,7 @@ func (p *logsPicture) cells(l *logsPanel, n *logdiff.Node) (all []cell) {
 		first = index + 1
 	}
 	if last := n.Last(); last > p.to {
-		all = append(all, cell{Range: catalog.Range{First: p.to + 1, Last: last}, text: "up to " + strconv.FormatUint(last, 10)})
+		all = append(all, cell{First: p.to + 1, Last: last, text: "up to " + strconv.FormatUint(last, 10)})
 	}
 	return all
 }

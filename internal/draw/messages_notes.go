@@ -99,7 +99,7 @@ func (p *messagesPicture) foldNotes() {
 		seen[now]++
 		if seen[now] == togetherMax+1 {
 			text := strconv.Itoa(all[now]-togetherMax) + " more"
-			n = laneNote{Note: sequence.Note{At: n.At, Node: n.Node, Text: text}, lane: n.lane, sentence: text + " on " + clean(n.Node)}
+			n = laneNote{At: n.At, Node: n.Node, Text: text, lane: n.lane, sentence: text + " on " + clean(n.Node)}
 		}
 		if seen[now] <= togetherMax+1 {
 			kept = append(kept, n)

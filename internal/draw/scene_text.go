@@ -133,7 +133,7 @@ func (s Style) Cut(text string, width float64) string {
 // Wrap divides text into lines that are at most width wide, except for longer words.
 func (s Style) Wrap(text string, width float64) (lines []string) {
 	used := 0.0 // the width of the last line
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		w := s.Width(word)
 		if with := used + s.Width(" ") + w; lines != nil && with <= width {
 			lines[len(lines)-1] += " " + word

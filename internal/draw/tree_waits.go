@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/replay"
 )
 
 // waits draws what the client of a write waited for, as a bar with words above it. It returns where
@@ -114,7 +113,7 @@ func (s *steps) addWaits() {
 		}
 	}
 	for i := range waits {
-		s.rows = slices.Insert(s.rows, 1+i, row{TreeRow: replay.TreeRow{MachineView: s.rows[0].MachineView, Depth: 1, Parent: -1}, wait: &waits[i]})
+		s.rows = slices.Insert(s.rows, 1+i, row{MachineView: s.rows[0].MachineView, Depth: 1, Parent: -1, wait: &waits[i]})
 	}
 }
 

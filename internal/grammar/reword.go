@@ -16,7 +16,7 @@ const rewordedMax = 40
 
 // reword reads a command that the standard grammar has refused with an error. end is the column after its words.
 func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command, error) {
-	d := Deferred{Pos: Pos{Line: refusal.Line, Column: typed[0].Column}, script: *s}
+	d := Deferred{Line: refusal.Line, Column: typed[0].Column, script: *s}
 	for _, w := range typed {
 		if w.Quoted {
 			w.Text = w.Label + strconv.Quote(w.Text)

@@ -24,7 +24,7 @@ func TestOfferedPackagesShowAWayIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	names, dirs := map[string]bool{}, map[string]bool{}
-	for _, name := range strings.Fields(string(text)) {
+	for name := range strings.FieldsSeq(string(text)) {
 		dir, _, _ := strings.Cut(name, ".")
 		names[name], dirs[dir] = true, true
 	}

@@ -63,7 +63,7 @@ func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, 
 		if n == end.Events && end.At-at < sm.Time(grammar.DurationMin) { // no command could wait for the rest
 			at = end.At
 		}
-		all = append(all, placed{Moment: engine.Moment{At: at, Events: n}, cond: m.Cond, index: i, line: line, splits: at < end.At})
+		all = append(all, placed{At: at, Events: n, cond: m.Cond, index: i, line: line, splits: at < end.At})
 	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.At, b.At)) })
 	return all, nil

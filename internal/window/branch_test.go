@@ -50,9 +50,9 @@ func (f family) fork(parent *window.Run, position int) (_ *window.Roller, readFr
 
 	readFrom = at.Now()
 	r, err := window.Branch(f.Context(), at, window.BranchOptions{
-		RollerOptions: window.RollerOptions{Size: f.size, Branches: true},
-		Kinds:         save.KindsOf(at.Timeline()),
-		Reached:       func(at sm.Time) error { readFrom = min(readFrom, at); return nil },
+		Size: f.size, Branches: true,
+		Kinds:   save.KindsOf(at.Timeline()),
+		Reached: func(at sm.Time) error { readFrom = min(readFrom, at); return nil },
 	})
 	f.check(err)
 	return r, readFrom
@@ -284,7 +284,7 @@ func TestBranchesWhileTheParentGrows(t *testing.T) {
 	t.Parallel()
 	whole := timelinetest.Recorded(t, filepath.Join(repo.Root, "testdata/released/b9ca0549/recordings/truncation.rsc"))
 	f := family{t, 20}
-	opt := window.BranchOptions{RollerOptions: window.RollerOptions{Size: f.size, Branches: true}, Kinds: save.KindsOf(whole)}
+	opt := window.BranchOptions{Size: f.size, Branches: true, Kinds: save.KindsOf(whole)}
 	var events []sm.Event
 	for i := range whole.Events() {
 		e := whole.Event(i)

@@ -88,7 +88,7 @@ func lendKeyframe(ctx context.Context, v replay.View) ([]byte, error) {
 
 // branchWithKeyframe returns a branch at a moment, and the payload of a keyframe there.
 func branchWithKeyframe(ctx context.Context, v replay.View) (*Roller, []byte, error) {
-	b, err := Branch(ctx, v, BranchOptions{RollerOptions: RollerOptions{Branches: true}, Kinds: catalog.Specs()})
+	b, err := Branch(ctx, v, BranchOptions{Branches: true, Kinds: catalog.Specs()})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -99,7 +99,7 @@ func (r *Reader) useIndex(opt Options) {
 	events := &recording{File: r.file, damage: listed.Damaged(), suspect: r.cache}
 	r.run = &Run{
 		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true,
-		state: state{kinds: kinds, windows: windows, events: events, index: index},
+		kinds: kinds, windows: windows, events: events, index: index,
 	}
 	r.Loader.Internal().SkipEvents = true
 }

@@ -60,7 +60,7 @@ func RunOf(t *replay.Timeline) *Run {
 	if r := t.Internal().Place().Run; r != nil {
 		return r.(*Run)
 	}
-	r := &Run{size: usualSize, state: state{newest: t}}
+	r := &Run{size: usualSize, newest: t}
 	t.Internal().SetPlace(keyframe.Place{Run: r})
 	return r
 }

@@ -28,8 +28,7 @@ func OpenFile(path string) (*File, error) {
 	if err == nil {
 		return f, nil
 	}
-	var named *fs.PathError
-	if errors.As(err, &named) {
+	if named, ok := errors.AsType[*fs.PathError](err); ok {
 		err = named.Err // without the path, which is already in the message
 	}
 	err = fmt.Errorf("open recording %s: %w", path, err)

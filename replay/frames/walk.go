@@ -59,8 +59,7 @@ func (f *File) walkOn() ([]frameInfo, error) {
 		default:
 			f.end = at + wire.FrameHeaderLen + int64(h.Length)
 			found = append(found, frameInfo{Offset: at, IndexEntry: wire.EntryOf(h)})
-			var d *Damage
-			if errors.As(f.finish(at, h), &d) {
+			if d, ok := errors.AsType[*Damage](f.finish(at, h)); ok {
 				f.report.add(*d)
 			}
 		}

@@ -160,7 +160,7 @@ func usePage[T row[T]](t *table[T], p *page[T]) {
 }
 
 func pack[T row[T]](p *page[T]) {
-	to := packer{packed: packed{data: make([]byte, 0, 16*len(p.rows))}}
+	to := packer{data: make([]byte, 0, 16*len(p.rows))}
 	for key := range keysOf(p) {
 		p.rows[slotOf(key)].pack(&to)
 	}

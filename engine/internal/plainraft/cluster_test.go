@@ -88,7 +88,7 @@ func (c *plainCluster) elect(n *node) {
 }
 
 func (c *plainCluster) campaign(n *node) {
-	request := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
+	request := &raft.TimeoutNowRequest{ProtocolVersion: raft.ProtocolVersionMax}
 	c.must(n.transport.NetworkTransport.TimeoutNow(n.id, raft.ServerAddress(n.id), request, &raft.TimeoutNowResponse{}))
 }
 

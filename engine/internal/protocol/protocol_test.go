@@ -32,8 +32,8 @@ func fill(t *testing.T, v reflect.Value, next *int) {
 		fill(t, v.Index(0), next)
 		fill(t, v.Index(1), next)
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			fill(t, v.Field(i), next)
+		for _, field := range v.Fields() {
+			fill(t, field, next)
 		}
 	default:
 		t.Fatalf("a report has a %s. Add its kind to codec.go", v.Type())

@@ -132,7 +132,7 @@ func TestAnswerIsError(t *testing.T) {
 // Nodes share no memory.
 func TestMessagesAreCopies(t *testing.T) {
 	hosts(t, fixed, func(t *testing.T, _ *simnet.Network, h map[string]*host) {
-		answer := &raft.AppendEntriesResponse{RPCHeader: raft.RPCHeader{ID: []byte("b")}, Success: true, LastLog: 5}
+		answer := &raft.AppendEntriesResponse{ID: []byte("b"), Success: true, LastLog: 5}
 		var got *raft.AppendEntriesRequest
 		h["b"].serve(func(rpc raft.RPC) {
 			got = rpc.Command.(*raft.AppendEntriesRequest)
@@ -165,7 +165,7 @@ func TestMessagesAreCopies(t *testing.T) {
 // A request waits until the receiver's main goroutine takes it. A heartbeat does not.
 func TestBusyReceiver(t *testing.T) {
 	heartbeat := func(a *host) error {
-		req := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ID: []byte("a"), Addr: []byte("a")}, Term: 2}
+		req := &raft.AppendEntriesRequest{ID: []byte("a"), Addr: []byte("a"), Term: 2}
 		return a.AppendEntries("b", "b", req, new(raft.AppendEntriesResponse))
 	}
 	vote := func(a *host) error { _, err := a.vote("b"); return err }
@@ -190,7 +190,7 @@ func TestHeartbeatWithoutHandler(t *testing.T) {
 	hosts(t, fixed, func(t *testing.T, _ *simnet.Network, h map[string]*host) {
 		taken := 0
 		h["b"].serve(func(rpc raft.RPC) { taken++; grant(rpc) })
-		req := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte("a")}, Term: 2}
+		req := &raft.AppendEntriesRequest{Addr: []byte("a"), Term: 2}
 		if err := h["a"].AppendEntries("b", "b", req, new(raft.AppendEntriesResponse)); err != nil || taken != 1 {
 			t.Errorf("main took %d: %v", taken, err)
 		}
@@ -219,7 +219,7 @@ func TestDeath(t *testing.T) {
 	for range 30 { // Go picks one of the two at random
 		hosts(t, fixed, func(t *testing.T, _ *simnet.Network, h map[string]*host) {
 			h["b"].SetHeartbeatHandler(func(rpc raft.RPC) { h["b"].kill(); grant(rpc) }) // like raft's deferred responses
-			beat := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte("a")}, Term: 2}
+			beat := &raft.AppendEntriesRequest{Addr: []byte("a"), Term: 2}
 			if err := h["a"].AppendEntries("b", "b", beat, new(raft.AppendEntriesResponse)); !errors.Is(err, simnet.Disconnect{Cause: catalog.PeerWentDown, Peer: "b"}) {
 				t.Errorf("the receiver answered after its death: %v", err)
 			}

@@ -8,7 +8,7 @@ import (
 
 func TestConnectionsShareALink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, began := &link{capacity: capacity{rate: 8000}}, time.Now() // a byte takes a millisecond
+		l, began := &link{rate: 8000}, time.Now() // a byte takes a millisecond
 		first, second := l.add("pipeline", 1000), l.add("pipeline", 1000)
 		time.Sleep(500 * time.Millisecond)
 		beat := l.add("heartbeat", 100)

@@ -107,7 +107,7 @@ func lastIndex(r *raft.AppendEntriesRequest) uint64 {
 // entry is an AppendEntries request with one entry.
 func entry(index uint64) *raft.AppendEntriesRequest {
 	return &raft.AppendEntriesRequest{
-		RPCHeader: raft.RPCHeader{ProtocolVersion: 3, ID: []byte("a"), Addr: []byte("a")}, Term: 2, LeaderCommitIndex: 1,
+		ProtocolVersion: 3, ID: []byte("a"), Addr: []byte("a"), Term: 2, LeaderCommitIndex: 1,
 		Entries: []*raft.Log{{Index: index, Term: 2, Data: []byte("data")}},
 	}
 }

@@ -68,7 +68,7 @@ func TestLatency(t *testing.T) {
 func TestStreamPerDirection(t *testing.T) {
 	want, _ := travel(t, varying, "a", "b", 50, nil)
 	got, _ := travel(t, varying, "a", "b", 50, func(h map[string]*host) {
-		req := &raft.RequestVoteRequest{RPCHeader: raft.RPCHeader{Addr: []byte("c")}}
+		req := &raft.RequestVoteRequest{Addr: []byte("c")}
 		h["c"].RequestVote("", "b", req, new(raft.RequestVoteResponse))
 		h["c"].RequestVote("", "a", req, new(raft.RequestVoteResponse))
 		time.Sleep(ms)

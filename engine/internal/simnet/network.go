@@ -73,7 +73,7 @@ func New(opt Options) *Network {
 func (n *Network) link(d direction) *link {
 	l := n.links[d]
 	if l == nil {
-		l = &link{stream: fault.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), capacity: capacity{rate: n.opt.Bandwidth}}
+		l = &link{stream: fault.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), rate: n.opt.Bandwidth}
 		n.links[d] = l
 	}
 	return l

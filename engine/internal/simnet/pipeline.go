@@ -77,7 +77,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		return nil, ErrClosed
 	}
 	f := &inFlight{
-		message: message{request: args},
+		request: args,
 		start:   time.Now(), args: args, resp: resp,
 		back: make(chan reply, 1), resolved: make(chan struct{}),
 	}

@@ -103,7 +103,7 @@ func (s *server) run(request Request, first, term uint64) error {
 
 	// Serve may register an observer, or wait for a leader. So the election comes once it has returned, or blocks.
 	defer time.AfterFunc(time.Nanosecond, func() {
-		elect := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: config.ProtocolVersion}}
+		elect := &raft.TimeoutNowRequest{ProtocolVersion: config.ProtocolVersion}
 		_ = transport.TimeoutNow(id, address, elect, new(raft.TimeoutNowResponse)) // otherwise, its timer elects it
 	}).Stop()
 	node := app.Node{Name: s.spare.Name, Dir: s.spare.Dir, FSM: s.spare.FSM, Raft: r, NotifyCh: leads,

@@ -7,7 +7,7 @@ import (
 
 // unsynced gives some nodes a durable log.
 func (c *Cluster) unsynced(names string, durable Log) *Cluster {
-	for _, name := range strings.Split(names, "") {
+	for name := range strings.SplitSeq(names, "") {
 		c.Node(name).Durable = new(AtRest(name, durable))
 	}
 	return c

@@ -101,7 +101,7 @@ const otherWords = `all none last leader voter nonvoter wait plan empty answers 
 // reserved has otherWords, and all kinds and states of machines, in lower case.
 var reserved = sync.OnceValue(func() map[string]bool {
 	all := map[string]bool{}
-	for _, word := range strings.Fields(otherWords) {
+	for word := range strings.FieldsSeq(otherWords) {
 		all[word] = true
 	}
 	for _, k := range catalog.All() {

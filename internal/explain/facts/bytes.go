@@ -84,7 +84,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	}
 	options, _ := SettingsOf(v, leader)
 	b = Oversized{
-		Request: r, Payload: recorded.Payload{Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate},
+		Request: r, Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate,
 		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout,
 	}
 	roundTrip := 2 * options.Net.Lo

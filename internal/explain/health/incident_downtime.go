@@ -70,7 +70,7 @@ func (k *Tracker) Downtimes(v replay.View) (all []Downtime) {
 		switch {
 		case x.event >= v.Events():
 		case x.kind == stops:
-			newest[x.node], all = len(all), append(all, Downtime{Node: x.node, Ending: x.ending, Span: latency.Span{From: x.at, To: v.Now()}})
+			newest[x.node], all = len(all), append(all, Downtime{Node: x.node, Ending: x.ending, From: x.at, To: v.Now()})
 		case !was:
 		case x.kind == starts && !all[i].Back:
 			all[i].To, all[i].Back = x.at, true

@@ -131,7 +131,7 @@ func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 }
 
 func (c LeaderChange) incident() Incident {
-	return Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Details: Details{Change: c}}
+	return Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Change: c}
 }
 
 // flapping sums up some changes.
@@ -142,7 +142,7 @@ func flapping(v replay.View, changes []LeaderChange) Incident {
 	}
 
 	last := changes[len(changes)-1]
-	x := Incident{Kind: Flapping, Span: latency.Span{From: changes[0].span().From, To: last.To}, Count: len(changes)}
+	x := Incident{Kind: Flapping, From: changes[0].span().From, To: last.To, Count: len(changes)}
 	x.Open = v.Now()-last.To <= 2*longest // the newest leader has not yet clearly outlasted the others
 	return x
 }

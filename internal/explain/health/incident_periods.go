@@ -13,8 +13,8 @@ import (
 // incidentsIn returns the stalls, retries, lags and times with full batches of a table. end is the time of its view.
 func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
 	add := func(kind Kind, node string, p periods.Period, count int) {
-		x := Incident{Kind: kind, Span: p.Span, Open: p.To == end, Node: node, Count: count}
-		x.Restated = t.Sentence(&p)
+		x := Incident{Kind: kind, Span: p.Span, Open: p.To == end, Node: node, Count: count,
+			Restated: t.Sentence(&p)}
 		if kind == Lag {
 			x.Restated = p.LagSentence()
 		}

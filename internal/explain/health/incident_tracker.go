@@ -2,7 +2,6 @@ package health
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -27,10 +26,10 @@ type Tracker struct {
 func (k *Tracker) At(v replay.View) Incidents {
 	all := k.Leadership(v, 0)
 	for _, d := range k.Downtimes(v) {
-		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Details: Details{Downtime: d}})
+		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Downtime: d})
 	}
 	if from, to := k.leaders.Overlap(v); to-from >= Noticeable && to >= k.start && !k.t.Traced() { // a trace may have two tests, or lack a line
-		all = append(all, Incident{Kind: TwoLeaders, Span: latency.Span{From: from, To: to}, Open: to == v.Now()})
+		all = append(all, Incident{Kind: TwoLeaders, From: from, To: to, Open: to == v.Now()})
 	}
 	return all
 }

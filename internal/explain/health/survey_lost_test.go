@@ -5,7 +5,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/window"
@@ -43,7 +42,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 
 	lostAnswers := 0
 	for first := lostEvents; first+lostEvents < run.Events(); first += lostEvents / 3 {
-		s := &health.Survey{Wants: latency.Wants{Calls: true}}
+		s := &health.Survey{Calls: true}
 		if err := s.Add(t.Context(), window.OnlyPart(without(t, run, first, lostEvents))); err != nil {
 			t.Fatal(err)
 		}

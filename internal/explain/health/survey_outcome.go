@@ -33,7 +33,7 @@ func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
 	}
 
 	if nodes := unjoined.Of(v); !nodes.IsZero() {
-		x := outcome.Item{Kind: outcome.Unjoined, Span: latency.Span{From: s.At, To: s.At}, Open: true, Count: nodes.Count(), Finding: nodes.String()}
+		x := outcome.Item{Kind: outcome.Unjoined, From: s.At, To: s.At, Open: true, Count: nodes.Count(), Finding: nodes.String()}
 		x.Events = stuck.End(v).Events()
 		run.Wrong = append(run.Wrong, x)
 	}
@@ -43,7 +43,7 @@ func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
 // itemOf gives a finding its moment and its operation.
 func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.Item {
 	end := stuck.End(v)
-	x := outcome.Item{Kind: outcome.Stuck, Span: latency.Span{From: s.At, To: s.At}, Open: true, Finding: f.Text}
+	x := outcome.Item{Kind: outcome.Stuck, From: s.At, To: s.At, Open: true, Finding: f.Text}
 	x.Events = end.Events()
 
 	switch f.Kind {
@@ -137,7 +137,7 @@ func isSetLastEntry(b rules.Violation) bool { return b.Rule == rules.CachedLastE
 // violation returns the item for the worst violation.
 func (s *Survey) violation(v replay.View) outcome.Item {
 	first := worstOf(s.Violations)
-	x := outcome.Item{Kind: outcome.Violation, Span: latency.Span{From: first.At, To: first.At}, Count: len(s.Violations)}
+	x := outcome.Item{Kind: outcome.Violation, From: first.At, To: first.At, Count: len(s.Violations)}
 	x.Finding = narrate.Violation(narrate.WithoutAssignments(narrate.SpelledOut(first)))
 	x.HeldStall, _ = facts.HeldStallOf(first)
 	x.Place = s.violated.Place

@@ -141,7 +141,7 @@ func (k *longKey) search(c *checker, s *setting, calls []*Call) KeyVerdict {
 		return KeyVerdict{Result: NotDecided, Reason: tooLong}
 	}
 	if last := k.lastWrite; last.index > 0 { // a restore may have undone it
-		calls = append(calls, &Call{change: change{op: opSet}, ending: ending{Effect: MayTake}, from: last.from, index: last.index})
+		calls = append(calls, &Call{op: opSet, Effect: MayTake, from: last.from, index: last.index})
 	}
 	s.findCause(&got, calls)
 	return got

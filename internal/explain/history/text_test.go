@@ -58,7 +58,7 @@ func TestShownResults(t *testing.T) {
 			text += part
 			v = v.plus(part)
 		}
-		c := Call{ending: ending{Result: kv.Show(text)}}
+		c := Call{Result: kv.Show(text)}
 		c.observe(kv.Sum(text))
 		if c.problem != "" || !c.saw.matches(v) || v != valueOf(text) {
 			t.Fatalf("%q is shown as %s: %s %+v, have %+v", text, c.Result, c.problem, c.saw, v)
@@ -81,7 +81,7 @@ func FuzzParse(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, label, result, hash string) {
 		for _, read := range []bool{false, true} {
-			c := Call{Command: label, ending: ending{Result: result}}
+			c := Call{Command: label, Result: result}
 			c.parse(read)
 			c.observe(hash)
 			if c.Key == "" && c.problem == "" {

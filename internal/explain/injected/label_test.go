@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 )
 
@@ -20,7 +19,7 @@ func faultsOf(t *testing.T, line string) (all injected.List) {
 			t.Fatalf("cannot parse %q", text)
 		}
 		rule, _ := command.(grammar.Fault)
-		all = append(all, injected.Fault{Origin: faultlist.Origin{Command: command, Ops: rule.Ops}})
+		all = append(all, injected.Fault{Command: command, Ops: rule.Ops})
 	}
 	return all
 }

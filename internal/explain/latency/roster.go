@@ -71,7 +71,7 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 		if e.Status == calls.Retried || began >= span.To || began+e.Took < span.From {
 			continue
 		}
-		m := Member{Brief: Brief{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took}, Began: began}
+		m := Member{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took, Began: began}
 		if m.Answer == Failed || m.Answer == Unknown {
 			m.Error = cmp.Or(e.Error, ErrorOf(e.Attempt))
 		}
@@ -79,7 +79,7 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 	}
 	if p.Last {
 		for _, first := range openBefore(p.View, span.To) {
-			all = append(all, Member{Brief: Brief{ID: first.ID(), Answer: InFlight, Took: p.Now() - first.Born()}, Began: first.Born()})
+			all = append(all, Member{ID: first.ID(), Answer: InFlight, Took: p.Now() - first.Born(), Began: first.Born()})
 		}
 	}
 	r.Writes += len(all) - len(r.Slowest)

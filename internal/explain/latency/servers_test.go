@@ -19,7 +19,7 @@ import (
 func summaryOf(v replay.View) latency.Summary { return surveyOf(v, 0).Writes }
 
 func surveyOf(v replay.View, top int) *health.Survey {
-	s := &health.Survey{Wants: latency.Wants{Calls: true, Top: top}}
+	s := &health.Survey{Calls: true, Top: top}
 	s.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
 	return s
 }

@@ -11,7 +11,7 @@ import (
 
 func TestLongPartsFitTheTable(t *testing.T) {
 	tier.OneShard(t)
-	write := Listed{Brief: Brief{Label: "set a-long-key a-long-value", Name: "exec#1234", Took: 2e9}}
+	write := Listed{Label: "set a-long-key a-long-value", Name: "exec#1234", Took: 2e9}
 	write.mostTook = 1e9
 	for length := 40; length < 70; length++ {
 		write.most = strings.Repeat("x", length)

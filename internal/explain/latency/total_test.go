@@ -93,9 +93,9 @@ func TestDiskKeepsItsTimeBesideAlternatives(t *testing.T) {
 
 func TestDisksCountAsOne(t *testing.T) {
 	disk := func(stage latency.Stage, node string, took sm.Time) latency.Stretch {
-		return latency.Stretch{Part: latency.Part{Stage: stage, Node: node, Took: took}, Cause: latency.Cause{Resource: latency.OnDisk, Node: node}, Own: true}
+		return latency.Stretch{Stage: stage, Node: node, Took: took, Cause: latency.Cause{Resource: latency.OnDisk, Node: node}, Own: true}
 	}
-	network := latency.Stretch{Part: latency.Part{Stage: latency.ToFollower, Took: 42}, Cause: latency.Cause{Resource: latency.OnNetwork, Node: "n2"}, Own: true}
+	network := latency.Stretch{Stage: latency.ToFollower, Took: 42, Cause: latency.Cause{Resource: latency.OnNetwork, Node: "n2"}, Own: true}
 
 	what, took := latency.Most([]latency.Stretch{disk(latency.LeaderDisk, "n1", 10), network, disk(latency.FollowerDisk, "n2", 37)})
 	if what != "disk writes" || took != 47 {

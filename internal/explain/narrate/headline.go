@@ -64,7 +64,7 @@ type finding struct {
 
 // found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
 func found(text string, why ...string) finding {
-	return finding{Headline: Headline{Text: human.Sentence(text)}, Why: JoinSentences(why...)}
+	return finding{Text: human.Sentence(text), Why: JoinSentences(why...)}
 }
 
 // HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,

@@ -21,7 +21,7 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 	is, are := tense(" is ", " was "), tense(" are ", " were ")
 	was := func(node, what string) statement { return does(event, node, is+what, are+what) }
 	of := func(thing, node, what string) statement {
-		return statement{event: event, nodes: []string{nodeWord(node)}, words: words{before: thing + " of ", one: what, many: what}}
+		return statement{event: event, nodes: []string{nodeWord(node)}, before: thing + " of ", one: what, many: what}
 	}
 
 	switch c := command.(type) {
@@ -34,7 +34,7 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 		if !c.OneWay {
 			limited = " and back" + limited
 		}
-		return statement{event: event, nodes: c.Right, words: words{before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}}
+		return statement{event: event, nodes: c.Right, before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}
 	case grammar.Crash:
 		if c.Power {
 			return does(event, c.Node, tense(" loses", " lost")+" power", tense(" lose", " lost")+" power")
@@ -49,13 +49,13 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 			return does(event, c.Node, tense(" stops", " stopped")+" syncing its disk", tense(" stop", " stopped")+" syncing their disks")
 		}
 		if c.State == grammar.DiskFull {
-			return statement{event: event, nodes: []string{c.Node}, words: words{before: tense("The disk becomes", "The disk became") + " full on "}}
+			return statement{event: event, nodes: []string{c.Node}, before: tense("The disk becomes", "The disk became") + " full on "}
 		}
-		return statement{event: event, nodes: []string{c.Node}, words: words{before: "Entry " + itoa(c.Index) + tense(" becomes", " became") + " unreadable on "}}
+		return statement{event: event, nodes: []string{c.Node}, before: "Entry " + itoa(c.Index) + tense(" becomes", " became") + " unreadable on "}
 	case grammar.CorruptRaft:
 		return says(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+is+"set to "+itoa(c.Value))
 	case grammar.Timeout:
-		return statement{event: event, nodes: []string{c.Node}, words: words{before: "A command " + tense("makes", "made") + " the timer expire on "}}
+		return statement{event: event, nodes: []string{c.Node}, before: "A command " + tense("makes", "made") + " the timer expire on "}
 	case grammar.Timeouts:
 		return of("The timeouts", c.Node, are+"multiplied by "+strconv.FormatFloat(c.Factor, 'f', -1, 64))
 	case grammar.Elect:
@@ -116,7 +116,7 @@ func cutStatement(before replay.View, c grammar.Cut) statement {
 	if isAlone := len(few) == 1 && len(others) == len(before.Roster())-1; isAlone {
 		return does(event, few[0], " was cut off", " were each cut off")
 	}
-	return statement{event: event, nodes: others, words: words{before: listDoes(slices.Sorted(slices.Values(few)), " was", " were") + " cut off from "}}
+	return statement{event: event, nodes: others, before: listDoes(slices.Sorted(slices.Values(few)), " was", " were") + " cut off from "}
 }
 
 // operationNouns has the words for all that a rule can select.
@@ -158,7 +158,7 @@ func operationStatement(before replay.View, c grammar.Fault, tense tense) statem
 	}
 
 	what := faultPredicate(c, be, tense)
-	all := statement{event: before.Events(), words: words{before: human.Capital(noun), one: what, many: what, isEach: isSingle}}
+	all := statement{event: before.Events(), before: human.Capital(noun), one: what, many: what, isEach: isSingle}
 	switch {
 	case ops.From != "":
 		all.before += " from " + nodeWord(ops.From) + " to "

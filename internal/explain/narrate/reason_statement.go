@@ -31,12 +31,12 @@ type words struct {
 
 // says returns a statement that is not joined with others.
 func says(event int, text string) statement {
-	return statement{event: event, words: words{before: text}}
+	return statement{event: event, before: text}
 }
 
 // does returns a statement that begins with a node.
 func does(event int, node, one, many string) statement {
-	return statement{event: event, nodes: []string{node}, words: words{one: one, many: many}}
+	return statement{event: event, nodes: []string{node}, one: one, many: many}
 }
 
 // formsOf puts statements in order, and words them at each length.

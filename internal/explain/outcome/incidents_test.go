@@ -91,7 +91,7 @@ func TestItemNamesWhatHappened(t *testing.T) {
 
 func TestStallWithoutAnEventSaysWhatWritesWaitedFor(t *testing.T) {
 	wait := func(r latency.Resource, took sm.Time) latency.Wait {
-		return latency.Wait{Cause: latency.Cause{Resource: r, Node: "n1"}, Took: took}
+		return latency.Wait{Resource: r, Node: "n1", Took: took}
 	}
 	for want, waits := range map[string][]latency.Wait{
 		"Writes mostly waited for n1's disk.":                     {wait(latency.OnDisk, 7e9), wait(latency.OnSnapshot, 3e9)},

@@ -35,8 +35,8 @@ func (r *Run) summed() []Item {
 }
 
 func (r *Run) failures(p periods.Period) Item {
-	x := Item{Kind: Failed, Span: p.Span, Count: p.Failed, Period: p, weight: float64(p.Failed)}
-	x.Place = r.placeOf(catalog.Exec, p.SlowestFailed)
+	x := Item{Kind: Failed, Span: p.Span, Count: p.Failed, Period: p, weight: float64(p.Failed),
+		Place: r.placeOf(catalog.Exec, p.SlowestFailed)}
 	return x
 }
 
@@ -77,7 +77,7 @@ func (r *Run) lags(worse []Item) (all []Item) {
 }
 
 func (r *Run) lag(p periods.Period) Item {
-	x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, weight: float64(p.Behind[0].Entries)}
-	x.Place = r.placeOf(catalog.Exec, p.LastOK)
+	x := Item{Kind: Lag, Span: p.Span, Count: p.Behind[0].Entries, Period: p, weight: float64(p.Behind[0].Entries),
+		Place: r.placeOf(catalog.Exec, p.LastOK)}
 	return x
 }

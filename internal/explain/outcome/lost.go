@@ -75,7 +75,7 @@ func (r *Run) lost() []Item {
 	}
 
 	at := r.timeOfLoss()
-	x := Item{Kind: Lost, Span: latency.Span{From: at, To: at}, Count: lost.count, Causes: r.Calls.lostBy}
+	x := Item{Kind: Lost, From: at, To: at, Count: lost.count, Causes: r.Calls.lostBy}
 	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.slowest).Operation}
 	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
 	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })

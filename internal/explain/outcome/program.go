@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -184,7 +183,7 @@ func faultAt(kind Kind, v replay.View, s Subject) Item {
 	}
 	s.Node = strings.Clone(s.Node)
 
-	x := Item{Kind: kind, Span: latency.Span{From: v.Now(), To: v.Now()}, Count: 1, Subject: s, weight: float64(v.Now())}
+	x := Item{Kind: kind, From: v.Now(), To: v.Now(), Count: 1, Subject: s, weight: float64(v.Now())}
 	x.Events = v.Events()
 	x.Causes = blame.Restart(v, s.Node)
 	if shows.Known() {

@@ -169,8 +169,8 @@ func (r *Run) unquoted(items []Item) (all []Item) {
 
 	for _, alike := range r.groupedByFaults(rest) {
 		first := alike[0]
-		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike}
-		x.Span = latency.Span{From: first.At, To: alike[len(alike)-1].At}
+		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike,
+			Span: latency.Span{From: first.At, To: alike[len(alike)-1].At}}
 		if !isPlain(first) {
 			x.weight = 1
 		}

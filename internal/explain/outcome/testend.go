@@ -74,7 +74,7 @@ func testEndOf(last replay.View) *TestEnd {
 		}
 	}
 
-	e := &TestEnd{At: v.Now(), Place: Place{Events: v.Events()}, Leader: strings.Clone(v.NewestLeader())}
+	e := &TestEnd{At: v.Now(), Events: v.Events(), Leader: strings.Clone(v.NewestLeader())}
 	_, e.isRecorded = stuck.TestEnd(last)
 	e.lateFailure = lateFailure
 

@@ -35,7 +35,7 @@ func (r *Run) findWaiters() (all []waiter) {
 		add(s, false)
 	}
 	if r.Calls.oldest.ID != 0 {
-		all = append(all, waiter{Span: latency.Span{From: r.Calls.oldestBorn, To: r.Calls.end}, Place: Place{r.Calls.events, r.Calls.oldest}})
+		all = append(all, waiter{From: r.Calls.oldestBorn, To: r.Calls.end, Place: Place{r.Calls.events, r.Calls.oldest}})
 	}
 
 	slices.SortStableFunc(all, func(a, b waiter) int { return cmp.Compare(a.To, b.To) })

@@ -42,9 +42,9 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 	call := facts.CallOf(v, first)
 	last := call.Last()
 	w := Write{
-		Name:    strings.Clone(human.Clean(human.Clip(cmp.Or(first.Command(), first.Name()), nameMax))),
-		Span:    latency.Span{From: first.Born(), To: first.Born() + call.Took},
-		Place:   Place{Events: v.Events(), Operation: last.Ref()},
+		Name: strings.Clone(human.Clean(human.Clip(cmp.Or(first.Command(), first.Name()), nameMax))),
+		From: first.Born(), To: first.Born() + call.Took,
+		Events: v.Events(), Operation: last.Ref(),
 		OK:      call.Told == catalog.ToldOK,
 		IsTwice: len(call.Applied) > 1,
 		first:   first.ID(),

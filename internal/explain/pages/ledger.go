@@ -151,7 +151,7 @@ func plausible(bytes int64) int64 { return min(max(bytes, 0), BytesMax+1) }
 func (l *ledger) takeBirth(e *sm.Event) {
 	if e.Kind == catalog.Entry.Name() {
 		position, _ := catalog.ParsePosition(e.Key)
-		l.born = append(l.born, newEntry{entry: entry{Position: position}, id: e.Machine})
+		l.born = append(l.born, newEntry{Position: position, id: e.Machine})
 		return
 	}
 

@@ -35,7 +35,7 @@ func opened(t *testing.T) *scratch {
 func TestHookSeesEveryWrite(t *testing.T) {
 	s := opened(t)
 	before := s.store.Stats().TxStats
-	check(t, s.repeat(storing([]entry{{Position: catalog.Position{Term: 1, Index: 1}, data: 10_000}})))
+	check(t, s.repeat(storing([]entry{{Term: 1, Index: 1, data: 10_000}})))
 
 	after := s.store.Stats().TxStats
 	if seen, counted := len(s.written), after.GetWrite()-before.GetWrite(); seen == 0 || int64(seen) != counted {

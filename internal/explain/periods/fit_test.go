@@ -64,9 +64,9 @@ func TestFitOnlyLeavesOutRows(t *testing.T) {
 
 func TestFailuresKeepTheirRowLongest(t *testing.T) {
 	table := Table{Periods: []Period{
-		{Span: latency.Span{From: 0, To: 3e9}, Counts: Counts{OK: 200}, Slow: true},
-		{Span: latency.Span{From: 3e9, To: 5e9}, Counts: Counts{OK: 200, Failed: 9, ByValue: 9}},
-		{Span: latency.Span{From: 5e9, To: 5.1e9}, Counts: Counts{OK: 5, Failed: 9}},
+		{From: 0, To: 3e9, OK: 200, Slow: true},
+		{From: 3e9, To: 5e9, OK: 200, Failed: 9, ByValue: 9},
+		{From: 5e9, To: 5.1e9, OK: 5, Failed: 9},
 	}}
 	if got, want := table.ranked(), []int{2, 0, 1}; !slices.Equal(got, want) {
 		t.Errorf("got the order %v, want %v", got, want)

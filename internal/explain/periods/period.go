@@ -162,7 +162,7 @@ func Join(all ...Period) Period {
 		return Period{}
 	}
 	last := &all[len(all)-1]
-	sum := Period{Span: latency.Span{From: all[0].From, To: last.To}, Open: last.Open}
+	sum := Period{From: all[0].From, To: last.To, Open: last.Open}
 	for i := range all {
 		sum.add(&all[i].Counts)
 		sum.Leaderless += all[i].Leaderless

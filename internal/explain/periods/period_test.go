@@ -162,9 +162,9 @@ func TestPercentilesOfEveryCount(t *testing.T) {
 }
 
 func TestJoinAddsCountsAndKeepsTheLargestLags(t *testing.T) {
-	first := Period{Span: latency.Span{From: 1e9, To: 2e9}, Leaderless: 5, Waits: []latency.Wait{{Took: 4e9}}}
+	first := Period{From: 1e9, To: 2e9, Leaderless: 5, Waits: []latency.Wait{{Took: 4e9}}}
 	first.Counts = Counts{Reads: 4, FailedReads: 1, Behind: []Lag{{"n2", 40, 1e9}, {"n3", 30, 1e9}}}
-	second := Period{Span: latency.Span{From: 2e9, To: 5e9}, Leaderless: 6, Waits: []latency.Wait{{Took: 2e9}}}
+	second := Period{From: 2e9, To: 5e9, Leaderless: 6, Waits: []latency.Wait{{Took: 2e9}}}
 	second.Counts = Counts{Reads: 6, FailedReads: 2, Behind: []Lag{{"n3", 90, 4e9}, {"n2", 3, 4e9}, {"n4", 2, 4e9}}}
 
 	sum := Join(first, second)

@@ -103,7 +103,7 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 	}
 
 	for from := span.From; ; {
-		p := Period{Span: latency.Span{From: from, To: min(span.To, log.after(from))}}
+		p := Period{From: from, To: min(span.To, log.after(from))}
 		current := &slice{from: from}
 		if len(rest) > 0 && rest[0].from <= from {
 			current, rest = rest[0], rest[1:]

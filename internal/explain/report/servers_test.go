@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
@@ -53,7 +52,7 @@ func TestServers(t *testing.T) {
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))
 		part("logs", v.LogsText(&b, 120))
-		s := health.Survey{Wants: latency.Wants{Calls: true, Top: 3}}
+		s := health.Survey{Calls: true, Top: 3}
 		err := s.Add(t.Context(), window.OnlyPart(v))
 		b.WriteString(s.FullText())
 		part("slow", err)

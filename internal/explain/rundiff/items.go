@@ -193,7 +193,7 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 	if id.label = strings.Clone(id.label); slot >= 0 {
 		all.listed[id] = slot
 	}
-	all.openEntries.Add(m, openItem{Item: Item{Type: typeEntry, Label: withoutTag(id.label), At: m.Born(), Term: term, Index: index, Machine: m.Name()}, slot: slot})
+	all.openEntries.Add(m, openItem{Type: typeEntry, Label: withoutTag(id.label), At: m.Born(), Term: term, Index: index, Machine: m.Name(), slot: slot})
 }
 
 func (all *items) settle(p window.Part) {

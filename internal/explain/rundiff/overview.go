@@ -163,7 +163,7 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 	}
 	for _, w := range after {
 		if grown := byResource[w.Resource]; grown > most.Took {
-			most = latency.Wait{Cause: latency.Cause{Resource: w.Resource}, Took: grown}
+			most = latency.Wait{Resource: w.Resource, Took: grown}
 		}
 	}
 	for _, w := range after {

@@ -109,7 +109,7 @@ func TestTableOfPeriodsOnlyIfItFits(t *testing.T) {
 
 func TestGrowthIgnoresWhoLeads(t *testing.T) {
 	wait := func(r latency.Resource, node string, took sm.Time) latency.Wait {
-		return latency.Wait{Cause: latency.Cause{Resource: r, Node: node}, Took: took}
+		return latency.Wait{Resource: r, Node: node, Took: took}
 	}
 	want := wait(latency.OnNetwork, "n3", 40)
 	got := grownWait([]latency.Wait{wait(latency.OnDisk, "n1", 100)}, []latency.Wait{wait(latency.OnDisk, "n2", 100), want})

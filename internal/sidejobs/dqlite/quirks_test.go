@@ -154,7 +154,7 @@ func inferred(kinds []sm.KindSpec) string {
 func counts(c dqlite.Counts) string {
 	text, _ := json.MarshalIndent(c, "", "")
 	var b strings.Builder
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		if name, n, ok := strings.Cut(strings.Trim(line, ","), ": "); ok && n != "0" {
 			fmt.Fprintf(&b, "%s %s\n", strings.Trim(name, `"`), n)
 		}

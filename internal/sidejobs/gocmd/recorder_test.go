@@ -24,7 +24,7 @@ func TestRecorderIsComplete(t *testing.T) {
 	}
 
 	var needed []string
-	for _, imported := range strings.Fields(string(out)) {
+	for imported := range strings.FieldsSeq(string(out)) {
 		dir, ours := strings.CutPrefix(imported, "raftscope/")
 		if !ours {
 			continue

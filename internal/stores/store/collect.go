@@ -32,7 +32,7 @@ type collector struct {
 }
 
 func newCollector(format evidence.Format) *collector {
-	return &collector{Store: evidence.Store{Format: format}, entriesMax: entriesMax}
+	return &collector{Format: format, entriesMax: entriesMax}
 }
 
 func (c *collector) problem(format string, args ...any) {

@@ -121,7 +121,7 @@ func TestLimits(t *testing.T) {
 	c.entriesMax = 7
 	large := raft.EncodeConfiguration(raft.Configuration{Servers: make([]raft.Server, membersMax)})
 	for index := uint64(1); index <= 300; index++ {
-		c.add(evidence.Contents{Entry: evidence.Entry{Index: index, Type: evidence.Config}, Data: large})
+		c.add(evidence.Contents{Index: index, Type: evidence.Config, Data: large})
 	}
 	s := c.finish()
 	for i, e := range s.Entries {

@@ -36,7 +36,7 @@ func (x claim) span() latency.Span {
 
 // readClaims returns the causes of the slow periods, of the stuck writes, and of the slowest write.
 func (e *trial) readClaims() (all []claim) {
-	s := health.Survey{Wants: latency.Wants{Top: 1}}
+	s := health.Survey{Top: 1}
 	if err := s.Add(e.t.Context(), window.OnlyPart(e.actual)); err != nil {
 		e.t.Fatal(err)
 	}

@@ -158,8 +158,8 @@ type generator struct {
 
 // drawCluster returns a cluster with 3 to 5 voters, a nonvoter, and up to three faults. Each of these can hit several nodes.
 func drawCluster(seed int) cluster {
-	g := generator{random: rand.New(rand.NewPCG(uint64(seed), 0))}
-	g.seed = seed
+	g := generator{random: rand.New(rand.NewPCG(uint64(seed), 0)),
+		seed: seed}
 	g.drawMembers(seed)
 	g.drawLoad()
 	g.drawLimits()

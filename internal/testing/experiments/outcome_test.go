@@ -29,7 +29,7 @@ func summedWrites(end replay.View) (all []summedWrite) {
 			continue
 		}
 		call := facts.CallOf(end, m)
-		w := summedWrite{Span: latency.Span{From: m.Born(), To: m.Born() + call.Took}, first: m.ID()}
+		w := summedWrite{From: m.Born(), To: m.Born() + call.Took, first: m.ID()}
 		w.isOK = call.Told == catalog.ToldOK
 		w.isFailed = !w.isOK && !call.Pending && call.Told != ""
 		w.isTwice = len(call.Applied) > 1

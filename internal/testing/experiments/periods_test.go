@@ -55,7 +55,7 @@ func checkParts(t *testing.T, what string, row periods.Period, end replay.View, 
 
 	middle := row.From + row.Took()/2
 	var halves []periods.Period
-	for _, half := range []rowTime{{Span: latency.Span{From: row.From, To: middle}}, {latency.Span{From: middle, To: row.To}, in.isLast, nil}} {
+	for _, half := range []rowTime{{From: row.From, To: middle}, {latency.Span{From: middle, To: row.To}, in.isLast, nil}} {
 		p := surveyOf(t, end, half)
 		if p.IsIdle() { // a time without clients has no table
 			equal(t, "time in flight in an idle half of "+what, n.inFlight(half.Span), 0)

@@ -59,7 +59,7 @@ func command(line string) Event { return Event{Type: "command", Text: line} }
 
 // trialWith returns a trial in which n2 has stored a write, and n1's disk write is held.
 func trialWith(view, outcome string, then ...Event) *Trial {
-	t := &Trial{Run: Run{Looks: []Look{{Screen: view, Subject: "exec#1", Selected: "exec#1"}}, Outcome: outcome}, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
+	t := &Trial{Looks: []Look{{Screen: view, Subject: "exec#1", Selected: "exec#1"}}, Outcome: outcome, Clean: success, Faults: []Fault{{Line: "hold append n1"}}}
 	t.IsSlow = func(took, usual time.Duration) bool { return took > usual }
 	t.Looks[0].Headline = ReadView(view).lead
 	t.add(

@@ -54,8 +54,8 @@ func (f filler) fill(v reflect.Value, nth int) {
 	case kind == reflect.Interface && f.Holds[typ] != nil:
 		v.Set(f.pointer(reflect.TypeOf(f.Holds[typ][nth])))
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			f.fill(v.Field(i), 0)
+		for _, field := range v.Fields() {
+			f.fill(field, 0)
 		}
 	case kind == reflect.Slice:
 		v.Set(reflect.MakeSlice(typ, f.length(typ), f.length(typ)))

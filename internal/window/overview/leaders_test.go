@@ -37,10 +37,10 @@ func TestHistory(t *testing.T) {
 		h.Note(run, i)
 	}
 	want := []overview.Tenure{
-		{Leader: overview.Leader{Node: "n1", Term: 2}, From: first, Elected: true},
-		{Leader: overview.Leader{Node: "n2", Term: 3}, From: second, Elected: true, End: catalog.Crashed, To: crash},
-		{Leader: overview.Leader{Node: "n3", Term: 4}, From: third, Elected: true, End: catalog.Follower, To: resigns},
-		{Leader: overview.Leader{Node: "n3", Term: 5}, From: again, Elected: true},
+		{Node: "n1", Term: 2, From: first, Elected: true},
+		{Node: "n2", Term: 3, From: second, Elected: true, End: catalog.Crashed, To: crash},
+		{Node: "n3", Term: 4, From: third, Elected: true, End: catalog.Follower, To: resigns},
+		{Node: "n3", Term: 5, From: again, Elected: true},
 	}
 	if got := h.Tenures(run.View()); !slices.Equal(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)

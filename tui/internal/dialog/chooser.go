@@ -22,7 +22,7 @@ var chooserKeys = keyMap("chooser", nil,
 
 // NewChooser returns the table, with the cursor on row at. Its last column gives way first.
 func NewChooser(title string, heads []string, rows [][]string, at int) *Chooser {
-	d := &Chooser{list: list{wide: len(heads) - 1, gap: 2}, title: grid.Clean(title)}
+	d := &Chooser{wide: len(heads) - 1, gap: 2, title: grid.Clean(title)}
 	d.open = func() Result { return d.Key("enter", "") }
 	d.cursor.At = at
 	for _, head := range heads {

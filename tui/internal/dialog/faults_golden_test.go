@@ -45,7 +45,7 @@ func TestGolden(t *testing.T) {
 				d := FaultMenu(&scene)
 				g := grid.New(size[0], size[1])
 				d.Draw(g.All())
-				for _, k := range strings.Fields(c.keys) {
+				for k := range strings.FieldsSeq(c.keys) {
 					if r := d.Key(k, k); r.Close {
 						t.Fatalf("%s closes the menu: %+v", k, r)
 					}

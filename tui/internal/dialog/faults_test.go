@@ -128,7 +128,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 			}
 		}
 	}
-	for _, want := range strings.Fields("c r s z e C p o i d D H f a w $ n u A O P U R L K y J F E S W 0 1 # d# H# D# T# Y# b# f# a# J#") {
+	for want := range strings.FieldsSeq("c r s z e C p o i d D H f a w $ n u A O P U R L K y J F E S W 0 1 # d# H# D# T# Y# b# f# a# J#") {
 		if want != "#" && done[want] == 0 && tier.Full() {
 			t.Errorf("%s was never offered", want)
 		}

@@ -203,7 +203,7 @@ func unequal(v replay.View) (all []int) {
 
 // numbersIn returns the words of a text that are numbers. A folded range like 1–3 is none.
 func numbersIn(text string) (all []int) {
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		if n, err := strconv.Atoi(word); err == nil {
 			all = append(all, n)
 		}

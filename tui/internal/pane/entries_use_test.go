@@ -49,7 +49,7 @@ func TestKeys(t *testing.T) {
 			p.Draw(grid.New(80, 14).All(), s, true)
 		}
 		act(p.Enter(s))
-		for _, v := range strings.Fields(test.verbs) {
+		for v := range strings.FieldsSeq(test.verbs) {
 			act(p.Do(keys.Verb(v), s))
 		}
 		got := s.Node

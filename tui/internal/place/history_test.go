@@ -2,6 +2,7 @@ package place_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"raftscope/internal/debugger"
@@ -119,9 +120,9 @@ func TestBackRetracesAnyWalk(t *testing.T) {
 			}
 		}
 
-		for i := len(left) - 1; i >= 0; i-- {
-			if !u.back() || visibleOf(u.at) != left[i] {
-				t.Fatalf("seed %d, waypoint %d: got %+v, want %+v", seed, i, visibleOf(u.at), left[i])
+		for i, l := range slices.Backward(left) {
+			if !u.back() || visibleOf(u.at) != l {
+				t.Fatalf("seed %d, waypoint %d: got %+v, want %+v", seed, i, visibleOf(u.at), l)
 			}
 		}
 		if u.back() {

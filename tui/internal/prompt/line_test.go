@@ -14,7 +14,7 @@ import (
 // edit applies keys. A letter inserts itself.
 func edit(l *Line, keys string) {
 	names := strings.NewReplacer("bs", "backspace", "del", "delete", "^", "ctrl+", "alt-", "alt+", "space", " ")
-	for _, k := range strings.Fields(keys) {
+	for k := range strings.FieldsSeq(keys) {
 		if k = names.Replace(k); !l.Edit(k) {
 			l.Insert(k)
 		}

@@ -34,7 +34,7 @@ func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timel
 		return nil
 	}
 	start, _ := l.around(from.Event, dir, func(n int) uint64 { return ^l.read.word(n) })
-	r := &Reading{pass: pass{end: end, start: start, dir: dir, to: l.events}, meaning: l.Meaning(), version: l.version}
+	r := &Reading{end: end, start: start, dir: dir, to: l.events, meaning: l.Meaning(), version: l.version}
 
 	size := min(max(l.read.size, readingMin), readingMax)
 	if r.meaning.Kind == Key {

@@ -89,7 +89,7 @@ func (p *pool) start() {
 
 	number := p.started
 	go func() {
-		result := played{Trial: Trial{Number: number}, err: errGoexit}
+		result := played{Number: number, err: errGoexit}
 		defer func() { p.ended <- result }()
 		result = p.play(p.ctx, number)
 	}()

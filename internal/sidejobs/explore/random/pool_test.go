@@ -27,7 +27,7 @@ func (m *modelTrials) play(ctx context.Context, number int) played {
 	m.count(1)
 	defer m.count(-1)
 
-	result := played{Trial: Trial{Number: number, Virtual: 10 * time.Second}}
+	result := played{Number: number, Virtual: 10 * time.Second}
 	select {
 	case <-ctx.Done():
 		result.err = ctx.Err()

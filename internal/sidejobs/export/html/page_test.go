@@ -264,7 +264,7 @@ func TestMarksKeepTheirDistance(t *testing.T) {
 
 func TestEveryRuleHasPlainWords(t *testing.T) {
 	for _, name := range rules.Names() {
-		if rankOf(brokenRule{Violation: rules.Violation{Rule: name}}) < 0 {
+		if rankOf(brokenRule{Rule: name}) < 0 {
 			t.Errorf("breaches lacks %s", name)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/window"
@@ -34,7 +33,7 @@ const tableLines = 20
 func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
 	shown := window.Part{View: b.v, From: b.from, Last: true, Since: src.Since, Cut: src.Cut}
 	n := &run{history: history.CheckRun(ctx, b.v)}
-	n.Survey = health.Survey{Wants: latency.Wants{Top: slowestMax, OnlyOK: true}, WantsBugs: true}
+	n.Survey = health.Survey{Top: slowestMax, OnlyOK: true, WantsBugs: true}
 	if err := n.Add(ctx, shown); err != nil {
 		return nil, err
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/sidejobs/export"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -142,7 +141,7 @@ func (w *Writer) fail(m *machine, e export.Event) {
 
 // attribute keeps an attribute for the end of a slice. If that has ended, the attribute becomes an instant.
 func (w *Writer) attribute(m *machine, e export.Event) {
-	a := export.Attribute{Key: e.Key, Value: replay.Value{Text: e.Text, Num: e.Num, IsText: e.IsText}}
+	a := export.Attribute{Key: e.Key, Text: e.Text, Num: e.Num, IsText: e.IsText}
 	switch a.Key {
 	case "", argMachine, argSubject, argLabel, argState, argOutcome, argError:
 		a.Key = "attribute-" + a.Key

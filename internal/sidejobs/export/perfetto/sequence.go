@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"raftscope/internal/sidejobs/export"
-	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -48,7 +47,7 @@ type mark struct {
 }
 
 func text(key, value string) export.Attribute {
-	return export.Attribute{Key: key, Value: replay.Value{Text: value, IsText: true}}
+	return export.Attribute{Key: key, Text: value, IsText: true}
 }
 
 // table has interned strings, and the fields that are needed to use them.

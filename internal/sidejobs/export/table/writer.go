@@ -119,7 +119,7 @@ type sheet struct {
 
 // define adds a table with the columns of a sample row.
 func define[T any](w *Writer, name string, addRow func(*sheet, T) error, sample T) *sheet {
-	s := &sheet{Table: Table{Name: name}, run: &w.facts}
+	s := &sheet{Name: name, run: &w.facts}
 	s.text("run", "")
 	addRow(s, sample) // only an Encoder can fail
 	w.all = append(w.all, s)

@@ -71,7 +71,7 @@ func (f *file) provesLog(l *envelope.Line) bool {
 
 // borrows turns a warning or an error in raft's words into an alarm, if its logger is not known to be raft's.
 func (f *file) borrows(l *envelope.Line, rec *record) bool {
-	alarm := record{Event: Event{Line: rec.Line}, paste: rec.paste}
+	alarm := record{Line: rec.Line, paste: rec.paste}
 	if !parseAlarm(l, &alarm) {
 		if len(f.streams) == 0 || l.Level != "ERROR" && l.Level != "WARN" {
 			return false

@@ -64,7 +64,7 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 	clashes := map[uint64]bool{}
 	for {
 		t := &teller{
-			history: history{pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent}, story: s, all: d.servers,
+			pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent, story: s, all: d.servers,
 			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage, ballast: &r.ballast,
 		}
 		t.chronicles = chroniclesOf(d.servers)

@@ -16,7 +16,7 @@ func (s *Story) Page() *overview.Page {
 	page := &overview.Page{
 		Headline: said[0],
 		More:     sentences(said[1:]...),
-		Frame:    overview.Frame{Servers: ch.Servers, Zone: s.Zone.String(), Days: s.spansDays(), Omitted: ch.Omitted},
+		Servers:  ch.Servers, Zone: s.Zone.String(), Days: s.spansDays(), Omitted: ch.Omitted,
 	}
 
 	for _, c := range h.causes {

@@ -34,7 +34,7 @@ type alarm struct {
 // fill completes the record of the entry's message, except for its file. That of an alarm is replaced.
 func (e *entry) fill(rec *record) {
 	if a := e.alarm; a != nil {
-		*rec = record{Event: Event{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}}, undated: a.undated}
+		*rec = record{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}, undated: a.undated}
 		if a.kind == Advertised || isLeaderNews(a.kind) {
 			parseLifecycle(nil, rec)
 		}

@@ -63,7 +63,7 @@ func (r *reader) readFile(ctx context.Context, in Input) error {
 			return nil
 		}
 	}
-	f := &file{File: File{Path: path}, name: in.Name, info: info}
+	f := &file{Path: path, name: in.Name, info: info}
 	// A server may still be writing, and faster than we read.
 	return r.readFrom(ctx, f, io.LimitReader(src, info.Size()))
 }

@@ -202,7 +202,7 @@ func TestTableFitsItsScreen(t *testing.T) {
 func TestWideRowsKeepTheirWords(t *testing.T) {
 	for servers, width := range map[int]int{3: 58, 5: 80, 9: 58} {
 		row := overview.Row{To: time.Time{}.Add(time.Minute), States: slices.Repeat([]string{"unreachable"}, servers), Leadership: overview.UnknownLeader}
-		page := overview.Page{Frame: overview.Frame{Servers: slices.Repeat([]string{"server"}, servers)}, Rows: []overview.Row{row}}
+		page := overview.Page{Servers: slices.Repeat([]string{"server"}, servers), Rows: []overview.Row{row}}
 
 		screen := ""
 		for _, line := range page.Table(width, 40) {

@@ -229,7 +229,7 @@ func FuzzRead(f *testing.F) {
 			r.budget = 10 << 10
 		}
 		for i, text := range []string{a, b} {
-			r.readFrom(t.Context(), &file{File: File{Path: "ab"[i : i+1]}}, strings.NewReader(text))
+			r.readFrom(t.Context(), &file{Path: "ab"[i : i+1]}, strings.NewReader(text))
 		}
 		if s, err := r.story(t.Context(), Options{}); err == nil {
 			checkStory(t, s)

@@ -33,12 +33,12 @@ func TestRestraint(t *testing.T) {
 	}
 
 	var retries string
-	for _, at := range strings.Fields("1 2 3 6 11 21") {
+	for at := range strings.FieldsSeq("1 2 3 6 11 21") {
 		retries += "; " + at + rejects("b") + at + "; " + at + rejects("c") + at
 	}
 
 	var loop string
-	for _, at := range strings.Fields("20 24 28 32 36 40 44 48 52") {
+	for at := range strings.FieldsSeq("20 24 28 32 36 40 44 48 52") {
 		loop += "; " + at + " a launches; " + at + ".1 a SAYS panic: bad page"
 	}
 

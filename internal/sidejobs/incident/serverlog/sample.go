@@ -40,7 +40,7 @@ func (m *sample) classOf(s *stream, rec *record) *class {
 	key := classKey{rec.subject, min(rec.Index, 1)}
 	c := s.classes[key]
 	if c == nil && (len(m.classes) >= maxClasses || len(s.classes) >= maxStreamClasses) {
-		rough := record{Event: Event{Kind: rec.Kind}}
+		rough := record{Kind: rec.Kind}
 		if len(m.classes) < 2*maxClasses {
 			rough.self = rec.self
 		}

@@ -83,7 +83,7 @@ func TestStraysNextToRaftsLinesRemain(t *testing.T) {
 	r := newReader()
 	defer r.spill.close()
 	for _, log := range []string{lostQuorum + overLimit, flood, flood} {
-		if err := r.readFrom(t.Context(), &file{File: File{Path: "a.log"}}, strings.NewReader(log)); err != nil {
+		if err := r.readFrom(t.Context(), &file{Path: "a.log"}, strings.NewReader(log)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -14,11 +14,10 @@ func everything() *Batch {
 	members := []Member{{"a", "10.0.0.1:1", 0}, {"b", "10.0.0.2:1", 1}}
 	config := Configuration{7, members}
 	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members, 1<<32 - 1}
-	b := &Batch{Until: time.Minute, Stop: StopClosed, Head: Head{
+	b := &Batch{Until: time.Minute, Stop: StopClosed,
 		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true, true},
 		Life:   1<<63 + 5, Number: 9, After: AfterSample, At: time.Second, Wall: time.Unix(1e9, 5).UTC(), Operations: 70, Dropped: 3,
-		State: State{Leader, 3, "a", 4, entry, 1 << 40, Position{2, 6}, 8, 7, config, Configuration{1, members[:1]}},
-	}}
+		State: State{Leader, 3, "a", 4, entry, 1 << 40, Position{2, 6}, 8, 7, config, Configuration{1, members[:1]}}}
 	for i, c := range []Call{
 		Store{71, []Entry{entry, {Position: Position{3, 2}}}}, Delete{72, 3, 9, Conflict}, Set{73, "key", 4, "vote", 4, 60}, Vote{"there"},
 		Apply{[]Entry{entry, {Position: Position{0, 6}}}}, Return{6, "42", 1 << 31}, Applied{},

@@ -34,7 +34,7 @@ func TestFormatDoc(t *testing.T) {
 	}
 
 	example := Magic + string(encode(&Batch{Until: 200,
-		Head:    Head{Server: Server{ID: "a", Address: "a:1"}, Life: 7, Number: 1, At: 100, Wall: time.Unix(0, 0), State: State{Role: Leader, Term: 2, Leader: "a"}},
+		Server: Server{ID: "a", Address: "a:1"}, Life: 7, Number: 1, At: 100, Wall: time.Unix(0, 0), State: State{Role: Leader, Term: 2, Leader: "a"},
 		Records: []Record{{110, Store{1, []Entry{{Position: Position{2, 5}, Size: 3}}}}, {150, Done{Op: 1}}},
 	}))
 	var lines strings.Builder

@@ -34,8 +34,8 @@ func TestDifferentClusters(t *testing.T) {
 func TestCommittedEntriesTellClustersApart(t *testing.T) {
 	w := newWorld(t, 1, "n1", "n2")
 	n1, n2 := w.start(0, 0, sec), w.start(1, 0, sec)
-	n1.add(0, calls.Store{Entries: []calls.Entry{{Position: calls.Position{Term: 2, Index: 9}}}})
-	n2.add(0, calls.Store{Entries: []calls.Entry{{Position: calls.Position{Term: 3, Index: 9}}}})
+	n1.add(0, calls.Store{Entries: []calls.Entry{{Term: 2, Index: 9}}})
+	n2.add(0, calls.Store{Entries: []calls.Entry{{Term: 3, Index: 9}}})
 	open(t, w.files()...)
 	n1.add(ms, calls.Commit{Index: 9})
 	wantError(t, "their leaders or logs contradict each other", w.files()...)

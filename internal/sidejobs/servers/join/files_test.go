@@ -178,7 +178,7 @@ func TestBadFiles(t *testing.T) {
 func TestLimits(t *testing.T) {
 	var crowd []*calls.Batch
 	for i := range replay.NodesMax {
-		crowd = append(crowd, &calls.Batch{Head: calls.Head{Server: calls.Server{ID: calls.ServerID(fmt.Sprint("s", i))}}})
+		crowd = append(crowd, &calls.Batch{Server: calls.Server{ID: calls.ServerID(fmt.Sprint("s", i))}})
 	}
 	wantError(t, "more than 127 servers", write(t, "crowd", encode(t, crowd...)))
 	if r := open(t, write(t, "crowd", encode(t, crowd[1:]...))); r.Node("one more") != overflow || !nodename.Valid(overflow) {

@@ -85,7 +85,7 @@ func (m *merger) load(l *lane) error {
 	}
 	items := make([]item, 0, len(b.Records)+1)
 	if l.stretch == nil {
-		l.stretch = &stretch{Stretch: Stretch{Node: l.server.Node, Head: b.Head}, life: life, open: map[calls.Op]*message{}, advanced: map[*server]bool{}}
+		l.stretch = &stretch{Node: l.server.Node, Head: b.Head, life: life, open: map[calls.Op]*message{}, advanced: map[*server]bool{}}
 		if l.next > 0 {
 			l.stretch.Lost = life.batches[l.next-1].lost(e)
 		}

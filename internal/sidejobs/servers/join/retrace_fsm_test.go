@@ -132,8 +132,8 @@ func TestEachWrongApplyIsOneViolation(t *testing.T) {
 		want  string // empty for no violation
 	}{
 		{[]calls.Life{1, 2}, func(*applied) {}, ""},
-		{[]calls.Life{1, 2}, func(a *applied) { a.Entry = command(a.Index) }, ""},                                      // as on a server
-		{[]calls.Life{1, 2}, func(a *applied) { a.Entry = calls.Entry{Position: calls.Position{Index: a.Index}} }, ""}, // as in 0.7.0
+		{[]calls.Life{1, 2}, func(a *applied) { a.Entry = command(a.Index) }, ""},            // as on a server
+		{[]calls.Life{1, 2}, func(a *applied) { a.Entry = calls.Entry{Index: a.Index} }, ""}, // as in 0.7.0
 		{[]calls.Life{1, 2}, func(a *applied) { a.Term = 1 }, "but the committed one is entry 2/"},
 		{[]calls.Life{1, 2}, func(a *applied) { a.Entry = withData(a.Index, "del secret") }, `as "del secret", but a had stored it as "add secret"`},
 		{[]calls.Life{2}, func(a *applied) { a.Entry = withData(a.Index-1, "add secret") }, "twice in a row"},

@@ -162,7 +162,7 @@ func (l *retracedLife) request(q calls.Request) any {
 		return &raft.TimeoutNowRequest{}
 	}
 	logs := make([]raft.Log, min(q.Entries, retracedEntriesMax))
-	req := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte{0}}, // a heartbeat has some address
+	req := &raft.AppendEntriesRequest{Addr: []byte{0}, // a heartbeat has some address
 		Term: q.Term, PrevLogEntry: at.Index, PrevLogTerm: at.Term, LeaderCommitIndex: q.Commit, Entries: make([]*raft.Log, len(logs))}
 	for i := range logs {
 		logs[i].Index = at.Index + 1 + uint64(i)

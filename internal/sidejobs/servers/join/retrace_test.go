@@ -77,7 +77,7 @@ func (s *script) end(in *join.Stretch, why join.Ending) {
 }
 
 func command(index uint64) calls.Entry {
-	return calls.Entry{Position: calls.Position{Term: 2, Index: index}, Size: 64}
+	return calls.Entry{Term: 2, Index: index, Size: 64}
 }
 
 type appender struct{ *replay.Timeline }

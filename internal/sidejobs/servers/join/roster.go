@@ -88,7 +88,7 @@ func (r *roster) add(id calls.ServerID, address, name string) *server {
 			return nil
 		}
 		name = nodename.Make(cmp.Or(name, nodename.ShortID(string(id)), address), append(r.names, overflow))
-		s = &server{Server: Server{Node: name, ID: id}}
+		s = &server{Node: name, ID: id}
 		r.known[id], r.servers, r.names = s, append(r.servers, s), append(r.names, name)
 	}
 	s.Address, s.hidden = cmp.Or(s.Address, address), false

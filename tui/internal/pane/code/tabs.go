@@ -37,7 +37,7 @@ func (p *Pane) listTabs(s *pane.Scene) int {
 		}
 	}
 	for _, node := range s.View.Roster() {
-		p.tabs = append(p.tabs, tab{Topic: pane.Topic{Node: node}, text: s.Shown(node)})
+		p.tabs = append(p.tabs, tab{Node: node, text: s.Shown(node)})
 	}
 	return slices.IndexFunc(p.tabs, func(t tab) bool { return t.Topic == now })
 }

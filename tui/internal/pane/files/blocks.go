@@ -30,7 +30,7 @@ func blocksOf(c *evidence.Cluster) (all blocks) {
 		for v, version := range r.Versions {
 			reader := slices.MaxFunc(version.Servers, func(a, b *evidence.Server) int { return len(a.Entries(r.Range)) - len(b.Entries(r.Range)) })
 			if in := reader.Entries(r.Range); len(in) > 0 {
-				parts = append(parts, block{Range: catalog.Range{First: in[0].Index, Last: in[len(in)-1].Index}, of: r, version: v, reader: reader, entries: in})
+				parts = append(parts, block{First: in[0].Index, Last: in[len(in)-1].Index, of: r, version: v, reader: reader, entries: in})
 				unlisted.Last = min(unlisted.Last, in[0].Index-1)
 			}
 		}

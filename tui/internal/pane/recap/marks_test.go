@@ -10,7 +10,7 @@ import (
 
 func TestOutageEndsWithEachStall(t *testing.T) {
 	stalls := []latency.Span{{From: 1e9, To: 2e9}, {From: 7e9, To: 8e9}}
-	item := outcome.Item{Kind: outcome.Stall, Span: latency.Span{From: 1e9, To: 8e9}, Stalls: stalls}
+	item := outcome.Item{Kind: outcome.Stall, From: 1e9, To: 8e9, Stalls: stalls}
 	var r Run
 
 	marks := marksOf([]row{r.itemRow(item)}, 9e9).All

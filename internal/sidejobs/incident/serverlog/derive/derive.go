@@ -17,7 +17,7 @@ import (
 // Timeline returns the run that a story shows. It needs about as much memory as the story. It only fails with replay.ErrFull.
 func Timeline(story *serverlog.Story) (*replay.Timeline, error) {
 	steps := stepsOf(story)
-	b := &builder{writer: writer{run: replay.NewTimeline()}, servers: map[string]*server{}, files: shortNames(steps)}
+	b := &builder{run: replay.NewTimeline(), servers: map[string]*server{}, files: shortNames(steps)}
 	if err := b.run.AddKinds(catalog.DerivedSpecs()); err != nil {
 		return nil, err
 	}
