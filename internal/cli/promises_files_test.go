@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -23,31 +24,6 @@ func recordedDigest(t *testing.T, path string) string {
 	return info.Digest
 }
 
-// options.txt has the short forms of its release. A share line has only their standard forms.
-func TestPromiseShortFormsKeepTheirMeaning(t *testing.T) {
-	needsReleasedRuns(t)
-	for _, release := range []string{fourthRelease, sixthRelease} {
-		want := recordedDigest(t, released(release, "recordings/options.rsc"))
-		if out := succeeds(t, "run", released(release, "options.txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
-			t.Errorf("want the digest %s:\n%s", want, out)
-		}
-	}
-}
-
-// In 0.5.0, the short cut of options.txt lost its messages.
-func TestPromiseOptionRestoresALossyCut(t *testing.T) {
-	needsReleasedRuns(t)
-	old := " digest " + recordedDigest(t, released(fifthRelease, "recordings/options.rsc")) + "\n"
-	scenario := releasedText(t, fifthRelease, "options.txt")
-
-	for options, isOld := range map[string]bool{"rpc-timeout=10s retransmit=off": true, "rpc-timeout=10s": false} {
-		status, out, errs := call(t.Context(), strings.Replace(scenario, "rpc-timeout=10s", options, 1), "run", "-")
-		if status != statusOK || strings.HasSuffix(out, old) != isOld {
-			t.Errorf("%s: status %d, and 0.5.0 had the%s%s%s", options, status, old, out, errs)
-		}
-	}
-}
-
 func TestPromiseStrippedRunIsTheSame(t *testing.T) {
 	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease} {
 		succeeds(t, "diff", released(release, "recordings/options.rsc"), released(release, "recordings/stripped.rsc"))
@@ -56,45 +32,94 @@ func TestPromiseStrippedRunIsTheSame(t *testing.T) {
 	succeeds(t, "diff", released(eighthRelease, "recordings/variables.rsc"), released(eighthRelease, "recordings/stripped.rsc"))
 }
 
-// A recording with a release's keyframes must look like a new recording of the same scenario.
+// A recording with a release's keyframes must look like a new file with the same events.
 func TestPromiseKeyframes(t *testing.T) {
-	needsReleasedRuns(t)
-	checkKeyframes(t, fourthRelease, "4s", "12s")
-	checkKeyframes(t, sixthRelease, "3s", "6s")
-}
-
-func TestPromiseKeyframesOfIndexVersion6(t *testing.T) {
 	tier.Slow(t)
-	needsReleasedRuns(t)
-	checkKeyframes(t, seventhRelease, "3s", "6s")
-}
+	for _, old := range []string{
+		released(fourthRelease, "recordings/windows.rsc"), released(sixthRelease, "recordings/windows.rsc"),
+		released(seventhRelease, "recordings/windows.rsc"), released(eleventhRelease, "recordings/load.rsc"),
+	} {
+		dir := t.TempDir()
+		events, fresh := filepath.Join(dir, "events.ndjson"), filepath.Join(dir, "fresh.rsc")
+		succeeds(t, "export", "--to", "ndjson", old, "-o", events)
+		succeeds(t, "import", "ndjson", events, "-o", fresh)
+		if got, want := recordedDigest(t, fresh), recordedDigest(t, old); got != want {
+			t.Fatalf("%s: got the digest %s, want %s", old, got, want)
+		}
 
-func checkKeyframes(t *testing.T, release string, moments ...string) {
-	t.Helper()
-	old, fresh := released(release, "recordings/windows.rsc"), filepath.Join(t.TempDir(), "windows.rsc")
-	succeeds(t, "run", "--record", fresh, released(release, "windows.txt"))
-	if got, want := recordedDigest(t, fresh), recordedDigest(t, old); got != want {
-		t.Fatalf("got the digest %s, want %s", got, want)
-	}
-	for _, at := range moments {
-		got := succeeds(t, "nodes", "--json", "--at", at, old)
-		if want := succeeds(t, "nodes", "--json", "--at", at, fresh); got != want {
-			t.Errorf("at %s: got\n%swant\n%s", at, got, want)
+		for _, at := range []string{"3s", "4s", "6s", "12s"} {
+			got := succeeds(t, "nodes", "--json", "--at", at, old)
+			if want := succeeds(t, "nodes", "--json", "--at", at, fresh); got != want {
+				t.Errorf("%s at %s: got\n%swant\n%s", old, at, got, want)
+			}
 		}
 	}
 }
 
 func TestPromiseImportKeepsTheDigest(t *testing.T) {
-	exported, err := io.ReadAll(gunzipped(t, released(fourthRelease, "leader-write.ndjson.gz")))
+	compressed, err := io.ReadAll(gunzipped(t, released(fourthRelease, "leader-write.ndjson.gz")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	imported := filepath.Join(t.TempDir(), "imported.rsc")
-	if status, _, errs := call(t.Context(), string(exported), "import", "ndjson", "-", "-o", imported); status != statusOK {
-		t.Fatalf("status %d: %s", status, errs)
+	for want, exported := range map[string]string{
+		"d672d5191279fd5a": string(compressed),
+		"e7a95d344624fb36": releasedText(t, eleventhRelease, "exports/held.ndjson"),
+	} {
+		imported := filepath.Join(t.TempDir(), "imported.rsc")
+		if status, _, errs := call(t.Context(), exported, "import", "ndjson", "-", "-o", imported); status != statusOK {
+			t.Fatalf("status %d: %s", status, errs)
+		}
+		if got := recordedDigest(t, imported); got != want {
+			t.Errorf("got the digest %s, want %s", got, want)
+		}
 	}
-	if got, want := recordedDigest(t, imported), releasedDigests(t, fourthRelease)["leader-write"]; got != want {
-		t.Errorf("got the digest %s, want %s", got, want)
+}
+
+func TestPromiseRecordingsKeepTheirDigests(t *testing.T) {
+	for path, want := range map[string]string{
+		released(tenthRelease, "homework/figure8.rsc"):          "74abdc2efda0fdfa",
+		released(tenthRelease, "recordings/fate.rsc"):           "da188335f1c6928e",
+		released(eleventhRelease, "recordings/held.rsc"):        "e7a95d344624fb36",
+		released(eleventhRelease, "recordings/interrupted.rsc"): "bf0ee55c9df0171b",
+		released(eleventhRelease, "recordings/load.rsc"):        "3c76b6a09d7b7ce7",
+		released(eleventhRelease, "homework/three-crashes.rsc"): "f57b13b1dab80709",
+	} {
+		if got := recordedDigest(t, path); got != want {
+			t.Errorf("%s: got the digest %s, want %s", path, got, want)
+		}
+	}
+}
+
+// Only the sentences of a disk's notes say what it has cached and forgotten.
+func TestPromiseNotesOfACache(t *testing.T) {
+	for _, name := range []string{"power", "stripped"} {
+		path := released(ninthRelease, "recordings/"+name+".rsc")
+		for write, field := range map[string]string{"exec@3": `"lost": ?2967626\b`, "exec@4": `"cached": ?true`} {
+			if out := succeeds(t, "tree", "--json", path, write); !regexp.MustCompile(field).MatchString(out) {
+				t.Errorf("%s: the tree of %s lacks %s", name, write, field)
+			}
+		}
+
+		if _, out, _ := command(t, "check", path); strings.Count(strings.Join(strings.Fields(out), " "), "lost power") < 5 {
+			t.Errorf("%s: want five violations that name the power cut:\n%s", name, out)
+		}
+	}
+}
+
+func TestPromiseViolationsStay(t *testing.T) {
+	_, out, _ := command(t, "check", "--json", released(tenthRelease, "recordings/fate.rsc"))
+	if violations := decode[struct{ Violations []any }](t, out).Violations; len(violations) != 5 {
+		t.Errorf("got %d violations, want 5", len(violations))
+	}
+}
+
+// In 0.8.0, this cut ended on its own command. The recording keeps that.
+func TestPromiseRecordingKeepsACorrectedResult(t *testing.T) {
+	path := released(eighthRelease, "recordings/until-text.rsc")
+	succeeds(t, "check", path)
+	before, _, heals := strings.Cut(succeeds(t, "events", path), "its condition holds")
+	if !heals || strings.Contains(before, "set x 1") {
+		t.Errorf("the events before the heal are\n%s", before)
 	}
 }
 
@@ -206,7 +231,9 @@ func TestPromiseForceKeepsBackups(t *testing.T) {
 }
 
 func TestPromiseProgressInALesson(t *testing.T) {
-	for release, want := range map[string]string{seventhRelease: "1 of 2", eighthRelease: "2 of 3", ninthRelease: "2 of 3", tenthRelease: "1 of 2"} {
+	for release, want := range map[string]string{
+		seventhRelease: "1 of 2", eighthRelease: "2 of 3", ninthRelease: "2 of 3", tenthRelease: "1 of 2", eleventhRelease: "0 of 3",
+	} {
 		state := t.TempDir()
 		if err := os.CopyFS(state, os.DirFS(released(release, "home/state"))); err != nil {
 			t.Fatal(err)

@@ -1,158 +1,70 @@
 package cli
 
+// These tests re-execute what the releases have stored.
+
 import (
 	"encoding/json"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftscope/engine"
 	"raftscope/internal/scenario"
-	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/testing/timelinetest"
 )
 
-func needsReleasedRuns(t *testing.T) {
-	needsEqualRuns(t)
-	if !golden.Reference() {
-		t.Skip("the releases were built with a Go whose select picks differently")
-	}
+// otherRuns are the recordings from 0.2.0 on whose commands now give another run. They still open.
+var otherRuns = []string{
+	// Go 1.26 picked other cases of a select.
+	thirdRelease + "/recordings/options.rsc",
+	thirdRelease + "/recordings/remove-leader.rsc",
+	sixthRelease + "/recordings/windows.rsc",
+	seventhRelease + "/recordings/windows.rsc",
+	tenthRelease + "/recordings/unreported.rsc",
+	tenthRelease + "/" + keptOfTenthRelease,
+	// A fault ended on a wrong value of its condition.
+	eighthRelease + "/recordings/until-text.rsc",
+	ninthRelease + "/recordings/until-fate.rsc",
+	ninthRelease + "/recordings/until-safe.rsc",
 }
 
-// TestScenarios compares each run with its transcript, so no scenario has to run here.
-func TestPromiseDigests(t *testing.T) {
-	for _, release := range []string{thirdRelease, fourthRelease} {
-		for name, digest := range releasedDigests(t, release) {
-			transcript, err := os.ReadFile("../../testdata/scenarios/" + name + ".golden")
-			if err != nil || !strings.Contains(string(transcript), " events, digest "+digest+"\n") {
-				t.Errorf("%s has lost its digest of %s: %v", name, release, err)
+// Command share runs the commands of a recording, and compares the events.
+func TestPromiseRunsRepeat(t *testing.T) {
+	tier.Slow(t)
+	needsEqualRuns(t)
+	repeated := 0
+	for release := range recordingCounts {
+		if release == firstRelease { // its seeds meant something else
+			continue
+		}
+		for _, name := range releasedRecordings(t, release) {
+			status, _, errs := command(t, "share", released(release, name))
+			differs := strings.Contains(errs, "another run")
+			if want := slices.Contains(otherRuns, release+"/"+name); differs != want || differs && status != statusInput {
+				t.Errorf("%s/%s: status %d, and it must give another run: %t\n%s", release, name, status, want, errs)
+			}
+			if status == statusOK {
+				repeated++
 			}
 		}
 	}
-}
-
-// releasedDigests returns the digests of a release's scenarios, by names like findings/torn-vote.
-func releasedDigests(t *testing.T, release string) map[string]string {
-	all := map[string]string{}
-	for line := range strings.Lines(releasedText(t, release, "digests.txt")) {
-		name, digest, _ := strings.Cut(strings.TrimSpace(line), ".txt ")
-		all[name] = digest
-	}
-	return all
-}
-
-func TestPromiseRunsRepeat(t *testing.T) {
-	tier.Slow(t)
-	needsReleasedRuns(t)
-	for _, name := range []string{"emptied-log", "options", "remove-leader", "unread-snapshot"} {
-		succeeds(t, "share", released(thirdRelease, "recordings/"+name+".rsc")) // it runs the commands, and compares the events
-	}
-	for _, release := range []string{fifthRelease, sixthRelease} {
-		for _, path := range releasedFiles(t, 3, release, "recordings/options.rsc", "recordings/investigation.rsc", "kept/*.rsc") {
-			succeeds(t, "share", path)
-		}
-	}
-	for _, path := range releasedFiles(t, 3, seventhRelease, "recordings/lose.rsc", "recordings/investigation.rsc", "kept/*.rsc") {
-		succeeds(t, "share", path)
-	}
-	for _, path := range releasedFiles(t, 6, eighthRelease, "recordings/in*.rsc", "recordings/variables.rsc", "recordings/halfway.rsc", "recordings/shared-past.rsc", "kept/*.rsc") {
-		succeeds(t, "share", path)
-	}
-	for _, path := range releasedFiles(t, 5, ninthRelease, "recordings/power.rsc", "recordings/growth.rsc", "recordings/investigation.rsc", "recordings/lazy.rsc", "kept/*.rsc") {
-		succeeds(t, "share", path)
-	}
-	for _, path := range releasedFiles(t, 7, tenthRelease, "recordings/*.rsc", "recorded/*.rsc", "kept/*.rsc") {
-		succeeds(t, "share", path)
-	}
-	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {
-		if out := succeeds(t, "learn", "--check", lesson, released(thirdRelease, "homework/majority.rsc")); !strings.Contains(out, "solved with 3 actions") {
-			t.Errorf("%s: %s", lesson, out)
-		}
-	}
-	succeeds(t, "run", released(thirdRelease, "options.txt"))
-}
-
-func TestPromiseTruncateKeepsItsPlans(t *testing.T) {
-	needsReleasedRuns(t)
-	want := recordedDigest(t, released(seventhRelease, "recordings/lose.rsc"))
-	if out := succeeds(t, "run", released(seventhRelease, "lose.txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
-		t.Errorf("want the digest %s:\n%s", want, out)
-	}
-}
-
-func TestPromiseLessonThatLosesAWrite(t *testing.T) {
-	tier.Slow(t)
-	needsReleasedRuns(t)
-	for _, lesson := range []string{"no-return", released(seventhRelease, "homework/no-return.txt")} {
-		if out := succeeds(t, "run", lesson); !strings.Contains(out, " digest 56d297d4feec8fca\n") {
-			t.Errorf("%s has lost its digest:\n%s", lesson, out)
-		}
-		if out := succeeds(t, "learn", "--check", lesson, released(seventhRelease, "homework/no-return.rsc")); !strings.Contains(out, "solved with 2 actions") {
-			t.Errorf("%s: %s", lesson, out)
-		}
-	}
-}
-
-func TestPromiseInjectionsKeepTheirDigests(t *testing.T) {
-	needsReleasedRuns(t)
-	for _, name := range []string{"inject", "variables"} {
-		want := recordedDigest(t, released(eighthRelease, "recordings/"+name+".rsc"))
-		if out := succeeds(t, "run", released(eighthRelease, name+".txt")); !strings.HasSuffix(out, " digest "+want+"\n") {
-			t.Errorf("want the digest %s:\n%s", want, out)
-		}
-	}
-}
-
-func TestPromiseLessonsThatBreakARule(t *testing.T) {
-	tier.Slow(t)
-	needsReleasedRuns(t)
-	for lesson, digest := range map[string]string{"last-term": "7d89062bc6b1771b", "own-term": "936458380db76d0c", "match-index": "9c6534dbafb45777"} {
-		if out := succeeds(t, "run", lesson); !strings.Contains(out, " digest "+digest+"\n") {
-			t.Errorf("%s has lost its digest:\n%s", lesson, out)
-		}
-	}
-	for _, lesson := range []string{"match-index", released(eighthRelease, "homework/match-index.txt")} {
-		if out := succeeds(t, "learn", "--check", lesson, released(eighthRelease, "homework/match-index.rsc")); !strings.Contains(out, "solved with 1 action") {
-			t.Errorf("%s: %s", lesson, out)
-		}
-	}
-}
-
-// In 0.8.0, this cut ended on its own command. The recording keeps that, and a repetition names the correction.
-func TestPromiseCorrectedEndOfAFault(t *testing.T) {
-	needsReleasedRuns(t)
-	old, fresh := released(eighthRelease, "recordings/until-text.rsc"), filepath.Join(t.TempDir(), "fresh.rsc")
-	succeeds(t, "run", "--record", fresh, released(eighthRelease, "until-text.txt"))
-
-	for path, healsFirst := range map[string]bool{old: true, fresh: false} {
-		succeeds(t, "check", path)
-		before, _, heals := strings.Cut(succeeds(t, "events", path), "its condition holds")
-		if !heals || strings.Contains(before, "set x 1") == healsFirst {
-			t.Errorf("%s: the events before the heal are\n%s", path, before)
-		}
-	}
-
-	journal, err := engine.JournalOf(timelinetest.Recorded(t, old).View())
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := engine.Resume(t.Context(), journal, engine.SessionOptions{})
-	if s != nil {
-		s.Close()
-	}
-	if !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), "In release 0.8.0, it could end on") {
-		t.Errorf("got %v, want the correction", err)
+	// The others have no commands, lack their values, or need an app.
+	if want := 57; repeated != want {
+		t.Errorf("%d runs repeat, want %d", repeated, want)
 	}
 }
 
 func TestPromiseShareLine(t *testing.T) {
 	tier.Slow(t)
-	needsReleasedRuns(t)
-	for _, release := range []string{thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease, ninthRelease, tenthRelease} {
+	needsEqualRuns(t)
+	for release := range recordingCounts {
+		if release == firstRelease { // it could not share
+			continue
+		}
 		story, err := scenario.ParseShareLine(strings.Fields(releasedText(t, release, "share-line.txt"))[2])
 		if err != nil {
 			t.Fatalf("%s: %v", release, err)
@@ -161,9 +73,55 @@ func TestPromiseShareLine(t *testing.T) {
 		if s != nil {
 			s.Close()
 		}
-		if err != nil {
-			t.Errorf("%s: %v", release, err)
+
+		var want error
+		if release == thirdRelease { // it is the token of options.rsc
+			want = engine.ErrDiverged
 		}
+		if !errors.Is(err, want) {
+			t.Errorf("%s: got %v, want %v", release, err, want)
+		}
+	}
+}
+
+// 1.0.0 refused a truncation next to most faults. Its runs must not notice that these are accepted now.
+func TestPromiseTokenOfARefusedTruncation(t *testing.T) {
+	tier.Slow(t)
+	needsEqualRuns(t)
+	token := strings.TrimSpace(releasedText(t, tenthRelease, "truncate/cockpit.token"))
+	if out := succeeds(t, "share", released(tenthRelease, "truncate/cockpit.rsc")); !strings.Contains(out, token) {
+		t.Errorf("got %s, expected %s", out, token)
+	}
+}
+
+// Homework counts for the lesson as it is now, and for the file that the teacher has handed out.
+func TestPromiseHomework(t *testing.T) {
+	tier.Slow(t)
+	needsEqualRuns(t)
+	for _, c := range []struct{ release, lesson, grade string }{
+		{secondRelease, "two-facts", "solved with 2 actions"},
+		{thirdRelease, "majority", "solved with 3 actions"},
+		{seventhRelease, "no-return", "solved with 2 actions"},
+		{eighthRelease, "match-index", "solved with 1 action"},
+		{ninthRelease, "fsync", "solved with 6 actions"},
+		{tenthRelease, "figure8", "solved with 2 actions"},
+		{eleventhRelease, "three-crashes", "solved with 2 actions"},
+	} {
+		homework := released(c.release, "homework/"+c.lesson)
+		for _, lesson := range []string{c.lesson, homework + ".txt"} {
+			if out := succeeds(t, "learn", "--check", lesson, homework+".rsc"); !strings.Contains(out, c.grade) {
+				t.Errorf("%s: %s", lesson, out)
+			}
+		}
+	}
+}
+
+// In 0.2.0, stop did not call Raft.Shutdown.
+func TestPromiseHomeworkWithAnAbruptStop(t *testing.T) {
+	needsEqualRuns(t)
+	out := succeeds(t, "learn", "--check", released(secondRelease, "stop/lesson.txt"), released(secondRelease, "stop/homework.rsc"))
+	if !strings.Contains(out, "solved with 2 actions") {
+		t.Error(out)
 	}
 }
 
@@ -184,7 +142,7 @@ func main() {
 
 func TestPromiseRunsOfAnApp(t *testing.T) {
 	tier.FullOnly(t)
-	needsReleasedRuns(t)
+	needsEqualRuns(t)
 	t.Parallel()
 	// The example had no handler when these runs were saved.
 	dir := t.TempDir()

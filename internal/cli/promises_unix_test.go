@@ -20,9 +20,9 @@ func TestPromiseCockpit(t *testing.T) {
 
 func TestPromiseInvestigation(t *testing.T) {
 	tier.Slow(t)
-	needsReleasedRuns(t)
+	needsEqualRuns(t)
 	t.Parallel()
-	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power", "unloaded"} {
+	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power", "unloaded", "held"} {
 		if err := tuitest.Play("testdata/promises-"+story+".txtar", stories(t)); err != nil {
 			t.Error(err)
 		}

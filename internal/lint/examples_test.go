@@ -1,3 +1,5 @@
+//go:build slow
+
 package lint
 
 import (
@@ -5,13 +7,14 @@ import (
 	"go/doc"
 	"go/parser"
 	"go/token"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // These packages are only offered because others expose their types. No user starts with them.
@@ -19,14 +22,10 @@ var onlyExposed = []string{"replay/cond/words", "replay/evidence", "replay/frame
 
 // An offered package has hundreds of names. Its comment and its example show the few that a user needs.
 func TestOfferedPackagesShowAWayIn(t *testing.T) {
-	text, err := os.ReadFile("internal/lint/testdata/offered.golden")
-	if err != nil {
-		t.Fatal(err)
-	}
-	names, dirs := map[string]bool{}, map[string]bool{}
-	for name := range strings.FieldsSeq(string(text)) {
-		dir, _, _ := strings.Cut(name, ".")
-		names[name], dirs[dir] = true, true
+	tier.OneShard(t)
+	names, dirs := offeredNames(t), map[string]bool{}
+	for _, dir := range offered {
+		dirs[dir] = true
 	}
 	for dir := range dirs {
 		if slices.Contains(onlyExposed, dir) {

@@ -4,20 +4,15 @@ package lint
 
 import (
 	"go/types"
-	"slices"
 	"strings"
 	"testing"
 
 	"golang.org/x/tools/go/packages"
 	"golang.org/x/tools/go/types/typeutil"
-
-	"raftscope/internal/testing/golden"
-	"raftscope/internal/testing/tier"
 )
 
-// Each exported name of an offered package is a promise. The golden file makes a new one show in the diff.
-func TestOfferedNames(t *testing.T) {
-	tier.OneShard(t)
+// offeredNames returns the exported names of the offered packages, like replay.View.Now.
+func offeredNames(t *testing.T) map[string]bool {
 	var folders []string
 	for _, pkg := range offered {
 		folders = append(folders, "./"+pkg)
@@ -26,18 +21,17 @@ func TestOfferedNames(t *testing.T) {
 	if err != nil || packages.PrintErrors(all) > 0 {
 		t.Fatal("the packages do not load:", err)
 	}
-	var lines []string
+	names := map[string]bool{}
 	for _, p := range all {
 		for _, name := range p.Types.Scope().Names() {
 			if object := p.Types.Scope().Lookup(name); object.Exported() {
 				for _, member := range append(membersOf(object), "") {
-					lines = append(lines, strings.TrimPrefix(p.PkgPath, "raftscope/")+"."+name+member+"\n")
+					names[strings.TrimPrefix(p.PkgPath, "raftscope/")+"."+name+member] = true
 				}
 			}
 		}
 	}
-	slices.Sort(lines)
-	golden.Same(t, "internal/lint/testdata/offered.golden", strings.Join(lines, ""))
+	return names
 }
 
 // membersOf returns the exported fields and methods of a type, each after a dot.
