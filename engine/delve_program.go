@@ -29,7 +29,7 @@ type delveProgram string
 func findDelve() (delveProgram, error) {
 	dlv, err := exec.LookPath("dlv")
 	if err != nil {
-		return "", errors.New("dlv is not on the PATH. To install Delve, type: go install github.com/go-delve/delve/cmd/dlv@latest")
+		return "", errors.New("dlv is not on the PATH. To install Delve, type: go install github.com/go-delve/delve/cmd/dlv@v1.28.0")
 	}
 	if self, err := os.Executable(); err == nil && stripped(self) {
 		return "", errors.New("this raftscope has no debug information for Delve, as after go run. To build one, type: go build ./cmd/raftscope")

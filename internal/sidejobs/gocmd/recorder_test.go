@@ -1,6 +1,8 @@
 package gocmd
 
 import (
+	"flag"
+	"go/version"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -60,6 +62,35 @@ func TestRecorderFitsTheOldestGo(t *testing.T) {
 		s.write(name, string(text))
 	}
 	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./plug", "./internal/...")
+}
+
+var oldestToolchain = flag.String("oldest-go", "", "record with this toolchain, like go1.23.12, which the go command downloads")
+
+// The first module gets all stand-ins, and the second one gets the files that they replace.
+func TestOldestGoRecords(t *testing.T) {
+	if *oldestToolchain == "" {
+		t.Skip("needs -oldest-go")
+	}
+	if version.Lang(*oldestToolchain) != goOldest {
+		t.Fatalf("%s is no release of %s", *oldestToolchain, goOldest)
+	}
+
+	for name, c := range map[string]struct{ requires, imports string }{
+		"oldest raft": {raftPath + " v1.3.11", ""},
+		"newest raft": {raftPath + " v1.7.3\ngithub.com/klauspost/compress v1.18.0", `import _ "` + zstdPath + `"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newShop(t)
+			t.Setenv("GOTOOLCHAIN", *oldestToolchain)
+			s.write("go.mod", "module shop\ngo 1.23\nrequire (\n"+c.requires+"\n)\n")
+			s.write("node/imports.go", "package node\n"+c.imports)
+			s.plainGo("mod", "tidy")
+			if got := s.plainGo("env", "GOVERSION"); got != *oldestToolchain {
+				t.Fatalf("the module is built with %s", got)
+			}
+			s.wantRecords()
+		})
+	}
 }
 
 func TestUnpackRepairs(t *testing.T) {
