@@ -47,7 +47,7 @@ func TestSupport(t *testing.T) {
 }
 
 func TestIsNewer(t *testing.T) {
-	for v, want := range map[string]bool{"go1.26.8": false, "go1.27.9": false, "go1.28rc1": true, "go1.28.0 X:simd": true, "go1.29-devel_abc123": true} {
+	for v, want := range map[string]bool{"go1.27.9": false, "go1.28rc1": true, "go1.28.0 X:simd": true, "go1.29-devel_abc123": true} {
 		if isNewer(v) != want {
 			t.Errorf("%s: want %v", v, want)
 		}

@@ -65,7 +65,7 @@
 //  3. Run the commands below. The first checks the scheduler's offsets, the generators, the stacks and all scenarios. The second
 //     checks the checkpoints and the other systems.
 //
-// VERSION is a name like go1.27.3:
+// VERSION is a name like go1.28.0:
 //
 //	.ci/toolchain VERSION
 //	GOTOOLCHAIN=VERSION .ci/long full random macos windows arm64

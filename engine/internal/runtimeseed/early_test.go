@@ -1,5 +1,3 @@
-//go:build !go1.28
-
 package runtimeseed
 
 import (

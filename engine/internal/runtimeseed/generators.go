@@ -26,7 +26,7 @@ type chacha8 struct {
 type places struct {
 	chacha8   uintptr // decides maps and math/rand
 	cheaprand uintptr // decides selects and timers; the fields below are only valid with it
-	narrow    bool    // cheaprand is a uint32, as in Go 1.27, and no uint64
+	narrow    bool    // cheaprand is a uint32. On 32-bit systems, it is a uint64
 
 	// The runtime also draws when it adds a function to its cache for stack walks (symtab.go,
 	// pcvalue), for example when a stack grows. While this counter, pcvalueCache.inUse, is above
@@ -88,7 +88,7 @@ func look(m, p reflect.Type) places {
 	}
 	state := field(m, "cheaprand")
 	if wide := field(m, "cheaprand64"); bits.UintSize == 32 && wide.Type != nil {
-		state = wide // Go 1.27 draws from this one on 32-bit systems
+		state = wide // the runtime draws from this one there
 	}
 	at.cheaprand, at.narrow = state.Offset, state.Type == reflect.TypeFor[uint32]()
 	functions := field(m, "pcvalueCache")

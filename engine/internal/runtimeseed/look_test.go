@@ -22,7 +22,7 @@ func TestLookAtOtherRuntimes(t *testing.T) {
 		m, p any
 		want Reach
 	}{
-		{"Go 1.26", thread[chacha8, uint64]{p: 1, chacha8: chacha8{}, cheaprand: 1, pcvalueCache: struct{ inUse int }{}}, processor, Everything},
+		{"a state of 64 bits", thread[chacha8, uint64]{p: 1, chacha8: chacha8{}, cheaprand: 1, pcvalueCache: struct{ inUse int }{}}, processor, Everything},
 		{"Go 1.27", thread[chacha8, uint32]{}, processor, Everything},
 		{"another generator for selects", thread[chacha8, [2]uint32]{}, processor, Timeouts},
 		{"another scheduler", thread[chacha8, uint32]{}, nil, Timeouts},

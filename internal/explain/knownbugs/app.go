@@ -94,7 +94,7 @@ func (c Class) Blame() string {
 		return "The nodes' states were not compared."
 	case c.Place == atLock:
 		return "If the holder unlocks it later, this is no bug in your code, and none in raft. " +
-			"raftscope can only wait for a mutex in virtual time with Go 1.26 or 1.27, on amd64 or arm64."
+			"raftscope can only wait for a mutex in virtual time with Go 1.27, on amd64 or arm64."
 	case c.Rule == ProcessRule:
 		return "The run has ended in " + c.Place + ". The cause may be in another place."
 	case !rules.Known(c.Rule):

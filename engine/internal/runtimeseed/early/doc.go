@@ -7,6 +7,4 @@
 // Of the packages whose imports are initialized, Go takes the first by name (the language
 // specification, "Program initialization"). So this one comes before sync and syscall, and before
 // all that need them. It must not import anything but unsafe.
-//
-// It searches the runtime's memory, so it does nothing with a Go release that is not tested.
 package early
