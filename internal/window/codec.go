@@ -120,8 +120,8 @@ func isClean(v reflect.Value) bool {
 	case reflect.Pointer:
 		return v.IsNil() || isClean(v.Elem())
 	case reflect.Struct:
-		for _, field := range v.Fields() {
-			if !isClean(field) {
+		for i := range v.NumField() {
+			if !isClean(v.Field(i)) {
 				return false
 			}
 		}
