@@ -122,8 +122,7 @@ func TestTrickleIsOnDisk(t *testing.T) {
 			if err := f.Take(events[i : i+1]); err != nil {
 				t.Fatal(err)
 			}
-			time.Sleep(lostMax / pendingMax)
-			synctest.Wait()
+			synctest.Sleep(lostMax / pendingMax)
 			if _, got := readAll(t, path); i+1-len(got) >= pendingMax {
 				t.Fatalf("%d of %d events are in the file, so one has waited for %s", len(got), i+1, lostMax)
 			}

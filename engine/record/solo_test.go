@@ -60,8 +60,7 @@ func (s *solo) check(err error) {
 }
 
 func (s *solo) sleep(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 // marks returns the marks in a recording, each with its second, like "1 a, 3 b".

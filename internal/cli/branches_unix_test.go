@@ -5,9 +5,10 @@ package cli
 import (
 	"bytes"
 	"context"
+	"go/version"
 	"os"
 	"path/filepath"
-	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -144,8 +145,8 @@ func TestResume(t *testing.T) {
 		args := append([]string{"resume"}, strings.Fields(line)...)
 		b.WriteString("$ raftscope " + strings.Join(args, " ") + "\n" + resumeShows(t, args) + "\n")
 	}
-	said := regexp.MustCompile(` \(built with go.* now\)`).ReplaceAllString(b.String(), "")
-	golden.Same(t, transcript, strings.ReplaceAll(said, `"`+engine.Versions()["raftscope"]+`"`, "VERSION"))
+	ofThisBuild := strings.NewReplacer(`"`+engine.Versions()["raftscope"]+`"`, "VERSION", version.Lang(runtime.Version()), "GO")
+	golden.Same(t, transcript, ofThisBuild.Replace(b.String()))
 }
 
 // resumeShows returns where the cockpit opens, or the errors.

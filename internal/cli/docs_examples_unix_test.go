@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
@@ -66,9 +65,6 @@ func examplesIn(page string) (all []example) {
 func TestDocsExamples(t *testing.T) {
 	tier.Slow(t)
 	needsEqualRuns(t)
-	if !golden.Reference() {
-		t.Skip("the manual shows the runs of another release of Go")
-	}
 	var all []example
 	for _, page := range docs(t) {
 		examples := examplesIn(readDoc(t, page))

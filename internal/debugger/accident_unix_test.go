@@ -13,7 +13,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -139,9 +138,6 @@ func TestKillDuringACommand(t *testing.T) {
 
 func TestPromiseKilledRunsContinue(t *testing.T) {
 	skipWithoutEqualRuns(t)
-	if !golden.Reference() {
-		t.Skip("the release was built with a Go whose select picks differently")
-	}
 	for name, want := range map[string]struct{ events, branches, notes int }{
 		"killed.rsc":          {498, 1, 0},
 		"killed-branches.rsc": {600, 2, 1},

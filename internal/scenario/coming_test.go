@@ -90,9 +90,6 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 			continue
 		}
 		if late := tl.At(at).Now() - next[0].At; late > sendTime+queueTime(v, next[0].Machine) {
-			if surprise != "" && !golden.Reference() {
-				continue // with other selects, the deadlock begins at another entry
-			}
 			if next[0].Text == surprise {
 				surprise = ""
 				continue
@@ -100,7 +97,7 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 			t.Errorf("%s: %q comes %s late", human.Seconds(v.Now()), next[0].Text, human.Exact(late))
 		}
 	}
-	if surprise != "" && golden.Reference() {
+	if surprise != "" {
 		t.Errorf("%q is not late, so it needs no excuse", surprise)
 	}
 	return b.String()

@@ -3,6 +3,8 @@ package scenario
 import (
 	"context"
 	"errors"
+	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -33,15 +35,36 @@ func TestSchedules(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}
+	// Each schedule is a toss of a coin, so 20 hardly ever agree.
 	var out strings.Builder
-	always, err := Schedules(context.Background(), parseText(t, tied), 10, &out, Options{})
+	always, err := Schedules(context.Background(), parseText(t, tied), 20, &out, Options{})
 	if err != nil || always {
 		t.Fatalf("always %v, %v", always, err)
 	}
+
+	var holds, fails []int
+	for schedule := range 20 {
+		untilLine12, _, _ := strings.Cut(tied, "expect commit")
+		v, err := Run(t.Context(), parseText(t, strings.Replace(untilLine12, "seed=1", fmt.Sprint("seed=1 schedule=", schedule), 1)), io.Discard, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if v.OK() {
+			holds = append(holds, schedule)
+		} else {
+			fails = append(fails, schedule)
+		}
+	}
+	if len(holds) == 0 || len(fails) == 0 {
+		t.Fatalf("the expectation holds with the schedules %v, and fails with %v, expected both", holds, fails)
+	}
+
+	share := fmt.Sprintf("%-12s", fmt.Sprint(len(holds), " of 20"))
+	examples := fmt.Sprintf("holds with schedule=%d, fails with schedule=%d; ", holds[0], fails[0])
 	lines := strings.Split(out.String(), "\n")
 	for i, want := range []string{
-		"10 schedules of seed 1", "3 of 10     line 12: expect config n1 = 5", "holds with schedule=0, fails with schedule=1; ",
-		"always      line 13: expect commit n1 >= 5", "3 of 10     line 14: run until config n1 = 5 timeout=1s", "holds with", "never       line 15: expect commit n1 > 100",
+		"20 schedules of seed 1", share + "line 12: expect config n1 = 5", examples,
+		"always      line 13: expect commit n1 >= 5", share + "line 14: run until config n1 = 5 timeout=1s", "holds with", "never       line 15: expect commit n1 > 100",
 	} {
 		if i >= len(lines) || !strings.HasPrefix(strings.TrimSpace(lines[i]), want) {
 			t.Fatalf("line %d is not %q:\n%s", i+1, want, out.String())

@@ -54,8 +54,7 @@ func TestDiskQueue(t *testing.T) {
 			}()
 			synctest.Wait() // so that they arrive in this order
 		}
-		time.Sleep(time.Second)
-		synctest.Wait()
+		synctest.Sleep(time.Second)
 		want := []string{
 			"0s 0 began, due 2ms", "2ms 0 called",
 			"2ms 1 began, due 4ms", "4ms 1 called",

@@ -90,8 +90,7 @@ func TestBarrier(t *testing.T) {
 				d.Defer(op, func(sm.Time) {}, call, ended)
 				synctest.Wait()
 			}
-			time.Sleep(time.Second)
-			synctest.Wait()
+			synctest.Sleep(time.Second)
 			if got := strings.Join(told, "; "); got != tt.want {
 				t.Errorf("%s fails: got  %s\nwant %s", tt.fails, got, tt.want)
 			}

@@ -10,6 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// untilApplied waits until the leader's FSM has got the first configuration. A rule for the FSM would hit that entry instead of a write.
+const untilApplied = "run until entry n3:1/1 applied ; run until idle"
+
 // told counts the answers to writes. Those that will never come count as "never".
 func (w *testWorld) told() map[string]int {
 	v, all := w.Timeline().View(), map[string]int{}
@@ -26,7 +29,7 @@ func (w *testWorld) told() map[string]int {
 // After each apply, raft's select picks between the shutdown and the next entry. So some of 40 are left.
 func TestShutdownLeavesQueue(t *testing.T) {
 	inTrio(t, "cluster", func(w trio) {
-		w.do("run until idle", "delay fsm n3 by=1s")
+		w.do(untilApplied, "delay fsm n3 by=1s")
 		for range 40 {
 			w.do("write n3 set x 1", "advance 20ms")
 		}
@@ -46,7 +49,7 @@ func TestShutdownLeavesQueue(t *testing.T) {
 // Raft's select picks between the shutdown and the buffer of BatchApplyCh.
 func TestShutdownLeavesBuffer(t *testing.T) {
 	inTrio(t, "cluster BatchApplyCh=true", func(w trio) {
-		w.do("run until idle", "hold fsm n3", "write n3 set x 1", "advance 200ms", "stop n3", "advance 1ms", "write n3 set y 1 x40", "advance 1s",
+		w.do(untilApplied, "hold fsm n3", "write n3 set x 1", "advance 200ms", "stop n3", "advance 1ms", "write n3 set y 1 x40", "advance 1s",
 			"clear all", "run until state n3 STOPPED")
 		told := w.told()
 		if refused := told[raft.ErrRaftShutdown.Error()]; told["ok"] != 1 || told["never"] == 0 || refused == 0 || told["never"]+refused != 40 {
@@ -125,7 +128,7 @@ func TestShutdownLeaksNothing(t *testing.T) {
 // A leader that removes itself calls Shutdown, and its state machine may be far behind.
 func TestRemovedLeaderShutsDown(t *testing.T) {
 	inTrio(t, "cluster", func(w trio) {
-		w.do("run until idle", "delay fsm n3 by=2s")
+		w.do(untilApplied, "delay fsm n3 by=2s")
 		for range 40 {
 			w.do("write n3 set x 1", "advance 20ms")
 		}

@@ -74,8 +74,7 @@ func TestFaultyCalls(t *testing.T) {
 					t.Errorf("after %v: %v, want %v after %v", time.Since(start), err, c.want, c.took)
 				}
 				board.ReleaseAll()
-				time.Sleep(time.Second)
-				synctest.Wait()
+				synctest.Sleep(time.Second)
 				if heard != c.heard {
 					t.Errorf("b heard %d requests, want %d", heard, c.heard)
 				}
@@ -116,14 +115,12 @@ func TestFaultyPipelines(t *testing.T) {
 				if err := f.Error(); !errors.Is(err, c.want) || index(f) != 1 || !took(start, c.took, 60*us) {
 					t.Errorf("entry %d after %v: %v, want %v after %v", index(f), time.Since(start), err, c.want, c.took)
 				}
-				time.Sleep(time.Second)
-				synctest.Wait()
+				synctest.Sleep(time.Second)
 				if len(heard) > 0 && !c.rule.For.Answers {
 					t.Errorf("b heard of %v behind what was lost", heard)
 				}
 				p.Close()
-				time.Sleep(time.Second)
-				synctest.Wait()
+				synctest.Sleep(time.Second)
 			})
 		})
 	}
@@ -145,8 +142,7 @@ func TestCopies(t *testing.T) {
 		board.Freeze("b")
 		time.Sleep(500 * ms)
 		board.Thaw("b")
-		time.Sleep(time.Second)
-		synctest.Wait()
+		synctest.Sleep(time.Second)
 		if len(heard) != 2 || heard[0] != 210*ms || heard[1] != 740*ms {
 			t.Errorf("b heard the request at %v, want at 210ms and, the copy, at 740ms", heard)
 		}
@@ -169,8 +165,7 @@ func TestReorder(t *testing.T) {
 		go ask(1)
 		time.Sleep(ms)
 		go ask(2)
-		time.Sleep(time.Second)
-		synctest.Wait()
+		synctest.Sleep(time.Second)
 		if len(heard) != 2 || heard[0] != 2 || heard[1] != 1 {
 			t.Errorf("b heard %v, want 2 before 1", heard)
 		}

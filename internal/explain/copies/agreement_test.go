@@ -81,13 +81,14 @@ func TestViewsAgreeOnALack(t *testing.T) {
 
 func TestViewsAgreeOnADeadlock(t *testing.T) {
 	tier.Slow(t)
-	v := scenariotest.Breaking(t, `cluster leader=n1 seed=107
+	isDeadlocked := func(run *replay.Timeline) bool {
+		wait, _ := run.View().Paused("n3")
+		return wait.Stuck
+	}
+	v := scenariotest.Search(t, `cluster leader=n1 seed=107
 run until leader ; run until logs equal and idle
 client rate=20 set=1 ; advance 1s
-disk n3 full only=growth ; advance 6s ; disk n3 heal ; client stop ; advance 1s`).View()
-	if wait, _ := v.Paused("n3"); !wait.Stuck {
-		t.Skip("with other selects, raft escapes the deadlock")
-	}
+disk n3 full only=growth ; advance 6s ; disk n3 heal ; client stop ; advance 1s`, isDeadlocked).View()
 
 	lackCase{
 		cause: facts.LackDeadlock, table: "leader is stuck", logs: "deadlocked", sequence: "deadlocked", stuck: "deadlocked",

@@ -1,14 +1,22 @@
 package facts_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
+
+// A thawed leader only takes a write if raft's select picks that before the message that deposes it.
+func hasEntryOfAWrite(run *replay.Timeline) bool {
+	v := run.View()
+	return slices.ContainsFunc(v.ByKind(catalog.Exec), func(write *replay.Machine) bool { return v.Outcome(write).Entry != nil })
+}
 
 // In each run, the winner of term 3 rules out the entries of n1. It crashes later, so the run ends with another leader.
 func TestFirstRivalDecides(t *testing.T) {
@@ -19,18 +27,16 @@ func TestFirstRivalDecides(t *testing.T) {
 		"behind the rival":      "cut n1" + writes + "advance 4s ; crash leader for=100ms ; advance 9s",
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands).View()
+			v := scenariotest.Search(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands, hasEntryOfAWrite).View()
 			if term := v.Node(v.NewestLeader()).Term; term <= 3 {
 				t.Fatalf("the run ends in term %d", term)
 			}
 
-			entries := 0
 			for _, write := range v.ByKind(catalog.Exec) {
 				entry := v.Outcome(write).Entry
 				if entry == nil {
 					continue
 				}
-				entries++
 
 				decided := facts.Decision(v, entry)
 				successor, _ := facts.SuccessorOf(decided, entry)
@@ -38,9 +44,6 @@ func TestFirstRivalDecides(t *testing.T) {
 				if latest := max(entry.Born(), won+sm.Time(100*time.Millisecond)); successor.Term != 3 || decided.Now() > latest {
 					t.Errorf("entry %d is decided at %v, by %+v", facts.IndexOf(entry), decided.Now(), successor)
 				}
-			}
-			if entries == 0 {
-				t.Skip("raft's select has let the thawed leader step down before it took a write")
 			}
 		})
 	}

@@ -6,29 +6,31 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
 )
 
 func TestDeposedLeaderHasNoTitle(t *testing.T) {
-	run := scenariotest.Lines(t, `cluster nodes=4 voters=3 leader=n1 seed=7018 disk-mode=pipelined SnapshotInterval=700ms SnapshotThreshold=20 TrailingLogs=30 snapshot-size=100KB
+	const scenario = `cluster nodes=4 voters=3 leader=n1 seed=7018 disk-mode=pipelined SnapshotInterval=700ms SnapshotThreshold=20 TrailingLogs=30 snapshot-size=100KB
 run until leader ; run until logs equal and idle ; client rate=20 add=1 retry=on ; advance 1s
 cut n2 for=3500ms ; advance 20ms ; freeze n3 for=1500ms ; advance 900ms
-`)
-	titled, plain := 0, 0
-	for from, to := 0, 0; to < run.Events(); {
-		from, to = narrate.Bounds(run, to)
-		text := narrate.TellInstant(run, from, to)
-		if strings.Contains(text, "n1, leader of term 2, sends") {
-			titled++
-			if run.At(to).NewestLeader() != "n1" {
-				t.Errorf("after n1's step-down: %s", text)
+`
+	// After the step-down, raft's select picks between the end of the heartbeats and one more. So the search needs a run with both kinds.
+	scenariotest.Search(t, scenario, func(run *replay.Timeline) bool {
+		titled, plain := 0, 0
+		for from, to := 0, 0; to < run.Events(); {
+			from, to = narrate.Bounds(run, to)
+			text := narrate.TellInstant(run, from, to)
+			if strings.Contains(text, "n1, leader of term 2, sends") {
+				titled++
+				if run.At(to).NewestLeader() != "n1" {
+					t.Errorf("after n1's step-down: %s", text)
+				}
+			} else if strings.Contains(text, "n1 sends n3 a heartbeat") {
+				plain++
 			}
-		} else if strings.Contains(text, "n1 sends n3 a heartbeat") {
-			plain++
 		}
-	}
-	if titled == 0 || plain == 0 {
-		t.Errorf("%d heartbeats have the title and %d have none, want both", titled, plain)
-	}
+		return titled > 0 && plain > 0
+	})
 }
 
 func TestUndecidedEntryOnlyWaitsForWhatCanHappen(t *testing.T) {

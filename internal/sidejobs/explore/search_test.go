@@ -66,8 +66,7 @@ func TestKillsMakeNoDifference(t *testing.T) {
 		}()
 		var copies []Options
 		for range 5 {
-			time.Sleep(11 * time.Second)
-			synctest.Wait()
+			synctest.Sleep(11 * time.Second)
 			killed := seeds(t, 12, 2)
 			if err := os.CopyFS(killed.Dir, os.DirFS(opt.Dir)); err != nil {
 				t.Fatal(err)

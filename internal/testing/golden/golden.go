@@ -22,14 +22,9 @@ var update = flag.Bool("update", false, "write the files that tests compare with
 // Update says whether tests write the kept files instead of comparing with them.
 func Update() bool { return *update }
 
-// Same compares a text with the file at path. With -update it writes the file. A file in
-// selects.txt is left to the reference release of Go.
+// Same compares a text with the file at path. With -update it writes the file.
 func Same(t testing.TB, path, got string) {
 	t.Helper()
-	if !Reference() && dependsOnSelect(path) {
-		t.Logf("%s is only compared with %s", path, reference)
-		return
-	}
 	if *update {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(got), 0o666)); err != nil {
 			t.Error(err)

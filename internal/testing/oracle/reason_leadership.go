@@ -26,9 +26,7 @@ var leadershipForms = []form{
 }
 
 // A leader that is told to campaign also steps down, as far as its client is concerned.
-func provesStepDown(_ *scene, c claim) bool {
-	return c.From == "leader" && (c.isMove("follower") || c.isMove("candidate"))
-}
+func provesStepDown(_ *scene, c claim) bool { return c.Node == c.node && c.isStepDown() }
 
 func provesEnd(s *scene, c claim) bool {
 	state := map[string]string{"crashed": "CRASHED", "shut down": "STOPPED"}[c.parts["end"]]

@@ -186,10 +186,21 @@ func (s *scene) unnamedWrongData(text string) string {
 
 var (
 	roleChange = regexp.MustCompile(`(n\d) (stepped down|crashed|was shut down|was stopped|became leader)`)
-	roleAfter  = map[string]string{
-		"stepped down": "follower", "crashed": "CRASHED", "was shut down": "STOPPED", "was stopped": "STOPPED", "became leader": "leader",
-	}
+	roleAfter  = map[string]string{"crashed": "CRASHED", "was shut down": "STOPPED", "was stopped": "STOPPED", "became leader": "leader"}
 )
+
+// isChange reports whether an event is the change of role that these words name.
+func isChange(e Event, words string) bool {
+	if words == "stepped down" {
+		return e.isStepDown()
+	}
+	return e.To == roleAfter[words]
+}
+
+// isStepDown reports whether a running node gives up its leadership. After a TimeoutNow request, it becomes a candidate at once.
+func (e Event) isStepDown() bool {
+	return e.Kind == "node" && e.From == "leader" && (e.To == "follower" || e.To == "candidate")
+}
 
 // The changes of role must have happened in the order of their sentences. Within one sentence, "after" may reverse it.
 func wrongOrder(s *scene) string {
@@ -201,8 +212,7 @@ func wrongOrder(s *scene) string {
 		}
 
 		i := slices.IndexFunc(s.roles, func(e Event) bool {
-			isOtherFollower := e.To == "follower" && e.From != "leader"
-			return e.At >= since && e.Node == found[1] && e.To == roleAfter[found[2]] && !isOtherFollower
+			return e.At >= since && e.Node == found[1] && isChange(e, found[2])
 		})
 		if i < 0 {
 			return fmt.Sprintf("%q did not happen from %v on", found[0], since)

@@ -89,8 +89,7 @@ func (s *server) stop() {
 }
 
 func sleep(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 // batches describes a file by the numbers of its batches, like "1-3 7". It fails the test unless every byte is intact.
