@@ -132,13 +132,12 @@ func TestUnpack(t *testing.T) {
 	}
 }
 
-// Creating the members would take seconds.
-func TestTooManyAreOnlyCounted(t *testing.T) {
+func TestTooManyMembers(t *testing.T) {
 	many := tarOf(tar.Header{Name: "a"}, tar.Header{Name: "b"}, tar.Header{Name: "c"})
 	for _, data := range [][]byte{many, gzipped(many), zipOf(make([]zip.FileHeader, 3)...)} {
 		c := &Copies{members: MembersMax - 2}
-		if got := unpacked(t, c, data); got != "archives may hold at most 20,000 files in all" || c.bytes != int64(len(data)) {
-			t.Errorf("got %q after %d bytes were unpacked", got, c.bytes-int64(len(data)))
+		if got := unpacked(t, c, data); got != "archives may hold at most 20,000 files in all" {
+			t.Errorf("got %q", got)
 		}
 		if got := unpacked(t, &Copies{members: MembersMax - 3}, data); got == ErrTooMany.Error() {
 			t.Errorf("exactly the limit: %s", got)

@@ -121,36 +121,12 @@ func (u *unpacker) unpack() error {
 		if begins(file, "PK\x03\x04") {
 			return u.readZip(file, info.Size())
 		}
-		if u.hasTooMany(file, info.Size()) {
-			return ErrTooMany
-		}
 		in, err := contentsOf(file, info.Size())
 		if err != nil {
 			return err
 		}
 		return u.readTar(&endWatcher{Reader: bufio.NewReaderSize(in, 64<<10)})
 	})
-}
-
-// countedMin is how many bytes of a compressed tar file are inflated twice, to count its members first.
-const countedMin = 256 << 20
-
-// hasTooMany counts the members of a tar file, which is far faster than creating them. It leaves all errors to readTar. In a compressed
-// one, it gives up if the members are so large that BytesMax would be reached first.
-func (u *unpacker) hasTooMany(file io.ReaderAt, size int64) bool {
-	in, err := contentsOf(file, size)
-	_, skipsAtOnce := in.(io.Seeker)
-	r, members, bytes := tar.NewReader(in), u.members, int64(0)
-	for (err == nil || errors.Is(err, tar.ErrInsecurePath)) && members <= MembersMax && u.ctx.Err() == nil {
-		var h *tar.Header
-		if h, err = r.Next(); h != nil {
-			members, bytes = members+1, bytes+min(h.Size, BytesMax)
-		}
-		if !skipsAtOnce && bytes > countedMin+int64(members)*(BytesMax/MembersMax) {
-			break
-		}
-	}
-	return members > MembersMax
 }
 
 // endWatcher notices a read past the end. Package tar takes that for the end of the archive, even without its empty blocks.
