@@ -31,7 +31,7 @@ func newHistory(s streams) *cobra.Command {
 			}
 			calls.From = r.from
 			if asJSON {
-				err = writeJSONLists(s.out, calls.Verdict.JSON(), 1, "calls", func(_ int, add func(any) error) error {
+				err = writeJSONLists(s.out, calls.Verdict.JSON(), func(_ int, add func(history.CallJSON) error) error {
 					return calls.Each(func(call *history.Call) error { return add(call.JSON()) })
 				})
 			} else {

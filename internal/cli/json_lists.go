@@ -2,51 +2,54 @@ package cli
 
 import (
 	"bufio"
-	"bytes"
-	"encoding/json"
+	"cmp"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"io"
-	"strings"
 
 	"raftscope/internal/base/human"
 )
 
-// writeJSONLists is writeJSON for a value with lists that do not fit into memory. They are the fields with a name at a depth, and
-// fill adds the items of the nth one in place of those that it has.
-func writeJSONLists(w io.Writer, v any, depth int, field string, fill func(nth int, add func(any) error) error) error {
-	var frame, item bytes.Buffer
-	if err := writeJSON(&frame, v); err != nil {
-		return err
-	}
-	indent := strings.Repeat("  ", depth)
-	opening, closing := "\n"+indent+`"`+field+`": [`, "\n"+indent+"]" // no string has a raw line break
-	out, enc := bufio.NewWriter(w), json.NewEncoder(&item)
-	enc.SetIndent(indent+"  ", "  ")
-	enc.SetEscapeHTML(false)
-	pieces := strings.Split(frame.String(), opening)
-	out.WriteString(pieces[0])
-	for nth, piece := range pieces[1:] {
-		out.WriteString(opening)
-		comma, end := "", "]"
-		err := fill(nth, func(x any) error {
-			item.Reset()
-			if err := enc.Encode(x); err != nil {
-				return err
-			}
-			out.WriteString(comma + "\n  " + indent)
-			comma, end = ",", closing
-			_, err := out.Write(human.CleanJSON(bytes.TrimSpace(item.Bytes())))
+// streamJSON prints the same bytes as writeJSON, but does not keep them all in memory.
+func streamJSON(w io.Writer, v any, opts ...json.Options) error {
+	out := bufio.NewWriter(w)
+	enc := jsontext.NewEncoder(jsonCleaner{out}, jsonv1.DefaultOptionsV1(), jsontext.EscapeForHTML(false), jsontext.WithIndent("  "))
+	err := json.MarshalEncode(enc, v, opts...)
+	return cmp.Or(out.Flush(), err) // Flush has the writer's error without the encoder's words
+}
+
+// jsonCleaner applies human.CleanJSON. An encoder only writes whole tokens, so it never splits a character.
+type jsonCleaner struct{ io.Writer }
+
+// Write implements io.Writer.
+func (c jsonCleaner) Write(p []byte) (int, error) {
+	_, err := c.Writer.Write(human.CleanJSON(p))
+	return len(p), err
+}
+
+// writeJSONLists is streamJSON for a value with lists of T that do not fit into memory. fill adds the items of the nth list in place
+// of those that it has.
+func writeJSONLists[T any](w io.Writer, v any, fill func(nth int, add func(T) error) error) error {
+	var unfilled error
+	nth := 0
+	list := json.MarshalToFunc(func(enc *jsontext.Encoder, _ []T) error {
+		if err := enc.WriteToken(jsontext.BeginArray); err != nil {
 			return err
+		}
+		var unwritten error
+		err := fill(nth, func(item T) error {
+			unwritten = json.MarshalEncode(enc, item)
+			return unwritten
 		})
-		if err != nil {
-			return err
+		if unwritten == nil {
+			unfilled = err
 		}
-		rest, empty := strings.CutPrefix(piece, "]")
-		if !empty {
-			_, rest, _ = strings.Cut(piece, closing)
-		}
-		out.WriteString(end + rest)
-	}
-	return out.Flush()
+		nth++
+		return cmp.Or(err, enc.WriteToken(jsontext.EndArray))
+	})
+	err := streamJSON(w, v, json.WithMarshalers(list))
+	return cmp.Or(unfilled, err) // the encoder would put its own words before the error of fill
 }
 
 // writeResult prints what a command has found, as JSON or as text.

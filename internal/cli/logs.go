@@ -101,7 +101,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 func printNodesJSON(ctx context.Context, w io.Writer, v replay.View, names []string, logs bool) error {
 	all := v.NodesJSON(names, logs)
 	withLog := slices.DeleteFunc(slices.Clone(all), func(n replay.NodeJSON) bool { return len(n.Log) == 0 })
-	return writeJSONLists(w, all, 2, "log", func(nth int, add func(any) error) error {
+	return writeJSONLists(w, all, func(nth int, add func(replay.EntryJSON) error) error {
 		return window.EachEntry(ctx, v, withLog[nth].Node, func(m replay.MachineView) error {
 			term, index, _ := m.Position()
 			return add(replay.EntryJSON{Machine: m.Name(), Term: term, Index: index, State: m.StateName(), Label: m.Label()})

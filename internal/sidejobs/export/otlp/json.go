@@ -2,8 +2,8 @@ package otlp
 
 import (
 	"encoding/hex"
+	"encoding/json/jsontext"
 	"strconv"
-	"strings"
 )
 
 // jsonLines is OTLP's JSON encoding, with one batch in each line as the specification of the file exporter wants it. IDs are in hex,
@@ -98,14 +98,7 @@ func appendNanos(b []byte, at uint64) []byte {
 
 func appendHex(b, id []byte) []byte { return append(hex.AppendEncode(append(b, '"'), id), '"') }
 
-// appendQuoted appends a clean text as a string. It has no control characters, so only quotes and backslashes need an escape.
 func appendQuoted(b []byte, s string) []byte {
-	b = append(b, '"')
-	for {
-		i := strings.IndexAny(s, `"\`)
-		if i < 0 {
-			return append(append(b, s...), '"')
-		}
-		b, s = append(append(b, s[:i]...), '\\', s[i]), s[i+1:]
-	}
+	b, _ = jsontext.AppendQuote(b, s) // the text is clean, so it is UTF-8
+	return b
 }
