@@ -66,7 +66,7 @@ type delveTarget struct {
 const unanswered = 2
 
 // crashReport matches what Go prints when a program crashes, which also gives status 2.
-var crashReport = regexp.MustCompile(`(?m)^(panic: |fatal error: |goroutine \d+ .*\]:$)`)
+var crashReport = regexp.MustCompile(`(?m)^(panic: |fatal error: |goroutine \d+ .*\](?: \{.*\})?:$)`)
 
 // Attach runs Delve until the user quits it, or ctx ends.
 func (p delveProgram) Attach(ctx context.Context, t delveTarget, in io.Reader, out io.Writer) error {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"regexp"
@@ -97,5 +98,6 @@ var bubbleInStack = regexp.MustCompile(`synctest \w+ \d+`)
 // currentBubble names the goroutine's bubble of testing/synctest, or returns "". Only the first line of a stack trace tells it.
 func currentBubble() string {
 	var head [128]byte
-	return string(bubbleInStack.Find(head[:runtime.Stack(head[:], false)]))
+	state, _, _ := bytes.Cut(head[:runtime.Stack(head[:], false)], []byte("{")) // labels can have any words
+	return string(bubbleInStack.Find(state))
 }

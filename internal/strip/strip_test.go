@@ -191,6 +191,17 @@ func TestCrash(t *testing.T) {
 	}
 }
 
+func TestCrashDropsLabels(t *testing.T) {
+	for _, end := range []string{`] {user: hunter2}:`, `] {"a b": "]: {hunter2} \"x\" ]"}:`, ` labels:{"user": "hunter2]"}]:`} {
+		if got := clip.Crash("goroutine 7 [select, 2 minutes" + end); got != "goroutine 7 [select, 2 minutes]:" {
+			t.Errorf("%s: got %s", end, got)
+		}
+	}
+	if got := clip.Crash(`goroutine 7 [select] {user: "hunter2]:`); got != "[38 bytes]" {
+		t.Errorf("got %s for a torn line", got)
+	}
+}
+
 // inSource returns the first submatch of each match in the Go files of a directory, without its tests.
 func inSource(t *testing.T, dir, pattern string) (all []string) {
 	paths, _ := filepath.Glob(filepath.Join(dir, "*.go"))

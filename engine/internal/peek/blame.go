@@ -42,11 +42,15 @@ var reportStart = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^(?:[^\t\n].*?)??((?:panic|fatal error|SIG[A-Z]+): .*|Exception 0x.*)`)
 })
 
+// labeledHeader matches the header of a goroutine up to its labels, which can have any words.
+var labeledHeader = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^goroutine \d+ .*\] \{`) })
+
 // ParseCrash finds Go's report at the end of an output in which an app may have written anything.
 func ParseCrash(output string, exitStatus int) (c Crash) {
 	const crashed = 2
 	stacks := max(0, strings.LastIndex(output, "\n\ngoroutine "))
-	if all := reportStart().FindAllStringSubmatchIndex(output[:stacks], -1); len(all) > 0 && exitStatus == crashed {
+	inLabels := func(match []int) bool { return labeledHeader().MatchString(output[match[0]:match[2]]) }
+	if all := slices.DeleteFunc(reportStart().FindAllStringSubmatchIndex(output[:stacks], -1), inLabels); len(all) > 0 && exitStatus == crashed {
 		from, to := all[len(all)-1][2], all[len(all)-1][3]
 		c.Reason, c.Report, output = output[from:to], output[from:], output[:from]
 	}

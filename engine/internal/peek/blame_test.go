@@ -30,6 +30,13 @@ func TestPanicOfRaftIsNotBlamedOnTheApp(t *testing.T) {
 	}
 }
 
+func TestLabelIsNoReason(t *testing.T) {
+	report := strings.Replace(panicOfApp, "[running]:", `[running] {last: "panic: old"}:`, 1) + "\ngoroutine 8 [select]:\n"
+	if got := ParseCrash(report, 2).Blame(0); got == nil || got.Sentence != "cart.go:12: cart.Apply ends the process with panic: boom" {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestLoopOnWindowsIsBlamed(t *testing.T) {
 	const report = "Exception 0x80000003 0x0 0x0 0x1400\nPC=0x1400\n\nshop.(*cart).Apply(...)\n\tC:/shop/cart.go:12 +0x1d\n\n" +
 		"goroutine 2 [sleep]:\nshop.tick()\n\tC:/shop/tick.go:3 +0x1d\n"

@@ -53,7 +53,6 @@ func (l *Labels) Set(peer string) {
 
 // SetNew is Set without a peer, with a set of labels that no other goroutine has. See app.LabelSet and app.ActorKey.
 func (l *Labels) SetNew(actor string) {
-	showLabels() // for the report of a crash
 	pprof.SetGoroutineLabels(pprof.WithLabels(l.newSet(""), pprof.Labels(app.ActorKey, actor)))
 }
 

@@ -163,7 +163,7 @@ func waitOfApp(g goroutine, c cases) source.Wait {
 func methodCalled(callees frames) string {
 	for _, f := range slices.Backward(callees) {
 		if f.InRaftscope() {
-			_, method := cutLast(f.Function, ".")
+			_, method, _ := strings.CutLast(f.Function, ".")
 			return method
 		}
 	}

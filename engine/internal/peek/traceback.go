@@ -1,7 +1,6 @@
 package peek
 
 import (
-	"os"
 	"regexp"
 	"runtime"
 	"strconv"
@@ -25,12 +24,8 @@ type goroutine struct {
 	frames     frames
 }
 
-// showLabels makes Go 1.26 print labels in tracebacks.
-var showLabels = sync.OnceFunc(func() { os.Setenv("GODEBUG", os.Getenv("GODEBUG")+",tracebacklabels=1") })
-
 // traceback returns the stacks of all goroutines. Unlike a profile, it has their IDs and states.
 func traceback() string {
-	showLabels()
 	for size := 128 << 10; ; size *= 4 {
 		buf := make([]byte, size)
 		if n := runtime.Stack(buf, true); n < size {
@@ -53,17 +48,17 @@ func parseTraceback(text string) (all []goroutine) {
 		created := false
 		for line := range strings.SplitSeq(body, "\n") {
 			if creator, ok := strings.CutPrefix(line, "created by "); ok {
-				name, parent := cutLast(creator, " in goroutine ")
+				name, parent, _ := strings.CutLast(creator, " in goroutine ")
 				g.parent, _ = strconv.ParseUint(parent, 10, 64)
 				function, created = name, true
 				continue
 			}
 			position, ok := strings.CutPrefix(line, "\t")
 			if !ok {
-				function, _ = cutLast(line, "(")
+				function, _, _ = strings.CutLast(line, "(")
 				continue
 			}
-			file, rest := cutLast(position, ":")
+			file, rest, _ := strings.CutLast(position, ":")
 			number, rest, _ := strings.Cut(rest, " ")
 			n, _ := strconv.Atoi(number)
 			f := source.Frame{Function: function, File: file, Line: n}
@@ -81,16 +76,17 @@ func parseTraceback(text string) (all []goroutine) {
 	return all
 }
 
-// labelPattern matches a label. Go 1.26 quotes all keys and values, and Go 1.27 only those that need it.
+// labelPattern matches a label. Go only quotes the keys and values that need it.
 var labelPattern = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(\w+)"?: ("(?:[^"\\]|\\.)*"|[\w./]*)`)
+	const word = `("(?:[^"\\]|\\.)*"|[\w./]*)`
+	return regexp.MustCompile(word + ": " + word)
 })
 
 func parseHeader(line string) (g goroutine) {
 	line, labels, _ := strings.Cut(line, "{")
 	id, rest, _ := strings.Cut(strings.TrimPrefix(line, "goroutine "), " ")
 	g.id, _ = strconv.ParseUint(id, 10, 64)
-	_, rest, _ = strings.Cut(strings.TrimSuffix(rest, " labels:"), "[")
+	_, rest, _ = strings.Cut(rest, "[")
 	g.state = strings.TrimSpace(rest[:strings.IndexAny(rest+"]", "(,]")])
 	g.bubbled, g.durable = strings.Contains(rest, "synctest bubble"), strings.Contains(rest, "(durable)")
 	for _, label := range labelPattern().FindAllStringSubmatch(labels, -1) {
@@ -110,11 +106,4 @@ func parseHeader(line string) (g goroutine) {
 		}
 	}
 	return g
-}
-
-func cutLast(s, sep string) (before, after string) {
-	if i := strings.LastIndex(s, sep); i >= 0 {
-		return s[:i], s[i+len(sep):]
-	}
-	return s, ""
 }

@@ -32,7 +32,7 @@ func TestTracebackOfThisRelease(t *testing.T) {
 	})
 }
 
-const windowsTraceback = "goroutine 7 [select labels:{\"node\": \"n1\"}]:\np.(*T).f(...)\n\tC:/My Code/t.go:12 +0x1d\n"
+const windowsTraceback = "goroutine 7 [select] {node: n1, \"other-node\": n2, z: \"}], node: n3\"}:\np.(*T).f(...)\n\tC:/My Code/t.go:12 +0x1d\n"
 
 func TestTracebackWithWindowsPaths(t *testing.T) {
 	want := []goroutine{{id: 7, state: "select", owner: owner{node: "n1"}, frames: []source.Frame{{Function: "p.(*T).f", File: "C:/My Code/t.go", Line: 12}}}}

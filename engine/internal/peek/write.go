@@ -47,7 +47,7 @@ func setIn(r reflect.Value, f raftvar.Field, value uint64) (old uint64, err erro
 		return setNumber(field(element, strings.TrimPrefix(inElement, ".")), value)
 	}
 
-	owner, _ := cutLast(path, ".")
+	owner, _, _ := strings.CutLast(path, ".")
 	lock := pointerTo[sync.Mutex](field(r, owner+".Mutex")) // only the race detector needs it
 	numbers := pointerTo[map[raft.ServerID]uint64](v)
 	if lock == nil || numbers == nil {

@@ -140,17 +140,31 @@ func Size(bytes int64) int64 {
 }
 
 var (
-	stackLine = Lazy(`^(?:goroutine \d+ .*\]:|\t.*\.(?:go|s):\d+(?: .*)?|created by \S+(?: in goroutine \d+)?|(?:fatal error|panic: runtime error): .*)$`)
+	stackLine = Lazy(`^(?:goroutine \d+ [^\[]*\[[^\[\]{}]*\]:|\t.*\.(?:go|s):\d+(?: .*)?|created by \S+(?: in goroutine \d+)?|(?:fatal error|panic: runtime error): .*)$`)
 	stackCall = Lazy(`^(\S+\.\S+|panic)\((?:0x[0-9a-f]+|[{}, ?._])*\)$`)
 )
 
-// Crash returns Go's report of a crash with only the stacks and the runtime's own errors. The arguments of calls are left out.
+// labels matches the pprof labels of a goroutine. Any key or value can be quoted, and then have brackets, braces and escaped quotes.
+const labels = `\{(?:[^"{}]|"(?:[^"\\]|\\.)*")*\}`
+
+var labeledHeader = Lazy(`(goroutine \d+ [^\[]*\[[^\[\]{}]*?)(?:\] ` + labels + `| labels:` + labels + `\]):$`)
+
+// WithoutLabels drops the labels from a line that ends with the header of a goroutine. It leaves other lines alone.
+//
+//	goroutine 7 [running] {job: flush}:               since Go 1.27
+//	goroutine 7 [running labels:{"job": "flush"}]:    Go 1.26 with GODEBUG=tracebacklabels=1
+func WithoutLabels(line string) string { return labeledHeader().ReplaceAllString(line, "$1]:") }
+
+// Crash returns Go's report of a crash with only the stacks and the runtime's own errors. The arguments of calls and the labels of
+// goroutines are left out.
 func Crash(report string) string {
 	lines := strings.Split(report, "\n")
 	for i, line := range lines {
 		if call := stackCall().FindStringSubmatch(line); call != nil {
 			lines[i] = call[1] + "(...)"
-		} else if !stackLine().MatchString(line) {
+		} else if bare := WithoutLabels(line); stackLine().MatchString(bare) {
+			lines[i] = bare
+		} else {
 			lines[i] = Limit(0).Error(line)
 		}
 	}

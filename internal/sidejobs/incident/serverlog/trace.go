@@ -16,7 +16,8 @@ type trace struct {
 const maxTrace = 120
 
 var (
-	goroutineHeader = regexp.MustCompile(`goroutine \d+ .*\[(.*)\]:?$`)
+	// goroutineHeader captures the state. The envelope drops the labels that follow it, unless they are cut off.
+	goroutineHeader = regexp.MustCompile(`goroutine \d+ [^\[]*\[([^\[\]{]*)(?:\]:?$|\] \{| labels:\{)`)
 	// frame matches a call, and captures the last part of its package's path with its function.
 	frame = regexp.MustCompile(`(?:^|\s)((?:[\w.@~-]+/)*)([\w%-]+\.[\w.()*\[\]-]*[\w\]])\([^()]*\)$`)
 )

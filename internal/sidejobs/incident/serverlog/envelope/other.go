@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/plaintext"
+	"raftscope/internal/strip/clip"
 )
 
 // errorLevels are the ways in which the formats say that a line is an error.
@@ -72,11 +73,12 @@ func (s *Scanner) wantsLevel(value []byte) bool {
 
 // passOn reports a text in which openText has found nothing.
 func (s *Scanner) passOn(l Line, text []byte) {
+	text = withoutLabels(text)
 	if s.Other == nil || s.Vocabulary.Resembles(text) && !contains(text, "panic: ") {
 		s.miss(l.Number, text)
 		return
 	}
-	p := otherPrefix(l, plaintext.Tidy(uncolored(text)), s.Vocabulary.Openings)
+	p := otherPrefix(l, tidied(text), s.Vocabulary.Openings)
 	message := bytes.TrimSpace(p.text[p.at:])
 	if p.leveled && p.follows('"') { // klog quotes the message, and its values follow
 		message = bytes.Replace(message, []byte(`"`), nil, 1)
@@ -98,6 +100,18 @@ func (s *Scanner) passOn(l Line, text []byte) {
 		}
 		s.following = s.Other(p.Line)
 	}
+}
+
+// tidied returns a text as the parsers of prefixes need it.
+func tidied(text []byte) []byte { return withoutLabels(plaintext.Tidy(uncolored(text))) }
+
+// withoutLabels drops the labels of a goroutine. They can hold any words, and would pass for a record, a message or a crash.
+func withoutLabels(text []byte) []byte {
+	line := bytes.TrimRight(text, " \r\n")
+	if !bytes.HasSuffix(line, []byte("}:")) && !bytes.HasSuffix(line, []byte("}]:")) {
+		return text
+	}
+	return []byte(clip.WithoutLabels(string(line)))
 }
 
 // beginsCrash reports whether a text begins with the last words of Go's runtime. They have no time and no level.

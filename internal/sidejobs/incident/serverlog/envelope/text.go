@@ -5,14 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-
-	"raftscope/internal/base/plaintext"
 )
 
 // openText finds the message in a line, or the record that has it. l is what the records around the line say.
 // It reports whether it has reported a line.
 func (s *Scanner) openText(l Line, text []byte) bool {
-	p := prefix{Line: l, text: plaintext.Tidy(uncolored(text))}
+	p := prefix{Line: l, text: tidied(text)}
 	tryJSON, tryLogfmt := l.nesting < maxNesting, l.nesting < maxNesting
 	for end := min(len(p.text), maxPrefix); p.at < end; {
 		rest := p.text[p.at:]
