@@ -135,7 +135,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 			return nil, errNoPages(f)
 		}
 		if wrong, ok := errors.AsType[*grammar.Error](err); ok {
-			if text, _ := input.ReadText(path); !lesson.IsLesson(text) && plaintext.Legacy(text) == nil { // so its words may be secret
+			if text, _ := input.ReadText(path); !lesson.IsLesson(text) && plaintext.Check([]byte(text)) == nil { // so its words may be secret
 				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, human.ShellWord(path))
 			}
 		}

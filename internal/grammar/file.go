@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"strings"
+	"unicode/utf8"
 
 	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond"
@@ -33,7 +34,7 @@ type File struct {
 	// TimedCutLine is the line that turns retransmission on for the whole file, by giving a cut a length. It is 0 if none does.
 	TimedCutLine int
 
-	text string // as it was read if it is UTF-8 and its lines end with LF, or else decoded
+	text string // as it was read if it is UTF-8, or else decoded
 }
 
 // Line is one line of a file. Blank lines and comments are included, because transcripts repeat
@@ -77,9 +78,9 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	text := string(plaintext.Decode(data[:min(len(data), FileBytesMax)]))
-	f := &File{Name: name, Cluster: DefaultCluster(), text: string(data)}
-	if plaintext.EncodingOf(data) > plaintext.UTF8WithBOM || strings.Count(text, "\n") != strings.Count(f.text, "\n") {
-		f.text = text
+	f := &File{Name: name, Cluster: DefaultCluster(), text: text}
+	if utf8.Valid(data) {
+		f.text = string(data)
 	}
 	if app != "" && sendsApply(text) {
 		f.Cluster.App = app
@@ -127,8 +128,12 @@ func (f *File) Commands() []Command {
 }
 
 func (f *File) parse(text string, tooLarge bool) (err error) {
-	if e := plaintext.Legacy(text); e != nil && !tooLarge {
-		return Pos{e.Line, e.Column}.problem(e.Error())
+	whole := text
+	if tooLarge { // the limit has cut the last line, perhaps inside a rune
+		whole = text[:strings.LastIndexByte(text, '\n')+1]
+	}
+	if flaw := plaintext.Check([]byte(whole)); flaw != nil {
+		return Pos{flaw.Line, flaw.Column}.problem(flaw.Error())
 	}
 	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
 	s.decomposed = decomposedInQuotes(text)

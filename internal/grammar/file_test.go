@@ -55,7 +55,7 @@ func TestParseFileErrors(t *testing.T) {
 	tier.Slow(t)
 	garbage := make([]byte, 10<<20)
 	rand.New(rand.NewSource(1)).Read(garbage)
-	garbage[0] = 0x7f
+	garbage[0] = 0xf8
 	long := strings.Repeat("x", 10<<20)
 	tests := []struct {
 		name, text, want string
@@ -65,11 +65,11 @@ func TestParseFileErrors(t *testing.T) {
 		{"cluster twice", "cluster\ncluster\n", "a.txt:2:1: cluster must be the first command"},
 		{"node beyond the default", "stop n4\n", `a.txt:1:6: got "n4", expected a node: one of n1, n2, n3`},
 		{"node beyond the cluster", "cluster nodes=1\nexpect leader n2\n", `a.txt:2:15: got "n2"`},
-		{"binary", string(garbage), "a.txt:1:1: control character U+007F"},
+		{"binary", string(garbage), "a.txt:1:1: byte 0xf8 is not UTF-8"},
 		{"zip", "PK\x03\x04", "a.txt:1:3: control character U+0003"},
-		{"NUL", "step\nst\x00ep", "a.txt:2:3: this is not a text file: it has a NUL byte"},
+		{"NUL", "step\nst\x00ep", "a.txt:2:3: found a NUL byte. The file may be in UTF-32, or in UTF-16 without a BOM: save it as UTF-8"},
 		{"latin-1", "step # caf\xe9\n", "a.txt:1:11: byte 0xe9 is not UTF-8. The file may be in Windows-1252: save it as UTF-8"},
-		{"lone carriage return", "step\rstop\n", "a.txt:2:5: got nothing"},
+		{"lone carriage return", "step\rstop\n", "a.txt:1:5: found a CR"},
 		{"line of 10 MB", "step\n" + long, "a.txt:2:65537: the line is longer than 65536 bytes"},
 		{"comment of 10 MB", "# " + long, "a.txt:1:65537: the line is longer"},
 		{"file of 5 MB", strings.Repeat(line64, 80_000), "a.txt:65537:1: the file is larger than 4 MiB"},

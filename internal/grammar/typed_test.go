@@ -113,7 +113,7 @@ func TestSavedInAnyWay(t *testing.T) {
 	}
 	utf16, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(clean)
 	all := []string{utf16, norm.NFD.String(clean)}
-	for _, pair := range [][2]string{{"\n", "\r"}, {"\n", "\r\r\n"}, {"\n", " \u00a0\t\n"}, {" ", "\u00a0"}, {" ", "\u3000"}, {"\nc", "\n\ufeffc"}} {
+	for _, pair := range [][2]string{{"\n", "\r\n"}, {"\n", " \u00a0\t\n"}, {" ", "\u00a0"}, {" ", "\u3000"}, {"\nc", "\n\ufeffc"}} {
 		all = append(all, strings.ReplaceAll(clean, pair[0], pair[1]))
 	}
 	for _, text := range all {

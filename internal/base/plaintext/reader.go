@@ -4,76 +4,48 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
-// NewReader returns the text of r in UTF-8, without a BOM, and with "\n" for each line end: LF, CR LF, CR, or the CR CR LF of a
-// file that was converted twice. Zeros and bytes that are not UTF-8 pass through.
-func NewReader(r io.Reader) io.Reader { return &reader{in: bufio.NewReader(&sticky{r: r})} }
+// BOM is the byte order mark in UTF-8.
+const BOM = "\ufeff"
+
+// NewReader returns the text of r without a BOM, and with LF for CR LF. It converts UTF-16 that has a BOM. All other bytes pass through.
+func NewReader(r io.Reader) io.Reader {
+	r = bufio.NewReaderSize(r, 64<<10) // package transform only asks for 4 KiB at a time
+	return transform.NewReader(r, decoder())
+}
 
 // Decode is NewReader for a file in memory, or for its beginning.
 func Decode(data []byte) []byte {
-	text, _ := io.ReadAll(NewReader(bytes.NewReader(data))) // the decoders replace what is invalid
+	text, _, _ := transform.Bytes(decoder(), data) // it replaces invalid UTF-16, and cannot fail
 	return text
 }
 
-type reader struct {
-	in      *bufio.Reader // large reads bypass its buffer
-	sniffed bool
+func decoder() transform.Transformer {
+	return transform.Chain(unicode.BOMOverride(transform.Nop), unixEnds{})
 }
 
-func (r *reader) Read(p []byte) (n int, err error) {
-	if !r.sniffed {
-		r.sniff()
-	}
-	for n == 0 && err == nil && len(p) > 0 {
-		n, err = r.in.Read(p)
-		n = len(r.unixEnds(p[:n]))
-	}
-	return n, err
-}
+// unixEnds drops the CR of each CR LF.
+type unixEnds struct{ transform.NopResetter }
 
-func (r *reader) sniff() {
-	r.sniffed = true
-	begin, _ := r.in.Peek(sniffSize)
-	if w := wideOf(begin); w != nil {
-		r.in = bufio.NewReader(w.codec.NewDecoder().Reader(r.in))
-	} else if bytes.HasPrefix(begin, []byte(BOM)) {
-		r.in.Discard(len(BOM))
+// Transform implements transform.Transformer.
+func (unixEnds) Transform(dst, src []byte, atEOF bool) (nDst, nSrc int, err error) {
+	if !atEOF && bytes.HasSuffix(src, []byte("\r")) { // an LF may follow
+		src, err = src[:len(src)-1], transform.ErrShortSrc
 	}
-}
-
-// unixEnds replaces the line ends of what was just read, in place.
-func (r *reader) unixEnds(text []byte) []byte {
-	out, rest, found := bytes.Cut(text, []byte("\r"))
-	for found {
-		if next := r.ahead(rest); next[0] != '\n' && next != [2]byte{'\r', '\n'} {
-			out = append(out, '\n')
+	for nSrc < len(src) {
+		line, _, hasCR := bytes.Cut(src[nSrc:], []byte("\r\n"))
+		n := copy(dst[nDst:], line)
+		nDst, nSrc = nDst+n, nSrc+n
+		if n < len(line) {
+			return nDst, nSrc, transform.ErrShortDst
 		}
-		var line []byte
-		line, rest, found = bytes.Cut(rest, []byte("\r"))
-		out = append(out, line...)
+		if hasCR {
+			nSrc++
+		}
 	}
-	return out
-}
-
-// ahead returns the first bytes of rest, and then those that are not read yet.
-func (r *reader) ahead(rest []byte) (next [2]byte) {
-	if n := copy(next[:], rest); n < len(next) && next[0] != '\n' {
-		more, _ := r.in.Peek(len(next) - n)
-		copy(next[n:], more)
-	}
-	return next
-}
-
-// sticky repeats the first error of a reader. Otherwise, Peek would swallow it.
-type sticky struct {
-	r   io.Reader
-	err error
-}
-
-func (s *sticky) Read(p []byte) (n int, err error) {
-	if s.err == nil {
-		n, s.err = s.r.Read(p)
-	}
-	return n, s.err
+	return nDst, nSrc, err
 }

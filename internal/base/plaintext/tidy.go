@@ -1,20 +1,20 @@
 package plaintext
 
 import (
+	"bytes"
 	"encoding/binary"
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
 )
 
 // Tidy returns a line with plain spaces and composed accents, and without invisible characters, trailing blanks and its end.
-// It takes bytes that are not UTF-8 for Windows-1252. Where a wrong guess would do harm, ask Legacy first.
+// Bytes that are not UTF-8 become U+FFFD.
 // The result may be a part of line, which does not change.
 func Tidy(line []byte) []byte {
 	if !IsASCII(line) {
-		line = norm.NFC.Bytes(plainRunes(line))
+		line = norm.NFC.Bytes(bytes.Map(Plain, line))
 	}
 	end := len(line)
 	for end > 0 && (line[end-1] == ' ' || line[end-1] >= '\t' && line[end-1] <= '\r') {
@@ -60,19 +60,4 @@ func IsASCII(text []byte) bool {
 		all |= uint64(b)
 	}
 	return all&0x8080808080808080 == 0
-}
-
-func plainRunes(line []byte) []byte {
-	out := make([]byte, 0, len(line))
-	for len(line) > 0 {
-		r, size := utf8.DecodeRune(line)
-		if r == utf8.RuneError && size == 1 {
-			r = charmap.Windows1252.DecodeByte(line[0])
-		}
-		if r = Plain(r); r >= 0 {
-			out = utf8.AppendRune(out, r)
-		}
-		line = line[size:]
-	}
-	return out
 }

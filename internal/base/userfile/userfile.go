@@ -57,16 +57,26 @@ func inHome(folder string) string {
 var ErrNoFile = errors.New("not a regular file")
 
 // Read returns all lines of a file, without blanks around them. A file of more than bytesMax is an error, because a
-// caller that wrote back a part of it would lose the rest.
+// caller that wrote back a part of it would lose the rest. So is a plaintext.Flaw.
 func Read(path string, bytesMax int64) ([]string, error) {
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() > bytesMax {
 		return nil, fmt.Errorf("%s has %d bytes, expected at most %d", path, info.Size(), bytesMax)
 	}
-	return Tail(path, bytesMax)
+	text, err := tail(path, bytesMax)
+	if flaw := plaintext.Check(text); flaw != nil {
+		return nil, fmt.Errorf("%s, line %d: %w", path, flaw.Line, flaw)
+	}
+	return linesOf(text), err
 }
 
 // Tail returns the lines in the last bytes of a file, without blanks around them.
 func Tail(path string, bytesMax int64) ([]string, error) {
+	text, err := tail(path, bytesMax)
+	return linesOf(text), err
+}
+
+// tail returns the decoded text of the whole lines in the last bytes of a file.
+func tail(path string, bytesMax int64) ([]byte, error) {
 	if path == "" {
 		return nil, ErrNoFile
 	}
@@ -89,11 +99,14 @@ func Tail(path string, bytesMax int64) ([]string, error) {
 	if info.Size() > bytesMax { // the first line is incomplete
 		_, data, _ = bytes.Cut(data, []byte("\n"))
 	}
-	var lines []string
-	for line := range strings.Lines(string(plaintext.Decode(data))) {
+	return plaintext.Decode(data), nil
+}
+
+func linesOf(text []byte) (lines []string) {
+	for line := range strings.Lines(string(text)) {
 		lines = append(lines, strings.Trim(line, " \t\r\n"))
 	}
-	return lines, nil
+	return lines
 }
 
 // Write replaces a file, and creates its folder if necessary. Readers see either the old file

@@ -36,7 +36,7 @@ const (
 	ServerRecording             // of one real server
 	Database                    // of bbolt. In a folder, any store of a server
 	Archive                     // or a compressed file that is none of the other kinds
-	Unreadable                  // an Archive that cannot be unpacked. Only a Resolver finds that out
+	Unreadable                  // text that plaintext.CheckHead refuses, or an Archive that a Resolver cannot unpack
 	NDJSON                      // an export
 	Trace                       // of dqlite
 	Scenario                    // with at least one command
@@ -105,6 +105,8 @@ func ofFile(path string) Kind {
 // ofText returns the kind of a file with this name and beginning.
 func ofText(name string, text []byte) Kind {
 	switch name = strings.ToLower(filepath.Base(name)); {
+	case plaintext.CheckHead(text) != nil:
+		return Unreadable
 	case ndjson.IsExport(bytes.NewReader(text)):
 		return NDJSON
 	case dqlite.IsTrace(text[:min(len(text), bounds.TraceHead)]):
@@ -134,7 +136,7 @@ var savedLine = regexp.MustCompile(`^(?:.{0,200}open)?(rs\d+\.[\w-]+)$`)
 
 // lineIn returns the shared line that is all of a text, or "".
 func lineIn(text []byte) string {
-	const bytesMax = 16 << 10 // more than the longest line takes in UTF-32
+	const bytesMax = 16 << 10 // more than the longest line takes in UTF-16
 	if len(text) > bytesMax {
 		return ""
 	}

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/incident"
 	"raftscope/internal/sidejobs/incident/serverlog"
@@ -110,9 +111,13 @@ func (r *Resolver) Resolve(ctx context.Context, arg string, want ...Kind) (in In
 	}
 	in = Input{Arg: arg, Kind: Of(r.Real(name)), Files: []string{name}, Problems: in.Problems}
 	if in.Kind == Other && IsStream(arg) { // it has no name that could tell
-		if text, _ := ReadText(r.Real(name)); text != "" && !strings.ContainsRune(text, 0) {
+		if text, _ := ReadText(r.Real(name)); text != "" && (!strings.ContainsRune(text, 0) || plaintext.IsText([]byte(text))) {
 			in.Kind = BadScenario
 		}
+	}
+	if in.Kind == Unreadable {
+		begin, _, _ := archive.Head(r.Real(name), plaintext.HeadSize)
+		in.noteFlaw(name, plaintext.CheckHead(begin))
 	}
 	if in.Kind == Folder || in.Kind == Archive {
 		if err := r.search(ctx, &in, want); err != nil {
@@ -122,6 +127,13 @@ func (r *Resolver) Resolve(ctx context.Context, arg string, want ...Kind) (in In
 	r.decompress(ctx, &in)
 	in.Problems = slices.Compact(slices.Sorted(slices.Values(in.Problems)))
 	return in, ctx.Err()
+}
+
+// noteFlaw adds a flaw of a file to the Problems, unless it is nil.
+func (in *Input) noteFlaw(path string, flaw *plaintext.Flaw) {
+	if flaw != nil {
+		in.Problems = append(in.Problems, path+" is "+flaw.What())
+	}
 }
 
 // archiveAround returns the archive that a path like run.zip/run.rsc leads into, or "".
@@ -162,15 +174,28 @@ func (r *Resolver) search(ctx context.Context, in *Input, want []Kind) error {
 			in.Problems = append(in.Problems, name+" is compressed text")
 		}
 	}
+	if mayLackScenario := in.Kind == in.In || in.Kind == Scenario; mayLackScenario {
+		r.noteFlawedScenarios(in, found.Texts)
+	}
 	in.Ignored = found.Texts
 	for _, other := range found.Others {
-		if copies != nil && slices.Contains(found.Archives, other.Path) {
+		if other.Role == store.Flawed || copies != nil && slices.Contains(found.Archives, other.Path) {
 			in.Problems = append(in.Problems, other.Path+" is "+other.What)
 		}
 		in.Ignored = append(in.Ignored, other.Path)
 	}
 	in.Ignored = slices.DeleteFunc(in.Ignored, func(path string) bool { return !strings.HasSuffix(path, RecordingEnd) })
 	return err
+}
+
+// noteFlawedScenarios names the texts that pick has passed over because they have a flaw.
+func (r *Resolver) noteFlawedScenarios(in *Input, texts []string) {
+	for _, path := range texts[:min(len(texts), textsMax)] {
+		if strings.HasSuffix(path, ScenarioEnd) && ResemblesScenario(r.Real(path)) {
+			text, _ := ReadText(r.Real(path))
+			in.noteFlaw(path, plaintext.Check([]byte(text)))
+		}
+	}
 }
 
 // opened lists the kinds that a folder can stand for. open shows the first that it has.
@@ -219,7 +244,7 @@ func (r *Resolver) pick(ctx context.Context, found store.Found, want []Kind) (Ki
 func (r *Resolver) decompress(ctx context.Context, in *Input) {
 	if in.Kind == Log || in.Kind == Unreadable {
 		if name := in.Name(); ofBinary(r.Real(name)) != Archive && isCutCompressed(r.Real(name)) {
-			in.Problems = []string{name + " is " + archive.CutOff}
+			in.Problems = append(in.Problems, name+" is "+archive.CutOff)
 		}
 		return
 	}

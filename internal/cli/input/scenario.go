@@ -1,6 +1,7 @@
 package input
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -39,10 +40,11 @@ func (r *Resolver) Scenario(ctx context.Context, arg string) (*grammar.File, err
 		return nil, err
 	}
 	defer text.Close()
-	var seen strings.Builder
+	var seen bytes.Buffer
 	f, err := parse(name, io.TeeReader(text, &seen))
+	decoded := string(plaintext.Decode(seen.Bytes()))
 	// A scenario with a mistake looks like a log if its comments quote one.
-	if hasMistake := strings.Count(seen.String(), "\n") > 1 && grammar.Resembles(seen.String()); err != nil && in.Kind != Scenario && !hasMistake {
+	if hasMistake := strings.Count(decoded, "\n") > 1 && grammar.Resembles(decoded); err != nil && in.Kind != Scenario && !hasMistake {
 		return nil, cmp.Or(r.Refusal(expected, in), err)
 	}
 	return f, err

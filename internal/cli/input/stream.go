@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/plaintext"
 )
 
 // Stdin means standard input on the command line.
@@ -75,7 +76,7 @@ func (r *Resolver) Text(ctx context.Context, arg string, want Kind, expected str
 	return in, nil
 }
 
-// peek returns the input for a stream of text. It copies any other stream, and returns nothing.
+// peek returns the input for a stream of readable text. It copies any other stream, and returns nothing.
 func (r *Resolver) peek(ctx context.Context, arg string, from io.Reader) (Input, error) {
 	head, err := io.ReadAll(io.LimitReader(from, streamHead))
 	if err != nil {
@@ -85,7 +86,7 @@ func (r *Resolver) peek(ctx context.Context, arg string, from io.Reader) (Input,
 	if len(head) == streamHead { // after its end, a terminal would wait again
 		all = io.MultiReader(all, from)
 	}
-	if ofBytes(head) != Other {
+	if ofBytes(head) != Other || plaintext.CheckHead(head) != nil {
 		return Input{}, readError(arg, r.Spool(ctx, name, all))
 	}
 	return Input{Arg: arg, Kind: ofText(name, head), Files: []string{name}, stream: all}, nil

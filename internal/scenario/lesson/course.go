@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
@@ -25,9 +24,9 @@ type Course struct {
 // ofScenario matches lines that only a scenario has. Parsing cannot tell, because "transfer" is a command and a name.
 var ofScenario = regexp.MustCompile(`(?m)^[ \t]*(#[?!]|cluster|expect|run|write)(\s|$)`)
 
-// IsCourse reports whether a decoded file looks like a course, and not like a scenario or a binary file.
+// IsCourse reports whether a decoded file looks like a course, and not like a scenario or a file with a flaw.
 func IsCourse(text string) bool {
-	return utf8.ValidString(text) && !strings.ContainsRune(text, 0) && !ofScenario.MatchString(plaintext.TidyString(text))
+	return plaintext.Check([]byte(text)) == nil && !ofScenario.MatchString(plaintext.TidyString(text))
 }
 
 // IsLesson reports whether a file is surely meant as a lesson, even if it has mistakes: it has a question, or begins with a command.

@@ -27,6 +27,8 @@ const nameMax = 49
 
 // line is a line about a state machine, a link between two, or a step of raft. The slices are parts of the parsed text.
 type line struct {
+	flawed bool // see plaintext.IsDamaged
+
 	form
 	at     int64  // nanoseconds since 1970
 	thread uint64 // that printed the line

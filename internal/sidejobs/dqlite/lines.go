@@ -77,7 +77,8 @@ func (s *lines) read(b *chunk) error {
 		return err
 	}
 	b.lines = append(b.lines, line{form: other})
-	switch l := &b.lines[len(b.lines)-1]; {
+	l := &b.lines[len(b.lines)-1]
+	switch {
 	case err == bufio.ErrBufferFull:
 		l.form = tooLong(text)
 		for err == bufio.ErrBufferFull {
@@ -90,6 +91,7 @@ func (s *lines) read(b *chunk) error {
 		if l.form == raft && isDigit(text[len(text)-1]) {
 			l.form = bad // the file may end in the middle of this number
 		}
+		l.flawed = plaintext.IsDamaged(text)
 	}
 	return err
 }

@@ -11,10 +11,12 @@ type trace struct {
 	used  bool // it had a line about a machine
 	talks bool // it had an AppendEntries
 
-	lines    int
-	damaged  int
-	firstBad int  // number of the first damaged line
-	partial  bool // it has a crash trace without the lines before it
+	lines       int
+	damaged     int
+	firstBad    int // number of the first damaged line
+	flawed      int // lines with damaged bytes
+	firstFlawed int
+	partial     bool // it has a crash trace without the lines before it
 }
 
 func newTrace(in io.Reader) *trace {
@@ -37,6 +39,11 @@ func (t *trace) advance(c *Counts) error {
 		if l.form == bad {
 			if t.damaged++; t.damaged == 1 {
 				t.firstBad = t.lines
+			}
+		}
+		if l.flawed {
+			if t.flawed++; t.flawed == 1 {
+				t.firstFlawed = t.lines
 			}
 		}
 		t.partial = t.partial || l.afterGap

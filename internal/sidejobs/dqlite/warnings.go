@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 	"raftscope/sm"
 )
 
@@ -21,6 +22,10 @@ func (r *Reader) Warnings(names []string) []string {
 		}
 		if t.damaged > 0 {
 			warn("has %s, %s line %d", human.Plural(t.damaged, "damaged line"), human.Pick(t.damaged, "at", "the first at"), t.firstBad)
+		}
+		if t.flawed > 0 {
+			warn("has %s %s, %s line %d. If it is in another encoding, save it as UTF-8",
+				human.Plural(t.flawed, "line"), plaintext.Damage, human.Pick(t.flawed, "at", "the first at"), t.firstFlawed)
 		}
 		if t.partial {
 			warn("has a crash trace of the last %d lines. What happened before them is missing", crashLinesMax)

@@ -118,7 +118,8 @@ func addOthers(files *evidence.Files, found store.Found) {
 		files.LeaveOut(path, "a recording, which opens with raftscope replay")
 	}
 	for _, other := range found.Others {
-		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData, Partly: other.What == archive.CutOff}
+		matters := other.Role == store.MayBeData || other.Role == store.Flawed
+		u := evidence.Unused{Path: other.Path, What: other.What, Matters: matters, Partly: other.What == archive.CutOff}
 		if isRaftDB(other.Path) {
 			files.Unreadable = append(files.Unreadable, u)
 		} else {
@@ -199,6 +200,9 @@ func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
 	for _, p := range peers {
 		what := "a peers.json with " + human.Plural(len(p.Members), "server") + ", which can only be checked against their data directories"
+		if p.HasBOM {
+			what += " (raft refuses its byte order mark, so save it as UTF-8 without a BOM)"
+		}
 		all = append(all, evidence.Unused{Path: p.Path, What: what})
 	}
 	return all

@@ -22,7 +22,8 @@ func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found) {
 		if isRaftDB(other.Path) { // it has a finding of its own
 			continue
 		}
-		if isAllClear && other.Role == store.MayBeData || slices.Contains(found.Archives, other.Path) || mayBeLog(copies.Real(other.Path)) {
+		holdsText := other.Role == store.Flawed || slices.Contains(found.Archives, other.Path)
+		if isAllClear && other.Role == store.MayBeData || holdsText || mayBeLog(copies.Real(other.Path)) {
 			in.skipped = append(in.skipped, serverlog.Skipped{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
 		}
 	}

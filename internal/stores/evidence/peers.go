@@ -20,19 +20,22 @@ import (
 type Peers struct {
 	Path    string   `json:"path"`
 	Members []Member `json:"members"`
+	HasBOM  bool     `json:"-"`
 
 	onlyAddresses bool // the format before raft protocol 3, in which addresses are also the IDs
 	hasRest       bool // there is more after the list
 }
 
-// ParsePeers parses a peers.json in either format. It accepts what raft's decoder accepts, so it must not decode or tidy.
-func ParsePeers(path string, data []byte) (Peers, error) {
+// ParsePeers parses a peers.json in either format. Apart from a BOM, it accepts what raft's decoder accepts, so it must not tidy.
+func ParsePeers(path string, saved []byte) (Peers, error) {
+	data := plaintext.Decode(saved)
 	var list json.RawMessage
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	if err := decoder.Decode(&list); err != nil {
 		return Peers{}, syntaxError(data, err)
 	}
 	p := Peers{Path: path, hasRest: len(bytes.TrimSpace(data[decoder.InputOffset():])) > 0}
+	p.HasBOM = saved[0] >= utf8.RuneSelf // JSON begins with ASCII
 	var addresses []string
 	if json.Unmarshal(list, &addresses) == nil {
 		for _, address := range addresses {
@@ -49,17 +52,15 @@ func ParsePeers(path string, data []byte) (Peers, error) {
 
 // syntaxError says why data is not JSON, and where.
 func syntaxError(data []byte, err error) error {
-	switch encoding := plaintext.EncodingOf(data); {
-	case encoding == plaintext.UTF8WithBOM:
-		return errors.New("it begins with a byte order mark (BOM). Raft refuses that, so save it as UTF-8 without one")
-	case encoding != plaintext.UTF8:
-		return fmt.Errorf("it looks like %s. Raft refuses that, so save it as UTF-8 without a BOM", encoding)
+	switch flaw := plaintext.Check(data); {
+	case flaw != nil:
+		return fmt.Errorf("line %d: %w", flaw.Line, flaw)
 	case err == io.EOF:
 		return errors.New("it is empty")
 	case err == io.ErrUnexpectedEOF:
 		return errors.New("it ends before its closing bracket. Raft refuses that")
 	}
-	// Unlike a Decoder, Unmarshal reports an offset after the mistake: after its first byte in Go 1.26, after its character in Go 1.27.
+	// Unlike a Decoder, Unmarshal reports an offset after the mistake: after its character.
 	syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(data, new(any)))
 	if !ok {
 		return err
@@ -68,7 +69,7 @@ func syntaxError(data []byte, err error) error {
 	for at > 0 && !utf8.RuneStart(data[at]) {
 		at--
 	}
-	line := func(before []byte) int { return bytes.Count(plaintext.Decode(before), []byte("\n")) + 1 }
+	line := func(before []byte) int { return bytes.Count(before, []byte("\n")) + 1 }
 	if before := bytes.TrimRight(data[:at], " \t\r\n"); bytes.HasSuffix(before, []byte(",")) && (data[at] == ']' || data[at] == '}') {
 		return fmt.Errorf("line %d has a comma before the closing %c. Raft refuses that", line(before), data[at])
 	}
@@ -87,8 +88,6 @@ func aboutRune(r rune) string {
 		return ", an unusual space or an invisible character"
 	case r == '/', r == '#':
 		return ", a comment"
-	case r == utf8.RuneError:
-		return ", a byte that is not UTF-8"
 	}
 	return ""
 }
@@ -122,6 +121,9 @@ func (c *Cluster) peersProblems() (all []peersProblem) {
 func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 	add := func(s severity, format string, args ...any) {
 		problems = append(problems, peersProblem{fmt.Sprintf(format, args...), s})
+	}
+	if p.HasBOM {
+		add(doubtful, "there is a byte order mark (BOM). Raft refuses that, so save it as UTF-8 without one.")
 	}
 	if p.onlyAddresses {
 		const text = "the servers are only addresses. Raft needs protocol 2 for that, so today's Consul, Nomad, Vault and rqlite refuse it."

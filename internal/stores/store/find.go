@@ -36,7 +36,8 @@ type Role uint8
 const (
 	MayBeData Role = iota // it may have entries that are in no store: an archive, or a file that is damaged or unknown
 	Unrelated
-	Part // of one of the stores
+	Part   // of one of the stores
+	Flawed // text in an encoding, or with line ends, that raftscope does not read
 )
 
 // depthMax is how many levels of folders Find searches below a path.
@@ -221,6 +222,8 @@ func (f *finder) list(file file) {
 			other.Role = Part
 		case file.kind == kindVault:
 			other.What += ", without the " + usualLog + " that belongs to it"
+		case file.kind == kindFlawed:
+			other.Role = Flawed
 		case file.kind == kindArchive:
 			f.Archives = append(f.Archives, file.path)
 		case file.kind == kindUnrelated, file.kind == kindDatabase && f.isWithLog(file.path):

@@ -48,7 +48,12 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 	}
 	if l.nodeID != "" {
 		if id, err := fsutil.ReadRegular(l.nodeID, nameMax); err == nil {
-			c.ID = strings.TrimSpace(string(plaintext.Decode(id)))
+			id = plaintext.Decode(id)
+			if flaw := plaintext.Check(id); flaw != nil {
+				c.problem("The file %s is %s.", filepath.Base(l.nodeID), flaw.What())
+			} else {
+				c.ID = strings.TrimSpace(string(id))
+			}
 		}
 	}
 	if err := ctx.Err(); err != nil {

@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/plaintext"
@@ -32,6 +31,7 @@ const (
 	kindDatabase              // of a program, without a raft log
 	kindArchive               // tar, compressed tar, or zip
 	kindText
+	kindFlawed // text that plaintext.CheckHead refuses
 	kindPeers
 	kindRecording
 	kindWALMeta
@@ -107,8 +107,10 @@ func sniff(ctx context.Context, path string) (kind, string) {
 		return kindUnrelated, "the peers.json of an earlier recovery"
 	case isPeers(path, begin):
 		return kindPeers, "a list of peers"
-	case isText(begin):
-		return kindText, "text"
+	}
+	switch text, what := sniffText(path, "text"); {
+	case text != kindOther:
+		return text, what
 	case len(bytes.Trim(begin, "\x00")) == 0:
 		return kindOther, "a file that begins with zeros"
 	case isRandom(begin):
@@ -128,10 +130,12 @@ func sniffCompressed(path, what string) (kind, string) {
 		return kindOther, "a backup made by snapshot save, which has no log"
 	case format == magic.Tar:
 		return kindArchive, "a compressed tar archive" + unpack
-	case isText(begin):
-		return kindText, "compressed text"
+	}
+	switch text, asText := sniffText(path, "compressed text"); {
+	case text != kindOther:
+		return text, asText
 	case errors.Is(err, archive.ErrWindow):
-		return kindOther, what + " that needs too much memory: " + err.Error()
+		return kindOther, what + " that cannot be read: " + err.Error()
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return kindOther, what + " that is cut off or damaged"
 	case len(begin) == 0:
@@ -203,15 +207,20 @@ func isPeers(path string, begin []byte) bool {
 	return json.Unmarshal(b, &peers) == nil && (peers[0].ID != nil && peers[0].Address != nil || filepath.Base(path) == "peers.json")
 }
 
-// isText allows a few odd bytes, since logs can quote anything.
-func isText(begin []byte) bool {
-	begin, odd := plaintext.Decode(begin), 0
-	for _, r := range string(begin) {
-		if r == utf8.RuneError || r < ' ' && !bytes.ContainsRune([]byte("\t\n\r\x1b"), r) {
-			odd++
-		}
+// sniffText returns kindText or kindFlawed for a file that may be compressed, or else kindOther.
+func sniffText(path, what string) (kind, string) {
+	begin, _, _ := archive.Head(path, plaintext.HeadSize)
+	if flaw := plaintext.CheckHead(begin); flaw != nil {
+		return kindFlawed, flaw.What()
 	}
-	return len(begin) > 0 && odd <= len(begin)/20
+	text := plaintext.Decode(begin)
+	if rest := bytes.TrimLeft(text, "\x00"); bytes.Contains(rest, []byte("\n")) { // a log that was truncated while its server wrote to it
+		text = rest
+	}
+	if plaintext.IsText(text) {
+		return kindText, what
+	}
+	return kindOther, ""
 }
 
 // isRandom reports whether the bytes have nearly 8 bits of entropy each.

@@ -151,7 +151,8 @@ func LastCommand(line string) CommandSpan {
 // can follow a note or an open quote, because they take the rest of the line. If something does,
 // the error is a *words.Error with the line in the pasted text.
 func JoinLines(text string) (string, error) {
-	lines := strings.Split(string(plaintext.Decode([]byte(text))), "\n")
+	text = strings.ReplaceAll(string(plaintext.Decode([]byte(text))), "\r", "\n") // terminals paste a line break as CR
+	lines := strings.Split(text, "\n")
 	var all []string
 	var ends *words.Error // the error if anything follows
 	for i, line := range lines {

@@ -98,7 +98,7 @@ func newReader(in io.Reader) *Reader {
 // IsExport reports whether a file begins with a header. It reads at most 256 KiB.
 func IsExport(in io.Reader) bool {
 	r := newReader(io.LimitReader(in, 256<<10))
-	return r.advance() == nil && r.typ == typeHeader
+	return r.parse(r.scan()) == nil && r.typ == typeHeader
 }
 
 // Next returns the next event. After the last one, it reads the end and returns io.EOF.
@@ -149,15 +149,25 @@ var (
 	errNoEnd    = errors.New(`the file is cut off after this line, expected {"type":"end"} last. If you left it out on purpose, add that line`)
 )
 
-// advance parses the next line, and takes its type.
+// advance checks and parses the next line.
 func (r *Reader) advance() error {
 	text := r.scan()
+	if flaw := plaintext.Check(text); flaw != nil && !isRecording(text) {
+		return flaw
+	}
+	return r.parse(text)
+}
+
+func isRecording(text []byte) bool { return bytes.HasPrefix(text, []byte(wire.Magic[:4])) }
+
+// parse parses a result of scan, and takes its type.
+func (r *Reader) parse(text []byte) error {
 	switch {
 	case text == nil && r.typ == "":
 		return errors.New("the file is empty, expected a header")
 	case text == nil:
 		return errNoEnd
-	case r.typ == "" && bytes.HasPrefix(text, []byte(wire.Magic[:4])):
+	case r.typ == "" && isRecording(text):
 		return errors.New("this is already a recording, expected lines of JSON")
 	}
 	if err := r.line.parse(text); err != nil {

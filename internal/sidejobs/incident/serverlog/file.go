@@ -101,6 +101,9 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 	if err != nil {
 		f.skip(UnreadDamage, 0, Line{File: f.Path, Number: counts.Lines, Text: err.Error()})
 	}
+	if counts.Damaged > 0 {
+		f.skip(UnreadBytes, counts.Damaged, Line{Number: counts.FirstDamaged})
+	}
 	r.finish(f, counts)
 	return nil
 }
@@ -262,9 +265,6 @@ func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 func (r *reader) finish(f *file, counts envelope.Counts) {
 	if !f.Used() && len(f.Unread) == 0 {
 		r.note("%s has no line of raft's.", f.Path)
-	}
-	if counts.Binary > 0 {
-		r.note("%s has binary data in %s. It is skipped.", f.Path, human.Count(counts.Binary, "line"))
 	}
 	if f.cut > 0 {
 		r.note("%s has %s of more than 4 KiB. Only the beginning counts.", f.Path, human.Count(f.cut, "message"))

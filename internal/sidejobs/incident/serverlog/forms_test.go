@@ -187,7 +187,7 @@ func writeAtRandom(t *testing.T, random *rand.Rand, f form, log []logged) string
 	if random.IntN(2) == 0 {
 		text = "Here is the log.\n\n```\n" + text + "\n```\n"
 	}
-	return []string{"", "\ufeff"}[random.IntN(2)] + strings.ReplaceAll(text, "\n", []string{"\n", "\r\n", "\r", " \n"}[random.IntN(4)])
+	return []string{"", "\ufeff"}[random.IntN(2)] + strings.ReplaceAll(text, "\n", []string{"\n", "\r\n", " \r\n", " \n"}[random.IntN(4)])
 }
 
 func TestExports(t *testing.T) {

@@ -127,7 +127,7 @@ func TestOddFiles(t *testing.T) {
 		{"twice", []string{"a.log", follows, "./a.log", follows}, 1, "./a.log was given twice. It is read once."},
 		{"a copy", []string{"a.log", follows + campaigns, "b.log", follows + campaigns}, 2, "b.log repeats 2 lines of a.log. Each line counts once."},
 		{"empty", []string{"a.log", follows, "b.log", ""}, 1, "b.log has no line of raft's."},
-		{"zeros", []string{"a.log", follows + "\xff\x00\x01\n\x00\x00\x00" + campaigns}, 2, "a.log has binary data in 2 lines. It is skipped."},
+		{"zeros", []string{"a.log", follows + "\xff\x00\x01\n\x00\x00\x00" + campaigns}, 2, ""},
 		{"a long line", []string{"a.log", strings.Repeat("x", 1<<20) + follows + campaigns}, 1, ""},
 		{"a long message", []string{"a.log", follows[:len(follows)-1] + strings.Repeat(" x=y", 1<<18) + "\n" + campaigns}, 2,
 			"a.log has 1 message of more than 4 KiB. Only the beginning counts."},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/plaintext"
 )
 
 // Unread stands for the lines of a file that look like raft's, but were not read.
@@ -22,6 +23,7 @@ const (
 	UnreadForm   UnreadCause = "form"   // they have raft's words in an unknown form
 	UnreadWriter UnreadCause = "writer" // nothing tells which server wrote them
 	UnreadLimit  UnreadCause = "limit"  // there are too many servers
+	UnreadBytes  UnreadCause = "bytes"  // they have damaged bytes, so a part may be lost. They need not be raft's. The example has no text.
 	UnreadDamage UnreadCause = "damage" // the rest of the file is unreadable. The example has the last line's number, and the error.
 )
 
@@ -44,6 +46,8 @@ func (u Unread) String() string {
 	switch u.Why {
 	case UnreadDamage:
 		return fmt.Sprintf("damage after line %d (%s)", u.Example.Number, u.Example.Text)
+	case UnreadBytes:
+		return fmt.Sprintf("%s %s, %s line %d", human.Count(u.Lines, "line"), plaintext.Damage, human.Pick(u.Lines, "at", "the first at"), u.Example.Number)
 	case UnreadWriter:
 		what = "that any of several servers may have written"
 	case UnreadLimit:
@@ -80,9 +84,16 @@ func unreadIn(files []File) (all []Unread) {
 // unreadFinding says what was not read. The examples are part of its detail, because they have no server and no time.
 func (s *Story) unreadFinding(all []Unread) Finding {
 	var detail []string
-	lines, advice := 0, ""
+	var advice, aboutBytes string
+	lines, damaged := 0, 0
 	for i, u := range all {
-		if lines += u.Lines; i < maxGroups {
+		if u.Why == UnreadBytes {
+			damaged += u.Lines
+			aboutBytes = "A power cut can leave such bytes. If a file is in another encoding, such as Windows-1252, save it as UTF-8."
+		} else {
+			lines += u.Lines
+		}
+		if i < maxGroups {
 			detail = append(detail, fmt.Sprintf("%s has %s.", s.shortPath(u.Example.File), u))
 		}
 		if u.Why == UnreadWriter {
@@ -96,7 +107,13 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 	if lines > 0 {
 		what = human.Count(lines, "line") + human.Pick(lines, " that looks like raft's was", " that look like raft's were")
 	}
-	return newFinding(Problem, TopicUnread, what+" not read, so the findings may be incomplete or wrong.", sentences(append(detail, advice)...), nil)
+	what += " not read"
+	if damage := human.Count(damaged, "line") + human.Pick(damaged, " has", " have") + " damaged bytes"; damaged > 0 && lines > 0 {
+		what += " and " + damage
+	} else if damaged > 0 {
+		what = damage
+	}
+	return newFinding(Problem, TopicUnread, what+", so the findings may be incomplete or wrong.", sentences(append(detail, advice, aboutBytes)...), nil)
 }
 
 // Skipped is a file that was not opened.

@@ -98,9 +98,10 @@ type Scanner struct {
 
 // Counts says how much a Scanner has read.
 type Counts struct {
-	Lines  int
-	Binary int // lines with a zero byte
-	Last   LastLine
+	Lines        int
+	Damaged      int // lines for which plaintext.IsDamaged is true
+	FirstDamaged int // the number of the first one
+	Last         LastLine
 }
 
 // Scan reads src up to its end or its first error.

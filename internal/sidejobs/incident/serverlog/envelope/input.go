@@ -3,6 +3,10 @@ package envelope
 import (
 	"bufio"
 	"bytes"
+	"cmp"
+	"unicode/utf8"
+
+	"raftscope/internal/base/plaintext"
 )
 
 // input hands out a file in pieces. A piece is a line, or maxLine bytes of a longer one. Zeros also end a piece:
@@ -16,6 +20,8 @@ type input struct {
 	at        int    // how much of the piece is taken
 	continued bool   // the piece is not the first of its line
 	partial   bool   // it is not the last
+
+	lastDamaged int // the number of that line
 }
 
 // fill reads the next piece if this one is used up. It returns false at the end.
@@ -37,14 +43,26 @@ func (in *input) fill() bool {
 		if len(in.piece) > 0 && !in.continued {
 			in.Lines++
 		}
+		if !in.isDamaged() {
+			continue
+		}
+		if in.lastDamaged != in.Lines {
+			in.Damaged++
+			in.FirstDamaged, in.lastDamaged = cmp.Or(in.FirstDamaged, in.Lines), in.Lines
+		}
 		if zero := bytes.IndexByte(in.piece, 0); zero >= 0 {
-			if !in.continued {
-				in.Binary++
-			}
 			in.piece, in.queued = in.piece[:zero], in.piece[zero:]
 		}
 	}
 	return true
+}
+
+func (in *input) isDamaged() bool {
+	text := in.piece
+	if in.partial || in.continued { // the pieces of a long line can split a character
+		text = bytes.Trim(text, string(utf8.RuneError))
+	}
+	return plaintext.IsDamaged(text)
 }
 
 func (in *input) rest() []byte { return in.piece[in.at:] }

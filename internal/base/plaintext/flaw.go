@@ -1,0 +1,124 @@
+package plaintext
+
+import (
+	"bytes"
+	"fmt"
+	"unicode/utf8"
+)
+
+// Flaw is a byte that decoded text must not have: a NUL, a CR, or one that is not UTF-8.
+type Flaw struct {
+	Line, Column int // from 1; columns count runes
+	Byte         byte
+}
+
+// Error returns the cause and the remedy, without the position.
+func (f *Flaw) Error() string {
+	switch f.Byte {
+	case 0:
+		return "found a NUL byte. The file may be in UTF-32, or in UTF-16 without a BOM: save it as UTF-8"
+	case '\r':
+		return "found a CR that is not part of a CR LF. Lines must end in LF or CR LF: save it as UTF-8 with such line ends"
+	}
+	return fmt.Sprintf("byte 0x%02x is not UTF-8. The file may be in Windows-1252: save it as UTF-8", f.Byte)
+}
+
+// What describes the file, as the end of "PATH is ...".
+func (f *Flaw) What() string { return fmt.Sprintf("unreadable at line %d: %v", f.Line, f) }
+
+// Check returns the first flaw of a decoded text, or nil. It is for files that must be intact, like those that people type.
+func Check(text []byte) *Flaw {
+	if !isFlawed(text) {
+		return nil
+	}
+	for at := 0; ; {
+		r, size := utf8.DecodeRune(text[at:])
+		if r == 0 || r == '\r' || r == utf8.RuneError && size == 1 {
+			return flawAt(text, at)
+		}
+		at += size
+	}
+}
+
+// IsDamaged reports whether a decoded line of a log has a flaw. A CR at its end hides nothing, so it does not count.
+func IsDamaged(line []byte) bool { return isFlawed(bytes.TrimRight(line, "\r\n")) }
+
+// Damage describes the lines for which IsDamaged is true. It follows "3 lines".
+const Damage = "with a NUL, a stray CR or bytes that are not UTF-8"
+
+func isFlawed(text []byte) bool {
+	return bytes.IndexByte(text, 0) >= 0 || bytes.IndexByte(text, '\r') >= 0 || !utf8.Valid(text)
+}
+
+func flawAt(text []byte, at int) *Flaw {
+	before := text[:at]
+	start := bytes.LastIndexByte(before, '\n') + 1
+	return &Flaw{Line: bytes.Count(before, []byte("\n")) + 1, Column: utf8.RuneCount(before[start:]) + 1, Byte: text[at]}
+}
+
+// HeadSize is how many bytes of a file CheckHead looks at.
+const HeadSize = 256 << 10
+
+// CheckHead is Check for the undecoded beginning of a file that may be damaged, like a log after a power cut. It only returns a flaw
+// that comes from how the whole file was saved. It returns nil for binary data.
+func CheckHead(begin []byte) *Flaw {
+	text := Decode(begin[:min(len(begin), HeadSize)])
+	switch {
+	case hasNULsBetweenLetters(text):
+		return flawAt(text, bytes.IndexByte(text, 0))
+	case !IsText(text):
+		return nil
+	case hasOtherLineEnds(text):
+		return flawAt(text, bytes.IndexByte(text, '\r'))
+	}
+	return checkMicroseconds(text)
+}
+
+// sampleSize is how many bytes tell text from binary data.
+const sampleSize = 4096
+
+// hasNULsBetweenLetters reports whether NULs follow single characters all over a text. Damage leaves them in a few long runs.
+func hasNULsBetweenLetters(text []byte) bool {
+	text = text[:min(len(text), sampleSize)]
+	padded := 0
+	for i := 1; i < len(text); i++ {
+		if text[i] == 0 && text[i-1] >= ' ' && text[i-1] <= '~' {
+			padded++
+		}
+	}
+	return padded > 1 && padded > len(text)/6 // in UTF-32, it is a quarter at most
+}
+
+// hasOtherLineEnds reports whether the lines end in CR or CR CR LF. A progress bar in a log also has CRs, but other lines surround it.
+func hasOtherLineEnds(text []byte) bool {
+	unix := bytes.Count(text, []byte("\n")) - bytes.Count(text, []byte("\r\n"))
+	const appended = 1 // an editor or a shell may end the file with an LF
+	return unix <= appended && bytes.Count(text, []byte("\r")) > unix
+}
+
+// checkMicroseconds finds a duration like 12µs in Windows-1252 or Latin-1. A torn character never leaves that, because it keeps its first byte.
+func checkMicroseconds(text []byte) *Flaw {
+	for at := 1; at < len(text)-1; at++ {
+		if text[at] == 0xb5 && text[at+1] == 's' && text[at-1] >= '0' && text[at-1] <= '9' {
+			return flawAt(text, at)
+		}
+	}
+	return nil
+}
+
+// IsText tells decoded text from binary data. It allows a few odd bytes, since logs can quote anything.
+func IsText(text []byte) bool {
+	text = text[:min(len(text), sampleSize)]
+	hasLines := bytes.IndexByte(text, '\n') >= 0
+	size, odd := 0, 0
+	for i, r := range string(text) {
+		if continuesRun := r == 0 && i > 0 && text[i-1] == 0; continuesRun && hasLines { // a power cut leaves a long one in a log
+			continue
+		}
+		size++
+		if r == utf8.RuneError || r < ' ' && !bytes.ContainsRune([]byte("\t\n\r\x1b"), r) {
+			odd++
+		}
+	}
+	return size > 0 && odd <= size/20
+}
