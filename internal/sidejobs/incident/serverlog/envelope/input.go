@@ -21,7 +21,9 @@ type input struct {
 	continued bool   // the piece is not the first of its line
 	partial   bool   // it is not the last
 
-	lastDamaged int // the number of that line
+	lastDamaged int  // the number of that line
+	ahead       int  // bytes after the piece that were checked at once
+	intact      bool // they have no flaw
 }
 
 // fill reads the next piece if this one is used up. It returns false at the end.
@@ -57,8 +59,16 @@ func (in *input) fill() bool {
 	return true
 }
 
+// isDamaged checks a new piece. It also checks all buffered lines at once, because that is much faster than one by one.
 func (in *input) isDamaged() bool {
 	text := in.piece
+	if in.ahead -= len(text); in.ahead < 0 {
+		lines, _ := in.src.Peek(in.src.Buffered()) // it reads nothing, so the piece stays valid
+		lines = lines[:bytes.LastIndexByte(lines, '\n')+1]
+		in.ahead, in.intact = len(lines), plaintext.Check(lines) == nil
+	} else if in.intact {
+		return false
+	}
 	if in.partial || in.continued { // the pieces of a long line can split a character
 		text = bytes.Trim(text, string(utf8.RuneError))
 	}
