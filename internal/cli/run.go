@@ -38,7 +38,7 @@ type runFlags struct {
 
 func newRun(s streams) *cobra.Command {
 	var f runFlags
-	var random randomFlags
+	var given clusterFlags
 	c := &cobra.Command{
 		Use:   "run [flags] SCENARIO",
 		Short: "Run a scenario and print what happens",
@@ -54,15 +54,12 @@ func newRun(s streams) *cobra.Command {
 			"  raftscope run --clock=wall scenario.txt\n" +
 			"  raftscope run scenario.txt --seeds 20 --with '' --with 'net=30ms..60ms'\n" +
 			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -",
-		Args: random.checkArgs,
+		Args: checkRunArgs,
 		RunE: func(c *cobra.Command, args []string) error {
-			switch {
-			case len(args) == 0:
-				return random.run(c, s, f)
-			case f.table.asked(c.Flags()):
+			if f.table.asked(c.Flags()) {
 				return f.table.run(c, s, args[0], f.print.JSON)
 			}
-			return f.runScenario(c, s, args[0], random.explore.cluster.cluster)
+			return f.runScenario(c, s, args[0], given.cluster)
 		},
 		ValidArgsFunction: completeUpTo(1, completeScenario),
 	}
@@ -82,7 +79,7 @@ func newRun(s streams) *cobra.Command {
 	flags.StringVar(&f.files, "files", "", "put each node's data and log into a new `DIR`")
 	f.table.add(c)
 	f.record.add(flags)
-	random.add(c)
+	given.addToRun(c)
 	return c
 }
 

@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"raftscope/internal/sidejobs/explore/random"
 )
 
 // Limits of a search.
@@ -29,12 +27,6 @@ type Options struct {
 
 	Jobs      int  // workers; 0 means DefaultJobs
 	SkipKnown bool // do not shrink the scenarios of known findings
-
-	SeedLength time.Duration // virtual time of each seed; 0 means random.SeedLength, which is also the most
-
-	// Counted, if not nil, gets the trials of each seed with their scenarios, in the order of the seeds. The search waits for it, and
-	// ends with its error. Nothing is shrunk then.
-	Counted func(seed uint64, trials []random.Trial) error
 }
 
 // Shard is one of several equal parts of a search. It has every Count-th seed, so a longer search

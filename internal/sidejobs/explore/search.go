@@ -55,7 +55,7 @@ func Open(opt Options) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink})
+	return open(opt, id, tools{random.SeedLength, random.Run, shrink.Shrink})
 }
 
 func open(opt Options, id identity, t tools) (*Search, error) {
@@ -68,7 +68,6 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 	if s.random, err = id.random(); err != nil {
 		return nil, err
 	}
-	s.random.Scenarios = opt.Counted != nil
 	if err = s.takeFolder(id); err != nil {
 		return nil, err
 	}

@@ -19,8 +19,7 @@ type seedRun struct {
 	part *part
 	seed uint64
 	tally
-	trials []random.Trial // only for Options.Counted
-	done   bool
+	done bool
 }
 
 const (
@@ -85,9 +84,6 @@ func isDeath(err error) bool {
 
 // take adds a trial to its seed. If it shows something new, the seed waits while that is shrunk.
 func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
-	if w.opt.Counted != nil {
-		run.trials = append(run.trials, t)
-	}
 	var err error
 	commands := 0
 	if len(t.Found) > 0 {
@@ -162,12 +158,6 @@ func (s *Search) count(run *seedRun) error {
 	run.done = true
 	p := run.part
 	for len(p.ahead) > 0 && p.ahead[0].done {
-		if first := p.ahead[0]; s.opt.Counted != nil {
-			if err := s.opt.Counted(first.seed, first.trials); err != nil {
-				first.done = false // or the next worker would report it again
-				return err
-			}
-		}
 		p.add(p.ahead[0].tally)
 		p.Seeds++
 		p.ahead = p.ahead[1:]

@@ -38,9 +38,6 @@ func (w *worker) takeKnown(ended bool) *shrinkJob {
 // takeJob takes a pending specimen that is ready. Each bug gets its first attempt before any gets
 // its second.
 func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
-	if w.opt.Counted != nil {
-		return nil
-	}
 	for _, b := range w.state.Bugs {
 		if sp := b.pending(); sp != nil && b.shrinking == nil && ready(b, sp) && (job == nil || len(b.tried()) < len(job.bug.tried())) {
 			job = &shrinkJob{bug: b, specimen: sp, result: *sp}
