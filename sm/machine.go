@@ -10,7 +10,6 @@ import "sync/atomic"
 type Machine struct {
 	buf      *Buffer
 	kind     *Kind
-	holds    func(State) error // see Invariant; usually nil
 	bornAt   Time
 	birth    uint64 // how many machines its buffer had before
 	bornLane Lane
@@ -188,10 +187,6 @@ func (m *Machine) Outlive() {
 }
 
 func (m *Machine) step(typ EventType, to State, due Time, code int64, reason string) {
-	if m.holds != nil {
-		m.checkInvariant("before", to)
-		defer m.checkInvariant("after", to) // runs after the unlock
-	}
 	b := m.buf
 	b.mu.Lock()
 	defer b.mu.Unlock()

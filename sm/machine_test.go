@@ -242,3 +242,18 @@ func TestMoveAllocatesNothing(t *testing.T) {
 		t.Errorf("%v allocations for %d moves and a flush", n, 2*movesPerFlush)
 	}
 }
+
+func TestAbandon(t *testing.T) {
+	tr, k, _ := newTracker(false)
+	b := tr.Buffer("n1", 1)
+	m := b.Born(job, start, 0, "", "")
+	m.Abandon()
+	b.AbandonAll() // finds nothing open
+	m.Move(busy)
+	(*sm.Machine)(nil).Abandon()
+	flush(t, tr)
+	wantLines(t, k.events[1:3],
+		"0 n1/1 abandon #1<0 0>0 |||0",
+		"0 n1/1 violation #1<0 0>0 ||moved start > busy after it was abandoned|0",
+	)
+}

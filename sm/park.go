@@ -29,7 +29,7 @@ func (m *Machine) Park() (p Parked, ok bool) {
 	defer m.buf.mu.Unlock()
 
 	isAtRest := m.openAt < 0 && m.ended == 0 && m.out == m.made
-	fitsValue := m.holds == nil && m.prior == nil && !m.outlives
+	fitsValue := m.prior == nil && !m.outlives
 	if !isAtRest || !fitsValue {
 		return Parked{}, false
 	}

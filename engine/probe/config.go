@@ -148,9 +148,6 @@ func (p *Probe) setConfigs(newest, committed config) {
 	if changedCommitted {
 		p.node.AttrText(catalog.AttrConfigCommitted, committed.text())
 	}
-	if changed || changedCommitted {
-		p.onConfig()
-	}
 }
 
 // LoadedSnapshot reports the configuration in the snapshot that a node starts from. Call it before

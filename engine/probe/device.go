@@ -17,10 +17,6 @@ type Op struct {
 	Machine *sm.Machine
 	// Main means that raft's main goroutine waits for the operation.
 	Main bool
-	// Dispatch means that a leader stores its own new entries.
-	//
-	// Deprecated: No device needs it. Main says that raft takes no new writes meanwhile.
-	Dispatch bool
 
 	// Entries is how many entries a write has. First writes only the first n of them. Raft expects
 	// all or nothing, but a device can use First to inject a fault.

@@ -95,9 +95,6 @@ func (p *Probe) applying(logs ...*raft.Log) {
 		if m != nil {
 			entries = append(entries, m)
 		}
-		if tracked && p.opt.ApplyDue != nil {
-			due = max(due, p.opt.ApplyDue(m))
-		}
 		anyTracked = anyTracked || tracked
 	}
 	if anyTracked && p.opt.BeginApply != nil {

@@ -77,7 +77,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	p := s.probe
 	w := p.beginAppend(logs)
 	op := s.appendOp(w, logs)
-	op.Main, op.Dispatch = true, w.request == nil
+	op.Main = true
 	err := p.do(op, w.machine, catalog.AppendWriting, func() error { return s.LogStore.StoreLogs(logs) })
 	p.endAppend(w, err)
 	return err
@@ -136,7 +136,7 @@ func (p *Probe) addEntry(w *appending, log *Log) {
 		p.userRestore.last = e.machine
 	case log.Type == raft.LogNoop:
 		e = p.bornEntry(log, catalog.EntryCreated, p.elected, catalog.Asserts)
-		p.elected, p.noop = nil, log.Index
+		p.elected = nil
 	default:
 		e = p.bornEntry(log, catalog.EntryCreated, nil, "")
 	}

@@ -25,7 +25,6 @@ const (
 	RunLeader           Function = "runLeader"           // raft.go: on the main goroutine
 	RunFSM              Function = "runFSM"              // fsm.go: the goroutine of the state machine
 	SetupAppendEntries  Function = "setupAppendEntries"  // replication.go: on a goroutine that replicates
-	Heartbeat           Function = "heartbeat"           // replication.go: on a goroutine that sends heartbeats
 	NewRaft             Function = "NewRaft"             // api.go
 	Shutdown            Function = "Shutdown"            // api.go
 )

@@ -12,7 +12,7 @@ import (
 // A goroutine passes requests to raft, until you call stop or close t. Each open pipeline has one
 // more. Wrap only one transport per probe, and connect other transports to inner.
 //
-// Deprecated: Use package engine/record, which also links a message to what its receiver does.
+// Package engine/record also links a message to what its receiver does.
 func (p *Probe) Transport(inner raft.Transport) (t raft.Transport, stop func()) {
 	if p == nil {
 		return inner, func() {}

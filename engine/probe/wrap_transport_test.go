@@ -206,3 +206,21 @@ func TestTransportOffersWhatInnerDoes(t *testing.T) {
 		}
 	}
 }
+
+func TestSenderWithoutID(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, h := newProbe()
+		w := &wire{in: make(chan raft.RPC)}
+		tr, stop := p.Transport(w)
+		defer stop()
+		for _, req := range []*raft.RequestVoteRequest{{Addr: []byte("n1")}, {Candidate: []byte("n2")}} {
+			back := w.ask(req)
+			rpc := <-tr.Consumer()
+			rpc.Respond(&raft.RequestVoteResponse{Granted: true}, nil)
+			<-back
+		}
+		if votes := h.all(catalog.Vote); len(votes) != 2 || votes[0].key != "n1>n3" || votes[1].key != "n2>n3" {
+			t.Errorf("got %v, want votes from n1 and n2", votes)
+		}
+	})
+}
