@@ -1,8 +1,6 @@
 package replay
 
 import (
-	"io"
-
 	"raftscope/internal/base/calls"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -132,12 +130,4 @@ func (v View) doubtful(first MachineView) (applied []*Machine) {
 		return nil
 	}
 	return applied
-}
-
-// ClientsText prints a line for each client in the background. If there are any, or if somebody
-// retried a write, it also lists the writes that Doubtful returns. It returns w's error.
-func (v View) ClientsText(w io.Writer) error {
-	t := v.tally()
-	_, err := io.WriteString(w, t.Text())
-	return err
 }

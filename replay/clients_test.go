@@ -1,15 +1,18 @@
 package replay_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // call adds a call of a background client, with its answer. Client 0 means that a command made the
@@ -45,13 +48,16 @@ func (h *history) call(client, ordinal int, before sm.ID, told, stored string, a
 	return exec
 }
 
-func clientsText(t *testing.T, tl *replay.Timeline) string {
-	t.Helper()
-	var b strings.Builder
-	if err := tl.View().ClientsText(&b); err != nil {
-		t.Fatal(err)
+// clientsText adds up the calls of a run, as the summary of a scenario does.
+func clientsText(tl *replay.Timeline) string {
+	var tally calls.Tally
+	v := tl.View()
+	for _, m := range slices.Concat(v.ByKind(catalog.Exec), v.ByKind(catalog.Read)) {
+		if !v.RetryOf(m).Known() {
+			tally.Add(tl.Internal().Call(v.Events(), m.ID()))
+		}
 	}
-	return b.String()
+	return tally.Text()
 }
 
 func TestClientsText(t *testing.T) {
@@ -99,7 +105,7 @@ func TestClientsText(t *testing.T) {
 	} {
 		h := newHistory(t)
 		c.play(h)
-		if got := clientsText(t, h.timeline()); got != c.want {
+		if got := clientsText(h.timeline()); got != c.want {
 			t.Errorf("%s: got\n%swant\n%s", c.name, got, c.want)
 		}
 	}
@@ -140,7 +146,7 @@ func TestClientsOfNonsense(t *testing.T) {
 	h.Attr(h.Born("read", "n1", 1, "", "4", "get x"), "client", 1<<62)
 	h.AttrText(h.Born("read", "n1", 1, "", "5", "get x"), "client", "x")
 	tl := h.timeline()
-	if got := clientsText(t, tl); !strings.HasPrefix(got, "client 1: ") || !strings.Contains(got, "client 2147483647: 1 calls") {
+	if got := clientsText(tl); !strings.HasPrefix(got, "client 1: ") || !strings.Contains(got, "client 2147483647: 1 calls") {
 		t.Errorf("got %s", got)
 	}
 	var out strings.Builder

@@ -1,8 +1,6 @@
 package replay
 
 import (
-	"slices"
-
 	"raftscope/internal/base/election"
 	"raftscope/sm/catalog"
 )
@@ -52,15 +50,6 @@ func (q Quorum) UpToDate(voter string) bool {
 // voters' own configurations, as Ongaro's dissertation does (section 4.1). Raft's voters refuse a candidate that has no vote there.
 func (q Quorum) CanWin(takesPart func(voter string) bool) bool {
 	return q.config.Elects(q.node, func(voter string) bool { return takesPart(voter) && q.UpToDate(voter) })
-}
-
-// Awaited returns the other voters that have not confirmed an index to the leader, and how many of them it needs to commit.
-// That is 0 or less if it has its majority. The leader counts itself, because it stores an entry before it sends it.
-func (q Quorum) Awaited(index uint64) (voters []string, needed int) {
-	voters = slices.DeleteFunc(slices.Clone(q.config.Voters), func(voter string) bool {
-		return voter == q.node || q.v.Progress(q.node, voter).Match >= index
-	})
-	return voters, q.Needs() - (len(q.config.Voters) - len(voters))
 }
 
 // lastEntry returns the entry that a node compares in an election (state.go, getLastEntry). After a disk error, raft goes by

@@ -1,7 +1,6 @@
 package replay_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -68,26 +67,4 @@ func TestQuorumCanWin(t *testing.T) {
 	h.Attr(nodes["n2"], catalog.AttrRaftLastIndex, 1)
 	h.Attr(nodes["n2"], catalog.AttrRaftLastTerm, 1)
 	winners("n2's raft does not know of that entry", "n1")
-}
-
-func TestQuorumAwaited(t *testing.T) {
-	for _, c := range []struct{ config, confirmed, want string }{
-		{"1: n1 n2 n3, n4 nonvoter", "", "[n2 n3] 1"},
-		{"1: n1 n2 n3, n4 nonvoter", "n4", "[n2 n3] 1"},
-		{"1: n1 n2 n3, n4 nonvoter", "n2", "[n3] 0"},
-		{"1: n1 n2 n3 n4", "n2", "[n3 n4] 1"},
-		{"1: n2 n3 n4", "", "[n2 n3 n4] 2"}, // the leader removes itself
-		{"1: n1", "", "[] 0"},
-	} {
-		h, nodes := configured(t, c.config)
-		h.Move(nodes["n1"], "candidate", "leader")
-		h.entry("n1", 1, "stored", 2, 2, "")
-		h.rpc(2, "n1>n3", 0, 1) // only the entry before
-		if c.confirmed != "" {
-			h.rpc(2, "n1>"+c.confirmed, 1, 1)
-		}
-		if got := fmt.Sprint(h.timeline().View().Quorum("n1").Awaited(2)); got != c.want {
-			t.Errorf("%+v: n1 awaits %s", c, got)
-		}
-	}
 }

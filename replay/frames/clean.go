@@ -10,9 +10,6 @@ import (
 // Clean returns s without characters that could control a terminal, or make a line read as something else.
 func Clean(s string) string { return human.Clean(s) }
 
-// CleanJSON returns JSON with the characters escaped that Clean removes or replaces.
-func CleanJSON(valid []byte) []byte { return human.CleanJSON(valid) }
-
 func cleanHeader(h *wire.Header) {
 	cleaned := make(map[string]string, len(h.Versions))
 	for name, version := range h.Versions {

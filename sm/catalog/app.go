@@ -121,15 +121,6 @@ type Difference struct{ Path, Here, There, Node string }
 // String returns the four fields as Go string literals.
 func (d Difference) String() string { return literals(d.Path, d.Here, d.There, d.Node) }
 
-// ParseDifference parses the result of String, or returns the first of Differences.
-func ParseDifference(text string) (d Difference, ok bool) {
-	all, ok := ParseDifferences(text)
-	if !ok {
-		return Difference{}, false
-	}
-	return all.first(), true
-}
-
 // Differences is like Difference, for all fields. Fields has at least one: Old is the value here, and New that on Node.
 type Differences struct {
 	Fields Changes

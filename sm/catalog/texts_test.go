@@ -37,8 +37,10 @@ func reparse(like fmt.Stringer, text string) fmt.Stringer {
 		c, _ := ParseChanges(text)
 		return c
 	case Difference:
-		d, _ := ParseDifference(text)
-		return d
+		if d, ok := ParseDifferences(text); ok {
+			return d.first()
+		}
+		return Difference{}
 	case Differences:
 		d, _ := ParseDifferences(text)
 		return d

@@ -84,7 +84,8 @@ func (d *doubtful) add(c Call) {
 	d.first = d.first[:min(d.count, listedMax)]
 }
 
-// Text returns what replay.View.ClientsText prints.
+// Text returns a line for each client in the background. If there are any, or if somebody retried a write, it also lists the
+// writes that were applied twice or in spite of an error.
 func (t *Tally) Text() string {
 	var b strings.Builder
 	for _, c := range t.Clients {

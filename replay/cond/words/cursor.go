@@ -159,11 +159,6 @@ func (c *Cursor) Unknown(w Word, expected string, known []string) error {
 	return e
 }
 
-// Instead returns the error for a word whose meaning has another name here.
-func (c *Cursor) Instead(w Word, name string) error {
-	return &Error{Line: c.line, Column: w.Column, Word: shownWord(w), Expected: name, meant: name}
-}
-
 // shownWord returns the word for an error. An empty quoted word must not look like the end of the
 // line.
 func shownWord(w Word) string {

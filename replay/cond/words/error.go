@@ -1,7 +1,6 @@
 package words
 
 import (
-	"cmp"
 	"fmt"
 
 	"raftscope/internal/base/human"
@@ -19,7 +18,6 @@ type Error struct {
 	Expected string // what is allowed instead
 
 	known []string // known words, to suggest one
-	meant string   // the word to suggest, even if it is not similar
 
 	// Unfinished means that a later word could still fix the error. For example, an option may
 	// conflict with the default of another one.
@@ -52,7 +50,7 @@ func (e *Error) Message() string {
 
 // Suggestion returns the word that Message suggests instead of Word, or "".
 func (e *Error) Suggestion() string {
-	if near := cmp.Or(e.meant, Nearest(e.Word, e.known)); near != e.Word {
+	if near := Nearest(e.Word, e.known); near != e.Word {
 		return near
 	}
 	return ""
@@ -60,9 +58,6 @@ func (e *Error) Suggestion() string {
 
 // Nearest returns the known word that is most similar to a word, or "".
 func Nearest(word string, known []string) string { return human.Nearest(word, known) }
-
-// Unknown returns an error for an unknown name. It suggests the most similar known name, or else lists all.
-func Unknown(what, name string, known []string) error { return human.Unknown(what, name, known) }
 
 // OneOf returns the known words as a phrase for Error.Expected.
 func OneOf(known []string) string { return human.OneOf(known) }
