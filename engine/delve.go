@@ -13,7 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
@@ -21,7 +20,6 @@ import (
 	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // Delve opens the user's debugger at an event. A new process repeats the run, and waits where the event is recorded.
@@ -101,8 +99,7 @@ func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 	defer delves.Add(-1)
 	var s *Session
 	var rest []Line
-	err := repeatWith(d.opt.refills, func(refills cluster.Refills) (err error) {
-		d.opt.refills = refills
+	err := retryDiverged(func() (err error) {
 		s, rest, err = d.reach(untilCtrlC)
 		return err
 	})
@@ -129,7 +126,7 @@ func (d *Delve) reach(ctx context.Context) (s *Session, rest []Line, err error) 
 	s, err = s.drive(ctx, func() error {
 		for rest = d.journal.Lines; !s.trapped; rest = rest[1:] {
 			if len(rest) == 0 {
-				return s.again.diverged(sm.Event{})
+				return s.again.diverged()
 			}
 			if err := runLines(s, rest[:1], nil); err != nil {
 				return err

@@ -16,7 +16,7 @@
 // # Acting in the past
 //
 // [Resume] returns a session at an earlier moment. It repeats the commands so far in a new process, and compares every event.
-// [Ahead] starts that while the user is still looking. If a run of an earlier release differs, refills.go searches for the cause.
+// [Ahead] starts that while the user is still looking.
 //
 // On linux/amd64, Resume starts from a checkpoint: a paused fork of the process, with a copy of its files. It must be a fork,
 // because raft's state is in goroutines. Package forkproc says why a fork works here. trail.go orders the [Checkpoints],

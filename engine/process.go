@@ -80,7 +80,7 @@ func (s *Session) startProgram(wall bool) error {
 	}
 	cmd.Env = append(os.Environ(), protocol.DebuggeeEnv+"=1", protocol.AppEnv+"=", protocol.DirEnv+"="+string(dir), protocol.BaseEnv+"="+s.setup.base,
 		protocol.PauseEnv+"="+s.setup.pause.String(), protocol.CheckpointsEnv+"="+every.String(), protocol.TrapEnv+"="+s.opt.trap,
-		protocol.RefillsEnv+"="+protocol.FormatRefills(s.opt.refills), "GOTRACEBACK=all")
+		"GOTRACEBACK=all")
 	if wall {
 		cmd.Env = append(cmd.Env, protocol.WallEnv+"=1")
 	} else {

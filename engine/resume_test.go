@@ -3,7 +3,7 @@ package engine
 import (
 	"context"
 	"errors"
-	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -100,40 +100,6 @@ func TestAhead(t *testing.T) {
 	}
 }
 
-func TestOldRecordingsOfWindowsRepeat(t *testing.T) {
-	line := func(path string) sm.Event { return sm.Event{Type: sm.Log, Text: "reaping snapshot: path=" + path} }
-	if !repeats(line("n1/snapshots"), line(`n1\snapshots`)) || repeats(line("n1/snapshots"), line(`n2\snapshots`)) {
-		t.Error("expected only the separator to be ignored")
-	}
-}
-
-// These recordings show errors of their release. They open, and run again up to the error.
-func TestCorrectedRunsSayWhyTheyDiffer(t *testing.T) {
-	tier.Slow(t)
-	if race.Enabled || !strings.HasPrefix(runtime.Version(), "go1.26") {
-		t.Skip("select picks differently than in the recordings")
-	}
-	for name, why := range map[string]string{"bandwidth-overlap": "overlapping faults", "disk-expiry": "overlapping faults", "cut-snapshot": "crossed such a partition"} {
-		l, err := load.Open("testdata/eb760cf2/"+name+".rsc", load.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		run := l.Timeline()
-		if err := errors.Join(l.Run(t.Context()), l.Close()); err != nil || run.View().Missing() > 0 || run.Damage().Events > 0 {
-			t.Fatalf("%s is not intact: %v", name, err)
-		}
-		var a Ahead
-		defer a.Close()
-		if _, err := a.Resume(t.Context(), run.View()); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), why) {
-			t.Errorf("%s: got %v, want %q", name, err, why)
-		}
-		faults := run.View().Faults()
-		if s, err := a.Resume(t.Context(), run.At(int(faults[1]))); err != nil || s.Close() != nil {
-			t.Errorf("%s, before its second fault: %v", name, err)
-		}
-	}
-}
-
 func TestEndlessWaitGivesUpAndRepeats(t *testing.T) {
 	tier.Slow(t)
 	s := start(t, "cluster disk-rate=1MB/s snapshot-size=10TB", SessionOptions{})
@@ -150,5 +116,42 @@ func TestEndlessWaitGivesUpAndRepeats(t *testing.T) {
 	defer a.Close()
 	if again, err := a.Resume(t.Context(), s.Timeline().View().Later(s.Now())); err != nil || again.Close() != nil {
 		t.Errorf("it does not repeat: %v", err)
+	}
+}
+
+func TestOnlyDivergedRunsAreRetried(t *testing.T) {
+	for _, c := range []struct {
+		results []error // of each try that is expected
+		want    error
+	}{
+		{[]error{ErrDiverged, nil}, nil},
+		{[]error{ErrDiverged, ErrDied}, ErrDied},
+		{slices.Repeat([]error{ErrDiverged}, TriesMax), ErrDiverged},
+	} {
+		tries := 0
+		err := retryDiverged(func() error {
+			tries++
+			return c.results[tries-1]
+		})
+		if err != c.want || tries != len(c.results) {
+			t.Errorf("%v: got %v after %d tries", c.results, err, tries)
+		}
+	}
+}
+
+// These recordings show errors of release 0.4.0, so they cannot be re-executed. They still open.
+func TestRunsWithCorrectedErrorsOpen(t *testing.T) {
+	for _, name := range []string{"bandwidth-overlap", "disk-expiry", "cut-snapshot"} {
+		l, err := load.Open("testdata/eb760cf2/"+name+".rsc", load.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := l.Timeline()
+		if err := errors.Join(l.Run(t.Context()), l.Close()); err != nil || run.View().Missing() > 0 || run.Damage().Events > 0 {
+			t.Errorf("%s is not intact: %v", name, err)
+		}
+		if faults := run.View().Faults(); len(faults) < 2 {
+			t.Errorf("%s has %d faults, want at least 2", name, len(faults))
+		}
 	}
 }

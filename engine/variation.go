@@ -41,7 +41,7 @@ type Variation struct {
 
 // With returns a variation of the journal. It runs nothing. It ignores typed words that do not give the journal's commands.
 func (j *Journal) With(c grammar.Cluster, typed ...save.Typed) *Variation {
-	// The commands of an earlier release keep their meaning.
+	// The commands of an old share token keep their meaning.
 	c.Compat, c.SendReads = c.Compat || j.Cluster.Compat, c.SendReads && j.Cluster.SendReads
 	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: Counterparts{}}
 	for _, t := range typed {

@@ -12,16 +12,15 @@ import (
 // A line must say how a removed leader ends, also if the run ends before that leader has.
 func TestRemovedLeader(t *testing.T) {
 	tier.Slow(t)
-	for _, cluster := range []string{"cluster leader=n1", "cluster leader=n1 compat=on"} {
-		for _, end := range []string{"", " ; advance 1s ; restart n1"} {
-			line, err := lineOf(t, runIn(t, cluster, "run until leader ; remove n1 wait"+end).View())
-			if err != nil {
-				t.Fatal(err)
-			}
-			story := parseShared(t, line)
-			if err := playShared(t, story); err != nil || story.Cluster.String() != cluster {
-				t.Errorf("%s%s: got %s: %v", cluster, end, story.Cluster, err)
-			}
+	const cluster = "cluster leader=n1"
+	for _, end := range []string{"", " ; advance 1s ; restart n1"} {
+		line, err := lineOf(t, runIn(t, cluster, "run until leader ; remove n1 wait"+end).View())
+		if err != nil {
+			t.Fatal(err)
+		}
+		story := parseShared(t, line)
+		if err := playShared(t, story); err != nil || story.Cluster.String() != cluster {
+			t.Errorf("%s%s: got %s: %v", cluster, end, story.Cluster, err)
 		}
 	}
 }

@@ -70,7 +70,7 @@ func (s *server) serve() error {
 	if err != nil {
 		return err
 	}
-	cmds, err := grammar.ParseLine(1, line)
+	cmds, err := grammar.Parser{Recorded: true}.Line(1, line)
 	if err != nil {
 		return fmt.Errorf("cluster line: %w", err)
 	}
@@ -85,17 +85,12 @@ func (s *server) serve() error {
 	if err := s.begin(); err != nil {
 		return err
 	}
-	refills, err := protocol.ParseRefills(os.Getenv(protocol.RefillsEnv))
-	if err != nil {
-		return err
-	}
 	s.began = rawio.Now()
 	s.trap = protocol.ParseTrap(os.Getenv(protocol.TrapEnv))
 	s.world = cluster.New(c, cluster.Options{
 		Base: os.Getenv(protocol.BaseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall, WriteThrough: s.trap != nil,
 		Lender: s.lender(),
 	})
-	s.world.SetRefills(refills)
 	s.armTrap()
 	for {
 		if err := s.report(protocol.Done, nil); err != nil {
@@ -151,8 +146,6 @@ func (s *server) command(line string) (err error) {
 		if limit, err = protocol.ParseLimit(text); err != nil {
 			return err
 		}
-	} else {
-		s.world.SetRefills(nil) // the repetition is over, and a copy may have left it early
 	}
 	cmds, err := grammar.ParseRecorded(line)
 	for _, cmd := range cmds {

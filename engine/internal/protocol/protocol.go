@@ -14,8 +14,6 @@ package protocol
 
 import (
 	"fmt"
-	"strconv"
-	"strings"
 	"time"
 
 	"raftscope/engine/internal/cluster"
@@ -47,8 +45,6 @@ const (
 	CheckpointsEnv = "RAFTSCOPE_CHECKPOINTS"
 	// TrapEnv is where it waits for Delve, or empty. See FormatTrap.
 	TrapEnv = "RAFTSCOPE_TRAP"
-	// RefillsEnv has the cluster.Refills, until the first command without a limit. See FormatRefills.
-	RefillsEnv = "RAFTSCOPE_REFILLS"
 )
 
 // StuckAfter is how long a running debuggee may be silent, in real time. It normally reports every half second.
@@ -129,21 +125,6 @@ func ParseTrap(text string) *peek.Point {
 		return nil
 	}
 	return &p
-}
-
-// FormatRefills returns the value of RefillsEnv: numbers, with spaces between them.
-func FormatRefills(r cluster.Refills) string { return strings.Trim(fmt.Sprint(r), "[]") }
-
-// ParseRefills is the inverse of FormatRefills.
-func ParseRefills(text string) (r cluster.Refills, err error) {
-	for field := range strings.FieldsSeq(text) {
-		events, err := strconv.Atoi(field)
-		if err != nil {
-			return nil, fmt.Errorf("read %s: %w", RefillsEnv, err)
-		}
-		r = append(r, events)
-	}
-	return r, nil
 }
 
 // These payloads of a status frame can come in the middle of an instant. A Report only comes between two.
