@@ -61,7 +61,6 @@ type StoreViewJSON struct {
 	Last      uint64 `json:"last"`
 	LastTerm  uint64 `json:"last_term,omitempty"`
 	Stored    uint64 `json:"stored"`              // later entries are still being written
-	Durable   uint64 `json:"durable"`             // the former name of Stored
 	Compacted uint64 `json:"compacted,omitempty"` // entries up to here are only in the snapshot
 }
 
@@ -135,7 +134,7 @@ func (l *LogViews) json() *ViewsJSON {
 		j.Raft = &RaftViewJSON{l.RaftLast, l.RaftLastTerm}
 	}
 	if s := l.Store; s.Last > 0 || s.Compacted > 0 {
-		j.Store = &StoreViewJSON{First: s.First, Last: s.Last, Stored: s.Stored, Durable: s.Stored, Compacted: s.Compacted}
+		j.Store = &StoreViewJSON{First: s.First, Last: s.Last, Stored: s.Stored, Compacted: s.Compacted}
 		if s.Last == l.Node.Last { // else LastTerm is the term of a snapshot that ends later
 			j.Store.LastTerm = l.Node.LastTerm
 		}

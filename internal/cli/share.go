@@ -73,7 +73,7 @@ const notSendersRun = "this is not what the sender saw: "
 
 // play is story.Play. It first prints the commands to w, because they come from somebody else and may take long.
 func play(ctx context.Context, story *scenario.Shared, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
-	all := append([]string{story.Cluster.String()}, story.Commands()...)
+	all := append([]string{story.Cluster.WithoutSwitches().String()}, story.Commands()...)
 	fmt.Fprintln(w, "The line runs these commands:")
 	for _, text := range all[:min(len(all), commandsShown)] {
 		fmt.Fprintln(w, " ", human.Clean(human.Clip(text, 200)))

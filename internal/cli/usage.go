@@ -90,7 +90,7 @@ func writeCommands(b *strings.Builder, c *cobra.Command, width int) {
 }
 
 // rareFlags are left out of the help. The man page and the completion have them.
-var rareFlags = []string{"stats", "compat", "snapshot-read"}
+var rareFlags = []string{"stats"}
 
 // writeFlags prints a section of the flags, unless it is empty.
 func writeFlags(b *strings.Builder, c *cobra.Command, section string, width int) {

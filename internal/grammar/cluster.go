@@ -57,8 +57,8 @@ type Cluster struct {
 	Inflight   int
 	Quiet      bool
 	FileSize   bool
-	Compat     bool // the run is from an earlier release: see EventText
-	SendReads  bool // snapshot-read; it is off in runs of earlier releases: see EventText
+	Compat     bool // a node that goes down releases its held requests, and a removed leader ends abruptly: see storedOptions
+	SendReads  bool // fault rules hit a leader that reads a snapshot to send it: see storedOptions
 	Start      bool
 
 	// Zero means no limit, or the real size.
@@ -89,7 +89,7 @@ type Cluster struct {
 // DefaultCluster returns the cluster of a scenario without a cluster command.
 func DefaultCluster() Cluster {
 	var c Cluster
-	for _, o := range options() {
+	for _, o := range storedOptions() {
 		if !o.set(&c, o.Default) {
 			panic("grammar: invalid default of " + o.Name)
 		}
@@ -117,6 +117,12 @@ func (c *Cluster) Name(names []string) error {
 // ReadsToSend reports whether a leader's read of the snapshot that it sends can be a disk operation.
 func (c Cluster) ReadsToSend() bool { return c.SendReads && !c.Compat }
 
+// WithoutSwitches returns the cluster as a user can type it, without the switches of an old share token.
+func (c Cluster) WithoutSwitches() Cluster {
+	c.Compat, c.SendReads = false, true
+	return c
+}
+
 // NodeNames returns the names of the nodes, in order.
 func (c Cluster) NodeNames() []string {
 	if c.Names != "" {
@@ -142,7 +148,7 @@ func (c Cluster) Members() (voters, nonvoters []string) {
 // String returns the command as text, with the options that differ from their defaults. See retransmitOption for an exception.
 func (c Cluster) String() string {
 	text := "cluster"
-	for _, o := range options() {
+	for _, o := range storedOptions() {
 		v := o.get(&c)
 		isNamed := v != o.Default || o.Name == retransmitOption && c.Retransmits()
 		if isNamed && (o.Name != nodesOption || c.Names == "") {

@@ -59,16 +59,15 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
-// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on, snapshot-read=off or
-// retransmit=off have the text that earlier releases gave them, so that their runs repeat exactly.
+// EventText returns a command as a run records it. An abrupt stop and a cluster with retransmit=off or the switches of
+// storedOptions have the text that earlier releases gave them, so that their runs repeat exactly.
 func EventText(c Command) string {
 	switch c := c.(type) {
 	case Stop:
 		c.Abrupt = false
 		return c.String()
 	case Cluster:
-		c.Compat, c.SendReads = false, true
-		return strings.Replace(c.String(), " "+retransmitOption+"=off", "", 1)
+		return strings.Replace(c.WithoutSwitches().String(), " "+retransmitOption+"=off", "", 1)
 	}
 	return c.String()
 }

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/sm/catalog"
 )
 
 // Error is an error in the text. All functions of this package return it; ParseFile wraps it in
@@ -48,7 +49,28 @@ func ParseLine(line int, text string) ([]Command, error) {
 
 // ParseRecorded parses a line that a parser has accepted before, so it accepts any node.
 func ParseRecorded(text string) ([]Command, error) {
-	return Parser{Kinds: kinds(), Recorded: true, anyNode: true}.Line(1, text)
+	for {
+		all, err := Parser{Kinds: kinds(), Recorded: true, anyNode: true}.Line(1, text)
+		wrong, ok := errors.AsType[*Error](err)
+		if !ok {
+			return all, err
+		}
+		if text, ok = withCurrentState(text, wrong); !ok {
+			return all, err
+		}
+	}
+}
+
+// withCurrentState replaces a refused word that release 0.1.0 recorded for a state of an entry. ok is false for any other word.
+func withCurrentState(line string, wrong *Error) (_ string, ok bool) {
+	current := catalog.CurrentName(catalog.Entry.Name(), wrong.Word)
+	if current == wrong.Word {
+		return line, false
+	}
+	runes := []rune(line)
+	at := min(max(wrong.Column-1, 0), len(runes))
+	rest, ok := strings.CutPrefix(string(runes[at:]), wrong.Word)
+	return string(runes[:at]) + current + rest, ok
 }
 
 // Line parses the commands of one line. line is its number, for positions. Blank lines and

@@ -63,7 +63,11 @@ func (r *Reader) ClusterOptions() string {
 
 // optionsOf returns the options that set the fields of a cluster.
 func (r *Reader) optionsOf(c *Cluster) (all []option) {
-	for _, o := range options() {
+	known := options()
+	if r.script.recorded {
+		known = storedOptions()
+	}
+	for _, o := range known {
 		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			if o.Name == LeaderOption {
 				o.Words = c.Electable() // only for completion, because later options can add voters

@@ -60,8 +60,6 @@ func (r *Reader) print() Command {
 		c.What = PrintMachine
 	case isNode && (!isPrintWord(w.Text) || lacksArgument):
 		c.What = PrintNode
-	case (w.Is(string(PrintSettings)) || w.Is(string(PrintWinners))) && slices.Contains(r.script.scope.Nodes, w.Text): // as in earlier releases
-		c.What = PrintNode
 	default:
 		if w.Typed() == "" {
 			r.OfferFree(w, words.AnyText)

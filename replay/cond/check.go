@@ -123,7 +123,7 @@ func (p *parser) checkAnyState(w words.Word, kind string) error {
 	}
 	var all []string
 	for _, k := range s.Kinds {
-		if k.States == nil || k.has(s.currentState(k.Name, w.Text)) {
+		if k.States == nil || k.has(w.Text) {
 			return nil
 		}
 		all = append(all, k.States...)

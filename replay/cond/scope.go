@@ -1,7 +1,6 @@
 package cond
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -42,18 +41,6 @@ func (k Kind) explain(state string) string {
 	return "a state of " + k.Name
 }
 
-// currentState returns today's name for a former name of a state. If kind is empty, the state can be of
-// any kind.
-func (s Scope) currentState(kind, state string) string {
-	lower := strings.ToLower(state)
-	current := catalog.CurrentName(cmp.Or(kind, catalog.Entry.Name()), lower)
-	inUse := func(k Kind) bool { return (kind == "" || k.Name == kind) && k.has(state) }
-	if current == lower || slices.ContainsFunc(s.Kinds, inUse) {
-		return state
-	}
-	return current
-}
-
 // kind finds a kind by its name.
 func (s Scope) kind(name string) (Kind, bool) {
 	for _, k := range s.Kinds {
@@ -92,7 +79,7 @@ func (s Scope) checkState(c *words.Cursor, w words.Word, kind, or string) error 
 		}
 		return nil
 	}
-	if !w.Quoted && k.has(s.currentState(kind, w.Text)) {
+	if !w.Quoted && k.has(w.Text) {
 		return nil
 	}
 	c.Offer(w, words.Choices("a state of "+kind, k.States)...)
@@ -152,7 +139,7 @@ func (s Scope) meansNode(w words.Word, kind string) bool {
 		return s.HasNode(w)
 	}
 	k, _ := s.kind(kind)
-	return k.States != nil && !k.has(s.currentState(kind, w.Text)) && nodename.Valid(w.Text)
+	return k.States != nil && !k.has(w.Text) && nodename.Valid(w.Text)
 }
 
 // isName reports whether a text is a valid name.

@@ -100,7 +100,7 @@ func (p *parser) machineState() (Ref, string, error) {
 		return Ref{}, "", err
 	}
 	p.Take()
-	return m, p.scope.currentState(m.Kind, w.Text), nil
+	return m, w.Text, nil
 }
 
 // ref reads OPERATION.
@@ -202,7 +202,7 @@ func (p *parser) count() (Cond, error) {
 			return nil, err
 		}
 		p.Take()
-		c.State = p.scope.currentState(c.Kind, w.Text)
+		c.State = w.Text
 	}
 	var err error
 	c.Op, c.N, err = p.comparison()

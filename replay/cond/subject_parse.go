@@ -130,7 +130,7 @@ func (p *parser) stateIs(w words.Word) (Cond, error) {
 		p.offerStates(w, "")
 		return nil, p.Fail(w, "a state")
 	}
-	return StateIs{State: p.scope.currentState("", w.Text)}, nil
+	return StateIs{State: w.Text}, nil
 }
 
 func (p *parser) hasAttr(w words.Word) (Cond, error) {
@@ -216,7 +216,7 @@ func (p *parser) offerStates(w words.Word, suffix string) {
 // word is the next condition.
 func (p *parser) move(from words.Word) (Cond, error) {
 	const expected = "FROM>TO without spaces, like pending>writing"
-	c := MoveIs{From: p.scope.currentState("", from.Text)}
+	c := MoveIs{From: from.Text}
 	if c.From != "" && !isName(c.From) {
 		p.offerStates(from, ">")
 		return nil, p.Fail(from, expected)
@@ -231,7 +231,7 @@ func (p *parser) move(from words.Word) (Cond, error) {
 			p.offerStates(to, "")
 			return nil, p.Fail(to, "a state")
 		}
-		c.To = p.scope.currentState("", p.Take().Text)
+		c.To = p.Take().Text
 	}
 	if c == (MoveIs{}) {
 		return nil, p.Fail(gt, expected)

@@ -73,8 +73,7 @@ const (
 	Unseen    = "UNSEEN"
 )
 
-// CurrentName returns today's name of a state. Older recordings and scenarios call Stored
-// "durable".
+// CurrentName returns today's name of a state. Recordings of release 0.1.0 call Stored "durable".
 func CurrentName(kind, state string) string {
 	if kind == Entry.Name() && state == "durable" {
 		return Stored

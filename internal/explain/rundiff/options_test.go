@@ -56,8 +56,6 @@ var otherValues = map[string]string{
 	"inflight":      "1",
 	"quiet":         "off",
 	"file-size":     "on",
-	"compat":        "on",
-	"snapshot-read": "off",
 	"start":         "off",
 
 	"ProtocolVersion":          "2",
@@ -89,11 +87,9 @@ const n1Leads = "elect n1\nrun until leader n1\nrun until idle\n"
 
 // otherCommands replaces eventful for the options that cannot run it, or need a certain fault.
 var otherCommands = map[string]string{
-	"app":           "run until leader\nclient calls=2\nadvance 1s", // a snapshot of MockFSM would break a rule
-	"clock":         "run until leader\nwrite leader set a 1 wait",
-	"start":         "advance 3s",
-	"compat":        n1Leads + "hold message n1>n2\nwrite n1 set a 1 wait\ncrash n1\nadvance 1s",
-	"snapshot-read": n1Leads + "crash n3\nwrite n1 set a 1 x10 wait\nsnapshot n1 wait\ndelay restore n1 by=1s\nrestart n3\nadvance 3s",
+	"app":   "run until leader\nclient calls=2\nadvance 1s", // a snapshot of MockFSM would break a rule
+	"clock": "run until leader\nwrite leader set a 1 wait",
+	"start": "advance 3s",
 }
 
 // neededOptions has what both runs need for an option to have an effect.
@@ -119,9 +115,6 @@ func TestRunsThatDifferInOneOption(t *testing.T) {
 				t.Log(other)
 				commands := "\n" + cmp.Or(otherCommands[o.Name], eventful)
 				option := o.Name + "=" + o.Value(other)
-				if grammar.EventText(base) == grammar.EventText(other) {
-					option = "" // no event names an option that restores an earlier release's digests
-				}
 				compareInAllWays(t, run(t, base.String()+commands), run(t, other.String()+commands), option)
 			}
 		})

@@ -154,10 +154,9 @@ func IsPreamble(word string) bool {
 	return slices.ContainsFunc(preambles(), func(p phrase) bool { return slices.Contains(p.words, word) && len(p.words) == 1 })
 }
 
-// BeginsPowerCut reports whether some words begin with a phrase like "power cut", whose first word is no Verb. That leaves out
-// "power off": released scenarios take each node after its until= for one more node to crash.
+// BeginsPowerCut reports whether some words begin with a phrase like "power cut", whose first word is no Verb.
 func BeginsPowerCut(typed []string, c Cluster) bool {
-	if typed[0] != "power" || fold(at(typed, 1)) == "off" {
+	if typed[0] != "power" {
 		return false
 	}
 	meaning, _, _ := synonyms.find(typed[:min(2, len(typed))], c)

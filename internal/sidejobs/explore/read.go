@@ -139,6 +139,9 @@ func isClean(texts ...string) bool {
 	return !slices.ContainsFunc(texts, func(s string) bool { return human.Clean(s) != s })
 }
 
+// withoutSwitches removes two options that a search could have up to release 1.1.0. A scenario no longer takes them.
+var withoutSwitches = strings.NewReplacer(" compat=on", "", " snapshot-read=off", "")
+
 // readTexts reads the scenarios of all specimens.
 func (st *state) readTexts(dir string) error {
 	size := 0
@@ -157,7 +160,7 @@ func (st *state) readTexts(dir string) error {
 				return fmt.Errorf("the scenarios in %s have more than %d MiB", dir, textsBytesMax>>20)
 			}
 			sp.text = string(data)
-			if _, err = countCommands(path, sp.text); err != nil { // it also refuses control characters
+			if _, err = countCommands(path, withoutSwitches.Replace(sp.text)); err != nil { // it also refuses control characters
 				return err
 			}
 		}

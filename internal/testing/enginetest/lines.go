@@ -2,6 +2,7 @@
 package enginetest
 
 import (
+	"strings"
 	"testing"
 
 	"raftscope/internal/grammar"
@@ -9,10 +10,13 @@ import (
 	"raftscope/replay/cond"
 )
 
-// Cluster returns the cluster of a line like "cluster nodes=3".
+// Cluster returns the cluster of a line like "cluster nodes=3". The line may end with compat=on, which only old share tokens set.
 func Cluster(t testing.TB, line string) grammar.Cluster {
 	t.Helper()
-	return Commands(t, line)[0].(grammar.Cluster)
+	line, compat := strings.CutSuffix(line, " compat=on")
+	c := Commands(t, line)[0].(grammar.Cluster)
+	c.Compat = compat
+	return c
 }
 
 // Commands returns the commands of a line.
