@@ -218,7 +218,6 @@ func (m *Model) runOrStopFor(plays sm.ID) {
 
 // changePace changes the speed of the current run, and of later ones with the same purpose.
 func (m *Model) changePace(by int) {
-	m.settings.forgetPace()
 	if !m.pace.on { // start from the speed that space would use
 		m.pace.suit(m.situation(false).purpose())
 	}

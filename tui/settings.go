@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"strings"
 
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/grammar"
@@ -73,13 +72,6 @@ func (s *settings) keep(line string) {
 		s.lines[at] = line
 	}
 	s.changed = true
-}
-
-// forgetPace removes a stored pace, because the user has chosen another one. Else the last one that 0.4.0 stored would stay forever.
-func (s *settings) forgetPace() {
-	n := len(s.lines)
-	s.lines = slices.DeleteFunc(s.lines, func(line string) bool { return firstWord(line) == "pace" && !strings.Contains(line, ";") })
-	s.changed = s.changed || len(s.lines) < n
 }
 
 // save writes the settings if they have changed.

@@ -38,7 +38,7 @@ func TestSettings(t *testing.T) {
 	c.keys("space").shows("running 2/s")
 	c.keys("space").command("pace 4 ; theme dark")
 	c.saveSettings()
-	if text, _ := os.ReadFile(file); string(text) != "# mine\nquit\ntheme dark\n" {
+	if text, _ := os.ReadFile(file); string(text) != "# mine\npace 2\nquit\ntheme dark\n" {
 		t.Errorf("the file is %q", text)
 	}
 	if err := os.WriteFile(file, []byte("labels x\nquit\n"), 0o600); err != nil {
@@ -70,4 +70,18 @@ func themeOf(c *cockpit) string {
 		}
 	}
 	return "unknown"
+}
+
+func TestOwnPaceSurvivesAnotherPace(t *testing.T) {
+	const own = "pace 2x\n"
+	file := filepath.Join(t.TempDir(), "settings")
+	if err := os.WriteFile(file, []byte(own), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c := newCockpit(t, sevenSource(t), 120, 36, withSettings(file))
+	c.keys("+").shows("pace: 10x")
+	c.saveSettings() // as on quitting
+	if text, _ := os.ReadFile(file); string(text) != own {
+		t.Errorf("the file is %q, want %q", text, own)
+	}
 }

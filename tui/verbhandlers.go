@@ -90,7 +90,6 @@ func selectMachine(m *Model, id sm.ID) {
 
 func paceCommand(m *Model, speed prompt.Pace) {
 	m.pace.set(speed)
-	m.settings.forgetPace()
 	m.message.say("pace: " + m.pace.about())
 }
 
