@@ -59,7 +59,7 @@ func (w *Watcher) stateHash(x *entry, e *sm.Event) {
 	}
 	n.stateKnown = n.stateKnown || x.index == 1
 	if !n.stateKnown || n.applying > 1 && !w.app.runs { // in an app's batch, only the last entry has a hash
-		w.cannotDecide(StateMachineSafety, "what a state machine held after an entry is not known")
+		w.cannotDecide(StateMachineSafety, "what an FSM held after an entry is not known")
 		return
 	}
 	w.compareState(n, hashed(e.Text), x.term, x.index, e.Seq, x.id)
@@ -73,7 +73,7 @@ func (w *Watcher) compareState(n *node, hash, term, index, seq uint64, machine s
 	case n.stateDiffers:
 	case n.diverged != nil:
 		n.uncompared = s
-		w.cannotDecide(StateMachineSafety, "a state machine has diverged, so a further difference would not show")
+		w.cannotDecide(StateMachineSafety, "an FSM has diverged, so a further difference would not show")
 	case p.hash == 0 || p.hashNode.wasEdited(index, p.hashSeq):
 		p.hash, p.hashTerm, p.hashNode, p.hashSeq = hash, term, n, seq
 	case p.hash != hash && p.hashTerm == term:

@@ -137,7 +137,7 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		x.endApply()
 		x.early = false
 		if n.server {
-			w.cannotDecide(StateMachineSafety, "real servers do not record what is in their state machines")
+			w.cannotDecide(StateMachineSafety, "real servers do not record what is in their FSMs")
 		}
 	case stateTruncated, stateOverwritten:
 		x.removed(w, e)
