@@ -83,8 +83,6 @@ advance 4s
 restart leader
 advance 3s`
 
-const n1Leads = "elect n1\nrun until leader n1\nrun until idle\n"
-
 // otherCommands replaces eventful for the options that cannot run it, or need a certain fault.
 var otherCommands = map[string]string{
 	"app":   "run until leader\nclient calls=2\nadvance 1s", // a snapshot of MockFSM would break a rule
