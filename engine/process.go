@@ -88,7 +88,7 @@ func (s *Session) startProgram(wall bool) error {
 		// collection only when the debuggee asks for it. Raft seeds math/rand from the operating
 		// system (util.go). With randseednop=1, Go's default, that has no effect, and math/rand
 		// uses the runtime's generator.
-		cmd.Env = append(cmd.Env, protocol.WallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off")
+		cmd.Env = append(cmd.Env, protocol.WallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1,tracebacklabels=1", "GOGC=off", "GOMEMLIMIT=off")
 	}
 	if s.app != nil {
 		s.directToApp(cmd)

@@ -40,7 +40,7 @@
 //   - The linkname sched holds the lock of the monitor thread, which would preempt goroutines on a busy machine (monitor.go).
 //   - A jump in the mutex's clock fixes the order of its waiters. That needs writable code (mutexclock_linux_amd64.go).
 //   - ptrace sets the bytes behind the hash key, and so the order of an app's large maps (engine/hashkey_linux.go).
-//   - The pool of encoding/json keeps the draws of older runs with snapshots (engine/internal/cluster/jsonpool.go).
+//   - Equal pools and caches of encoding/json give equal draws in runs with snapshots (engine/internal/cluster/jsonpool.go).
 //
 // Without these, a feature is lost:
 //
