@@ -30,13 +30,22 @@ var corrections = map[string][]string{
 	// The bars of a histogram reach the p99.
 	secondRelease + " merged.slow":  {".histogram has 7 items, not 6", ".waits has 17 items, not 15"},
 	secondRelease + " servers.slow": {".histogram has 7 items, not 6", ".waits has 17 items, not 15"},
+	// A reason says FSM, like the manual.
+	secondRelease + " http-dump-n1.check": {".undecided[2]" + rewordedReason},
+	secondRelease + " merged.check":       {".undecided[1]" + rewordedReason},
+	secondRelease + " servers.check":      {".undecided[1]" + rewordedReason},
 }
+
+const rewordedReason = ".reason is real servers do not record what is in their FSMs, not real servers do not record what is in their state machines"
 
 // prose are the fields with sentences for people. They must stay, but their words may change.
 var prose = []string{"doc", "needs", "beyond", "source", "sentence"}
 
 // advice are the fields of a kind that say what the shipped scenarios do not reach. That changes with the scenarios.
 var advice = []string{"unreached", "unreachedNext"}
+
+// removed are the fields that the changelog's upgrade steps replace.
+var removed = []string{".views.store.durable"}
 
 func TestPromiseJSON(t *testing.T) {
 	tier.Slow(t)
@@ -136,6 +145,7 @@ func differences(at string, old, now any) (all []string) {
 			value, ok := now[key]
 			switch {
 			case slices.Contains(advice, key), ok && slices.Contains(prose, key):
+			case !ok && slices.ContainsFunc(removed, func(field string) bool { return strings.HasSuffix(at+"."+key, field) }):
 			case !ok:
 				all = append(all, at+"."+key+" is gone")
 			default:

@@ -26,6 +26,9 @@ var otherRuns = []string{
 	seventhRelease + "/recordings/windows.rsc",
 	tenthRelease + "/recordings/unreported.rsc",
 	tenthRelease + "/" + keptOfTenthRelease,
+	// They need a switch that only share tokens can set.
+	secondRelease + "/held/homework.rsc",
+	thirdRelease + "/recordings/unread-snapshot.rsc",
 	// A fault ended on a wrong value of its condition.
 	eighthRelease + "/recordings/until-text.rsc",
 	ninthRelease + "/recordings/until-fate.rsc",
@@ -53,7 +56,7 @@ func TestPromiseRunsRepeat(t *testing.T) {
 		}
 	}
 	// The others have no commands, lack their values, or need an app.
-	if want := 57; repeated != want {
+	if want := 55; repeated != want {
 		t.Errorf("%d runs repeat, want %d", repeated, want)
 	}
 }

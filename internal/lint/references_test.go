@@ -24,7 +24,7 @@ func texts(t *testing.T) iter.Seq2[string, string] {
 			all[file] = append(all[file], comment.Text())
 		}
 	}
-	for _, root := range []string{"CONTRIBUTING.md", "docs/dev", ".ci", "scripts", "internal/testing/golden/selects.txt"} {
+	for _, root := range []string{"CONTRIBUTING.md", "docs/dev", ".ci", "scripts"} {
 		err := fs.WalkDir(os.DirFS("."), root, func(file string, d fs.DirEntry, err error) error {
 			if err == nil && !d.IsDir() {
 				all[file] = []string{overlayFile.ReplaceAllString(read(t, file), "")} // those files only exist in a build

@@ -22,11 +22,13 @@ import (
 // comingTold are the scenarios with a golden file of what comes next.
 var comingTold = []string{"truncation", "freeze", "backoff", "restoring"}
 
-// surprising has the one answer of a scenario that does not come when it should. Raft is in a deadlock, and nobody
-// reads it.
+// surprising has the one forecast of a scenario that comes late.
 var surprising = map[string]string{
+	// Raft is in a deadlock, and nobody reads the response.
 	"borrowed-term":     "n3 learns that n1 rejected entry 4.",
 	"stuck-replication": "n1 learns that n3 rejected entry 29.",
+	// A pipeline has ended, and the probe cannot see whether it took raft's signal for new entries. So the recorded due time is too early.
+	"stress": "n3 tries to reach n2 again by then.",
 }
 
 // sendTime is the longest time between the end of a timer and the message that it sends.

@@ -1,7 +1,7 @@
 package gocmd
 
 import (
-	"flag"
+	goflag "flag"
 	"go/version"
 	"io/fs"
 	"os"
@@ -64,7 +64,7 @@ func TestRecorderFitsTheOldestGo(t *testing.T) {
 	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./plug", "./internal/...")
 }
 
-var oldestToolchain = flag.String("oldest-go", "", "record with this toolchain, like go1.23.12, which the go command downloads")
+var oldestToolchain = goflag.String("oldest-go", "", "record with this toolchain, like go1.23.12, which the go command downloads")
 
 // The first module gets all stand-ins, and the second one gets the files that they replace.
 func TestOldestGoRecords(t *testing.T) {
