@@ -122,17 +122,17 @@ func (v View) recoveredAt(n *node) uint32 {
 	return 0
 }
 
-// LostInRecovery returns the recovery after which no member of the cluster has an entry, although a node
+// LostInRecovery returns the recovery because of which no member of the cluster has a committed entry, although a node
 // that was left out may. It returns nil if there is no such recovery.
 func (v View) LostInRecovery(entry *Machine) *Machine {
-	r := v.lastRecovery(nil)
-	if r == nil || entry == nil || entry.key == nil || r.born < entry.born || v.Cluster() == nil {
+	if v.lastRecovery(nil) == nil || entry == nil || entry.key == nil || v.Cluster() == nil {
 		return nil
 	}
-	before := View{t: v.t, n: r.born}
-	if _, was := before.firstCommit(entry); !was || before.settled(entry) == "" {
+	commit, isCommitted := v.firstCommit(entry)
+	if !isCommitted {
 		return nil
 	}
+
 	var room [8]copies
 	all := v.copiesOf(entry, room[:0])
 	for l := range v.eachMember {
@@ -140,5 +140,45 @@ func (v View) LostInRecovery(entry *Machine) *Machine {
 			return nil
 		}
 	}
-	return r
+
+	committed := v.t.At(commit + 1)
+	for _, r := range slices.Backward(items(&v.t.recoveries)) {
+		isEarlier := int(r.born) < commit
+		if isEarlier && committed.isCommittedOutside(r, entry) || !isEarlier && r.born < v.n && v.omits(r, entry) {
+			return r
+		}
+	}
+	return nil
+}
+
+// omits reports whether a recovery's snapshot lacks an entry that was committed before it, and that some node still had then.
+func (v View) omits(recovery, entry *Machine) bool {
+	before, n := View{t: v.t, n: recovery.born}, recovery.life.node
+	if before.settled(entry) == "" {
+		return false
+	}
+
+	var room [8]copies
+	last, _ := catalog.ParsePosition(v.Of(recovery).Text(catalog.AttrSnapshot))
+	return last.Index < entry.key.Index || !before.has(n, entry, copiesOn(before.copiesOf(entry, room[:0]), n), installsMax)
+}
+
+// isCommittedOutside reports whether only nodes have committed an entry that a recovery has left out, and that the recovered node has not
+// added since. They know nothing of the recovery, so they continue as the old cluster if they are a majority of it.
+func (v View) isCommittedOutside(recovery, entry *Machine) bool {
+	listed := parseMembers(v.Of(recovery).Text(catalog.AttrRecovery))
+	if listed == nil {
+		return false
+	}
+
+	newest, _ := v.Members(recovery.Node())
+	isMember := func(node string) bool {
+		return listed.Of(node) != Outside || newest != nil && newest.Of(node) != Outside
+	}
+	for c := range v.eachCopy(entry) {
+		if c.history().committed && isMember(c.Node()) {
+			return false
+		}
+	}
+	return true
 }
