@@ -135,7 +135,8 @@ func (v *serverClaims) stateAt(at time.Time, led bool) State {
 }
 
 // rulesOutLeader reports whether a win would be in the logs, or whether too few voters remain that could follow a leader.
-func (s *standing) rulesOutLeader(at time.Time) bool {
+// With trustsRefusals, a voter that refuses connections counts as down.
+func (s *standing) rulesOutLeader(at time.Time, trustsRefusals bool) bool {
 	if s.vacancy == nil || s.vacancy.disproved {
 		return false
 	}
@@ -143,7 +144,7 @@ func (s *standing) rulesOutLeader(at time.Time) bool {
 	out := 0
 	for _, v := range s.servers {
 		hasNoRaft := v.life.lacksRaft() && v.idle.reaches(at)
-		isOut := hasNoRaft || v.campaigns.reaches(at) || v.refuses.reaches(at)
+		isOut := hasNoRaft || v.campaigns.reaches(at) || trustsRefusals && v.refuses.reaches(at)
 		if v.votes && isOut {
 			out++
 		}

@@ -75,7 +75,8 @@ func (c *chronicle) periodAt(now *moment, at time.Time) Period {
 		}
 	}
 
-	p.NoLeader = p.Leader == "" && now.rulesOutLeader(at)
+	p.NoLeader = p.Leader == "" && now.rulesOutLeader(at, true)
+	p.AssumesDown = p.NoLeader && !now.rulesOutLeader(at, false)
 	p.Outage = p.NoLeader && now.vacancy.counts
 	return p
 }
@@ -104,6 +105,7 @@ func (ch *Chronology) addPiece(s *Story, p piece) {
 	isBorder := isCited && ch.Events[n-1].weight > weightRoutine
 	if before != nil && p.continues(before) && !isBorder {
 		before.To = p.To
+		before.AssumesDown = before.AssumesDown || p.AssumesDown
 		return
 	}
 

@@ -48,6 +48,9 @@ type Period struct {
 	// NoLeader is set if the lines rule out a leader. Without it and without a Leader, they cannot tell.
 	NoLeader bool `json:"no_leader,omitempty"`
 	Outage   bool `json:"outage,omitempty"`
+
+	// AssumesDown is set if NoLeader only holds if the servers that refuse connections are down. A firewall can refuse them too.
+	AssumesDown bool `json:"assumes_down,omitempty"`
 }
 
 // Duration returns the length of the period.

@@ -30,7 +30,14 @@ func (s *Story) sentencesOf(h headline) []string {
 
 	leader := []string{sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}
 	all := slices.Concat(opening, details, leader, s.endSentences(h), s.Chronology.overruled.memberSentences())
+	all = append(all, s.Chronology.firewallSentence())
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+}
+
+// firewallSentence limits the rows without a leader, if one of them rests on refused connections.
+func (ch *Chronology) firewallSentence() string {
+	assumesDown := slices.ContainsFunc(ch.Rows, func(p Period) bool { return p.AssumesDown })
+	return sayIf(assumesDown, "If a firewall refused the connections, there may have been a leader.")
 }
 
 func (s *Story) allClearSentence() string {
