@@ -34,5 +34,8 @@ func Reproducible() error { return runtimeseed.Reproducible() }
 // election was won.
 func Unelected(v replay.View, chosen string) string { return cluster.Unelected(v, chosen) }
 
+// ForgeTrackedMax is how many entries of a server's log a node shows and checks: the newest ones.
+const ForgeTrackedMax = forge.TrackedMax
+
 // CheckForge returns an error that says why a node cannot start from a server's files, or nil.
 func CheckForge(s *evidence.Server) error { return forge.Check(s) }

@@ -205,7 +205,7 @@ func replayCockpit(t testing.TB, path string, w, h int, options ...option) *cock
 
 // filesSource returns a source with nothing but files.
 func filesSource(f evidence.Files) Source {
-	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string) error { return nil }}}
+	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string, *Plan) error { return nil }}}
 }
 
 // returningTo makes the cockpit open where a saved investigation has left off.

@@ -28,7 +28,7 @@ func init() {
 			help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
 		{keys: "/", do: searchFiles,
 			help: "search the contents of all entries"},
-		{keys: "y", do: copyKey,
+		{keys: "y", do: copyInFiles,
 			help: "copy the selection as text. In a recovery: copy peers.json"},
 		{keys: "esc", ask: closeInFiles,
 			help: "end a search, or go back to the previous page"},
@@ -89,6 +89,12 @@ func closeInFiles(m *Model) intent {
 	}}
 }
 
+func copyInFiles(m *Model) {
+	if !m.message.fail(m.display.files.view.Withheld()) {
+		copyKey(m)
+	}
+}
+
 func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display.files.view) } }
 
 func filesMotion(v keys.Verb) handler {
@@ -120,10 +126,14 @@ func startServers(m *Model) intent {
 		return m.fails(errors.New("no server is kept. Select one, and press enter"))
 	}
 
+	var shown *Plan
+	if recovers {
+		shown = &Plan{Keep: m.display.files.view.Named()}
+	}
 	return intent{do: func() {
 		m.display.files.starting = true
 		m.upkeep(offload(func() func() {
-			err := start(keep)
+			err := start(keep, shown)
 			return func() {
 				m.display.files.starting, m.quits = false, !m.message.fail(err)
 			}

@@ -19,12 +19,17 @@ import (
 // Files are the files of a cluster's servers. They take the place of the logs in view 2.
 type Files struct {
 	Cluster *evidence.Cluster // required
-	Keep    []string          // open at the recovery that keeps these servers; nil: at the overview
+	Plan    *Plan             // open at this recovery; nil: at the overview
 	First   bool              // open at the files, even if there are logs with a chronology
 
 	// Start prepares a cluster that runs from the files: the servers in keep after a recovery or, if keep is nil, all
-	// as they are. It is called in the background. If it succeeds, the cockpit ends. It may be nil.
-	Start func(keep []string) error
+	// as they are. shown is the Plan to return to. It is called in the background. If it succeeds, the cockpit ends. It may be nil.
+	Start func(keep []string, shown *Plan) error
+}
+
+// Plan is a recovery on the screen.
+type Plan struct {
+	Keep []string // the servers that the user has named. Without any, raftscope chooses them.
 }
 
 // openFiles is the state of the cockpit's files.
@@ -39,8 +44,8 @@ type openFiles struct {
 func (d *display) showFiles(f *Files, alone bool) {
 	d.files = openFiles{Files: f, view: files.New(f.Cluster), alone: alone}
 	d.panes.views[viewLogs], d.view = d.files.view, viewLogs
-	if f.Keep != nil {
-		d.files.view.Recover(f.Keep)
+	if f.Plan != nil {
+		d.files.view.Recover(f.Plan.Keep)
 	}
 }
 
@@ -133,7 +138,7 @@ func (filesScreen) neededKeys(d *display, _ *status) (all []hint) {
 	if opens := view.Opens(); opens != "" {
 		all = append(all, hint{"enter", opens})
 	}
-	if keep, _ := view.Kept(); len(keep) > 0 {
+	if keep, _ := view.Kept(); len(keep) > 0 && view.Withheld() == nil {
 		all = append(all, hint{"y", "copy peers.json"})
 	}
 	if view.Wide() {

@@ -48,7 +48,11 @@ func showStages(ctx context.Context, w io.Writer, doing string) (_ context.Conte
 	if !isTerminal(w) {
 		return ctx, sayIfSlow(w, doing)
 	}
+	return showMeter(ctx, w, doing)
+}
 
+// showMeter is showLine for work that reports its progress to the returned context.
+func showMeter(ctx context.Context, w io.Writer, doing string) (_ context.Context, erase func()) {
 	var meter progress.Meter
 	width := 0
 	return progress.With(ctx, &meter), showLine(w, func() string {

@@ -33,7 +33,7 @@ func TestRecoverGivesTheBetterCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	status, out, errs := call(t.Context(), "", "recover", "my files", "--peers")
+	status, out, errs := call(t.Context(), "", "recover", "my files", "--peers", "--keep", "alpha", "beta", "gamma")
 	var peers []struct{ ID, Address string }
 	if err := json.Unmarshal([]byte(out), &peers); err != nil || status != statusOK || len(peers) != 3 || peers[2].Address != "gamma:9" {
 		t.Errorf("got status %d and %s, expected three servers with gamma at gamma:9", status, out)

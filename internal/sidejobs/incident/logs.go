@@ -83,10 +83,31 @@ func identities(story *serverlog.Story) (all []evidence.Identity) {
 				k.LastLine = s.Last
 			}
 			k.Death = deathOfFiles(s.Death, story.NoYear)
+			k.Reached = reachedBy(s.Name, story)
 			all = append(all, k)
 		}
 	}
 	return all
+}
+
+// reachedBy returns how far a server got, according to its own lines.
+func reachedBy(server string, story *serverlog.Story) (r evidence.Reached) {
+	for _, e := range story.Events {
+		switch {
+		case e.Server != server:
+			continue
+		case e.Kind == serverlog.Won:
+			r.Term = e.Term
+		case e.Kind == serverlog.SnapshotTaken:
+			r.Snapshot = e.Index
+		default:
+			continue
+		}
+		if !story.NoYear {
+			r.At = e.At
+		}
+	}
+	return r
 }
 
 // deathOfFiles returns nil unless a server has died of its files.

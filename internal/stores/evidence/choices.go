@@ -54,24 +54,41 @@ func (r *Recovery) worst() Outcome {
 }
 
 // alternatives returns the outcome for each set of fit servers with the same log. No election decides their result.
-func (c *Cluster) alternatives() (all []Outcome) {
+// Unverified servers have sets of their own.
+func (c *Cluster) alternatives() []Outcome {
+	var verified, unverified []Outcome
 	for _, s := range c.worthKeeping().fit() {
-		all = c.addOutcome(all, s)
+		if s.isUnverified() {
+			unverified = c.addOutcome(unverified, s)
+		} else {
+			verified = c.addOutcome(verified, s)
+		}
 	}
-	return all
+	return append(verified, unverified...)
+}
+
+// verifiedFirst orders alternatives.
+func verifiedFirst(a, b Outcome) int {
+	switch {
+	case a.isVerified() == b.isVerified():
+		return 0
+	case a.isVerified():
+		return -1
+	}
+	return 1
 }
 
 // choicesMax is how many better choices are named.
 const choicesMax = 2
 
-// better returns the alternatives that lose less, or that avoid the recovery's risk. Of equal ones, that with
-// the newer log comes first: committing an entry too many harms less than losing one.
+// better returns the alternatives that lose less, or that avoid the recovery's risk or its unverified files. Of equal ones,
+// a verified one comes first, and then that with the newer log: committing an entry too many harms less than losing one.
 //
 // Counts do not say whose writes matter more. So a mix of histories gets the best choice of each, and
 // servers of one history get no choice of another.
 func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
 	slices.SortStableFunc(alternatives, func(a, b Outcome) int {
-		return cmp.Or(cmp.Compare(r.lost(a), r.lost(b)), b.Survives.Compare(a.Survives))
+		return cmp.Or(cmp.Compare(r.lost(a), r.lost(b)), verifiedFirst(a, b), b.Survives.Compare(a.Survives))
 	})
 	if r.Keep.spansHistories() {
 		return r.bestOfEachHistory(alternatives)
@@ -79,12 +96,18 @@ func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
 
 	limit := r.lost(r.worst())
 	for _, o := range alternatives {
-		avoidsRisk := r.Risk != "" && len(all) == 0 // one way to do that is enough
-		if o.Leaders[0].history == r.Keep[0].history && len(all) < choicesMax && (r.lost(o) < limit || avoidsRisk) {
+		isSafer := r.Risk != "" || r.avoidsUnverified(o, limit)
+		isBetter := r.lost(o) < limit || isSafer && len(all) == 0 // one safer choice is enough
+		if o.Leaders[0].history == r.Keep[0].history && len(all) < choicesMax && isBetter {
 			all = append(all, r.choice(o, r.advantage(o, limit)))
 		}
 	}
 	return all
+}
+
+// avoidsUnverified reports whether an alternative is verified, unlike the kept servers, and loses at most limit.
+func (r *Recovery) avoidsUnverified(o Outcome, limit uint64) bool {
+	return slices.ContainsFunc(r.Keep, (*Server).isUnverified) && o.isVerified() && r.lost(o) <= limit
 }
 
 // bestOfEachHistory returns a choice for each history, that with the newest entry first.
@@ -115,6 +138,8 @@ func (r *Recovery) advantage(o Outcome, limit uint64) string {
 	switch lost := r.lost(o); {
 	case avoidsUnfit && lost > 0:
 		text = "That avoids the damaged files, but you lose " + r.lostText(o) + "."
+	case r.Risk == "" && lost >= limit:
+		text = "That loses no more, and avoids the unverified files."
 	case !avoidsUnfit && lost >= limit:
 		text = "If you recover at all, that is safer: no election decides the result."
 	case lost > 0:
@@ -141,9 +166,11 @@ func (r *Recovery) sideAdvantage(o Outcome) string {
 	return text
 }
 
+// against begins each Risk.
+const against = "Do not use this peers.json. "
+
 // risk says what can happen if the kept servers should not be recovered together, or returns "".
 func (r *Recovery) risk() string {
-	const against = "Do not use this peers.json. "
 	const diverge = "silently keep other data than the leader, under the same indexes"
 
 	var longer Group // those that can lose the election to a log that is not newer

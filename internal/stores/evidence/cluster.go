@@ -38,6 +38,7 @@ type Identity struct {
 	LastLine   time.Time // when its log ends
 	LostData   time.Time // when it came back empty
 	Death      *Death    // nil unless it has died of its files
+	Reached    Reached
 }
 
 // Unused is a file or a folder that plays no part.
@@ -113,6 +114,7 @@ type Server struct {
 	cloned        bool   // another server has run with its ID
 	rejoined      bool   // see hasRejoined
 	wiped         bool   // it is in Cluster.Wiped
+	outdated      string // the sentence that shows that it has run since its files were copied; or empty
 	death         *Death
 }
 
@@ -133,6 +135,7 @@ func New(f Files) *Cluster {
 	c.locate(f.Known)
 	c.noteWipes(f.Known)
 	c.noteDeaths(f.Known)
+	c.noteOutdated(f.Known)
 	c.compare()
 	for _, s := range c.Servers {
 		s.Election = c.election(s)

@@ -17,17 +17,30 @@ type Checksum uint8
 const (
 	NoChecksum      Checksum = iota // as in Vault, and in rqlite 8 and 9
 	ChecksumPartial                 // some of its files are not here, or are being rewritten
-	ChecksumSkipped                 // it is too large
 	ChecksumMatches
+)
+
+// LogState says whether a store's entries are those that its server has.
+type LogState uint8
+
+// The worst state comes last.
+const (
+	LogComplete      LogState = iota
+	LogUncertain              // its newest entries may be missing
+	LastWriteDamaged          // these are the entries before that write, but bbolt would open the damaged state
 )
 
 // SnapshotStore is what a server's directory of snapshots shows as a whole.
 type SnapshotStore struct {
-	Unreadable string // a snapshot that Store.Snapshots lacks, because its meta.json cannot be read; or empty
-	IsRqlite   bool   // rqlite's own store never falls back on an older snapshot
+	NewestProblem string // like Snapshot.Problem, if the newest snapshot is too damaged to be in Store.Snapshots
+	IsRqlite      bool   // rqlite's own store never falls back on an older snapshot
+	IsIncremental bool   // the newest snapshot builds on older ones
 }
 
-// The next three are functions, because package replay/evidence promises all fields and methods of Store and Snapshot.
+// The next four are functions, because package replay/evidence promises all fields and methods of Store and Snapshot.
+
+// NoteLog records the state of a store's log, unless a worse one is known.
+func NoteLog(s *Store, state LogState) { s.logState = max(s.logState, state) }
 
 // SnapshotStoreOf returns the place for what a reader finds out about a store's snapshots.
 func SnapshotStoreOf(s *Store) *SnapshotStore { return &s.snapshotStore }
@@ -48,11 +61,11 @@ func IntegrityOf(s Snapshot) Integrity {
 
 // newestSnapshot returns the snapshot that a server tries first. That can be one that was not copied.
 func (s *Server) newestSnapshot() (_ Snapshot, ok bool) {
+	if problem := s.Store.snapshotStore.NewestProblem; problem != "" {
+		return Snapshot{Problem: problem}, true
+	}
 	if len(s.Store.Snapshots) > 0 {
 		return s.Store.Snapshots[0], true
-	}
-	if s.Store.snapshotStore.Unreadable != "" {
-		return Snapshot{Problem: "its meta.json cannot be read"}, true
 	}
 	return Snapshot{checksum: ChecksumPartial}, s.SnapshotMissing
 }
@@ -63,38 +76,4 @@ func (s *Server) integrity() Integrity {
 		return IntegrityOf(newest)
 	}
 	return ""
-}
-
-func (g Group) unverified() Group {
-	return g.where(func(s *Server) bool { return s.integrity() == Unverified })
-}
-
-func couldNotVerify(servers Group) string {
-	return "raftscope could not verify the " + verb(servers, "snapshot", "snapshots") + " of " + list(servers)
-}
-
-// unverifiedText returns a sentence after a space if some of the servers have unverified snapshots, or "".
-func unverifiedText(servers Group) string {
-	if some := servers.unverified(); len(some) > 0 {
-		return " " + couldNotVerify(some) + "."
-	}
-	return ""
-}
-
-// warnOfUnverified says why snapshots of the kept servers are unverified.
-func (r *Recovery) warnOfUnverified() {
-	reasons := [...]string{
-		NoChecksum:      "there is no checksum",
-		ChecksumPartial: "files are not here, or were being rewritten",
-		ChecksumSkipped: "the files are too large",
-	}
-	for checksum, reason := range reasons {
-		some := r.Keep.unverified().where(func(s *Server) bool {
-			newest, _ := s.newestSnapshot()
-			return newest.checksum == Checksum(checksum)
-		})
-		if len(some) > 0 {
-			r.warnf("%s: %s.", couldNotVerify(some), reason)
-		}
-	}
 }

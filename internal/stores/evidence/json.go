@@ -143,6 +143,7 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Outcomes []outcome  `json:"outcomes"`
 		Better   [][]string `json:"better,omitempty"`
 		Risk     string     `json:"risk,omitempty"`
+		Withheld string     `json:"withheld,omitempty"`
 		Start    []string   `json:"start,omitempty"`
 		Needless bool       `json:"needless"`
 		Unseen   bool       `json:"absent_majority"`
@@ -152,7 +153,7 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Servers  []server   `json:"servers"`
 		Steps    []Step     `json:"steps"`
 	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
-		Risk: r.Risk, Start: names(r.Start), Warnings: r.Notices(""), Steps: r.Steps}
+		Risk: r.Risk, Withheld: r.Withheld(), Start: names(r.Start), Warnings: r.Notices(""), Steps: r.Steps}
 	for _, s := range r.cluster.Servers {
 		out.Servers = append(out.Servers, server{s.Name, s.integrity(), s.death})
 	}

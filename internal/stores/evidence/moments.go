@@ -19,7 +19,7 @@ func (c *Cluster) checkMoments() {
 		c.add(Mixed, "The files may have been copied while the servers were running, or a disk may have lost data.",
 			why+" So the servers may have had more entries than you see.")
 	}
-	c.uneven = why != "" || slices.ContainsFunc(c.Servers, func(s *Server) bool { return len(s.Store.Problems) > 0 })
+	c.uneven = why != "" || slices.ContainsFunc(c.Servers, func(s *Server) bool { return len(s.Store.Problems) > 0 || s.isOutdated() })
 }
 
 // committedByFew describes a committed entry that a majority has not reached, or returns "".

@@ -25,7 +25,7 @@ type Recovery struct {
 	Better   []Choice  // sets of servers that lose less or avoid the risk, the best one first
 	Risk     string    // why Peers should not be used, and what can happen; or empty
 
-	Start    Group    // the kept servers that can elect a leader as they are; nil if they cannot, or should not
+	Start    Group    // the kept or outranked servers that can elect a leader as they are; nil if they cannot, or should not
 	Needless bool     // Start is enough: the cluster has not split
 	Unseen   bool     // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
@@ -39,6 +39,8 @@ type Recovery struct {
 
 	cluster     *Cluster
 	unit        unit
+	isDefault   bool  // the user has named no servers, not even in a peers.json
+	outranked   Group // fit servers that the default choice leaves out
 	skipRestore Group // see skippingRestore
 }
 
@@ -55,7 +57,8 @@ type Outcome struct {
 }
 
 // Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
-// those of a peers.json, or else all that have data and sound files. It only warns of an unfit server that it has to keep.
+// those of a peers.json, or else all that have data and sound files, and are not outranked.
+// It only warns of an unfit server that it has to keep.
 // It fails if a server is unknown, if that peers.json is wrong, or if raft would refuse.
 func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	if c.incomplete {
@@ -65,9 +68,16 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
+	r := &Recovery{cluster: c, isDefault: len(keep) == 0 && !c.hasPeersFile()}
+	r.Start = c.startable(kept) // a plain start destroys nothing, so unverified servers count
+	if r.isDefault {
+		r.outranked = c.outranked()
+		kept = kept.without(r.outranked...)
+	}
+
+	r.Keep = kept
+	r.Outcomes = c.outcomes(kept)
 	r.Unseen = c.absentSuffice(c.Configuration) || c.absentSuffice(c.configurationOf(kept[0]))
-	r.Start = c.startable(kept)
 	r.Needless = len(r.Start) > 0 && len(c.Sides) == 0
 	r.skipRestore = c.skippingRestore(kept)
 	r.doubt()
@@ -113,9 +123,11 @@ func canElect(servers Group) bool {
 // Names returns the names of the kept servers.
 func (r *Recovery) Names() []string { return names(r.Keep) }
 
-// chosen returns the servers to keep.
+func (c *Cluster) hasPeersFile() bool { return len(c.Peers)+len(c.badPeers) > 0 }
+
+// chosen returns the servers that the user has named, or else the best that are left.
 func (c *Cluster) chosen(keep []string) (kept Group, err error) {
-	if len(keep) == 0 && len(c.Peers)+len(c.badPeers) > 0 {
+	if len(keep) == 0 && c.hasPeersFile() {
 		return c.listed()
 	}
 	if len(keep) == 0 {

@@ -77,7 +77,7 @@ func (r *Recovery) caveats() (text string) {
 	if len(r.skipRestore) > 0 {
 		text += " With " + CleanSnapshot + " in place, a recovered rqlite loses the writes after its last snapshot."
 	}
-	return text + unverifiedText(r.Keep)
+	return text + unverifiedText(r.Keep) + r.outrankedText()
 }
 
 // doubtsData reports whether there is a doubt about the entries. A move raises none, nor does an empty server that is no member.
@@ -94,11 +94,15 @@ func (r *Recovery) doubtsData() bool {
 
 // anyway says what a needless recovery does.
 func (r *Recovery) anyway() string {
+	kept := verb(r.Keep, "it", "them")
+	if len(r.outranked) > 0 { // the sentence before is about other servers
+		kept = list(r.Keep)
+	}
 	if r.Risk != "" {
-		return "Do not recover them together: their raft logs differ." + unverifiedText(r.Keep)
+		return "Do not recover " + kept + " together: their raft logs differ." + unverifiedText(r.Keep) + r.outrankedText()
 	}
 
-	text := "If you recover " + verb(r.Keep, "it", "them") + " anyway, "
+	text := "If you recover " + kept + " anyway, "
 	if step := r.FirstStep(); step != "" {
 		text += "first " + step + ". Raft's log keeps all committed entries."
 	} else {
@@ -146,15 +150,16 @@ func (r *Recovery) Advice(flags string) (all []string) {
 	for _, choice := range r.Better {
 		text := "Better: keep only " + list(choice.Keep) + ". " + choice.Why
 		if r.Command != "" {
-			text += " Run: " + r.commandFor(choice) + flags
+			text += " Run: " + r.CommandFor(names(choice.Keep)) + flags
 		}
 		all = append(all, text)
 	}
 	return all
 }
 
-func (r *Recovery) commandFor(choice Choice) string {
-	return r.Command + " --keep " + strings.Join(names(choice.Keep), " ")
+// CommandFor returns Command for a recovery that keeps other servers.
+func (r *Recovery) CommandFor(keep []string) string {
+	return r.Command + " --keep " + strings.Join(keep, " ")
 }
 
 // FirstDoubts returns at most n sentences for Doubts. The last one may count the rest.

@@ -23,6 +23,7 @@ type Store struct {
 	Snapshots      []Snapshot      // newest first, as raft sorts them
 
 	snapshotStore SnapshotStore
+	logState      LogState
 
 	// Skipped is the number of old entries that Entries leaves out, because the log has too many.
 	Skipped uint64

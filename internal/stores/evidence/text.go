@@ -218,7 +218,7 @@ func (r *Recovery) Report(width int) string {
 		for _, choice := range r.Better {
 			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
 			if r.Command != "" {
-				p.WriteString("    " + r.commandFor(choice) + "\n")
+				p.WriteString("    " + r.CommandFor(names(choice.Keep)) + "\n")
 			}
 		}
 	}

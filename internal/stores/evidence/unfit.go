@@ -32,7 +32,13 @@ func (c *Cluster) noteDeaths(known []Identity) {
 }
 
 // isUnfit reports whether a server's files may fail it in a recovery. Such a server is never recommended.
-func (s *Server) isUnfit() bool { return s.integrity() == Failed || s.death != nil }
+func (s *Server) isUnfit() bool {
+	return s.integrity() == Failed || s.death != nil || s.hasDamagedLog()
+}
+
+// hasDamagedLog reports whether raft can hit damage in the log. A snapshot of those entries is no help, because a recovery deletes
+// the whole log, and bbolt reads the pages for that.
+func (s *Server) hasDamagedLog() bool { return s.Store.Damaged || s.Store.logState == LastWriteDamaged }
 
 // onlySnapshotFails reports whether a server's snapshot fails, but all entries that it had still count in the comparison.
 func (s *Server) onlySnapshotFails() bool {
@@ -52,6 +58,9 @@ func (s *Server) cannotRestore(snap Snapshot) string {
 
 // unfitText says why a server is unfit.
 func (s *Server) unfitText() string {
+	if s.integrity() != Failed && s.death == nil {
+		return "The raft log of " + s.Name + " is damaged."
+	}
 	if s.integrity() != Failed {
 		return fmt.Sprintf("%s died of its files, and nothing shows it at work since. %s:%d says: %s.",
 			s.Name, show(s.death.File), s.death.Line, strings.TrimSuffix(show(s.death.Error), "."))

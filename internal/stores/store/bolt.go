@@ -53,7 +53,7 @@ func readBolt(ctx context.Context, path string) (*collector, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		if doubt && !changed {
-			c.problem("A write to %s was in progress. That is harmless after a crash. But if the file was copied from a running server, "+
+			c.doubt("A write to %s was in progress. That is harmless after a crash. But if the file was copied from a running server, "+
 				"its log may be incomplete.", name)
 		}
 		c.noteLive(name, inUse, changed)
@@ -75,6 +75,7 @@ func (c *collector) noteLive(name string, inUse, changed bool) {
 
 // noteOlder says that a database was read through its older meta page.
 func (c *collector) noteOlder(name string) {
+	evidence.NoteLog(&c.Store, evidence.LastWriteDamaged)
 	c.problem("The last write to %s is damaged, perhaps because the file was copied while the server was running. "+
 		"You see the state before that write.", name)
 }
@@ -84,14 +85,14 @@ func readBestState(ctx context.Context, f *boltfile.File, name string) (*collect
 	states := f.States()
 	c, err := readState(ctx, states[0], name)
 	if err == nil && len(states) == 1 {
-		c.problem("One of the two meta pages of %s is damaged, so its last write may be missing.", name)
+		c.doubt("One of the two meta pages of %s is damaged, so its last write may be missing.", name)
 	}
 	if len(states) == 1 || err == nil && !c.Damaged || err != nil && !errors.Is(err, boltfile.ErrDamaged) {
 		return c, states[0], err
 	}
 	older, olderErr := readState(ctx, states[1], name)
 	if errors.Is(err, boltfile.ErrLeak) && errors.Is(olderErr, boltfile.ErrLeak) { // the pages may have been lost long ago
-		c.problem("Some pages of %s are neither in use nor free. If the file was copied from a running server, its log may be incomplete.", name)
+		c.doubt("Some pages of %s are neither in use nor free. If the file was copied from a running server, its log may be incomplete.", name)
 		return c, states[0], nil
 	}
 	// A state without entries and term is from before raft's first write, and says nothing.

@@ -43,6 +43,12 @@ func (c *collector) problem(format string, args ...any) {
 	c.Problems = append(c.Problems, fmt.Sprintf(format, args...))
 }
 
+// doubt notes a problem that may hide entries of the log.
+func (c *collector) doubt(format string, args ...any) {
+	evidence.NoteLog(&c.Store, evidence.LogUncertain)
+	c.problem(format, args...)
+}
+
 // lost notes that the entries from first to last cannot be read.
 func (c *collector) lost(first, last uint64, why string) {
 	c.Damaged = true

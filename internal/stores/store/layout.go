@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -175,13 +176,23 @@ func (s *survey) addSurroundings(l *layout, dir string) {
 		if l.snapshots == "" {
 			l.snapshots = s.snapshotsIn(home)
 		}
-		if path := filepath.Join(home, vaultName); l.vault == "" && s.file(path).kind == kindVault {
+		if path := filepath.Join(home, vaultName); l.vault == "" && s.mayBeVault(path) {
 			l.vault = path
 		}
 		if path := filepath.Join(home, nodeIDName); l.nodeID == "" && s.file(path).kind == kindText {
 			l.nodeID = path
 		}
 	}
+}
+
+// mayBeVault reports whether a file has Vault's data, or is too damaged to tell. Without it, a server whose log begins at
+// entry 1 would seem to need no snapshot.
+func (s *survey) mayBeVault(path string) bool {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	return s.file(path).kind == kindVault || s.file(path).kind == kindOther
 }
 
 // snapshotsIn returns the folder of snapshots in a server's folder, or "". FileSnapshotStore adds

@@ -37,7 +37,7 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 		c.Problems = append(c.Problems, stable.Problems...)
 	}
 	if l.unusedWAL != "" {
-		c.problem("The directory %s has a second log, which was not read. Consul and Vault also use %s if both exist.", usualWAL, usualLog)
+		c.doubt("The directory %s has a second log, which was not read. Consul and Vault also use %s if both exist.", usualWAL, usualLog)
 	}
 	if l.vault != "" { // its folder of snapshots only has those that are being received
 		c.addVault(ctx, l.vault)

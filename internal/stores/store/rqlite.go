@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"context"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -66,8 +67,8 @@ func listRqliteFiles(dir string) (files rqliteFiles) {
 }
 
 // checkRqlite sets the size, the checksum and the problem of the snapshots in a folder, which come newest first.
-// unreadable names another snapshot there whose meta.json cannot be read, or is empty.
-func (v *verifier) checkRqlite(folder string, snapshots []evidence.Snapshot, unreadable string) {
+// unreadable names the other snapshots there, whose meta.json cannot be read. It reports whether the newest one is incremental.
+func checkRqlite(ctx context.Context, folder string, snapshots []evidence.Snapshot, unreadable []string) (isIncremental bool) {
 	files := make([]rqliteFiles, len(snapshots))
 	hasSidecars := false
 	for i := range snapshots {
@@ -79,20 +80,20 @@ func (v *verifier) checkRqlite(folder string, snapshots []evidence.Snapshot, unr
 		for i := range snapshots {
 			evidence.SetChecksum(&snapshots[i], evidence.ChecksumPartial)
 		}
-		return
+		return files[0].incremental
 	}
 
 	// A snapshot inherits from the older ones. Even a full one does, because rqlite 10 checks them all before it restores any.
 	inherited := ""
-	if unreadable != "" && hasSidecars {
-		inherited = fmt.Sprintf("the %s of the snapshot %s cannot be read", metaName, unreadable)
+	if len(unreadable) > 0 && hasSidecars {
+		inherited = fmt.Sprintf("the %s of the snapshot %s cannot be read", metaName, unreadable[0])
 	}
 	seesAll := snapshots[0].Path != folder && len(snapshots) < snapshotsMax
 	base := evidence.ChecksumPartial
 	hasFull := false
 	for i := range slices.Backward(snapshots) {
 		s := &snapshots[i]
-		checksum, own := v.checkRqliteFiles(files[i].paths, hasSidecars)
+		checksum, own := checkRqliteFiles(ctx, files[i].paths, hasSidecars)
 		if files[i].incremental {
 			checksum = min(checksum, base)
 		} else {
@@ -111,10 +112,11 @@ func (v *verifier) checkRqlite(folder string, snapshots []evidence.Snapshot, unr
 			s.Problem = cmp.Or(s.Problem, inherited)
 		}
 	}
+	return files[0].incremental
 }
 
 // checkRqliteFiles returns the weakest result of some files, or the first problem.
-func (v *verifier) checkRqliteFiles(paths []string, needSidecars bool) (weakest evidence.Checksum, problem string) {
+func checkRqliteFiles(ctx context.Context, paths []string, needSidecars bool) (weakest evidence.Checksum, problem string) {
 	if len(paths) == 0 {
 		return evidence.NoChecksum, "data is missing"
 	}
@@ -126,7 +128,7 @@ func (v *verifier) checkRqliteFiles(paths []string, needSidecars bool) (weakest 
 			return evidence.NoChecksum, cannotRead(path+sidecarExt, err)
 		}
 
-		checksum, problem := v.check(path, crc32.New(crc32.MakeTable(crc32.Castagnoli)), want)
+		checksum, problem := checkFile(ctx, path, crc32.New(crc32.MakeTable(crc32.Castagnoli)), want)
 		if problem != "" {
 			return checksum, problem
 		}

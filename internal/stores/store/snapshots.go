@@ -28,7 +28,6 @@ const (
 const (
 	snapshotsMax = 100
 	metaSizeMax  = 1 << 20
-	checksumMax  = 512 << 20 // bytes whose CRC is checked, which takes about half a second
 )
 
 // snapshotMeta is a meta.json: raft's SnapshotMeta, and the CRC that FileSnapshotStore adds.
@@ -82,6 +81,7 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 // addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
 func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 	var list []*snapshotMeta
+	var unreadable []string
 	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
 	if hasMeta(folder.path) {
 		dirs = []string{folder.path}
@@ -95,7 +95,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		switch meta, err := readMeta(dir); {
 		case err != nil:
 			c.problem("The snapshot %s is left out, because its %s cannot be read: %v.", name, metaName, err)
-			evidence.SnapshotStoreOf(&c.Store).Unreadable = name
+			unreadable = append(unreadable, name)
 		case meta.Version != 0 && meta.Version != 1:
 			c.problem("The snapshot %s has version %d, so raft ignores it.", name, meta.Version)
 		default:
@@ -112,7 +112,6 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		}
 	}
 
-	v := verifier{budget: checksumMax}
 	whole := evidence.SnapshotStoreOf(&c.Store)
 	whole.IsRqlite = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
 	for _, meta := range list {
@@ -121,26 +120,36 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		if s.Configuration, err = meta.configuration(); err != nil {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
 		} else if !whole.IsRqlite {
-			checksum, problem := v.checkState(meta)
+			checksum, problem := checkState(ctx, meta)
 			evidence.SetChecksum(&s, checksum)
 			s.Problem = problem
 		}
 		c.Snapshots = append(c.Snapshots, s)
 	}
 	if whole.IsRqlite {
-		v.checkRqlite(folder.path, c.Snapshots, whole.Unreadable)
+		whole.IsIncremental = checkRqlite(ctx, folder.path, c.Snapshots, unreadable)
+	}
+	if slices.ContainsFunc(unreadable, func(name string) bool { return len(list) == 0 || !list[0].isNewerThan(name) }) {
+		whole.NewestProblem = "its " + metaName + " cannot be read"
 	}
 	return ctx.Err()
 }
 
+// isNewerThan compares a snapshot with one of which only the name is known, like 2-1503-1766700000000.
+func (m *snapshotMeta) isNewerThan(name string) bool {
+	var term, index uint64
+	_, err := fmt.Sscanf(name, "%d-%d-", &term, &index)
+	return err == nil && cmp.Or(cmp.Compare(m.Term, term), cmp.Compare(m.Index, index)) > 0
+}
+
 // checkState verifies a snapshot of raft's own store.
-func (v *verifier) checkState(meta *snapshotMeta) (_ evidence.Checksum, problem string) {
+func checkState(ctx context.Context, meta *snapshotMeta) (_ evidence.Checksum, problem string) {
 	path := filepath.Join(meta.dir, stateName)
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() != meta.Size {
 		return evidence.NoChecksum, fmt.Sprintf("its %s has %d bytes, expected %d", stateName, info.Size(), meta.Size)
 	}
 
-	checksum, problem := v.check(path, crc64.New(crc64.MakeTable(crc64.ECMA)), meta.CRC)
+	checksum, problem := checkFile(ctx, path, crc64.New(crc64.MakeTable(crc64.ECMA)), meta.CRC)
 	switch {
 	case problem != "":
 		return checksum, "its " + problem

@@ -157,18 +157,6 @@ func TestIntegrityOfRqliteChain(t *testing.T) {
 	}
 }
 
-func TestLargeSnapshotIsUnverified(t *testing.T) {
-	meta, err := readMeta(writeSnapshot(t, t.TempDir(), 2, 5))
-	must(t, err)
-
-	v := verifier{budget: meta.Size}
-	for _, want := range []evidence.Checksum{evidence.ChecksumMatches, evidence.ChecksumSkipped} {
-		if got, problem := v.checkState(meta); got != want || problem != "" {
-			t.Errorf("got %d and %q, expected %d", got, problem, want)
-		}
-	}
-}
-
 func TestOnlySnapshotIsUnreadable(t *testing.T) {
 	home := filepath.Join(t.TempDir(), "a")
 	writeBolt(t, filepath.Join(home, "raft.db"), 2, entries(5, 12)...)

@@ -64,10 +64,10 @@ func (c *collector) noteWAL(log *walfile.Log) {
 		c.problem("The log ends with an incomplete write, which raft-wal ignores too.")
 	}
 	if log.Missing != "" {
-		c.problem("The last segment, %s, is missing. If the server had written to it, its newest entries are missing too.", log.Missing)
+		c.doubt("The last segment, %s, is missing. If the server had written to it, its newest entries are missing too.", log.Missing)
 	}
 	if log.Newer != "" {
-		c.problem("The segment %s is newer than %s, so raft-wal ignores its entries. The directory was probably copied while the server was running.",
+		c.doubt("The segment %s is newer than %s, so raft-wal ignores its entries. The directory was probably copied while the server was running.",
 			log.Newer, walfile.MetaName)
 	}
 }

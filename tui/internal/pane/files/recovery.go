@@ -1,6 +1,7 @@
 package files
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 // recovery is the servers that the user keeps, and the prediction for them.
 type recovery struct {
 	keep   []string
+	named  []string           // by the user; empty if raftscope has chosen
 	result *evidence.Recovery // nil if none are kept, or if raft would refuse
 }
 
@@ -40,15 +42,33 @@ func (p *View) Kept() (keep []string, recovers bool) {
 	return nil, false
 }
 
+// Named returns the servers that the user has named for the recovery on the screen. There are none if raftscope has chosen them.
+func (p *View) Named() []string {
+	if r := p.page().recovery; r != nil {
+		return slices.Clone(r.named)
+	}
+	return nil
+}
+
+// Withheld returns an error if the recovery on the screen has a peers.json that must not be copied.
+func (p *View) Withheld() error {
+	r := p.page().recovery
+	if r == nil || r.result == nil || r.result.Withheld() == "" {
+		return nil
+	}
+	remedy := r.result.Remedy(func(keep []string) string { return ":recover " + strings.Join(keep, " ") })
+	return errors.New("this peers.json is not safe, so it was not copied. " + remedy)
+}
+
 // predict works out the recovery on the screen.
 func (p *View) predict(keep []string) {
 	result, err := p.cluster.Recover(keep)
 	if err != nil {
-		p.showRecovery(recovery{keep: keep}, narrate.Headline{Text: "No recovery: " + err.Error() + "."})
+		p.showRecovery(recovery{keep: keep, named: keep}, narrate.Headline{Text: "No recovery: " + err.Error() + "."})
 		return
 	}
 	text, more := result.Headline()
-	p.showRecovery(recovery{names(result.Keep), result}, narrate.Headline{Text: text, More: more})
+	p.showRecovery(recovery{keep: result.Names(), named: keep, result: result}, narrate.Headline{Text: text, More: more})
 }
 
 func (p *View) showRecovery(r recovery, h narrate.Headline) {
