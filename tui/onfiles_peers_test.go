@@ -21,7 +21,7 @@ func TestUnsafePeersAreOnlyCopiedIfNamed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			src := filesSource(incidentFiles())
 			src.Files.Plan = c.plan
-			cockpit := newCockpit(t, src, 160, 40).seeing(c.keys...)
+			cockpit := newCockpit(t, src, 80, 24).seeing(c.keys...)
 			if isOffered := strings.Contains(cockpit.screen(), "y copy peers.json"); isOffered != (c.servers > 0) {
 				t.Errorf("y is offered: %t", isOffered)
 			}
@@ -29,7 +29,7 @@ func TestUnsafePeersAreOnlyCopiedIfNamed(t *testing.T) {
 				t.Errorf("y has copied %d servers, expected %d", got, c.servers)
 			}
 			if c.servers == 0 {
-				cockpit.shows("it was not copied. Instead, type: :recover consul-3")
+				cockpit.shows("not safe to copy. Instead, type: :recover consul-3")
 			}
 		})
 	}
