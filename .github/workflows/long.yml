@@ -33,6 +33,8 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the part migration builds release 1.1.0
       - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
@@ -47,4 +49,5 @@ jobs:
           PART: ${{ matrix.part }}
         run: |
           sudo git config --system safe.directory "$PWD"
+          sudo git config --system --add safe.directory "$PWD/.git"
           sudo --preserve-env env "PATH=$PATH" .ci/long "$PART"
