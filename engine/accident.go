@@ -11,7 +11,7 @@ import (
 // Accident is the error for an end of the cluster that nothing in the run has caused:
 //
 //	ErrDied   a kill, also by a kernel that lacks memory   it gets no event with SessionOptions.Restarts
-//	ErrHost   a full disk below the nodes' files           the debuggee withholds the instant of the failed write
+//	ErrHost   a full disk, or deleted files of a node      the debuggee withholds the instant of the failed write
 //
 // A run in virtual time then has only events that its commands give again. So Stored.Continue can start a new process for it.
 type Accident struct {

@@ -28,7 +28,7 @@ type application interface {
 	// openSnapshots returns the snapshot store of a starting life. It may crash the node and end the goroutine.
 	openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error)
 	// borrowSnapshots returns the snapshot store of any node, until done is called.
-	borrowSnapshots(n *node) (snaps raft.SnapshotStore, done func(), err error)
+	borrowSnapshots(w *World, n *node) (snaps raft.SnapshotStore, done func(), err error)
 	// describe returns the label of a command entry.
 	describe(data []byte) string
 	// adapt returns what to send instead of a call that the cluster has made up for the built-in store.

@@ -49,15 +49,15 @@ func (builtIn) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, err
 	if err != nil {
 		return nil, HostError{err}
 	}
-	return hostSnapshots{snaps, l.hostFailed}, nil
+	return hostSnapshots{snaps, l.world, l.node}, nil
 }
 
-func (builtIn) borrowSnapshots(n *node) (raft.SnapshotStore, func(), error) {
+func (builtIn) borrowSnapshots(w *World, n *node) (raft.SnapshotStore, func(), error) {
 	snaps, err := n.syncs.Snapshots(n.dir, hclog.NewNullLogger())
 	if err != nil {
 		return nil, nil, HostError{err}
 	}
-	return snaps, func() {}, nil
+	return hostSnapshots{snaps, w, n}, func() {}, nil
 }
 
 // describe returns the label of a command entry. A command of another application shows the text

@@ -53,6 +53,8 @@ type disk struct {
 	wall   bool                // the real call takes real time
 	queue  diskQueue
 
+	checkFiles func() // ends the run if the node's files have vanished; may be nil
+
 	rate         quantity.Rate
 	snapshotSize quantity.Size // zero: the real one
 	readsFail    bool          // rules apply to the read of a snapshot that is sent
@@ -161,8 +163,12 @@ func (d *disk) real(op probe.Op, call func() error) error {
 	if err == nil && d.measure != nil {
 		err = d.measure(op)
 	}
-	if err != nil && !op.Reads && !isStoreError(err) {
+	switch {
+	case err == nil:
+	case !op.Reads && !isStoreError(err):
 		d.host(err)
+	case d.checkFiles != nil:
+		d.checkFiles() // an app's store fails too if its directory is gone
 	}
 	return err
 }

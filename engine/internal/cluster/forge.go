@@ -26,9 +26,13 @@ func (w *World) forge(c grammar.Forge) error {
 	}
 	for i, n := range nodes {
 		n.cache.flushBeforeEdit()
-		if err := n.install(all[i]); err != nil {
+		if err := w.checkFiles(n); err != nil { // the new files may be a copy of what was left
 			return err
 		}
+		if err := n.install(all[i]); err != nil {
+			return HostError{err}
+		}
+		w.replaceFiles(n)
 		if err := w.recordForged(n, all[i]); err != nil {
 			return err
 		}
@@ -55,6 +59,7 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 	case errors.As(err, new(forge.Refused)):
 		err = refused(err)
 	case err != nil:
+		err = HostError{err}
 	case c.From != "" && w.limit != nil && w.past.events >= w.limit.Events && w.Now() >= w.limit.At:
 		err, *w.forger = ErrInterrupted, before // a journal that ends the command without its note was interrupted here
 	default:

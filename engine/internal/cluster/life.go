@@ -41,6 +41,7 @@ type node struct {
 	tail     atomic.Pointer[tailLog] // of the raft.db that a life opened last; may be nil
 
 	cache *writeCache // nil while its disk syncs
+	files inventory
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -178,6 +179,7 @@ func (l *life) disk() *disk {
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
 	d.rate, d.snapshotSize, d.readsFail = w.cfg.DiskRate, w.cfg.SnapshotSize, w.cfg.ReadsToSend()
 	d.isCached = l.node.isCached
+	d.checkFiles = func() { w.checkFiles(l.node) }
 	d.queue.pipelined, d.queue.shared = w.cfg.Pipelined, w.cfg.SharedDisk
 	if w.cfg.FileSize {
 		d.measure = l.measureFile
@@ -194,8 +196,11 @@ func (l *life) seed() { l.world.chance.Seed(runtimeseed.Name(l.node.name)) }
 func (l *life) start() error {
 	defer close(l.ready)
 	l.labels.Set("")
+	if err := l.world.checkFiles(l.node); err != nil { // it would start with an empty store
+		return err
+	}
 	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
-		return fmt.Errorf("make the directory of %s: %w", l.node.name, err)
+		return HostError{fmt.Errorf("make the directory of %s: %w", l.node.name, err)}
 	}
 	if err := l.world.app.openLog(l); err != nil {
 		return err
@@ -211,6 +216,7 @@ func (l *life) start() error {
 	if err != nil {
 		return err
 	}
+	l.world.addFiles(l.node)
 	if !l.node.booted && !l.node.outside {
 		if err := raft.BootstrapCluster(&cfg, l.log, l.log, snaps, l.endpoint, *l.world.first); err != nil {
 			return fmt.Errorf("bootstrap %s: %w", l.node.name, err)
@@ -336,6 +342,7 @@ func (l *life) stopWhenIdle() {
 // and the files are closed.
 func (l *life) end(state sm.State, reason string) {
 	l.once.Do(func() {
+		l.world.checkFiles(l.node) // an app may crash because they are gone
 		if !l.world.cfg.Compat {
 			l.world.faults.Keep(l.node.name)
 		}
@@ -380,4 +387,5 @@ func (l *life) closeFiles(crashed bool) {
 		}
 	}
 	l.machine.close()
+	l.world.addFiles(l.node)
 }

@@ -57,12 +57,16 @@ type recovery struct {
 
 // withFiles opens the files of a node for one step of its recovery.
 func (w *World) withFiles(n *node, members raft.Configuration, step func(*recovery) error) (err error) {
+	if err := w.checkFiles(n); err != nil {
+		return err
+	}
+	defer w.addFiles(n)
 	if err := os.MkdirAll(n.dir, 0o700); err != nil {
 		return HostError{fmt.Errorf("make the directory of %s: %w", n.name, err)}
 	}
 	r := &recovery{world: w, node: n, members: members}
 	var done func()
-	if r.snaps, done, err = w.app.borrowSnapshots(n); err != nil {
+	if r.snaps, done, err = w.app.borrowSnapshots(w, n); err != nil {
 		return err
 	}
 	defer done()

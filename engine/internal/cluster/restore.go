@@ -28,7 +28,7 @@ func (w *World) restore(c grammar.Restore) error {
 	if err != nil {
 		return err
 	}
-	b, err := from.backup(w.app)
+	b, err := from.backup(w)
 	if err != nil {
 		return err
 	}
@@ -44,8 +44,8 @@ func (w *World) restore(c grammar.Restore) error {
 }
 
 // backup reads the node's newest snapshot.
-func (n *node) backup(a application) (b backup, err error) {
-	snaps, done, err := a.borrowSnapshots(n)
+func (n *node) backup(w *World) (b backup, err error) {
+	snaps, done, err := w.app.borrowSnapshots(w, n)
 	if err != nil {
 		return b, err
 	}

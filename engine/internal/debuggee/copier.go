@@ -142,6 +142,9 @@ func (s *server) park() error {
 		if name, _ := App(); name != "" {
 			forkproc.DieWithParent()
 		}
+		if err := s.world.CheckFiles(); err != nil { // the session then starts without this checkpoint
+			return err
+		}
 		if err := s.follow(order.Note); err != nil {
 			return err
 		}

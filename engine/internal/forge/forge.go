@@ -181,7 +181,7 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 		}
 	}
 	if cmd.NoSnapshots {
-		if err := os.RemoveAll(filepath.Join(f.Dir, snapshotsDir)); err != nil {
+		if err := os.RemoveAll(filepath.Join(f.Dir, nodedir.SnapshotsDir)); err != nil {
 			return fmt.Errorf("delete the snapshots of %s: %w", f.node, err)
 		}
 	}
@@ -208,9 +208,6 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 	}
 	return f.writeTerm(db, cmd, cmd.NoLog)
 }
-
-// snapshotsDir is where raft's FileSnapshotStore keeps its files.
-const snapshotsDir = "snapshots"
 
 func (f *Files) keepFiles(n Node) error {
 	if !n.Started {

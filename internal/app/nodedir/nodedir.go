@@ -21,6 +21,9 @@ import (
 // Database is the name of the file that raft-boltdb keeps.
 const Database = "raft.db"
 
+// SnapshotsDir is where raft's FileSnapshotStore keeps its files.
+const SnapshotsDir = "snapshots"
+
 // snapshotsKept is the number in raft's own examples.
 const snapshotsKept = 2
 
