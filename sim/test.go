@@ -70,6 +70,7 @@ func test(t *testing.T, a App, length time.Duration) error {
 		return s.unchecked()
 	}
 	t.Logf("no bug in %s", s)
+	t.Log("not checked: state in globals and closures, the clock of C code, and whether your own files are synced")
 	return nil
 }
 
