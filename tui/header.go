@@ -213,6 +213,9 @@ func (st *status) problems() (out []string) {
 	if !st.Cluster {
 		l = st.loading
 	}
+	if st.warning != "" {
+		out = append(out, st.warning)
+	}
 	if st.last.Unrecorded != "" {
 		out = append(out, "not recorded: "+oneLine(st.last.Unrecorded))
 	}

@@ -36,6 +36,8 @@ type Source struct {
 	Name   string // of the recording or the scenario, for the header
 	Seed   uint64
 
+	Warning string // a few words that stay in the header; may be empty
+
 	Lesson *lesson.Lesson     // a scenario to run page by page, or nil
 	Bug    *knownbugs.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
 	Diff   *source.Diff       // how the run's raft differs from its release, or nil

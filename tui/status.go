@@ -37,6 +37,7 @@ type status struct {
 	awaitsStop bool   // at the end of a followed recording
 	outdated   bool   // see Servers.Outdated
 	memory     string // a warning, or empty
+	warning    string // see Source
 	unkept     bool   // the automatic copy fails
 
 	branch  string // empty if there is only one
@@ -64,6 +65,7 @@ func (m *Model) status() *status {
 		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
 	st.waking = m.wakingText()
+	st.warning = m.src.Warning
 	st.unkept = m.dbg.AutosaveFails()
 	st.unsaved = m.walk().IsLesson() && m.hasUnsavedTask()
 	return st

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -151,6 +152,8 @@ type liveRun struct {
 	reach     *reach // of a resumed recording
 	fromFiles bool   // see tui.Source
 	notice    string // the first message, before that of start
+	warning   string // see tui.Source
+	command   string // that has resumed it, or ""
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
@@ -175,7 +178,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 
-	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}})
+	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}, Resume: run.command})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file
 	if run.journal != nil {
@@ -185,6 +188,13 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	}
 
 	session, notice, err := run.begin(ctx, all.SessionOptions())
+	if isOtherRun := session != nil && errors.Is(err, engine.ErrDiverged); isOtherRun { // see shared
+		if err = p.s.forCockpit().allowOtherRun(ctx); err != nil {
+			return errors.Join(err, session.Close())
+		}
+		run.markAsOtherRun()
+		run.saved.Branches[0].Notes, notice = otherRunNotes, ""
+	}
 	if err != nil {
 		return err
 	}
@@ -203,7 +213,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	}
 	return p.showBranches(ctx, all, tui.Source{
 		Timeline: session.Timeline(), Process: l, Resumed: run.resumed, Saved: run.saved, Return: run.resumed == nil,
-		Notice: sentences(append(run.saved.Problems(), run.notice, notice)...), FromFiles: run.fromFiles,
+		Notice: sentences(append(run.saved.Problems(), run.notice, notice, all.TakeWarning())...), Warning: run.warning, FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Lesson: run.lesson, Bug: run.bug, Course: run.course, Diff: source.RaftChanges(),
 	})
 }
@@ -220,7 +230,7 @@ func (p *cockpit) showDormant(ctx context.Context, all *debugger.Pool, process d
 	err := p.showBranches(ctx, all, tui.Source{
 		Timeline: run.journal.Past().Timeline(), Process: process, Saved: run.saved, Return: true,
 		Notice: sentences(append(run.saved.Problems(), run.notice)...),
-		Name:   run.name, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
+		Name:   run.name, Warning: run.warning, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
 	})
 	if why := all.WakeError(); err == nil && why != nil {
 		return notWoken{why}

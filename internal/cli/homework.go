@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"slices"
 	"time"
@@ -68,12 +69,16 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	say := func(format string, args ...any) {
 		fmt.Fprintln(s.out, human.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
-	excuse := debugger.Origin(r.header).Excuse()
+	origin := debugger.Origin(r.header)
+	excuse := origin.Excuse()
 	switch err := rerun(ctx, l, r.view); {
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)
 	case errors.Is(err, engine.ErrDiverged) && excuse != "":
 		say("notice: %s. Its events cannot be verified: %s.", excuse, err)
+		if maker := origin.Maker(); maker != "" {
+			say("notice: to verify it, use %s.", maker)
+		}
 		for i, g := range grades { // anybody can write another version into a header, so this is not a pass
 			grades[i] = lesson.Grade{Text: "(NOT VERIFIED) " + g.Text}
 		}
@@ -89,6 +94,10 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 		if !g.Solved {
 			err = errFailed
 		}
+	}
+	if _, saved := r.in.saved(io.Discard); err != nil && len(saved.Branches) > 1 {
+		say("notice: only branch %d of its %d branches is checked. To check another one, resume the file, go to that branch, and save it.",
+			saved.Recorded, len(saved.Branches))
 	}
 	return err
 }

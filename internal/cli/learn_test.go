@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -39,7 +40,8 @@ func newClassroom(t *testing.T, name string) *classroom {
 	t.Chdir(dir)
 	t.Setenv("XDG_STATE_HOME", dir)
 	t.Cleanup(func() {
-		stable := strings.NewReplacer(dir, "STATE", fmt.Sprintf("this is %q", engine.Versions()["raftscope"]), "this is VERSION")
+		stable := strings.NewReplacer(dir, "STATE", fmt.Sprintf("this is %q", engine.Versions()["raftscope"]), "this is VERSION",
+			"built with "+strings.Fields(runtime.Version())[0], "built with GO")
 		golden.Same(t, path, stable.Replace(c.b.String()))
 	})
 	return c

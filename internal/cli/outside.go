@@ -144,17 +144,22 @@ func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error
 	if !ask {
 		return nil
 	}
-	fmt.Fprint(w, "Allow this? [y/N] ")
+	return term.confirm(ctx, "Allow this?", errNotAllowed)
+}
+
+// confirm asks a question, and fails with declined unless the answer is yes.
+func (t *terminal) confirm(ctx context.Context, question string, declined error) error {
+	fmt.Fprint(t.out, question+" [y/N] ")
 	answer := make([]byte, 4096) // a terminal gives one line for each read
-	n, err := input.Cancelable(ctx, term.in).Read(answer)
+	n, err := input.Cancelable(ctx, t.in).Read(answer)
 	if err != nil {
-		fmt.Fprintln(w)
+		fmt.Fprintln(t.out)
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(string(answer[:n])))) {
-		return errNotAllowed
+		return declined
 	}
 	return nil
 }

@@ -49,9 +49,9 @@ func newReplay(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), notBoth(c.Flags(), "follow", "to"), notBoth(c.Flags(), "worst", "follow", "from", "to")); err != nil {
 				return misuse(err)
 			}
-			find := s.findInput
+			find := s.forCockpit().findInput
 			if follow {
-				find = s.findFollowed
+				find = s.forCockpit().findFollowed
 			}
 			in, err := find(c.Context(), args, cut)
 			if err != nil {
@@ -181,6 +181,9 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		}
 	}
 	src.Timeline, src.Name, src.Seed = end().Timeline(), in.title(), l.Header().Seed
+	if in.isOtherRun {
+		src.Warning, src.Notice = otherRunWarning, sentences(otherRunNotice, src.Notice)
+	}
 	src.Diff = debugger.Origin(l.Header()).Changes()
 	src.Load, src.Loading, src.QuitIfEmpty = read, loading, in.servers != nil
 	err = p.showBranches(ctx, all, src)

@@ -34,7 +34,8 @@ func newResume(s streams) *cobra.Command {
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
 			"you can compare them. The FILE does not change.\n\n" +
 			"If the commands give other events, as they can with another release of Go, the\n" +
-			"recording opens with all its branches and notes, but without a cluster.",
+			"recording opens with all its branches and notes, but without a cluster. The\n" +
+			"message names the last moment from which --at continues it.",
 		Example: "  raftscope resume\n" +
 			"  raftscope resume run.rsc\n" +
 			"  raftscope resume run.rsc --at 1.5s --record other.rsc",
@@ -72,7 +73,7 @@ type resumeFlags struct {
 // resume continues a recording in the cockpit. notice is the first message.
 func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, notice string) error {
 	var run liveRun
-	r, err := s.openRun(ctx, paths, readFlags{at: f.at}, repeatable)
+	r, err := s.forCockpit().openRun(ctx, paths, readFlags{at: f.at}, repeatable)
 	switch {
 	case err == nil:
 		run, err = resumed(ctx, r, s.err)
@@ -104,7 +105,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 		if !hasWork {
 			return fmt.Errorf("%s: %w", paths[0], err)
 		}
-		say(s.err, "%s cannot continue live: %s", paths[0], human.OneLine(err))
+		say(s.err, "%s cannot continue live: %s", paths[0], human.Advice(human.OneLine(err)))
 		return nil
 	}
 
@@ -130,8 +131,8 @@ func (p *cockpit) showInstead(ctx context.Context, paths []string, why error) er
 	}
 
 	reason := human.OneLine(why)
-	say(p.s.err, "%s cannot continue live: %s", in, reason) // the cockpit may only have room for a part of it
-	notice := "your run is back, but it cannot continue live: " + human.Clip(reason, 200)
+	say(p.s.err, "%s cannot continue live: %s", in, human.Advice(reason)) // the user can copy the advice from there after quitting
+	notice := "your run is back, but it cannot continue live: " + reason
 	return p.showRecording(ctx, in, tui.Source{Return: true, Notice: notice})
 }
 
@@ -158,6 +159,10 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
 	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach(), file: file, notice: r.damageNotice(file)}
+	run.command = "raftscope resume " + r.in.words()
+	if r.in.isOtherRun {
+		run.markAsOtherRun()
+	}
 	end := r.timeline.View()
 	lacks := r.run.Last().Events - j.Past().Events()
 	lacksOnlyKill := at == "" && lacks == 1 && engine.EndsWithKill(r.view)
@@ -187,7 +192,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		defer done()
 
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
-			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.Explain(err)})
+			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.ExplainResume(err, run.command)})
 		}
 		return s, from.Repeated(), nil
 	}

@@ -39,7 +39,7 @@ func newShare(s streams) *cobra.Command {
 				}
 				line, err := debugger.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
-					return fmt.Errorf("%s: %w", r.in, err)
+					return fmt.Errorf("%s: %w", r.in, debugger.WithEarlier(err, "To share the part before that, type: raftscope share "+r.in.words()+" --at"))
 				}
 				return emit(s.out, line+"\n")
 			})
@@ -53,7 +53,7 @@ func newShare(s streams) *cobra.Command {
 // commandsShown is how many commands of a shared line are printed before they run.
 const commandsShown = 40
 
-// shared returns the run of a shared line.
+// shared returns the run of a shared line. Its start fails like story.Play.
 func shared(line string, w io.Writer) (liveRun, error) {
 	story, err := scenario.ParseShareLine(line)
 	if err != nil {
@@ -62,14 +62,9 @@ func shared(line string, w io.Writer) (liveRun, error) {
 	saved := save.Investigation{Recorded: 1, Current: 1, Branches: []save.Branch{{Number: 1, Notes: story.Notes}}}
 	return liveRun{cluster: story.Cluster, saved: debugger.Restoration{Investigation: saved}, name: "share token", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
 		s, err := play(ctx, story, opt, w)
-		if s != nil && err != nil {
-			return s, notSendersRun + human.OneLine(err), nil
-		}
 		return s, "this is the shared moment, with the same events as the sender's. Press [ to look back", err
 	}}, nil
 }
-
-const notSendersRun = "this is not what the sender saw: "
 
 // play is story.Play. It first prints the commands to w, because they come from somebody else and may take long.
 func play(ctx context.Context, story *scenario.Shared, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
@@ -85,25 +80,34 @@ func play(ctx context.Context, story *scenario.Shared, opt engine.SessionOptions
 	return story.Play(ctx, opt)
 }
 
-// recordLine runs a shared line, and saves it as a recording. Only a terminal gets its commands.
-func recordLine(ctx context.Context, line, to string, w io.Writer) error {
+// recordLine runs a shared line, and saves it as a recording. Only a terminal gets its commands. isOther says that the user has
+// accepted another run than the sender's.
+func (s streams) recordLine(ctx context.Context, line, to string) (isOther bool, err error) {
 	story, err := scenario.ParseShareLine(line)
 	if err != nil {
-		return err
+		return false, err
 	}
 	commands := io.Discard
-	if isTerminal(w) {
-		commands = w
+	if isTerminal(s.err) {
+		commands = s.err
 	}
-	s, err := play(ctx, story, engine.SessionOptions{}, commands)
-	if s == nil {
-		return err
-	} else if err != nil {
-		say(w, "warning: %s", notSendersRun+human.OneLine(err))
+	session, err := play(ctx, story, engine.SessionOptions{}, commands)
+	if session == nil {
+		return false, err
 	}
-	defer s.Close()
-	end := s.Timeline().View().Later(s.Now())
+	defer session.Close()
+
+	noted := story.Notes
+	if isOther = err != nil; isOther {
+		if err := s.allowOtherRun(ctx); err != nil {
+			return false, err
+		}
+		noted = otherRunNotes
+	}
+
+	end := session.Timeline().View().Later(session.Now())
 	work := save.InvestigationOf(end)
-	work.Branches[0].Notes = story.Notes
-	return save.Write(ctx, to, end, save.Options{Header: recorder.Header{Seed: story.Cluster.Seed, Versions: engine.Versions()}, Investigation: work})
+	work.Branches[0].Notes = noted
+	header := recorder.Header{Seed: story.Cluster.Seed, Versions: engine.Versions()}
+	return isOther, save.Write(ctx, to, end, save.Options{Header: header, Investigation: work})
 }

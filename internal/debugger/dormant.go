@@ -49,7 +49,7 @@ func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
 func (d *dormant) await(ctx context.Context) (r Report, ok bool) {
 	if err := d.wake(ctx); err != nil {
 		r = d.stored
-		r.Err = cmp.Or(accidentError(err), plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.Explain(err))))
+		r.Err = cmp.Or(accidentError(err), plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.explainBranch(err))))
 		r.Interrupted = ctx.Err() != nil
 		return r, false
 	}

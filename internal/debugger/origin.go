@@ -98,8 +98,16 @@ func (o Origin) Changes() *source.Diff {
 	return source.RaftChanges()
 }
 
-// Explain adds the likely reason to the error of a run that has diverged.
+// Explain adds to the error of a run that has diverged the likely reason, and the build that repeats the run.
 func (o Origin) Explain(err error) error {
+	if maker := o.Maker(); maker != "" && errors.Is(err, engine.ErrDiverged) {
+		return fmt.Errorf("%w. To re-execute all of it, use %s", o.blame(err), maker)
+	}
+	return o.blame(err)
+}
+
+// blame adds only the likely reason.
+func (o Origin) blame(err error) error {
 	if excuse := o.Excuse(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
 		return fmt.Errorf("%s: %w", excuse, err)
 	}
@@ -113,8 +121,8 @@ func (o Origin) Share(ctx context.Context, at replay.View, noted ...notes.Note) 
 		return "", err
 	}
 	line, err := scenario.ShareLine(ctx, j, engine.SessionOptions{}, noted...)
-	if why := o.Excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
-		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
+	if errors.Is(err, engine.ErrDiverged) {
+		return "", fmt.Errorf("%w. You can send the recording instead", o.Explain(err))
 	}
 	return human.Advice("raftscope open ") + line, err
 }

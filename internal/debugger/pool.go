@@ -27,6 +27,8 @@ type Options struct {
 	Record Target
 	Origin Origin                     // of the run that branches begin in
 	Refuse func(at replay.View) error // says why the commands up to a moment may not run again; may be nil
+
+	Resume string // the command line that has resumed the run, or ""
 }
 
 // Pool has the clusters of an investigation, one for each branch. It records each branch.
@@ -59,7 +61,7 @@ func NewPool(opt Options) *Pool {
 	}
 	p := &Pool{opt: opt}
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
-	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints(), Restarts: true}
+	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints(), Sources: new(engine.Sources), Restarts: true}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
 	p.trailer = engine.NewTrailer(p.ahead.Options)
 	p.ahead.Options.Trailer = p.trailer
@@ -157,7 +159,7 @@ func (p *Pool) Branch(ctx context.Context, at replay.View, number int) (*replay.
 	p.awaitCheckpoints(ctx, at.Now())
 	s, err := p.ahead.Resume(ctx, at)
 	if err != nil {
-		return nil, nil, plainError(fmt.Errorf("cannot go back: %w", p.opt.Origin.Explain(err)))
+		return nil, nil, plainError(fmt.Errorf("cannot go back: %w", p.opt.Origin.explainBranch(err)))
 	}
 	c, err := p.add(s, p.recording(number))
 	return s.Timeline(), c, err

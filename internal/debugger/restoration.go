@@ -160,7 +160,7 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 	other := r.others[b.Number]
 	run, p, err := pool.Restore(ctx, other.journal, b.Number)
 	if err != nil {
-		other.why = Origin(r.file.Header).Explain(err)
+		other.why = Origin(r.file.Header).explainMissing(err)
 		return
 	}
 

@@ -330,6 +330,7 @@ func (p *Pool) Share(ctx context.Context, at replay.View, noted ...notes.Note) (
 	p.busy.Lock()
 	defer p.busy.Unlock()
 	line, err := p.opt.Origin.Share(ctx, at, noted...)
+	err = WithEarlier(err, "Or share the part before that. To go there, type: goto event")
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}

@@ -114,7 +114,7 @@ func (d *Debugger) woken(b *Branch, from Origin, err error) (said string, _ erro
 		if b != d.current {
 			what = b.name()
 		}
-		return "", plainError(fmt.Errorf("%s is back, but it cannot continue live: %w", what, from.Explain(err)))
+		return "", plainError(fmt.Errorf("%s is back, but it cannot continue live: %w", what, from.ExplainResume(err, d.pool.opt.Resume)))
 	}
 
 	b.takeFirstReport()
@@ -177,7 +177,7 @@ func (p *Pool) WakeError() error {
 	if w == nil || !w.isOver() || clusterIn(w.of) != nil || errors.Is(w.err, context.Canceled) || isAccident(w.err) {
 		return nil
 	}
-	return w.of.origin.Explain(w.err)
+	return w.of.origin.ExplainResume(w.err, p.opt.Resume)
 }
 
 // awaitCheckpoints waits for the waking, or until ctx ends, unless a second cluster would reach a time sooner.

@@ -20,7 +20,7 @@ const (
 var errTooLong = fmt.Errorf("the share token gives more than %d events, or moves more than %d GiB. Ask for the recording instead", eventsMax, bytesMax>>30)
 
 // Play returns a session at the shared moment. If the commands give other events than the sender had, it
-// returns both the session and an error that wraps engine.ErrDiverged. With any other error, the session
+// returns both the session and engine.ErrDiverged. With any other error, the session
 // is nil. opt.Out only gets the events of the returned session.
 //
 // A short line can take hours to run. When ctx ends, Play returns at once.
@@ -42,7 +42,7 @@ func (s *Shared) Play(ctx context.Context, opt engine.SessionOptions) (*engine.S
 			}
 		}
 		if !same {
-			return session, fmt.Errorf("%w here. The line probably comes from another build of raftscope, or from one with another Go release", engine.ErrDiverged)
+			return session, engine.ErrDiverged
 		}
 		return session, nil
 	}
