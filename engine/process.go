@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"raftscope/engine/internal/forkproc"
@@ -71,6 +72,7 @@ func (s *Session) startProgram(wall bool) error {
 	if wall {
 		dir = datadir.NewNameOnDisk()
 	}
+	restoreBase(filepath.Dir(string(dir)))
 	var every time.Duration
 	if !wall && s.opt.Checkpoints.wanted() {
 		if link, far, err := forkproc.NewLink(); err == nil { // the session also works without
@@ -120,6 +122,18 @@ func (s *Session) startProgram(wall bool) error {
 		return cmd.ProcessState
 	}
 	return nil
+}
+
+// seenBases has the directories for the nodes' files that have existed while this process ran.
+var seenBases sync.Map
+
+// restoreBase makes such a directory again if it has vanished. One that never existed is probably a typo, so it stays an error.
+func restoreBase(base string) {
+	if _, err := os.Stat(base); err == nil {
+		seenBases.Store(base, true)
+	} else if _, seen := seenBases.Load(base); seen {
+		os.MkdirAll(base, 0o700) // if that fails, the debuggee says why
+	}
 }
 
 // errNoCheckpoint: the checkpoint has ended since it was found.
