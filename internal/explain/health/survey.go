@@ -49,11 +49,9 @@ type Survey struct {
 
 // Fork returns a copy that continues on its own. Call it between two parts.
 func (s Survey) Fork() Survey {
-	sheet := s.sheet
 	s.writes, s.tracker, s.log = s.writes.Fork(), s.tracker.Clone(), s.log.Fork()
 	s.clients.all = slices.Clone(s.clients.all)
-	s.sheet = periods.Sheet{}
-	s.sheet.Merge(&sheet, &s.log)
+	s.sheet = s.sheet.Fork()
 	return s
 }
 
@@ -82,12 +80,17 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	}
 
 	s.writes.Wants = s.Wants
-	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log), memo); err != nil || !p.Last {
+	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log), memo); err != nil {
 		return err
+	}
+	if !p.Last {
+		s.sheet.Bound(&s.log)
+		return nil
 	}
 
 	s.Writes, s.Slowest = s.writes.Summary, s.writes.Slowest
 	s.endTable(p)
+	s.sheet.Finish(&s.log)
 
 	s.State = StateAt(p.View)
 	stuck.DateLags(ctx, p.View, s.Stuck)

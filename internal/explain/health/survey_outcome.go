@@ -2,6 +2,7 @@ package health
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"raftscope/internal/base/human"
@@ -23,7 +24,7 @@ import (
 // outcomeAt returns the outcome after the last part, which has this view.
 func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
 	episodes := s.sheet.Episodes(&s.log, s.span, s.calls.Harmful())
-	run := outcome.Run{Table: s.Table(PeriodsMax), Episodes: episodes, Summary: &s.Writes, Calls: &s.calls}
+	run := outcome.Run{Table: s.Table(math.MaxInt), Episodes: episodes, Summary: &s.Writes, Calls: &s.calls}
 	for _, f := range s.Findings {
 		if f.Kind == Bug && len(run.Wrong) > 0 { // it follows the violation that it explains
 			run.Wrong[0].Remarks = append(run.Wrong[0].Remarks, f.Text)

@@ -39,6 +39,7 @@ type examples struct {
 	picked   map[class]pick
 	firsts   []sm.ID // of the first calls, up to a handful
 	measured sm.Time // when a write has last led to addLags
+	isFull   bool    // later examples had no room
 
 	unanswered []periods.Sample // of the writes that end together without a recorded response, the oldest
 }
@@ -55,7 +56,7 @@ type class struct {
 // pick is the newest example of a class.
 type pick struct{ at, took sm.Time }
 
-// examplesMax bounds the memory. It is enough for hours of harm.
+// examplesMax bounds the memory.
 const examplesMax = 1 << 16
 
 // read reads the next part of a run. events are those of its table so far.
@@ -234,8 +235,14 @@ func (all *examples) pick(c class, x example) {
 }
 
 func (all *examples) add(x example) {
-	if len(x.causes) > 0 && len(all.all) < examplesMax {
-		all.all = append(all.all, x)
+	if len(x.causes) == 0 || all.isFull {
+		return
+	}
+	all.all = append(all.all, x)
+	if len(all.all) >= examplesMax {
+		var hasRoom bool
+		all.all, hasRoom = thinned(all.all)
+		all.isFull = !hasRoom
 	}
 }
 

@@ -14,6 +14,7 @@ type JSON struct {
 	Writes Counts     `json:"writes"`
 	Items  []ItemJSON `json:"items"`
 
+	Incomplete  bool              `json:"incomplete,omitempty"` // the run has too many incidents, so items or their causes can be missing
 	TestFailure *testfail.Failure `json:"test_failure,omitempty"`
 }
 
@@ -34,7 +35,7 @@ type ItemJSON struct {
 
 // JSON returns all items.
 func (o *Outcome) JSON() JSON {
-	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}}
+	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}, Incomplete: o.isIncomplete}
 	if o.Failure != nil {
 		j.TestFailure = &o.Failure.Failure
 	}

@@ -66,6 +66,7 @@ type Outcome struct {
 	unread        string // see unreadIn
 	lacksRefusals bool   // its writes are inferred from their entries
 	mayLackWrites bool   // the last moments of a leader are not recorded
+	isIncomplete  bool   // the run has more incidents than its sums have room for
 }
 
 // Item is one harm.
@@ -165,6 +166,7 @@ func Of(r Run) Outcome {
 	o.Test = r.Calls.test
 	o.unread = r.Calls.answers.unread
 	o.isTrace = r.Calls.isTrace
+	o.isIncomplete = r.Table.IsCrowded || r.Calls.examples.isFull
 	o.lacksRefusals = s.Inferred > 0
 	o.mayLackWrites = o.Test == nil && slices.ContainsFunc(o.Events, func(e periods.Event) bool { return e.Led && e.IsAbrupt })
 	if p := r.Table.Busiest(); p != nil && len(o.Writes) == 0 {

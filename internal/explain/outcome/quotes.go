@@ -84,9 +84,9 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 	case Stall:
 		if e.kind == Failed {
 			beginsIn := x.From <= e.From && e.From < x.To
-			return beginsIn && endsIn || waitsIn && x.Overlap(e.Span) >= periods.StallMin/2
+			return beginsIn && endsIn || waitsIn && x.Overlap(e.Span) >= stallWait
 		}
-		return isSlow && waitsIn && (took >= periods.StallMin/2 || e.isCutOff)
+		return isSlow && waitsIn && (took >= stallWait || e.isCutOff)
 	case Slow:
 		if e.kind == Failed {
 			fillsIt := x.Overlap(e.Span) > (x.To-x.From)/2

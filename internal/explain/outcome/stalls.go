@@ -8,6 +8,9 @@ import (
 	"raftscope/internal/explain/periods"
 )
 
+// stallWait is the shortest wait of a write that has suffered from a stall.
+const stallWait = periods.StallMin / 2
+
 // stalls returns an item for each stall.
 func (r *Run) stalls() (all []Item) {
 	for _, p := range r.Episodes.Stalls {
@@ -44,7 +47,7 @@ func (r *Run) stall(p periods.Period) Item {
 	x.isPartial = r.Calls.isPartial
 
 	// The write that ends a stall has its usual time, and that is longer than a refusal takes.
-	suffered := func(w waiter) bool { return !w.isOK || w.Overlap(p.Span) >= periods.StallMin/2 }
+	suffered := func(w waiter) bool { return !w.isOK || w.Overlap(p.Span) >= stallWait }
 	if w, ok := r.longestIn(p.Span, suffered); ok {
 		x.Place = w.Place
 	} else {

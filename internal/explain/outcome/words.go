@@ -66,8 +66,15 @@ func (o *Outcome) Headline() string {
 	return o.Totals()
 }
 
-// Totals counts the writes in a sentence, and says what became of the failed ones.
+// Totals counts the writes in a sentence, and says what became of the failed ones. It also says if the items are incomplete.
 func (o *Outcome) Totals() string {
+	if o.isIncomplete {
+		return o.counted() + " The run has too many incidents, so this summary can lack some, or their causes. Use slow with --from and --to."
+	}
+	return o.counted()
+}
+
+func (o *Outcome) counted() string {
 	c := o.Counts
 	isAllRead := !o.lacksRefusals && !o.mayLackWrites && o.unread == ""
 	switch {

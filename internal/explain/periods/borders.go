@@ -99,12 +99,12 @@ func (t *Table) isSlow(s shape) bool { return t.IsSlow(s.perWrite()) }
 
 // IsSlow reports whether a write that waits for some time is slow, in the sense of Period.Slow.
 func (t *Table) IsSlow(waited sm.Time) bool {
-	const (
-		factor     = 3
-		negligible = sm.Time(5e6)
-	)
+	const factor = 3
 	return waited >= min(max(factor*t.usual, negligible), Noticeable)
 }
+
+// negligible is the wait below which a write is slow in no run.
+const negligible = sm.Time(5e6)
 
 // Noticeable is the wait from which a write is slow in any run.
 const Noticeable = sm.Time(40e6)
@@ -147,43 +147,6 @@ func (t *Table) divide(parts []Period, rows int) []shape {
 		}
 		return t.difference(a, b)
 	})
-}
-
-// join joins the neighbors that differ least, until all are unlike, and no more than some are left.
-func join(all []shape, most int, difference func(a, b shape) float64) []shape {
-	rows := make([]*shape, len(all))
-	borders := make([]float64, len(all)) // the difference to the row before
-	measure := func(i int) {
-		if i > 0 && i < len(rows) {
-			borders[i] = difference(*rows[i-1], *rows[i])
-		}
-	}
-	for i := range all {
-		rows[i] = &all[i]
-		measure(i)
-	}
-
-	for len(rows) > 1 {
-		weakest := 1
-		for i := 2; i < len(borders); i++ {
-			if borders[i] < borders[weakest] {
-				weakest = i
-			}
-		}
-		if borders[weakest] >= unlike && len(rows) <= most {
-			break
-		}
-		*rows[weakest-1] = rows[weakest-1].with(*rows[weakest])
-		rows = slices.Delete(rows, weakest, weakest+1)
-		borders = slices.Delete(borders, weakest, weakest+1)
-		measure(weakest - 1)
-		measure(weakest)
-	}
-
-	for i, r := range rows {
-		all[i] = *r
-	}
-	return all[:len(rows)]
 }
 
 // difference says how unlike two neighbors are, in the figure in which they differ most.

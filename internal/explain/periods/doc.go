@@ -23,9 +23,10 @@
 //	log.Read(part)
 //	err := writes.Add(ctx, part, sheet.Observer(&log), new(latency.Memo)) // a latency.Survey
 //	sheet.ReadOthers(ctx, part.View, part.From, &log)
+//	sheet.Finish(&log) // or Bound, if more parts follow
 //	table := sheet.Table(&log, span, now, rows)
 //
-// Both only keep values, and their memory is bounded. Sheets merge, so parts of a run can be summed apart.
+// Both only keep values, and their memory is bounded. A short incident keeps its figures in a run of any length: see bound.go.
 // All texts are safe to print.
 //
 // # Add to the table

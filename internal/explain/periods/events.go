@@ -399,9 +399,14 @@ func membersOf(v replay.View) string {
 	return text
 }
 
+// eventsUntil counts the events up to a moment.
+func (l *Log) eventsUntil(at sm.Time) int {
+	return sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at })
+}
+
 // after returns the time of the first event after a moment, or facts.Forever.
 func (l *Log) after(at sm.Time) sm.Time {
-	next := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at })
+	next := l.eventsUntil(at)
 	if next == len(l.Events) {
 		return facts.Forever
 	}

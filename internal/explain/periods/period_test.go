@@ -123,11 +123,12 @@ func TestRowsEqualANaiveCount(t *testing.T) {
 		writes   int
 		within   sm.Time
 		coarsens bool
-	}{{1, 1e9, false}, {2, 1e9, false}, {120, 3e9, false}, {2000, 5e9, false}, {3 * slicesMax, 480e9, true}} {
+	}{{1, 1e9, false}, {2, 1e9, false}, {120, 3e9, false}, {2000, 5e9, false}, {3 * cellsMax, 480e9, true}} {
 		writes := randomWrites(rand.New(rand.NewPCG(1, uint64(c.writes))), c.writes, c.within)
 		log := &Log{Events: []Event{{At: c.within / 3, Kind: Crash}}}
 		sheet := sheetOf(writes[:c.writes/2], log)
 		sheet.Merge(sheetOf(writes[c.writes/2:], log), log)
+		sheet.Finish(log)
 		if coarsened := sheet.doublings > 0; coarsened != c.coarsens {
 			t.Errorf("%d writes: the step has doubled %d times", c.writes, sheet.doublings)
 		}

@@ -16,30 +16,33 @@ import (
 
 // Sheet has the sums of a run in short slices of time. A slice begins at each event, and at each multiple of a step. Only
 // those in which something begins or ends exist, so a write that waits for a day costs no more than any other.
-// The zero value is ready.
+// A long run joins its calm slices: see bound.go. The zero value is ready.
 type Sheet struct {
 	Open int // writes without a final answer. Their waits end with the sheet, so its owner says how many they are
 
 	OpenSince sm.Time // when the oldest of those began; 0 if that is not known
 
 	slices    []*slice // in order
-	doublings int      // of the step
+	doublings int      // how often Step has doubled for the cells
+	bounded   int      // how many slices were left when calm ones were last joined
+	blurred   sm.Time  // the weight of the heaviest landmark that had no room
 
 	active  latency.Span // from the first thing that a client did to the last
 	isInUse bool
 }
 
-// Step is the length of a slice, unless the run is long.
+// Step is the length of a slice, unless it has absorbed others.
 const Step = sm.Time(100e6)
-
-// slicesMax bounds the memory of a sheet. Beyond it, the step doubles.
-const slicesMax = 2 * eventsMax
 
 // slice is a short time.
 type slice struct {
 	from sm.Time
 	Counts
 	edges []edge
+
+	// These are zero unless it has absorbed others.
+	joinedTo sm.Time
+	peaks    gauges
 }
 
 // edge has the waits for one cause that begin or end in a slice. Up to a time in or after the slice, they add
@@ -68,7 +71,7 @@ func (s *slice) addEdge(e edge) {
 // detached returns a text of the run for keeping. The original keeps all texts of its frame in memory.
 func detached(text string) string { return unique.Make(text).Value() }
 
-// add adds a slice that begins within this one.
+// add adds a slice that does not begin before this one.
 func (s *slice) add(other *slice) {
 	s.Counts.add(&other.Counts)
 	for _, e := range other.edges {
@@ -77,59 +80,58 @@ func (s *slice) add(other *slice) {
 	}
 }
 
-// spanAt returns the time of the slice that has a moment.
-func (s *Sheet) spanAt(at sm.Time, log *Log) latency.Span {
-	step := Step << s.doublings
+// span returns the time that a slice covers.
+func (s *slice) span(log *Log) latency.Span {
+	if s.joinedTo > 0 {
+		return latency.Span{From: s.from, To: s.joinedTo}
+	}
+	return latency.Span{From: s.from, To: log.cellAt(s.from, Step).To}
+}
+
+// cellAt returns the time around a moment that neither an event nor a multiple of a step divides.
+func (l *Log) cellAt(at, step sm.Time) latency.Span {
 	span := latency.Span{From: at / step * step}
 	span.To = span.From + step
 
-	next := sort.Search(len(log.Events), func(i int) bool { return log.Events[i].At > at })
+	next := l.eventsUntil(at)
 	if next > 0 {
-		span.From = max(span.From, log.Events[next-1].At)
+		span.From = max(span.From, l.Events[next-1].At)
 	}
-	if next < len(log.Events) {
-		span.To = min(span.To, log.Events[next].At)
+	if next < len(l.Events) {
+		span.To = min(span.To, l.Events[next].At)
 	}
 	return span
 }
 
-// sliceFrom returns the slice that begins at a time, and adds it if necessary.
-func (s *Sheet) sliceFrom(from sm.Time) *slice {
-	i := sort.Search(len(s.slices), func(i int) bool { return s.slices[i].from >= from })
-	if i == len(s.slices) || s.slices[i].from != from {
-		s.slices = slices.Insert(s.slices, i, &slice{from: from})
+// sliceAt returns the slice that has a moment, and adds it if necessary.
+func (s *Sheet) sliceAt(at sm.Time, log *Log) *slice {
+	from := log.cellAt(at, Step).From
+	i := sort.Search(len(s.slices), func(i int) bool { return s.slices[i].from > from })
+	if i > 0 && (s.slices[i-1].from == from || at < s.slices[i-1].joinedTo) {
+		return s.slices[i-1]
 	}
+	s.slices = slices.Insert(s.slices, i, &slice{from: from})
 	return s.slices[i]
 }
 
-// Merge adds another sheet of the same run, which stays as it is. Merge into the zero value to get a copy.
+// Merge adds another sheet of the same run, which stays as it is. That one must never have been bounded.
 func (s *Sheet) Merge(other *Sheet, log *Log) {
-	if other.doublings > s.doublings {
-		s.coarsen(other.doublings, log)
-	}
 	for _, x := range other.slices {
-		s.sliceFrom(s.spanAt(x.from, log).From).add(x)
+		s.sliceAt(x.from, log).add(x)
 	}
 	if other.isInUse {
 		s.use(other.active)
 	}
-	s.bound(log)
 }
 
-// coarsen joins the slices for a longer step.
-func (s *Sheet) coarsen(doublings int, log *Log) {
-	fine := s.slices
-	s.slices, s.doublings = nil, doublings
-	for _, x := range fine {
-		s.sliceFrom(s.spanAt(x.from, log).From).add(x)
+// Fork returns a copy that continues on its own.
+func (s Sheet) Fork() Sheet {
+	s.slices = slices.Clone(s.slices)
+	for i, x := range s.slices {
+		s.slices[i] = &slice{from: x.from, joinedTo: x.joinedTo, peaks: x.peaks}
+		s.slices[i].add(x)
 	}
-}
-
-// bound keeps to slicesMax.
-func (s *Sheet) bound(log *Log) {
-	for len(s.slices) > slicesMax {
-		s.coarsen(s.doublings+1, log)
-	}
+	return s
 }
 
 func (s *Sheet) use(span latency.Span) {
@@ -151,7 +153,7 @@ func (s *Sheet) Total() (sum Counts) {
 	return sum
 }
 
-// Observer returns what adds writes to the sheet. The log must have read all events up to the end of these writes.
+// Observer returns what adds writes to the sheet, until the next Bound. The log must have read all events up to the end of these writes.
 // What happened before the log's Since is left out.
 func (s *Sheet) Observer(log *Log) latency.Observer { return &pen{sheet: s, log: log} }
 
@@ -170,9 +172,8 @@ const timeMax = sm.Time(1e18)
 func (p *pen) at(at sm.Time) (_ *slice, offset sm.Time) {
 	at = min(max(at, p.log.Since), timeMax)
 	if p.last == nil || at < p.span.From || at >= p.span.To {
-		p.sheet.bound(p.log)
-		p.span = p.sheet.spanAt(at, p.log)
-		p.last = p.sheet.sliceFrom(p.span.From)
+		p.last = p.sheet.sliceAt(at, p.log)
+		p.span = p.last.span(p.log)
 	}
 	p.sheet.use(latency.Span{From: at, To: at})
 	return p.last, at - p.span.From

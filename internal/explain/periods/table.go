@@ -18,6 +18,7 @@ type Table struct {
 	Origin
 
 	KeepsFaults bool // Lines has every fault and request, however many lines that takes
+	IsCrowded   bool // the run has more events or incidents than a log or a sheet has room for
 
 	usual  sm.Time // see usualTime
 	median sm.Time // of all successful writes
@@ -32,6 +33,7 @@ const Handful = 8
 // The table has the events up to a time, which may be after the span.
 func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) Table {
 	t := Table{Origin: log.Origin, Events: log.listed(span.From, until), Earlier: log.earlier, Since: log.Since}
+	t.IsCrowded = log.Unlisted > 0 && len(log.Events) == eventsMax
 	if !s.isInUse {
 		return t
 	}
@@ -41,6 +43,7 @@ func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) T
 	t.usual = t.usualTime(parts)
 	whole := s.Total()
 	t.median = whole.Median()
+	t.IsCrowded = t.IsCrowded || t.IsSlow(s.blurred) && !t.IsUsual(s.blurred)
 	writes := s.Open
 	for i := range parts {
 		writes += parts[i].OK + parts[i].Failed + parts[i].Never
@@ -93,11 +96,11 @@ func withoutSilence(row []Period) [][]Period {
 }
 
 // Parts returns the shortest periods into which a span can be divided, in order. They end at each event, and at each multiple of
-// the step unless nothing changes there. Their lists are not sorted: use Join.
+// Step unless nothing changes there, or the sheet has joined its slices. Their lists are not sorted: use Join.
 func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 	var waiting []edge // the writes that wait at the end of the last slice
 	rest := s.slices
-	for len(rest) > 0 && s.spanAt(rest[0].from, log).To <= span.From {
+	for len(rest) > 0 && rest[0].span(log).To <= span.From {
 		waiting = carried(waiting, rest[0].edges)
 		rest = rest[1:]
 	}
@@ -107,7 +110,7 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 		current := &slice{from: from}
 		if len(rest) > 0 && rest[0].from <= from {
 			current, rest = rest[0], rest[1:]
-			p.To = min(p.To, s.spanAt(from, log).To)
+			p.To = min(p.To, current.span(log).To)
 		}
 		if len(rest) > 0 {
 			p.To = min(p.To, rest[0].from)
