@@ -120,7 +120,9 @@ func (d *Diff) sumUp(ctx context.Context, s int) error {
 	d.items[s] = newItems(min(d.sides[0].since, d.sides[1].since), end.Timeline().FirstEvent() > 0)
 	survey := &health.Survey{WantsBugs: true, OldViolations: len(atFork.BrokenRules())}
 	err = d.span.scan(ctx, s, end, func(p window.Part) error {
-		d.items[s].add(p)
+		if err := d.items[s].add(ctx, p); err != nil {
+			return err
+		}
 		return survey.Add(ctx, p)
 	})
 	if err != nil {

@@ -2,6 +2,7 @@ package rundiff
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -88,8 +89,8 @@ func newItems(since sm.Time, long bool) *items {
 	return all
 }
 
-// add adds the next part of the run.
-func (all *items) add(p window.Part) {
+// add adds the next part of the run. It fails like window.Scan.
+func (all *items) add(ctx context.Context, p window.Part) (err error) {
 	seen := map[identity]bool{}
 	if !all.isBegun {
 		all.isBegun = true
@@ -115,13 +116,14 @@ func (all *items) add(p window.Part) {
 		all.indexes[id.term] = catalog.Range{First: min(had.First, id.index), Last: max(had.Last, id.index)}
 	}
 	all.settle(p)
-	all.writes = all.writes.with(p)
+	all.writes, err = all.writes.With(ctx, p)
 	all.noteReached(p.View)
 	if p.Last {
 		byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
 		slices.SortStableFunc(all.entries.items, byPosition)
 		slices.SortStableFunc(all.leaders.items, byPosition)
 	}
+	return err
 }
 
 // addOpen adds what can still end in different ways at a fork. It notes the other entries as seen.

@@ -98,6 +98,9 @@ func (d *Diff) caveats() (all []string) {
 		if n := r.View.Missing(); n > 0 {
 			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, human.Plural(n, "event")))
 		}
+		if d.items[s].writes.isRevised {
+			all = append(all, fmt.Sprintf("Old writes of %s were lost later. The counts include that, but single calls and entries can show their earlier fate.", r.Name))
+		}
 		switch kept := d.items[s].kept; kept {
 		case whole:
 		case 0:

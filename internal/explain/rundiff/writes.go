@@ -42,9 +42,9 @@ func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) 
 	}
 
 	var all WriteTally
-	err = window.ScanBetween(ctx, end, fork.Events, end.Events(), func(p window.Part) error {
-		all = all.with(p)
-		return nil
+	err = window.ScanBetween(ctx, end, fork.Events, end.Events(), func(p window.Part) (err error) {
+		all, err = all.With(ctx, p)
+		return err
 	})
 	return periods.Seconds(fork.At) + "–" + periods.Seconds(end.Now()) + " s: " + all.String(), err
 }
@@ -55,6 +55,9 @@ type WriteTally struct {
 	fates   [calls.Statuses]latency.FateCounts
 	open    window.Backlog[result]
 	isBegun bool
+	fork    int // where the first part begins
+
+	isRevised bool // a fate has changed after its part had settled it
 
 	otherErrors int // of calls that may have been reads. A diff can list them, but they are no failed writes
 
@@ -62,9 +65,14 @@ type WriteTally struct {
 	earlierFates latency.FateCounts
 }
 
-// With returns the tally after the next part. It never fails.
-func (t WriteTally) With(_ context.Context, next window.Part) (WriteTally, error) {
-	return t.with(next), nil
+// With returns the tally after the next part. After the last one of a long run, it may read that again. It fails like window.Scan.
+func (t WriteTally) With(ctx context.Context, next window.Part) (_ WriteTally, err error) {
+	hasEarlierParts := t.isBegun
+	t = t.with(next)
+	if next.Last && hasEarlierParts {
+		err = t.revise(ctx, next.View)
+	}
+	return t, err
 }
 
 func (t WriteTally) with(next window.Part) WriteTally {
@@ -77,6 +85,9 @@ func (t WriteTally) with(next window.Part) WriteTally {
 			t.addOpen(next.Timeline().At(next.From), kind)
 		}
 		born = append(born, next.Born(next.ByKind(kind))...)
+	}
+	if !t.isBegun {
+		t.fork = next.From
 	}
 	t.isBegun = true
 
