@@ -108,7 +108,7 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 		}
 		end, isCut := r.view, r.isCut()
 		r.view, r.timeline = replay.View{}, nil // they would take as much memory as a part
-		return r, r.run.Scan(ctx, r.from, end.Events(), r.ending(end.Now(), func(p window.Part) error {
+		return r, scanAhead(ctx, r.run, r.from, end.Events(), r.ending(end.Now(), func(p window.Part) error {
 			p.Since, p.Cut = r.since, isCut && p.Last
 			p.AsThen = f.at != ""
 			return do(p)

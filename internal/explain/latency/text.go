@@ -182,6 +182,9 @@ func (s *Summary) Limits() (all []string) {
 	if s.Rough {
 		all = append(all, "The run is long, so each median and p99 comes from a histogram, and can be "+Roughness+".")
 	}
+	if s.guessesFollower {
+		all = append(all, "For the writes in flight, it is not decided which follower completes the majority.")
+	}
 	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Stage.Class() == Network }) {
 		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")
 	}
