@@ -69,17 +69,21 @@ func BehindSince(v replay.View, leader, follower string) replay.View {
 	return First(v, 0, couldSend(v, leader, follower))
 }
 
-// ExactlyBehindSince is BehindSince, but loads earlier parts of a long run. If it cannot, the time stays too late.
-func ExactlyBehindSince(ctx context.Context, v replay.View, leader, follower string) sm.Time {
+// ExactlyBehindSince is BehindSince, but loads earlier parts of a long run. If it cannot, the time can be too late, and
+// isExact is false.
+func ExactlyBehindSince(ctx context.Context, v replay.View, leader, follower string) (_ sm.Time, isExact bool) {
 	began := BehindSince(v, leader, follower)
 	for began.Events() <= began.Timeline().FirstEvent() {
 		around, err := window.RunOf(v.Timeline()).At(ctx, began.Events())
-		if err != nil || around.Timeline().FirstEvent() >= began.Timeline().FirstEvent() {
+		if err != nil {
+			return began.Now(), false
+		}
+		if around.Timeline().FirstEvent() >= began.Timeline().FirstEvent() {
 			break
 		}
 		began = First(around, 0, couldSend(v, leader, follower))
 	}
-	return began.Now()
+	return began.Now(), true
 }
 
 // couldSend returns the test whether a leader could have sent the oldest entry that a follower lacks in v.

@@ -96,7 +96,9 @@ func DateLags(ctx context.Context, v replay.View, all []Item) {
 	end := End(v)
 	for i, x := range all {
 		if x.Kind == Lag {
-			all[i].Since = facts.ExactlyBehindSince(ctx, end, leaderOf(end), x.Node)
+			since, isExact := facts.ExactlyBehindSince(ctx, end, leaderOf(end), x.Node)
+			all[i].Since = since
+			all[i].MayBeOlder = !isExact
 		}
 	}
 	ranked(all)

@@ -52,6 +52,8 @@ type Item struct {
 	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
 	Cause Cause   `json:"-"`
 
+	MayBeOlder bool `json:"since_at_latest,omitempty"` // the start of a Lag is in a part of the run that was not kept
+
 	like likeness
 }
 
