@@ -112,16 +112,16 @@ func (t *tableRun) addRow(v variant) error {
 
 // run prints the runs that have ended, even if others have not.
 func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
-	for i, v := range t.variants {
-		v.warn(ctx, s.err, t.file, t.files[i])
-	}
 	var done atomic.Int64
 	erase := showStatus(s.err, func() string { return fmt.Sprintf("%d of %d runs", done.Load(), len(t.files)*t.seeds) })
-	runs, stopped := scenario.Measure(ctx, t.files, t.seeds, func() { done.Add(1) })
+	measured, stopped := scenario.Measure(ctx, t.file, t.files, t.seeds, func() { done.Add(1) })
 	erase()
 	var table health.Table
 	for i, v := range t.variants {
-		row := health.Row{Name: cmp.Or(v.options, "as written"), Runs: runs[i]}
+		for _, misfit := range measured[i].Misfits {
+			v.warnOf(s.err, misfit, t.file.Cluster.Seed)
+		}
+		row := health.Row{Name: cmp.Or(v.options, "as written"), Runs: measured[i].Runs}
 		if worst, ok := row.Worst(); ok {
 			v.seed = &worst.Seed
 			row.Open = t.openCommand(v)

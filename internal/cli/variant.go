@@ -79,8 +79,17 @@ func (v variant) warn(ctx context.Context, w io.Writer, original, changed *gramm
 		return
 	}
 	for _, misfit := range scenario.Misfits(ctx, *original, changed) {
-		say(w, "warning: %s", human.OneLine(v.wrong(misfit)))
+		v.warnOf(w, misfit, changed.Cluster.Seed)
 	}
+}
+
+// warnOf names the seed of a misfit unless that is the first one.
+func (v variant) warnOf(w io.Writer, misfit scenario.Misfit, firstSeed uint64) {
+	text := misfit.String()
+	if misfit.Seed != firstSeed {
+		text = fmt.Sprintf("with seed %d, %s", misfit.Seed, text)
+	}
+	say(w, "warning: %s", human.OneLine(v.wrong(errors.New(text))))
 }
 
 func (v variant) wrong(err error) error {

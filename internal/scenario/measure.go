@@ -3,49 +3,78 @@ package scenario
 import (
 	"cmp"
 	"context"
+	"sync"
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 )
 
-// Measure runs each scenario with some seeds, from its own on. It returns the figures of each scenario's runs, in the order of
-// their seeds. Any goroutine may call done, after each run.
+// Measured is what Measure has found out about one scenario.
+type Measured struct {
+	Runs    []health.RunFigures // in the order of their seeds
+	Misfits []Misfit            // each with the first seed that shows it
+}
+
+// Measure runs each of some variants of a scenario with some seeds, from its own on. Any goroutine may call done, after each run.
 //
 // A run that a command stops is a result. The error is ctx's, or says that this computer cannot continue. The runs that have
 // ended are then returned too.
-func Measure(ctx context.Context, files []*grammar.File, seeds int, done func()) (runs [][]health.RunFigures, err error) {
+func Measure(ctx context.Context, original *grammar.File, variants []*grammar.File, seeds int, done func()) (all []Measured, err error) {
 	type result struct {
-		file int
-		run  health.RunFigures
-		err  error
+		variant int
+		run     health.RunFigures
+		misfits []Misfit
+		err     error
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	runs = make([][]health.RunFigures, len(files))
-	// The scenarios take turns, so that each has about as many runs after an interruption.
-	for r := range inParallel(ctx, len(files)*seeds, func(ctx context.Context, i int) result {
-		f := *files[i%len(files)]
-		f.Cluster.Seed += uint64(i / len(files))
-		run, err := measure(ctx, &f)
-		if err == nil {
-			done()
+
+	originals := make([]func() conduct, seeds)
+	for i := range originals {
+		originals[i] = sync.OnceValue(func() conduct { return conductOf(ctx, withLaterSeed(original, i)) })
+	}
+
+	all = make([]Measured, len(variants))
+	// The variants take turns, so that each has about as many runs after an interruption.
+	for r := range inParallel(ctx, len(variants)*seeds, func(ctx context.Context, i int) result {
+		r := result{variant: i % len(variants)}
+		round := i / len(variants)
+		f := withLaterSeed(variants[r.variant], round)
+
+		var own conduct
+		if r.run, r.err = measure(ctx, f, &own.ran); r.err != nil {
+			return r
 		}
-		return result{i % len(files), run, err}
+		if variants[r.variant] != original {
+			own.written, _ = writtenActs(f)
+			r.misfits = misfitsBetween(originals[round](), own, f.Cluster.Seed)
+		}
+		done()
+		return r
 	}) {
-		if r.err == nil {
-			runs[r.file] = append(runs[r.file], r.run)
-		} else {
+		if r.err != nil {
 			err = cmp.Or(err, r.err)
 			stop()
+			continue
 		}
+		m := &all[r.variant]
+		m.Runs = append(m.Runs, r.run)
+		m.Misfits = appendNew(m.Misfits, r.misfits)
 	}
-	return runs, err
+	return all, err
 }
 
-func measure(ctx context.Context, f *grammar.File) (health.RunFigures, error) {
+func withLaterSeed(f *grammar.File, by int) *grammar.File {
+	later := *f
+	later.Cluster.Seed += uint64(by)
+	return &later
+}
+
+// measure also notes what each command stood for.
+func measure(ctx context.Context, f *grammar.File, ran *acts) (health.RunFigures, error) {
 	tally := new(health.Survey)
-	t := try(ctx, *f, f.Cluster, Options{tally: tally})
+	t := try(ctx, *f, f.Cluster, Options{tally: tally, acts: ran})
 	if t.err != nil {
 		return health.RunFigures{}, t.err
 	}

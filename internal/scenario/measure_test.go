@@ -21,12 +21,12 @@ func TestMeasureKeepsFinishedRuns(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	var done atomic.Int64
-	runs, err := Measure(ctx, []*grammar.File{f, f}, 2*runtime.GOMAXPROCS(0), func() {
+	runs, err := Measure(ctx, f, []*grammar.File{f, f}, 2*runtime.GOMAXPROCS(0), func() {
 		if done.Add(1) == 2 {
 			interrupt()
 		}
 	})
-	all := append(runs[0], runs[1]...)
+	all := append(runs[0].Runs, runs[1].Runs...)
 	if !errors.Is(err, context.Canceled) || len(all) != int(done.Load()) || len(all) < 2 {
 		t.Fatalf("got %d runs of %d, %v", len(all), done.Load(), err)
 	}
@@ -44,8 +44,8 @@ func TestMeasureCountsAllPartsOfALongRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runs, err := Measure(t.Context(), []*grammar.File{f}, 1, func() {})
-	if err != nil || runs[0][0].OK < 200 || runs[0][0].Loaded < 24e9 {
+	runs, err := Measure(t.Context(), f, []*grammar.File{f}, 1, func() {})
+	if err != nil || runs[0].Runs[0].OK < 200 || runs[0].Runs[0].Loaded < 24e9 {
 		t.Errorf("got %+v, %v", runs, err)
 	}
 }

@@ -3,6 +3,7 @@ package scenario
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
@@ -28,37 +29,72 @@ func (all *acts) add(typed grammar.Command, a engine.Act) {
 	*all = append(*all, typedAct{a, typed})
 }
 
-// actsOf returns a scenario's acts as they are written, and as they run. It only runs up to the last one that names a node. It runs
-// nothing on the wall clock, where one run says nothing about the leader of the next.
-func actsOf(ctx context.Context, f *grammar.File) (written, ran acts) {
-	var last grammar.Pos
+// writtenActs returns a scenario's acts as they are written, and the position of the last one that names a node.
+func writtenActs(f *grammar.File) (written acts, last grammar.Pos) {
 	for _, c := range f.Commands() {
 		a := engine.Act{Commands: []grammar.Command{c}, Cluster: &f.Cluster, Roster: f.Cluster.NodeNames()}
 		if written.add(c, a); len(a.Targets()) > 0 {
 			last = c.Position()
 		}
 	}
-	if last.Line > 0 && !f.Cluster.Wall {
-		try(ctx, *upTo(f, last), f.Cluster, Options{acts: &ran})
-	}
-	return written, ran
+	return written, last
 }
 
-// Misfits names the commands of a scenario that do something else after its options were changed. It compares runs with the seed
-// of the changed one. Of the commands that differ in the same way, it names the first.
-func Misfits(ctx context.Context, original grammar.File, changed *grammar.File) (all []error) {
+// conduct is what the commands of a scenario do with one seed.
+type conduct struct {
+	written acts
+	ran     acts // it can end early
+}
+
+// conductOf only runs a scenario up to the last command that names a node. It runs nothing on the wall clock, where one run says
+// nothing about the leader of the next.
+func conductOf(ctx context.Context, f *grammar.File) (c conduct) {
+	var last grammar.Pos
+	c.written, last = writtenActs(f)
+	if last.Line > 0 && !f.Cluster.Wall {
+		try(ctx, *upTo(f, last), f.Cluster, Options{acts: &c.ran})
+	}
+	return c
+}
+
+// Misfit is a command that does something else after the options of its scenario were changed.
+type Misfit struct {
+	Command grammar.Command
+	What    string // see engine.Misfit
+	Seed    uint64
+}
+
+func (m Misfit) String() string {
+	return fmt.Sprintf("in line %d, %q %s", m.Command.Position().Line, m.Command, m.What)
+}
+
+// Misfits compares runs with the seed of the changed scenario. Of the commands that differ in the same way, it returns the first.
+func Misfits(ctx context.Context, original grammar.File, changed *grammar.File) []Misfit {
 	original.Cluster.Seed = changed.Cluster.Seed
-	was, ranThen := actsOf(ctx, &original)
-	is, ranNow := actsOf(ctx, changed)
+	return misfitsBetween(conductOf(ctx, &original), conductOf(ctx, changed), changed.Cluster.Seed)
+}
+
+func misfitsBetween(was, is conduct, seed uint64) (all []Misfit) {
 	nodes, said := engine.Counterparts{}, map[string]bool{}
-	for i := range min(len(was), len(is)) {
-		then, now := was[i], is[i]
-		if i < min(len(ranThen), len(ranNow)) {
-			then, now = ranThen[i], ranNow[i]
+	for i := range min(len(was.written), len(is.written)) {
+		then, now := was.written[i], is.written[i]
+		if i < min(len(was.ran), len(is.ran)) {
+			then, now = was.ran[i], is.ran[i]
 		}
 		if what := nodes.Compare(then.Act, now.Act); what != "" && !said[what] {
 			said[what] = true
-			all = append(all, fmt.Errorf("in line %d, %q %s", now.typed.Position().Line, now.typed, what))
+			all = append(all, Misfit{now.typed, what, seed})
+		}
+	}
+	return all
+}
+
+// appendNew appends those of some misfits that say something new, about a command that has none yet.
+func appendNew(all, more []Misfit) []Misfit {
+	for _, m := range more {
+		repeats := func(old Misfit) bool { return old.What == m.What || old.Command.Position() == m.Command.Position() }
+		if !slices.ContainsFunc(all, repeats) {
+			all = append(all, m)
 		}
 	}
 	return all
