@@ -314,22 +314,33 @@ func (f *File) Close() error { return f.close(f.finish) }
 
 // Ending says how a recording ends.
 type Ending struct {
-	Complete bool      // it has an end frame, which keeps the other two fields
+	Complete bool      // it has an end frame, which keeps Digest and Lost
 	Digest   sm.Digest // of the original, before any event was lost. Zero means that of the copy
 	Lost     uint64    // how many events are missing after the last one
+	Damaged  bool      // the original is, so readers must take the copy for damaged too
 }
 
 // CloseAs is Close for a copy, which ends as its original does.
 func (f *File) CloseAs(e Ending) error {
 	return f.close(func() error {
-		if !e.Complete {
-			return cmp.Or(f.enc.Flush(), f.sync())
+		if err := f.endAs(e); err != nil || !e.Damaged {
+			return err
 		}
-		if f.sum.Events += e.Lost; e.Digest != 0 && f.strip == nil { // the original's would let a reader test guesses
-			f.sum.Digest = e.Digest
+		if _, err := f.file.Write([]byte(wire.DamageMark)); err != nil {
+			return err
 		}
-		return f.finish()
+		return f.sync()
 	})
+}
+
+func (f *File) endAs(e Ending) error {
+	if !e.Complete {
+		return cmp.Or(f.enc.Flush(), f.sync())
+	}
+	if f.sum.Events += e.Lost; e.Digest != 0 && f.strip == nil { // the original's would let a reader test guesses
+		f.sum.Digest = e.Digest
+	}
+	return f.finish()
 }
 
 func (f *File) close(finish func() error) error {

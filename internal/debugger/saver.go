@@ -116,6 +116,7 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 // writeDraft writes a new recording, and keeps its receipt.
 func (s *Saver) writeDraft(ctx context.Context, draft string, work save.Investigation) error {
 	opt := s.Options(work)
+	opt.Damaged = opt.Original != nil && len(s.Opened.Loading().Damage.Reasons()) > 0
 	if err := save.WriteDraft(ctx, draft, work.Main().Run, opt); err != nil {
 		return err
 	}

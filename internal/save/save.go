@@ -22,6 +22,7 @@ type Options struct {
 	Investigation Investigation // may be zero
 	Original      *File         // the recording that the events come from, or nil. The copy has its digest
 	Partial       bool          // the run has more events than were read, so the file must not look complete
+	Damaged       bool          // the events come from a damaged recording, so the file must not look intact
 
 	atOnce bool // nobody reads the file before it is complete, so its frames need not depend on the real time
 }
@@ -91,13 +92,12 @@ func Index(rec *recorder.File, v replay.View, payload recorder.Payload) {
 // End closes a recording from Begin that has all events up to a view.
 func End(rec *recorder.File, v replay.View, opt Options) error {
 	rec.SetEnd(v.Now())
-	switch {
-	case opt.Partial:
-		return rec.CloseAs(recorder.Ending{})
-	case opt.Original != nil:
-		return rec.CloseAs(opt.Original.endingOf(v))
+	ending := recorder.Ending{Complete: !opt.Partial}
+	if opt.Original != nil && !opt.Partial {
+		ending = opt.Original.endingOf(v)
 	}
-	return rec.Close()
+	ending.Damaged = opt.Damaged
+	return rec.CloseAs(ending)
 }
 
 // KindsOf returns the kinds of a run as a recording declares them.

@@ -156,6 +156,11 @@ func fingerprint(file io.ReaderAt, verify bool) (sum uint64, intact bool) {
 			at += int64(max(skip, wire.HeaderFixedLen))
 			continue
 		}
+		if mark := head[:len(wire.DamageMark)]; string(mark) == wire.DamageMark { // it was written like this
+			hash.Write(mark)
+			at += int64(len(mark))
+			continue
+		}
 		h, err := wire.ParseFrameHeader(head)
 		if err != nil {
 			return hash.Sum64(), false

@@ -70,7 +70,16 @@ func (f *File) walkOn() ([]frameInfo, error) {
 	if f.complete && f.end < f.size {
 		f.tail = &Damage{Offset: f.end, What: "bytes after the end of the recording", Expected: "none"}
 	}
+	if f.endsWithDamageMark() {
+		f.tail = &Damage{Offset: f.end, What: "it was made from a damaged input", Expected: "an intact one", Cut: !f.complete}
+	}
 	return found, nil
+}
+
+// endsWithDamageMark reports whether wire.DamageMark is all that follows the last frame.
+func (f *File) endsWithDamageMark() bool {
+	var rest [len(wire.DamageMark)]byte
+	return f.size-f.end == int64(len(rest)) && f.readAt(rest[:], f.end) == nil && string(rest[:]) == wire.DamageMark
 }
 
 // skipDamage moves f.end to the next valid frame header. If there is none, the damage becomes

@@ -41,6 +41,9 @@ const FrameHeaderLen = 56
 // FrameMagic begins every frame.
 const FrameMagic = "\xf5RSF"
 
+// DamageMark is in a copy of a damaged recording, whose own frames are all intact. It is no frame, so every release takes it for damage.
+const DamageMark = "COPY OF A DAMAGED RECORDING"
+
 // FrameKind says what a frame's payload is.
 type FrameKind uint8
 

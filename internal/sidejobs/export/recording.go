@@ -48,7 +48,9 @@ func (w *RecordingWriter) End(e Ending) (err error) {
 		err = w.Attach(w.out)
 	}
 	w.file.SetEnd(e.At)
-	return cmp.Or(err, w.file.CloseAs(recorder.Ending{Complete: e.Complete, Digest: e.Digest, Lost: e.LostAtEnd(w.events, w.last)}))
+	return cmp.Or(err, w.file.CloseAs(recorder.Ending{
+		Complete: e.Complete, Digest: e.Digest, Lost: e.LostAtEnd(w.events, w.last), Damaged: e.NeedsMark(w.events, w.last),
+	}))
 }
 
 // Close closes the file, unless End has.

@@ -31,6 +31,7 @@ type Ending struct {
 	Complete bool      // its writer closed it
 	Digest   sm.Digest // the one that it states, or zero
 	Lost     uint64    // how many events are known to be lost, because it is damaged
+	Damaged  bool      // it is, even if no event is known to be lost
 	At       sm.Time   // when the run ended, or zero if the recording does not state it
 }
 
@@ -41,6 +42,11 @@ func (e Ending) LostAtEnd(events, last uint64) uint64 {
 		return min(e.Lost-gaps, wire.SeqMax-max(last, 1))
 	}
 	return 0
+}
+
+// NeedsMark reports whether a copy would look undamaged, although the recording is not. See LostAtEnd for the arguments.
+func (e Ending) NeedsMark(events, last uint64) bool {
+	return e.Damaged && events == last && e.LostAtEnd(events, last) == 0
 }
 
 // Event is an event, with the machines that it names. Their Root can still change, unless it is Late.

@@ -21,6 +21,7 @@ func (r *Reader) readEvent(e *sm.Event) (err error) {
 	e.Seq = r.last + 1
 	if l.find("seq") != nil {
 		e.Seq = l.uint("seq", wire.SeqMax)
+		r.numbered = true
 	}
 	if e.Seq <= r.last || e.Seq > wire.SeqMax {
 		l.fail("seq: got %d, expected more than %d. To number the events again, remove this field from all lines", e.Seq, r.last)
@@ -49,6 +50,8 @@ func (r *Reader) count(e *sm.Event) {
 	}
 	if _, why := r.register.Take(e); why != "" {
 		s.Refused.add(1, r.number, why)
+	} else if why := r.course.follow(e); why != "" && s.Missing.Count == 0 { // else the missing events explain it
+		s.Misfits.add(1, r.number, why)
 	}
 	s.Events, r.last = s.Events+1, e.Seq
 	r.digest.Add(e)

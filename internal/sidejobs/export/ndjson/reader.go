@@ -44,13 +44,17 @@ type Summary struct {
 	Missing Problem `json:"missing"` // events whose numbers are skipped
 	Refused Problem `json:"refused"` // events that contradict earlier ones, so that a timeline leaves them out
 	Cleaned Problem `json:"cleaned"` // lines that had control characters
+	Misfits Problem `json:"misfits"` // events that go back in time, or move an operation from a state that it is not in
+
+	// Unexplained: Changed, and the lines still have the numbers of the export. So nothing says that the change is on purpose.
+	Unexplained bool `json:"-"`
 }
 
 // Problem counts something that does not stop an import.
 type Problem struct {
 	Count uint64 `json:"count"`
 	Line  int    `json:"line,omitempty"` // of the first one
-	Why   string `json:"why,omitempty"`  // the first one was refused
+	Why   string `json:"why,omitempty"`  // what is wrong with the first one
 }
 
 func (p *Problem) add(count uint64, line int, why string) {
@@ -72,6 +76,8 @@ type Reader struct {
 	kinds    []sm.KindSpec
 	register export.Register
 	last     uint64 // the number of the last event
+	numbered bool   // an event has the field seq
+	course   course
 	digest   sm.Digest
 	summary  Summary
 	ending   recorder.Ending
@@ -270,8 +276,14 @@ func (r *Reader) readEnd() error {
 	}
 	if has && ofLines == r.digest {
 		r.ending.Digest = stated
+		r.summary.Misfits = Problem{} // the export has them from a recording, which must come back as it was
 	}
 	r.summary.Changed = has && ofLines != r.digest
+	r.summary.Unexplained = r.summary.Changed && r.numbered
+
+	isDamaged := l.bool("damaged", false) || r.summary.Misfits.Count > 0
+	showsLoss := r.summary.Missing.Count > 0 || r.ending.Complete && r.ending.Lost > 0
+	r.ending.Damaged = isDamaged && !showsLoss
 	if err := l.done(r.typ); err != nil {
 		return err
 	}

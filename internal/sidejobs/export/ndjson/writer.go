@@ -131,6 +131,9 @@ func (w *Writer) End(e export.Ending) error {
 	o := w.start()
 	o.text("type", typeEnd)
 	o.bool("complete", e.Complete)
+	if e.Damaged {
+		o.bool("damaged", true)
+	}
 	digest := cmp.Or(e.Digest, w.digest)
 	o.text("digest", digest.String())
 	if digest != w.digest {

@@ -105,6 +105,12 @@ func (r *Run) skim(f *file, at, size int64, last *scanned) (h wire.FrameHeader, 
 	return h, err == nil && following.First == h.First+1 && next+wire.FrameHeaderLen+int64(following.Length) < size
 }
 
+// hasMagicAt reports whether a recording begins at an offset.
+func (r *Run) hasMagicAt(f *file, at int64) bool {
+	b, _ := r.reader.bytes(f, at, len(calls.Magic))
+	return string(b) == calls.Magic
+}
+
 // scanAt takes the frame or the magic at an offset, and returns its length.
 func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader, length int64, err error) {
 	var payload []byte
@@ -112,10 +118,8 @@ func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader
 	if !skimmed {
 		h, payload, err = r.reader.frame(f, at)
 	}
-	if isBad(err) {
-		if b, _ := r.reader.bytes(f, at, len(calls.Magic)); string(b) == calls.Magic {
-			return h, int64(len(b)), nil
-		}
+	if isBad(err) && r.hasMagicAt(f, at) {
+		return h, int64(len(calls.Magic)), nil
 	}
 	if err != nil {
 		return h, 0, err

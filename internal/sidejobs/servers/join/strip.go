@@ -10,7 +10,8 @@ import (
 )
 
 // Strip copies the intact batches of a server's recording without users' data. The copy joins like the original. damaged says that
-// something before the last batch is left out. Strip returns errors of w as they are. All others name the file.
+// something before the last batch is left out, so the copy is damaged there too.
+// Strip returns errors of w as they are. All others name the file.
 func Strip(ctx context.Context, w io.Writer, path string, limit clip.Limit) (records uint64, damaged bool, err error) {
 	var r Run
 	defer r.reader.close()
@@ -31,6 +32,10 @@ func Strip(ctx context.Context, w io.Writer, path string, limit clip.Limit) (rec
 		if err == nil {
 			frame, err = calls.Strip(h, frame, limit)
 		}
+		if isBad(err) && r.hasMagicAt(f, at) { // another file was appended
+			at += int64(len(calls.Magic))
+			continue
+		}
 		if isBad(err) {
 			budget, skipped = budget-int64(max(h.Length, h.Unpacked)), true
 			if at, err = r.search(f, at+1, size, &budget); err == nil {
@@ -43,10 +48,15 @@ func Strip(ctx context.Context, w io.Writer, path string, limit clip.Limit) (rec
 		if err != nil {
 			return records, damaged, f.fail(err)
 		}
+		if skipped {
+			frame = append([]byte(wire.DamageMark), frame...)
+		}
 		if _, err := w.Write(frame); err != nil {
 			return records, damaged, err
 		}
-		at, records, damaged = at+wire.FrameHeaderLen+int64(h.Length), records+uint64(h.Count), skipped
+		at += wire.FrameHeaderLen + int64(h.Length)
+		records += uint64(h.Count)
+		damaged, skipped = damaged || skipped, false
 	}
 	return records, damaged, ctx.Err()
 }

@@ -2,6 +2,7 @@ package join
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -33,9 +34,28 @@ func (r *Run) warn() {
 		all = append(all, s.warnings()...)
 	}
 	if more := len(all) - warningsMax; more > 1 {
+		all = damageFirst(all) // a check depends on it
 		all = append(all[:warningsMax], fmt.Sprintf("There are %d more warnings.", more))
 	}
 	r.warnings.Store(&all)
+}
+
+// damageWarning matches the warning about a damaged file. Its wording is in the events of each joined run.
+var damageWarning = regexp.MustCompile(` is damaged in \S+ places?, first at byte \d+\.$`)
+
+// IsDamage reports whether a warning says that a file is damaged. A file that its server still writes, or has left in a crash, is not.
+func IsDamage(warning string) bool { return damageWarning.MatchString(warning) }
+
+func damageFirst(warnings []string) []string {
+	var damage, others []string
+	for _, w := range warnings {
+		if IsDamage(w) {
+			damage = append(damage, w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	return append(damage, others...)
 }
 
 func (f *file) warnings(grows bool) []string {
