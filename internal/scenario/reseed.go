@@ -36,12 +36,14 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, failed func()) (u
 	opt := Options{failFast: true}
 	none, furthest := &NoSeedError{Last: last}, grammar.Pos{}
 	for t := range seedTrials(ctx, f, try(ctx, *f, f.Cluster, opt), last, opt) {
-		if t.err != nil || t.OK() {
+		if t.err != nil || t.OK() && t.Undecided() == nil {
 			return t.cluster.Seed, t.err
 		}
 		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but it has a violation: "+t.Failure()
 		if stopped := t.Stopped; stopped != nil {
 			reached, why = stopped.Pos, stopped.Error()
+		} else if t.OK() {
+			why = t.Undecided().Error()
 		}
 		switch order := comparePos(reached, furthest); {
 		case order > 0:

@@ -104,7 +104,12 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return v, err
 	}
 	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
-	v.History, v.Anomaly = r.history.Check(), slices.Contains(r.expects, cond.Linearizability)
+	v.Anomaly = slices.Contains(r.expects, cond.Linearizability)
+	var unread error
+	if v.History, unread = r.history.Check(history.ScanOf(ctx, v.Kept.View())); unread != nil {
+		r.w.stopped(unread)
+		return v, unread
+	}
 	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
 	if err == nil && opt.tally == nil {
 		r.w.summary(r.paper.Lines()...)
@@ -470,6 +475,9 @@ func (t *transcript) end(v Verdict) {
 		verdict = fmt.Sprintf("%d of %d expectations met", v.Expectations, v.Expectations)
 	}
 	verdict += brokenText(v)
+	if v.History.Result == history.NotDecided {
+		verdict += ", linearizability not decided"
+	}
 	if t.failure != "" { // it may be hundreds of lines above
 		t.repeatHint()
 		t.summary(t.failure)

@@ -16,8 +16,10 @@ import (
 // Schedules runs a scenario with n schedules: the same seed, and so the same network, disks and timeouts, but other
 // interleavings of raft's goroutines. It prints how often each expectation holds, and what else fails a run. If that
 // depends on the schedule, it prints where two such runs begin to differ. It returns whether every run was OK.
+// If all were, but one is not decided, it returns that as an error.
 func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt Options) (passed bool, err error) {
 	var runs []scheduleRun
+	var undecided error
 	passed = true
 	for i := range uint64(n) {
 		t := runSchedule(ctx, f, f.Cluster.Schedule+i, opt)
@@ -25,6 +27,9 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 			return false, t.err
 		}
 		passed = passed && t.OK()
+		if err := t.Undecided(); err != nil && undecided == nil {
+			undecided = fmt.Errorf("with schedule=%d, %w", t.cluster.Schedule, err)
+		}
 		runs = append(runs, scheduleRun{t.cluster.Schedule, t.Stopped, t.Missed, t.result().Broke})
 	}
 	w := transcript{w: out}
@@ -39,6 +44,10 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 			return false, err
 		}
 		w.say("%-11s %s", "", where)
+	}
+	if passed && undecided != nil {
+		w.say("%-11s %s", "not decided", "whether the clients' responses are linearizable")
+		return false, cmp.Or(w.err, undecided)
 	}
 	return passed, w.err
 }

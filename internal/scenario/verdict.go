@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"raftscope/engine"
@@ -35,8 +36,19 @@ type Verdict struct {
 }
 
 // OK reports whether the run reached its end, all expectations held, all violations were expected, and the history is
-// linearizable or was expected not to be.
+// not known to be wrong, or was expected to be. Such a run can still be Undecided.
 func (v Verdict) OK() bool { return v.result().Passed() }
+
+// Undecided returns an error if the check of the history has given up.
+func (v Verdict) Undecided() error { return UndecidedError(v.History.Undecided()) }
+
+// UndecidedError returns the error for a health.Result with this Undecided, or nil if that is empty.
+func UndecidedError(why string) error {
+	if why == "" {
+		return nil
+	}
+	return errors.New("not decided whether the clients' responses are linearizable: " + why)
+}
 
 // Failure names the most serious reason why the run is not OK, or returns "".
 func (v Verdict) Failure() string {
@@ -46,7 +58,7 @@ func (v Verdict) Failure() string {
 
 // result returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
 func (v Verdict) result() health.Result {
-	o := health.Result{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed}
+	o := health.Result{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed, Undecided: v.History.Undecided()}
 	if v.unexpectedAnomaly() {
 		o.Broke = cmp.Or(o.Broke, "the clients' responses are not linearizable")
 	}

@@ -50,6 +50,8 @@ type Result struct {
 	Stopped string `json:"stopped,omitempty"` // why it ended early. Its figures then count for nothing
 	Broke   string `json:"broke,omitempty"`   // the first rule that it broke unexpectedly
 	Missed  string `json:"missed,omitempty"`  // the first expectation that failed
+
+	Undecided string `json:"undecided,omitempty"` // why the check for linearizability gave up
 }
 
 // Cause is what best explains the figures of a run.
@@ -89,7 +91,8 @@ func (o Result) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Mis
 func byHarm(a, b RunFigures) int {
 	return cmp.Or(
 		byTruth(a.Broke != "", b.Broke != ""), byTruth(a.Stopped != "", b.Stopped != ""), byTruth(a.Cause.Stuck, b.Cause.Stuck),
-		byTruth(a.Missed != "", b.Missed != ""), cmp.Compare(a.Failed+a.Unanswered, b.Failed+b.Unanswered),
+		byTruth(a.Missed != "", b.Missed != ""), byTruth(a.Undecided != "", b.Undecided != ""),
+		cmp.Compare(a.Failed+a.Unanswered, b.Failed+b.Unanswered),
 		cmp.Compare(a.Leaderless, b.Leaderless), cmp.Compare(a.Behind, b.Behind), cmp.Compare(a.Installs, b.Installs), cmp.Compare(a.P99, b.P99))
 }
 

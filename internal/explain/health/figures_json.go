@@ -14,15 +14,16 @@ type TableJSON struct {
 
 // RowJSON is a row.
 type RowJSON struct {
-	Name    string                `json:"name"`
-	Figures map[string]SpreadJSON `json:"figures"` // without those that no finished run has
-	Stopped int                   `json:"stopped"`
-	Broke   int                   `json:"broke"`
-	Missed  int                   `json:"missed"`
-	Causes  []CommonCause         `json:"causes"`
-	Worst   *uint64               `json:"worst_seed,omitempty"`
-	Open    string                `json:"open,omitempty"`
-	Runs    []RunJSON             `json:"runs"`
+	Name      string                `json:"name"`
+	Figures   map[string]SpreadJSON `json:"figures"` // without those that no finished run has
+	Stopped   int                   `json:"stopped"`
+	Broke     int                   `json:"broke"`
+	Missed    int                   `json:"missed"`
+	Undecided int                   `json:"undecided,omitempty"`
+	Causes    []CommonCause         `json:"causes"`
+	Worst     *uint64               `json:"worst_seed,omitempty"`
+	Open      string                `json:"open,omitempty"`
+	Runs      []RunJSON             `json:"runs"`
 }
 
 // SpreadJSON is a figure over the runs of a row. A latency is null if no write succeeded.
@@ -71,6 +72,7 @@ func (r Row) json() RowJSON {
 	j := RowJSON{
 		Name: r.Name, Figures: map[string]SpreadJSON{}, Causes: append([]CommonCause{}, r.causes()...), Open: r.Open, Runs: []RunJSON{},
 		Stopped: len(r.where(stopped).Runs), Broke: len(r.where(broke).Runs), Missed: len(r.where(missed).Runs),
+		Undecided: len(r.where(undecided).Runs),
 	}
 	for _, f := range columns {
 		if s := f.over(r.Runs); s.runs > 0 {

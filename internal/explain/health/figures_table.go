@@ -29,10 +29,11 @@ func (r Row) where(keep func(RunFigures) bool) Row {
 	return r
 }
 
-func stopped(r RunFigures) bool  { return r.Stopped != "" }
-func finished(r RunFigures) bool { return r.Stopped == "" }
-func broke(r RunFigures) bool    { return r.Broke != "" }
-func missed(r RunFigures) bool   { return r.Missed != "" }
+func stopped(r RunFigures) bool   { return r.Stopped != "" }
+func finished(r RunFigures) bool  { return r.Stopped == "" }
+func broke(r RunFigures) bool     { return r.Broke != "" }
+func missed(r RunFigures) bool    { return r.Missed != "" }
+func undecided(r RunFigures) bool { return r.Undecided != "" }
 
 // explained leaves out a run that stopped before anything stood out.
 func explained(r RunFigures) bool {
@@ -75,6 +76,16 @@ func (t Table) has(test func(RunFigures) bool) bool {
 
 // Passed reports whether all runs did.
 func (t Table) Passed() bool { return !t.has(func(r RunFigures) bool { return !r.Passed() }) }
+
+// Undecided returns that of the first run that has one, or "".
+func (t Table) Undecided() string {
+	for _, r := range t {
+		if i := slices.IndexFunc(r.Runs, undecided); i >= 0 {
+			return r.Runs[i].Undecided
+		}
+	}
+	return ""
+}
 
 // shown returns the figures that say something.
 func (t Table) shown() []figure {

@@ -220,6 +220,7 @@ func (r Row) troubles() (sentences []string) {
 		{"Broke an invariant", brokenInvariant},
 		{"Stopped early", func(r RunFigures) string { return r.Stopped }},
 		{"Failed an expectation", func(r RunFigures) string { return r.Missed }},
+		{"Linearizability is not decided", func(r RunFigures) string { return r.Undecided }},
 	} {
 		some := r.where(func(run RunFigures) bool { return trouble.of(run) != "" })
 		if worst, ok := some.Worst(); ok {

@@ -10,12 +10,20 @@ import (
 // setBack returns the name of a user's restore that may have set a key back before an answer that
 // no order explains, or "". A restore changes values on purpose, and no client knows to what.
 func (h *setting) setBack(k *KeyVerdict, calls []*Call) string {
-	if k.Result != NotLinearizable || k.Offending == nil || h.view.Timeline() == nil {
+	var answer int
+	switch {
+	case h.view.Timeline() == nil:
+		return ""
+	case k.Result == NotDecided: // any answer may be the one
+		answer = open
+	case k.Result == NotLinearizable && k.Offending != nil:
+		answer = k.Offending.to
+	default:
 		return ""
 	}
 	for _, m := range h.view.ByKind(catalog.UserRestore) {
 		r := h.view.Of(m)
-		if m.BornEvent() > k.Offending.to || r.Text(catalog.AttrStored) == catalog.StoredNever {
+		if m.BornEvent() > answer || r.Text(catalog.AttrStored) == catalog.StoredNever {
 			continue
 		}
 		end := open

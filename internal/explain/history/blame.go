@@ -110,8 +110,10 @@ func (c *Call) sameValue(other *Call) bool {
 	switch {
 	case other.op == opCAS:
 		found = other.expects
-	case other.op != opGet || !ok:
+	case other.op != opGet || !other.saw.known:
 		return false
+	case !ok: // a long value
+		return other.saw.matches(c.leaves) || c.saw == other.saw
 	}
 	if c.op == opSet || c.op == opCAS || c.op == opDel {
 		return c.leaves == found

@@ -44,7 +44,7 @@ type Call struct {
 	Node    string // node that the client called
 	Client  string // number of the background client, if any
 	Command string // as in labels: set x 1
-	Key     string // as in labels; empty if unknown
+	Key     string // as in labels, but a long one is whole and quoted; empty if unknown
 	Start   sm.Time
 	ending
 
@@ -53,6 +53,10 @@ type Call struct {
 	from, to int    // event numbers of the start and the answer; to is open without an answer
 	index    uint64 // index of its log entry; 0 if it has none, or if it is not committed
 	problem  string // why the check cannot use the call
+
+	keyLabel string   // the key as in labels, if they clip it
+	clipped  bool     // the label lacks a part of the key or of an argument
+	request  *request // has supplied that part; else nil
 }
 
 // ending is what can change while a call is pending.
@@ -125,8 +129,11 @@ func callIn(v replay.View, m *replay.Machine) Call {
 type setting struct {
 	view    replay.View
 	problem string // why no key can be checked
+	damaged bool   // the problem is that events are lost
 	keyless string // why the key of a call is unknown, for the first such call
 	forged  forged
+
+	vague map[string]string // by the label of a long key: the problem of a write that may be on any key with this label
 }
 
 // update moves the setting to a later view. calls are those that started since the last one.
@@ -135,6 +142,9 @@ func (s *setting) update(v replay.View, calls []Call) {
 	if i := slices.IndexFunc(calls, func(c Call) bool { return c.Key == "" }); i >= 0 && s.keyless == "" {
 		s.keyless = calls[i].Name + ": " + calls[i].problem
 	}
+	for i := range calls {
+		s.noteVague(&calls[i])
+	}
 	// A gap in the event numbers is a lost event. It could have explained an answer.
 	switch t := v.Timeline(); {
 	case t.Partial():
@@ -142,13 +152,26 @@ func (s *setting) update(v replay.View, calls []Call) {
 	case t.App() != "":
 		s.problem = "raftscope does not know what an app's commands mean"
 	case v.Seq() > uint64(v.Events()):
+		s.damaged = true
 		s.problem = fmt.Sprintf("%d of the run's events are missing", v.Seq()-uint64(v.Events()))
 	case t.Damage().Events > 0:
+		s.damaged = true
 		s.problem = fmt.Sprintf("%d of the recording's events make no sense", t.Damage().Events)
 	default:
 		s.forged.update(v)
 		s.problem = cmp.Or(s.forged.problem, s.keyless)
 	}
+}
+
+// noteVague remembers a write whose long key is not recorded whole.
+func (s *setting) noteVague(c *Call) {
+	if c.keyLabel == "" || c.request != nil || c.op == opGet || s.vague[c.keyLabel] != "" {
+		return
+	}
+	if s.vague == nil {
+		s.vague = map[string]string{}
+	}
+	s.vague[strings.Clone(c.keyLabel)] = c.problem
 }
 
 // indexOf returns the index of the write's log entry. It is 0 if the write is not known to
@@ -204,8 +227,12 @@ func (c *Call) parse(read bool) {
 	name, rest := request.Verb, request.Args
 	key, args, ok := scan(rest)
 	known, isOp := ops[name]
-	if keyLen := len(rest) - len(args); cut && ok && (args != "" || strings.HasSuffix(rest, " ")) && isOp {
-		c.Key = strings.TrimSuffix(rest[:keyLen], " ")
+	keyLabel := strings.TrimSuffix(rest[:len(rest)-len(args)], " ")
+	if ok && !key.isWhole() {
+		c.keyLabel = keyLabel
+	}
+	if cut && ok && (args != "" || strings.HasSuffix(rest, " ")) && isOp {
+		c.Key = keyLabel
 		c.problem = "the recording keeps no values of " + c.Name
 		return
 	}
@@ -217,8 +244,9 @@ func (c *Call) parse(read bool) {
 		c.problem = "what the client asked is not understood"
 		return
 	}
-	c.op, c.Key = known.op, strings.TrimSuffix(rest[:len(rest)-len(args)], " ")
-	if !key.complete || key.size > headMax {
+	c.op, c.Key = known.op, keyLabel
+	if !key.isWhole() {
+		c.clipped = true
 		c.problem = "the key is too long to be recorded whole"
 		return
 	}
@@ -229,24 +257,31 @@ func (c *Call) parse(read bool) {
 			c.problem = "the arguments of " + c.Name + " are not understood"
 			return
 		}
+		// No command has the value that a background client has read, and expects in its cas.
+		isExpected := c.op == opCAS && len(texts) == 0 && c.Client != ""
 		texts = append(texts, arg.text)
-		if !arg.complete || arg.size > headMax {
+		switch {
+		case arg.isWhole():
+		case isExpected:
+			c.expectsLike = arg
+		default:
+			c.clipped = true
 			c.problem = fmt.Sprintf("an argument of %s is too long to be recorded whole", c.Name)
 		}
 	}
 	if len(texts) < known.least {
 		c.problem = "the arguments of " + c.Name + " are not understood"
 	}
-	if c.problem == "" {
-		c.setArgs(texts)
+	if c.problem == "" && !c.setArgs(texts) {
+		c.problem = "the number of " + c.Name + " is out of range"
 	}
 }
 
-// setArgs sets what the operation does. There are as many arguments as it needs.
-func (c *Call) setArgs(args []string) {
+// setArgs sets what the operation does. There are as many arguments as it needs. It reports false if a number is out of range.
+func (c *change) setArgs(args []string) bool {
 	c.by = 1
 	if len(args) == 0 {
-		return
+		return true
 	}
 	c.text = args[len(args)-1]
 	switch c.op {
@@ -256,10 +291,10 @@ func (c *Call) setArgs(args []string) {
 		c.expects, c.leaves = valueOf(args[0]), valueOf(c.text)
 	case opIncr:
 		var err error
-		if c.by, err = strconv.ParseInt(c.text, 10, 64); err != nil {
-			c.problem = "the number of " + c.Name + " is out of range"
-		}
+		c.by, err = strconv.ParseInt(c.text, 10, 64)
+		return err == nil
 	}
+	return true
 }
 
 // observe reads the value in the answer. hash is the hash of the whole value, if recorded.
@@ -274,10 +309,10 @@ func (c *Call) observe(hash string) {
 	_, cut := catalog.ParseClipped(c.Result)
 	t, rest, ok := scan(c.Result)
 	if cut || !ok || rest != "" {
-		if c.problem == "" {
-			c.problem = "the result of " + c.Name + " is not recorded whole"
-		}
+		c.problem = cmp.Or(c.problem, c.resultProblem())
 		return
 	}
 	c.saw = observe(t, hash)
 }
+
+func (c *Call) resultProblem() string { return "the result of " + c.Name + " is not recorded whole" }

@@ -13,7 +13,7 @@ const (
 	Linearizable Result = iota
 	// NotChecked: the events do not say enough.
 	NotChecked
-	// NotDecided: the search reached its limits.
+	// NotDecided: the search reached its limits, or the recording is damaged.
 	NotDecided
 	// NotLinearizable: no order explains all answers.
 	NotLinearizable
@@ -27,13 +27,35 @@ func (r Result) String() string { return resultNames[r] }
 // Verdict is the result of checking a history.
 type Verdict struct {
 	Result Result // the worst result of all keys
-	Reason string // why nothing was checked, if so
+	Reason string // why nothing was checked or decided, if so
 	Calls  int
 	Stale  int // stale reads, which were left out
 	Keys   []KeyVerdict
 
-	// Beyond counts the calls that were not checked, because a long run has too many keys. Keys lacks theirs.
-	Beyond int
+	// Lacks says why the calls may not be all of the run. See Doubt.
+	Lacks string
+}
+
+// Doubt says that the calls may not be all of the run, and why. Only a violation is then still certain.
+func (v *Verdict) Doubt(why string) {
+	v.Lacks = why
+	v.Result = max(v.Result, NotDecided)
+	for i := range v.Keys {
+		if k := &v.Keys[i]; k.Result == Linearizable {
+			k.Result, k.Reason = NotDecided, why
+		}
+	}
+}
+
+// Undecided says why the result is NotDecided. It returns "" for all others.
+func (v Verdict) Undecided() string {
+	if v.Result != NotDecided {
+		return ""
+	}
+	if i := slices.IndexFunc(v.Keys, func(k KeyVerdict) bool { return k.Result == NotDecided }); i >= 0 && v.Lacks == "" {
+		return "key " + v.Keys[i].Key + ": " + v.Keys[i].Reason
+	}
+	return cmp.Or(v.Lacks, v.Reason)
 }
 
 // OK reports whether no violation was found. It is also true if nothing could be checked or
@@ -42,7 +64,7 @@ func (v Verdict) OK() bool { return v.Result != NotLinearizable }
 
 // KeyVerdict is the result of checking one key.
 type KeyVerdict struct {
-	Key    string // as in labels
+	Key    string // see Call
 	Calls  int    // without stale reads
 	Result Result
 	Reason string // a sentence, if the key is not linearizable, not checked or not decided

@@ -167,7 +167,7 @@ read#3 (n1: get x) was told ` + long + `...(64 B) at 0.006000s, but all that was
 			s.do("set x 1", "1")
 			s.do("get x", "1")
 			s.Events = s.Events[5:]
-		}, "history of 1 call: not checked: 5 of the run's events are missing"},
+		}, "history of 1 call: not decided: 5 of the run's events are missing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newScript()

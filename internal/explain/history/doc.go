@@ -34,8 +34,10 @@
 //
 // A run that comes in windows has a [Long] history, which forgets old calls. If the order of the
 // log does not explain one of its keys, only a contradiction among the newer calls decides it.
+// If it has more keys than fit into memory, it is read several times.
 //
-// A key is "not checked" if the events do not say enough: the recording has no payload or lost
-// events, an argument is too long, or a forged log writes the key. The recordings of real servers
-// are never checked.
+// Nothing is decided after lost events.
+//
+// A key is "not checked" if the events do not say enough: the recording has no payload, a forged
+// log writes the key, or a restore has set it back. The recordings of real servers are never checked.
 package history

@@ -10,6 +10,17 @@ type change struct {
 	leaves  value  // value after a set or cas
 	expects value  // value that a cas needs
 	by      int64  // number that an incr adds
+
+	expectsLike shown // stands for expects, if only its beginning and its size are known
+}
+
+// accepts reports whether a cas may succeed if the key has a value.
+func (c *change) accepts(v value) bool {
+	if c.expectsLike.size > 0 {
+		like := observation{known: true, shown: c.expectsLike}
+		return like.matches(v)
+	}
+	return v == c.expects
 }
 
 // groupEqual groups the equal writes without an answer. It returns the number of groups.

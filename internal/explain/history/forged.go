@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -69,6 +70,9 @@ func (f *forged) update(v replay.View) {
 	}
 }
 
+// entryHash ends the label of an entry with a long key or value.
+var entryHash = regexp.MustCompile(` #[0-9a-f]{16}$`)
+
 // writes adds the key that an entry writes. Labels are "set KEY=VALUE", "add KEY N" and "del KEY". The key
 // may contain "=", too, so it adds everything before any "=".
 func (f *forged) writes(m *replay.Machine) {
@@ -78,7 +82,7 @@ func (f *forged) writes(m *replay.Machine) {
 		f.problem = name + " was forged, and is too long to be looked at"
 		return
 	}
-	switch request := catalog.ParseRequest(label); request.Verb {
+	switch request := catalog.ParseRequest(entryHash.ReplaceAllString(label, "")); request.Verb {
 	case catalog.VerbDelete:
 		f.keys[request.Args] = name
 	case catalog.VerbAdd:
@@ -92,7 +96,7 @@ func (f *forged) writes(m *replay.Machine) {
 	}
 }
 
-// why says why a key cannot be checked. It returns "" if it can.
+// why says why the keys with a label cannot be checked. It returns "" if they can.
 func (f *forged) why(key string) string {
 	if entry := f.keys[key]; entry != "" {
 		return entry + " writes it, and was forged"
@@ -103,11 +107,17 @@ func (f *forged) why(key string) string {
 	return ""
 }
 
+// isBetweenAnswers reports whether a log was forged between answers that contradict each other, or may do so.
+func (f *forged) isBetweenAnswers(k KeyVerdict, first int) bool {
+	if f.node == "" || first >= f.at {
+		return false
+	}
+	return k.Result == NotDecided || k.Offending != nil && f.at < k.Offending.to
+}
+
 // limit returns the verdict on a key, unless a forged log makes it void. first is the event at which the key's first call started.
 func (f *forged) limit(k KeyVerdict, first int) KeyVerdict {
-	if why := f.why(k.Key); why != "" {
-		k.Result, k.Reason = NotChecked, why
-	} else if k.Offending != nil && f.node != "" && first < f.at && f.at < k.Offending.to { // between the answers that contradict each other
+	if f.isBetweenAnswers(k, first) {
 		k.Result, k.Reason = NotChecked, "the log of "+f.node+" was forged after clients had used it"
 	}
 	if k.Result == NotChecked {

@@ -21,7 +21,7 @@ type Listing struct {
 	Verdict Verdict
 	From    int // the calls that start before this position are only checked
 
-	scan    func(func(window.Part) error) error
+	scan    Scan
 	endings map[sm.ID]ending // of the calls that changed after their first part
 	applied []cond.Ref       // the writes that took effect although their clients cannot know
 
@@ -35,9 +35,8 @@ func (l *Listing) keepEnding(c Call) {
 	l.endings[c.ID] = c.ending
 }
 
-// List checks the calls of a run. scan must give the same parts each time, from the start of the run. List fails like scan or
-// window.VisitMachines.
-func List(ctx context.Context, scan func(func(window.Part) error) error) (*Listing, error) {
+// List checks the calls of a run. It fails like scan or window.VisitMachines.
+func List(ctx context.Context, scan Scan) (*Listing, error) {
 	l := &Listing{scan: scan, endings: map[sm.ID]ending{}}
 	calls := Long{listing: l}
 	err := scan(func(p window.Part) error {
@@ -52,7 +51,9 @@ func List(ctx context.Context, scan func(func(window.Part) error) error) (*Listi
 	if err != nil {
 		return nil, err
 	}
-	l.Verdict = calls.Check()
+	if l.Verdict, err = calls.Check(scan); err != nil {
+		return nil, err
+	}
 	return l, nil
 }
 
@@ -67,8 +68,14 @@ func (l *Listing) note(c *Call) {
 
 // Each calls do with the calls in the order in which they started. It fails like List, or with do's error.
 func (l *Listing) Each(do func(*Call) error) error {
+	var requests requests
 	return l.scan(func(p window.Part) error {
-		for _, c := range callsSince(p.View, max(p.From, l.From)) {
+		calls := callsSince(p.View, p.From)
+		requests.complete(p.View, calls)
+		for _, c := range calls {
+			if c.from < l.From {
+				continue
+			}
 			if e, ok := l.endings[c.ID]; ok {
 				c.ending = e
 			}
@@ -107,7 +114,7 @@ func (l *Listing) Text(w io.Writer) error {
 // PrintRun prints all calls up to a view and the verdict, as a table or as one line of JSON. It fails like window.Scan, or with
 // w's error.
 func PrintRun(ctx context.Context, w io.Writer, v replay.View, asJSON bool) error {
-	l, err := List(ctx, func(do func(window.Part) error) error { return window.Scan(ctx, v, do) })
+	l, err := List(ctx, ScanOf(ctx, v))
 	switch {
 	case err != nil:
 		return err

@@ -22,17 +22,25 @@ var (
 func CheckRun(ctx context.Context, v replay.View) Verdict {
 	verdict, err := checkRun(ctx, v)
 	if err != nil {
-		return Verdict{Result: NotChecked, Reason: err.Error(), Calls: int(v.Calls())}
+		return Verdict{Result: NotDecided, Reason: err.Error(), Calls: int(v.Calls())}
 	}
 	return verdict
 }
 
 func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
 	var l Long
-	if err := window.Scan(ctx, v, func(p window.Part) error { l.Take(p); return nil }); err != nil {
+	if err := ScanOf(ctx, v)(l.take); err != nil {
 		return Verdict{}, err
 	}
-	return l.Check(), nil
+	return l.Check(ScanOf(ctx, v))
+}
+
+// Scan calls do with the parts of a run, from its start. It gives the same calls each time.
+type Scan func(do func(window.Part) error) error
+
+// ScanOf returns the Scan of the run up to a view.
+func ScanOf(ctx context.Context, v replay.View) Scan {
+	return func(do func(window.Part) error) error { return window.Scan(ctx, v, do) }
 }
 
 // Long checks the history of a run that comes in parts. Up to callsMax calls and one part, it has them all. After that, it
@@ -44,11 +52,21 @@ type Long struct {
 	held    int      // calls in keys
 	counts  Verdict  // without keys
 	listing *Listing // is told of each call; may be nil
+
+	requests requests
+	checked  map[string]bool // the keys of earlier passes over the run
+	overflow bool            // other keys have found no room, so they need another pass
+}
+
+func (l *Long) take(p window.Part) error {
+	l.Take(p)
+	return nil
 }
 
 // Take takes the next part of the run.
 func (l *Long) Take(p window.Part) {
 	v, started := p.View, callsSince(p.View, p.From)
+	l.requests.complete(v, started)
 	l.update(v, started)
 	l.makeRoom()
 	earlier := l.pending
@@ -81,6 +99,9 @@ func (c Call) in(v replay.View) (now Call, known bool) {
 	}
 	if now = callIn(v, m.Machine); c.Answered && now.fate == "" {
 		return c, false
+	}
+	if c.request != nil {
+		now.take(c.request)
 	}
 	return now, true
 }
@@ -130,20 +151,30 @@ func (l *Long) keyOf(c *Call) *longKey {
 		return nil
 	case k != nil:
 		return k
+	case l.checked[c.Key]:
+		return nil
 	case len(l.keys) >= keysMax:
-		l.counts.Beyond++
+		l.overflow = true
 		return nil
 	case l.keys == nil:
 		l.keys = map[string]*longKey{}
 	}
 	k = &longKey{name: strings.Clone(c.Key), first: c.from}
+	k.label = cmp.Or(strings.Clone(c.keyLabel), k.name)
 	l.keys[k.name] = k
 	return k
 }
 
 // ownTexts copies the texts of a call. Those of a timeline keep the texts of a whole frame in memory.
 func (c *Call) ownTexts() {
-	for _, text := range []*string{&c.Command, &c.Key, &c.Told, &c.Result, &c.Stored, &c.text, &c.leaves.head, &c.expects.head, &c.saw.text, &c.saw.exact.head} {
+	clone(&c.Command, &c.keyLabel, &c.Told, &c.Result, &c.Stored, &c.saw.text, &c.saw.exact.head)
+	if c.request == nil { // else it shares the request's own
+		clone(&c.Key, &c.text, &c.leaves.head, &c.expects.head, &c.expectsLike.text)
+	}
+}
+
+func clone(texts ...*string) {
+	for _, text := range texts {
 		*text = strings.Clone(*text)
 	}
 }
@@ -185,23 +216,43 @@ func (l *Long) makeRoom() {
 	}
 }
 
-// Check returns the verdict, after the last part. Call it only once.
-func (l *Long) Check() Verdict { return l.check(&checker{left: budget}) }
+// Check returns the verdict, after the last part. Call it only once. It reads the run again for each further keysMax keys, and fails
+// like that scan.
+func (l *Long) Check(again Scan) (Verdict, error) {
+	v := l.check(&checker{left: budget})
+	checked := map[string]bool{}
+	for last := l; last.overflow; {
+		for _, k := range v.Keys[len(checked):] {
+			checked[k.Key] = true
+		}
 
+		last = &Long{checked: checked}
+		if err := again(last.take); err != nil {
+			return Verdict{}, err
+		}
+		more := last.check(&checker{left: budget})
+		v.Keys, v.Result = append(v.Keys, more.Keys...), max(v.Result, more.Result)
+	}
+	return v, nil
+}
+
+// check returns the verdict on the keys of one pass.
 func (l *Long) check(c *checker) Verdict {
 	for _, c := range l.pending {
 		l.finish(c)
 	}
 	v := l.counts
 	if l.problem != "" {
-		return Verdict{Result: NotChecked, Reason: l.problem, Calls: v.Calls, Stale: v.Stale}
+		v.Result, v.Reason, l.overflow = NotChecked, l.problem, false
+		if l.damaged {
+			v.Result = NotDecided
+		}
+		return v
 	}
-	if v.Keys = make([]KeyVerdict, 0, len(l.keys)); v.Beyond > 0 {
-		v.Result = NotChecked
-	}
+	v.Keys = make([]KeyVerdict, 0, len(l.keys))
 	for _, k := range l.ordered() {
-		got := KeyVerdict{}
-		if l.forged.why(k.name) == "" {
+		got := KeyVerdict{Result: NotChecked, Reason: cmp.Or(l.forged.why(k.label), l.vague[k.label])}
+		if got.Reason == "" {
 			got = k.verdict(c, &l.setting)
 		}
 		got.Key, got.Calls = k.name, k.count

@@ -14,8 +14,9 @@ import (
 // Otherwise it is not decided.
 type longKey struct {
 	name  string
-	count int // of its calls, without stale reads
-	first int // event at which the first one started
+	label string // the name as in labels
+	count int    // of its calls, without stale reads
+	first int    // event at which the first one started
 
 	calls []*Call     // that are in memory, and may have an effect
 	found *KeyVerdict // a result that later calls cannot change
@@ -138,7 +139,7 @@ func (k *longKey) search(c *checker, s *setting, calls []*Call) KeyVerdict {
 	got := c.checkKey(k.name, calls)
 	proven := got.Result == NotLinearizable && !k.lacksUnanswered
 	if k.forgot && !proven && got.Result != NotChecked {
-		return KeyVerdict{Result: NotDecided, Reason: tooLong}
+		got = KeyVerdict{Result: NotDecided, Reason: tooLong}
 	}
 	if last := k.lastWrite; last.index > 0 { // a restore may have undone it
 		calls = append(calls, &Call{op: opSet, Effect: MayTake, from: last.from, index: last.index})

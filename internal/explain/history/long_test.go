@@ -1,8 +1,8 @@
 package history
 
 import (
+	"errors"
 	"math/rand/v2"
-	"strings"
 	"testing"
 
 	"raftscope/internal/testing/tier"
@@ -37,7 +37,7 @@ func inPieces(h *History) (v Verdict, most int) {
 		l.makeRoom()
 		most = max(most, l.held)
 	}
-	return l.Check(), most
+	return l.check(&checker{left: budget}), most
 }
 
 // Forgetting may leave a key undecided, but it never turns a verdict around.
@@ -68,16 +68,25 @@ func TestForgettingNeverGivesAWrongVerdict(t *testing.T) {
 	}
 }
 
-func TestTooManyKeysAreNoAllClear(t *testing.T) {
+func TestKeysThatDoNotFitGetMorePasses(t *testing.T) {
 	limit(t, &keysMax, 2)
-	s := newScript()
-	for _, key := range []string{"a", "b", "c", "a", "d"} {
-		s.do("get "+key, noValue)
-	}
-	var l Long
-	l.Take(window.OnlyPart(s.view(t)))
-	v := l.Check()
-	if got := strings.Join(v.Lines(), "\n"); v.Result != NotChecked || !strings.Contains(got, "so 2 calls on other keys are not checked") || v.JSON().Reason == "" {
-		t.Errorf("%s: %s", v.Result, got)
+	for last, want := range map[string]Result{noValue: Linearizable, "7": NotLinearizable} {
+		s := newScript()
+		for _, key := range []string{"a", "b", "c", "a", "d", "c", "e"} {
+			s.do("get "+key, noValue)
+		}
+		s.do("get e", last)
+
+		v := CheckRun(t.Context(), s.view(t))
+		if v.Result != want || v.Calls != 8 || len(v.Keys) != 5 || v.Keys[2].Calls != 2 || v.Keys[4].Result != want {
+			t.Errorf("got %q, want 8 calls on 5 keys that are %s", v.Lines(), want)
+		}
+
+		var l Long
+		l.Take(window.OnlyPart(s.view(t)))
+		gone := errors.New("the file is gone")
+		if _, err := l.Check(func(func(window.Part) error) error { return gone }); err != gone {
+			t.Errorf("without a second pass: %v", err)
+		}
 	}
 }

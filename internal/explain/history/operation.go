@@ -64,7 +64,7 @@ func (c *Call) apply(v value) (value, bool) {
 	case opAppend:
 		return v.plus(c.text), true
 	case opCAS:
-		if v != c.expects {
+		if !c.accepts(v) {
 			return v, false
 		}
 		return c.leaves, true
@@ -78,7 +78,7 @@ func (c *Call) increment(v value) (value, bool) {
 	n := int64(0)
 	if v.exists {
 		var err error
-		if n, err = strconv.ParseInt(v.head, 10, 64); v.size > headMax || err != nil {
+		if n, err = strconv.ParseInt(v.numeral(), 10, 64); err != nil {
 			return v, false
 		}
 	}

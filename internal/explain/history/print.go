@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -54,9 +55,9 @@ func (c *Call) effect() string {
 }
 
 // Lines returns a summary, and a line for each key that is not linearizable, not checked or not
-// decided. It returns nothing if there were no calls.
+// decided. It returns nothing if there certainly were no calls.
 func (v Verdict) Lines() []string {
-	if v.Calls == 0 {
+	if v.Calls == 0 && v.Result != NotDecided {
 		return nil
 	}
 	head := "history of " + human.Plural(v.Calls, "call")
@@ -68,13 +69,10 @@ func (v Verdict) Lines() []string {
 		head += "; " + human.Plural(v.Stale, "stale read") + " left out"
 	}
 	lines := []string{head}
-	if v.Beyond > 0 {
-		lines = append(lines, v.whyBeyond())
-	}
 	more := 0
 	for _, k := range v.Keys {
 		switch {
-		case k.Result == Linearizable:
+		case k.Result == Linearizable, k.Reason == v.Lacks:
 		case len(lines) > sentencesMax:
 			more++
 		case k.Result == NotLinearizable:
@@ -89,24 +87,16 @@ func (v Verdict) Lines() []string {
 	return lines
 }
 
-// whyBeyond says that some calls were not checked, or returns "".
-func (v Verdict) whyBeyond() string {
-	if v.Beyond == 0 {
-		return ""
-	}
-	return fmt.Sprintf("only the first %d keys fit into memory, so %s on other keys are not checked", len(v.Keys), human.Plural(v.Beyond, "call"))
-}
-
 // summary counts the keys by result.
 func (v Verdict) summary() string {
-	if v.Reason != "" {
-		return "not checked: " + v.Reason
+	if why := cmp.Or(v.Lacks, v.Reason); why != "" && v.Result != NotLinearizable {
+		return v.Result.String() + ": " + why
 	}
 	var counts [len(resultNames)]int
 	for _, k := range v.Keys {
 		counts[k.Result]++
 	}
-	if counts[v.Result] == len(v.Keys) && v.Beyond == 0 {
+	if counts[v.Result] == len(v.Keys) {
 		return v.Result.words()
 	}
 	var parts []string

@@ -13,6 +13,8 @@ const (
 	perCall   = 4          // steps for trying the order of the log, for each call
 	perState  = 16         // steps of a search for a new state; one that is refused costs 1
 	memoryMax = 128 << 20  // bytes for the states of one search
+
+	bytesPerStep = 64 // of a text that is appended
 )
 
 type checker struct {
@@ -41,6 +43,9 @@ func (c *checker) search(all []operation) Result {
 			s, o := from.(state), &all[input.(int)]
 			if !s.allows(o) {
 				return false, nil
+			}
+			if o.op == opAppend {
+				steps += len(o.text) / bytesPerStep
 			}
 			v, ok := o.next(s.value)
 			if !ok {

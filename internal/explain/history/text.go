@@ -22,6 +22,9 @@ type shown struct {
 	complete bool
 }
 
+// isWhole reports whether the engine shows all of such a text.
+func (t shown) isWhole() bool { return t.complete && t.size <= headMax }
+
 // clippedTail follows a text that was cut off: "...(70 B)".
 var clippedTail = regexp.MustCompile(`^\.\.\.\((\d{1,9}) B\)(?: |$)`)
 

@@ -49,12 +49,12 @@ func lastReader(readers []*operation, write *operation, builds bool) (last int) 
 func (o *operation) found(write *operation, appended bool) bool {
 	switch {
 	case appended && o.op == opCAS:
-		return strings.Contains(o.expects.head, write.text)
+		isLong := max(o.expects.size, o.expectsLike.size) > headMax
+		return isLong || strings.Contains(o.expects.head, write.text)
 	case appended:
 		return !o.saw.known || o.saw.mayContain(write.text)
 	case o.op == opCAS:
-		return o.expects == write.leaves
+		return o.accepts(write.leaves)
 	}
-	v, ok := o.saw.value()
-	return !ok || v == write.leaves
+	return o.saw.matches(write.leaves)
 }

@@ -13,6 +13,31 @@ type value struct {
 	size    int
 	head    string // the first headMax bytes
 	sum     uint64 // FNV-1a of all bytes
+	digits  string // of a long value: see withoutZeros
+}
+
+// numeral returns a short text that is the same number as the value, or is none either.
+func (v value) numeral() string {
+	if v.size > headMax {
+		return v.digits
+	}
+	return v.head
+}
+
+// noNumber stays no number, whatever is appended.
+const noNumber = "?"
+
+// withoutZeros returns a number with exactly one leading zero, or noNumber. Only zeros can make a number of 64 bits long.
+func withoutZeros(s string) string {
+	sign := ""
+	if s[0] == '+' || s[0] == '-' {
+		sign, s = s[:1], s[1:]
+	}
+	s = strings.TrimLeft(s, "0")
+	if len(s) > headMax || strings.Trim(s, "0123456789") != "" {
+		return noNumber
+	}
+	return sign + "0" + s
 }
 
 const (
@@ -27,6 +52,9 @@ func valueOf(s string) value { return value{}.plus(s) }
 func (v value) plus(s string) value {
 	if !v.exists {
 		v = value{exists: true, sum: fnvOffset}
+	}
+	if v.size+len(s) > headMax && v.digits != noNumber {
+		v.digits = withoutZeros(v.numeral() + s)
 	}
 	v.size += len(s)
 	if room := headMax - len(v.head); room > 0 && s != "" {

@@ -1,0 +1,143 @@
+package history
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/kv"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A label only has the beginning of a long key or value, but the command that made the call has all of it:
+//
+//	command: write n1 set x aaaa…az retry
+//	exec#40  set x aaaa…...(70 B)          follows that command at once
+//	exec#52  set x aaaa…...(70 B)          is linked to exec#40, as its retry
+
+// request is what a command asks of the cluster, with whole texts.
+type request struct {
+	label string // of its calls
+	key   string // see Call.Key
+	change
+	problem string
+}
+
+// requests finds the requests of the calls whose labels lack something. The zero value is ready.
+type requests struct {
+	mayRetry map[sm.ID]*request // by the newest call
+
+	// One command can make thousands of calls.
+	newest   *request
+	newestAt int // position of its command
+}
+
+// complete gives calls their whole texts, if the run has them. It must get all calls of a run, in the order of their starts.
+func (r *requests) complete(v replay.View, calls []Call) {
+	for i := range calls {
+		c := &calls[i]
+		if !c.clipped {
+			continue
+		}
+
+		q := r.of(v, c)
+		if q == nil || q.label != c.Command {
+			continue
+		}
+		c.take(q)
+		if c.Effect != Took {
+			r.remember(c.ID, q)
+		}
+	}
+}
+
+func (r *requests) remember(call sm.ID, q *request) {
+	if r.mayRetry == nil {
+		r.mayRetry = map[sm.ID]*request{}
+	}
+	r.mayRetry[call] = q
+}
+
+// of returns the request that a call belongs to, or nil.
+func (r *requests) of(v replay.View, c *Call) *request {
+	if c.Client != "" {
+		return nil
+	}
+
+	m := v.Machine(c.ID)
+	if _, isRetry := m.Attr(catalog.AttrAttempt); isRetry {
+		before := attemptBefore(v, m)
+		q := r.mayRetry[before]
+		delete(r.mayRetry, before)
+		return q
+	}
+
+	commands := v.Commands()
+	n, _ := slices.BinarySearch(commands, uint32(c.from))
+	if n == 0 {
+		return nil
+	}
+	if at := int(commands[n-1]); r.newest == nil || at != r.newestAt {
+		r.newest, r.newestAt = requestOf(recorded.At(v.Timeline(), at).Typed), at
+	}
+	return r.newest
+}
+
+// attemptBefore returns the call that m repeats, or 0.
+func attemptBefore(v replay.View, m replay.MachineView) sm.ID {
+	for _, at := range m.Events() {
+		if e := v.Timeline().Event(int(at)); e.Type == sm.Linked && e.Key == catalog.RetriedAs && e.Machine == m.ID() {
+			return e.Other
+		}
+	}
+	return 0
+}
+
+// requestOf returns the request of a write or a read. It returns nil for other commands, and if the texts are redacted.
+func requestOf(cmd grammar.Command) *request {
+	var verb, key string
+	var args []string
+	switch cmd := cmd.(type) {
+	case grammar.Write:
+		verb, key, args = string(cmd.Op), cmd.Key, cmd.Args
+	case grammar.Read:
+		verb, key = cmd.Op, cmd.Key
+	}
+	known, ok := ops[verb]
+	if !ok || len(args) < known.least || len(args) > known.most {
+		return nil
+	}
+
+	q := &request{label: verb + " " + kv.Show(key), key: wholeKey(key)}
+	var texts []string
+	for _, arg := range args {
+		q.label += " " + kv.Show(arg)
+		texts = append(texts, strings.Clone(arg)) // those of a timeline keep a whole frame in memory
+	}
+	if q.op = known.op; !q.setArgs(texts) {
+		q.problem = "the number of a call is out of range"
+	}
+	return q
+}
+
+// wholeKey is kv.Show, but a long key is quoted instead of clipped.
+func wholeKey(key string) string {
+	if kv.Clipped(key) {
+		return strconv.Quote(key)
+	}
+	return strings.Clone(kv.Show(key))
+}
+
+// take replaces what the call's label has said.
+func (c *Call) take(q *request) {
+	c.request, c.clipped = q, false
+	c.Key, c.change = q.key, q.change
+	c.problem = q.problem
+	if c.Effect == Took && c.Result != "" && !c.saw.known {
+		c.problem = c.resultProblem()
+	}
+}
