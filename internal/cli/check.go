@@ -27,6 +27,8 @@ import (
 // meaning. New ones may be added.
 type checkJSON struct {
 	File       string            `json:"file"`
+	Verdict    checkVerdict      `json:"verdict"`
+	Reason     string            `json:"reason,omitempty"` // why it is not decided
 	Events     uint64            `json:"events"`
 	Violations []rules.Violation `json:"violations"` // the first thousand
 	Count      int               `json:"count"`      // of all violations
@@ -56,6 +58,30 @@ type checkJSON struct {
 	part      string  // the flags that keep only a part of a whole run
 }
 
+// checkVerdict is what a check says about a run as a whole.
+type checkVerdict string
+
+const (
+	checkPassed    checkVerdict = "passed"
+	checkViolated  checkVerdict = "violated"
+	checkUndecided checkVerdict = "not decided" // a violation may be in what is missing
+	checkSkipped   checkVerdict = "not checked" // such a run never has what the invariants need
+)
+
+// conclude sets the verdict. For doubt, see examined.
+func (c *checkJSON) conclude(doubt string) {
+	switch {
+	case c.Count > 0:
+		c.Verdict = checkViolated
+	case doubt != "":
+		c.Verdict, c.Reason = checkUndecided, doubt
+	case c.Derived:
+		c.Verdict = checkSkipped
+	default:
+		c.Verdict = checkPassed
+	}
+}
+
 func newCheck(s streams) *cobra.Command {
 	var cut cutFlags
 	var asJSON, list bool
@@ -64,8 +90,9 @@ func newCheck(s streams) *cobra.Command {
 		Short: "Check recordings against raft's invariants",
 		Long: "Check recordings for violations of raft's invariants, like two leaders in one\n" +
 			"term, a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
-			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
-			"last line says what is missing. The exit status is 1 if an invariant is broken.\n\n" +
+			"The exit status is 1 if an invariant is broken. Otherwise, a recording that is\n" +
+			"damaged, not closed or empty is \"not decided\", with status 2. The open file of\n" +
+			"a running server is not damaged.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
 			"or their directory, are joined and checked as one run for each cluster. With\n" +
 			"--from and --to, only the violations in that part count.",
@@ -86,7 +113,7 @@ func newCheck(s streams) *cobra.Command {
 			case len(args) == 0:
 				return misusef("missing argument: expected at least one FILE")
 			}
-			return checkFiles(c.Context(), s, args, cut, asJSON)
+			return sayingUndecided(checkFiles(c.Context(), s, args, cut, asJSON))
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -114,7 +141,7 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 	if err != nil {
 		return err
 	}
-	broken := false
+	var broken, undecided bool
 	for _, run := range separateRuns(all) {
 		in, err := s.runOf(ctx, run, cut)
 		if err != nil {
@@ -125,14 +152,18 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 			if err != nil {
 				return err
 			}
-			broken = broken || got.Count > 0
+			broken = broken || got.Verdict == checkViolated
+			undecided = undecided || got.Verdict == checkUndecided
 			if err := writeResult(s.out, got, asJSON); err != nil {
 				return err
 			}
 		}
 	}
-	if broken {
+	switch {
+	case broken:
 		return errFailed
+	case undecided:
+		return errUndecided
 	}
 	return nil
 }
@@ -149,7 +180,8 @@ func separateRuns(all []input.Input) (runs [][]input.Input) {
 			continue
 		}
 		for _, name := range a.Files {
-			runs, a.Problems = append(runs, []input.Input{{Arg: name, Kind: a.Kind, Files: []string{name}, Problems: a.Problems}}), nil
+			runs = append(runs, []input.Input{{Arg: name, Kind: a.Kind, Files: []string{name}, Problems: a.Problems, IsPartial: a.IsPartial}})
+			a.Problems = nil // they are printed once
 		}
 	}
 	return runs
@@ -163,8 +195,8 @@ func (c *checkJSON) write(w io.Writer) error {
 		fmt.Fprintf(&b, "\nCluster %d, in %s: ", c.Cluster, c.dir)
 	}
 	if c.Derived {
-		_, err := fmt.Fprintf(w, "%s: not decided: all %d invariants need every event of a run, and this one is derived from server logs%s\n",
-			name, len(c.Undecided), c.limits())
+		_, err := fmt.Fprintf(w, "%s: %s: all %d invariants need every event of a run, and this one is derived from server logs%s\n",
+			name, c.Verdict, len(c.Undecided), c.limits())
 		return err
 	}
 	if c.Join != nil {
@@ -200,6 +232,8 @@ func (c *checkJSON) write(w io.Writer) error {
 	c.writeUndecided(&b, name)
 	verdict := "no invariant is broken"
 	switch {
+	case c.Verdict == checkUndecided:
+		verdict = string(c.Verdict) + ": " + c.Reason
 	case c.Checked != nil:
 		verdict = "no checked invariant is broken"
 	case len(c.Diverged) > 0:

@@ -67,6 +67,10 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 		got.dir = in.cluster.Dir
 	}
 	c.finish(ctx, file.end)
+	if !in.cutsLater() { // else the stream has ended early, and useIndex knows more
+		c.seen = examined{in: in, end: c.end, join: got.Join, damaged: len(got.Damage) > 0, complete: got.Complete, empty: got.Events == 0}
+	}
+	got.conclude(c.seen.doubt())
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {
 			say(warn, "%s: %s", in, d.What)
@@ -83,6 +87,7 @@ type checker struct {
 	bugs  knownbugs.Explainer
 	guard memory.Guard
 	got   checkJSON
+	seen  examined
 
 	watcher *rules.Watcher
 	roller  *window.Roller
@@ -106,6 +111,7 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 		}
 		before, err := r.run.At(ctx, r.from)
 		c.isIndexed = true
+		c.seen = r.examined()
 		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.words()
 		if c.bugs.From = c.first; r.view.Events() < r.run.Last().Events {
 			c.last = max(1, r.view.Seq())

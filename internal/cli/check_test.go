@@ -128,7 +128,7 @@ func TestCheckLostEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		status, out, errs := command(t, "check", damaged)
-		if status != statusOK || !strings.Contains(out, "no invariant is broken") || !strings.Contains(out, "invariants; damaged") || errs == "" {
+		if status != statusInput || !strings.Contains(out, "not decided: the recording is damaged") || !strings.Contains(out, "invariants; damaged") || errs == "" {
 			t.Errorf("damaged at byte %d: status %d, stderr %q\n%s", at, status, errs, out)
 		}
 	}
@@ -142,20 +142,20 @@ func TestCheckCutRecording(t *testing.T) {
 	}
 	between := bytes.LastIndex(data[:len(data)*2/3], []byte(wire.FrameMagic))
 	for _, test := range []struct {
-		keep          int
+		keep, status  int
 		verdict, errs string
 		lost          bool
 	}{
-		{len(data), " invariants\n", "", false},
-		{between, " invariants; not closed, so the end may be missing\n", "", false},
-		{between + 100, " events missing; not closed, so the end may be missing\n", "frame is incomplete", true},
+		{len(data), statusOK, " invariants\n", "", false},
+		{between, statusInput, " invariants; not closed, so the end may be missing\n", "", false},
+		{between + 100, statusInput, " events missing; not closed, so the end may be missing\n", "frame is incomplete", true},
 	} {
 		path := filepath.Join(t.TempDir(), "cut.rsc")
 		if err := os.WriteFile(path, data[:test.keep], 0o600); err != nil {
 			t.Fatal(err)
 		}
 		status, out, errs := command(t, "check", path)
-		if status != statusOK || !strings.HasSuffix(out, test.verdict) || !strings.Contains(errs, test.errs) || errs != "" != test.lost {
+		if status != test.status || !strings.HasSuffix(out, test.verdict) || !strings.Contains(errs, test.errs) || errs != "" != test.lost {
 			t.Errorf("%d of %d bytes: status %d, stderr %q\n%s", test.keep, len(data), status, errs, out)
 		}
 		_, out, _ = command(t, "check", "--json", path)

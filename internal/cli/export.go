@@ -180,6 +180,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	}
 	shown, erase := showProgress(j.s.err, "exporting", sink)
 	defer erase()
+	isDamaged := false
 	switch {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
@@ -187,6 +188,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 		var r *recording
 		if r, err = j.readPart(ctx); err == nil {
 			sink.run.Header, got.complete, got.end = r.header, r.progress.Complete, r.view.Now()
+			isDamaged = r.examined().damaged
 			err = r.streamPart(ctx, shown)
 		}
 	case j.in.traces != nil:
@@ -212,7 +214,8 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	if sink.exporter == nil {
 		return got, j.noEvents(len(got.damage) > 0)
 	}
-	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost, At: got.end}); err != nil {
+	isDamaged = isDamaged || len(got.damage) > 0 || j.in.isPartial || j.in.isAltered
+	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost, Damaged: isDamaged, At: got.end}); err != nil {
 		return got, writing(err)
 	}
 	return got, ctx.Err() // an interrupt during the end must not leave a file either

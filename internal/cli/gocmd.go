@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/sidejobs/gocmd"
 )
 
-// exitStatus is returned by a subcommand that ends with the status of another program, which has said why.
+// exitStatus is returned by a subcommand that ends with this status. It has said why, or the program that it ran has.
 type exitStatus int
 
 func (s exitStatus) Error() string { return fmt.Sprint("exit status ", int(s)) }

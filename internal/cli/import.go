@@ -32,7 +32,8 @@ func newImport(s streams) *cobra.Command {
 		Short: "Turn traces of dqlite or NDJSON into a recording",
 		Long: "Turn traces of dqlite or NDJSON into a recording.\n\n" +
 			"LINES is a file from raftscope export --to ndjson, or - for standard input. You can\n" +
-			"edit or filter the lines, or write them from your own raft. See\ndocs/formats/exports.md.\n\n" +
+			"edit or filter the lines, or write them from your own raft. If events are\n" +
+			"missing or do not fit together, check does not pass the recording. See\ndocs/formats/exports.md.\n\n" +
 			"dqlite is a database with a raft of its own.\n" +
 			"It prints a trace to standard error if LIBDQLITE_TRACE=1 is set. For dqlite's own\n" +
 			"tests, add --show-stderr. You can also look at a trace without importing it:\n" +

@@ -63,6 +63,7 @@ func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
 	warn(got.Cleaned, "line", "control characters were removed")
 	warn(got.Missing, "event", "seq skips numbers, so the recording counts as damaged")
 	warn(got.Refused, "event", "%s, so most commands leave the event out", got.Refused.Why)
+	warn(got.Misfits, "event", "%s, so the recording counts as damaged", got.Misfits.Why)
 	if got.Changed {
 		say(w, "%s: the events are not those of the export, so the recording has a new digest", name)
 	}

@@ -48,7 +48,11 @@ func TestLostAnswersAreNotStuck(t *testing.T) {
 		"report damaged.rsc":       notDecided,
 	} {
 		status, out, errs := command(t, strings.Fields(line)...)
-		if status != statusOK || !strings.Contains(out, want) {
+		wantStatus := statusOK
+		if strings.HasPrefix(line, "check") {
+			wantStatus = statusInput
+		}
+		if status != wantStatus || !strings.Contains(out, want) {
 			t.Errorf("%s: status %d, want %q in\n%s%s", line, status, want, out, errs)
 		}
 		for _, claim := range claims {

@@ -56,7 +56,7 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				got, err := merge(c.Context(), in.source(false, s.err), to, force, s.err)
+				got, err := merge(c.Context(), in.source(false, s.err), in.isPartial, to, force, s.err)
 				if err != nil {
 					return err
 				}
@@ -101,8 +101,8 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 }
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.
-func merge(ctx context.Context, src load.Source, to string, force bool, warn io.Writer) (*mergeJSON, error) {
-	m := &merger{got: mergeJSON{File: to}}
+func merge(ctx context.Context, src load.Source, isPartial bool, to string, force bool, warn io.Writer) (*mergeJSON, error) {
+	m := &merger{got: mergeJSON{File: to}, isPartial: isPartial}
 	var unread error
 	err := writeOutput(ctx, warn, to, force, func(name string) error {
 		m.name = name
@@ -133,6 +133,8 @@ type merger struct {
 	err   error // of creating the file
 	facts replay.JoinReader
 	got   mergeJSON
+
+	isPartial bool // see input.Input. The events say it if a file is damaged
 }
 
 // AddKinds implements load.Sink.
@@ -172,7 +174,7 @@ func (m *merger) close() error {
 	if m.file == nil {
 		return m.err
 	}
-	return m.file.Close()
+	return m.file.CloseAs(recorder.Ending{Complete: true, Damaged: m.isPartial})
 }
 
 // write prints the result for people.

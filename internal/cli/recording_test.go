@@ -152,7 +152,11 @@ func TestCutRecording(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"events", "tree", "draw", "logs", "nodes", "history", "slow"} {
-		if status, _, errs := command(t, name, path); status != 0 || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "was not closed") {
+		want := statusOK
+		if name == "history" { // it is not decided
+			want = statusInput
+		}
+		if status, _, errs := command(t, name, path); status != want || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "was not closed") {
 			t.Errorf("%s: status %d, errors %q", name, status, errs)
 		}
 	}

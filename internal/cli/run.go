@@ -48,7 +48,9 @@ func newRun(s streams) *cobra.Command {
 			"code and the release archive have the reference, docs/reference/language.md.\n\n" +
 			"With --seeds or --with, it prints a table instead: the rate, the latency, failed\n" +
 			"writes and the time without a leader. Each --with is a row. Its options replace\n" +
-			"those of the cluster command. With --seed, you get one run of a row.",
+			"those of the cluster command. With --seed, you get one run of a row.\n\n" +
+			"The exit status is 1 after a violation or a failed expectation. It is 2 if the\n" +
+			"scenario has no commands, or if linearizability is not decided.",
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +
@@ -108,10 +110,7 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 			return fmt.Errorf("%s: %w", file.Name, err)
 		}
 	}
-	if len(file.Commands()) == 0 {
-		say(s.err, "warning: %s has no commands, so nothing is checked", file.Name)
-	}
-	if err := cmp.Or(f.record.checkInputs(file), s.checkNotOriginal("record", f.record.Path)); err != nil {
+	if err := cmp.Or(needCommands(original), f.record.checkInputs(file), s.checkNotOriginal("record", f.record.Path)); err != nil {
 		return err
 	}
 	reachOf(c.Context(), file).name(s.err)
@@ -186,7 +185,7 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 	if !verdict.OK() || !equal {
 		return errFailed
 	}
-	return nil
+	return verdict.Undecided()
 }
 
 // runOnce runs a scenario and records it if requested. If the recording stops early, the

@@ -16,9 +16,3 @@ func TestRunPointsClusterFlagsToWith(t *testing.T) {
 		}
 	}
 }
-
-func TestRunEmptyScenario(t *testing.T) {
-	if status, _, errs := call(t.Context(), "# later\n", "run", "--depth", "0", "-"); status != statusOK || !strings.Contains(errs, "warning: stdin has no commands") {
-		t.Errorf("status %d, %q", status, errs)
-	}
-}

@@ -78,8 +78,8 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 	if t.file, err = s.files.Scenario(c.Context(), arg); err != nil {
 		return err
 	}
-	if len(t.file.Commands()) == 0 {
-		return fmt.Errorf("%s has no commands, so there is nothing to measure", t.file.Name)
+	if err := needCommands(t.file); err != nil {
+		return err
 	}
 	rows := f.with
 	if len(rows) == 0 {
@@ -137,7 +137,7 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	if err = cmp.Or(stopped, err); err == nil && !table.Passed() {
 		return errFailed
 	}
-	return err
+	return cmp.Or(err, scenario.UndecidedError(table.Undecided()))
 }
 
 func (t *tableRun) text(table health.Table, done, width int) string {

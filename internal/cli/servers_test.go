@@ -285,7 +285,7 @@ func TestMergeInterrupted(t *testing.T) {
 	in := &runFiles{servers: []string{"n1.rsc"}}
 	_, err := merge(t.Context(), sourceFunc(func(ctx context.Context, to load.Sink) error {
 		return cmp.Or(in.source(false, nil).Read(ctx, to), context.Canceled)
-	}), "old.rsc", true, io.Discard)
+	}), false, "old.rsc", true, io.Discard)
 	old, _ := os.ReadFile("old.rsc")
 	if after, _ := filepath.Glob("*"); err != context.Canceled || string(old) != "old" || !slices.Equal(after, before) {
 		t.Errorf("%v, the files are %v, and the old one has %.20q", err, after, old)

@@ -46,6 +46,8 @@ type Input struct {
 	Ignored  []string // files in it that only have the name of a recording
 	Problems []string // sentences about what is cut off or cannot be unpacked
 
+	IsPartial bool // one of the Problems may have cost a file
+
 	stream io.Reader // see Resolver.Text
 }
 
@@ -109,7 +111,7 @@ func (r *Resolver) Resolve(ctx context.Context, arg string, want ...Kind) (in In
 	if err := r.SpoolStream(ctx, arg); err != nil {
 		return in, err
 	}
-	in = Input{Arg: arg, Kind: Of(r.Real(name)), Files: []string{name}, Problems: in.Problems}
+	in = Input{Arg: arg, Kind: Of(r.Real(name)), Files: []string{name}, Problems: in.Problems, IsPartial: in.IsPartial}
 	if in.Kind == Other && IsStream(arg) { // it has no name that could tell
 		if text, _ := ReadText(r.Real(name)); text != "" && (!strings.ContainsRune(text, 0) || plaintext.IsText([]byte(text))) {
 			in.Kind = BadScenario
@@ -179,7 +181,9 @@ func (r *Resolver) search(ctx context.Context, in *Input, want []Kind) error {
 	}
 	in.Ignored = found.Texts
 	for _, other := range found.Others {
-		if other.Role == store.Flawed || copies != nil && slices.Contains(found.Archives, other.Path) {
+		isBrokenArchive := copies != nil && slices.Contains(found.Archives, other.Path)
+		in.IsPartial = in.IsPartial || isBrokenArchive
+		if other.Role == store.Flawed || isBrokenArchive {
 			in.Problems = append(in.Problems, other.Path+" is "+other.What)
 		}
 		in.Ignored = append(in.Ignored, other.Path)
@@ -245,6 +249,7 @@ func (r *Resolver) decompress(ctx context.Context, in *Input) {
 	if in.Kind == Log || in.Kind == Unreadable {
 		if name := in.Name(); ofBinary(r.Real(name)) != Archive && isCutCompressed(r.Real(name)) {
 			in.Problems = append(in.Problems, name+" is "+archive.CutOff)
+			in.IsPartial = true
 		}
 		return
 	}
@@ -254,6 +259,7 @@ func (r *Resolver) decompress(ctx context.Context, in *Input) {
 			begin, _ := fsutil.ReadHead(r.Real(path), magic.Size) // Decompress has just read it
 			_, what := magic.Of(begin)
 			in.Problems = append(in.Problems, fmt.Sprintf("%s is %s that cannot be unpacked (%v)", path, what, err))
+			in.IsPartial = true
 		}
 		return err != nil
 	})
