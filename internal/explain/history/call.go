@@ -308,7 +308,8 @@ func (c *Call) observe(hash string) {
 	}
 	_, cut := catalog.ParseClipped(c.Result)
 	t, rest, ok := scan(c.Result)
-	if cut || !ok || rest != "" {
+	_, lacksHash := catalog.ParseClipped(hash) // only the hash tells long values apart
+	if cut || !ok || rest != "" || lacksHash {
 		c.problem = cmp.Or(c.problem, c.resultProblem())
 		return
 	}

@@ -104,6 +104,12 @@ func TestCallsWithLongTexts(t *testing.T) {
 			s.answer(s.ask("set", "x", a), a)
 			s.answer(s.ask("incr", "x"), "1")
 		}},
+		"the hash of a long result is redacted": {NotChecked, func(s *script) {
+			s.answer(s.ask("set", "x", a), a)
+			read := s.ask("get", "x")
+			s.AttrText(read, catalog.AttrResultHash, "[16 bytes]")
+			s.end(read, kv.Show(b))
+		}},
 		"the command of a write is redacted, and that of a read is not": {NotChecked, func(s *script) {
 			s.Add(sm.Event{Type: sm.Command, Text: "write n1 [90 bytes]"})
 			s.do(labelOf("set", a, "1"), "1")
