@@ -195,7 +195,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		fmt.Fprintf(&b, "\nCluster %d, in %s: ", c.Cluster, c.dir)
 	}
 	if c.Derived {
-		_, err := fmt.Fprintf(w, "%s: %s: all %d invariants need every event of a run, and this one is derived from server logs%s\n",
+		_, err := fmt.Fprintf(w, "%s: %s: all %d invariants are not decided, because they need every event of a run, and this one is derived from server logs%s\n",
 			name, c.Verdict, len(c.Undecided), c.limits())
 		return err
 	}

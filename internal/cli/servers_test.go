@@ -124,7 +124,11 @@ func TestServersWarnings(t *testing.T) {
 	}
 	for _, line := range []string{"merge n2.rsc n3.rsc -o some.rsc", "nodes n2.rsc n3.rsc", "nodes some.rsc", "check some.rsc", "info --json some.rsc"} {
 		status, out, errs := command(t, strings.Fields(line)...)
-		if status != 0 || !strings.Contains(errs, "there is no recording of n1") || !strings.Contains(errs, "n3.rsc is damaged") || strings.Contains(out, "n3.rsc is damaged") != strings.Contains(line, "json") {
+		want := statusOK
+		if strings.HasPrefix(line, "check") { // it is not decided
+			want = statusInput
+		}
+		if status != want || !strings.Contains(errs, "there is no recording of n1") || !strings.Contains(errs, "n3.rsc is damaged") || strings.Contains(out, "n3.rsc is damaged") != strings.Contains(line, "json") {
 			t.Errorf("%s: status %d, %s%s", line, status, errs, out)
 		}
 	}

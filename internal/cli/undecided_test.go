@@ -281,6 +281,10 @@ func TestSearchThatGivesUpIsNotDecided(t *testing.T) {
 	if status, _, _ := call(t.Context(), scenario+"expect state n3 leader", "run", "-"); status != statusFailed {
 		t.Errorf("with a failed expectation: status %d", status)
 	}
+	status, out, errs := call(t.Context(), scenario+"snapshot n2 wait ; restore from=n2 wait", "run", "-")
+	if status != statusOK || !strings.Contains(out, "key x is not checked: user-restore") {
+		t.Errorf("with a restore: status %d\n%s%s", status, out, errs)
+	}
 }
 
 func TestLongKeysAndValuesAreChecked(t *testing.T) {
