@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 )
 
 // tellBroken prints the violations up to a moment that are not printed yet.
@@ -42,6 +43,17 @@ func (r *runner) broken() (all, unexpected int, first string) {
 		}
 	}
 	return len(found), unexpected, first
+}
+
+// forgottenLines names the checks that needed a past that a long run has forgotten. Unlike real servers, a simulated run has no other
+// reason to leave all rules or election-safety undecided.
+func forgottenLines(all []rules.Undecided) (lines []string) {
+	for _, u := range all {
+		if u.Rule == rules.AnyRule || u.Rule == rules.ElectionSafety {
+			lines = append(lines, "not decided, "+human.Plural(u.Times, "time")+": "+u.Reason)
+		}
+	}
+	return lines
 }
 
 // brokenText returns the number of violations for the last line.
