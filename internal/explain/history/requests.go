@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
-	"raftscope/internal/kv"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -82,7 +81,7 @@ func (r *requests) of(v replay.View, c *Call) *request {
 		return nil
 	}
 	if at := int(commands[n-1]); r.newest == nil || at != r.newestAt {
-		r.newest, r.newestAt = requestOf(recorded.At(v.Timeline(), at).Typed), at
+		r.newest, r.newestAt = requestOf(recorded.At(v.Timeline(), at).Typed, c), at
 	}
 	return r.newest
 }
@@ -97,8 +96,8 @@ func attemptBefore(v replay.View, m replay.MachineView) sm.ID {
 	return 0
 }
 
-// requestOf returns the request of a write or a read. It returns nil for other commands, and if the texts are redacted.
-func requestOf(cmd grammar.Command) *request {
+// requestOf returns the request of the command that has made a call. It returns nil for any other, and if its texts are redacted.
+func requestOf(cmd grammar.Command, c *Call) *request {
 	var verb, key string
 	var args []string
 	switch cmd := cmd.(type) {
@@ -108,15 +107,18 @@ func requestOf(cmd grammar.Command) *request {
 		verb, key = cmd.Op, cmd.Key
 	}
 	known, ok := ops[verb]
-	if !ok || len(args) < known.least || len(args) > known.most {
+	if !ok || len(args) < known.least || len(args) > known.most || !isLabelOf(c.Command, verb, append([]string{key}, args...)) {
 		return nil
 	}
 
-	q := &request{label: verb + " " + kv.Show(key), key: wholeKey(key)}
+	// The texts of a timeline keep a whole frame in memory.
+	q := &request{label: strings.Clone(c.Command), key: strings.Clone(c.Key)}
+	if len(key) > headMax {
+		q.key = strconv.Quote(key)
+	}
 	var texts []string
 	for _, arg := range args {
-		q.label += " " + kv.Show(arg)
-		texts = append(texts, strings.Clone(arg)) // those of a timeline keep a whole frame in memory
+		texts = append(texts, strings.Clone(arg))
 	}
 	if q.op = known.op; !q.setArgs(texts) {
 		q.problem = "the number of a call is out of range"
@@ -124,12 +126,19 @@ func requestOf(cmd grammar.Command) *request {
 	return q
 }
 
-// wholeKey is kv.Show, but a long key is quoted instead of clipped.
-func wholeKey(key string) string {
-	if kv.Clipped(key) {
-		return strconv.Quote(key)
+// isLabelOf reports whether the engine gives this label to a call with a verb, a key and arguments.
+func isLabelOf(label, verb string, texts []string) bool {
+	rest, ok := strings.CutPrefix(label, verb+" ")
+	if !ok {
+		return false
 	}
-	return strings.Clone(kv.Show(key))
+	for _, text := range texts {
+		var got shown
+		if got, rest, ok = scan(rest); !ok || got != shownOf(text) {
+			return false
+		}
+	}
+	return rest == ""
 }
 
 // take replaces what the call's label has said.

@@ -22,6 +22,14 @@ type shown struct {
 	complete bool
 }
 
+// shownOf returns what the engine shows of a text.
+func shownOf(text string) shown {
+	if len(text) > headMax {
+		return shown{text: strings.ToValidUTF8(text[:headMax], ""), size: len(text)}
+	}
+	return shown{text: text, size: len(text), complete: true}
+}
+
 // isWhole reports whether the engine shows all of such a text.
 func (t shown) isWhole() bool { return t.complete && t.size <= headMax }
 
