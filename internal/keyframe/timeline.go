@@ -22,6 +22,8 @@ type Run interface {
 type Place struct {
 	Run Run
 	Own int // the position from which the window has enough past to answer as the whole run does
+
+	HasCutTrees bool // see window.HasCutTrees
 }
 
 // Window is a timeline that may lack the beginning of its run. Positions, counts and IDs are those of the whole run.

@@ -66,11 +66,22 @@ func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref)
 	}
 	v, err = p.load()
 	whole = len(p.order) < PinnedMax
-	if err == nil && whole {
-		p.setHasTrees(v)
+	if err != nil {
+		return v, whole, err
 	}
-	return v, whole, err
+
+	if whole {
+		p.setHasTrees(v)
+	} else {
+		place := v.Timeline().Internal().Place()
+		place.HasCutTrees = true
+		v.Timeline().Internal().SetPlace(place)
+	}
+	return v, whole, nil
 }
+
+// HasCutTrees reports whether With has loaded a timeline, and has reached PinnedMax.
+func HasCutTrees(t *replay.Timeline) bool { return t.Internal().Place().HasCutTrees }
 
 // direction says which links of a machine lead to more pins.
 type direction uint8

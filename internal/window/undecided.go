@@ -1,0 +1,88 @@
+package window
+
+import (
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// A window forgets the entries that were applied before its keyframe. A later event about one, such as its compaction, still has
+// its node, its kind and its move. But the entry's attributes are gone, and so is the time at which it was applied.
+
+// Truth says whether a condition holds, as far as a window can tell.
+type Truth uint8
+
+// The values. In this order, "and" is the lower of two, and "or" is the higher.
+const (
+	False Truth = iota
+	Undecided
+	True
+)
+
+// TruthOf returns True or False.
+func TruthOf(holds bool) Truth {
+	if holds {
+		return True
+	}
+	return False
+}
+
+// Evaluate combines the truths of a condition's simple parts. A nil condition is true.
+func Evaluate(c cond.Cond, simple func(cond.Cond) Truth) Truth {
+	switch c := c.(type) {
+	case nil:
+		return True
+	case cond.Not:
+		return True - Evaluate(c.C, simple)
+	case cond.And:
+		first := Evaluate(c.A, simple)
+		if first == False {
+			return False
+		}
+		return min(first, Evaluate(c.B, simple))
+	case cond.Or:
+		first := Evaluate(c.A, simple)
+		if first == True {
+			return True
+		}
+		return max(first, Evaluate(c.B, simple))
+	}
+	return simple(c)
+}
+
+// Selects is replay.Filter.Event, but it does not guess about forgotten entries.
+func Selects(f replay.Filter, t *replay.Timeline, i int) Truth {
+	return Evaluate(f.Cond, func(c cond.Cond) Truth { return EventFits(t, i, c) })
+}
+
+// EventFits says whether the event at a position meets a condition that has no and, or or not.
+func EventFits(t *replay.Timeline, i int, c cond.Cond) Truth {
+	if t.At(i + 1).Holds(c) {
+		return True
+	}
+	if t.FirstEvent() == 0 {
+		return False
+	}
+
+	switch c := c.(type) {
+	case cond.HasAttr:
+		if IsAboutForgotten(t, t.Event(i)) {
+			return Undecided
+		}
+	case cond.Slow:
+		e := t.Event(i)
+		if leavesState := e.Type == sm.Moved || e.Type == sm.Failed; !leavesState || !IsAboutForgotten(t, e) {
+			return False
+		}
+		if leastInState := e.At - t.At(t.FirstEvent()).Now(); leastInState > sm.Time(c.Than) {
+			return True
+		}
+		return Undecided
+	}
+	return False
+}
+
+// IsAboutForgotten reports whether an event of a timeline is about a machine that its keyframe has left out.
+func IsAboutForgotten(t *replay.Timeline, e sm.Event) bool {
+	return e.Machine != 0 && t.FirstEvent() > 0 && t.Machine(e.Machine) == nil
+}
