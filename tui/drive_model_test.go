@@ -304,3 +304,6 @@ func (c *cockpit) outcomeRows() []search.Row {
 	run, _, _ := c.m.display.panes.times.Whole(c.scene().End)
 	return recap.Searchable(run, c.scene())
 }
+
+// reportedRules returns the fault rules as the cluster has last reported them.
+func (c *cockpit) reportedRules() []grammar.RuleState { return c.m.current().Report().Rules }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"strings"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
+	"raftscope/internal/window"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -61,6 +64,9 @@ var verdictSigns = [...]styledText{
 	facts.VerdictUnrecorded:       {theme.Soft, string(theme.Unknown)},
 }
 
+// cutTree says that an old operation has caused too much to load.
+var cutTree = "Only the first " + human.Thousands(window.PinnedMax) + " operations of this tree are loaded."
+
 // statement returns what to say about the subject. bug is the headline of a bug, or empty.
 func (d *display) statement(bug string) statement {
 	s := d.scene
@@ -89,6 +95,10 @@ func (d *display) statement(bug string) statement {
 		st.Headline = narrate.Headline{Text: failure.Text}
 	case bug != "":
 		st.Headline = narrate.Headline{Text: bug, More: st.Text}
+	}
+
+	if t := s.View.Timeline(); d.page() == pageTree && window.HasCutTrees(t) && debugger.IsOlder(s.Subject, t) {
+		st.detail = narrate.JoinSentences(cutTree, st.detail)
 	}
 
 	for _, text := range [...]*string{&st.Text, &st.More, &st.Side, &st.Value, &st.detail, &st.reason.Full, &st.reason.Plain, &st.reason.Brief} {

@@ -34,8 +34,7 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 		m.message.fail(pane.ErrNoTarget)
 		return
 	case c.What == grammar.PrintRules:
-		faults := facts.Injected(v)
-		p.Rules = faults.Report(faults.Rules())
+		p.Rules = facts.RuleStates(v, facts.Injected(v).Rules())
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
 		fmt.Fprintf(&out, "the cluster's process died: %s\n%s\nbefore that:\n", dead.Reason, dead.Stacks)
 	}
@@ -45,6 +44,9 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 		}
 		if p.View, _, err = window.WithStory(ctx, v, inspect.PrintedMachines(c)...); err != nil {
 			return err
+		}
+		if window.HasCutTrees(p.View.Timeline()) && len(inspect.PrintedMachines(c)) > 0 {
+			fmt.Fprintln(&out, cutTree)
 		}
 		return p.Print(ctx, &out, c)
 	}

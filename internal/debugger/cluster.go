@@ -135,6 +135,8 @@ func (c *cluster) report(err error) Report {
 		r.Err = plainError(err)
 		c.die(err)
 	}
+	c.shareCounts(r)
+
 	r.Dead, r.Recording = c.dead, c.record.name()
 	why, isNew := c.record.broken()
 	switch {

@@ -131,6 +131,10 @@ func (d *Debugger) Restore() (done bool, err error) {
 // restore restores the marks. returns means that the user is back at the saved moment, with the saved focus.
 func (b *Branch) restore(s save.Branch, returns bool) {
 	b.followRun()
+	if s.Cluster != nil {
+		shareOldCounts(s.End.In(b.End()), s.Cluster.Rules)
+	}
+
 	for _, k := range s.Expects {
 		if c, err := cond.Parse(1, k.Text, b.run.Scope()); err == nil {
 			at := k.In(b.End())

@@ -167,6 +167,7 @@ func (d *Debugger) giveRun(b *Branch, events *engine.Stored) {
 	stored := b.unread
 	b.unread = nil
 	b.run = events.Timeline()
+	shareOldCounts(b.End(), b.report.Rules)
 
 	if p, ok := b.process.(*dormant); ok && events.CanContinue() {
 		p.events = events

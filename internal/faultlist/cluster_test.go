@@ -111,13 +111,3 @@ func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
 		})
 	}
 }
-
-// docs/reference/limits.md names this limit.
-func TestAnswerToACrashedSenderHasNoEvent(t *testing.T) {
-	run, reported := reports(t, "", "hold append n2 count=1 ; write n1 set x 1 wait ; drop append-rpc n1>n2 answers ; crash n1 ; clear 1 ; advance 100ms", false)
-	got := facts.StandingRules(run.View())[0].Fired
-	want := reported[run.Events()][0].Fired
-	if got >= want {
-		t.Errorf("the events show %d of %d hits", got, want)
-	}
-}

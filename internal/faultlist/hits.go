@@ -55,7 +55,8 @@ func (l List) Hits(rule *Fault) uint64 {
 	return all.earlier + uint64(n)
 }
 
-// IsSpent reports whether a Rule or a Single has hit all the operations that it may.
+// IsSpent reports whether the events show that a Rule or a Single has hit all the operations that it may. A rule can also match
+// without an event: see facts.MatchesOf.
 func (l List) IsSpent(f *Fault) bool {
 	at := l.hitsOf(f).spent
 	return f.Kind == Single || 0 < at && at < l.events
@@ -65,14 +66,4 @@ func (l List) IsSpent(f *Fault) bool {
 func (l List) Operations(f *Fault) (ops []sm.ID, settled sm.Time) {
 	all := l.hitsOf(f)
 	return slices.Clip(all.ops), all.settled
-}
-
-// Report returns some rules in the form in which a cluster reports them.
-func (l List) Report(rules []*Fault) (all []grammar.RuleState) {
-	for _, f := range rules {
-		all = append(all, grammar.RuleState{
-			N: f.Rule, Text: f.Command.String(), Fired: l.Hits(f), Spent: l.IsSpent(f), Cleared: l.Status(f).State == Cleared,
-		})
-	}
-	return all
 }

@@ -74,9 +74,9 @@ func TestTallyCarriesHitsIntoTheNextWindow(t *testing.T) {
 	}
 	h.Hit("rule 1", 15, 30)
 
-	for events, want := range map[int]grammar.RuleState{30: {N: 1, Text: rule, Fired: 2}, 31: {N: 1, Text: rule, Fired: 3, Spent: true}} {
+	for events, want := range map[int]grammar.RuleState{30: {Fired: 2}, 31: {Fired: 3, Spent: true}} {
 		list := h.At(events)
-		if got := list.Report(list.Rules())[0]; got != want {
+		if got := (grammar.RuleState{Fired: list.Hits(list.Rule(1)), Spent: list.IsSpent(list.Rule(1))}); got != want {
 			t.Errorf("after %d events: got %+v, want %+v", events, got, want)
 		}
 	}

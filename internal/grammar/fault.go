@@ -225,4 +225,8 @@ type RuleState struct {
 	Fired   uint64 `json:"fired"` // operations so far
 	Spent   bool   `json:"spent"` // the rule has reached its Count
 	Cleared bool   `json:"-"`     // a cluster forgets such a rule, but the cockpit still lists it
+
+	// A cluster never sets these. Without one, a match that has no event can go unnoticed.
+	MayLack    bool `json:"-"` // Fired is only a lower bound
+	MayBeSpent bool `json:"-"`
 }

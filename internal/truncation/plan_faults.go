@@ -45,7 +45,7 @@ func holdsAppends(f injected.Fault) bool {
 // endHolds ends the holds of appends, after the plan's cut and crashes, and before its first wait or write.
 func (p *Plan) endHolds(v replay.View) {
 	var ends []grammar.Command
-	for _, f := range injected.Active(v) {
+	for _, f := range injected.ActiveForPlans(v) {
 		switch {
 		case !holdsAppends(f):
 		case f.Kind == faultlist.Rule:

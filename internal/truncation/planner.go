@@ -38,7 +38,7 @@ func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 		distinct: cmd.Distinct,
 		injects:  cmd.NoWait,
 		atOnce:   cmd.AtOnce,
-		blocked:  slices.ContainsFunc(injected.Active(c.View), blocks),
+		blocked:  slices.ContainsFunc(injected.ActiveForPlans(c.View), blocks),
 	}
 
 	// With from=, only equal logs tell which entry gets that index.

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/wire"
+	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/internal/keyframe"
 	"raftscope/replay"
@@ -24,6 +25,7 @@ type Run struct {
 	loadsAhead bool                             // see nextPart. A run that still grows has no memory to spare for that
 	forgets    bool                             // see RollerOptions
 	size       size
+	reports    faultlist.Reports
 
 	mu sync.Mutex
 	state
@@ -89,6 +91,9 @@ func (r *Run) Cluster() *grammar.Cluster { return r.now().cluster }
 
 // SetCluster sets what Cluster returns.
 func (r *Run) SetCluster(c grammar.Cluster) { r.change(func(s *state) { s.cluster = &c }) }
+
+// Reports returns what the run's cluster has said about its fault rules. It is empty unless a cockpit adds to it.
+func (r *Run) Reports() *faultlist.Reports { return &r.reports }
 
 // Long reports whether no timeline has the whole run.
 func (r *Run) Long() bool { return r.now().long() }

@@ -12,8 +12,7 @@ func Injected(v replay.View) faultlist.List { return v.Timeline().Internal().Fau
 
 // StandingRules returns the fault rules that are not cleared, also spent ones.
 func StandingRules(v replay.View) []grammar.RuleState {
-	faults := Injected(v)
-	return faults.Report(faults.StandingRules())
+	return RuleStates(v, Injected(v).StandingRules())
 }
 
 // RulesSince returns the numbers of the fault rules that nobody had cleared by a time, including newer ones.

@@ -8,9 +8,19 @@ import (
 )
 
 // Active returns the faults that last at a moment.
-func Active(v replay.View) (active List) {
+func Active(v replay.View) List { return lasting(v, facts.MatchesOf) }
+
+// ActiveForPlans is Active, but only matches with an event spend a rule. A plan becomes events, so it must be the same in every
+// process and in every release.
+func ActiveForPlans(v replay.View) List {
+	return lasting(v, func(v replay.View, f *faultlist.Fault) facts.Matches {
+		return facts.Matches{IsSpent: facts.Injected(v).IsSpent(f)}
+	})
+}
+
+func lasting(v replay.View, matchesOf counter) (active List) {
 	for _, listed := range facts.Injected(v).Standing() {
-		if f := at(v, listed); f.Lasts() {
+		if f := at(v, listed, matchesOf); f.Lasts() {
 			active = append(active, f)
 		}
 	}
@@ -29,7 +39,7 @@ func Active(v replay.View) (active List) {
 func Among(v replay.View, positions []int) (some List) {
 	for _, position := range positions {
 		if listed := facts.Injected(v).BegunAt(position); listed != nil {
-			some = append(some, at(v, listed))
+			some = append(some, at(v, listed, facts.MatchesOf))
 		}
 	}
 	return some

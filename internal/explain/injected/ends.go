@@ -12,8 +12,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// counter counts the matches of a rule.
+type counter func(replay.View, *faultlist.Fault) facts.Matches
+
 // at returns a fault at a moment after its start.
-func at(v replay.View, listed *faultlist.Fault) Fault {
+func at(v replay.View, listed *faultlist.Fault, matchesOf counter) Fault {
 	status := facts.Injected(v).Status(listed)
 	f := Fault{Origin: listed.Origin, To: facts.Forever, State: status.State}
 	f.Scope = status.Scope
@@ -21,7 +24,7 @@ func at(v replay.View, listed *faultlist.Fault) Fault {
 
 	switch f.Kind {
 	case faultlist.Single, faultlist.Rule:
-		f.followOperations(v, listed)
+		f.followOperations(v, listed, matchesOf)
 	case faultlist.Freeze, faultlist.Variable:
 		f.endAt(f.endOfLife(v), faultlist.Ended)
 	case faultlist.Down:
@@ -44,12 +47,18 @@ func (f *Fault) endAt(at sm.Time, state faultlist.State) {
 }
 
 // followOperations sets what a fault holds. One that can hit nothing else ends with its effect on the last operation.
-func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault) {
-	verb := f.Command.(grammar.Fault).Verb
-	if verb == grammar.Hold || verb == grammar.Reorder {
+func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault, matchesOf counter) {
+	c := f.Command.(grammar.Fault)
+	if c.Verb == grammar.Hold || c.Verb == grammar.Reorder {
 		f.Held = f.held(v)
 	}
-	if !facts.Injected(v).IsSpent(listed) {
+	if f.Kind == faultlist.Rule && c.Count == 0 {
+		return
+	}
+
+	matches := matchesOf(v, listed)
+	if !matches.IsSpent {
+		f.MayBeSpent = matches.MayBeSpent && f.Lasts() && len(f.Held) == 0
 		return
 	}
 
@@ -59,7 +68,7 @@ func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault) {
 		return
 	}
 
-	end := v.Timeline().Internal().LastEffect(v.Events(), listed)
+	end := max(v.Timeline().Internal().LastEffect(v.Events(), listed), matches.LastUnseen)
 	if f.Kind == faultlist.Rule {
 		f.endAt(end, faultlist.Spent)
 	} else {

@@ -20,6 +20,8 @@ type Fault struct {
 	Held  []replay.MachineView // the operations that it holds
 	To    sm.Time              // facts.Forever while it lasts
 	State faultlist.State
+
+	MayBeSpent bool // it lasts, unless matches without an event have reached its count
 }
 
 // Lasts reports whether the fault still acts.
@@ -31,8 +33,14 @@ func (f *Fault) StateWord() string {
 	if f.Kind == faultlist.Once {
 		return ""
 	}
+	if f.MayBeSpent {
+		return "maybe spent"
+	}
 	return f.State.String()
 }
+
+// SpentDoubt follows the words for a fault that MayBeSpent.
+const SpentDoubt = " (may be spent)"
 
 // List is some faults, the oldest first.
 type List []Fault

@@ -24,6 +24,8 @@ type Effect struct {
 	Kind    string // of the operations that Verb hits, as in grammar.Ops
 	Answers bool   // it hits the answers to these
 
+	MayBeSpent bool // see Fault
+
 	Rate   quantity.Rate // the limit of links
 	Factor float64       // of the node's timeouts
 
@@ -37,7 +39,7 @@ func (l List) Marks(nodes []string) []Mark {
 	for i := range l {
 		switch f := &l[i]; c := f.Command.(type) {
 		case grammar.Fault:
-			all.addOps(c.Verb, f.Ops)
+			all.addOps(Effect{Verb: c.Verb, Kind: f.Ops.Kind, Answers: f.Ops.Answers, MayBeSpent: f.MayBeSpent}, f.Ops)
 		case grammar.Bandwidth:
 			for _, link := range f.Scope {
 				all.addLink(Effect{Rate: c.Rate}, link.Node, link.Peer)
@@ -75,8 +77,7 @@ func (l *marks) addLink(e Effect, from, to string) {
 	}
 }
 
-func (l *marks) addOps(verb grammar.FaultVerb, ops grammar.Ops) {
-	e := Effect{Verb: verb, Kind: ops.Kind, Answers: ops.Answers}
+func (l *marks) addOps(e Effect, ops grammar.Ops) {
 	toAll, fromAll := ops.To == cond.AllNodes, ops.From == cond.AllNodes
 	if ops.From != "" && !toAll && !fromAll {
 		l.addLink(e, ops.From, ops.To)

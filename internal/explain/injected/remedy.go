@@ -85,7 +85,11 @@ const rulesNamed = 3
 func ruleList(rules List) string {
 	var texts []string
 	for _, r := range rules[:min(len(rules), rulesNamed)] {
-		texts = append(texts, "rule "+strconv.Itoa(r.Rule)+" ("+r.Command.String()+")")
+		about := r.Command.String()
+		if r.MayBeSpent {
+			about += ", which may be spent"
+		}
+		texts = append(texts, "rule "+strconv.Itoa(r.Rule)+" ("+about+")")
 	}
 	if more := len(rules) - rulesNamed; more > 0 {
 		texts = append(texts, human.Count(more, "more fault rule"))

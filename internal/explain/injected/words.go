@@ -13,6 +13,9 @@ const DiskHeld = "disk held"
 // what to call another node.
 func (f Mark) Words(name func(node string) string) string {
 	switch {
+	case f.MayBeSpent:
+		f.MayBeSpent = false
+		return f.Words(name) + SpentDoubt
 	case f.Variable != 0:
 		return f.Variable.ShortName() + " changed"
 	case f.Factor != 0:

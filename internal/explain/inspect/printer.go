@@ -165,17 +165,23 @@ func (p Printer) rules(w io.Writer) {
 
 func firedText(rule grammar.RuleState) string {
 	text := "never matched"
+	times := human.Pick(int(rule.Fired), "once", fmt.Sprintf("%d times", rule.Fired))
 	switch {
-	case rule.Fired == 1:
-		text = "matched once"
-	case rule.Fired > 1:
-		text = fmt.Sprintf("matched %d times", rule.Fired)
+	case rule.MayLack && rule.Fired == 0:
+		text = "may have matched without an event"
+	case rule.MayLack:
+		text = "matched at least " + times
+	case rule.Fired > 0:
+		text = "matched " + times
 	}
+
 	switch {
 	case rule.Cleared:
 		text += ", and is cleared"
 	case rule.Spent:
 		text += ", and no longer applies"
+	case rule.MayBeSpent:
+		text += ", and may be spent"
 	}
 	return text
 }

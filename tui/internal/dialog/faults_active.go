@@ -97,7 +97,11 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 	}
 	if _, canFire := f.End.(grammar.Clear); canFire {
 		label, _ = injected.List{f}.Label(b.View.Roster())
-		return grid.Clean(b.alias.In(human.Clip(label, ruleMax))), "The fault rule ends, and what it holds continues."
+		label = grid.Clean(b.alias.In(human.Clip(label, ruleMax)))
+		if f.MayBeSpent {
+			label += injected.SpentDoubt
+		}
+		return label, "The fault rule ends, and what it holds continues."
 	}
 	return "", ""
 }

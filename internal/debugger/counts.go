@@ -1,0 +1,27 @@
+package debugger
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/window"
+	"raftscope/replay"
+)
+
+// Only the cluster knows all matches of a fault rule. Its counts go to the run, where every view finds them: see facts.MatchesOf.
+
+// shareCounts gives the run the counts of the session's newest report. The caller must own the session.
+func (c *cluster) shareCounts(r Report) {
+	t := c.session.Timeline()
+	end := t.View()
+	end = end.Later(max(end.Now(), r.At))
+
+	if standsStill := !t.WallClock() && (r.Err == nil || r.Refused); standsStill {
+		window.RunOf(t).Reports().Add(facts.Injected(end), end.Now(), r.Rules)
+	} else {
+		shareOldCounts(end, r.Rules)
+	}
+}
+
+// shareOldCounts gives a run the counts that its cluster had reported by a moment.
+func shareOldCounts(by replay.View, rules []Rule) {
+	window.RunOf(by.Timeline()).Reports().AddOutdated(facts.Injected(by), by.Now(), rules)
+}
