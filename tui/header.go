@@ -225,6 +225,9 @@ func (st *status) problems() (out []string) {
 	if silence := st.silence(); silence != "" {
 		out = append(out, silence)
 	}
+	if late := st.scene.Late; late > 0 {
+		out = append(out, "times up to "+human.Duration(sm.Time(late))+" late")
+	}
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}

@@ -418,7 +418,10 @@ func (m *Model) showMatches() {
 
 	s.Matches = pane.Matches{}
 	if m.hits.lists(s.Listed()) {
-		s.Matches = pane.Matches{Found: l.Count(search.Events), Events: l.Events(), Done: l.IsComplete(), Skims: l.Meaning().Kind == search.Skimmed}
+		s.Matches = pane.Matches{
+			Found: l.Count(search.Events), Events: l.Events(), Undecided: l.Undecided(),
+			Done: l.IsComplete(), Skims: l.Meaning().Kind == search.Skimmed,
+		}
 	}
 	if s.Found.String() != found || s.Matches != counted {
 		s.Touch()

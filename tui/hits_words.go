@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/search"
 )
@@ -59,10 +60,10 @@ func (m *Model) aboutHits() string {
 	}
 }
 
-// number is "3 of 12", or "3 of 12+" until all hits are counted.
+// number is "3 of 12", or "3 of 12+" until all hits are counted, and if some events are not decided.
 func (h *hits) number(u search.Unit) string {
 	all := human.Thousands(max(1, h.list.Count(u)))
-	if !h.list.IsComplete() {
+	if !h.list.IsComplete() || h.list.Undecided() > 0 {
 		all += "+"
 	}
 
@@ -94,6 +95,10 @@ var scopes = map[search.Kind]string{search.Key: "this key", search.Name: "this e
 
 // withScope adds to a text what the search leaves out. It only offers more in quotes if that search is sure to have a hit.
 func (h *hits) withScope(text string) string {
+	if n := h.list.Undecided(); n > 0 {
+		return strings.TrimSuffix(text, ".") + ". " + narrate.UndecidedEvents(n)
+	}
+
 	kind := h.list.Meaning().Kind
 	if kind == search.Text {
 		return text
@@ -118,6 +123,8 @@ func (h *hits) nothingFound(hasOutcome bool) string {
 
 	says, isText := q.Filter.Cond.(cond.Says)
 	switch {
+	case h.list.Undecided() > 0:
+		return fmt.Sprintf("%s. No other event matches %s.", narrate.UndecidedEvents(h.list.Undecided()), q.Filter)
 	case !isText:
 		return fmt.Sprintf("No event matches %s.", q.Filter)
 	case h.list.Meaning().Kind == search.Skimmed:

@@ -19,6 +19,8 @@ import (
 type Servers interface {
 	// Silent returns the last recorded moment of each node that has stopped writing, but may still run.
 	Silent() map[string]sm.Time
+	// Late returns the most by which an event's time is too late, because the run had passed that time when the event was read.
+	Late() time.Duration
 	// Outdated says why the files no longer continue the run, once Source.Load has returned. It is empty if they do.
 	Outdated() string
 	// Reopen asks for another cockpit on the files as they are now. This one then quits.
@@ -41,6 +43,10 @@ func (m *Model) checkTail() {
 	}
 	if servers := m.src.Servers; servers != nil && !maps.Equal(servers.Silent(), m.scene.Silent) {
 		m.scene.Silent = servers.Silent()
+		m.scene.Touch()
+	}
+	if servers := m.src.Servers; servers != nil && servers.Late() != m.scene.Late {
+		m.scene.Late = servers.Late()
 		m.scene.Touch()
 	}
 	if m.paging.trip.Far != nil { // a search has its own copy of the breakpoints

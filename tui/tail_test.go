@@ -18,11 +18,13 @@ type followed struct {
 	whole, grown *replay.Timeline
 
 	silent   map[string]sm.Time
+	late     time.Duration
 	outdated string
 	reopened []breaks.Break
 }
 
 func (f *followed) Silent() map[string]sm.Time { return f.silent }
+func (f *followed) Late() time.Duration        { return f.late }
 func (f *followed) Outdated() string           { return f.outdated }
 func (f *followed) Reopen(all []breaks.Break)  { f.reopened = all }
 

@@ -50,18 +50,25 @@ func newEvents(s streams) *cobra.Command {
 				return wrongText("--filter", err)
 			}
 			out, notable := bufio.NewWriter(s.out), false
+			undecided := 0
 			err = r.run.Scan(c.Context(), r.from, r.leave(), func(p window.Part) error {
 				if f.explain {
 					return writeExplained(out, p)
 				}
 				next := p.Timeline().NextNotable(p.From-1, 1)
 				notable = notable || next >= 0 && next < p.Events()
-				return writeEvents(out, p, filter, f)
+				n, err := writeEvents(out, p, filter, f)
+				undecided += n
+				return err
 			})
+			err = cmp.Or(out.Flush(), err)
+			if undecided > 0 {
+				fmt.Fprintf(s.err, "%s, which are not printed. A long run forgets their times and attributes.\n", narrate.UndecidedEvents(undecided))
+			}
 			if err == nil && f.notable && !notable {
 				fmt.Fprintln(s.err, "There are no important events here.")
 			}
-			return cmp.Or(out.Flush(), err)
+			return err
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -94,19 +101,22 @@ func writeExplained(out *bufio.Writer, v window.Part) error {
 	return out.Flush()
 }
 
-func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags) error {
+// writeEvents prints the events that a filter selects, and counts those for which it has no answer.
+func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags) (undecided int, err error) {
 	t := v.Timeline()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
 	for i, e := range window.Loaded(v.View, v.From) {
-		if !filter.Event(t, i) || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
+		is := window.Selects(filter, t, i)
+		if is == window.False || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
 			continue
 		}
 		if f.notable && !t.IsNotable(i) {
 			continue
 		}
-		var err error
 		switch {
+		case is == window.Undecided:
+			undecided++
 		case f.asJSON:
 			err = enc.Encode(t.EventJSON(i, f.real))
 		case f.notable:
@@ -115,8 +125,8 @@ func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags)
 			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), t.Describe(i, f.real))
 		}
 		if err != nil {
-			return err
+			return undecided, err
 		}
 	}
-	return nil
+	return undecided, nil
 }

@@ -51,6 +51,7 @@ type followedServers struct {
 
 	present  atomic.Pointer[join.Present]
 	outdated atomic.Pointer[join.Outdated]
+	late     atomic.Int64 // only the join writes it
 
 	reopens     bool
 	breakpoints []breaks.Break // for the next cockpit
@@ -79,6 +80,11 @@ func (f *followedServers) Silent() map[string]sm.Time {
 	}
 	return nil
 }
+
+func (f *followedServers) noteLate(by time.Duration) { f.late.Store(int64(max(by, f.Late()))) }
+
+// Late implements tui.Servers.
+func (f *followedServers) Late() time.Duration { return time.Duration(f.late.Load()) }
 
 // Outdated implements tui.Servers.
 func (f *followedServers) Outdated() string {

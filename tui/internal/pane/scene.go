@@ -72,6 +72,7 @@ type Scene struct {
 	Readings   map[string]facts.Reading // of the timers, by node; see Timer
 
 	Silent map[string]sm.Time // by node: since when a followed server has recorded nothing
+	Late   time.Duration      // the most by which an event of a followed server is shown too late
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Copy     sm.ID  // the copy of an entry that was opened, if its tree has another root; else 0
@@ -117,6 +118,7 @@ func (s *Scene) Stepped() sm.ID {
 // Matches is what is counted of the matches of a filter.
 type Matches struct {
 	Found, Events int
+	Undecided     int // see search.List.Undecided
 	Done          bool
 	Skims         bool // see search.Skimmed
 }

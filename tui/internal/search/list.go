@@ -33,6 +33,8 @@ type findings struct {
 	matches set
 	firsts  set // the matches that stand for an operation
 
+	undecided set // the events that may match, see window.Undecided
+
 	rows    []Row
 	hasRows bool
 }
@@ -95,6 +97,7 @@ func (l *List) Grow(end replay.View) {
 		l.read.remove(i)
 		l.matches.remove(i)
 		l.firsts.remove(i)
+		l.undecided.remove(i)
 	}
 	l.events = end.Events()
 	l.lastInstant, _ = narrate.Bounds(end.Timeline(), l.events-1)
@@ -161,6 +164,9 @@ func (l *List) hits(u Unit) *set {
 
 // Count returns the number of hits so far.
 func (l *List) Count(u Unit) int { return len(l.rows) + l.hits(u).size }
+
+// Undecided returns how many of the events so far may be hits too. They are about entries that a long run has forgotten.
+func (l *List) Undecided() int { return l.undecided.size }
 
 // Spot is a hit, or another place from which a search continues.
 type Spot struct {

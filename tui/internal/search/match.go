@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -74,17 +75,16 @@ func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 }
 
 func holds(t *replay.Timeline, c cond.Cond, i int) bool {
-	switch c := c.(type) {
-	case cond.And:
-		return holds(t, c.A, i) && holds(t, c.B, i)
-	case cond.Or:
-		return holds(t, c.A, i) || holds(t, c.B, i)
-	case cond.Not:
-		return !holds(t, c.C, i)
-	case cond.Says:
-		return isDescribed(t, i, c) || isCalled(t, i, c.Text)
-	}
-	return t.At(i + 1).Holds(c)
+	return truthAt(t, c, i) == window.True
+}
+
+func truthAt(t *replay.Timeline, c cond.Cond, i int) window.Truth {
+	return window.Evaluate(c, func(c cond.Cond) window.Truth {
+		if says, isText := c.(cond.Says); isText {
+			return window.TruthOf(isDescribed(t, i, c) || isCalled(t, i, says.Text))
+		}
+		return window.EventFits(t, i, c)
+	})
 }
 
 // isDescribed reports whether the description of an event has a text. A run command only counts if it

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -23,20 +24,20 @@ func newMatcher(t *replay.Timeline, meaning Meaning) *matcher {
 	return &matcher{Meaning: meaning, t: t, says: says}
 }
 
-// check reports whether the event at a position matches, and whether it is the first one of its operation that does.
-func (m *matcher) check(i int) (matches, isFirst bool) {
-	if m.holds(i) {
-		return true, !m.repeats(i)
+// check says whether the event at a position matches, and whether it is the first one of its operation that does.
+func (m *matcher) check(i int) (matches window.Truth, isFirst bool) {
+	if is := m.truthAt(i); is != window.False {
+		return is, is == window.True && !m.repeats(i)
 	}
 	isTold := !m.skips(i) && sentence(m.t, m.Filter, i) != ""
-	return isTold, isTold
+	return window.TruthOf(isTold), isTold
 }
 
-func (m *matcher) holds(i int) bool {
+func (m *matcher) truthAt(i int) window.Truth {
 	if m.skips(i) {
-		return isDescribed(m.t, i, m.Filter.Cond)
+		return window.TruthOf(isDescribed(m.t, i, m.Filter.Cond))
 	}
-	return holds(m.t, m.Filter.Cond, i)
+	return truthAt(m.t, m.Filter.Cond, i)
 }
 
 // Each window of a long run has at least this much past before the events that it answers for.
@@ -66,7 +67,7 @@ func (m *matcher) repeats(i int) bool {
 		switch {
 		case isLasting && earlier.At != e.At, !isKept && !isRecent:
 			return false
-		case earlier.Machine == e.Machine && m.holds(k): // the others are links to its effects
+		case earlier.Machine == e.Machine && m.truthAt(k) == window.True: // the others are links to its effects
 			return true
 		}
 	}

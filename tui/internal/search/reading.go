@@ -17,6 +17,7 @@ type Reading struct {
 	version int
 
 	matches, firsts []int
+	undecided       []int
 	meetsRoutine    bool // see matcher.sampleHasWords
 }
 
@@ -71,8 +72,11 @@ func (r *Reading) Run(ctx context.Context) error {
 		}
 
 		matches, isFirst := m.check(i)
-		if matches {
+		switch matches {
+		case window.True:
 			r.matches = append(r.matches, i)
+		case window.Undecided:
+			r.undecided = append(r.undecided, i)
 		}
 		if isFirst {
 			r.firsts = append(r.firsts, i)
@@ -122,6 +126,9 @@ func (l *List) Add(r *Reading) {
 	}
 	for _, i := range r.matches {
 		l.matches.add(i)
+	}
+	for _, i := range r.undecided {
+		l.undecided.add(i)
 	}
 	for _, i := range r.firsts {
 		l.firsts.add(i)

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -30,6 +31,23 @@ func (q *Selection) concerns(m replay.MachineView) bool {
 	isKind := func(k *sm.Kind) bool { return k.Name() == m.Kind().Name() }
 	isInTime := q.To == 0 || q.From <= m.Born() && m.Born() <= window.ShownUntil(q.To)
 	return isInTime && (q.Node == "" || m.Node() == q.Node) && (q.Kinds == nil || slices.ContainsFunc(q.Kinds, isKind))
+}
+
+// mayConcernForgotten reports whether the filter can select the entry of an event that a window has forgotten.
+func (q *Selection) mayConcernForgotten(e sm.Event) bool {
+	if q.Node != "" && q.Node != e.Node || q.Kinds != nil && !slices.Contains(q.Kinds, catalog.Entry) {
+		return false
+	}
+
+	return window.False != window.Evaluate(q.Filter.Cond, func(c cond.Cond) window.Truth {
+		switch c := c.(type) {
+		case cond.KindIs:
+			return window.TruthOf(c.Kind == catalog.Entry.Name())
+		case cond.NodeIs:
+			return window.TruthOf(c.Node == e.Node)
+		}
+		return window.Undecided
+	})
 }
 
 // running returns the operations whose time still grows in a view, the oldest of each kind first.
@@ -76,6 +94,8 @@ type Sieve[R any] struct {
 	judged  set // by ID
 
 	found []*Listed[R] // the newest first
+
+	missesEvents bool
 }
 
 // NewSieve returns a sieve that has read nothing. rowOf is called in the background, and its result must have no timeline.
@@ -130,6 +150,9 @@ func Find[R any](all []*Listed[R], id sm.ID) (at int, ok bool) {
 // IsFull reports whether older operations are missing, because the sieve has no room for them.
 func (s *Sieve[R]) IsFull() bool { return len(s.found) >= ListedMax }
 
+// MissesEvents reports whether it has judged old entries without their latest events, because a long run had forgotten them by then.
+func (s *Sieve[R]) MissesEvents() bool { return s.missesEvents }
+
 // IsComplete reports whether it has read all that it will of the past.
 func (s *Sieve[R]) IsComplete() bool { return s.isBegun && (s.unread <= s.stretch.From || s.IsFull()) }
 
@@ -147,6 +170,8 @@ type Sifting[R any] struct {
 	read     pass
 	stretch  window.Stretch
 	verdicts map[sm.ID]*Listed[R]
+
+	missesEvents bool
 }
 
 // Plan returns the next reading for a run with some end, or nil if the list is up to date. It uses near if that has the events.
@@ -236,7 +261,12 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 			return ctx.Err()
 		}
 
-		id := p.Part.Event(i).Machine
+		e := p.Part.Event(i)
+		if !r.missesEvents && window.IsAboutForgotten(p.Part, e) {
+			r.missesEvents = s.selection.mayConcernForgotten(e)
+		}
+
+		id := e.Machine
 		hasLaterVerdict := p.dir < 0 && s.judged.has(int(id))
 		if m := v.Machine(id); !hasLaterVerdict && m.Known() && s.selection.concerns(m) {
 			judge(m)
@@ -255,6 +285,7 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 func (s *Sieve[R]) Add(r *Sifting[R]) {
 	s.stretch = r.stretch
 	s.isBegun = true
+	s.missesEvents = s.missesEvents || r.missesEvents
 	switch p := &r.read; {
 	case p.dir < 0:
 		s.unread = p.from

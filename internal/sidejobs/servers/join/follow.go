@@ -356,6 +356,14 @@ func (m *merger) pause() Step {
 	return Step{At: sm.Time(m.now - m.run.origin), Phase: Waits}
 }
 
+// reportLate calls Options.Late if the run has passed a step, and the error of the clocks does not explain that.
+func (m *merger) reportLate(it *item) {
+	options := &m.run.options
+	if by := m.now - it.at; options.Follow && options.Late != nil && by > m.uncertainty {
+		options.Late(by)
+	}
+}
+
 // isCertain reports whether a step needs no lookahead, because later calls cannot change its link.
 func (m *merger) isCertain(it *item) bool {
 	known := func(at time.Duration) bool { return at+m.uncertainty < m.unread }

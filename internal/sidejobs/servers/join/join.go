@@ -24,6 +24,8 @@ type Options struct {
 	After *Outdated
 	// Reaches, if it is set, is called after each step with the phase Waits.
 	Reaches func(Present)
+	// Late, if it is set, is called for each step that gets a later time than its own, because the others had not waited for it.
+	Late func(by time.Duration)
 	// Waits, if it is set, is called each time Open or Steps waits for the files to grow. If one server holds up the others,
 	// awaited says what is missing: "n2's file", "n2's clock". Otherwise it is empty.
 	Waits func(awaited string)

@@ -168,6 +168,7 @@ func (m *merger) behind() (first *lane, at time.Duration) {
 // take removes the first step of a lane.
 func (m *merger) take(l *lane) Step {
 	it := l.head()
+	m.reportLate(it)
 	m.now = max(m.now, it.at)
 	step := Step{At: sm.Time(m.now - m.run.origin), Stretch: &it.stretch.Stretch, Phase: it.phase, Call: it.call}
 	switch msg := it.message; {

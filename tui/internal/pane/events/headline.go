@@ -54,6 +54,10 @@ func matches(l *list, s *pane.Scene) string {
 		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
 	case isLong && s.Matches.Skims:
 		return fmt.Sprintf("%s %s %s, without the sentences about routine traffic.", human.Count(n, "event"), human.Pick(n, one, many), what)
+	case isLong && s.Matches.Undecided > 0 && n == 0:
+		return fmt.Sprintf("%s. No other event %s %s.", narrate.UndecidedEvents(s.Matches.Undecided), one, what)
+	case isLong && s.Matches.Undecided > 0:
+		return fmt.Sprintf("At least %s %s %s. %s.", human.Count(n, "event"), human.Pick(n, one, many), what, narrate.UndecidedEvents(s.Matches.Undecided))
 	case n == 0:
 		return fmt.Sprintf("No event %s %s.", one, what)
 	}

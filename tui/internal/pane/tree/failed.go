@@ -36,11 +36,13 @@ func (t *Tree) Inherit(from *Tree, run *window.Run) {
 	t.roots.failed.scan = from.roots.failed.scan.In(run)
 }
 
-func (l *failedList) headline() (h narrate.Headline) {
+func (l *failedList) headline(within pane.Range) (h narrate.Headline) {
 	n := l.Len()
 	switch {
 	case l.percent < 100:
 		return pane.AddingUp(l.percent, l.err)
+	case n == 0 && within.IsSet():
+		return narrate.Headline{Text: "No write failed " + within.Words() + "."}
 	case n == 0:
 		return narrate.Headline{Text: "No write has failed."}
 	case n > l.Listed():

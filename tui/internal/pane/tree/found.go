@@ -70,6 +70,8 @@ func (l *foundList) scope(s *pane.Scene) string {
 		return fmt.Sprintf("Searching: %d%%.", l.sieve.Percent())
 	case l.sieve.IsFull():
 		return "These are the newest " + human.Thousands(search.ListedMax) + ". To see others, use :zoom."
+	case l.sieve.MissesEvents():
+		return "Not decided for old entries: the list lacks their late events, such as a compaction."
 	case s.Range.IsSet():
 		return "They began " + s.Range.Words() + "."
 	}

@@ -144,10 +144,12 @@ func (r *roots) rows() int { return max(1, r.height-r.head()) }
 func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	r.sync(s)
 	if r.group == failedGroup {
-		return r.failed.headline()
+		return r.failed.headline(s.Range)
 	}
 	if r.group == 0 && !r.sifts {
-		return narrate.HeadlineOf(s.View, nil)
+		h := narrate.HeadlineOf(s.View, nil)
+		h.More = narrate.JoinSentences(loadedScope(s.View), h.More)
+		return h
 	}
 
 	title := cmp.Or(groups[r.group].what, "What happened")
@@ -159,13 +161,19 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	}
 
 	h := narrate.Headline{Text: title + ", newest first.", Side: "listed", Value: human.Thousands(r.size())}
-	if s.View.Timeline().FirstEvent() > 0 {
-		h.More = "The list is complete " + pane.Loaded(s.View) + "."
-	}
+	h.More = loadedScope(s.View)
 	if r.sifts {
 		h.More = r.found.scope(s)
 	}
 	return h
+}
+
+// loadedScope says which time a list without a filter covers. It is empty if that is the whole run.
+func loadedScope(v replay.View) string {
+	if v.Timeline().FirstEvent() == 0 {
+		return ""
+	}
+	return "The list is only complete " + pane.Loaded(v) + "."
 }
 
 // selected selects the machine at the cursor.
@@ -307,6 +315,8 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		drawOffers(c, head+shown+1, s, leader)
 	case r.fresh && shown == 0:
 		c.Lines(1, 0, theme.Ink, grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0))
+	case shown == 0 && r.sifts && r.found.sieve.MissesEvents():
+		c.Text(1, head, theme.Soft, "none found")
 	case shown == 0 && r.sifts && !r.found.isSearching():
 		c.Text(1, head, theme.Soft, "none")
 	case shown == 0 && !r.sifts && (r.group != failedGroup || r.failed.percent == 100):
