@@ -132,6 +132,9 @@ func (r *reader) confirmed() Cell {
 }
 
 func (r *reader) committed() Cell {
+	if r.Committed.Reached && !facts.RecordsOf(r.v.Timeline()).CommitIndexes { // only a later call reveals the commit
+		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Committed.At}
+	}
 	if r.Committed.Reached {
 		return reached(r.Committed)
 	}

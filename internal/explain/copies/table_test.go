@@ -103,12 +103,12 @@ func TestOtherSources(t *testing.T) {
 		write      *replay.Machine
 		node, want string
 	}{
-		{all, all.ByKind(catalog.Exec)[19], "consul-server-2", "✓ 2.38 ms | ✓ 4.44 ms | ✓ 4.46 ms"},
+		{all, all.ByKind(catalog.Exec)[19], "consul-server-2", "✓ 2.38 ms | ✓ by 4.44 ms | ✓ 4.46 ms"},
 		{all, all.LastExec().Machine, "consul-server-1", "? not recorded | ? | ?"},
 		{all, all.LastExec().Machine, "consul-server-2", "✓ 2.20 ms | ? | ?"},
 		{leader, leader.ByKind(catalog.Exec)[19], "consul-server-2", "✓ by 2.59 ms | ? | ?"},
-		{trace, trace.Machine(29).Machine, "n1", "✓ 700 µs | ✓ 1.10 ms | ✓ 1.31 ms"},
-		{trace, trace.Machine(29).Machine, "n2", "✓ 920 µs | ✓ 1.66 ms | ✓ 1.80 ms"},
+		{trace, trace.Machine(29).Machine, "n1", "✓ 700 µs | ✓ by 1.10 ms | ✓ 1.31 ms"},
+		{trace, trace.Machine(29).Machine, "n2", "✓ 920 µs | ✓ by 1.66 ms | ✓ 1.80 ms"},
 	} {
 		table := tableOf(c.v, c.write)
 		if got := table.text(c.node); got != c.want {

@@ -32,6 +32,9 @@ type DiskOperation struct {
 	MoreOthers bool // Others has reached its limit
 	Unloaded   bool // the timeline of a long run lacks some of the operation's time
 
+	// OnlyCritical means that Writes has those whose critical path it is on. Real servers do not show whether the others needed it.
+	OnlyCritical bool
+
 	op        *replay.Machine
 	v         replay.View
 	earlier   []replay.MachineView // the writes in flight when it began
@@ -74,7 +77,7 @@ func (d *DiskOperation) Waiting() (all, either int) {
 }
 
 // HasAllWrites reports whether no other write can have waited.
-func (d *DiskOperation) HasAllWrites() bool { return d.Untraced == 0 && !d.Unloaded }
+func (d *DiskOperation) HasAllWrites() bool { return d.Untraced == 0 && !d.Unloaded && !d.OnlyCritical }
 
 func (d *DiskOperation) readWrites(op replay.MachineView) {
 	life := Span{From: op.Born(), To: min(facts.EndOf(d.v, op.Machine), d.v.Now())}
@@ -82,7 +85,8 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 	voter := blockedVoterOf(d.v, op)
 
 	var behind []facts.DiskWait
-	for _, write := range d.candidates(op, life) {
+	candidates := d.candidates(op, life)
+	for _, write := range candidates {
 		d.isSettled = d.isSettled && !d.v.Of(write).Open() // its critical path can still change
 
 		wait, waits := t.waitForDisk(write, op, life)
@@ -107,6 +111,7 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 		}
 	}
 	d.Writes = append(d.Writes, behind...)
+	d.OnlyCritical = !facts.RecordsOf(d.v.Timeline()).Faults && 0 < len(d.Writes) && len(d.Writes) < len(candidates)
 }
 
 // candidates returns the writes to trace, the oldest first, and counts the others that were in flight during an operation.

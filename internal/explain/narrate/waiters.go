@@ -112,6 +112,8 @@ func missingWaiters(d *latency.DiskOperation) string {
 		return "answered writes are not checked"
 	case d.MoreOthers:
 		return "later requests are not checked"
+	case d.OnlyCritical:
+		return "only critical paths are checked"
 	}
 	return ""
 }
