@@ -27,7 +27,7 @@ func (v View) NodesText(w io.Writer) error {
 	for _, name := range v.Roster() {
 		n := v.Node(name)
 		last := entryOrDash(catalog.Position{Term: n.LastTerm, Index: n.Last})
-		number := func(n uint64) string { return strconv.FormatUint(n, 10) }
+		number := v.numberText
 		if n.Life == 0 {
 			number = func(uint64) string { return "-" }
 		}
@@ -58,6 +58,14 @@ func (v View) NodesText(w io.Writer) error {
 		}
 	}
 	return tab.Print(w)
+}
+
+// numberText returns a node's term or index. In a trace, 0 only means that no line has revealed it.
+func (v View) numberText(n uint64) string {
+	if n == 0 && v.t.Traced() {
+		return "?"
+	}
+	return strconv.FormatUint(n, 10)
 }
 
 // roleText returns what a node is doing, and what is wrong with it.

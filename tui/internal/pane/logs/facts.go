@@ -41,12 +41,13 @@ func (p *View) readFacts(s *pane.Scene) {
 	p.addRoles(s)
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *logdiff.Node) uint64 { return n.State.Term }})
-	p.addFact(fact{label: "committed", zeros: true, number: func(n *logdiff.Node) uint64 { return n.Committed }})
+	knowsZeros := !s.View.Timeline().Traced() // in a trace, no line may have revealed the index
+	p.addFact(fact{label: "committed", zeros: knowsZeros, number: func(n *logdiff.Node) uint64 { return n.Committed }})
 	applied := "to the FSM, except no-ops"
 	if s.View.Timeline().Traced() {
 		applied = "as far as the trace shows"
 	}
-	p.addFact(fact{label: "applied", text: applied, zeros: true,
+	p.addFact(fact{label: "applied", text: applied, zeros: knowsZeros,
 		number: func(n *logdiff.Node) uint64 { return n.State.Applied }})
 	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
 		number: func(n *logdiff.Node) uint64 { return p.peers[n.Name].Next }})
