@@ -55,19 +55,20 @@ type FileOptions struct {
 type File struct {
 	opt FileOptions
 
-	mu      sync.Mutex
-	file    output
-	enc     *Encoder
-	strip   *strip.Stripper // nil: payload is kept
-	timer   *time.Timer     // calls Flush; runs while events are pending
-	index   []wire.IndexEntry
-	start   int64 // offset of the first frame
-	size    int64
-	sum     wire.Summary
-	written uint64     // events
-	chain   wire.Chain // of their frames
-	err     error
-	closed  bool
+	mu       sync.Mutex
+	file     output
+	enc      *Encoder
+	strip    *strip.Stripper // nil: payload is kept
+	timer    *time.Timer     // calls Flush; runs while events are pending
+	index    []wire.IndexEntry
+	start    int64 // offset of the first frame
+	size     int64
+	checksum uint32 // of all these bytes
+	sum      wire.Summary
+	written  uint64     // events
+	chain    wire.Chain // of their frames
+	err      error
+	closed   bool
 }
 
 // output is the part of os.File that File uses.
@@ -85,7 +86,8 @@ func Create(path string, opt FileOptions) (*File, error) {
 		return nil, fmt.Errorf("create recording: %w", err)
 	}
 	release, _ := fsutil.Claim(file) // only a device can be taken, and several writers may share that
-	claimed := claimedFile{file, release}
+	info, err := file.Stat()
+	claimed := &ownFile{File: file, release: release, isDevice: err == nil && !info.Mode().IsRegular()}
 	f, err := newFile(claimed, opt)
 	if err != nil {
 		err = errors.Join(err, claimed.Close())
@@ -97,24 +99,12 @@ func Create(path string, opt FileOptions) (*File, error) {
 	return f, nil
 }
 
-// claimedFile is a file that raftscope refuses to replace until it is closed.
-type claimedFile struct {
-	*os.File
-	release func()
-}
-
-func (f claimedFile) Close() error {
-	f.release()
-	return f.File.Close()
-}
-
 // create opens a new file. It removes an existing one instead of emptying it, so
 // that current readers can continue, and its permissions are not inherited.
 func create(path string, force bool) (*os.File, error) {
-	const flags = os.O_WRONLY | os.O_APPEND
 	if force {
 		if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
-			return os.OpenFile(path, flags, 0)
+			return os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 		}
 
 		target, err := fsutil.FollowLink(path)
@@ -126,7 +116,7 @@ func create(path string, force bool) (*os.File, error) {
 		}
 		path = target
 	}
-	file, err := os.OpenFile(path, flags|os.O_CREATE|os.O_EXCL, 0o600)
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_APPEND|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s: %w", path, WhyNotCreated(path, err))
 	}
@@ -175,7 +165,7 @@ func (w frameWriter) Write(b []byte) (int, error) {
 		w.f.file.Truncate(w.f.size)
 		return n, err
 	}
-	w.f.size += int64(n)
+	w.f.noteWritten(b)
 	if w.f.start == 0 {
 		return n, nil // the header
 	}
@@ -374,12 +364,11 @@ func (f *File) finish() error {
 	if err != nil {
 		return err
 	}
-	n, err := f.file.Write(tail)
-	if err != nil {
+	if _, err := f.file.Write(tail); err != nil {
 		f.file.Truncate(f.size)
 		return fmt.Errorf("write index: %w", err)
 	}
-	f.size += int64(n)
+	f.noteWritten(tail)
 	return f.sync()
 }
 
