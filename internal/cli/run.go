@@ -203,15 +203,21 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	if err != nil {
 		return scenario.Verdict{}, err
 	}
+	putBack := rec.Hold()
 	opt.Out = rec
 	verdict, err := scenario.Run(ctx, file, s.out, opt)
 	if verdict.Kept != nil {
 		rec.Index(verdict.Kept.View())
 	}
 	rec.SetEnd(verdict.Status.At)
-	broken := rec.Err()
 	err = cmp.Or(err, rec.Close())
-	if err == nil && broken != nil {
+	if lost := putBack(s.err); lost != nil {
+		if err != nil {
+			say(s.err, "%s", lost)
+		}
+		return verdict, cmp.Or(err, lost)
+	}
+	if err == nil && rec.Err() != nil {
 		err = errFailed
 	}
 	return verdict, cmp.Or(err, rec.Settle(s.err, err != nil || !verdict.OK()))

@@ -227,7 +227,7 @@ func (p *Pool) closeRecording(r *recording, end runEnd, work save.Investigation,
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.broken = cmp.Or(p.broken, err)
-	if r != nil && r.file != nil && r.branch > 0 && r.file.isInPlace() {
+	if r != nil && r.file != nil && r.branch > 0 {
 		p.recorded = append(p.recorded, r)
 	}
 }
@@ -269,9 +269,26 @@ func (p *Pool) Close() error {
 func (p *Pool) ListBranches(w io.Writer) {
 	slices.SortFunc(p.recorded, func(a, b *recording) int { return a.branch - b.branch })
 	for _, r := range p.recorded {
-		fmt.Fprintf(w, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
+		if r.file.isIntact() {
+			fmt.Fprintf(w, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
+		} else {
+			fmt.Fprintf(w, "Branch %d is not recorded: %s\n", r.branch, r.file.lost())
+		}
 	}
 }
 
-// Settle is File.Settle for the first recording, after Close.
-func (p *Pool) Settle(w io.Writer, failed bool) error { return p.first.Settle(w, failed) }
+// Settle is File.Settle for the first recording, after Close. If that is no longer in its file, it says so. The cockpit has treated
+// the run as unsaved then, so that is only a failure if an old file was to be replaced.
+func (p *Pool) Settle(w io.Writer, failed bool) error {
+	switch r := p.first; {
+	case r == nil:
+		return nil
+	case r.isIntact():
+		return r.Settle(w, failed)
+	case r.path != r.target:
+		return r.lost()
+	default:
+		fmt.Fprintln(w, "raftscope:", r.lost())
+		return nil
+	}
+}

@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/save/replace"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -41,16 +40,6 @@ type File struct {
 	created os.FileInfo // tells it from a file that takes its name
 }
 
-// isInPlace reports whether the path still leads to the recording, and nobody else has changed its size.
-func (r *File) isInPlace() bool {
-	before := r.Size() // the file can grow meanwhile
-	now, err := os.Stat(r.path)
-	if err != nil || !os.SameFile(now, r.created) {
-		return false
-	}
-	return !now.Mode().IsRegular() || before <= now.Size() && now.Size() <= r.Size()
-}
-
 // Take implements sm.Sink, and keeps the file readable however well it compresses. The run continues if the recording has stopped.
 func (r *File) Take(events []sm.Event) error {
 	if err := r.writer.Take(events); errors.Is(err, recorder.ErrClosed) {
@@ -72,7 +61,7 @@ func (r *File) Index(run replay.View) { save.Index(r.File, run, r.payload) }
 
 // Settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
 func (r *File) Settle(w io.Writer, failed bool) error {
-	if r == nil || r.path == r.target {
+	if r.path == r.target {
 		return nil
 	}
 	target, draft := human.ShellWord(r.target), human.ShellWord(r.path)
@@ -207,7 +196,12 @@ func (r *recording) start(ctx context.Context, s *engine.Session) {
 	}
 }
 
+// fail keeps the error that has stopped the recording. A file that another program has changed counts as displaced instead.
 func (r *recording) fail(err error) {
+	if errors.Is(err, recorder.ErrChanged) {
+		return
+	}
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.err = err
@@ -258,14 +252,7 @@ var errDisplaced = errors.New("the file was removed, replaced or cut")
 func (r *recording) isDisplaced() bool { return r != nil && r.file != nil && !r.file.isInPlace() }
 
 // isIntact reports whether a recording that has started is in its place, without damage. It reads all of the file.
-func (r *recording) isIntact() bool {
-	if info := r.file.created; info != nil && !info.Mode().IsRegular() { // reading a pipe would take its contents
-		return true
-	}
-
-	_, intact := window.Fingerprint(r.file.path, true)
-	return intact && r.file.Err() == nil && r.file.isInPlace()
-}
+func (r *recording) isIntact() bool { return r.file.Err() == nil && r.file.isIntact() }
 
 // runEnd is what a recording gets last.
 type runEnd struct {
@@ -294,6 +281,9 @@ func (r *recording) close(end runEnd, work save.Investigation) (err error) {
 		r.file.SetEnd(end.at)
 		if len(work.Branches) > 0 {
 			err = r.file.writer.Attach(context.Background(), work)
+		}
+		if errors.Is(err, recorder.ErrChanged) { // see fail
+			err = nil
 		}
 		err = cmp.Or(err, r.file.Close())
 	}
