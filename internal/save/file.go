@@ -167,6 +167,12 @@ func (f *File) Secure() bool {
 	return f.secure
 }
 
+// CopyPrivately is Secure for a file that may be damaged or still grow. It reads no frames, and gives no guarantee.
+func (f *File) CopyPrivately() { f.held.Secure() }
+
+// CatchUp is that of window.File.
+func (f *File) CatchUp() { f.held.CatchUp() }
+
 // Sum is that of window.File.
 func (f *File) Sum() (uint64, error) { return f.held.Sum() }
 

@@ -15,7 +15,6 @@ import (
 	"sync/atomic"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/userfile"
 	"raftscope/internal/base/wire"
 	"raftscope/replay/frames"
 )
@@ -23,8 +22,10 @@ import (
 // File is a recording that is held open. It stays readable if it is renamed, replaced or deleted, also on Windows. Any goroutine
 // may use it.
 type File struct {
-	handle *os.File
-	header wire.Header
+	handle  *os.File
+	header  wire.Header
+	size    int64 // when it was opened
+	mayGrow bool  // it was not closed by then
 
 	securing sync.Mutex
 	private  atomic.Pointer[os.File] // the copy from Secure, or nil
@@ -40,7 +41,7 @@ func OpenFile(path string) (*File, error) {
 }
 
 func fileOf(first *frames.File) *File {
-	return &File{handle: first.Internal().File, header: first.Header()}
+	return &File{handle: first.Internal().File, header: first.Header(), size: first.Size(), mayGrow: !first.Complete()}
 }
 
 // Close closes the file. A long run in it cannot load any more parts then.
@@ -54,43 +55,13 @@ func (f *File) Close() error {
 // contents returns the file to read from.
 func (f *File) contents() *os.File { return cmp.Or(f.private.Load(), f.handle) }
 
-// Secure copies the recording into a file without a name, and reads that from now on. Then even a program that writes into the
-// original, as cp does, takes nothing away. It fails like Frames, or if the cache has no room. Later calls do nothing.
-func (f *File) Secure() error {
-	f.securing.Lock()
-	defer f.securing.Unlock()
-	if f.private.Load() != nil {
-		return nil
-	}
-
-	private, err := fsutil.CreateNameless(userfile.Cache(""))
-	if err != nil {
-		return err
-	}
-	err = f.copyTo(private)
-	if err == nil {
-		_, err = f.Frames() // it may have been overwritten meanwhile
-	}
-	if err != nil {
-		return errors.Join(err, private.Close())
-	}
-
-	f.private.Store(private)
-	return nil
-}
-
-func (f *File) copyTo(w io.Writer) error {
-	_, err := io.Copy(w, io.NewSectionReader(f, 0, math.MaxInt64))
-	return err
-}
-
 var sumSeed = maphash.MakeSeed()
 
 // Sum returns a checksum of all bytes. Another process gets another one.
 func (f *File) Sum() (uint64, error) {
 	var hash maphash.Hash
 	hash.SetSeed(sumSeed)
-	err := f.copyTo(&hash)
+	_, err := io.Copy(&hash, io.NewSectionReader(f, 0, math.MaxInt64))
 	return hash.Sum64(), err
 }
 
@@ -109,6 +80,7 @@ func (f *File) ReadAt(b []byte, offset int64) (int, error) { return f.contents()
 // Frames returns a reader for one goroutine, which needs no closing. It fails with ErrStale if another program has written
 // something else into the file, as cp does.
 func (f *File) Frames() (*frames.File, error) {
+	f.CatchUp()
 	r, err := frames.NewFile(f.contents())
 	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem {
 		return nil, err

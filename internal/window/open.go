@@ -16,6 +16,9 @@ func Open(path string, opt Options) (*Reader, error) {
 	r := &Reader{Loader: l}
 	if first := l.Internal().File; first != nil { // else it is a trace
 		r.file = fileOf(first)
+		if !opt.Follow { // a follower must see the file itself, to notice that it grows or is replaced
+			first.ReadThrough(r.file)
+		}
 		r.useIndex(opt)
 	}
 	if r.run == nil {

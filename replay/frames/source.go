@@ -75,6 +75,17 @@ func NewFile(file *os.File) (*File, error) {
 	return f, nil
 }
 
+// ReadThrough makes the File take its bytes from a reader that has the same ones as its file, such as a copy.
+func (f *File) ReadThrough(r io.ReaderAt) { f.src = redirected{f.src, r} }
+
+// redirected is a source whose bytes come from elsewhere.
+type redirected struct {
+	source
+	bytes io.ReaderAt
+}
+
+func (r redirected) ReadAt(b []byte, offset int64) (int, error) { return r.bytes.ReadAt(b, offset) }
+
 // borrowed is a source that its owner closes.
 type borrowed struct{ source }
 
