@@ -15,6 +15,7 @@ type Aside struct {
 	Because    string // like "it has branch 2". It is empty if HasValues is the reason
 	HasValues  bool   // it has more of the users' data than the new file
 	Superseded bool   // it has taken the place of an earlier plain run
+	Expendable bool   // the next plain run takes its place
 }
 
 // String returns the sentences for the user, or "".
@@ -34,6 +35,9 @@ func (a Aside) String() string {
 
 	if a.Superseded {
 		text += ". It replaces the earlier run of that name"
+	}
+	if a.Expendable {
+		text += ". To keep it when you next use --force, rename it"
 	}
 	return text
 }
@@ -70,7 +74,7 @@ func (a *Aside) supersede(path string, reads []string) {
 		}
 	}
 
-	_ = writeReceipt(path, a.Path) // if it fails, this backup stays, which loses nothing
+	a.Expendable = writeReceipt(path, a.Path) == nil // if it fails, this backup stays, which loses nothing
 }
 
 // moveOver takes the place of an earlier backup, if that is unchanged, and neither read-only nor claimed.
@@ -87,9 +91,10 @@ func (a *Aside) moveOver(earlier string, proof receipt) {
 	}
 }
 
-// isPlain reports whether a recording is a closed run of the embedded cluster, and has no work of a person: no notes, branches,
-// breakpoints or marks.
+// isPlain reports whether a recording is a closed run of the embedded cluster, and has no work of a person: no typed commands, notes,
+// branches, breakpoints or marks.
 func isPlain(ctx context.Context, f *save.File) bool {
-	hasWork := !f.Inventory().Empty() || len(f.Investigation.Conditions()) > 0
+	isFromCockpit := f.Investigation.View > 0 // so no other file has its commands
+	hasWork := isFromCockpit || !f.Inventory().Empty() || len(f.Investigation.Conditions()) > 0
 	return f.Complete() && !hasWork && f.IsEmbedded(ctx)
 }

@@ -7,7 +7,7 @@
 // the old file, if that is damaged, or if the caller has a bug. An old file that is set aside gets a name like run.old.rsc, and
 // the caller must show that [Aside] to the user.
 //
-// A plain run is one of the embedded cluster, without notes, branches or damage. It takes the place of the plain run that was set
+// A plain run is one of a scenario, without notes, branches or damage. It takes the place of the plain run that was set
 // aside before it, unless the [Options] have KeepAll. A name does not prove which file that is, so a hidden receipt has its
 // checksum. All other old files stay.
 //

@@ -76,6 +76,8 @@ func (d *directory) newRun() (write func(string) error, isPlain bool) {
 		return recordingOf(d.t, v, save.Options{Partial: true}), false
 	case 3:
 		return story(d.t, word), false // no command has started its servers
+	case 4:
+		v.View = 1 // a cockpit has saved it
 	default:
 		isPlain = true
 	}
@@ -92,7 +94,7 @@ func (d *directory) force(opt Options) {
 	rotates := d.isPlain && !opt.KeepAll
 	supersedes := rotates && d.expendable != "" && !slices.Contains(opt.Reads, d.expendable)
 	_, existed := want[aside.Path]
-	if existed != supersedes || aside.Superseded != supersedes || existed && aside.Path != d.expendable {
+	if existed != supersedes || aside.Expendable != rotates || aside.Superseded != supersedes || existed && aside.Path != d.expendable {
 		d.t.Fatalf("got %#v, and %q was expendable", aside, d.expendable)
 	}
 
