@@ -181,6 +181,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}, Resume: run.command})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file
+	defer all.SecureOpened()()
 	if run.journal != nil {
 		if process := run.saved.Dormant(all, run.journal); process != nil {
 			return p.showDormant(ctx, all, process, run)

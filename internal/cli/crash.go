@@ -59,8 +59,8 @@ func (c crashFiles) recoverRun() string {
 		return ""
 	}
 
-	kept.RestoreBackup(c.Run)
-	return keptHint(c.Run, kept.StateOf(c.Run))
+	path := keptRuns().Recover(c.Run)
+	return withOutline(keptHint(path, kept.Verify(path)), kept.OutlineOf(path))
 }
 
 // redact removes what a panic may have quoted from the details. Call it when nothing more is written there.

@@ -29,6 +29,8 @@ func TestLastLinesSayEitherKeptOrNot(t *testing.T) {
 		{debugger.Remains{Copy: kept.Outdated, Err: full, Lost: debugger.Loss{Events: true}}, earlier, "Not kept (full): the latest events."},
 		{debugger.Remains{Err: full, Lost: debugger.Loss{Events: true, Start: true}}, "", "Not kept (full): the run."},
 		{debugger.Remains{Copy: kept.Current, Redacted: late}, "Only a part of the run remains", `Not kept (because of --payload): branch 6 and the note "late".`},
+		{debugger.Remains{Copy: kept.Damaged, Err: full, Lost: debugger.Loss{Events: true}}, "Only a damaged copy of the run remains", "Not kept (full): the latest events."},
+		{debugger.Remains{Outline: "text", Err: full, Lost: debugger.Loss{Inventory: late}}, "Your notes and commands are in text", `Not in a recording (full): branch 6 and the note "late".`},
 		{debugger.Remains{Err: full, Lost: debugger.Loss{Other: true}}, "", "Not kept (full): your latest changes."},
 	} {
 		hint, _, _ := strings.Cut(remainsHint(c.left), ".")

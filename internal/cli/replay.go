@@ -170,6 +170,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		Run: l.Run(), File: file, Follow: src.Follow, Inputs: slices.Concat(in.servers, in.traces),
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
+	defer all.SecureOpened()()
 	if file != nil {
 		if src.Saved, err = p.readSaved(ctx, file, l, src.Config); err != nil {
 			return err

@@ -28,8 +28,8 @@ func newResume(s streams) *cobra.Command {
 		Short: "Continue your last run or a recording, live, from any moment",
 		Long: "Continue a recording in the cockpit, with a live cluster. Its branches,\n" +
 			"breakpoints and notes come back, and so do the view and the moment.\n\n" +
-			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps up to %d unsaved runs,\n"+
-				"within %d MiB, even if the terminal closes or the program is killed.\n\n", kept.RunsMax, kept.BytesMax>>20) +
+			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps unsaved runs for %d days,\n"+
+				"within %d MiB, even if the terminal closes or the program is killed.\n\n", kept.AgeMax/(24*time.Hour), kept.BytesMax>>20) +
 			"raftscope runs the recorded commands again, and checks that they give the same\n" +
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
 			"you can compare them. The FILE does not change.\n\n" +

@@ -25,6 +25,9 @@ type Autosaver struct {
 	slot    *kept.Slot // nil until reserve has succeeded
 	copy    kept.Copy
 	stopped bool
+
+	hasCopy  bool               // an update has succeeded
+	outlined save.Investigation // what the slot's outline has; zero if there is none
 }
 
 // Autosave keeps a copy in the slot that reserve returns, from the user's first change until Stop is called. It works in the
@@ -72,9 +75,10 @@ func (a *Autosaver) tick(ctx context.Context, isPaused bool) error {
 		return nil
 	case isPaused:
 		a.copy.Skip(work)
+		a.outline(work)
 		return nil
 	}
-	return a.update(ctx, work)
+	return a.update(ctx, work, a.copy.Update)
 }
 
 // newest returns the investigation, and whether it needs a copy.
@@ -105,18 +109,81 @@ func (a *Autosaver) claimSlot() error {
 	return nil
 }
 
+// copyUpdate is Update or UpdateVerified of the Autosaver's copy.
+type copyUpdate func(context.Context, save.Investigation) error
+
 // update is the only way to write the copy. If it returns nil, the file at the copy's path has the work.
-func (a *Autosaver) update(ctx context.Context, work save.Investigation) error {
+func (a *Autosaver) update(ctx context.Context, work save.Investigation, write copyUpdate) error {
 	err := a.claimSlot()
 	if err == nil {
-		err = a.copy.Update(ctx, work)
-		a.slot.SetOutdated(err != nil)
+		err = a.writeSomewhere(ctx, work, write)
 	}
 
 	if ctx.Err() == nil { // an interruption is no failure
 		a.saver.work.report(err)
 	}
 	return err
+}
+
+// writeSomewhere writes the copy, on another disk if it must. If that fails too, it writes an outline.
+func (a *Autosaver) writeSomewhere(ctx context.Context, work save.Investigation, write copyUpdate) error {
+	stopOutlining := func() {}
+	if !a.hasCopy && kept.IsSlow(work) {
+		stopOutlining = a.outlineMeanwhile()
+	}
+	err := write(ctx, work)
+	stopOutlining()
+
+	a.slot.SetOutdated(err != nil)
+	if kept.IsDiskError(err) && a.slot.Move(ctx, &a.copy, work) == nil {
+		err = nil
+	}
+	if err != nil {
+		a.outline(work)
+		return err
+	}
+
+	a.hasCopy = true
+	if len(a.outlined.Branches) > 0 {
+		a.slot.RemoveOutline()
+		a.outlined = save.Investigation{}
+	}
+	return nil
+}
+
+// outlineMeanwhile keeps the outline up to date until stop returns. The first copy of a long recording takes seconds, and a kill
+// would lose all that the user has done by then.
+func (a *Autosaver) outlineMeanwhile() (stop func()) {
+	done := make(chan struct{})
+	var outlining sync.WaitGroup
+	outlining.Go(func() {
+		for {
+			work, _ := a.saver.work.newest()
+			a.outline(work)
+			select {
+			case <-done:
+				return
+			case <-time.After(recorder.FlushAfter):
+			}
+		}
+	})
+	return func() {
+		close(done)
+		outlining.Wait()
+	}
+}
+
+// outline writes the outline, unless it is up to date. An old one would pass for all of the work, so it goes if that fails.
+func (a *Autosaver) outline(work save.Investigation) {
+	if a.slot == nil || sameWork(a.outlined, work, sameEvents) {
+		return
+	}
+
+	a.outlined = withoutRuns(work)
+	if err := a.slot.WriteOutline(a.saver.outlineOf(work)); err != nil {
+		a.slot.RemoveOutline()
+		a.outlined = save.Investigation{}
+	}
 }
 
 // keepNow updates the copy at once, even after a recent failure, and even if the user has changed nothing.
@@ -129,7 +196,7 @@ func (a *Autosaver) keepNow(ctx context.Context) error {
 
 	a.saver.work.markChanged()
 	work, _ := a.newest()
-	return a.update(ctx, work)
+	return a.update(ctx, work, a.copy.UpdateVerified)
 }
 
 // Stop updates the copy for the last time, and releases its slot.
@@ -148,9 +215,10 @@ func (a *Autosaver) Stop(exit kept.Exit) Remains {
 
 	a.slot.Release(exit)
 	left.Path = a.slot.Path
+	left.Outline = kept.OutlineOf(left.Path)
 	left.Copy = kept.StateOf(left.Path)
 	if left.Err != nil { // the lock may not have taken the sign
-		left.Copy = min(left.Copy, kept.Outdated)
+		left.Copy = min(kept.Verify(left.Path), kept.Outdated)
 	}
 	return left
 }
@@ -173,7 +241,7 @@ func (a *Autosaver) finish(exit kept.Exit) (kept.Exit, Remains) {
 		return exit, Remains{}
 	}
 
-	err := a.update(context.Background(), work)
+	err := a.update(context.Background(), work, a.copy.UpdateVerified)
 	switch {
 	case exit == kept.Quit: // the cockpit has asked about everything that is unsaved
 	case err != nil: // the last copy stays

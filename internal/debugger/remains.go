@@ -9,8 +9,9 @@ import (
 
 // Remains is what the automatic copy has of a cockpit that has ended.
 type Remains struct {
-	Path string
-	Copy kept.State
+	Path    string
+	Copy    kept.State
+	Outline string // the path of the text with the notes and commands, if the copy lacks some; else ""
 
 	Err  error // why the last update has failed, or nil
 	Lost Loss  // because of that

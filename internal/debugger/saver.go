@@ -30,6 +30,7 @@ type Saver struct {
 	work    work
 
 	autosaver *Autosaver // may be nil
+	securing  sync.Once  // see secureOpened
 
 	IsOriginal func(path string) bool // reports an input that must not be replaced, such as an archive. It may be nil
 
@@ -99,7 +100,10 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 		return fmt.Errorf("save %s: %w. Save a copy under another name", path, err)
 	case errors.Is(err, window.ErrStale) && len(work.Branches) > 1 && s.openedBranch(work) > 0:
 		// To open the file again would end this cockpit, with the branches that only it has.
-		return fmt.Errorf("save %s: the file of branch %d is damaged or has changed. To save the others, first type: branch %[2]d drop", path, s.openedBranch(work))
+		return fmt.Errorf("save %s: the file of branch %d is damaged or has changed. %s. To save the other branches, first type: branch %[2]d drop",
+			path, s.openedBranch(work), s.saveOutline(work, path))
+	case errors.Is(err, window.ErrStale):
+		return fmt.Errorf("save %s: %w", path, s.eventsGone(work, path))
 	case err != nil:
 		return fmt.Errorf("save %s: %w", path, err)
 	}
@@ -133,13 +137,6 @@ func (s *Saver) openedBranch(work save.Investigation) int {
 		}
 	}
 	return 0
-}
-
-// secureOpened keeps a long recording readable if its file is overwritten. Otherwise no branch could be saved together with it.
-func (s *Saver) secureOpened() {
-	if o := s.Opened; o.File != nil && o.File.Complete() && o.Run != nil && o.Run.Long() {
-		o.File.Secure()
-	}
 }
 
 // vouchFor gives the opened file its receipt. The file must be intact.

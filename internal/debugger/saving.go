@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/save"
+	"raftscope/internal/window"
 	"raftscope/replay/cond/words"
 )
 
@@ -124,6 +125,11 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 	if s.story {
 		s.left, err = d.pool.Story(ctx, work.Main().Run, s.marks, s.path, force)
 		s.sum = sumOf(s.path)
+		if errors.Is(err, window.ErrStale) {
+			d.saver.busy.Lock()
+			defer d.saver.busy.Unlock()
+			return fmt.Errorf("save %s: %w", s.path, d.saver.eventsGone(work, s.path))
+		}
 	} else {
 		err = d.saver.Save(ctx, work, s.path, force)
 	}

@@ -32,6 +32,8 @@ type Investigation struct {
 	Current  int      `json:"current"`  // the branch on the screen
 	View     int      `json:"view"`
 	Branches []Branch `json:"branches"` // by number
+
+	Commands *int `json:"commands,omitempty"` // how many in the recorded branch act on the cluster. Only a kept copy counts them
 }
 
 // Branch is one run of an investigation, and where the user is in it.

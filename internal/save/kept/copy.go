@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/save"
@@ -29,32 +30,51 @@ type Source interface {
 }
 
 // Copy is an investigation on disk. It appends new events and a new investigation frame, and starts the file again when the
-// branches change, or when somebody has removed, replaced or cut it.
+// branches change, or when somebody has removed or changed it.
 type Copy struct {
 	Path     string // required
 	From     Source // required
 	BytesMax int64  // required
 
-	has     save.Investigation // what the file has
-	frame   []byte             // the newest investigation frame in it
-	stale   int64              // bytes of the earlier ones, uncompressed
-	events  int
-	marks   []mark // ascending
-	file    *recorder.File
-	created os.FileInfo // of file
-	to      *save.Writer
+	has      save.Investigation // what the file has
+	frame    []byte             // the newest investigation frame in it
+	stale    int64              // bytes of the earlier ones, uncompressed
+	events   int
+	commands int    // see countCommands
+	marks    []mark // ascending
+	file     *recorder.File
+	created  os.FileInfo // of file
+	written  time.Time   // its modification time after the last Update
+	to       *save.Writer
 }
 
 // staleMax is how many bytes of superseded frames a copy may have, in addition to its own size.
 const staleMax = 16 << 20
 
-var errRemoved = errors.New("the copy was removed while it was being written")
+var errRemoved = errors.New("the copy was removed or changed while it was being written")
 
-// Update brings the copy up to date, unless ctx ends first. If it returns nil, the file at Path has the work.
+// Update brings the copy up to date, unless ctx ends first. It only reads the file if that has another modification time, so it
+// misses a change that is made while it writes.
 func (c *Copy) Update(ctx context.Context, work save.Investigation) error {
+	if c.isTouched() {
+		return c.UpdateVerified(ctx, work)
+	}
+	return c.update(ctx, work, c.isInPlace)
+}
+
+// UpdateVerified is Update, and always reads the file back. If it returns nil, the file at Path has the work.
+func (c *Copy) UpdateVerified(ctx context.Context, work save.Investigation) error {
+	return c.update(ctx, work, c.isIntact)
+}
+
+func (c *Copy) update(ctx context.Context, work save.Investigation, isGood func() bool) error {
 	if c.canExtend(work) {
 		err := c.extend(ctx, work)
-		if err != nil || c.isInPlace() {
+		c.noteTime()
+		if err == nil && isGood() {
+			return nil
+		}
+		if err != nil && !errors.Is(err, recorder.ErrChanged) {
 			return reasonFirst(err)
 		}
 	}
@@ -62,10 +82,37 @@ func (c *Copy) Update(ctx context.Context, work save.Investigation) error {
 	if err := c.replace(ctx, work); err != nil {
 		return reasonFirst(err)
 	}
-	if !c.isInPlace() {
+	c.noteTime()
+	if !isGood() {
 		return errRemoved
 	}
 	return nil
+}
+
+func (c *Copy) noteTime() {
+	if info, err := os.Stat(c.Path); err == nil {
+		c.written = info.ModTime()
+	}
+}
+
+// isTouched reports whether somebody else seems to have written the open file.
+func (c *Copy) isTouched() bool {
+	info, err := os.Stat(c.Path)
+	return c.file != nil && err == nil && !info.ModTime().Equal(c.written)
+}
+
+// isIntact is isInPlace, and also compares the contents.
+func (c *Copy) isIntact() bool {
+	if !c.isInPlace() {
+		return false
+	}
+
+	file, err := fsutil.OpenShared(c.Path)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	return c.file.IsIn(file)
 }
 
 // canExtend reports whether the open file only needs new events and a new investigation frame.
@@ -88,13 +135,22 @@ func (c *Copy) extend(ctx context.Context, work save.Investigation) error {
 	if err := c.catchUp(ctx, work); err != nil {
 		return err
 	}
-	frame, err := c.From.Allowed(work).Frame()
+	frame, err := c.counted(c.From.Allowed(work)).Frame()
 	if err != nil || bytes.Equal(frame, c.frame) {
 		return err
 	}
 	c.frame, c.stale = frame, c.stale+int64(len(frame))
 	return cmp.Or(c.file.Internal().Attach(frame), c.file.Err())
 }
+
+// counted adds the number of commands to an investigation, so that nobody has to read the events to find the work in a copy.
+func (c *Copy) counted(v save.Investigation) save.Investigation {
+	v.Commands = new(c.commands)
+	return v
+}
+
+// IsSlow reports whether the first copy of an investigation takes a noticeable time.
+func IsSlow(work save.Investigation) bool { return !window.AreFew(work.Main().End.Seq) }
 
 // Skip is for an Update that is left out. It lets go of the timelines that a long run has replaced since the last one.
 func (c *Copy) Skip(work save.Investigation) {
@@ -123,7 +179,7 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	if err := c.makeRoom(); err != nil {
 		return err
 	}
-	if len(work.Branches) > 1 {
+	if len(work.Branches) > 1 || IsSlow(work) {
 		standIn(c.Path + previous)
 	}
 
@@ -167,7 +223,8 @@ func (c *Copy) start(ctx context.Context, work save.Investigation, opt save.Opti
 		return err
 	}
 
-	c.events, c.stale, c.frame, c.file, c.to = 0, 0, nil, file, save.NewWriter(file)
+	c.events, c.commands, c.stale, c.frame = 0, 0, 0, nil
+	c.file, c.to = file, save.NewWriter(file)
 	c.created, _ = os.Stat(c.Path) // if it is gone already, it is not in place
 	err = c.fill(ctx, work, opt.Investigation)
 	if err != nil {
@@ -186,7 +243,7 @@ func (c *Copy) fill(ctx context.Context, work, stored save.Investigation) error 
 	if err := c.catchUp(ctx, work); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.to.Attach(ctx, stored), c.file.Err()); err != nil {
+	if err := cmp.Or(c.to.Attach(ctx, c.counted(stored)), c.file.Err()); err != nil {
 		return err
 	}
 	return c.checkSize()
@@ -237,6 +294,7 @@ func (c *Copy) catchUp(ctx context.Context, work save.Investigation) error {
 			return err
 		}
 		c.events += len(events)
+		c.commands += countCommands(events)
 		c.addMark()
 		return nil
 	})

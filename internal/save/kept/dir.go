@@ -11,10 +11,11 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-// Limits of the kept runs. Each open cockpit can take BytesMax in addition.
+// Limits of the kept runs: see Dir.surplus. Each open cockpit can take BytesMax in addition.
 const (
-	RunsMax  = 5
-	BytesMax = 512 << 20
+	AgeMax     = 30 * 24 * time.Hour
+	BytesMax   = 512 << 20
+	SmallBytes = 1 << 20 // a smaller run does not count against BytesMax
 )
 
 // The files of a slot differ in their ends.
@@ -23,6 +24,7 @@ const (
 	savedEnd   = ".saved.rsc" // the user has quit, and needs nothing that is only here
 	lockEnd    = ".lock"      // locked while the cockpit is open. It stays until the user has heard of an unsaved run. See also Slot.SetOutdated
 	warnedEnd  = ".warned"    // the user has heard that the run will be deleted
+	outlineEnd = ".txt"       // see Slot.WriteOutline
 )
 
 // Exit says how a cockpit has ended.
@@ -36,12 +38,12 @@ const (
 	Discarded
 )
 
-// Dir is the folder with the runs of the last cockpits. It is empty if the user has no home. While nothing can be written there,
-// the user's runs in the temporary folder count as its own.
+// Dir is the folder with the runs of the last cockpits. It is empty if the user has no home. A run that cannot be written there
+// goes to the temporary folder, and still counts as its own.
 type Dir string
 
-// temporaryPrefix begins the names of a slot's files in the temporary folder.
-const temporaryPrefix = "raftscope-"
+// untaggedPrefix is what releases up to 1.1.0 have in place of Dir.temporaryPrefix. Such a run can belong to any folder.
+const untaggedPrefix = "raftscope-"
 
 // NewSlot reserves a place for a run. If the folder is unusable, that is in the temporary one.
 func (k Dir) NewSlot() (*Slot, error) {
@@ -53,7 +55,7 @@ func (k Dir) NewSlot() (*Slot, error) {
 	isTemporary := unusable != nil
 	if isTemporary {
 		folder = os.TempDir()
-		name = temporaryPrefix + name
+		name = k.temporaryPrefix() + name
 	}
 
 	lock, err := os.CreateTemp(folder, name)
@@ -65,7 +67,7 @@ func (k Dir) NewSlot() (*Slot, error) {
 	}
 
 	fsutil.Lock(lock.Fd()) // without locks, the run counts as the newest kept one
-	return &Slot{Path: stem(lock.Name()) + unsavedEnd, of: k, isTemporary: isTemporary, lock: lock}, nil
+	return &Slot{Path: stem(lock.Name()) + unsavedEnd, of: k, lock: lock}, nil
 }
 
 // probe creates the folder if necessary, and fails unless it takes a new file.
@@ -80,9 +82,7 @@ func (k Dir) probe() error {
 
 // Has reports whether a path is in the folder, or is that of a run in the temporary one.
 func (k Dir) Has(path string) bool {
-	folder := filepath.Dir(fsutil.Absolute(path))
-	isTemporary := folder == fsutil.Absolute(os.TempDir()) && isSlotName(filepath.Base(path), temporaryPrefix, unsavedEnd)
-	return isTemporary || Dir(folder) == k
+	return k.IsTemporary(path) || Dir(filepath.Dir(fsutil.Absolute(path))) == k
 }
 
 // Run is the run of a cockpit that has ended.
@@ -110,17 +110,19 @@ func (k Dir) Runs() (runs []Run, open int) {
 	return runs, open
 }
 
+// IsAnnounced reports whether Announce would be false.
+func (r Run) IsAnnounced() bool { return !exists(stem(r.Path) + lockEnd) }
+
 // Announce reports whether a run is unsaved and the user has not heard of it. It is true only once.
 func (r Run) Announce() bool { return os.Remove(stem(r.Path)+lockEnd) == nil }
 
 // files returns the files of all slots with one end. It leaves out those that the user has put there.
 func (k Dir) files(end string) []string {
-	paths := slotFiles(string(k), "", end)
-	temporary := slices.DeleteFunc(slotFiles(os.TempDir(), temporaryPrefix, end), isOfAnotherUser)
-	if len(temporary) == 0 || k.probe() == nil {
-		return paths
+	temporary := slotFiles(os.TempDir(), k.temporaryPrefix(), end)
+	if untagged := slotFiles(os.TempDir(), untaggedPrefix, end); len(untagged) > 0 && k.probe() != nil {
+		temporary = append(temporary, untagged...)
 	}
-	return append(paths, temporary...)
+	return append(slotFiles(string(k), "", end), slices.DeleteFunc(temporary, isOfAnotherUser)...)
 }
 
 func slotFiles(folder, prefix, end string) (paths []string) {

@@ -1,16 +1,11 @@
 package kept
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
-
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/replay"
 )
 
 func TestKeptRuns(t *testing.T) {
@@ -43,43 +38,18 @@ func TestKeptRuns(t *testing.T) {
 	for size := range int64(7) {
 		begin(1 + size).Release(Interrupted)
 	}
-	expect("after hang-ups", 7, 6, 5, 4, 3)
+	expect("after hang-ups", 7, 6, 5, 4, 3, 2, 1)
 	begin(8).Release(Quit)
 	begin(9).Release(Quit)
 	begin(10).Release(Discarded)
-	expect("after quitting", 9, 7, 6, 5, 4, 3)
+	expect("after quitting", 9, 7, 6, 5, 4, 3, 2, 1)
 	if runs, _ := k.Runs(); runs[0].Announce() || !runs[1].Announce() || runs[1].Announce() {
 		t.Error("want one announcement, and only of an unsaved run")
 	}
+	begin(SmallBytes).Release(Interrupted)
 	begin(BytesMax - 7).Release(Interrupted)
-	if expect("after a large run", BytesMax-7, 7); !exists(own) {
+	if expect("after large runs", BytesMax-7, 7, 6, 5, 4, 3, 2, 1); !exists(own) {
 		t.Error("the user's own file is gone")
-	}
-}
-
-func TestRunWithNotesOutlastsQuickTries(t *testing.T) {
-	k, first := Dir(t.TempDir()), ""
-	for i := range 2 * RunsMax {
-		s, err := k.NewSlot()
-		if err != nil {
-			t.Fatal(err)
-		}
-		work := save.InvestigationOf(replay.NewTimeline().View())
-		if i == 0 {
-			first, work.Branches[0].Notes = s.Path, notes.List{{Text: "keep me"}}
-		}
-		file, err := save.Begin(s.Path, work.Main().Run.Timeline(), save.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		ended := time.Now().Add(time.Duration(i) * time.Minute)
-		if err := errors.Join(save.NewWriter(file).Attach(t.Context(), work), file.Close(), os.Chtimes(s.Path, ended, ended)); err != nil {
-			t.Fatal(err)
-		}
-		s.Release(Interrupted)
-	}
-	if runs, _ := k.Runs(); len(runs) != RunsMax || !exists(first) {
-		t.Errorf("got %v, want %d runs with %s", runs, RunsMax, first)
 	}
 }
 
@@ -93,8 +63,9 @@ func TestRunsWithoutAWritableHome(t *testing.T) {
 			t.Setenv("TMPDIR", temporary)
 			t.Setenv("TMP", temporary)
 
+			const made = 3
 			newest := ""
-			for i := range RunsMax + 2 {
+			for i := range made {
 				s, err := k.NewSlot()
 				if err != nil {
 					t.Fatal(err)
@@ -106,8 +77,8 @@ func TestRunsWithoutAWritableHome(t *testing.T) {
 				newest = s.Path
 			}
 
-			if runs, _ := k.Runs(); len(runs) != RunsMax || runs[0].Path != newest || !k.Has(newest) {
-				t.Errorf("got %v, want %d runs that begin with %s", runs, RunsMax, newest)
+			if runs, _ := k.Runs(); len(runs) != made || runs[0].Path != newest || !k.Has(newest) {
+				t.Errorf("got %v, want %d runs that begin with %s", runs, made, newest)
 			}
 			if k.Has(filepath.Join(temporary, "mine.rsc")) {
 				t.Error("the user's own file counts as a kept run")
@@ -116,7 +87,7 @@ func TestRunsWithoutAWritableHome(t *testing.T) {
 			if err := os.Chown(newest, os.Geteuid()+1, -1); err != nil {
 				return // only root may give a file away
 			}
-			if runs, _ := k.Runs(); len(runs) != RunsMax-1 {
+			if runs, _ := k.Runs(); len(runs) != made-1 {
 				t.Errorf("got %v, although another user owns %s", runs, newest)
 			}
 		})

@@ -7,30 +7,25 @@ import (
 	"time"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/save"
 )
 
-// Grace is how long a run with notes or branches stays after the user has heard that it will be deleted.
+// Grace is how long a run with work stays after the user has heard that it will be deleted.
 const Grace = 24 * time.Hour
 
-// Surplus is a kept run beyond the limits.
-type Surplus struct {
-	Run
-	Has save.Inventory // what only this file may have
-}
-
-// Expiring returns the runs beyond the limits that stay until the user has heard of their notes and branches.
-func (k Dir) Expiring() []Surplus {
-	return slices.DeleteFunc(k.surplus(), func(r Surplus) bool { return r.Has.Empty() || exists(stem(r.Path)+warnedEnd) })
+// Expiring returns the runs beyond the limits that stay until the user has heard of their work, those with the most work first.
+func (k Dir) Expiring() []Inspected {
+	unheard := slices.DeleteFunc(k.surplus(), func(r Inspected) bool { return !r.hasWork() || exists(stem(r.Path)+warnedEnd) })
+	slices.SortStableFunc(unheard, MostWorkFirst)
+	return unheard
 }
 
 // Warned starts the run's Grace. If that fails, the run stays, and Expiring returns it again.
-func (r Surplus) Warned() { fsutil.WriteBytes(stem(r.Path)+warnedEnd, true, nil, 0o600) }
+func (r Run) Warned() { fsutil.WriteBytes(stem(r.Path)+warnedEnd, true, nil, 0o600) }
 
 // prune removes the runs beyond the limits that may go, and the files that belong to no run.
 func (k Dir) prune() {
 	for _, r := range k.surplus() {
-		if r.Has.Empty() || isOlder(stem(r.Path)+warnedEnd, Grace) {
+		if !r.hasWork() || isOlder(stem(r.Path)+warnedEnd, Grace) {
 			fsutil.Remove(r.Path)
 		}
 	}
@@ -47,62 +42,38 @@ func isOlder(path string, age time.Duration) bool {
 	return err == nil && time.Since(info.ModTime()) >= age
 }
 
-// surplus returns the runs beyond the limits. The newest run gets room first, and then those with notes and those with branches,
-// so that a few quick tries do not displace an investigation. A saved run or a failed copy displaces nothing, and only stays
-// while it is the newest.
-func (k Dir) surplus() (beyond []Surplus) {
-	var newest, noted, branched, plain, saved []Surplus
+// surplus returns the runs beyond the limits. No number of runs is a limit, so quick tries displace nothing:
+//
+//   - The newest run always stays.
+//   - Any other one is surplus if the user has saved it, or if it is older than AgeMax.
+//   - Otherwise a small one stays, because deleting it would free next to nothing.
+//   - The large ones share BytesMax. Those with the most work get room first.
+func (k Dir) surplus() (beyond []Inspected) {
+	var large []Inspected
+	room := int64(BytesMax)
 	runs, _ := k.Runs()
-	for i, run := range runs {
-		has, failed := run.inspect()
-		r := Surplus{run, has}
-		if failed {
-			if i > 0 {
-				beyond = append(beyond, r)
+	for i, r := range runs {
+		switch isLarge := r.size >= SmallBytes; {
+		case i == 0:
+			if isLarge && !r.isSaved() && r.size < BytesMax { // a saved run or a failed copy displaces nothing
+				room -= r.size
 			}
-			continue
-		}
-		switch isNewest := len(newest)+len(saved) == 0; {
-		case isNewest && r.isSaved():
-			saved = append(saved, r)
-		case r.isSaved():
-			beyond = append(beyond, r)
-		case isNewest:
-			newest = append(newest, r)
-		case len(has.Notes) > 0:
-			noted = append(noted, r)
-		case !has.Empty():
-			branched = append(branched, r)
-		default:
-			plain = append(plain, r)
+		case r.isSaved(), time.Since(r.Ended) > AgeMax:
+			beyond = append(beyond, r.Inspect())
+		case isLarge:
+			large = append(large, r.Inspect())
 		}
 	}
-	count, size := 0, int64(0)
-	for _, r := range slices.Concat(newest, noted, branched, plain, saved) {
-		tooMany := count >= RunsMax && !r.isSaved()
-		if tooMany || size+r.size > BytesMax {
+
+	slices.SortStableFunc(large, MostWorkFirst)
+	for _, r := range large {
+		if r.size > room {
 			beyond = append(beyond, r)
 		} else {
-			count, size = count+1, size+r.size
+			room -= r.size
 		}
 	}
 	return beyond
 }
 
 func (r Run) isSaved() bool { return strings.HasSuffix(r.Path, savedEnd) }
-
-// inspect returns the unsaved notes and branches of a run, and whether its copy has stopped before the end.
-func (r Run) inspect() (has save.Inventory, failed bool) {
-	oversized := r.size >= BytesMax
-	if r.isSaved() {
-		return has, oversized
-	}
-	file, err := save.Open(r.Path)
-	if err != nil {
-		return has, oversized
-	}
-	defer file.Close()
-
-	interrupted := len(file.Investigation.Branches) == 0 // the investigation follows the events
-	return file.Inventory(), oversized || interrupted
-}

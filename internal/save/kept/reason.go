@@ -12,7 +12,7 @@ import (
 // and a narrow screen cuts the end of a message. err may be nil.
 func reasonFirst(err error) error {
 	if e, ok := errors.AsType[*os.LinkError](err); ok {
-		return fmt.Errorf("%w: %s", e.Err, filepath.Dir(e.New))
+		return diskError{e.Err, filepath.Dir(e.New)}
 	}
 
 	e, ok := errors.AsType[*fs.PathError](err)
@@ -20,7 +20,22 @@ func reasonFirst(err error) error {
 	case !ok:
 		return err
 	case e.Op == "mkdir":
-		return fmt.Errorf("%w: %s", e.Err, e.Path)
+		return diskError{e.Err, e.Path}
 	}
-	return fmt.Errorf("%w: %s", e.Err, filepath.Dir(e.Path))
+	return diskError{e.Err, filepath.Dir(e.Path)}
+}
+
+// diskError is an error of the system in a folder.
+type diskError struct {
+	reason error
+	folder string
+}
+
+func (e diskError) Error() string { return fmt.Sprintf("%v: %s", e.reason, e.folder) }
+func (e diskError) Unwrap() error { return e.reason }
+
+// IsDiskError reports whether an error of [Copy.Update] may go away on another disk.
+func IsDiskError(err error) bool {
+	_, is := errors.AsType[diskError](err)
+	return is
 }

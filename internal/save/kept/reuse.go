@@ -17,7 +17,7 @@ import (
 // mark is a place in the file of a Copy.
 type mark struct {
 	save.Mark
-	events int
+	events, commands int
 }
 
 // markEvery is the least number of events between two marks.
@@ -34,7 +34,7 @@ func (c *Copy) addMark() {
 	}
 
 	if m, ok := c.to.Mark(); ok {
-		c.marks = append(c.marks, mark{m, c.events})
+		c.marks = append(c.marks, mark{m, c.events, c.commands})
 	}
 }
 
@@ -69,6 +69,6 @@ func (c *Copy) reuse() error {
 	if err := c.to.CopyEvents(old, last.Mark); err != nil {
 		return fmt.Errorf("%w: %w", errNotReused, err)
 	}
-	c.events = last.events
+	c.events, c.commands = last.events, last.commands
 	return nil
 }

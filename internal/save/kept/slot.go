@@ -5,14 +5,14 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/base/fsutil"
+	"raftscope/internal/window"
 )
 
 // Slot is the place of one cockpit's run.
 type Slot struct {
-	Path        string
-	of          Dir
-	isTemporary bool
-	lock        *os.File
+	Path string
+	of   Dir
+	lock *os.File
 }
 
 // Dir returns the folder that the slot was reserved in.
@@ -26,16 +26,23 @@ func (s *Slot) Reclaim() {
 		return
 	}
 
+	if lock, err := takeLock(path); err == nil {
+		s.unlock()
+		s.lock = lock
+	}
+}
+
+// takeLock makes the lock of a slot whose name is chosen, with its folder.
+func takeLock(path string) (*os.File, error) {
 	os.MkdirAll(filepath.Dir(path), 0o700)
 	os.Remove(path) // another file may have taken the name
 	lock, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
-		return
+		return nil, err
 	}
 
 	fsutil.Lock(lock.Fd())
-	s.unlock()
-	s.lock = lock
+	return lock, nil
 }
 
 // isAt reports whether a path leads to a file.
@@ -59,8 +66,11 @@ func (s *Slot) SetOutdated(outdated bool) {
 
 // Release turns the run into a kept one, or removes it.
 func (s *Slot) Release(exit Exit) {
+	if exit == Discarded || exit == Quit {
+		s.RemoveOutline()
+	}
 	switch {
-	case exit == Discarded, exit == Quit && s.isTemporary:
+	case exit == Discarded, exit == Quit && s.of.IsTemporary(s.Path):
 		fsutil.Remove(s.Path)
 	case exit == Quit:
 		fsutil.Rename(s.Path, stem(s.Path)+savedEnd)
@@ -84,6 +94,7 @@ type State uint8
 // The states.
 const (
 	Missing  State = iota
+	Damaged        // only Verify finds that
 	Outdated       // the last update has failed
 	Current
 )
@@ -97,4 +108,13 @@ func StateOf(path string) State {
 		return Outdated
 	}
 	return Current
+}
+
+// Verify is StateOf, and also reads all of the copy.
+func Verify(path string) State {
+	state := StateOf(path)
+	if _, intact := window.Fingerprint(path, true); state != Missing && !intact {
+		return Damaged
+	}
+	return state
 }
