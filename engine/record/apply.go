@@ -137,7 +137,7 @@ func (p *proposal) Error() error {
 	l.waiting.Add(1)
 	defer l.waiting.Add(-1)
 	err := p.ApplyFuture.Error()
-	failure := errorText(err)
+	failure := l.errorText(err)
 	l.lock()
 	defer l.unlock()
 	if err != nil && l.proposals.waiting[p.data].op == p.op {

@@ -48,6 +48,7 @@ func newServer(t *testing.T, id string, o record.Options) *server {
 	s.conf.LocalID, s.conf.LogOutput = raft.ServerID(id), io.Discard
 	_, s.transport = raft.NewInmemTransport(raft.ServerAddress(id + ":1"))
 	o.Logger = hclog.NewNullLogger()
+	o.KeepTexts = true // tests look for their own errors
 	var err error
 	s.rec, err = record.Open(s.path, o)
 	must(t, err)

@@ -28,7 +28,7 @@ func (r *Recorder) addContents(e *calls.Entry, log *raft.Log) {
 // responded records the state machine's response to an entry, and the error in it.
 func (l *life) responded(e *calls.Entry, response any) {
 	mode := l.recorder.payload
-	failure := mode.ErrorIn(response)
+	failure := l.wholeOrLength(mode.ErrorIn(response))
 	answer := calls.Return{Index: e.Index}
 	if mode != payload.Off && e.Type == calls.CommandEntry {
 		answer.Text, answer.Hash = mode.Answer(e.Index, response)

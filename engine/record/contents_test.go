@@ -34,7 +34,7 @@ func TestOnlyTestsRecordCommandsAndAnswers(t *testing.T) {
 		{"stripped", true, true, payload.On, bare + ", returned  false"},
 		{"test", true, false, payload.On, `stored {3 7} 6 B "secret" true, got {3 7} 6 B "secret" true, returned "SECRET" true`},
 	} {
-		rec, err := record.Open("", record.Options{PayloadOff: c.strip})
+		rec, err := record.Open("", record.Options{KeepTexts: true, PayloadOff: c.strip})
 		must(t, err)
 		defer rec.Close()
 		if c.inTest {

@@ -32,7 +32,8 @@
 //   - [Recorder.Apply] adds the wait in raft's queue, and the error that your client got, also up to 5 s after a shutdown.
 //   - [Recorder.Mark] adds a remark.
 //
-// An error can quote your data. Options.PayloadOff prevents that.
+// An error can quote your data. So what raftscope does not know of an error or a log line is cut to its length, like
+// "failed to persist snapshot: [31 bytes]: no space left on device". Options.KeepTexts keeps all of it.
 //
 // To record less, set Options.Sample, or use [Recorder.Off] and [Recorder.On] while the program runs.
 //

@@ -118,7 +118,7 @@ func (f *stateMachine) end() {
 func (f *stateMachine) Snapshot() (s raft.FSMSnapshot, err error) {
 	op := f.life.beginCapture()
 	f.life.guard("FSM.Snapshot", func() { s, err = f.inner.Snapshot() })
-	f.life.finish(op, errorText(err))
+	f.life.finish(op, f.life.errorText(err))
 	if err != nil {
 		return s, err
 	}
@@ -129,6 +129,6 @@ func (f *stateMachine) Snapshot() (s raft.FSMSnapshot, err error) {
 func (f *stateMachine) Restore(snapshot io.ReadCloser) (err error) {
 	f.life.beginRestore()
 	f.life.guard("FSM.Restore", func() { err = f.inner.Restore(snapshot) })
-	f.life.endRestore(errorText(err))
+	f.life.endRestore(f.life.errorText(err))
 	return err
 }

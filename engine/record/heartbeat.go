@@ -36,10 +36,10 @@ func (l *life) handleHeartbeat(rpc raft.RPC, handle func(raft.RPC)) {
 	handle(rpc)
 	select {
 	case response := <-h.answers:
-		l.endHeartbeat(h, answerOf(response.Response, response.Error))
+		l.endHeartbeat(h, l.answerOf(response.Response, response.Error))
 		back <- response
 	default: // after a shutdown, raft does not respond (raft.go, processHeartbeat)
-		l.endHeartbeat(h, answerOf(nil, raft.ErrRaftShutdown))
+		l.endHeartbeat(h, l.answerOf(nil, raft.ErrRaftShutdown))
 	}
 }
 

@@ -51,7 +51,7 @@ func (in *incoming) Processing() {
 
 // Answered implements tap.Request.
 func (in *incoming) Answered(response any, err error) {
-	l, answer := in.life, answerOf(response, err)
+	l, answer := in.life, in.life.answerOf(response, err)
 	l.lock()
 	defer l.unlock()
 	l.endRequest(in.exchange, answer)

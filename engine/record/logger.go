@@ -114,6 +114,9 @@ func (g *logger) record(level hclog.Level, msg string, args []any) {
 		return
 	}
 	line := calls.Line{Level: calls.Level(level), Message: msg, Args: argsOf(slices.Concat(g.implied, args))}
+	if !l.recorder.options.keepsTexts() {
+		line.Strip(redacted)
+	}
 	l.settle()
 	l.lock()
 	defer l.unlock()

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/sidejobs/servers/spool"
 )
 
-// Options say what a Recorder keeps. The zero value is safe in production.
+// Options say what a Recorder keeps. The zero value is safe in production, and keeps no keys or values.
 type Options struct {
 	// Name is what you call the server, such as its host name. By default, raftscope derives a name from its ID.
 	Name string
@@ -19,8 +19,10 @@ type Options struct {
 	// to 128 bytes. Raft's main goroutine waits for Describe on every server, so keep it fast. It must be safe for concurrent use,
 	// and must not change data.
 	Describe func(data []byte) string
-	// PayloadOff cuts errors and log lines that raftscope does not know to their lengths, because those of your stores and your state
-	// machine can quote keys and values. It also drops the labels of Describe. Such files join with all others.
+	// KeepTexts records errors and raft's log lines in full. By default, the parts that raftscope does not know are cut to their
+	// lengths, because the errors of your stores and your state machine can quote keys and values.
+	KeepTexts bool
+	// PayloadOff also drops the labels of Describe, and rounds the sizes of snapshots up to 1 KiB. It overrides KeepTexts.
 	PayloadOff bool
 
 	// Sample records one block of 1,000 entries in this many, from the leader's disk to the state machines. Give all servers the
@@ -49,6 +51,8 @@ type Options struct {
 	// The default is hclog.Default, which writes to standard error.
 	Logger hclog.Logger
 }
+
+func (o Options) keepsTexts() bool { return o.KeepTexts && !o.PayloadOff }
 
 func (o Options) forSpool() spool.Options {
 	return spool.Options{DiskMax: o.DiskMax, FileAge: o.FileAge, OnlyDumps: o.OnlyDumps, Window: o.Window, MemoryMax: o.MemoryMax, Strip: o.PayloadOff}

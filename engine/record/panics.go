@@ -57,7 +57,7 @@ func (l *life) watch(s *site) {
 func (l *life) panicked(s site, value any) {
 	record := calls.Panic{Method: s.method, First: s.first, Last: s.last}
 	if l.server.InTest {
-		record.Text = fmt.Sprint(value)
+		record.Text = l.wholeOrLength(fmt.Sprint(value))
 	}
 
 	isFirst := l.hasPanicked.CompareAndSwap(false, true)

@@ -27,7 +27,7 @@ func (s scripted) ApplyBatch([]*raft.Log) []any { return s.respond() }
 // recordBatch passes n entries from index 7 on to a state machine, on its own goroutine. It returns what is recorded of the
 // failures, and the panic with its stack.
 func recordBatch(t *testing.T, inTest bool, n int, respond func() []any) (failures []calls.Call, value any, stack string) {
-	rec, err := record.Open("", record.Options{})
+	rec, err := record.Open("", record.Options{KeepTexts: true})
 	must(t, err)
 	defer rec.Close()
 	if inTest {

@@ -47,7 +47,7 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 	}()
 	own.Logger = l.wrapLogger(loggerOf(conf), nil)
 	node, err := raft.NewRaft(&own, l.wrapFSM(fsm), l.wrapLogs(logs), l.wrapStable(stable), l.wrapSnapshots(snaps), l.wrapTransport())
-	if failure = errorText(err); err != nil {
+	if failure = l.errorText(err); err != nil {
 		return nil, err
 	}
 	l.attach(node)

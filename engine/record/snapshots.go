@@ -79,7 +79,7 @@ func (s *snapshotStore) List() (all []*raft.SnapshotMeta, err error) {
 func (s *snapshotStore) Open(id string) (meta *raft.SnapshotMeta, data io.ReadCloser, err error) {
 	l := s.life
 	l.guard("SnapshotStore.Open", func() { meta, data, err = s.SnapshotStore.Open(id) })
-	l.storageFailed("open a snapshot", errorText(err))
+	l.storageFailed("open a snapshot", l.errorText(err))
 	if err == nil && meta != nil && tap.CalledBy(tap.RunFSM, tap.NewRaft) != "" {
 		opened := calls.Restore{Position: calls.Position{Term: meta.Term, Index: meta.Index}, Size: max(meta.Size, 0),
 			Configuration: configurationOf(meta.Configuration, meta.ConfigurationIndex)}
@@ -178,7 +178,7 @@ func (k *sink) end(size int64, err error) {
 		return
 	}
 	k.ended = true
-	l, failure := k.store.life, errorText(err)
+	l, failure := k.store.life, k.store.life.errorText(err)
 	l.lock()
 	l.done(k.call.Op, size, failure)
 	l.snapshots.writing = slices.DeleteFunc(l.snapshots.writing, func(x *sink) bool { return x == k })

@@ -102,7 +102,7 @@ func (s *stableStore) begin(set calls.Set) calls.Op {
 }
 
 func (s *stableStore) end(op calls.Op, err error) error {
-	l, failure := s.life, errorText(err)
+	l, failure := s.life, s.life.errorText(err)
 	l.finish(op, failure)
 	l.storageFailed("store its term or its vote", failure)
 	return err

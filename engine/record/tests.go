@@ -42,7 +42,7 @@ func (w witness) Propose(entry any) plug.Answer {
 	}
 
 	return func(err error) {
-		failure := errorText(err)
+		failure := w.errorText(err)
 		w.lock()
 		defer w.unlock()
 		delete(w.queued, log)

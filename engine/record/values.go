@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/internal/tap"
 	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/strip/clip"
 )
 
 // Limits of one record. They keep a batch below calls.BatchMax, and are far above what a real cluster has.
@@ -65,9 +66,9 @@ func requestOf(command any) (r calls.Request, ok bool) {
 }
 
 // answerOf returns an Answer without its Op.
-func answerOf(response any, err error) calls.Answer {
+func (l *life) answerOf(response any, err error) calls.Answer {
 	if err != nil {
-		return calls.Answer{Err: errorText(err)}
+		return calls.Answer{Err: l.errorText(err)}
 	}
 	var r calls.Response
 	switch c := response.(type) {
@@ -86,11 +87,28 @@ func answerOf(response any, err error) calls.Answer {
 }
 
 // errorText returns "" only for nil. It survives an Error method that panics. Call it before lock.
-func errorText(err error) string {
+//
+// Errors are redacted here, so that the recorder's own log has no more than its files, and a write without an error costs nothing.
+func (l *life) errorText(err error) string {
 	if err == nil {
 		return ""
 	}
-	return cmp.Or(fmt.Sprint(err), "error")
+	text := cmp.Or(fmt.Sprint(err), "error")
+	if l.recorder.options.keepsTexts() {
+		return text
+	}
+	return redacted.Error(text)
+}
+
+// redacted leaves nothing of a user's text.
+const redacted clip.Limit = 0
+
+// wholeOrLength returns a text that can only be the user's, like the value of a panic, as far as the options keep it.
+func (l *life) wholeOrLength(text string) string {
+	if l.recorder.options.keepsTexts() {
+		return text
+	}
+	return redacted.Text(text)
 }
 
 // label returns what Options.Describe says about a command. Call it before lock.

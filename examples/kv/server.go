@@ -62,7 +62,7 @@ func serve(ctx context.Context, o options) error {
 	defer trans.Close()
 	fsm := newStore()
 
-	var recording record.Options
+	var recording record.Options // the zero value records no keys or values, not even in errors
 	if o.details {
 		recording.Describe = describe
 	}

@@ -54,6 +54,7 @@ func Record(t *testing.T, o Options, script func(*Cluster)) (paths []string) {
 		o.IDs = []string{"n1", "n2", "n3"}
 	}
 	o.Record.Logger = hclog.NewNullLogger()
+	o.Record.KeepTexts = true // tests look for their own errors
 	dir := t.TempDir()
 	for _, id := range o.IDs {
 		paths = append(paths, filepath.Join(dir, id+".rsc"))

@@ -74,7 +74,7 @@ func openNode(who identity) (*node, error) {
 // recorderOptions keep the recorder out of a test's output. A server's errors can quote real users' data, so they are left out.
 func recorderOptions() record.Options {
 	if inTests() {
-		return record.Options{PayloadOff: payloadMode == payload.Off, Logger: hclog.NewNullLogger()}
+		return record.Options{KeepTexts: true, PayloadOff: payloadMode == payload.Off, Logger: hclog.NewNullLogger()}
 	}
 	return record.Options{PayloadOff: true, Logger: hclog.New(&hclog.LoggerOptions{Name: "raftscope", Level: hclog.Warn})}
 }

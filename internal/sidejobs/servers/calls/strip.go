@@ -53,12 +53,7 @@ func stripCall(call Call, limit clip.Limit) Call {
 		c.Err = limit.Error(c.Err)
 		return c
 	case Line:
-		for i, a := range c.Args {
-			if !a.Server {
-				c.Args[i].Value = limit.Argument(a.Key, a.Value)
-			}
-		}
-		c.Message = limit.Error(c.Message)
+		c.Strip(limit)
 		return c
 	case Panic:
 		c.Text = limit.Text(c.Text)
@@ -73,6 +68,16 @@ func stripCall(call Call, limit clip.Limit) Call {
 		return Mark{limit.Mark(c.Text)}
 	}
 	return call
+}
+
+// Strip cuts what may be users' data from a line.
+func (l *Line) Strip(limit clip.Limit) {
+	for i, a := range l.Args {
+		if !a.Server {
+			l.Args[i].Value = limit.Argument(a.Key, a.Value)
+		}
+	}
+	l.Message = limit.Error(l.Message)
 }
 
 func (e *Entry) strip(limit clip.Limit) {
