@@ -14,6 +14,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/app"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
@@ -188,7 +189,7 @@ func (f *failure) save(t *testing.T) (scenario, recording string, err error) {
 		return "", "", err
 	}
 	scenario, recording = filepath.Join(dir, f.Class.Rule+".txt"), filepath.Join(dir, f.Class.Rule+".rsc")
-	return scenario, recording, errors.Join(os.WriteFile(scenario, []byte(f.described()), 0o666), f.record(recording))
+	return scenario, recording, errors.Join(os.WriteFile(scenario, []byte(f.described()), fsutil.FileMode), f.record(recording))
 }
 
 // record saves the events that were seen. A new run might not fail.

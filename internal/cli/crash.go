@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/crash"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
@@ -29,10 +30,10 @@ type crashFiles struct {
 func newCrashFiles() (c crashFiles, details *os.File, err error) {
 	name := fmt.Sprintf("crash-%s-%d", time.Now().Format("20060102-150405"), os.Getpid())
 	for _, path := range []string{userfile.State(name), filepath.Join(os.TempDir(), "raftscope-"+name)} {
-		if c.Details = path + ".txt"; path == "" || os.MkdirAll(filepath.Dir(path), 0o700) != nil {
+		if c.Details = path + ".txt"; path == "" || os.MkdirAll(filepath.Dir(path), fsutil.FolderMode) != nil {
 			continue
 		}
-		if details, err = os.OpenFile(c.Details, os.O_WRONLY|os.O_APPEND|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
+		if details, err = os.OpenFile(c.Details, os.O_WRONLY|os.O_APPEND|os.O_CREATE|os.O_EXCL, fsutil.FileMode); err == nil {
 			return c, details, nil
 		}
 	}
@@ -66,7 +67,7 @@ func (c crashFiles) recoverRun() string {
 // redact removes what a panic may have quoted from the details. Call it when nothing more is written there.
 func (c crashFiles) redact() {
 	if details, err := os.ReadFile(c.Details); err == nil && c.Redacted {
-		os.WriteFile(c.Details, []byte(clip.Crash(string(details))), 0o600)
+		os.WriteFile(c.Details, []byte(clip.Crash(string(details))), fsutil.FileMode)
 	}
 }
 

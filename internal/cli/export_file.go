@@ -39,7 +39,7 @@ func (j *exportJob) toFile(ctx context.Context, fill func(w io.Writer) error) er
 		return buffered(j.s.out, fill)
 	}
 	return j.toPath(ctx, func(name string) error {
-		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, fsutil.FileMode)
 		if err != nil {
 			return writing(err)
 		}

@@ -64,7 +64,7 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 func (f tableFormat) fill(ctx context.Context, j *exportJob, folder string, names []string) (err error) {
 	files, buffers := make([]*os.File, len(names)), make([]*bufio.Writer, len(names))
 	for i, name := range names {
-		if files[i], err = os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err != nil {
+		if files[i], err = os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, fsutil.FileMode); err != nil {
 			return writing(err)
 		}
 		defer func() { err = cmp.Or(err, writing(files[i].Close())) }()

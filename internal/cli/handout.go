@@ -83,7 +83,7 @@ func (p *logPictures) add(v replay.View) (string, error) {
 
 func (p *logPictures) save(force bool) error {
 	for i, picture := range p.scenes {
-		if err := os.MkdirAll(filepath.Dir(p.prefix), 0o777); err != nil {
+		if err := os.MkdirAll(filepath.Dir(p.prefix), fsutil.FolderMode); err != nil {
 			return err
 		}
 		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: draw.Light}, force); errors.Is(err, fs.ErrExist) {

@@ -314,7 +314,7 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path st
 		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
-		return os.WriteFile(name, []byte(text), 0o666)
+		return os.WriteFile(name, []byte(text), fsutil.FileMode)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)

@@ -3,7 +3,7 @@
 //
 //	v := timeline.View()
 //	s := draw.Tree(v, v.LastExec().Machine, draw.Options{File: "run.rsc"})
-//	err := os.WriteFile("write.svg", s.SVG(draw.Auto), 0o644)
+//	err := os.WriteFile("write.svg", s.SVG(draw.Auto), 0o600)
 //
 // It only decides where things are and how they look. Other packages know what happened: latency for
 // [Tree], sequence for [Messages], and logdiff for [Logs]. The words are those of package narrate, so

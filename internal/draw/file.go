@@ -74,7 +74,7 @@ func writePicture(path string, force bool, picture []byte) error {
 		}
 		path = target
 	}
-	return fsutil.WriteBytes(path, force, picture, 0o666)
+	return fsutil.WriteBytes(path, force, picture)
 }
 
 // IsPNG reports whether Save writes a file as PNG, and not as SVG. It fails if the extension is

@@ -43,7 +43,7 @@ func TestFollowLink(t *testing.T) {
 	}
 
 	for _, link := range []string{"device", "folder"} {
-		if err := fsutil.WriteBytes(link, true, nil, 0o600); err == nil {
+		if err := fsutil.WriteBytes(link, true, nil); err == nil {
 			t.Errorf("the link to a %s is replaced", link)
 		}
 	}

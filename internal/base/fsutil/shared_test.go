@@ -12,7 +12,7 @@ import (
 
 // Only Windows makes this hard. .ci/systems runs it there.
 func TestOpenFileKeepsItsContents(t *testing.T) {
-	write := func(force bool) error { return fsutil.WriteBytes("run", force, []byte("new"), 0o600) }
+	write := func(force bool) error { return fsutil.WriteBytes("run", force, []byte("new")) }
 	setAside := func() error {
 		_, err := fsutil.SetAside("run")
 		return err

@@ -33,8 +33,8 @@ func WithDraft(path string, force bool, use func(name string) error) error {
 }
 
 // WriteBytes is WriteFile for contents that are at hand.
-func WriteBytes(path string, force bool, data []byte, perm fs.FileMode) error {
-	return WriteFile(path, force, func(name string) error { return os.WriteFile(name, data, perm) })
+func WriteBytes(path string, force bool, data []byte) error {
+	return WriteFile(path, force, func(name string) error { return os.WriteFile(name, data, FileMode) })
 }
 
 // mayWrite returns an error if the path is unusable, or has a file that must not be replaced.
@@ -114,7 +114,7 @@ func moveNew(name, path string) error {
 
 // takeAndMove creates an empty file at path, so that nobody else can, and then replaces it.
 func takeAndMove(name, path string) error {
-	taken, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	taken, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, FileMode)
 	if err != nil {
 		return err
 	}

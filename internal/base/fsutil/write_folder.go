@@ -27,10 +27,11 @@ func WriteFolder(path string, names []string, force bool, create func(folder str
 		parent = path
 	}
 	return withWorkFolder(parent, func(work string) error {
-		switch err := create(work); {
-		case err != nil:
+		if err := create(work); err != nil {
 			return err
-		case exists:
+		}
+		makePrivate(work)
+		if exists {
 			return placeAll(work, path, names, force)
 		}
 		return place(work, path, true) // os.Rename never replaces anything with a folder

@@ -13,8 +13,8 @@ func TestFailedSyncChangesNothing(t *testing.T) {
 	fill := func(folder string) error { return os.WriteFile(filepath.Join(folder, "old"), []byte("new"), 0o600) }
 
 	for name, write := range map[string]func() error{
-		"a new file":    func() error { return WriteBytes("new", false, []byte("new"), 0o600) },
-		"an old file":   func() error { return WriteBytes("old", true, []byte("new"), 0o600) },
+		"a new file":    func() error { return WriteBytes("new", false, []byte("new")) },
+		"an old file":   func() error { return WriteBytes("old", true, []byte("new")) },
 		"a new folder":  func() error { return WriteFolder("new", nil, false, fill) },
 		"an old folder": func() error { return WriteFolder(".", []string{"old"}, true, fill) },
 	} {

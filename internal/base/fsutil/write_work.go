@@ -20,10 +20,10 @@ var errTaken = errors.New("another process has taken the temporary directory")
 // withWorkFolder calls do with a hidden folder in parent, and then removes it. The folder is locked meanwhile. So one without a lock
 // is from a killed process, and the next call removes it.
 func withWorkFolder(parent string, do func(work string) error) error {
-	sweep(parent)
+	Sweep(parent)
 	for {
 		work := filepath.Join(parent, fmt.Sprintf("%s%016x", tempPrefix, rand.Uint64()))
-		if err := os.Mkdir(work, 0o700); err != nil {
+		if err := os.Mkdir(work, FolderMode); err != nil {
 			return WhyNotCreated(work, err)
 		}
 		switch held, err := lockWork(work); {
@@ -40,8 +40,8 @@ func withWorkFolder(parent string, do func(work string) error) error {
 	}
 }
 
-// sweep removes the work folders of killed processes. One that stays only takes space, so it ignores errors.
-func sweep(parent string) {
+// Sweep removes the work folders of killed processes. One that stays only takes space, so it ignores errors.
+func Sweep(parent string) {
 	entries, _ := os.ReadDir(parent)
 	for _, e := range entries {
 		if !IsTemporary(e.Name()) {

@@ -118,7 +118,7 @@ func Write(path string, lines []string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	if err := fsutil.WriteBytes(path, true, []byte(strings.Join(lines, "\n")+"\n"), 0o600); err != nil {
+	if err := fsutil.WriteBytes(path, true, []byte(strings.Join(lines, "\n")+"\n")); err != nil {
 		return &fs.PathError{Op: "write", Path: path, Err: err}
 	}
 	return nil

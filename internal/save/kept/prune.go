@@ -20,7 +20,7 @@ func (k Dir) Expiring() []Inspected {
 }
 
 // Warned starts the run's Grace. If that fails, the run stays, and Expiring returns it again.
-func (r Run) Warned() { fsutil.WriteBytes(stem(r.Path)+warnedEnd, true, nil, 0o600) }
+func (r Run) Warned() { fsutil.WriteBytes(stem(r.Path)+warnedEnd, true, nil) }
 
 // prune removes the runs beyond the limits that may go, and the files that belong to no run.
 func (k Dir) prune() {

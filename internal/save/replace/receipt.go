@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"io"
-	"os"
 	"path/filepath"
 
 	"raftscope/internal/base/fsutil"
@@ -63,10 +62,6 @@ func readReceipt(recording string) (r receipt) {
 
 // writeReceipt lets the next plain run of a recording replace a backup. It only overwrites another receipt.
 func writeReceipt(recording, backup string) error {
-	info, err := os.Stat(backup)
-	if err != nil {
-		return err
-	}
 	r, err := receiptFor(backup)
 	if err != nil {
 		return err
@@ -74,7 +69,7 @@ func writeReceipt(recording, backup string) error {
 
 	data, _ := json.Marshal(r) // strings and numbers cannot fail
 	hasReceipt := readReceipt(recording) != receipt{}
-	return fsutil.WriteBytes(receiptPath(recording), hasReceipt, append(data, '\n'), info.Mode().Perm())
+	return fsutil.WriteBytes(receiptPath(recording), hasReceipt, append(data, '\n'))
 }
 
 // voidReceipt removes the receipt for an earlier file with the name of a new backup. The user may have moved that very file back.

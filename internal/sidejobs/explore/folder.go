@@ -31,13 +31,13 @@ type folder struct {
 // openFolder creates a folder if necessary, and locks it. It returns the state with all texts, or nil
 // if the folder has none. It refuses a folder with other contents.
 func openFolder(dir string) (*folder, *state, error) {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	if err := os.MkdirAll(dir, fsutil.FolderMode); err != nil {
 		return nil, nil, fmt.Errorf("create the directory %s: %w", dir, fsutil.Reason(err))
 	}
 	if err := cmp.Or(checkOurs(dir), refuseLinks(dir, lockFile, knownFolder, workFolder)); err != nil {
 		return nil, nil, err
 	}
-	file, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR|os.O_CREATE, 0o666)
+	file, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR|os.O_CREATE, fsutil.FileMode)
 	if err != nil {
 		return nil, nil, fmt.Errorf("write to %s: %w", dir, fsutil.Reason(err))
 	}
@@ -121,9 +121,9 @@ func evenWithoutLocks(err error) error {
 // write replaces a file atomically.
 func (f *folder) write(name, text string) error {
 	path := filepath.Join(f.dir, name)
-	err := os.MkdirAll(filepath.Dir(path), 0o777)
+	err := os.MkdirAll(filepath.Dir(path), fsutil.FolderMode)
 	if err == nil {
-		err = fsutil.WriteBytes(path, true, []byte(text), 0o666)
+		err = fsutil.WriteBytes(path, true, []byte(text))
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, fsutil.Reason(err))

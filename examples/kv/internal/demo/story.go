@@ -31,7 +31,7 @@ func (s story) tell(ctx context.Context, c *cluster) error {
 
 // record causes the trouble. It waits for conditions instead of times, so it also works on a busy computer.
 func (s story) record(ctx context.Context, c *cluster) error {
-	acks, err := os.Create(filepath.Join(c.dir, "acks.txt"))
+	acks, err := os.OpenFile(filepath.Join(c.dir, "acks.txt"), os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
