@@ -31,7 +31,7 @@ func (in *runFiles) joinReader(opt window.Options, terminal io.Writer) *window.R
 		in.writesMax, usable = openWritesMax, append(usable, in.cachedJoin(true, opt))
 	}
 	for _, path := range usable {
-		if opt.Follow || !hasJoin(path, opt) {
+		if opt.Follow || !in.hasJoin(path, opt) {
 			continue
 		}
 		if r, err := window.Open(path, opt); err == nil {
@@ -46,7 +46,7 @@ func (in *runFiles) joinReader(opt window.Options, terminal io.Writer) *window.R
 			return
 		}
 		// Without it, the next command joins the files again.
-		window.Cache(cached, joinedHeader(end.Timeline().Join()), func(file *recorder.File) error {
+		window.Cache(cached, in.serverSources(), joinedHeader(end.Timeline().Join()), func(file *recorder.File) error {
 			return cmp.Or(file.WriteKinds(catalog.JoinedSpecs()), window.Events(ctx, end, 0, save.NewWriter(file).Take), window.Attach(file, end))
 		})
 	}
@@ -55,16 +55,23 @@ func (in *runFiles) joinReader(opt window.Options, terminal io.Writer) *window.R
 
 // joinedBefore returns the intact recording in the cache that has the whole run of the servers, or "".
 func (in *runFiles) joinedBefore() string {
-	if path := in.cachedJoin(false, verified.Options); in.servers != nil && hasJoin(path, verified.Options) {
+	if path := in.cachedJoin(false, verified.Options); in.servers != nil && in.hasJoin(path, verified.Options) {
 		return path
 	}
 	return ""
 }
 
 // hasJoin reports whether the cache has a usable run at a path, and keeps it there.
-func hasJoin(path string, opt window.Options) bool {
-	window.Used(path)
+func (in *runFiles) hasJoin(path string, opt window.Options) bool {
+	window.Used(path, in.serverSources())
 	return window.HasIndex(path, opt)
+}
+
+func (in *runFiles) serverSources() (all []window.Source) {
+	for _, path := range in.servers {
+		all = append(all, window.SourceAt(path))
+	}
+	return all
 }
 
 // cachedJoin returns where the cache has the run of the servers' files as they are now, or only its end. Another build may join

@@ -35,15 +35,18 @@ func cachedIndex(held *File, file *frames.File) string {
 	return Cached(headerText(file.Header()), events, digest, complete, file.End(), file.Damaged())
 }
 
-// Cache makes a recording at a path from Cached. fill gets it with its header, and must not close it.
-func Cache(path string, h recorder.Header, fill func(*recorder.File) error) error {
+// Cache makes a recording at a path from Cached. fill gets it with its header, and must not close it. It stays while its sources do.
+func Cache(path string, sources []Source, h recorder.Header, fill func(*recorder.File) error) error {
 	if path == "" {
 		return os.ErrNotExist
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Dir(path), fsutil.FolderMode); err != nil {
 		return err
 	}
-	prune()
+	TrimCache()
+	if err := listSources(path, sources); err != nil { // first, or another process would remove the file
+		return err
+	}
 	return fsutil.WriteFile(path, true, func(name string) error {
 		file, err := recorder.Create(name, recorder.FileOptions{Header: h, Copy: true})
 		if err != nil {
@@ -53,16 +56,20 @@ func Cache(path string, h recorder.Header, fill func(*recorder.File) error) erro
 	})
 }
 
-// Used keeps a file in the cache for longer, and removes those that are overdue. The file need not exist.
-func Used(path string) {
-	os.Chtimes(path, time.Time{}, time.Now())
-	prune()
+// Used keeps a file in the cache for longer, and removes those that are overdue. The file need not exist. Its sources may have moved.
+func Used(path string, sources []Source) {
+	if touch(path) == nil {
+		listSources(path, sources) // without them, the file only goes sooner
+	}
+	TrimCache()
 }
+
+func touch(path string) error { return os.Chtimes(path, time.Time{}, time.Now()) }
 
 // markSuspect makes the next reader verify the recording whose index belongs at a path.
 func markSuspect(index string) {
-	if index != "" && os.MkdirAll(filepath.Dir(index), 0o700) == nil {
-		os.WriteFile(index+suspectEnd, nil, 0o600)
+	if index != "" && os.MkdirAll(filepath.Dir(index), fsutil.FolderMode) == nil {
+		os.WriteFile(index+suspectEnd, nil, fsutil.FileMode)
 	}
 }
 
@@ -73,23 +80,42 @@ func isSuspect(index string) bool {
 
 const suspectEnd = ".suspect"
 
-// prune removes the files that were not used for longest, until the others are within the limits.
-func prune() {
+// TrimCache removes the files whose recordings are gone. Then it removes those that were not used for longest, until the others are
+// within the limits. It reads a few KiB for each file, so every start of the program can afford it.
+func TrimCache() {
 	folder := userfile.Cache(indexFolder)
+	fsutil.Sweep(folder)
+	var total int64
+	for _, info := range newestFirst(folder) {
+		path := filepath.Join(folder, info.Name())
+		isOrphan := info.Size() > 0 && !hasSources(path)            // an empty file is only a mark
+		hasNoRoom := total > 0 && total+info.Size() > CacheBytesMax // the newest one may be in use
+		if !isOrphan {
+			total += info.Size()
+		}
+		if isOrphan || hasNoRoom || isOverdue(info) {
+			fsutil.Remove(path)
+			fsutil.Remove(sourcesPath(path))
+		}
+	}
+
+	for _, info := range newestFirst(userfile.Cache(sourcesFolder)) {
+		if isOverdue(info) { // somebody else has removed its file
+			fsutil.Remove(sourcesPath(info.Name()))
+		}
+	}
+}
+
+func isOverdue(info os.FileInfo) bool { return time.Since(info.ModTime()) > cacheAgeMax }
+
+// newestFirst returns the files in a folder.
+func newestFirst(folder string) (all []os.FileInfo) {
 	entries, _ := os.ReadDir(folder)
-	var all []os.FileInfo
 	for _, entry := range entries {
 		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() {
 			all = append(all, info)
 		}
 	}
 	slices.SortFunc(all, func(a, b os.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
-	var total int64
-	for i, info := range all {
-		total += info.Size()
-		hasNoRoom := i > 0 && total > CacheBytesMax // the newest one may be in use
-		if hasNoRoom || time.Since(info.ModTime()) > cacheAgeMax {
-			fsutil.Remove(filepath.Join(folder, info.Name()))
-		}
-	}
+	return all
 }

@@ -98,17 +98,17 @@ func (r *Reader) useIndex(opt Options) {
 		return
 	}
 
-	Used(r.cache)
+	Used(r.cache, []Source{r.file.source()})
 	events := &recording{File: r.file, damage: listed.Damaged(), suspect: r.cache}
 	r.run = &Run{
-		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true,
+		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: !opt.Frugal,
 		kinds: kinds, windows: windows, events: events, index: index,
 	}
 	r.Loader.Internal().SkipEvents = true
 }
 
 // findIndex returns an intact index of the events up to a number, or nil. It holds one in the cache open, because any other
-// process may prune that.
+// process may remove that.
 func (r *Reader) findIndex(last uint64) (*recording, []Summary) {
 	own := &recording{File: r.file}
 	if windows, err := own.summaries(last); err == nil {

@@ -19,6 +19,7 @@ type Options struct {
 	Fresh  bool // ignore any index, and check the rules again
 	Verify bool // look for damage in all of a large recording before trusting its index. Otherwise it shows as ErrStale later
 	Forget bool // see RollerOptions. Only Scan makes sense then
+	Frugal bool // a scan does not load the next part ahead, which takes longer, but less memory
 
 	Follow bool          // see load.Options. A growing recording has no use for an index
 	Kinds  []sm.KindSpec // see load.Options
@@ -81,9 +82,9 @@ func (r *Reader) Read(ctx context.Context) error {
 		r.Keep(ctx, r.Timeline().View())
 	}
 	// Damage inside a frame only shows when it is read. Such a recording is read again each time, so that each command reports it.
-	if end := r.Timeline().View(); end.Missing() == 0 && r.Timeline().Damage().Events == 0 && r.hasOnlyCut() {
+	if end := r.Timeline().View(); r.file != nil && end.Missing() == 0 && r.Timeline().Damage().Events == 0 && r.hasOnlyCut() {
 		// Without a cache, the next command takes as long.
-		Cache(r.cache, r.Header(), func(file *recorder.File) error { return Attach(file, end) })
+		Cache(r.cache, []Source{r.file.source()}, r.Header(), func(file *recorder.File) error { return Attach(file, end) })
 	}
 	return nil
 }
