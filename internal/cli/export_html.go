@@ -2,31 +2,25 @@ package cli
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"io"
-	"math"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/memory"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/sidejobs/export/html"
 	"raftscope/internal/window"
-	"raftscope/replay/frames"
+	"raftscope/recorder"
+	"raftscope/replay"
 )
 
-// exportHTML writes a page for a browser. Unlike the other formats, it needs all that it shows in memory.
+// exportHTML writes a page for a browser.
 func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	var page *html.Page
 	err = j.toFile(ctx, func(w io.Writer) error {
-		r, err := j.readStrippedPage(ctx)
-		if err != nil {
+		err := j.withStrippedRun(ctx, func(r *recording) (err error) {
+			page, err = j.makePage(ctx, r)
 			return err
-		}
-		if j.events = uint64(r.view.Events() - r.from); j.events == 0 {
-			return j.noEvents(len(r.progress.Damage.Reasons()) > 0)
-		}
-		if page, err = html.New(ctx, r.view, pageSource(r)); err != nil {
+		})
+		if err != nil {
 			return err
 		}
 		return writing(page.Write(w))
@@ -41,57 +35,74 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	return "Open " + human.Clean(j.output) + " in a browser, or send it to somebody.", nil
 }
 
-// pageBytesPerEvent is about the memory that making a page takes, with the garbage.
-const pageBytesPerEvent = 200
-
-// readStrippedPage is readPage with the job's payload. A page asks a timeline, so that must be loaded from a stripped copy.
-func (j *exportJob) readStrippedPage(ctx context.Context) (r *recording, err error) {
+// withStrippedRun calls use with the run, and the job's payload. A page asks timelines, so those must be loaded from a stripped copy.
+func (j *exportJob) withStrippedRun(ctx context.Context, use func(*recording) error) error {
 	if _, limited := limitOf(j.payload); !limited {
-		return j.readPage(ctx)
+		r, err := j.in.openByIndex(ctx, j.s.err)
+		if err != nil {
+			return err
+		}
+		if j.in.servers != nil {
+			r.header = recorder.Header{} // the cache has added one to their run, and the page must not depend on that
+		}
+		return use(r)
 	}
-	whole, page := *j, *j
-	whole.in, page.in, page.s.err = new(*j.in), &runFiles{paths: j.in.paths}, io.Discard // copying has warned
-	if j.in.cutsLater() {
-		whole.in.cut, page.in.cut = cutFlags{}, j.in.cut
-	}
-	err = whole.withCopy(ctx, func(path string) (err error) {
-		page.in.file = path
-		page.in.opened = new(openFiles)
-		defer page.in.opened.close()
 
-		r, err = page.readPage(ctx)
-		return err
-	})
-	if err != nil {
-		return nil, err
+	whole, stripped := *j, &runFiles{paths: j.in.paths, opened: new(openFiles)}
+	whole.in = new(*j.in)
+	if j.in.cutsLater() {
+		whole.in.cut, stripped.cut = cutFlags{}, j.in.cut
 	}
-	r.in, r.warn = j.in, j.s.err
-	return r, nil
+	return whole.withCopy(ctx, func(path string) error {
+		stripped.file = path
+		defer stripped.opened.close()
+
+		r, err := stripped.openByIndex(ctx, io.Discard) // copying has warned
+		if err != nil {
+			return err
+		}
+		r.in, r.warn = j.in, j.s.err
+		return use(r)
+	})
 }
 
-// readPage loads all of a run, or of the part that --from and --to keep. If that is too long for memory, it says what to type.
-func (j *exportJob) readPage(ctx context.Context) (*recording, error) {
-	const advice = "A page needs all that it shows in memory. To show a shorter part, add flags like --from 90s --to 100s"
-	if !j.in.cutsLater() {
-		r, err := j.in.open(ctx, "", needs{Fresh: true, Size: math.MaxInt}, j.s.err)
-		if errors.Is(err, memory.ErrFull) || errors.Is(err, frames.ErrTooLarge) {
-			err = fmt.Errorf("%w. %s", err, advice)
-		}
+// forPage is frugal, because a page keeps more during its scan than a summary does.
+var forPage = needs{Verify: true, Frugal: true}
+
+// openByIndex opens a run that will be read again. A long one that had no index keeps its last windows in memory. But it has one
+// in the cache now, and needs less if it is opened by that.
+func (in *runFiles) openByIndex(ctx context.Context, warn io.Writer) (*recording, error) {
+	r, err := in.open(ctx, "", forPage, warn)
+	if err != nil || !r.run.Long() || r.run.Newest() == nil {
 		return r, err
 	}
-	r, err := j.readPart(ctx)
-	if err != nil {
-		return nil, err
+	if !window.HasIndex(in.file, forPage.Options) && in.joinedBefore() == "" {
+		return r, nil
 	}
-	if events := r.view.Events() - r.from; int64(events)*pageBytesPerEvent > memory.Tightest(0).Room() {
-		return nil, fmt.Errorf("this part of %s has %s. %s", j.in, human.Count(events, "event"), advice)
+
+	r, err = in.open(ctx, "", forPage, io.Discard)
+	if err == nil {
+		r.warn = warn
 	}
-	r.view, err = window.LoadBetween(ctx, r.view, r.from, r.view.Events())
-	r.timeline = r.view.Timeline()
 	return r, err
 }
 
-func pageSource(r *recording) html.Source {
+// makePage leaves r without its moment.
+func (j *exportJob) makePage(ctx context.Context, r *recording) (*html.Page, error) {
+	if j.events = uint64(r.view.Events() - r.from); j.events == 0 {
+		return nil, j.noEvents(len(r.progress.Damage.Reasons()) > 0)
+	}
+	src, err := pageSource(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+
+	end := r.view
+	r.view, r.timeline = replay.View{}, nil // the page loads other parts
+	return html.New(ctx, end, src)
+}
+
+func pageSource(ctx context.Context, r *recording) (html.Source, error) {
 	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
@@ -99,9 +110,11 @@ func pageSource(r *recording) html.Source {
 	src.From = r.from
 	src.Since = r.since
 	src.Cut = r.isCut()
-	if r.from > 0 {
-		src.Warnings = append(src.Warnings, "this is a part of a run. Its table, metrics and trees leave out what had ended before "+
-			human.Instant(r.timeline.Event(r.from).At))
+	if r.from == 0 {
+		return src, nil
 	}
-	return src
+
+	first, err := window.EventAt(ctx, r.timeline, r.from)
+	src.Warnings = append(src.Warnings, "this is a part of a run. Its table, metrics and trees leave out what had ended before "+human.Instant(first.At))
+	return src, err
 }

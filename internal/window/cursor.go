@@ -24,6 +24,15 @@ type Cursor struct {
 // NewCursor returns a cursor, which the caller must close.
 func NewCursor(ctx context.Context, t *replay.Timeline) *Cursor { return &Cursor{ctx: ctx, t: t} }
 
+// EventAt is Cursor.Event for a single event. It fails like Events.
+func EventAt(ctx context.Context, t *replay.Timeline, position int) (sm.Event, error) {
+	c := NewCursor(ctx, t)
+	defer c.Close()
+
+	e := c.Event(position)
+	return e, c.Err()
+}
+
 // Event is Timeline.Event. After a failure, old events are zero: see Err.
 func (c *Cursor) Event(i int) sm.Event {
 	if i >= c.t.FirstEvent() {

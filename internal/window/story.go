@@ -1,6 +1,7 @@
 package window
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -61,7 +62,26 @@ func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 			all = append(all, span{from, to})
 		}
 	}
-	return all, nil
+	return joined(all), nil
+}
+
+// joined returns some spans in order. It joins those that overlap or nearly do, because each one costs a load of its own.
+func joined(spans []span) (all []span) {
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	for _, s := range spans {
+		if last := len(all) - 1; last >= 0 && s.from <= all[last].to+storyTrail {
+			all[last].to = max(all[last].to, s.to)
+		} else {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// AreNear reports whether the stories of machines that are born at two positions are cheaper to load together, and fit into memory then.
+func (r *Run) AreNear(a, b int) bool {
+	stretch := max(1, int(r.size)/2)
+	return !r.Long() || a/stretch == b/stretch
 }
 
 // withoutBacklog returns a keyframe without the entries that are not pinned. It only serves to ask about the pins.

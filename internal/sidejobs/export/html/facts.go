@@ -10,8 +10,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
-	"raftscope/replay"
-	"raftscope/sm/catalog"
 )
 
 // The largest numbers of warnings and of versions on a page.
@@ -61,7 +59,7 @@ func (b *builder) facts(n *run, src Source) []pair {
 	if n.Outcome.Counts.All() > 0 {
 		all = append(all, pair{"writes", human.Thousands(n.Outcome.Counts.All())})
 	}
-	if reads := len(b.calls(catalog.Read, func(replay.MachineView) bool { return true })); reads > 0 {
+	if reads := n.census.count(isLastRead); reads > 0 {
 		all = append(all, pair{"reads", human.Thousands(reads)})
 	}
 	if b.t.Dated() {

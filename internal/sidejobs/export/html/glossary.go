@@ -32,7 +32,7 @@ func (b *builder) kinds() []*replay.Kind {
 
 // glossary also fills b.kindIDs.
 func (b *builder) glossary() (all []kindEntry) {
-	b.kindIDs = make(map[*replay.Kind]string)
+	b.kindIDs = make(map[string]string)
 	room := docsMax
 	doc := func(text string) string {
 		text = clean(text)
@@ -42,8 +42,8 @@ func (b *builder) glossary() (all []kindEntry) {
 		return text
 	}
 	for i, k := range b.kinds() {
-		b.kindIDs[k] = fmt.Sprint("k", i)
-		entry := kindEntry{term: term{b.kindIDs[k], short(k.Name()), doc(k.Doc())}}
+		b.kindIDs[k.Name()] = fmt.Sprint("k", i)
+		entry := kindEntry{term: term{b.kindIDs[k.Name()], short(k.Name()), doc(k.Doc())}}
 		for s, spec := range atMost(statesMax, k.States()) {
 			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(states.Name(k, sm.State(s))), doc(spec.Doc)})
 		}
@@ -54,8 +54,8 @@ func (b *builder) glossary() (all []kindEntry) {
 
 // stateID returns the id of a state in the glossary, or "".
 func (b *builder) stateID(k *replay.Kind, s sm.State) string {
-	if b.kindIDs[k] == "" || int(s) >= min(len(k.States()), statesMax) {
+	if b.kindIDs[k.Name()] == "" || int(s) >= min(len(k.States()), statesMax) {
 		return ""
 	}
-	return fmt.Sprint(b.kindIDs[k], "s", int(s))
+	return fmt.Sprint(b.kindIDs[k.Name()], "s", int(s))
 }

@@ -1,169 +1,136 @@
 package html
 
 import (
-	"cmp"
 	"context"
+	"iter"
 	"slices"
 
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // group is a list of trees.
 type group struct {
 	Title   string
 	Trees   []*tree
-	noun    string            // of one root
-	roots   []*replay.Machine // all, in the order of the list
-	routine bool              // it only gets the room that the other groups leave
+	noun    string // of one root
+	total   int    // roots
+	routine bool   // it only gets the room that the other groups leave
 }
 
 // Limits of a group.
 const (
-	groupOpen     = 12 // a longer one is folded at first
-	groupFeatured = 3  // the first trees get pictures, and sentences at any cost
+	groupOpen     = 12           // a longer one is folded at first
+	groupFeatured = 3            // the first trees get pictures, and sentences at any cost
+	groupMax      = Budget / 500 // more trees cannot fit, because the legend of each is larger than that
 )
 
 // Total counts the roots, Missing those without a tree.
-func (g *group) Total() int   { return len(g.roots) }
-func (g *group) Missing() int { return len(g.roots) - len(g.Trees) }
+func (g *group) Total() int   { return g.total }
+func (g *group) Missing() int { return g.total - len(g.Trees) }
 
 // Open reports whether the list is visible at first.
 func (g *group) Open() bool { return len(g.Trees) <= groupOpen }
 
-// groups sorts what people ask about into groups, the worst first. A machine is only in one of them.
-func (b *builder) groups(n *run) (all []*group) {
-	taken := make(map[*replay.Machine]bool)
-	add := func(title, noun string, routine bool, machines []*replay.Machine) {
-		g := &group{Title: title, noun: noun, routine: routine}
-		for _, m := range machines {
-			if !taken[m] && !b.isEarlier(m) {
-				g.roots, taken[m] = append(g.roots, m), true
-			}
+// grouping sorts roots into groups. A machine is only in the first group that it is offered to.
+type grouping struct {
+	linked     map[sm.ID]bool // by the top of the page
+	taken      map[sm.ID]bool
+	groups     []*group
+	candidates []*candidate
+}
+
+func (s *grouping) add(g *group, roots iter.Seq[root]) {
+	for r := range roots {
+		if s.taken[r.id] {
+			continue
 		}
-		if len(g.roots) > 0 {
-			all = append(all, g)
+		s.taken[r.id] = true
+		if g.total == 0 {
+			s.groups = append(s.groups, g)
 		}
+		if g.total < groupMax || s.linked[r.id] {
+			s.candidates = append(s.candidates, newCandidate(r, g, s.linked[r.id]))
+		}
+		g.total++
 	}
+}
+
+// group sorts what people ask about into groups, the worst first. It fails like window.Scan.
+func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*grouping, error) {
+	s := &grouping{linked: linked, taken: make(map[sm.ID]bool)}
+	add := func(title, noun string, routine bool, roots iter.Seq[root]) {
+		s.add(&group{Title: title, noun: noun, routine: routine}, roots)
+	}
+	with := n.census.with
+
 	var involved []*replay.Machine
 	for _, r := range n.broken {
 		involved = append(involved, r.involved...)
 	}
-	add("Involved in a violation", "involved step", false, involved)
-	add("Findings", "finding", false, b.v.Findings())
-	add("Writes that were lost", "lost write", false, b.calls(catalog.Exec, b.isLost))
-	add("Writes that got an error", "failed write", false, b.calls(catalog.Exec, b.gotError))
-	add("Writes without a response", "unanswered write", false, b.calls(catalog.Exec, b.isUnanswered))
+	add("Involved in a violation", "involved step", false, b.rootsOf(involved))
+	add("Findings", "finding", false, b.rootsOf(b.v.Findings()))
+	add("Writes that were lost", "lost write", false, with(isLost))
+	add("Writes that got an error", "failed write", false, with(gotError))
+	add("Writes without a response", "unanswered write", false, with(isUnanswered))
 	if n.Writes.OK > groupOpen {
 		var slowest []*replay.Machine
 		for _, w := range n.Slowest {
 			slowest = append(slowest, b.t.Machine(w.ID))
 		}
-		add("The slowest writes that succeeded", "slow write", false, slowest)
+		add("The slowest writes that succeeded", "slow write", false, b.rootsOf(slowest))
 	}
-	if writes := b.v.ByKind(catalog.Exec); periods.Join(n.table.Periods...).Retried > 0 {
-		add("Attempts to write", "attempt", true, writes)
-	} else if slices.ContainsFunc(writes, func(m *replay.Machine) bool { return taken[m] }) {
-		add("Other writes", "other write", true, writes)
+	if periods.Join(n.table.Periods...).Retried > 0 {
+		add("Attempts to write", "attempt", true, with(isWrite))
+	} else if slices.ContainsFunc(n.census.roots, func(r root) bool { return r.traits&isWrite != 0 && s.taken[r.id] }) {
+		add("Other writes", "other write", true, with(isWrite))
 	} else {
-		add("Writes", "write", true, writes)
+		add("Writes", "write", true, with(isWrite))
 	}
-	add("Reads that returned old data", "stale read", false, b.staleReads())
-	add("Reads", "read", true, b.ofKinds(catalog.Read))
-	add("Elections", "election", false, b.ofKinds(catalog.Election, catalog.LoggedElection))
-	add("Removals of entries", "removal", false, b.ofKinds(catalog.WithAliases(catalog.Truncate)...))
-	add("Requests of administrators", "request", false, b.ofKinds(catalog.ConfigChange, catalog.Transfer, catalog.UserRestore))
-	add("Installs of snapshots", "install", false, b.installs())
-	add("Snapshots", "snapshot operation", false, b.ofKinds(catalog.Snapshot, catalog.Restore, catalog.InstallRPC))
-	if !b.t.HasRoles() || len(all) == 0 {
-		add("Other operations", "other operation", true, slices.DeleteFunc(slices.Clone(b.v.Machines()), func(m *replay.Machine) bool { return len(b.v.Of(m).Causes()) > 0 }))
+	add("Reads that returned old data", "stale read", false, with(isStale))
+	add("Reads", "read", true, with(isRead))
+	add("Elections", "election", false, with(isElection))
+	add("Removals of entries", "removal", false, with(isRemoval))
+	add("Requests of administrators", "request", false, with(isRequest))
+	add("Installs of snapshots", "install", false, with(isInstalled))
+	add("Snapshots", "snapshot operation", false, with(isSnapshot))
+	if b.t.HasRoles() && len(s.groups) > 0 {
+		return s, nil
 	}
-	return all
-}
 
-// ofKinds returns the machines of some kinds, in order of birth.
-func (b *builder) ofKinds(kinds ...*sm.Kind) (all []*replay.Machine) {
-	for _, k := range b.t.Kinds() {
-		if slices.Contains(kinds, k.Model()) {
-			all = append(all, b.v.ByKind(k)...)
+	others := &group{Title: "Other operations", noun: "other operation", routine: true}
+	return s, window.ScanBetween(ctx, b.v, b.from, b.v.Events(), func(p window.Part) error {
+		var uncaused []root
+		for m := range n.census.shown(p, p.Machines()) {
+			if len(p.Of(m).Causes()) == 0 {
+				uncaused = append(uncaused, rootOf(m))
+			}
 		}
-	}
-	slices.SortFunc(all, func(x, y *replay.Machine) int { return cmp.Compare(x.BornEvent(), y.BornEvent()) })
-	return all
+		s.add(others, slices.Values(uncaused))
+		return nil
+	})
 }
 
-// candidate is a root that may get a tree.
-type candidate struct {
-	group *group
-	place int // in the group
-	round int // lower ones come first
-}
-
-// candidates returns all roots in the order in which they get room. First come those that the top of the page links to. Then the groups
-// take turns, so that a thousand failed writes do not crowd out the elections.
-func candidates(groups []*group, linked map[*replay.Machine]bool) (all []candidate) {
-	const last = 1 << 30
-	for _, g := range groups {
-		for i, m := range g.roots {
-			switch {
-			case linked[m]:
-				all = append(all, candidate{g, i, -1})
-			case g.routine && i >= groupOpen:
-				all = append(all, candidate{g, i, last + i})
-			default:
-				all = append(all, candidate{g, i, i})
+// rootsOf yields some machines of the builder's view, without those that had ended before the part of the page.
+func (b *builder) rootsOf(machines []*replay.Machine) iter.Seq[root] {
+	return func(yield func(root) bool) {
+		for _, m := range machines {
+			if m != nil && !hadEnded(b.t, m, b.from) && !yield(rootOf(m)) {
+				return
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(x, y candidate) int { return cmp.Compare(x.round, y.round) })
-	return all
 }
 
-// frameBytes is kept free for what the page has around the trees.
-const frameBytes = 10_000
-
-// readMax limits builder.read. A machine with a million moves can be in every tree.
-const readMax = 1 << 23
-
-// fill gives the groups trees, until room bytes are used.
-func (b *builder) fill(ctx context.Context, groups []*group, room int, p *Page) error {
-	room -= frameBytes
-	for _, c := range candidates(groups, p.content.linked()) {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		if b.read > readMax+b.v.Events() {
-			break
-		}
-		t := b.tree(c.group.roots[c.place], c.round < 0 || c.place < groupFeatured && !c.group.routine)
-		size, err := p.measure("tree", t)
-		if err != nil {
-			return err
-		}
-		if room -= size; room < 0 {
-			break
-		}
-		t.place = c.place
-		c.group.Trees = append(c.group.Trees, t)
-	}
-	for _, g := range groups {
-		slices.SortFunc(g.Trees, func(x, y *tree) int { return cmp.Compare(x.place, y.place) })
-	}
-	return nil
-}
-
-// linked returns the machines that the top of the page links to.
-func (c *content) linked() map[*replay.Machine]bool {
-	all := make(map[*replay.Machine]bool)
+// linked returns the machines that the top of the page links to. first is the one to look at first.
+func (c *content) linked(first sm.ID) map[sm.ID]bool {
+	all := map[sm.ID]bool{first: true}
 	for _, f := range c.Findings {
 		for _, l := range f.Links {
-			all[l.m] = true
+			all[l.id] = true
 		}
-	}
-	if c.First != nil {
-		all[c.First.Ref.m] = true
 	}
 	return all
 }

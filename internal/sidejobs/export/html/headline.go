@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
+	"raftscope/sm"
 )
 
 // headline returns the worst item of the outcome, what led to it, and the totals. It has at least one text.
@@ -35,13 +36,13 @@ func (b *builder) soleHeadline(n *run) string {
 	case b.v.Events() == 0:
 		return "This recording has no events."
 	case b.t.Derived():
-		return narrate.HeadlineOf(b.v, n.pick).Text
+		return narrate.HeadlineOf(b.v, b.v.Machine(sm.ID(n.pick.Operation.ID)).Machine).Text
 	case len(n.Outcome.Items) > 0, n.Outcome.Failure != nil:
 		return ""
 	case unrecorded != "":
 		return narrate.Sentence(b.v, unrecorded)
 	case !b.t.HasRoles() && n.Outcome.Counts.All() == 0:
-		return "This trace has " + human.Count(len(b.v.Machines()), "operation") + "."
+		return "This trace has " + human.Count(n.machines, "operation") + "."
 	}
 	return ""
 }

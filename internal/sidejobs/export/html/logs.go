@@ -28,23 +28,36 @@ type nodeRow struct {
 
 type printed struct{ At, Node, Level, Text string }
 
-func (b *builder) logs() *logs {
+func (b *builder) logs(n *run) *logs {
 	if !b.hasCluster() {
 		return nil
 	}
 	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, b.pictureOfRun("The logs at the end of the run")))}
 	nodes := b.v.Roster()
 	for _, name := range atMost(lanesMax, nodes) {
-		n := b.v.Node(name)
-		role := cmp.Or(narrate.Down(b.v, n), short(n.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, n), "")
-		l.Nodes = append(l.Nodes, nodeRow{short(name), role, n.Term, n.Last, n.Commit, n.Applied})
+		node := b.v.Node(name)
+		role := cmp.Or(narrate.Down(b.v, node), short(node.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, node), "")
+		l.Nodes = append(l.Nodes, nodeRow{short(name), role, node.Term, node.Last, node.Commit, node.Applied})
 	}
-	for _, e := range window.Loaded(b.v, 0) {
+	for _, e := range n.printed.first {
+		l.Printed = append(l.Printed, printed{b.moment(e.At), short(e.Node), e.Key, clean(e.Text)})
+	}
+	l.PrintedTotal = n.printed.total
+	return l
+}
+
+// printedLines finds raft's own warnings and errors.
+type printedLines struct {
+	first []sm.Event
+	total int
+}
+
+func (l *printedLines) read(p window.Part) {
+	for _, e := range window.Loaded(p.View, p.From) {
 		if e.Type == sm.Log && (e.Key == "WARN" || e.Key == "ERROR" || e.Key == replay.LevelPanic) {
-			if l.PrintedTotal++; l.PrintedTotal <= printedMax {
-				l.Printed = append(l.Printed, printed{b.moment(e.At), short(e.Node), e.Key, clean(e.Text)})
+			if l.total++; l.total <= printedMax {
+				l.first = append(l.first, e)
 			}
 		}
 	}
-	return l
 }

@@ -2,17 +2,13 @@ package html
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/window/overview"
-	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // The size of the overview.
@@ -42,21 +38,13 @@ type span struct {
 	status
 }
 
-// status is what a lane shows of a node.
-type status struct {
-	Class string // leads, follows, down or slow; empty if nothing is known
-	Term  string // its class
-	Text  string
-	Brief string // for a span that is too narrow for Text
-	Cut   bool   // the node is cut off or frozen
-}
-
 // pin is an event of the table that the overview marks.
 type pin struct {
 	Row      string // its ID
 	At, Text string
 	Mark     mark
 	event    int
+	time     sm.Time
 	node     string
 }
 
@@ -78,17 +66,16 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(pins []pin, t *periods.Table) *lanes {
-	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
+func (b *builder) overview(n *run, pins []pin) *lanes {
+	if n.statuses == nil {
 		return nil
 	}
-	scale, nodes := overview.Scale{Run: b.v, Width: columns}, atMost(lanesMax, b.v.Roster())
+	scale, nodes := n.statuses.ruler, n.statuses.nodes
 	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
-	for c, cell := range new(overview.Outline).Cells(scale) {
-		then := scale.At(c)
-		for i, node := range nodes {
-			o.Lanes[i].Node = short(node)
-			o.Lanes[i].extend(c, statusOf(then, node, cell))
+	for i, node := range nodes {
+		o.Lanes[i].Node = short(node)
+		for c := range columns {
+			o.Lanes[i].extend(c, n.statuses.at(c, i))
 		}
 	}
 	o.Ticks = b.ticks(scale)
@@ -98,37 +85,33 @@ func (b *builder) overview(pins []pin, t *periods.Table) *lanes {
 		if i < 0 {
 			i = len(nodes)
 		}
-		o.Lanes[i].mark(scale.Column(b.t.At(p.event+1)), p)
+		o.Lanes[i].mark(scale.Column(p.time), p)
 	}
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
-	if slow := b.slowSpans(scale, t); len(slow) > 0 {
+	if slow := slowSpans(scale, &n.table); len(slow) > 0 {
 		o.Lanes = append(o.Lanes, lane{Node: "writes", Spans: slow})
 	}
 	return o
 }
 
 // slowSpans returns the slow periods of a table, each with what its writes waited for.
-func (b *builder) slowSpans(scale overview.Scale, t *periods.Table) (all []span) {
+func slowSpans(scale *overview.Ruler, t *periods.Table) (all []span) {
 	for i := range t.Periods {
 		p := &t.Periods[i]
 		if !p.Slow {
 			continue
 		}
-		from, to := b.column(scale, p.From), b.column(scale, p.To)
+		from, to := scale.Column(p.From), scale.Column(p.To)
 		text := short(cmp.Or(t.CellsOf(p).Waits, "slow"))
 		all = append(all, span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: text, Brief: mainWait(p)}})
 	}
 	return all
 }
 
-func (b *builder) column(scale overview.Scale, at sm.Time) int {
-	return scale.Column(b.t.AtTime(at).Later(at))
-}
-
 // ticks returns a tick at each round time. Their uneven distances show that the scale is not linear.
-func (b *builder) ticks(scale overview.Scale) []tick {
+func (b *builder) ticks(scale *overview.Ruler) []tick {
 	end := b.v.Now()
 	step := human.Step(min(end/timesMax+1, math.MaxInt64/100))
 	text := b.moment
@@ -138,7 +121,7 @@ func (b *builder) ticks(scale overview.Scale) []tick {
 	room := func(text string) int { return 2*len(text) + 3 } // in columns
 	all, free := []tick{{0, text(0)}}, room(text(0))
 	for i := sm.Time(1); i <= min((end-1)/step, timesMax); i++ {
-		c, label := b.column(scale, i*step), text(i*step)
+		c, label := scale.Column(i*step), text(i*step)
 		if half := room(label) / 2; c-half < free || c+half > columns-room(b.moment(end)) {
 			label = ""
 		} else {
@@ -147,32 +130,6 @@ func (b *builder) ticks(scale overview.Scale) []tick {
 		all = append(all, tick{atColumn(c), label})
 	}
 	return append(all, tick{100, b.moment(end)})
-}
-
-func statusOf(then replay.View, node string, cell overview.Cell) status {
-	n := then.Node(node)
-	fault := narrate.FaultOn(then, n)
-	s := status{Class: "follows", Term: termClass(n.Term), Text: fmt.Sprint(short(n.Role), ", term ", n.Term), Cut: fault != ""}
-	switch down := narrate.Down(then, n); {
-	case cell.Leader == node || n.Up && n.Role == catalog.Leader:
-		term := n.Term
-		if cell.Leader == node {
-			term = cell.Term
-		}
-		s.Class, s.Term, s.Text = "leads", termClass(term), "leader"
-		s.Brief = s.Text
-		if term > 0 {
-			s.Text += fmt.Sprint(", term ", term)
-		}
-	case then.Timeline().Derived():
-		return status{}
-	case down != "":
-		return status{Class: "down", Text: down}
-	}
-	if s.Cut {
-		s.Text += ", " + fault
-	}
-	return s
 }
 
 // extend adds a column to a lane.

@@ -7,8 +7,8 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -70,15 +70,16 @@ type pair struct{ Name, Value string }
 
 // builder has what the parts of a page share while they are made.
 type builder struct {
-	v       replay.View
+	v       replay.View // always the end of the run, but a long run has it in one timeline after another
 	t       *replay.Timeline
 	from    int // see Source
-	refs    map[*replay.Machine]*ref
-	kindIDs map[*replay.Kind]string // in the glossary
-	read    int                     // how many moves, attributes and links the rows have looked at
+	refs    map[sm.ID]*ref
+	kindIDs map[string]string // in the glossary, by name
+	read    int               // how many moves, attributes and links the rows of a tree have looked at
 }
 
-// New makes the page of a run. It has as many trees as fit into the [Budget], the most important first. New fails if ctx ends.
+// New makes the page of a run up to a view. It has as many trees as fit into the [Budget], the most important first. It reads a long
+// run part by part, so the caller should let go of the view. New fails like window.Scan.
 func New(ctx context.Context, v replay.View, src Source) (*Page, error) {
 	return newPage(ctx, v, src, Budget)
 }
@@ -88,12 +89,35 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	if p.template, p.content.assets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	b := &builder{v: v, t: v.Timeline(), from: max(src.From, window.OnlyPart(v).From), refs: make(map[*replay.Machine]*ref)}
-	n, err := b.readRun(ctx, src)
+	b := &builder{from: src.From, refs: make(map[sm.ID]*ref)}
+	b.lookAt(v)
+	c := &p.content
+	sorted, pick, err := b.summarize(ctx, c, src)
 	if err != nil {
 		return nil, err
 	}
-	c := &p.content
+	if c.First, err = b.first(ctx, pick); err != nil {
+		return nil, err
+	}
+
+	rest, err := p.measure("page.html", c)
+	if err != nil {
+		return nil, err
+	}
+	if err := b.fill(ctx, sorted, budget-rest, p); err != nil {
+		return nil, err
+	}
+	c.Groups, c.Steps = sorted.groups, b.place(sorted.groups)
+	c.LeftOut = leftOut(c)
+	return p, nil
+}
+
+// summarize gives a page all that is about the whole run. It returns the machines that may get trees, and the one to look at first.
+func (b *builder) summarize(ctx context.Context, c *content, src Source) (*grouping, report.Choice, error) {
+	n, err := b.readRun(ctx, src)
+	if err != nil {
+		return nil, report.Choice{}, err
+	}
 	b.describe(c, n, src)
 	for _, note := range src.Notes {
 		c.Notes = append(c.Notes, pair{b.moment(note.At), note.Text})
@@ -102,22 +126,16 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	headline := b.headline(n)
 	c.Headline, c.Subheads = headline[0], headline[1:]
 	pins := b.tables(c, &n.table)
+	if err := b.locate(ctx, pins); err != nil {
+		return nil, n.pick, err
+	}
 	c.Rules = b.rules()
-	c.First = b.first(n)
-	c.Overview = b.overview(pins, &n.table)
-	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
+	c.Overview = b.overview(n, pins)
+	c.Logs, c.Times, c.Kinds = b.logs(n), b.times(n), b.glossary()
+	c.Messages = b.messages(n.opening)
 
-	rest, err := p.measure("page.html", c)
-	if err != nil {
-		return nil, err
-	}
-	groups := b.groups(n)
-	if err := b.fill(ctx, groups, budget-rest, p); err != nil {
-		return nil, err
-	}
-	c.Groups, c.Steps = groups, b.place(groups)
-	c.LeftOut = leftOut(c)
-	return p, nil
+	sorted, err := b.group(ctx, n, c.linked(sm.ID(n.pick.Operation.ID)))
+	return sorted, n.pick, err
 }
 
 // measure returns how many bytes a template gives.

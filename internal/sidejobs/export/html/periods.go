@@ -1,11 +1,13 @@
 package html
 
 import (
+	"context"
 	"slices"
 	"strconv"
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
+	"raftscope/internal/window"
 	"raftscope/sm"
 )
 
@@ -88,8 +90,20 @@ func (b *builder) loggedTable(c *content) (pins []pin) {
 // pin returns the pin for an event, and gives its row an ID.
 func (b *builder) pin(t *periodTable, row, event int, m mark, text string) pin {
 	t.Rows[row].ID = "row" + strconv.Itoa(row)
-	e := b.t.Event(event)
-	return pin{Row: t.Rows[row].ID, At: b.moment(e.At), Mark: m, Text: clean(text), event: event, node: e.Node}
+	return pin{Row: t.Rows[row].ID, Mark: m, Text: clean(text), event: event}
+}
+
+// locate gives pins the times and the nodes of their events. It fails like window.EventAt.
+func (b *builder) locate(ctx context.Context, pins []pin) error {
+	for i := range pins {
+		p := &pins[i]
+		e, err := window.EventAt(ctx, b.t, p.event)
+		if err != nil {
+			return err
+		}
+		p.At, p.time, p.node = b.moment(e.At), e.At, e.Node
+	}
+	return nil
 }
 
 func markOfEvent(e periods.Event) mark {

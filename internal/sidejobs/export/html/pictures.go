@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/report"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,15 +34,24 @@ type first struct {
 	Picture picture
 }
 
-func (b *builder) first(n *run) *first {
-	if n.pick == nil {
-		return nil
+// first returns nil if there is no pick. It fails like window.WithStory.
+func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error) {
+	if pick.Operation.ID == 0 {
+		return nil, nil
 	}
-	f := &first{Ref: b.ref(n.pick), Why: n.pickWhy, Picture: b.pictureOf(n.pick)}
-	if h := b.headlineOf(n.pick); f.Picture == "" {
-		f.Picture = inline(draw.Tree(b.v, n.pick, draw.Options{Title: sentences(h.Text, h.More)}))
+	if _, err := b.loadStories(ctx, pick.Operation); err != nil {
+		return nil, err
 	}
-	return f
+	m := b.v.Machine(sm.ID(pick.Operation.ID)).Machine
+	if m == nil {
+		return nil, nil
+	}
+
+	f := &first{Ref: b.ref(m), Why: pick.Why, Picture: b.pictureOf(m)}
+	if h := b.headlineOf(m); f.Picture == "" {
+		f.Picture = inline(draw.Tree(b.v, m, draw.Options{Title: sentences(h.Text, h.More)}))
+	}
+	return f, nil
 }
 
 // pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
@@ -73,17 +83,30 @@ func (b *builder) pictureOfRun(plain string) draw.Options {
 	return o
 }
 
+// opening finds the first notable event of the part that a page shows, or else the beginning of that part.
+type opening struct {
+	at                 sm.Time
+	isBegun, isNotable bool
+}
+
+func (o *opening) read(p window.Part) {
+	t := p.Timeline()
+	if !o.isBegun {
+		o.at, o.isBegun = t.At(p.From).Now(), true
+	}
+	if i := t.NextNotable(p.From-1, 1); !o.isNotable && i >= 0 && i < p.Events() {
+		o.at, o.isNotable = t.At(i).Now(), true
+	}
+}
+
 // messages returns a picture of the messages in the part of the run in which something went wrong.
-func (b *builder) messages() picture {
+func (b *builder) messages(o opening) picture {
 	if !b.hasCluster() {
 		return ""
 	}
 	var from sm.Time
 	if b.from > 0 { // what went wrong earlier is not on this page
-		from = b.t.At(b.from).Now()
-		if i := b.t.NextNotable(b.from-1, 1); i >= 0 && i < b.v.Events() {
-			from = b.t.At(i).Now()
-		}
+		from = o.at
 	}
 	return b.messagesBetween(from, 0, b.pictureOfRun("The messages between the nodes"))
 }

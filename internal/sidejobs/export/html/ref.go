@@ -6,13 +6,14 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // ref refers to a machine. All references to the same machine share one, because it is only known at the end if a tree has it.
 type ref struct {
 	Name   string // exec#12
 	Anchor string // exec-12; empty if no tree has the machine
-	m      *replay.Machine
+	id     sm.ID
 }
 
 // link is a reference in other words.
@@ -22,10 +23,10 @@ type link struct {
 }
 
 func (b *builder) ref(m *replay.Machine) *ref {
-	if b.refs[m] == nil {
-		b.refs[m] = &ref{Name: short(m.Name()), Anchor: anchor(m), m: m}
+	if b.refs[m.ID()] == nil {
+		b.refs[m.ID()] = &ref{Name: short(m.Name()), Anchor: anchor(m), id: m.ID()}
 	}
-	return b.refs[m]
+	return b.refs[m.ID()]
 }
 
 // anchor returns the id of a machine's row. Only these ids end in a hyphen and a number, so no kind can take the id of something else.

@@ -44,7 +44,7 @@ type row struct {
 	Omitted  int // effects without a row
 	Folded   bool
 
-	m replay.MachineView
+	m replay.MachineView // only while its tree is made
 }
 
 // move is a state that a machine entered.
@@ -61,7 +61,7 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 	b.read += len(moves) + len(attrs) + len(causes)
 	r := &row{
 		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
-		Began: b.moment(m.Born()), Says: b.about(m.Machine), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
+		Began: b.moment(m.Born()), Says: b.about(m.Machine), Kind: term{ID: b.kindIDs[m.Kind().Name()], Name: short(m.Kind().Name())},
 		Moves: b.movesOf(m, moves), Attrs: attrsOf(attrs),
 	}
 	for _, s := range atMost(listMax, states.Onward(m)) {

@@ -3,25 +3,34 @@ package html
 import (
 	"cmp"
 	"context"
+	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-// run has what the packages of internal/explain know about a run.
+// run has what one pass over a run has found.
 type run struct {
 	health.Survey
 	table   periods.Table // with all periods
 	history history.Verdict
 	broken  []brokenRule
 
-	pick    *replay.Machine // what the reader should look at first; may be nil
-	pickWhy string
+	census   census
+	statuses *statuses // nil if the page has no overview
+	printed  printedLines
+	opening  opening
+	machines int
+
+	pick report.Choice
 }
 
 // slowestMax is how many writes count as the slowest.
@@ -30,26 +39,132 @@ const slowestMax = 10
 // tableLines is how long the table of periods can be, until the reader opens all of it.
 const tableLines = 20
 
+// readRun reads the whole run. Afterwards, the builder's view has all machines that the top of the page names.
 func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
-	shown := window.Part{View: b.v, From: b.from, Last: true, Since: src.Since, Cut: src.Cut}
-	n := &run{history: history.CheckRun(ctx, b.v)}
+	n := &run{census: census{from: b.from}, statuses: newStatuses(b.v)}
 	n.Survey = health.Survey{Top: slowestMax, OnlyOK: true, WantsBugs: true}
-	if err := n.Add(ctx, shown); err != nil {
+	if err := b.scan(ctx, n, src); err != nil {
+		return nil, err
+	}
+	if err := n.census.finish(ctx, b.v, &n.Outcome); err != nil {
+		return nil, err
+	}
+	if err := b.loadNamed(ctx, n); err != nil {
 		return nil, err
 	}
 
 	n.broken = b.brokenRules(n.Violations)
 	if b.t.Derived() { // logs have no writes, and their times are times of day
 		if found := b.v.Findings(); len(found) > 0 {
-			n.pick = found[0]
-			n.pickWhy = "the most important finding"
+			n.pick = report.Choice{Operation: rootOf(found[0]).ref(), Why: "the most important finding"}
 		}
 		return n, ctx.Err()
 	}
 
 	n.table = n.Table(health.PeriodsMax)
 	choice, err := report.Pick(ctx, b.v, &n.Survey)
-	n.pick = b.v.Machine(sm.ID(choice.Operation.ID)).Machine
-	n.pickWhy = choice.Why
+	n.pick = choice
 	return n, cmp.Or(err, ctx.Err())
+}
+
+// scan gives n the parts of the run. The overview, raft's log and the history also cover the time before the part that the page shows.
+func (b *builder) scan(ctx context.Context, n *run, src Source) error {
+	var calls history.Long
+	return window.Scan(ctx, b.leave(), func(p window.Part) error {
+		calls.Take(p)
+		n.statuses.read(p)
+		n.printed.read(p)
+		n.machines += len(p.Born(p.Machines()))
+		if p.Last {
+			n.history, calls = calls.Check(), history.Long{}
+			b.lookAt(p.View)
+		} else if p.Events() <= b.from {
+			return nil
+		}
+
+		p.From, p.Since, p.Cut = max(p.From, b.from), src.Since, src.Cut && p.Last
+		n.opening.read(p)
+		n.census.read(p)
+		return n.Add(ctx, p)
+	})
+}
+
+// loadNamed adds the old machines that the findings name, and the slowest writes, to the builder's view.
+func (b *builder) loadNamed(ctx context.Context, n *run) error {
+	var named []cond.Ref
+	name := func(id sm.ID) {
+		if id != 0 && !facts.Is(b.v.Machine(id), catalog.Node) { // all that happens on a node is its effect
+			named = append(named, cond.Ref{Form: cond.ByID, ID: uint64(id)})
+		}
+	}
+	for _, x := range atMost(itemsMax, n.Outcome.Items) {
+		name(sm.ID(x.Operation.ID))
+		for _, w := range atMost(examplesMax, x.Writes) {
+			name(sm.ID(w.Operation.ID))
+		}
+	}
+	for _, violation := range firstOfEachRule(n.Violations) {
+		for _, id := range violation.Machines {
+			name(id)
+		}
+	}
+	for _, w := range n.Slowest {
+		name(w.ID)
+	}
+
+	if !slices.ContainsFunc(named, func(r cond.Ref) bool { return !b.v.Machine(sm.ID(r.ID)).Known() }) {
+		return nil
+	}
+	v, _, err := window.With(ctx, b.leave(), named...)
+	b.lookAt(v)
+	return err
+}
+
+// loadStories gives the builder a view that can explain the trees of some machines. It fails and reports like window.WithStory.
+func (b *builder) loadStories(ctx context.Context, roots ...cond.Ref) (whole bool, err error) {
+	load := func(machines []cond.Ref) {
+		var v replay.View
+		v, whole, err = window.WithStory(ctx, b.leave(), machines...)
+		b.lookAt(v)
+	}
+
+	load(roots)
+	if err != nil || !whole || b.t.FirstEvent() == 0 {
+		return whole, err
+	}
+	// The rows of a truncation and of a removed entry tell the story of another write.
+	if removals := b.removalsBelow(roots); len(removals) > 0 {
+		load(slices.Concat(roots, removals))
+	}
+	return whole, err
+}
+
+// removalsBelow returns the other truncations and removed entries that have rows in the trees of some machines.
+func (b *builder) removalsBelow(roots []cond.Ref) (all []cond.Ref) {
+	for _, r := range roots {
+		m := b.v.Find(r)
+		if !m.Known() {
+			continue
+		}
+		for _, row := range walk(m).Rows {
+			if ref := rootOf(row.Machine).ref(); isOfRemoval(row.MachineView) && !slices.Contains(roots, ref) && !slices.Contains(all, ref) {
+				all = append(all, ref)
+			}
+		}
+	}
+	return all
+}
+
+func isOfRemoval(m replay.MachineView) bool {
+	isReplaced := facts.Is(m, catalog.Entry) && m.State() == catalog.EntryReplaced
+	return facts.Is(m, catalog.Truncate) || m.Removed() || m.RemovedBy().Known() || isReplaced
+}
+
+func (b *builder) lookAt(v replay.View) { b.v, b.t = v, v.Timeline() }
+
+// leave returns the builder's view, and lets go of it. So its memory is free while the next one is loaded.
+func (b *builder) leave() replay.View {
+	v := b.v
+	b.lookAt(replay.View{})
+	return v
 }

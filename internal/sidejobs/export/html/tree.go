@@ -34,8 +34,7 @@ type tree struct {
 	Axis     axis
 	LeftOut  string // what is outside the story
 
-	place int // in its group
-	rows  []*row
+	rows []*row
 }
 
 func (b *builder) tree(root *replay.Machine, featured bool) *tree {
@@ -66,12 +65,21 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 			next[0].NewNode = true
 		}
 	}
+	t.Root.detach()
 	return t
 }
 
-// grow makes the rows of a machine and what it caused.
-func (b *builder) grow(t *tree, root replay.MachineView) {
-	var w replay.TreeWalk
+// detach lets go of the timeline that a row and those below it were made from.
+func (r *row) detach() {
+	r.m = replay.MachineView{}
+	for _, child := range r.Children {
+		child.detach()
+	}
+}
+
+// walk returns the machines that get rows in a tree.
+func walk(root replay.MachineView) *replay.TreeWalk {
+	w := new(replay.TreeWalk)
 	w.Place = func(at int, effect replay.MachineView, _ int) replay.Placement {
 		r := &w.Rows[at]
 		isCrowded := r.Shown >= childrenMax && !facts.SpreadsEntry(r.MachineView, effect)
@@ -83,6 +91,12 @@ func (b *builder) grow(t *tree, root replay.MachineView) {
 		return replay.PlaceRow
 	}
 	w.Walk(root)
+	return w
+}
+
+// grow makes the rows of a machine and what it caused.
+func (b *builder) grow(t *tree, root replay.MachineView) {
+	w := walk(root)
 	for _, step := range w.Rows {
 		r := b.row(step.MachineView, step.Depth)
 		r.Detail = short(narrate.RowLabel(b.v, &step).Detail)

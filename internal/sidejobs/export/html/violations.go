@@ -24,10 +24,7 @@ type brokenRule struct {
 
 // brokenRules returns the rules that a run breaks, in order.
 func (b *builder) brokenRules(violations []rules.Violation) (all []brokenRule) {
-	for _, violation := range violations {
-		if slices.ContainsFunc(all, func(r brokenRule) bool { return r.Rule == violation.Rule }) {
-			continue
-		}
+	for _, violation := range firstOfEachRule(violations) {
 		r := brokenRule{Violation: violation}
 		for _, id := range violation.Machines {
 			if m := b.v.Machine(id); m.Known() && !facts.Is(m, catalog.Node) && len(r.involved) < examplesMax {
@@ -37,6 +34,15 @@ func (b *builder) brokenRules(violations []rules.Violation) (all []brokenRule) {
 		all = append(all, r)
 	}
 	return all
+}
+
+func firstOfEachRule(violations []rules.Violation) (firsts []rules.Violation) {
+	for _, violation := range violations {
+		if !slices.ContainsFunc(firsts, func(first rules.Violation) bool { return first.Rule == violation.Rule }) {
+			firsts = append(firsts, violation)
+		}
+	}
+	return firsts
 }
 
 // breach says in plain words what a violation of a rule means.
