@@ -9,6 +9,9 @@ const (
 	// An apply has these if its answer differs from the first one for the same entry.
 	AttrFirstNode   = "first-node"
 	AttrFirstAnswer = "first-answer"
+
+	// AttrUncompared is 1 if a difference from the other answers for the same entry may go unnoticed.
+	AttrUncompared = "uncompared"
 )
 
 // NilAnswer stands for the answer of an apply that has AttrAnswerHash, but not catalog.AttrAnswer.

@@ -20,7 +20,8 @@ type answers struct {
 	first Item
 	apply cond.Ref // the first one with another answer; zero if there is none
 
-	unread string // the first part of an answer that the recorder has not looked into
+	unread       string // the first part of an answer that the recorder has not looked into
+	isUncompared bool   // see reasons.AttrUncompared
 }
 
 func (a *answers) read(p window.Part) {
@@ -34,6 +35,7 @@ func (a *answers) read(p window.Part) {
 		if a.unread == "" && e.Type == sm.Attributed && e.Key == catalog.AttrAnswer {
 			a.unread = strings.Clone(unreadIn(e.Text))
 		}
+		a.isUncompared = a.isUncompared || e.Type == sm.Attributed && e.Key == reasons.AttrUncompared
 		if e.Type != sm.Attributed || e.Key != reasons.AttrFirstNode || !p.Machine(e.Machine).Known() {
 			continue
 		}

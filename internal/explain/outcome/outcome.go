@@ -64,6 +64,7 @@ type Outcome struct {
 	isTrace bool   // of dqlite
 
 	unread        string // see unreadIn
+	isUncompared  bool   // see reasons.AttrUncompared
 	lacksRefusals bool   // its writes are inferred from their entries
 	mayLackWrites bool   // the last moments of a leader are not recorded
 	isIncomplete  bool   // the run has more incidents than its sums have room for
@@ -165,6 +166,7 @@ func Of(r Run) Outcome {
 	o.Counts.UnseenLost = r.Calls.unseen.lost
 	o.Test = r.Calls.test
 	o.unread = r.Calls.answers.unread
+	o.isUncompared = r.Calls.answers.isUncompared
 	o.isTrace = r.Calls.isTrace
 	o.isIncomplete = r.Table.IsCrowded || r.Calls.examples.isFull
 	o.lacksRefusals = s.Inferred > 0

@@ -76,7 +76,7 @@ func (o *Outcome) Totals() string {
 
 func (o *Outcome) counted() string {
 	c := o.Counts
-	isAllRead := !o.lacksRefusals && !o.mayLackWrites && o.unread == ""
+	isAllRead := !o.lacksRefusals && !o.mayLackWrites && !o.mayHideAnswers()
 	switch {
 	case c.All() == 0 && o.isReal && o.Test == nil:
 		return "These recordings have no write. Only the leader records writes."
@@ -113,7 +113,7 @@ func (o *Outcome) counted() string {
 	if o.lacksRefusals {
 		text += " Refused writes are not recorded."
 	}
-	if o.unread != "" && c.OK > 0 && c.Rejected == 0 { // else nobody takes the count for an all-clear
+	if o.mayHideAnswers() && c.OK > 0 && c.Rejected == 0 { // else nobody takes the count for an all-clear
 		text += " The FSM's answers were not fully read."
 	}
 	return text

@@ -83,10 +83,15 @@ func (o *Outcome) atTestEnd() string {
 	return narrate.JoinSentences(o.Test.describe("At the test's end"), o.aboutUnread())
 }
 
+func (o *Outcome) mayHideAnswers() bool { return o.unread != "" || o.isUncompared }
+
 // aboutUnread says that answers can hide a difference or an error. It is empty if they cannot, or if there is a better lead.
 func (o *Outcome) aboutUnread() string {
-	if o.unread == "" || o.Has(lasting...) {
+	if !o.mayHideAnswers() || o.Has(lasting...) {
 		return ""
+	}
+	if o.unread == "" {
+		return "It is not decided whether all FSMs gave the same answers: one was too large to compare, or a node was too far behind."
 	}
 	return fmt.Sprintf("The FSM's answers may hide a difference or an error in %s. To look into pointers, slices and maps, set RAFTSCOPE_PAYLOAD=deep.",
 		human.Clip(human.Clean(o.unread), narrate.LabelMax))

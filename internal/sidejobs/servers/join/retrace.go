@@ -77,15 +77,16 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 
 // run is the state of Retrace.
 type run struct {
-	source  Source
-	tracker *sm.Tracker
-	clock   retraceClock
-	names   []string
-	nodes   map[string]*node
-	failure firstFailure
-	writes  int64 // so far, on all servers
-	effort  int64 // beyond what the steps so far allow
-	answers recent[hashedEntry, firstAnswer]
+	source       Source
+	tracker      *sm.Tracker
+	clock        retraceClock
+	names        []string
+	nodes        map[string]*node
+	failure      firstFailure
+	writes       int64 // so far, on all servers
+	effort       int64 // beyond what the steps so far allow
+	answers      recent[hashedEntry, firstAnswer]
+	lastAnswered uint64 // the highest index among them
 }
 
 // addNames adds the names of the servers that are new.

@@ -3,9 +3,11 @@ package join
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/internal/sidejobs/servers/payload"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -101,6 +103,11 @@ func (l *retracedLife) returns(c calls.Return) {
 
 	// A reader of a long run has forgotten the first answer when a node replays the entry. So the events repeat it.
 	first, known := l.run.answers.get(a.hashedEntry)
+	l.run.lastAnswered = max(l.run.lastAnswered, c.Index)
+	mayBeForgotten := !known && l.run.lastAnswered-c.Index >= recentMin
+	if mayBeForgotten || strings.HasPrefix(c.Text, payload.Partial) {
+		a.machine.Attr(reasons.AttrUncompared, 1)
+	}
 	switch {
 	case !known:
 		l.run.answers.put(a.hashedEntry, firstAnswer{l.stretch.Node, c.Text, c.Hash})

@@ -17,12 +17,18 @@ const (
 	bytesMax  = 1 << 20 // of all its strings
 )
 
+// Partial begins the text of an answer that is beyond those limits.
+const Partial = "(only a part) "
+
 // Answer returns a text and a hash for what FSM.Apply has returned. The text is printable, and empty for nil. What the mode does not
 // read appears as its type, like <*kv.Result>. Equal answers have equal hashes, also in different processes. See [Hash].
 func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
 	p := printer{mode: m, sum: uint32(index)}
 	if answer != nil {
 		p.dynamic(reflect.ValueOf(answer))
+	}
+	if p.isCut {
+		p.text = append([]byte(Partial), p.text...)
 	}
 	return p.String(), cmp.Or(p.sum, 1)
 }
@@ -33,7 +39,8 @@ type printer struct {
 	text []byte // only its beginning
 	sum  uint32 // of all of it
 
-	values, depth, bytes int // so far
+	values, depth, bytes int  // so far
+	isCut                bool // a limit has left something out
 }
 
 func (p *printer) String() string { return shorten(string(p.text), answerMax) }
@@ -45,6 +52,18 @@ func (p *printer) write(s string) {
 	if len(p.text) <= answerMax {
 		p.text = append(p.text, s...)
 	}
+}
+
+func (p *printer) leaveOut() {
+	p.write(ellipsis)
+	p.isCut = true
+}
+
+// room returns how many of some more bytes the printer may read.
+func (p *printer) room(bytes int) int {
+	left := bytesMax - p.bytes
+	p.isCut = p.isCut || bytes > left
+	return min(bytes, left)
 }
 
 // dynamic writes the value in an interface.
@@ -86,7 +105,7 @@ func (p *printer) value(v reflect.Value) {
 
 	switch kind := v.Kind(); {
 	case p.depth > depthMax:
-		p.write(ellipsis)
+		p.leaveOut()
 	case !p.reads(v) && kind == reflect.Slice:
 		p.write(fmt.Sprintf("<%s of %d>", v.Type(), v.Len()))
 	case !p.reads(v):
@@ -100,7 +119,7 @@ func (p *printer) value(v reflect.Value) {
 	case kind == reflect.Map:
 		p.pairs(v)
 	case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
-		p.quote(string(v.Bytes()[:min(v.Len(), bytesMax-p.bytes)]))
+		p.quote(string(v.Bytes()[:p.room(v.Len())]))
 	case kind == reflect.Slice, kind == reflect.Array:
 		p.list("[", "]", v.Len(), func(i int) { p.value(v.Index(i)) })
 	case kind == reflect.String:
@@ -176,7 +195,7 @@ func (p *printer) list(opening, closing string, n int, item func(i int)) {
 			p.write(", ")
 		}
 		if p.values >= valuesMax {
-			p.write(ellipsis)
+			p.leaveOut()
 			break
 		}
 		item(i)
@@ -185,7 +204,7 @@ func (p *printer) list(opening, closing string, n int, item func(i int)) {
 }
 
 func (p *printer) quote(s string) {
-	s = s[:min(len(s), bytesMax-p.bytes)]
+	s = s[:p.room(len(s))]
 	p.bytes += len(s)
 
 	shown := min(len(s), answerMax)
