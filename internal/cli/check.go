@@ -148,6 +148,7 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 			return err
 		}
 		for _, one := range in.eachCluster() {
+			one.warnIfReplaced(s.err)
 			got, err := check(ctx, one, s.err)
 			if err != nil {
 				return err

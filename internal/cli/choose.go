@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"path/filepath"
 	"slices"
@@ -77,6 +78,13 @@ func (in *runFiles) eachCluster() (all []*runFiles) {
 		all = append(all, in.only(c))
 	}
 	return all
+}
+
+// warnIfReplaced says what a check of each cluster on its own cannot see.
+func (in *runFiles) warnIfReplaced(w io.Writer) {
+	if c := in.cluster; c != nil && c.Replaced {
+		say(w, "a later cluster has the IDs of cluster %d, but none of its data. If it should have kept that data, it is lost. No invariant checks that", c.Number)
+	}
 }
 
 func (in *runFiles) mustChoose() error {

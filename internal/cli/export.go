@@ -46,17 +46,30 @@ func onlyEvents(run exportFunc) exportFunc {
 	}
 }
 
+// wholeMachines is onlyEvents for a format with a span or a row for each machine. It also counts those that may lack their ends.
+func wholeMachines(run exportFunc) exportFunc {
+	return onlyEvents(func(ctx context.Context, j *exportJob) (next string, err error) {
+		if next, err = run(ctx, j); err == nil && j.early > 0 {
+			say(j.s.err, "too many operations ran at once, so the export shows %s as running without knowing their outcomes", human.Thousands(j.early))
+		}
+		return next, err
+	})
+}
+
 func exportFormats() []exportFormat {
 	return []exportFormat{
-		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", onlyEvents(exportPerfetto)},
-		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", onlyEvents(exportOTLP)},
-		{"parquet", "a directory of tables, for DuckDB, ClickHouse or Spark", "tables", onlyEvents(parquetTables.export)},
-		{"csv", "the same tables, for a spreadsheet or a script", "tables", onlyEvents(csvTables.export)},
+		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", wholeMachines(exportPerfetto)},
+		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", wholeMachines(exportOTLP)},
+		{"parquet", "a directory of tables, for DuckDB, ClickHouse or Spark", "tables", wholeMachines(parquetTables.export)},
+		{"csv", "the same tables, for a spreadsheet or a script", "tables", wholeMachines(csvTables.export)},
 		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", onlyEvents(exportNDJSON)},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
 		{"recording", "a copy for raftscope, to share it after --payload off", "copy.rsc", exportRecording},
 	}
 }
+
+// notRedacted says what an export with --payload can still reveal.
+const notRedacted = "Not redacted: notes, marks, addresses, paths, names of nodes and tests, lengths, times, and which values are equal."
 
 // exportJob is one use of the command export.
 type exportJob struct {
@@ -67,6 +80,7 @@ type exportJob struct {
 	payload recorder.Payload
 	s       streams
 	events  uint64     // how many were exported
+	early   int        // see export.Exporter.Early
 	part    *recording // see readPart
 }
 
@@ -118,6 +132,9 @@ func newExport(s streams) *cobra.Command {
 					job.in.paths[0] = "shared-line" // an export has the name of its input, and this one has a digest
 				}
 				next, err := format.run(c.Context(), &job)
+				if _, limited := limitOf(job.payload); limited && err == nil {
+					fmt.Fprintln(s.err, notRedacted)
+				}
 				if err != nil || job.output == input.Stdin {
 					return err
 				}
@@ -162,6 +179,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	} else if err != nil {
 		return err
 	}
+	j.early = sink.exporter.Early()
 	if j.events = sink.events; j.in.cutsLater() { // readPart has warned
 		return nil
 	}

@@ -50,8 +50,7 @@ func TestEveryCommandWritesPrivateFiles(t *testing.T) {
 
 	seen := map[string]fs.FileMode{}
 	for _, line := range []string{
-		"run SCENARIO --record run.rsc",
-		"run torn-vote --record run.rsc", // it sets the first one aside
+		"run torn-vote --record run.rsc",
 		"run SCENARIO --files files",
 		"draw run.rsc -o tree.svg -o tree.png",
 		"report run.rsc",

@@ -33,6 +33,7 @@ type Exporter struct {
 	finished  []turn   // oldest first
 	turns     uint64
 	now       sm.Time
+	early     int   // see Early
 	settled   sm.ID // the Writer may rely on the roots of machines up to this one
 }
 
@@ -169,10 +170,24 @@ func (x *Exporter) makeRoom() (err error) {
 		err = x.writeFinished(len(x.finished) - 1)
 	}
 	for err == nil && (len(x.held) > heldMax || x.heldBytes > heldBytesMax) {
+		running := x.running()
 		err = x.writeOldest(len(x.held) / 2)
+		x.early += running - x.running()
 	}
 	return err
 }
+
+func (x *Exporter) running() (n int) {
+	for _, m := range x.held {
+		if !m.done() {
+			n++
+		}
+	}
+	return n
+}
+
+// Early returns how many machines were written as running because too many ran at once. They may have finished later.
+func (x *Exporter) Early() int { return x.early }
 
 // writeFinished writes the machines that finished first, until only keep are left.
 func (x *Exporter) writeFinished(keep int) error {
