@@ -68,9 +68,6 @@ func exportFormats() []exportFormat {
 	}
 }
 
-// notRedacted says what an export with --payload can still reveal.
-const notRedacted = "Not redacted: notes, marks, addresses, paths, names of nodes and tests, lengths, times, and which values are equal."
-
 // exportJob is one use of the command export.
 type exportJob struct {
 	in      *runFiles
@@ -132,14 +129,10 @@ func newExport(s streams) *cobra.Command {
 					job.in.paths[0] = "shared-line" // an export has the name of its input, and this one has a digest
 				}
 				next, err := format.run(c.Context(), &job)
-				if _, limited := limitOf(job.payload); limited && err == nil {
-					fmt.Fprintln(s.err, notRedacted)
-				}
-				if err != nil || job.output == input.Stdin {
+				if err != nil {
 					return err
 				}
-				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", human.Plural(job.events, "event"), next)
-				return err
+				return job.sayDone(next)
 			})
 		},
 		ValidArgsFunction: completeRecordings,
@@ -153,6 +146,18 @@ func newExport(s streams) *cobra.Command {
 	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
 	offerValues(c, "to", names)
 	return c
+}
+
+// sayDone prints the result, with what a redacted export can still reveal. If the export itself is on standard output, only that is said.
+func (j *exportJob) sayDone(next string) error {
+	var revealed string
+	if _, limited := limitOf(j.payload); limited {
+		revealed = "Not redacted: notes, marks, addresses, paths, names of nodes and tests, lengths, times, and which values are equal.\n"
+	}
+	if j.output == input.Stdin {
+		return emit(j.s.err, revealed)
+	}
+	return emit(j.s.out, fmt.Sprintf("Exported %s. %s\n%s", human.Plural(j.events, "event"), next, revealed))
 }
 
 func findFormat(name string, names []string) (exportFormat, error) {

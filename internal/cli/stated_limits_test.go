@@ -17,9 +17,12 @@ func TestRedactedExportSaysWhatItKeeps(t *testing.T) {
 	t.Chdir(t.TempDir())
 	succeeds(t, "run", "--record", "run.rsc", "leader-write")
 	for payload, want := range map[string]bool{"off": true, "prefix=3": true, "whole": false} {
-		status, _, errs := command(t, "export", "run.rsc", "--to", "ndjson", "-o", "-", "--payload", payload)
-		if status != statusOK || strings.Contains(errs, "Not redacted: notes") != want {
-			t.Errorf("--payload %s: status %d, %q", payload, status, errs)
+		line := "export run.rsc --to ndjson --payload " + payload
+		_, _, forPipe := command(t, strings.Fields(line+" -o -")...)
+		for _, said := range []string{forPipe, succeed(t, line+" -o run.ndjson --force")} {
+			if strings.Contains(said, "Not redacted: notes") != want {
+				t.Errorf("%s says %q", line, said)
+			}
 		}
 	}
 }
