@@ -11,7 +11,7 @@ import (
 
 // WriteOutline gives the slot an outline, or replaces that.
 func (s *Slot) WriteOutline(text []byte) error {
-	return fsutil.WriteBytes(stem(s.Path)+outlineEnd, true, text, 0o600)
+	return fsutil.WriteBytes(stem(s.Path)+outlineEnd, true, text)
 }
 
 // RemoveOutline removes the slot's outline, if it has one.

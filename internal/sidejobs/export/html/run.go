@@ -70,13 +70,12 @@ func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
 // scan gives n the parts of the run. The overview, raft's log and the history also cover the time before the part that the page shows.
 func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 	var calls history.Long
-	return window.Scan(ctx, b.leave(), func(p window.Part) error {
+	err := window.Scan(ctx, b.leave(), func(p window.Part) error {
 		calls.Take(p)
 		n.statuses.read(p)
 		n.printed.read(p)
 		n.machines += len(p.Born(p.Machines()))
 		if p.Last {
-			n.history, calls = calls.Check(), history.Long{}
 			b.lookAt(p.View)
 		} else if p.Events() <= b.from {
 			return nil
@@ -87,6 +86,12 @@ func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 		n.census.read(p)
 		return n.Add(ctx, p)
 	})
+	if err != nil {
+		return err
+	}
+
+	n.history, err = calls.Check(history.ScanOf(ctx, b.v))
+	return err
 }
 
 // loadNamed adds the old machines that the findings name, and the slowest writes, to the builder's view.
