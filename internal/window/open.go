@@ -101,7 +101,7 @@ func (r *Reader) useIndex(opt Options) {
 	Used(r.cache, []Source{r.file.source()})
 	events := &recording{File: r.file, damage: listed.Damaged(), suspect: r.cache}
 	r.run = &Run{
-		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: !opt.Frugal,
+		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true, frugal: opt.Frugal,
 		kinds: kinds, windows: windows, events: events, index: index,
 	}
 	r.Loader.Internal().SkipEvents = true

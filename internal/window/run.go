@@ -23,6 +23,7 @@ type Run struct {
 	garbage    func()                           // see RollerOptions
 	growth     func(bytes int64, replaces bool) // see Options
 	loadsAhead bool                             // see nextPart. A run that still grows has no memory to spare for that
+	frugal     bool                             // see Options
 	forgets    bool                             // see RollerOptions
 	size       size
 	reports    faultlist.Reports

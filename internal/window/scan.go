@@ -49,7 +49,7 @@ func (r *Run) nextPart(ctx context.Context, loads *sync.WaitGroup, from, to int)
 	load := sync.OnceValues(func() (*replay.Timeline, error) {
 		return r.load(ctx, from, min(to, r.endOfPart(from)), true)
 	})
-	if r.loadsAhead && runtime.GOMAXPROCS(0) > 1 {
+	if r.loadsAhead && !r.frugal && runtime.GOMAXPROCS(0) > 1 {
 		loads.Go(func() { load() })
 	}
 	return load
