@@ -49,6 +49,14 @@ func (c *candidate) isFeatured() bool {
 	return c.round < 0 || c.place < groupFeatured && !c.group.routine
 }
 
+// loadsWith reports whether two trees are loaded together. A restore can have more effects than a load has room for, so it must not
+// be among hundreds of calls, which would have to be tried again and again.
+func (c *candidate) loadsWith(other *candidate, run *window.Run) bool {
+	const isCall = isWrite | isRead
+	areAlike := c.kind == other.kind || c.traits&isCall != 0 && other.traits&isCall != 0
+	return !run.Long() || areAlike && run.AreNear(int(c.born), int(other.born))
+}
+
 // frameBytes is kept free for what the page has around the trees.
 const frameBytes = 10_000
 
@@ -77,10 +85,10 @@ func (q *queue) fitting() iter.Seq[*candidate] {
 	}
 }
 
-// next returns the first candidate that still needs a tree, and later ones that are born near it.
+// next returns the first candidate that still needs a tree, and later ones that load with it.
 func (q *queue) next(run *window.Run, most int) (some []*candidate) {
 	for c := range q.fitting() {
-		if !c.isTried && len(some) < most && (some == nil || run.AreNear(int(some[0].born), int(c.born))) {
+		if !c.isTried && len(some) < most && (some == nil || c.loadsWith(some[0], run)) {
 			some = append(some, c)
 		}
 	}
