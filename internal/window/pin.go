@@ -65,7 +65,7 @@ func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref)
 		return v, false, err
 	}
 	v, err = p.load()
-	whole = len(p.order) < PinnedMax
+	whole = len(p.order) < p.limit()
 	if err != nil {
 		return v, whole, err
 	}
@@ -131,6 +131,14 @@ func newPins(ctx context.Context, v replay.View) *pins {
 		copies: map[sm.ID]holder{}, removals: map[removed]bool{}, truncated: map[sm.ID]onNode{}, contested: map[uint64]bool{},
 		unlinked: unlinkedRemovals(v),
 	}
+}
+
+// limit returns how many pins there can be. Stories take much memory of their own.
+func (p *pins) limit() int {
+	if p.run.frugal && p.withStories {
+		return PinnedMax / 5
+	}
+	return PinnedMax
 }
 
 // each calls do with the events of a window.
@@ -264,7 +272,7 @@ func (p *pins) setHasTrees(v replay.View) {
 // add pins a machine, and reports whether that is news.
 func (p *pins) add(id sm.ID, d direction) bool {
 	had, pinned := p.links[id]
-	if id == 0 || pinned && had&d == d || len(p.order) >= PinnedMax {
+	if id == 0 || pinned && had&d == d || len(p.order) >= p.limit() {
 		return false
 	}
 	if m := p.view.Machine(id); d == causes && m.Known() && m.Kind().Model() == catalog.Node {

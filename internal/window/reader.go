@@ -19,7 +19,7 @@ type Options struct {
 	Fresh  bool // ignore any index, and check the rules again
 	Verify bool // look for damage in all of a large recording before trusting its index. Otherwise it shows as ErrStale later
 	Forget bool // see RollerOptions. Only Scan makes sense then
-	Frugal bool // a scan does not load the next part ahead, which takes longer, but less memory
+	Frugal bool // save memory: a scan does not load the next part ahead, and WithStory pins fewer machines
 
 	Follow bool          // see load.Options. A growing recording has no use for an index
 	Kinds  []sm.KindSpec // see load.Options

@@ -119,7 +119,7 @@ func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) erro
 		}
 
 		most = min(2*most, loadedMax)
-		if err := b.makeTrees(ctx, &q, some, p); err != nil {
+		if err := b.makeTrees(ctx, &q, some, whole, p); err != nil {
 			return err
 		}
 		q.all = slices.Collect(q.fitting()) // this frees the trees that have lost their room
@@ -133,8 +133,9 @@ func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) erro
 	return nil
 }
 
-// makeTrees makes and measures the trees of some loaded candidates, as long as they may fit.
-func (b *builder) makeTrees(ctx context.Context, q *queue, some []*candidate, p *Page) (err error) {
+// makeTrees makes and measures the trees of some loaded candidates, as long as they may fit. whole says that all their
+// effects are loaded.
+func (b *builder) makeTrees(ctx context.Context, q *queue, some []*candidate, whole bool, p *Page) (err error) {
 	for c := range q.fitting() {
 		if len(some) == 0 || c != some[0] {
 			continue
@@ -147,6 +148,9 @@ func (b *builder) makeTrees(ctx context.Context, q *queue, some []*candidate, p 
 
 		b.read = 0
 		c.tree = b.tree(m.Machine, c.isFeatured())
+		if !whole {
+			c.tree.LeftOut = "the later steps of this very large tree, which the counts also lack"
+		}
 		c.read = b.read
 		c.bytes, err = p.measure("tree", c.tree)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
