@@ -128,15 +128,18 @@ func requestOf(cmd grammar.Command, c *Call) *request {
 
 // isLabelOf reports whether the engine gives this label to a call with a verb, a key and arguments.
 func isLabelOf(label, verb string, texts []string) bool {
-	rest, ok := strings.CutPrefix(label, verb+" ")
-	if !ok {
+	parsed := catalog.ParseRequest(label)
+	if parsed.Verb != verb {
 		return false
 	}
+
+	rest := parsed.Args
 	for _, text := range texts {
-		var got shown
-		if got, rest, ok = scan(rest); !ok || got != shownOf(text) {
+		got, after, ok := scan(rest)
+		if !ok || got != shownOf(text) {
 			return false
 		}
+		rest = after
 	}
 	return rest == ""
 }
