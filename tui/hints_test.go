@@ -98,6 +98,8 @@ var hintCases = []hintCase{
 	{line: "save taken.rsc"},
 	{line: "save a.txt"},
 	{open: forkOfAnOverwrittenFile, line: "save b.rsc"},
+	{open: runOfGo126, line: "crash n3"},
+	{open: runOfGo126, line: "share"},
 	{options: "clock=wall", line: "step"},
 	{options: "clock=wall", line: "truncate plan"},
 	{options: "clock=wall", line: "break election"},
@@ -143,6 +145,13 @@ var hintedApp = app.Register(app.App{
 		return raft.NewFileSnapshotStore(dir, 2, io.Discard)
 	},
 }, nil)
+
+var recordingOfGo126, _ = filepath.Abs("../testdata/released/cbb8d1f6/recordings/unreported.rsc")
+
+// runOfGo126 returns a cockpit at the end of a recording whose commands give another run shortly before that.
+func runOfGo126(t *testing.T) *cockpit {
+	return replayCockpit(t, recordingOfGo126, 120, 36).keys("end")
+}
 
 func beforeTheFirstElection(t *testing.T) *cockpit {
 	return liveCockpit(t, "cluster leader=n1", 120, 36, "advance 10ms")

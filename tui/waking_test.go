@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"testing"
-	"time"
 
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
@@ -46,11 +45,13 @@ func TestFirstInputOnUnreadBranches(t *testing.T) {
 	}
 }
 
-// forkOfAnOverwrittenFile has no private copy of its long recording, because that was touched before the fork.
+// forkOfAnOverwrittenFile has no private copy of its long recording, because that had lost its last byte by the fork.
 func forkOfAnOverwrittenFile(t *testing.T) *cockpit {
 	windowtest.Tiny(t, runtest.TinyWindow)
 	c := newCockpit(t, sourceOf(t, runtest.Replayed, nil, 2), 120, 36)
-	must(t, os.Chtimes(ownFile, time.Time{}, time.Unix(1, 0)))
+	info, err := os.Stat(ownFile)
+	must(t, err)
+	must(t, os.Truncate(ownFile, info.Size()-1))
 
 	c.command("goto 3s ; crash follower")
 	must(t, os.WriteFile(ownFile, []byte("another file"), 0o600))

@@ -153,7 +153,7 @@ type liveRun struct {
 	fromFiles bool   // see tui.Source
 	notice    string // the first message, before that of start
 	warning   string // see tui.Source
-	command   string // that has resumed it, or ""
+	input     string // see debugger.Options.Resume
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
@@ -178,7 +178,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 
-	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}, Resume: run.command})
+	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}, Resume: run.input})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file
 	defer all.SecureOpened()()

@@ -159,7 +159,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
 	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach(), file: file, notice: r.damageNotice(file)}
-	run.command = "raftscope resume " + r.in.words()
+	run.input = r.in.words()
 	if r.in.isOtherRun {
 		run.markAsOtherRun()
 	}
@@ -192,7 +192,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		defer done()
 
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
-			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.ExplainResume(err, run.command)})
+			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.ExplainResume(err, run.input)})
 		}
 		return s, from.Repeated(), nil
 	}

@@ -28,7 +28,7 @@ type Options struct {
 	Origin Origin                     // of the run that branches begin in
 	Refuse func(at replay.View) error // says why the commands up to a moment may not run again; may be nil
 
-	Resume string // the command line that has resumed the run, or ""
+	Resume string // what the user has resumed, as words for a shell, or ""
 }
 
 // Pool has the clusters of an investigation, one for each branch. It records each branch.

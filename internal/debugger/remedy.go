@@ -47,12 +47,12 @@ func WithEarlier(err error, advice string) error {
 	return err
 }
 
-// ExplainResume is Explain for a file that the user has resumed. command is the line that does so, or "" if there is none.
-func (o Origin) ExplainResume(err error, command string) error {
-	if command == "" {
+// ExplainResume is Explain for a file that the user has resumed. input names it for a shell. It is "" for a run that was not resumed.
+func (o Origin) ExplainResume(err error, input string) error {
+	if input == "" {
 		return o.explainBranch(err)
 	}
-	return WithEarlier(o.Explain(err), "To continue from before that, type: "+command+" --at")
+	return WithEarlier(o.Explain(err), "To continue from before that, type: raftscope resume "+input+" --at")
 }
 
 // explainBranch is Explain for a branch in the cockpit.

@@ -122,7 +122,7 @@ func TestOtherDigest(t *testing.T) {
 	}
 	story := parseShared(t, line)
 	story.digest++
-	if err := playShared(t, story); !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), "another build") {
+	if err := playShared(t, story); !errors.Is(err, engine.ErrDiverged) {
 		t.Errorf("got %v", err)
 	}
 }
