@@ -3,8 +3,10 @@ package tui
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"testing"
 
+	"raftscope/internal/base/datadir"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -45,13 +47,16 @@ func TestFirstInputOnUnreadBranches(t *testing.T) {
 	}
 }
 
-// forkOfAnOverwrittenFile has no private copy of its long recording, because that had lost its last byte by the fork.
+// forkOfAnOverwrittenFile has no private copy of its long recording, because there is no place for one.
 func forkOfAnOverwrittenFile(t *testing.T) *cockpit {
 	windowtest.Tiny(t, runtest.TinyWindow)
 	c := newCockpit(t, sourceOf(t, runtest.Replayed, nil, 2), 120, 36)
-	info, err := os.Stat(ownFile)
+	t.Setenv(datadir.Env, t.TempDir())
+	noDirectory, err := filepath.Abs(ownFile)
 	must(t, err)
-	must(t, os.Truncate(ownFile, info.Size()-1))
+	for _, name := range []string{"XDG_CACHE_HOME", "TMPDIR", "TMP"} {
+		t.Setenv(name, noDirectory)
+	}
 
 	c.command("goto 3s ; crash follower")
 	must(t, os.WriteFile(ownFile, []byte("another file"), 0o600))
