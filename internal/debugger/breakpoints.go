@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -72,7 +73,7 @@ func (k *Breakpoints) amend(r Request, at replay.View) (said string, err error) 
 			b.Typed = verbAndOptions.ReplaceAllString(r.Typed, "")
 		}
 		b.N, err = k.Add(b, at)
-		said = fmt.Sprintf("breakpoint %d waits until %s", b.N, narrate.Condition(at, b.Cond))
+		said = fmt.Sprintf("breakpoint %d waits until %s", b.N, narrate.Condition(at, b.Cond)) + window.WaitLimit(at.Timeline(), b.Cond)
 	case grammar.Enable:
 		err = k.Enable(c.N)
 	case grammar.Disable:

@@ -4,6 +4,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // A window forgets the entries that were applied before its keyframe. A later event about one, such as its compaction, still has
@@ -80,6 +81,25 @@ func EventFits(t *replay.Timeline, i int, c cond.Cond) Truth {
 		return Undecided
 	}
 	return False
+}
+
+// WaitLimit returns a sentence after a period if a wait for a condition can miss an event about a forgotten entry, or "".
+// The cluster cannot load that entry, and a wait that ended elsewhere would give a share token another run.
+func WaitLimit(t *replay.Timeline, c cond.Cond) string {
+	needsPast := false
+	forOldEntry := Evaluate(c, func(part cond.Cond) Truth {
+		switch part := part.(type) {
+		case cond.KindIs:
+			return TruthOf(part.Kind == catalog.Entry.Name())
+		case cond.Slow, cond.HasAttr:
+			needsPast = true
+		}
+		return Undecided
+	})
+	if t.FirstEvent() == 0 || !needsPast || forOldEntry != Undecided {
+		return ""
+	}
+	return ". Not decided for events about old entries"
 }
 
 // IsAboutForgotten reports whether an event of a timeline is about a machine that its keyframe has left out.

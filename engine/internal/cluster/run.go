@@ -1,12 +1,14 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
 
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/grammar"
+	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -117,7 +119,8 @@ func (w *World) runUntil(cmd grammar.RunUntil) error {
 	w.watch.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
 	err := w.until(cmd.Timeout, func() bool { return false })
 	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: expected %q, but %s", err, cmd.Cond, w.Timeline().View().Saw(cmd.Cond))
+		t := w.Timeline()
+		return fmt.Errorf("%w: expected %q, but %s%s", err, cmd.Cond, t.View().Saw(cmd.Cond), window.WaitLimit(t, cmd.Cond))
 	}
 	return err
 }
@@ -128,10 +131,17 @@ func (w *World) run(cmd grammar.Run) error {
 		return errtext.Advise(refuse("no breakpoint is enabled, so nothing would stop the run"), "Set one, like: break kind:append")
 	}
 	err := w.until(cmd.Timeout, func() bool { return false })
-	if errors.Is(err, ErrTimeout) {
-		return fmt.Errorf("%w: no breakpoint matched", err)
+	if !errors.Is(err, ErrTimeout) {
+		return err
 	}
-	return err
+
+	limit := ""
+	for _, b := range w.watch.breaks.List() {
+		if !b.Disabled {
+			limit = cmp.Or(limit, window.WaitLimit(w.Timeline(), b.Cond))
+		}
+	}
+	return fmt.Errorf("%w: no breakpoint matched%s", err, limit)
 }
 
 // advance runs for exactly the given virtual time.

@@ -201,7 +201,12 @@ func (p Printer) breaks(w io.Writer) {
 		if b.Disabled {
 			about = append(about, "disabled")
 		}
-		fmt.Fprintf(w, "breakpoint %d: %s (%s)\n", b.N, cmp.Or(b.Typed, b.Cond), strings.Join(about, ", "))
+
+		limit := ""
+		if c, err := cond.Parse(1, b.Cond, p.View.Timeline().Scope()); err == nil { // it can name a node of another branch
+			limit = window.WaitLimit(p.View.Timeline(), c)
+		}
+		fmt.Fprintf(w, "breakpoint %d: %s (%s)%s\n", b.N, cmp.Or(b.Typed, b.Cond), strings.Join(about, ", "), limit)
 	}
 }
 
