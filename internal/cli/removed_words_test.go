@@ -69,7 +69,10 @@ func TestFileWithRemovedWordsOpensWhole(t *testing.T) {
 	if n := len(file.Investigation.Branches); n != 2 || journals != 1 || !slices.Contains(breakpoints, "state:stored node:n3") {
 		t.Errorf("got %d branches, %d journals and the breakpoints %q", n, journals, breakpoints)
 	}
-	if _, out, errs := command(t, "report", removedWords+"switches.rsc"); !strings.Contains(out, "2 writes: 1 ok, 1 failed") {
+
+	path, _ := filepath.Abs(removedWords + "switches.rsc")
+	t.Chdir(t.TempDir()) // for the report's picture
+	if _, out, errs := command(t, "report", path); !strings.Contains(out, "2 writes: 1 ok, 1 failed") {
 		t.Errorf("the report has no summary:\n%s%s", out, errs)
 	}
 }

@@ -60,7 +60,7 @@ func (o Origin) explainBranch(err error) error {
 	return WithEarlier(o.Explain(err), "You can still write or inject a fault before that. To go there, type: goto event")
 }
 
-// explainMissing is Explain for a branch of which the file only has the commands.
+// explainMissing is Explain for a branch that is only stored as commands.
 func (o Origin) explainMissing(err error) error {
 	if errors.Is(err, engine.ErrDiverged) && o.hasOldGo() {
 		return fmt.Errorf("%w. To get its events, resume the file in %s, and save it there", o.blame(err), LastOfOldGo)
