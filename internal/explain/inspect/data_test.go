@@ -74,6 +74,17 @@ func TestDataEqualsReads(t *testing.T) {
 	}
 }
 
+func TestDataHasTheSizeOfACorruptedValue(t *testing.T) {
+	for _, size := range []int{59, 60, 99} {
+		v := scenariotest.Breaking(t, "cluster nodes=1\nrun until leader ; advance 100ms ; corrupt fsm n1 count=1\n"+
+			"write n1 set x "+strings.Repeat("v", size)+" wait ; read n1 get x wait").View()
+		want := "x = " + v.Of(v.ByKind(catalog.Read)[0]).Text(catalog.AttrResult)
+		if got := printedData(v, "n1"); !strings.Contains(got, want) {
+			t.Errorf("with %d bytes, the data lacks %s:\n%s", size, want, got)
+		}
+	}
+}
+
 func printedData(v replay.View, node string) string {
 	var b strings.Builder
 	if err := inspect.PrintData(context.Background(), &b, v, node); err != nil {

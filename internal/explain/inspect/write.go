@@ -128,7 +128,11 @@ func corrupt(value string) string {
 	case isNumber:
 		return next
 	case isCut(value):
-		return value
+		head, size, _ := strings.CutLast(strings.TrimSuffix(value, " B)"), "...(")
+		longer, _ := add(size, "1")
+		return withSize(head, longer)
+	case len(unquote(value)) == shownMax:
+		return withSize(value, strconv.Itoa(shownMax+1))
 	case value == `""`:
 		return "?"
 	case strings.HasPrefix(value, `"`):
@@ -136,6 +140,11 @@ func corrupt(value string) string {
 	}
 	return value + "?"
 }
+
+// shownMax is how many bytes of a text a label has.
+const shownMax = 60
+
+func withSize(head, bytes string) string { return head + "...(" + bytes + " B)" }
 
 // isCut reports whether a label has only the beginning of a text, like abc...(70 B). Other texts with a space end in a quote.
 func isCut(shown string) bool { return strings.HasSuffix(shown, " B)") }
