@@ -52,7 +52,7 @@ func (s streams) allowOtherRun(ctx context.Context) error {
 	return term.confirm(ctx, "Show the other run anyway, without the sender's notes?", errOtherRunDeclined)
 }
 
-// markAsOtherRun keeps a live run from passing for that of the token's sender.
+// markAsOtherRun keeps a live run from passing for the run of the token's sender.
 func (r *liveRun) markAsOtherRun() {
 	r.warning = otherRunWarning
 	r.notice = sentences(otherRunNotice, r.notice)

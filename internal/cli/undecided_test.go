@@ -69,7 +69,7 @@ func frameOffsets(data []byte) (all []int) {
 	return all
 }
 
-// wantUndecided expects that of check and history, as text and as JSON.
+// wantUndecided expects "not decided" from check and history, as text and as JSON.
 func wantUndecided(t *testing.T, what string, args ...string) {
 	t.Helper()
 	for _, name := range []string{"check", "history"} {

@@ -47,7 +47,7 @@ func (m moment) isBefore(other moment) bool {
 	return cmp.Or(cmp.Compare(m.events, other.events), cmp.Compare(m.at, other.at)) < 0
 }
 
-// Add takes the rules of a cluster that stands still at a time, after the events of a list.
+// Add takes the rules of a cluster that is paused at a time, after the events of a list.
 func (r *Reports) Add(l List, at sm.Time, rules []grammar.RuleState) {
 	r.take(l, rules, func(of *reported, fired, seen uint64) {
 		of.unseen = extended(of.unseen, fired-min(fired, seen), moment{l.events, at})

@@ -77,7 +77,7 @@ func (t Table) has(test func(RunFigures) bool) bool {
 // Passed reports whether all runs did.
 func (t Table) Passed() bool { return !t.has(func(r RunFigures) bool { return !r.Passed() }) }
 
-// Undecided returns that of the first run that has one, or "".
+// Undecided returns the reason of the first undecided run, or "".
 func (t Table) Undecided() string {
 	for _, r := range t {
 		if i := slices.IndexFunc(r.Runs, undecided); i >= 0 {

@@ -17,7 +17,7 @@ type landmark struct {
 // stallWeight makes the shortest stall outweigh a burst of errors, and most slow writes.
 const stallWeight = 20 * StallMin
 
-// landmarks returns those of a sheet, given the spans of its slices. After calm slices are joined, it still finds the same.
+// landmarks returns a sheet's landmarks, given the spans of its slices. After calm slices are joined, it still finds the same.
 func (s *Sheet) landmarks(log *Log, spans []latency.Span) []landmark {
 	all := s.changes(spans)
 	if !s.isInUse {

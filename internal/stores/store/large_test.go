@@ -41,7 +41,7 @@ func writeLargeSnapshot(t *testing.T, home string, mebibytes int) string {
 	return path
 }
 
-// writeLargeChain writes rqlite's snapshots, of which the full one is large. It returns that one's data file.
+// writeLargeChain writes rqlite's snapshots. The full snapshot is large, and its data file is returned.
 func writeLargeChain(t *testing.T, home string, mebibytes int) string {
 	path := writeRqliteChain(t, home, 3)[0]
 	sum := fillSparse(t, path, mebibytes, crc32.New(crc32.MakeTable(crc32.Castagnoli)))
