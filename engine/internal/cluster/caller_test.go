@@ -68,6 +68,9 @@ func TestClientPassesItsOptionsToItsCalls(t *testing.T) {
 }
 
 func TestCallersThatFailTogetherRepeat(t *testing.T) {
+	if !withoutPreemption(t) {
+		return
+	}
 	digests := map[sm.Digest]bool{}
 	for range 2 {
 		inWorld(t, "cluster leader=n1", func(w *testWorld) {

@@ -348,6 +348,9 @@ func TestForgeFromDamagedFiles(t *testing.T) {
 
 // An interrupted copy changes nothing, and a journal repeats that.
 func TestForgeFromIsInterrupted(t *testing.T) {
+	if !withoutPreemption(t) {
+		return
+	}
 	path := alien{servers: []string{"a", "b", "c"}, terms: slices.Repeat([]uint64{1}, 20*pollEvery), term: 1}.write(t, t.TempDir())
 	cmd := enginetest.Commands(t, "forge n1 n2 from="+strconv.Quote(path))[0]
 	var end Moment

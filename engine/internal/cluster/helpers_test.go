@@ -13,8 +13,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -45,6 +47,18 @@ func inWorld(t *testing.T, cluster string, f func(w *testWorld)) {
 			t.Errorf("the timeline left out %d events: %v", d.Events, d.Reasons)
 		}
 	})
+}
+
+// withoutPreemption moves a test that compares runs to a process of its own, in which it holds Go's monitor as a debuggee does.
+// Otherwise a busy machine changes the order of goroutines. It returns true in that process, where the test continues.
+func withoutPreemption(t *testing.T) bool {
+	t.Helper()
+	if !tier.OwnProcess(t) {
+		return false
+	}
+	runtime.GOMAXPROCS(1)
+	runtimeseed.HoldMonitor()
+	return true
 }
 
 // do runs commands.

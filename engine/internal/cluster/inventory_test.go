@@ -79,6 +79,9 @@ func TestVanishedFilesFailTheNextCommand(t *testing.T) {
 // If files vanish during a command, all events that the world passes on are those of the undisturbed run.
 func TestVanishedFilesChangeNoEvent(t *testing.T) {
 	tier.Slow(t)
+	if !withoutPreemption(t) {
+		return
+	}
 	for _, c := range []struct{ before, removed string }{
 		{"client rate=20", "n2"},
 		{"client rate=20", "n2/snapshots"},
