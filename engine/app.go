@@ -8,7 +8,6 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -32,7 +31,7 @@ func appOf(c grammar.Cluster) (*app.Registered, error) {
 
 // lacksApp returns an error if this program does not have the app of a run with commands.
 func lacksApp(v replay.View) (err error) {
-	if options, _ := recorded.Cluster(v.Timeline()); options.App != "" {
+	if options, _ := v.Timeline().Options(); options.App != "" {
 		_, err = app.Lookup(options.App)
 	}
 	return err

@@ -11,7 +11,6 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -131,12 +130,12 @@ func momentOf(v replay.View) replay.View {
 		return withoutKill(v)
 	}
 	n := max(1, v.Events())
-	for end := t.EndOfInstant(n - 1); n < end && !recorded.IsGiven(t, n); {
+	for end := t.EndOfInstant(n - 1); n < end && !t.IsGiven(n); {
 		n++
 	}
 	now := max(v.Now(), t.At(n).Now())
 	// An instant ends with the command that leaves it. That one belongs to the old future.
-	if recorded.At(t, n-1).Class == grammar.WaitClass && t.Event(n-1).At == now && t.At(n+1).Now() > now {
+	if t.CommandAt(n-1).Class == grammar.WaitClass && t.Event(n-1).At == now && t.At(n+1).Now() > now {
 		n--
 	}
 	return withoutKill(t.At(n).Later(now))

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -45,7 +44,7 @@ type Act struct {
 
 // ActAt returns the act of commands that begin at a moment.
 func ActAt(at replay.View, commands []grammar.Command) Act {
-	cluster, _ := recorded.Cluster(at.Timeline())
+	cluster, _ := at.Timeline().Options()
 	return Act{commands, cluster, at.Roster(), at.NewestLeader()}
 }
 

@@ -162,7 +162,7 @@ func (p *powerRun) entries(yield func(*replay.Machine) bool) {
 func (p *powerRun) noteSafe() {
 	t := p.Timeline()
 	for entry := range p.entries {
-		if p.safeAt[entry] == 0 && t.Internal().Electorate(t.Events(), entry.ID()).Safety().Risk == election.Safe {
+		if p.safeAt[entry] == 0 && t.At(t.Events()).Electorate(entry).Safety().Risk == election.Safe {
 			p.safeAt[entry] = t.Events()
 		}
 	}
@@ -292,8 +292,8 @@ func (p *powerRun) checkWindows() {
 		n := whole.At(events).Node(p.pick(p.nodes...))
 		last := catalog.Position{Term: n.LastTerm, Index: n.Last}
 		answer := func(t *replay.Timeline) string {
-			w := t.Internal()
-			return fmt.Sprint(w.Cache(events, n.Name), w.PowerCuts(events), w.Electorate(events, 0).PowerWinners(), w.Risk(events, last))
+			v := t.At(events)
+			return fmt.Sprint(v.Cache(n.Name), v.PowerCuts(), v.Electorate(nil).PowerWinners(), v.Risk(last))
 		}
 		if got, want := answer(part.Timeline()), answer(whole); got != want {
 			p.Fatalf("after %d events, a window says of %v\n%s, want\n%s", events, last, got, want)

@@ -380,13 +380,7 @@ func (f *File) sync() error {
 	return nil
 }
 
-// Internal is for raftscope itself. What it returns can change in any release.
-func (f *File) Internal() wire.Writing { return writing{f} }
-
-type writing struct{ file *File }
-
-// Attach implements wire.Attacher.
-func (w writing) Attach(frame []byte) error {
-	f := w.file
+// Attach writes a frame from wire.NewFrame that is not part of the run, after the events so far. It only fails if the recording is closed.
+func (f *File) Attach(frame []byte) error {
 	return f.with(func() error { return cmp.Or(f.enc.Flush(), f.enc.writeFrame(frame, "notes")) })
 }

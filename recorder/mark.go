@@ -9,9 +9,8 @@ import (
 	"raftscope/internal/base/wire"
 )
 
-// Mark implements wire.Writing.
-func (w writing) Mark() (m wire.Mark, ok bool) {
-	f := w.file
+// Mark writes the pending events, and returns the place after them. ok is false if the recording has stopped, or cuts the payload.
+func (f *File) Mark() (m wire.Mark, ok bool) {
 	f.with(func() error {
 		err := f.enc.Flush()
 		m = wire.Mark{Summary: f.sum, Chain: f.chain}
@@ -23,9 +22,9 @@ func (w writing) Mark() (m wire.Mark, ok bool) {
 
 var errOtherEvents = errors.New("the recording does not have the marked events")
 
-// CopyEvents implements wire.Writing.
-func (w writing) CopyEvents(recording io.Reader, upTo wire.Mark) error {
-	f := w.file
+// CopyEvents gives a recording without events those of another one up to a mark, and does not decode them. It fails unless they
+// are intact. The recording may have some of them then, and is useless.
+func (f *File) CopyEvents(recording io.Reader, upTo wire.Mark) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.strip != nil {

@@ -23,7 +23,7 @@ func (v *logView) applies() (text string) {
 	}
 
 	for _, b := range v.broken() {
-		if b.value.InternalReason().Cause == reasons.WrongApply {
+		if b.value.Reason.Cause == reasons.WrongApply {
 			return text + "\n" + human.Sentence(human.Clean(b.value.Sentence)) + "\n"
 		}
 	}

@@ -5,26 +5,21 @@ import (
 	"time"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // This file keeps the time that bytes take from looking like a stall. A patience does not cover it, because sizes have no limit.
 
-func (m MachineView) payload() recorded.Payload {
-	return recorded.PayloadOf(m.t(), int(m.n), m.model(), m)
-}
-
 // slowestLink returns the lowest rate of all links, or zero if none has a limit.
 func (v View) slowestLink() (slowest quantity.Rate) {
-	if !recorded.HasRates(v.t) {
+	if !v.t.HasRates() {
 		return 0
 	}
 	nodes := v.Roster()
 	for _, from := range nodes {
 		for _, to := range nodes {
-			if r := recorded.Bandwidth(v.t, v.Events(), from, to); from != to && r > 0 && (slowest == 0 || r < slowest) {
+			if r := v.Bandwidth(from, to); from != to && r > 0 && (slowest == 0 || r < slowest) {
 				slowest = r
 			}
 		}
@@ -35,11 +30,11 @@ func (v View) slowestLink() (slowest quantity.Rate) {
 // neverLeaves reports whether the sender of a request gives up before its kernel has taken all of it, so that it does not arrive when it
 // is due. The kernel takes what the link carries in 100 ms, or 64 KiB (docs/reference/simulation.md).
 func (m MachineView) neverLeaves(due sm.Time) bool {
-	if !recorded.HasRates(m.t()) || m.model() != catalog.AppendRPC {
+	if !m.t().HasRates() || m.model() != catalog.AppendRPC {
 		return false
 	}
-	options, _ := recorded.Cluster(m.t())
-	p := m.payload()
+	options, _ := m.t().Options()
+	p := m.Payload()
 	afterWrite := max(100*time.Millisecond, p.Rate.Time(64<<10)) + options.Net.Hi
 	return p.Rate > 0 && p.Wire == 0 && time.Duration(due-m.Born()) > options.RPCTimeout+afterWrite && p.Time() > options.RPCTimeout
 }
@@ -55,7 +50,7 @@ func (w window) overlaps(op MachineView) bool { return op.Open() || op.Since() >
 
 // movesBytes reports whether a node's raft has waited in the window for a disk operation with many bytes.
 func (w window) movesBytes(node string) bool {
-	options, _ := recorded.Cluster(w.now.t)
+	options, _ := w.now.t.Options()
 	if options.DiskRate == 0 {
 		return false
 	}
@@ -63,7 +58,7 @@ func (w window) movesBytes(node string) bool {
 		for op := range w.now.Recent(kind, node, busyKept) {
 			why := op.Text(catalog.AttrWhy)
 			inBackground := kind == catalog.Snapshot && why != catalog.WhyInstall && why != catalog.WhyBackup && !options.SharedDisk
-			if w.overlaps(op) && !inBackground && !op.IsHeld() && op.payload().Time() >= w.long() {
+			if w.overlaps(op) && !inBackground && !op.IsHeld() && op.Payload().Time() >= w.long() {
 				return true
 			}
 		}
@@ -81,8 +76,8 @@ func (w window) isOccupied(node string) bool {
 // isFed reports whether bytes explain that a follower has got nothing in the window. They are on their way, or they miss their
 // deadline, which is a matter of settings.
 func (w window) isFed(leader, follower string) bool {
-	options, _ := recorded.Cluster(w.now.t)
-	if !recorded.HasRates(w.now.t) && options.SnapshotSize == 0 {
+	options, _ := w.now.t.Options()
+	if !w.now.t.HasRates() && options.SnapshotSize == 0 {
 		return false
 	}
 	all := w.now.Requests(leader, follower)
@@ -98,7 +93,7 @@ func (w window) isFed(leader, follower string) bool {
 func (w window) readsSnapshot(leader, follower string) bool {
 	return slices.ContainsFunc(w.now.Unfinished(catalog.Replication), func(m MachineView) bool {
 		from, to, _ := m.Ends()
-		return from == leader && to == follower && m.payload().Time() > 0
+		return from == leader && to == follower && m.Payload().Time() > 0
 	})
 }
 
@@ -107,7 +102,7 @@ func (w window) isSlowRequest(request MachineView) bool {
 	if !request.Known() || !w.overlaps(request) {
 		return false
 	}
-	p := request.payload()
+	p := request.Payload()
 	_, took := w.now.Motion(request)
 	if request.model() == catalog.InstallRPC { // its deadline grows with its size
 		return p.Known() && (request.Open() || time.Duration(took) >= w.long())

@@ -30,7 +30,7 @@ func (t *Timeline) noteCache(e *sm.Event, event uint32) {
 	}
 
 	before := View{t: t, n: event}
-	c := before.cache(note.Node)
+	c := before.Cache(note.Node)
 	command, _ := lastItem(&t.commands)
 	switch note.Change {
 	case reasons.CacheOn:
@@ -75,7 +75,8 @@ func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
 
 func (v View) allCaches() []nodeCache { return stepAt(&v.t.caches.steps, v.n) }
 
-func (v View) cache(node string) reasons.Cache {
+// Cache returns the write cache of a node's disk. The node may be down.
+func (v View) Cache(node string) reasons.Cache {
 	for _, c := range v.allCaches() {
 		if c.node == node {
 			return c.Cache
@@ -84,7 +85,8 @@ func (v View) cache(node string) reasons.Cache {
 	return reasons.Cache{}
 }
 
-func (v View) powerCuts() []reasons.PowerCut {
+// PowerCuts returns those that have taken writes, the oldest first.
+func (v View) PowerCuts() []reasons.PowerCut {
 	all := items(&v.t.caches.cuts)
 	n := sort.Search(len(all), func(i int) bool { return all[i].Event >= int(v.n) })
 	return all[:n:n]
@@ -92,7 +94,7 @@ func (v View) powerCuts() []reasons.PowerCut {
 
 // powerCutAt returns the power cut whose note is at a position.
 func (t *Timeline) powerCutAt(event uint32) (_ reasons.PowerCut, ok bool) {
-	all := View{t: t, n: event + 1}.powerCuts()
+	all := View{t: t, n: event + 1}.PowerCuts()
 	if len(all) == 0 || all[len(all)-1].Event != int(event) {
 		return reasons.PowerCut{}, false
 	}
@@ -106,20 +108,16 @@ func (v View) durableMoments() (all []View) {
 			all = append(all, v.t.At(c.Since))
 		}
 	}
-	for _, cut := range tail(v.powerCuts(), keyframe.RareKept) {
+	for _, cut := range tail(v.PowerCuts(), keyframe.RareKept) {
 		all = append(all, v.t.At(cut.Cache.Since), v.t.At(cut.Event))
 	}
 	return all
 }
 
-func (t asWindow) Cache(events int, node string) reasons.Cache { return t.At(events).cache(node) }
-
-func (t asWindow) PowerCuts(events int) []reasons.PowerCut { return t.At(events).powerCuts() }
-
 // voteAfterPowerCuts is vote, unless the node has forgotten that one.
 func (v View) voteAfterPowerCuts(node string) (value string, event int) {
 	value, event = v.vote(node)
-	for _, cut := range v.powerCuts() {
+	for _, cut := range v.PowerCuts() {
 		if cut.Node == node && cut.Cache.Since < event && event < cut.Event {
 			value, _ = v.t.At(cut.Cache.Since).voteAfterPowerCuts(node)
 			return value, cut.Event

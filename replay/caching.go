@@ -17,12 +17,13 @@ import (
 //	write n1 set y 2   entry 4 is APPLIED, and InCache
 //	crash n2 power     entry 4 stays APPLIED, but is Forgotten. Entry 3 gets a second machine, which only lists what is left
 
-func (t asWindow) Caching(events int, entry sm.ID) reasons.Caching {
-	v := t.At(events)
+// Caching returns what has become of a copy that was stored without a sync. It follows the copy as Departure does, and is zero for
+// other machines.
+func (v View) Caching(entry *Machine) reasons.Caching {
 	if len(v.allCaches()) == 0 {
 		return reasons.Caching{}
 	}
-	return v.Machine(entry).caching()
+	return v.own(entry).caching()
 }
 
 func (m MachineView) caching() reasons.Caching {
@@ -35,8 +36,8 @@ func (m MachineView) caching() reasons.Caching {
 	}
 
 	v := m.view()
-	cache := v.t.At(stored).cache(m.Node())
-	isFlushedBy := func(event int) bool { return v.t.At(event+1).cache(m.Node()).Since != cache.Since }
+	cache := v.t.At(stored).Cache(m.Node())
+	isFlushedBy := func(event int) bool { return v.t.At(event+1).Cache(m.Node()).Since != cache.Since }
 	isDurableBy := func(event int) bool {
 		return isFlushedBy(event) || !cache.Holds(m.key.Index, v.t.At(event+1).Node(m.Node()).Snapshot)
 	}
@@ -59,7 +60,7 @@ func (m MachineView) caching() reasons.Caching {
 		return reasons.Caching{State: reasons.InCache}
 	case synced == end:
 		return reasons.Caching{State: reasons.Discarded}
-	case !v.t.Internal().IsLoaded(synced) && !v.hasSnapshotsSince(m.Node(), stored) && !isFlushedBy(synced):
+	case !v.t.IsLoaded(synced) && !v.hasSnapshotsSince(m.Node(), stored) && !isFlushedBy(synced):
 		return reasons.Caching{State: reasons.Synced}
 	}
 	return reasons.Caching{State: reasons.Synced, Event: synced}
@@ -83,13 +84,13 @@ func (m MachineView) forgottenAt() (_ sm.Time, ok bool) {
 // listedBy returns the power cut that has made a machine for an entry that is left on its node.
 func (m MachineView) listedBy() (_ reasons.PowerCut, ok bool) {
 	then := m.t().At(m.BornEvent())
-	cuts := then.powerCuts()
+	cuts := then.PowerCuts()
 	if len(cuts) == 0 || !m.isRaftEntry() {
 		return reasons.PowerCut{}, false
 	}
 
 	cut := cuts[len(cuts)-1]
-	isIncomplete := then.cache(cut.Node) == cut.Cache
+	isIncomplete := then.Cache(cut.Node) == cut.Cache
 	return cut, isIncomplete && cut.Node == m.Node()
 }
 

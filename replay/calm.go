@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -29,7 +28,7 @@ func (c *calm) disturb(e *sm.Event, lasts time.Duration) {
 }
 
 // command handles a command that disturbs the cluster. Clients, snapshots and the passing of time are its normal work.
-func (c *calm) command(e *sm.Event, cmd recorded.Command) {
+func (c *calm) command(e *sm.Event, cmd grammar.RecordedCommand) {
 	c.lost = c.lost || cmd.Class == grammar.FaultClass && cmd.Typed == nil
 	c.forge = c.forge || cmd.Class == grammar.EditClass
 	c.disturb(e, 0)
@@ -50,7 +49,7 @@ func (c *calm) hit(e *sm.Event, f catalog.Fault) {
 
 // hasRule reports whether a rule can still hit a node's disk or state machine. Rules for messages count for cond.AllNodes.
 func (v View) hasRule(node string) bool {
-	faults := v.injected()
+	faults := v.Injected()
 	return slices.ContainsFunc(faults.StandingRules(), func(rule *faultlist.Fault) bool {
 		return cmp.Or(rule.Ops.Node, cond.AllNodes) == node && !faults.IsSpent(rule)
 	})

@@ -130,7 +130,7 @@ func (v View) field(node string, f Field) (value string, event int) {
 // vote is field for the vote on a node's disk. A write has set it, or a power cut has brought it back.
 func (v View) vote(node string) (value string, event int) {
 	value, event = v.writtenVote(node)
-	for _, cut := range v.powerCuts() {
+	for _, cut := range v.PowerCuts() {
 		if cut.Node == node && cut.ForgetsVote() {
 			event = max(event, cut.Event)
 		}

@@ -16,9 +16,11 @@ type checks struct {
 	live     liveness
 }
 
-func (t asWindow) SaveRules() persist.Image { return persist.Save(t.checks.persist) }
+// SaveRules returns the state of the rules after the newest instant. The timeline must be checking them.
+func (t *Timeline) SaveRules() persist.Image { return persist.Save(t.checks.persist) }
 
-func (t asWindow) ResumeRules(saved persist.Image) error {
+// ResumeRules is TakeOver from a state that was saved after the same event. The timeline must know the findings up to then, and no others.
+func (t *Timeline) ResumeRules(saved persist.Image) error {
 	loaded := checks{watcher: rules.NewWatcher()}
 	if err := persist.Load(saved, loaded.persist); err != nil {
 		return err
@@ -28,7 +30,8 @@ func (t asWindow) ResumeRules(saved persist.Image) error {
 	return nil
 }
 
-func (t asWindow) Liveness() keyframe.Liveness {
+// Liveness returns the state of the liveness rules after the newest instant. The timeline must be checking them.
+func (t *Timeline) Liveness() keyframe.Liveness {
 	l := &t.live
 
 	// A live run may have reached later checks. The result must only depend on the events.
@@ -39,7 +42,9 @@ func (t asWindow) Liveness() keyframe.Liveness {
 	}
 }
 
-func (t asWindow) SetLiveness(l keyframe.Liveness) {
+// SetLiveness is for a timeline without events, whose Watcher has got them instead. No rule may have found anything, also not
+// before the next event. Then SaveRules works as if the timeline had these events.
+func (t *Timeline) SetLiveness(l keyframe.Liveness) {
 	t.live = liveness{calm: calm{since: l.CalmSince, seq: l.CalmSeq, lost: l.Unread, forge: l.Forged}, next: l.NextCheck}
 }
 
@@ -51,7 +56,7 @@ func (t *Timeline) continueChecks(from checks) {
 }
 
 func (s *checks) persist(c *persist.Codec) {
-	s.watcher.Internal()(c)
+	s.watcher.Persist(c)
 	persist.Ints(c, &s.diverged)
 	s.live.persist(c)
 }

@@ -52,10 +52,8 @@ func (v View) tally() (t calls.Tally) {
 	return t
 }
 
-func (t asWindow) Call(events int, first sm.ID) calls.Call {
-	v := t.At(events)
-	return v.call(v.Machine(first))
-}
+// Call returns a client's call, from its first attempt. The view must have that.
+func (v View) Call(first *Machine) calls.Call { return v.call(v.own(first)) }
 
 func (v View) call(first MachineView) calls.Call {
 	c := calls.Call{Order: first.BornEvent(), Client: first.client(), Write: first.model() != catalog.Read, Attempts: 1}
@@ -72,9 +70,8 @@ func (v View) call(first MachineView) calls.Call {
 	return c
 }
 
-func (t asWindow) Status(events int, attempt sm.ID) calls.Status {
-	return t.At(events).Machine(attempt).status()
-}
+// Status returns how an attempt stands. The view must have it.
+func (v View) Status(attempt *Machine) calls.Status { return v.own(attempt).status() }
 
 // status classifies an attempt of a client's call.
 func (m MachineView) status() calls.Status {

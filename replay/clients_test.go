@@ -54,7 +54,7 @@ func clientsText(tl *replay.Timeline) string {
 	v := tl.View()
 	for _, m := range slices.Concat(v.ByKind(catalog.Exec), v.ByKind(catalog.Read)) {
 		if !v.RetryOf(m).Known() {
-			tally.Add(tl.Internal().Call(v.Events(), m.ID()))
+			tally.Add(tl.At(v.Events()).Call(m))
 		}
 	}
 	return tally.Text()

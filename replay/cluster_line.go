@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 )
 
@@ -27,7 +26,6 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 		return
 	}
 	voters, others := options.Members()
-	recorded.SetCluster(t, options)
 	t.cluster.Store(&clusterLine{
 		Cluster: *options, timed: exact, event: at, nodes: slices.Sorted(slices.Values(options.NodeNames())),
 		first: Members{Index: 1, Voters: slices.Clip(voters), Others: slices.Clip(others)}, // entry 1 holds the first configuration

@@ -20,7 +20,7 @@ import (
 // because raft keeps them out of the data.
 func (v View) rivalsOf(entry *Machine) iter.Seq[MachineView] {
 	return func(yield func(MachineView) bool) {
-		if entry == nil || len(v.powerCuts()) == 0 {
+		if entry == nil || len(v.PowerCuts()) == 0 {
 			return
 		}
 		for _, n := range v.t.roster.Load().nodes {

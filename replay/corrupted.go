@@ -2,18 +2,33 @@ package replay
 
 import (
 	"slices"
+	"sort"
 
 	"raftscope/internal/base/raftvar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
+
+// Corruption is a change that "corrupt raft" has made.
+type Corruption struct {
+	raftvar.Change
+	Node  string
+	Life  uint32
+	Event int // the position of its catalog.AttrCorrupted
+	At    sm.Time
+}
+
+// Corruptions returns those so far, the oldest first. A window has all earlier ones too. Do not change the slice.
+func (v View) Corruptions() []Corruption {
+	all := items(&v.t.corruptions)
+	return slices.Clip(all[:sort.Search(len(all), func(i int) bool { return all[i].Event >= v.Events() })])
+}
 
 // noteCorruption handles catalog.AttrCorrupted.
 func (t *Timeline) noteCorruption(l *life, e *sm.Event, event uint32) {
 	set(&l.corrupted, event, true)
 	if change, ok := raftvar.ParseChange(e.Text); ok {
-		recorded.AddCorruption(t, recorded.Corruption{Change: change, Node: l.node.name, Life: l.number, Event: int(event), At: e.At})
+		push(&t.corruptions, Corruption{Change: change, Node: l.node.name, Life: l.number, Event: int(event), At: e.At})
 	}
 }
 
@@ -37,17 +52,17 @@ func (v View) pipelineDiffers(replication MachineView, p Progress) bool {
 	}
 
 	leader, peer, _ := replication.Ends()
-	isIgnored := func(c recorded.Corruption) bool {
+	isIgnored := func(c Corruption) bool {
 		return c.Pipelined && c.Node == leader && c.Field.Peer == peer && c.At >= replication.Since()
 	}
-	return len(p.Requests) > 0 || slices.ContainsFunc(recorded.Corruptions(v.t, v.Events()), isIgnored)
+	return len(p.Requests) > 0 || slices.ContainsFunc(v.Corruptions(), isIgnored)
 }
 
-func (v View) hasCorruptions() bool { return len(recorded.Corruptions(v.t, v.Events())) > 0 }
+func (v View) hasCorruptions() bool { return len(v.Corruptions()) > 0 }
 
 // hasCorruptedVoter reports whether a user has set a variable that a running node votes by.
 func (v View) hasCorruptedVoter() bool {
-	for _, x := range recorded.Corruptions(v.t, v.Events()) {
+	for _, x := range v.Corruptions() {
 		switch x.Field.Variable {
 		case raftvar.CurrentTerm, raftvar.LastLogTerm, raftvar.LastLogIndex:
 			if n := v.Node(x.Node); n.Up && n.Life == x.Life {
@@ -60,8 +75,8 @@ func (v View) hasCorruptedVoter() bool {
 
 // claimOf returns the change of commitIndex that has made an entry count as committed on its node. Raft itself does not act on such
 // a value. A leader applies by the index in its commitment (raft.go, leaderLoop), and a follower when a request raises its own.
-func (v View) claimOf(entry MachineView) (_ recorded.Corruption, ok bool) {
-	for _, c := range slices.Backward(recorded.Corruptions(v.t, v.Events())) {
+func (v View) claimOf(entry MachineView) (_ Corruption, ok bool) {
+	for _, c := range slices.Backward(v.Corruptions()) {
 		if c.Field.Variable != raftvar.CommitIndex || c.Node != entry.Node() || c.Life != entry.Life() || entry.key == nil {
 			continue
 		}
@@ -72,7 +87,7 @@ func (v View) claimOf(entry MachineView) (_ recorded.Corruption, ok bool) {
 			return c, isInForce && entry.key.Index <= c.New
 		}
 	}
-	return recorded.Corruption{}, false
+	return Corruption{}, false
 }
 
 // commitOf returns when raft committed a leader's entry. After a claim, no event shows that before the call of the FSM.
@@ -89,9 +104,9 @@ func (v View) commitOf(entry MachineView) (event uint32, at sm.Time, ok bool) {
 	return 0, 0, false
 }
 
-// missingFor returns an entry that a leader's log lacks after a change of a variable, although its next request to a peer needs it.
+// MissingFor returns an entry that a leader's log lacks after a change of a variable, although its next request to a peer needs it.
 // Otherwise, it returns 0. Raft reads the entry before the next index, and then one batch (replication.go, setupAppendEntries).
-func (v View) missingFor(leader, peer string) uint64 {
+func (v View) MissingFor(leader, peer string) uint64 {
 	l := v.life(leader)
 	if !v.hasCorruptions() || !l.leads() || v.clusterLine() == nil {
 		return 0
@@ -110,12 +125,5 @@ func (v View) missingFor(leader, peer string) uint64 {
 	return 0
 }
 
-func (t asWindow) Claim(events int, entry sm.ID) (event int, ok bool) {
-	v := t.At(events)
-	c, ok := v.claimOf(v.Machine(entry))
-	return c.Event, ok
-}
-
-func (t asWindow) MissingFor(events int, leader, peer string) uint64 {
-	return t.At(events).missingFor(leader, peer)
-}
+// Claim returns the change of commitIndex that has made an entry count as committed on its node.
+func (v View) Claim(entry *Machine) (_ Corruption, ok bool) { return v.claimOf(v.own(entry)) }

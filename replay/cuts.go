@@ -35,7 +35,7 @@ func (v View) cuts() *cutSet {
 		return kept
 	}
 	s := &cutSet{lines: len(all), links: map[link]bool{}}
-	for _, l := range v.injected().CutLinks() {
+	for _, l := range v.Injected().CutLinks() {
 		s.links[link{l.Node, l.Peer}] = true
 	}
 	v.t.cuts.Store(s)

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -43,10 +42,11 @@ func (t *Timeline) noteRewrite(e *sm.Event, event uint32, snapshot uint64) {
 	}
 }
 
-func (t asWindow) Rewrites(events int) (count int) {
-	for _, n := range t.roster.Load().nodes {
+// Rewrites returns how often a user has replaced the log or the snapshots of a node that had run.
+func (v View) Rewrites() (count int) {
+	for _, n := range v.t.roster.Load().nodes {
 		all := items(&n.rewrites)
-		count += sort.Search(len(all), func(i int) bool { return int(all[i].event) >= events })
+		count += sort.Search(len(all), func(i int) bool { return all[i].event >= v.n })
 	}
 	return count
 }
@@ -90,7 +90,7 @@ func (v View) keepsInSnapshot(r rewrite, n *node, entry *Machine) bool {
 	if r.way == reasons.LeftByPowerCut {
 		return !View{t: v.t, n: r.event + 1}.snapshotHasRival(n, entry)
 	}
-	c, _ := recorded.At(v.t, int(r.command)).Typed.(grammar.Forge)
+	c, _ := v.t.CommandAt(int(r.command)).Typed.(grammar.Forge)
 	return c.NoLog
 }
 
@@ -104,9 +104,10 @@ func (v View) keepsInLog(r rewrite, n *node, entry *Machine) bool {
 	return false
 }
 
-func (t asWindow) Departure(events int, entry sm.ID) reasons.Departure {
-	v := t.At(events)
-	m := v.Machine(entry)
+// Departure returns when and how the node of an entry's copy has lost that entry. It follows the copy through restarts. If the node
+// has got the entry again, that newer copy has a departure of its own.
+func (v View) Departure(entry *Machine) reasons.Departure {
+	m := v.own(entry)
 	if !m.Known() || !m.isRaftEntry() {
 		return reasons.Departure{}
 	}

@@ -149,7 +149,7 @@ func (e elector) endInMemory() catalog.Position {
 	then := e.v
 	agreesWithDisk := e.RaftLast == 0 && e.v.beforeReplacing(e.Name).n == e.v.n
 	for write := range e.v.Recent(catalog.Append, e.Name, failuresBack) {
-		if write.life != e.life.life || write.StateName() == catalog.Done || !e.v.t.Internal().IsLoaded(write.BornEvent()) {
+		if write.life != e.life.life || write.StateName() == catalog.Done || !e.v.t.IsLoaded(write.BornEvent()) {
 			break
 		}
 		then = e.v.t.At(write.BornEvent())

@@ -10,12 +10,14 @@ import (
 
 // This file and elector.go describe a moment to package election, which has the rules.
 
-func (t asWindow) Electorate(events int, entry sm.ID) *election.Cluster {
-	return t.At(events).electorate(stakeOf(t.Machine(entry)))
+// Electorate returns the logs of all nodes, and which of them have an entry. That may be nil.
+func (v View) Electorate(entry *Machine) *election.Cluster {
+	return v.electorate(stakeOf(v.t.own(entry)))
 }
 
-func (t asWindow) Terms(events int, node string) func(index uint64) uint64 {
-	return t.At(events).elector(node, stake{}).termAt
+// Terms returns a node's log, also before its first start. A term is 0 if the events do not say.
+func (v View) Terms(node string) func(index uint64) (term uint64) {
+	return v.elector(node, stake{}).termAt
 }
 
 // electorate returns all nodes as they bear on an entry, which may be zero.
@@ -43,7 +45,7 @@ func (v View) electorate(entry stake) *election.Cluster {
 		newestTerm = max(newestTerm, e.Term)
 	}
 
-	if !v.trustsCommits() {
+	if !v.TrustsCommits() {
 		c.Committed = catalog.Position{}
 	}
 	c.Unsound = v.hasCorruptedVoter() || v.isInDoubt(entry)

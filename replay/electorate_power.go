@@ -17,23 +17,21 @@ import (
 // A forgotten term or vote does no harm to the names of entries until somebody wins such a term. electorate_votes.go says who
 // still can, and contested.go has what a lost commit does to the data.
 
-// trustsCommits reports whether a commit proves that a majority will keep the entry. A leader also counts a copy that is only in
+// TrustsCommits reports whether a commit proves that a majority will keep the entry. A leader also counts a copy that is only in
 // a cache, and never takes back one that a follower has forgotten (commitment.go, match).
-func (v View) trustsCommits() bool {
+func (v View) TrustsCommits() bool {
 	isDirty := func(c nodeCache) bool { return c.IsDirty }
-	return !v.hasCorruptions() && len(v.powerCuts()) == 0 && !slices.ContainsFunc(v.allCaches(), isDirty)
+	return !v.hasCorruptions() && len(v.PowerCuts()) == 0 && !slices.ContainsFunc(v.allCaches(), isDirty)
 }
-
-func (t asWindow) TrustsCommits(events int) bool { return t.At(events).trustsCommits() }
 
 // withPower adds what a power cut would do to a node, or has done.
 func (e elector) withPower(n election.Node) election.Node {
 	if e.v.allCaches() == nil || e.life.life == nil {
 		return n
 	}
-	n.HasOldTerm = len(e.v.powerCuts()) > 0 && e.Term > 0 && e.Term < max(e.stored.Term, e.SnapTerm)
+	n.HasOldTerm = len(e.v.PowerCuts()) > 0 && e.Term > 0 && e.Term < max(e.stored.Term, e.SnapTerm)
 
-	cache := e.v.cache(e.Name)
+	cache := e.v.Cache(e.Name)
 	if !cache.IsDirty {
 		return n
 	}
@@ -79,7 +77,7 @@ type reelection struct {
 // reusedTerms returns the terms whose entries are in doubt if somebody wins a term now.
 func (v View) reusedTerms(term uint64) (terms catalog.Range, ok bool) {
 	terms.First = term
-	for _, cut := range v.powerCuts() {
+	for _, cut := range v.PowerCuts() {
 		if cut.ForgetsTerm() || cut.ForgetsVote() {
 			terms.Last = max(terms.Last, cut.Had.Term)
 		}
@@ -99,7 +97,7 @@ func (v View) isInDoubt(entry stake) bool {
 	if v.hasLateRival(entry) {
 		return true
 	}
-	return len(v.powerCuts()) > 0 && (v.isInReusedTerm(entry.Position) || v.mayReuseTerm(entry.Position) || v.mayBeSkipped(entry.machine))
+	return len(v.PowerCuts()) > 0 && (v.isInReusedTerm(entry.Position) || v.mayReuseTerm(entry.Position) || v.mayBeSkipped(entry.machine))
 }
 
 // isInReusedTerm reports whether an entry's term and index may also be those of another entry.

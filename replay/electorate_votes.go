@@ -69,14 +69,14 @@ func (m MachineView) voteRequestTo(voter string) MachineView {
 
 // canForgetVote reports whether a node's newest vote is only cached, and a power cut would let it vote in a term again.
 func (v View) canForgetVote(node string, term uint64) bool {
-	cache := v.cache(node)
+	cache := v.Cache(node)
 	_, voted := v.writtenVote(node)
 	return cache.IsDirty && voted > cache.Since && cache.Durable.Term <= term && term <= v.Node(node).Term
 }
 
 // hasForgottenVote reports whether such a power cut has happened.
 func (v View) hasForgottenVote(node string, term uint64) bool {
-	return slices.ContainsFunc(v.powerCuts(), func(cut reasons.PowerCut) bool {
+	return slices.ContainsFunc(v.PowerCuts(), func(cut reasons.PowerCut) bool {
 		return cut.Node == node && cut.ForgetsVote() && cut.Cache.Durable.Term <= term && term <= cut.Had.Term
 	})
 }

@@ -3,14 +3,14 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Excerpt leaves out the backlog of a node, except for the part that it applies meanwhile. That can be a million events.
-func (t asWindow) Excerpt(extend func() error) (keyframe.Excerpt, error) {
+// Excerpt returns the facts about the instants that extend appends, or its error. It leaves out the backlog of a node, except for
+// the part that the node applies meanwhile. That can be a million events.
+func (t *Timeline) Excerpt(extend func() error) (keyframe.Excerpt, error) {
 	from := t.Events()
 	var past []uint32
 	if from > 0 {
@@ -24,7 +24,7 @@ func (t asWindow) Excerpt(extend func() error) (keyframe.Excerpt, error) {
 	past = append(past, v.pastOfApplied(from)...)
 	x := keyframe.Excerpt{From: from, To: v.Events(), Past: t.carried(past)}
 	for _, at := range v.Commands() {
-		if recorded.At(t.Timeline, int(at)).Refused {
+		if t.CommandAt(int(at)).Refused {
 			x.Refused = append(x.Refused, int(at))
 		}
 	}
@@ -122,6 +122,7 @@ func spliceSteps[T, S any](lists map[string]*list[step[T]], all map[string][]key
 	}
 }
 
-func (t asWindow) IsLoaded(position int) bool {
+// IsLoaded reports whether the timeline has all events around a position: from its FirstEvent on, or in an excerpt.
+func (t *Timeline) IsLoaded(position int) bool {
 	return position >= t.FirstEvent() || slices.ContainsFunc(t.origin.excerpts, func(x keyframe.Excerpt) bool { return x.Has(position) })
 }

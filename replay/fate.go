@@ -39,7 +39,7 @@ func (v View) fate(entry *Machine) string {
 			return FateLost
 		}
 		// After a power cut, raft can truncate an entry that the same node has in its snapshot.
-		mayOutliveLogs := had.removed && len(v.powerCuts()) > 0
+		mayOutliveLogs := had.removed && len(v.PowerCuts()) > 0
 		if mayOutliveLogs || v.isContested(entry) {
 			if now := v.fateInSnapshots(entry); now != "" {
 				return now

@@ -3,7 +3,6 @@ package replay
 import (
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -11,7 +10,7 @@ import (
 
 // noteCommand remembers a command that was not refused, for later questions.
 func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
-	c := recorded.Parse(t, e.Text)
+	c := t.ParseCommand(e.Text)
 	if !c.Class.Passive() && c.Class != grammar.WorkClass {
 		t.injected.Take(View{t: t, n: at}.meaningOf(c, e.At))
 		t.live.calm.command(e, c)
@@ -21,12 +20,12 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	case grammar.Cut, grammar.Heal:
 		push(&t.cutting, at)
 	case grammar.Bandwidth:
-		recorded.AddBandwidth(t, int(at), typed)
+		push(&t.limits, rateLimit{typed, at})
 	case grammar.Cluster:
 		t.readClusterLine(e, at)
 	case grammar.Reload:
 		if typed.Node == cond.AllNodes || t.isNode(typed.Node) {
-			recorded.AddReload(t, int(at), typed)
+			t.noteReload(typed, at)
 		}
 	}
 	if c.Class == grammar.FaultClass {
@@ -35,9 +34,9 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 }
 
 // meaningOf returns the command after a view, with what its words mean there.
-func (v View) meaningOf(c recorded.Command, at sm.Time) faultlist.Command {
-	options, _ := recorded.Cluster(v.t)
-	meant := faultlist.Command{Command: c, Event: v.Events(), At: at, Options: options, Nodes: v.Roster()}
+func (v View) meaningOf(c grammar.RecordedCommand, at sm.Time) faultlist.Command {
+	options, _ := v.t.Options()
+	meant := faultlist.Command{RecordedCommand: c, Event: v.Events(), At: at, Options: options, Nodes: v.Roster()}
 
 	if f, _ := c.Typed.(grammar.Fault); f.Machine.Form != 0 {
 		if op := v.Find(f.Machine); op.Known() {
@@ -48,14 +47,13 @@ func (v View) meaningOf(c recorded.Command, at sm.Time) faultlist.Command {
 	return meant
 }
 
-func (v View) injected() faultlist.List { return v.t.injected.At(v.Events()) }
-
-func (t asWindow) Faults(events int) faultlist.List { return t.injected.At(events) }
+// Injected returns the faults that a user has injected.
+func (v View) Injected() faultlist.List { return v.t.injected.At(v.Events()) }
 
 // isToldToStop reports whether a node has got the command stop since its last start.
 func (v View) isToldToStop(node string) bool {
 	life := v.Newest(catalog.Node, node)
-	return life.Known() && v.injected().StopSince(node, life.BornEvent()) != nil
+	return life.Known() && v.Injected().StopSince(node, life.BornEvent()) != nil
 }
 
 // Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.

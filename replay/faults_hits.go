@@ -43,9 +43,10 @@ func (m MachineView) selectedBy() grammar.Ops {
 	return grammar.Ops{Kind: kind, Node: m.Node()}
 }
 
-func (t asWindow) LastEffect(events int, f *faultlist.Fault) sm.Time {
-	v := t.At(events)
-	ops, end := v.injected().Operations(f)
+// LastEffect returns when a spent fault that holds nothing stopped acting, or faultlist.Forever.
+func (v View) LastEffect(f *faultlist.Fault) sm.Time {
+	v = v.Later(0) // only events end an effect, and not the time that passes after the last one
+	ops, end := v.Injected().Operations(f)
 	if end > v.Now() { // the keyframe knows more than a moment before it
 		return faultlist.Forever
 	}

@@ -9,7 +9,7 @@ import (
 // The rules need every event from the start. So a window that is loaded from a keyframe gets their findings from the timeline that had them all.
 
 func findingOf(v rules.Violation, event uint32) keyframe.Finding {
-	return keyframe.Finding{Event: int(event), Violation: &v, Overridden: v.Overridden, App: v.App, Reason: *v.InternalReason()}
+	return keyframe.Finding{Event: int(event), Violation: &v, Overridden: v.Overridden, App: v.App, Reason: v.Reason}
 }
 
 // found keeps a finding.
@@ -18,7 +18,7 @@ func (t *Timeline) found(f keyframe.Finding) {
 	if f.Violation != nil {
 		v := *f.Violation
 		v.Overridden, v.App = f.Overridden, f.App
-		*v.InternalReason() = f.Reason
+		v.Reason = f.Reason
 		set(&t.broken, uint32(f.Event), v)
 		t.markNotable(uint32(f.Event))
 	}
@@ -29,7 +29,8 @@ func (t *Timeline) found(f keyframe.Finding) {
 	}
 }
 
-func (t asWindow) Know(found []keyframe.Finding) {
+// Know replaces the findings of Begin with a longer list.
+func (t *Timeline) Know(found []keyframe.Finding) {
 	t.known = found[min(len(items(&t.findings)), len(found)):]
 }
 

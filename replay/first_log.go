@@ -23,7 +23,7 @@ func (v View) firstLog(node string) *firstLog {
 		return nil
 	}
 
-	for _, f := range slices.Backward(v.injected().All()) {
+	for _, f := range slices.Backward(v.Injected().All()) {
 		forge, _ := f.Command.(grammar.Forge)
 		switch {
 		case !slices.Contains(forge.Nodes, node):

@@ -88,12 +88,10 @@ func (t *Timeline) forgedBefore(node string, event uint32) ForgedLog {
 	return ForgedLog{}
 }
 
-func (t asWindow) Mismatch(events int) reasons.Mismatch { return t.At(events).forgedMismatch() }
-
-// forgedMismatch compares the newest logs that a user has invented for the nodes.
-func (v View) forgedMismatch() reasons.Mismatch {
+// ForgedMismatch returns where the newest logs that a user has invented for the nodes break log matching.
+func (v View) ForgedMismatch() reasons.Mismatch {
 	logs := map[string]reasons.ForgedLog{}
-	for _, f := range v.injected().All() {
+	for _, f := range v.Injected().All() {
 		c, _ := f.Command.(grammar.Forge)
 		keepsLog := len(c.Terms) == 0 && !c.Empty && !c.NoLog && c.From == ""
 		if keepsLog {

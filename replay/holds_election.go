@@ -13,7 +13,7 @@ func (v View) holdsCanWin(c cond.CanWin) bool {
 	v = v.beforeRestarts()
 	all := v.electorate(stake{})
 	candidate := all.Candidate(c.Node)
-	return !all.Incomplete && (candidate.CanWin() || v.winsByTornVote(candidate))
+	return !all.Incomplete && (candidate.CanWin() || v.WinsByTornVote(candidate))
 }
 
 func (v View) sawCanWin(c cond.CanWin) string {
@@ -24,7 +24,7 @@ func (v View) sawCanWin(c cond.CanWin) string {
 	}
 
 	candidate := all.Candidate(c.Node)
-	if v.winsByTornVote(candidate) {
+	if v.WinsByTornVote(candidate) {
 		return c.Node + " can only win by the bug torn-vote"
 	}
 	if !candidate.CanWin() {
@@ -43,11 +43,11 @@ func (v View) holdsSafe(c cond.Safe) bool {
 func (v View) whyNothingIsSafe() string {
 	all := v.electorate(stake{})
 	for _, n := range all.Nodes {
-		if v.winsByTornVote(all.Candidate(n.Name)) {
+		if v.WinsByTornVote(all.Candidate(n.Name)) {
 			return "a torn vote can elect " + n.Name
 		}
 	}
-	if m := v.forgedMismatch(); m.Exists() {
+	if m := v.ForgedMismatch(); m.Exists() {
 		return m.String()
 	}
 	return ""

@@ -65,28 +65,25 @@ func (v View) copyOn(node string, entry *Machine) MachineView {
 	return MachineView{}
 }
 
-func (t asWindow) FirstCopy(events int, entry sm.ID) (first sm.ID) {
-	m := t.Machine(entry)
+// FirstCopy returns the oldest copy of an entry on any node, or the zero view.
+func (v View) FirstCopy(entry *Machine) (first MachineView) {
+	m := v.t.own(entry)
 	if m == nil || !m.isRaftEntry() {
-		return 0
+		return first
 	}
 
-	for c := range t.At(events).eachCopy(m) {
-		first = c.ID()
+	for c := range v.eachCopy(m) {
+		first = c
 	}
 	return first
 }
 
-func (t asWindow) CopyOn(events int, node string, entry sm.ID) sm.ID {
-	if c := t.At(events).copyOn(node, t.Machine(entry)); c.Known() {
-		return c.ID()
-	}
-	return 0
-}
+// CopyOn returns a node's newest copy of an entry, or the zero view. View.Entry can return another entry, if the term has had two leaders.
+func (v View) CopyOn(node string, entry *Machine) MachineView { return v.copyOn(node, v.t.own(entry)) }
 
 // hasTwin reports whether a node's entry only shares its term and index with this one, which may be nil.
 func (v View) hasTwin(node string, entry *Machine) bool {
-	if entry == nil || len(v.powerCuts()) == 0 {
+	if entry == nil || len(v.PowerCuts()) == 0 {
 		return false
 	}
 	own := v.Entry(node, entry.key.Term, entry.key.Index)

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/keyframe"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -200,16 +199,20 @@ func (m MachineView) truncatedLater() MachineView {
 	return MachineView{}
 }
 
-func (t asWindow) Unlinked(truncation sm.ID) catalog.Range {
-	m := t.View().Machine(truncation)
+// Unlinked returns the indexes that a real server's truncation removes without a link to their entries, or zero.
+func (t *Timeline) Unlinked(truncation *Machine) catalog.Range {
+	m := t.View().own(truncation)
 	if !m.Known() {
 		return catalog.Range{}
 	}
 	return m.unlinked()
 }
 
-func (t asWindow) Removes(events int, truncation sm.ID) (entries []sm.ID) {
-	m := t.At(events).Machine(truncation)
+// RemovedEntries returns the entries that a truncation removes or has tried to, by index. truncation may be nil.
+// The log cannot tell: a pipelined disk already has the new entries, and a restarted real server does not show the old ones.
+// On such a server, they can be copies in its earlier lives, to which no event links the truncation.
+func (v View) RemovedEntries(truncation *Machine) (entries []MachineView) {
+	m := v.own(truncation)
 	if !m.Known() {
 		return nil
 	}
@@ -218,24 +221,25 @@ func (t asWindow) Removes(events int, truncation sm.ID) (entries []sm.ID) {
 	links := slices.DeleteFunc(slices.Concat(m.inheritedRemovals(), m.Effects()), isOther)
 	slices.SortStableFunc(links, func(a, b Link) int { return cmp.Compare(a.Machine.key.Index, b.Machine.key.Index) })
 	for _, l := range links {
-		entries = append(entries, l.Machine.ID())
+		entries = append(entries, v.own(l.Machine))
 	}
 	return entries
 }
 
-func (t asWindow) Removals(events int, entry sm.ID) (truncations []sm.ID) {
-	m := t.At(events).Machine(entry)
+// Removals returns the truncations that remove a copy of an entry or have tried to, the oldest first.
+func (v View) Removals(entry *Machine) (truncations []MachineView) {
+	m := v.own(entry)
 	if !m.Known() {
 		return nil
 	}
 
 	for _, l := range m.Causes() {
 		if l.Role == catalog.Removes && l.Machine != nil && l.Machine.model() == catalog.Truncate {
-			truncations = append(truncations, l.Machine.ID())
+			truncations = append(truncations, v.own(l.Machine))
 		}
 	}
 	for _, op := range m.laterRemovals() {
-		truncations = append(truncations, op.ID())
+		truncations = append(truncations, v.Machine(op.ID()))
 	}
 	return truncations
 }

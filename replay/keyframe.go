@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -29,17 +28,18 @@ func (l *life) memberSteps() map[string]*list[step[*Members]] {
 	return map[string]*list[step[*Members]]{"newest": &l.members.newest, "committed": &l.members.committed}
 }
 
-func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
+// Keyframe returns the keyframe after the newest instant. ok is false if only the next event shows whether a command has run.
+func (t *Timeline) Keyframe() (k keyframe.Keyframe, ok bool) {
 	if t.unproven != nil {
 		return k, false
 	}
 	v := t.At(t.Events())
 	positions := v.selection(true)
 	damage := t.Damage()
-	k = keyframe.Keyframe{Point: t.Point(v.Events()), Unborn: slices.Clip(t.unborn), LeftOut: damage.Events, Reasons: damage.Reasons}
+	k = keyframe.Keyframe{Point: v.Point(), Unborn: slices.Clip(t.unborn), LeftOut: damage.Events, Reasons: damage.Reasons}
 	k.Carried = t.carried(positions)
 	for _, c := range k.Carried {
-		if c.Type == sm.Command && recorded.At(t.Timeline, c.Position).Refused {
+		if c.Type == sm.Command && t.CommandAt(c.Position).Refused {
 			k.Refused = append(k.Refused, c.Position)
 		}
 	}
@@ -59,7 +59,7 @@ func (t asWindow) Keyframe() (k keyframe.Keyframe, ok bool) {
 		k.Awaited = append(k.Awaited, m.ID())
 	}
 	slices.Sort(k.Awaited)
-	k.Faults = v.injected().Tallies(v.finalEffect)
+	k.Faults = v.Injected().Tallies(v.finalEffect)
 	return k, true
 }
 
@@ -125,7 +125,9 @@ func restoreSteps[T, S any](lists map[string]*list[step[T]], all map[string][]ke
 
 var errKeyframe = errors.New("the keyframe contradicts itself")
 
-func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
+// Begin makes a timeline that has only its kinds continue from a keyframe, which may be zero. It then checks no rules, and
+// shows the findings as it reaches their events.
+func (t *Timeline) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 	t.watcher, t.known = nil, found
 	if k.Events == 0 {
 		return nil
@@ -135,7 +137,7 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 	}
 	t.origin.Point, t.origin.unborn, t.unborn, t.rows.first = k.Point, k.Unborn, slices.Clip(k.Unborn), uint32(k.Events)
 	for _, at := range k.Refused {
-		recorded.SetRefused(t.Timeline, at, true)
+		t.setRefused(at, true)
 	}
 	if err := t.carry(k.Carried); err != nil {
 		return err
@@ -151,7 +153,7 @@ func (t asWindow) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 		kind.on(tally.Node).restore(tally.States)
 	}
 	for _, f := range k.Lives {
-		l := (View{t: t.Timeline, n: uint32(k.Events)}).life(f.Node)
+		l := (View{t: t, n: uint32(k.Events)}).life(f.Node)
 		if l.life == nil || !t.restore(l, f) {
 			return errKeyframe
 		}

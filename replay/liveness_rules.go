@@ -225,7 +225,7 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 	}
 
 	n := w.now.Node(leader)
-	if index := w.now.missingFor(leader, follower); index > 0 && n.Snapshot == 0 {
+	if index := w.now.MissingFor(leader, follower); index > 0 && n.Snapshot == 0 {
 		return leader + " " + reasons.LooksInVain(index, follower), m
 	}
 	if last := max(n.Last, n.Snapshot); n.Commit > last {

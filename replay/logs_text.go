@@ -246,7 +246,7 @@ func (v *logView) cells(l lifeView) string {
 
 // cacheMark returns what stands before the term of a stored entry that a power cut would take, or else "".
 func (v *logView) cacheMark(l lifeView, index uint64) string {
-	if v.cache(l.node.name).Holds(index, l.snapshot().Index) {
+	if v.Cache(l.node.name).Holds(index, l.snapshot().Index) {
 		return "°"
 	}
 	return ""

@@ -2,8 +2,6 @@ package replay
 
 import (
 	"raftscope/internal/base/reasons"
-	"raftscope/internal/grammar/recorded"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -16,10 +14,8 @@ func (v View) Lost(m *Machine) (why string, lost bool) {
 	return loss.String(), loss.Cause != reasons.NotLost
 }
 
-func (t asWindow) Loss(events int, message sm.ID) reasons.Loss {
-	v := t.At(events)
-	return v.loss(v.Machine(message).Machine)
-}
+// Loss returns why a message in flight, or its answer, will not arrive. It is the typed form of Lost.
+func (v View) Loss(message *Machine) reasons.Loss { return v.loss(v.own(message).Machine) }
 
 func (v View) loss(m *Machine) reasons.Loss {
 	w := v.Of(m)
@@ -57,7 +53,7 @@ func (m MachineView) ownLoss() reasons.Loss {
 		from, to = to, from
 	}
 	isLost := m.t().At(int(m.lastMove())+1).IsCut(from, to)
-	if options, _ := recorded.Cluster(m.t()); options.Retransmits() {
+	if options, _ := m.t().Options(); options.Retransmits() {
 		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 	}
 	if isLost {

@@ -92,7 +92,7 @@ func (v View) roleText(n *NodeState) string {
 	if n.Frozen {
 		role += ", frozen"
 	}
-	if v.cache(n.Name).NoSync {
+	if v.Cache(n.Name).NoSync {
 		role += ", no sync"
 	}
 	if n.Up {

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/calls"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -44,10 +43,8 @@ func (v View) OutcomesText(w io.Writer) error {
 	})
 }
 
-func (t asWindow) OutcomeRow(events int, call sm.ID) calls.Row {
-	v := t.At(events)
-	return v.outcomeRow(v.Machine(call))
-}
+// OutcomeRow returns the row of an attempt in the table of outcomes.
+func (v View) OutcomeRow(attempt *Machine) calls.Row { return v.outcomeRow(v.own(attempt)) }
 
 // shownFate returns a fate for a reader, who would take a bare "undecided" for "at risk".
 func (v View) shownFate(o Outcome) string {

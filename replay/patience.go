@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -102,10 +101,10 @@ func (v View) timeouts(first timing) (heartbeat, fast, slow float64) {
 			continue
 		}
 		factor := float64(catalog.ParseFactor(m.Text(catalog.AttrTimeouts)))
-		now, _ := recorded.Settings(v.t, v.Events(), m.Node())
+		now, _ := v.Settings(m.Node())
 		armed := now
 		if e := v.Newest(catalog.Election, m.Node()); e.isOpen() { // a reload may leave its timer running
-			armed, _ = recorded.Settings(v.t, e.BornEvent(), m.Node())
+			armed, _ = View{t: v.t, n: e.born}.Settings(m.Node())
 		}
 		heartbeat = max(heartbeat, factor*now.HeartbeatTimeout.Seconds())
 		fast = min(fast, factor*now.ElectionTimeout.Seconds())

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -17,13 +16,13 @@ import (
 func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 	push(&t.commands, at)
 	t.unproven = nil
-	before, c := View{t: t, n: at}, recorded.Parse(t, e.Text)
+	before, c := View{t: t, n: at}, t.ParseCommand(e.Text)
 	switch line := before.clusterLine(); {
-	case t.carrying && recorded.At(t, int(at)).Refused: // the keyframe has said so
+	case t.carrying && t.CommandAt(int(at)).Refused: // the keyframe has said so
 		return
 	case t.carrying || line == nil || e.Seq != uint64(at)+1 || c.Class.Passive(): // without all events, the state is not known
 	case before.refuses(c.Typed), !line.Wall && before.showsAtOnce(c.Typed):
-		recorded.SetRefused(t, int(at), true)
+		t.setRefused(int(at), true)
 		if !line.Wall { // the wall clock brings events anyway
 			t.unproven = &step[sm.Event]{at, *e}
 		}
@@ -36,7 +35,7 @@ func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 func (t *Timeline) proveCommand(next *sm.Event) {
 	if c := t.unproven; next.Type != sm.Command || next.Seq != c.value.Seq+1 {
 		t.unproven = nil
-		recorded.SetRefused(t, int(c.event), false)
+		t.setRefused(int(c.event), false)
 		t.noteCommand(&c.value, c.event)
 	}
 }
@@ -65,7 +64,7 @@ func (v View) runsRaft(node string) bool {
 
 // refuses reports whether the state of the cluster rules a command out. Only the writer may call it, for the newest event.
 func (v View) refuses(c grammar.Command) bool {
-	rules := v.injected().StandingRules()
+	rules := v.Injected().StandingRules()
 	switch c := c.(type) {
 	case grammar.Fault:
 		return c.Machine.Form == 0 && len(rules) == faultlist.RulesMax || c.Machine.Form != 0 && !v.Find(c.Machine).Known()
@@ -78,16 +77,16 @@ func (v View) refuses(c grammar.Command) bool {
 		m := v.Find(c.Machine)
 		return !m.Known() || !m.IsHeld()
 	case grammar.Heal:
-		return len(c.Left) > 0 && !slices.ContainsFunc(v.injected().CutLinks(), func(l faultlist.Target) bool { return grammar.Cut(c).Covers(l.Node, l.Peer) })
+		return len(c.Left) > 0 && !slices.ContainsFunc(v.Injected().CutLinks(), func(l faultlist.Target) bool { return grammar.Cut(c).Covers(l.Node, l.Peer) })
 	}
 	name := grammar.NodeOf(c)
 	if name == "" || name == grammar.LeaderNode {
 		return false
 	}
-	is, disk := v.Node(name), v.injected().Disk(name)
+	is, disk := v.Node(name), v.Injected().Disk(name)
 	alone := is.Up && is.Role == catalog.Alone
 	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.Full, Lost: len(disk.Unreadable) > 0}
-	n.NoSync = v.cache(name).NoSync
+	n.NoSync = v.Cache(name).NoSync
 	if n.Refuses(c) == nil {
 		return false
 	}

@@ -4,7 +4,6 @@ import (
 	"sort"
 
 	"raftscope/internal/base/election"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -16,14 +15,15 @@ import (
 //
 // Nobody has committed 3/3. But it is safe, so every later leader has it, and lacks 2/3.
 
-func (t asWindow) SafeRival(events int, entry sm.ID) (catalog.Position, bool) {
-	return t.At(events).safeRival(t.Machine(entry))
+// SafeRival returns a safe entry that conflicts with an entry. It has the same index or a lower one.
+func (v View) SafeRival(entry *Machine) (rival catalog.Position, ok bool) {
+	return v.safeRival(v.t.own(entry))
 }
 
 // safeRival returns a safe entry that no log can have together with this one, which may be nil.
 func (v View) safeRival(entry *Machine) (_ catalog.Position, ok bool) {
 	// Where commits prove nothing, a deposed leader may yet commit and apply its entry, whatever the others keep.
-	if !stakeOf(entry).exists() || !v.trustsCommits() {
+	if !stakeOf(entry).exists() || !v.TrustsCommits() {
 		return catalog.Position{}, false
 	}
 

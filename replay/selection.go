@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -233,7 +232,7 @@ func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
 func (s *selector) commandsAndNotes() {
 	all := s.Commands()
 	for i, at := range all {
-		c := recorded.At(s.t, int(at))
+		c := s.t.CommandAt(int(at))
 		_, writes := c.Typed.(grammar.Write)
 		_, reads := c.Typed.(grammar.Read)
 		if routine := writes || reads || c.Class == grammar.WaitClass; !routine || len(all)-i <= eventsKept {
@@ -341,7 +340,7 @@ func (v View) samples() []View {
 
 // aroundInstalls returns the moments at which the newest installs began and ended, if rates can make a loop of them last long.
 func (v View) aroundInstalls() (all []View) {
-	if !recorded.HasRates(v.t) {
+	if !v.t.HasRates() {
 		return nil
 	}
 	for request := range v.Recent(catalog.InstallRPC, v.NewestLeader(), keyframe.RareKept) {
@@ -391,7 +390,7 @@ func (s *selector) remembered() {
 	for _, m := range slices.Concat(items(&t.backups), items(&t.recoveries), s.ByKind(catalog.JoinedServer)) {
 		s.keep(m, 0)
 	}
-	for _, c := range recorded.Corruptions(t, s.Events()) {
+	for _, c := range s.Corruptions() {
 		s.event(uint32(c.Event))
 	}
 	for _, r := range items(&t.caches.reelections) {

@@ -3,14 +3,13 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/keyframe"
 )
 
 // truncation keeps what the newest injected truncation has lost. Its result stays on the screen for any length of time.
 func (s *selector) truncation() {
 	for _, at := range slices.Backward(s.Commands()) {
-		plan, ok := recorded.At(s.t, int(at)).Plan()
+		plan, ok := s.t.CommandAt(int(at)).Plan()
 		if !ok || plan.Loser == "" {
 			continue
 		}

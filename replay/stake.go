@@ -27,17 +27,15 @@ func (v View) stakeAt(at catalog.Position) stake {
 
 func (s stake) exists() bool { return s.Index > 0 }
 
-func (t asWindow) Risk(events int, entry catalog.Position) election.Risk {
-	v := t.At(events)
-	return v.safety(v.stakeAt(entry)).Risk
-}
+// Risk says whether an entry can still be lost. The entry needs no machine.
+func (v View) Risk(entry catalog.Position) election.Risk { return v.safety(v.stakeAt(entry)).Risk }
 
 // safety returns the risk of an entry of any age. If package election finds neither a rival nor a proof, the entry is still safe
 // if it is committed, or precedes a safe one.
 func (v View) safety(entry stake) election.Safety {
 	all := v.electorate(entry)
 	safety := all.Safety()
-	if safety.Risk == election.UnknownRisk && (v.isCommitted(entry) && v.trustsCommits() || v.precedesSafe(entry, all)) {
+	if safety.Risk == election.UnknownRisk && (v.isCommitted(entry) && v.TrustsCommits() || v.precedesSafe(entry, all)) {
 		safety.Risk = election.Safe
 	}
 	return safety
@@ -50,7 +48,7 @@ func (v View) isCommitted(entry stake) bool {
 
 // isCommittedTooEarly reports whether a node can win without a committed entry, with no further power cut.
 func (v View) isCommittedTooEarly(entry *Machine) bool {
-	if !v.hasCorruptions() && len(v.powerCuts()) == 0 {
+	if !v.hasCorruptions() && len(v.PowerCuts()) == 0 {
 		return false
 	}
 	safety := v.electorate(stakeOf(entry)).Safety()

@@ -11,12 +11,8 @@ import (
 // Package election assumes that voters compare logs. Raft skips that for a candidate that its disk already names in this term
 // (raft.go, requestVote). A vote is two writes, so a crash between them leaves such a vote: see the known bug torn-vote.
 
-func (t asWindow) WinsByTornVote(events int, c election.Candidate) bool {
-	return t.At(events).winsByTornVote(c)
-}
-
-// winsByTornVote reports whether torn votes give a candidate the majority that its log does not.
-func (v View) winsByTornVote(c election.Candidate) bool {
+// WinsByTornVote reports whether torn votes give a candidate the majority that its log does not.
+func (v View) WinsByTornVote(c election.Candidate) bool {
 	return !c.CanWin() && c.Log.Config.Elects(c.Name, func(voter string) bool {
 		n := v.Node(voter)
 		canStillAsk := slices.Contains(c.Newer, voter) && v.Node(c.Name).Term <= n.Term
@@ -47,7 +43,7 @@ func (v View) tornVote(n NodeState) string {
 
 // isUndone reports whether a power cut has undone a disk operation.
 func (m MachineView) isUndone() bool {
-	return slices.ContainsFunc(m.view().powerCuts(), func(cut reasons.PowerCut) bool {
+	return slices.ContainsFunc(m.view().PowerCuts(), func(cut reasons.PowerCut) bool {
 		events := m.events()
 		return cut.Undoes(m.Node(), int(events[len(events)-1]))
 	})

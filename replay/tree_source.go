@@ -67,8 +67,8 @@ func (s source) words() (long, brief string) {
 	return "", ""
 }
 
-// LacksTree implements keyframe.Window.
-func (t asWindow) LacksTree(root sm.ID) bool {
+// LacksTree reports whether the keyframe may have left out a part of a machine's tree.
+func (t *Timeline) LacksTree(root sm.ID) bool {
 	if t.FirstEvent() == 0 || t.hasTree(root) {
 		return false
 	}
@@ -92,7 +92,7 @@ func (t asWindow) LacksTree(root sm.ID) bool {
 }
 
 // hasOriginalOf reports whether a leader has created an entry after the keyframe. Then all of its copies are here.
-func (t asWindow) hasOriginalOf(entry *Machine) bool {
+func (t *Timeline) hasOriginalOf(entry *Machine) bool {
 	var oldest MachineView
 	for c := range t.View().eachCopy(entry) {
 		oldest = c
@@ -100,8 +100,8 @@ func (t asWindow) hasOriginalOf(entry *Machine) bool {
 	return oldest.Known() && oldest.BornEvent() >= t.FirstEvent() && oldest.isOriginal()
 }
 
-// SetHasTree implements keyframe.Window.
-func (t asWindow) SetHasTree(root sm.ID) {
+// SetHasTree says that the timeline has the whole tree of a machine. See LacksTree.
+func (t *Timeline) SetHasTree(root sm.ID) {
 	t.origin.treesMu.Lock()
 	defer t.origin.treesMu.Unlock()
 
@@ -111,7 +111,7 @@ func (t asWindow) SetHasTree(root sm.ID) {
 	t.origin.trees[root] = true
 }
 
-func (t asWindow) hasTree(root sm.ID) bool {
+func (t *Timeline) hasTree(root sm.ID) bool {
 	t.origin.treesMu.Lock()
 	defer t.origin.treesMu.Unlock()
 

@@ -261,7 +261,7 @@ func (b *branch) remark(blocker string) string {
 	if read := b.Number(catalog.AttrRead); read > 0 {
 		parts = append(parts, "(after "+human.Duration(sm.Time(read))+" to read it)")
 	}
-	if p := b.payload(); p.Known() {
+	if p := b.Payload(); p.Known() {
 		parts = append(parts, "("+p.WithWire()+")")
 	}
 	if answer := b.Answer(); answer != "" {

@@ -91,7 +91,7 @@ func (w *TreeWalk) Walk(root MachineView) {
 	clear(w.removals)
 	w.derived.reset()
 	w.Rows = w.Rows[:0]
-	w.partial = root.Known() && asWindow{root.t()}.LacksTree(root.ID())
+	w.partial = root.Known() && root.t().LacksTree(root.ID())
 	if !root.Known() {
 		return
 	}

@@ -25,7 +25,8 @@ func (l lifeView) termOnDisk() uint64 {
 	return cmp.Or(l.term(), l.forgedTerm)
 }
 
-func (t asWindow) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
+// OnlyReadLogs makes the log of a node that starts count as empty until the node has read it.
+func (t *Timeline) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
 
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
 func (t *Timeline) leaveLog(l, old *life, event uint32) {

@@ -15,9 +15,6 @@ import (
 // raftscope holds only a part of a long run in memory. Then most earlier events are blank, and have no type.
 func (t *Timeline) FirstEvent() int { return t.origin.Events }
 
-// Internal is for raftscope itself. What it returns can change in any release.
-func (t *Timeline) Internal() keyframe.Window { return asWindow{t} }
-
 // origin is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
 type origin struct {
 	keyframe.Point
@@ -33,38 +30,43 @@ type origin struct {
 // unbornMax limits the gaps between machines that a timeline remembers. Only a damaged recording has any.
 const unbornMax = 1024
 
-// asWindow implements keyframe.Window.
-type asWindow struct{ *Timeline }
+// Findings returns what the rules have found since the start of the run.
+func (t *Timeline) Findings() []keyframe.Finding { return items(&t.findings) }
 
-func (t asWindow) Findings() []keyframe.Finding { return items(&t.findings) }
-func (t asWindow) Watcher() *rules.Watcher      { return t.watcher }
+// Watcher returns what checks the safety rules, or nil.
+func (t *Timeline) Watcher() *rules.Watcher { return t.watcher }
 
-func (t asWindow) SetPlace(p keyframe.Place) { t.origin.place.Store(&p) }
+// SetPlace says where the timeline belongs in a long run.
+func (t *Timeline) SetPlace(p keyframe.Place) { t.origin.place.Store(&p) }
 
-func (t asWindow) Place() keyframe.Place {
+// Place returns what SetPlace has set, or the zero value.
+func (t *Timeline) Place() keyframe.Place {
 	if p := t.origin.place.Load(); p != nil {
 		return *p
 	}
 	return keyframe.Place{}
 }
 
-func (t asWindow) Point(events int) keyframe.Point {
-	v := t.At(events)
-	p := keyframe.Point{Events: v.Events(), Seq: v.Seq(), At: v.Now(), Instants: v.Instants(), Machine: t.origin.Machine}
+// Point returns the moment after the view's last event. The view must not be before the timeline's FirstEvent.
+func (v View) Point() keyframe.Point {
+	p := keyframe.Point{Events: v.Events(), Seq: v.Seq(), At: v.t.timeAt(v.n), Instants: v.Instants(), Machine: v.t.origin.Machine}
 	if all := v.Machines(); len(all) > 0 {
 		p.Machine = max(p.Machine, all[len(all)-1].ID())
 	}
 	return p
 }
 
-func (t asWindow) Forgotten(events int, node string, index uint64) uint64 {
-	if l := t.At(events).life(node); l.life != nil {
+// ForgottenTerm returns the term of an entry that a node has applied and still stores, but that has no machine in this window.
+// Otherwise it returns 0.
+func (v View) ForgottenTerm(node string, index uint64) uint64 {
+	if l := v.life(node); l.life != nil {
 		return l.forgottenTerm(index)
 	}
 	return 0
 }
 
-func (t asWindow) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
+// Touched returns the machines up to an ID that the events between two positions are about, in no order and with repeats.
+func (t *Timeline) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
 	for i := from; i < to; i++ {
 		w := t.rows.at(uint32(i))
 		if id := sm.ID(w.machine); id != 0 && id <= upTo {
@@ -77,8 +79,8 @@ func (t asWindow) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
 	return ids
 }
 
-func (t asWindow) TakeOver(from keyframe.Window) {
-	old := from.(asWindow)
+// TakeOver makes the timeline check the rules in place of one with the same last event. That one must get no more events.
+func (t *Timeline) TakeOver(old *Timeline) {
 	t.Know(old.Findings())
 	t.continueChecks(old.checks)
 	old.watcher = nil
@@ -153,6 +155,8 @@ func (t *Timeline) named(id sm.ID) *Machine {
 // onlyNamed reports whether a machine from named has no events.
 func (m *Machine) onlyNamed() bool { return m.life == nil }
 
-func (t asWindow) SetLesson(l *keyframe.Lesson) { t.lesson.Store(l) }
+// SetLesson notes that a lesson shows the run. It changes how faults are worded, and no fact.
+func (t *Timeline) SetLesson(l *keyframe.Lesson) { t.lesson.Store(l) }
 
-func (t asWindow) Lesson() *keyframe.Lesson { return t.lesson.Load() }
+// Lesson returns what SetLesson has set, or nil.
+func (t *Timeline) Lesson() *keyframe.Lesson { return t.lesson.Load() }

@@ -98,7 +98,7 @@ func (m *Model) goToChange(of target) bool {
 func (m *Model) goToChangeIn(of target, v replay.View) bool {
 	t := v.Timeline()
 	c, text, ok := of.lastChange(v)
-	switch term := t.Internal().Forgotten(v.Events(), of.node, of.index); {
+	switch term := t.At(v.Events()).ForgottenTerm(of.node, of.index); {
 	case !ok && term > 0: // a keyframe has the last change of everything else
 		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: of.node, Term: term, Index: of.index}
 		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {

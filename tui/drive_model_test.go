@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/internal/truncation"
@@ -171,7 +170,7 @@ func (c *cockpit) awaited() *sm.Kind { return c.m.subjects().awaited.kind }
 // actions returns the commands that have changed the cluster, oldest first.
 func (c *cockpit) actions() (all []string) {
 	for _, at := range c.run().View().Commands() {
-		if cmd := recorded.Parse(c.run(), c.run().Event(int(at)).Text).Typed; cmd != nil && grammar.Acts(cmd) {
+		if cmd := c.run().ParseCommand(c.run().Event(int(at)).Text).Typed; cmd != nil && grammar.Acts(cmd) {
 			all = append(all, cmd.String())
 		}
 	}

@@ -21,7 +21,7 @@ func (u *subjects) shownChoice(s *pane.Scene) (id sm.ID) {
 		return u.chosen
 	}
 
-	comesLater := u.chosen > v.Timeline().Internal().Point(v.Events()).Machine
+	comesLater := u.chosen > v.Point().Machine
 	if !comesLater || !s.Loaded || v.Timeline().Joined() {
 		return 0
 	}

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -35,7 +34,7 @@ func (d *display) legend() (legend latency.Legend) {
 // narratedStep returns the first event of the newest step that the narration tells of. A passive command has no sentence.
 func narratedStep(v replay.View) int {
 	t := v.Timeline()
-	isPassive := func(i int) bool { return t.Event(i).Type == sm.Command && recorded.At(t, i).Class.Passive() }
+	isPassive := func(i int) bool { return t.Event(i).Type == sm.Command && t.CommandAt(i).Class.Passive() }
 
 	last := v.Events() - 1
 	for last > t.FirstEvent() && isPassive(last) {

@@ -52,7 +52,7 @@ func TestCutTreeSaysSo(t *testing.T) {
 	c.keys("end")
 	c.hides("operations of this tree are loaded")
 
-	loaded := c.at().Timeline().Internal()
+	loaded := c.at().Timeline()
 	place := loaded.Place()
 	place.HasCutTrees = true
 	loaded.SetPlace(place)

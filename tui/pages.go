@@ -31,7 +31,7 @@ func (m *Model) markLesson() {
 
 	lesson := &keyframe.Lesson{Staging: m.walk().Staging()}
 	for _, v := range [...]replay.View{m.scene.View, m.scene.End} {
-		v.Timeline().Internal().SetLesson(lesson)
+		v.Timeline().SetLesson(lesson)
 	}
 }
 

@@ -30,7 +30,7 @@ func playable(s *pane.Scene) replay.MachineView {
 
 // firstVictim returns the oldest write whose entry a truncation has removed, or the zero view.
 func firstVictim(v replay.View, truncate replay.MachineView) (first replay.MachineView) {
-	for _, entry := range facts.RemovedEntries(v, truncate) {
+	for _, entry := range v.RemovedEntries(truncate.Machine) {
 		if w := v.Writer(entry.Machine); w.Known() && (!first.Known() || w.ID() < first.ID()) {
 			first = w
 		}

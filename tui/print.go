@@ -34,7 +34,7 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 		m.message.fail(pane.ErrNoTarget)
 		return
 	case c.What == grammar.PrintRules:
-		p.Rules = facts.RuleStates(v, facts.Injected(v).Rules())
+		p.Rules = facts.RuleStates(v, v.Injected().Rules())
 	case c.What == grammar.PrintLog && !isPast && dead != nil: // no event contains its stack
 		fmt.Fprintf(&out, "the cluster's process died: %s\n%s\nbefore that:\n", dead.Reason, dead.Stacks)
 	}

@@ -45,7 +45,7 @@ func (m *Model) isReplacement(was place.Waypoint) bool {
 	}
 
 	// Before its start, the old subject is nothing to return to.
-	hasOldSubject := was.Shown.Subject == 0 || was.Shown.Subject <= v.Timeline().Internal().Point(v.Events()).Machine
+	hasOldSubject := was.Shown.Subject == 0 || was.Shown.Subject <= v.Point().Machine
 
 	// The user has made the newest request, or follows a recording from one to the next.
 	isNextRequest := subject.Machine == v.LastExec().Machine && !u.isOffered()

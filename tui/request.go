@@ -32,7 +32,7 @@ func hasFailed(v replay.View, m replay.MachineView) bool {
 
 // isExposed reports whether a machine stands for a write of the user that power cuts can still take, or have taken. Its ok settles nothing.
 func isExposed(v replay.View, m replay.MachineView) bool {
-	if facts.TrustsCommits(v) || facts.IsTampered(v) && len(facts.PowerCuts(v)) == 0 {
+	if v.TrustsCommits() || facts.IsTampered(v) && len(v.PowerCuts()) == 0 {
 		return false
 	}
 

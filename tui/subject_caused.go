@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -52,8 +51,8 @@ func (c *lastCause) subject(v replay.View, request replay.MachineView) replay.Ma
 
 // add reads the command at a position.
 func (c *lastCause) add(t *replay.Timeline, event int) {
-	cmd := recorded.At(t, event)
-	if cmd.Class.Passive() || !recorded.IsGiven(t, event) {
+	cmd := t.CommandAt(event)
+	if cmd.Class.Passive() || !t.IsGiven(event) {
 		return
 	}
 
@@ -90,7 +89,7 @@ func (m *Model) causedSubject() sm.ID {
 	}
 
 	t := v.Timeline()
-	plan, _ := recorded.At(t, p.Event).Plan()
+	plan, _ := t.CommandAt(p.Event).Plan()
 	since := len(t.At(request.BornEvent()).Commands()) - len(t.At(p.Event+1).Commands())
 	if followsPlan := since > len(plan.Lines); followsPlan {
 		return 0

@@ -41,7 +41,7 @@ func TestEveryCopyOpensTheTreeOfItsEntry(t *testing.T) {
 		c := liveCockpit(t, "cluster seed=2 nodes=7", size[0], size[1], "run until leader", "write leader set x 1 wait", "advance 200ms")
 		original := c.at().Outcome(c.at().LastExec().Machine).Entry
 		for _, node := range c.at().Roster() {
-			entry := facts.CopyOn(c.at(), node, original)
+			entry := c.at().CopyOn(node, original)
 			c.command("root " + entry.Name())
 			if c.subject().Machine != original || c.selected() != entry {
 				t.Fatalf("%s opens %s, with %s selected", entry.Name(), c.subject().Name(), c.selected().Name())

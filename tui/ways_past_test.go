@@ -125,7 +125,7 @@ func (p *pastOfWrite) add(t *testing.T, v replay.View, write *replay.Machine) {
 	verdict := facts.VerdictOf(v, call, &progress)
 
 	// With writes in caches, the proof of safety can lapse for a while. That claims nothing, and the earlier promise must still hold.
-	isInDoubt := !facts.TrustsCommits(v) && (verdict == facts.VerdictCommittedInDoubt || verdict == facts.VerdictUncommitted)
+	isInDoubt := !v.TrustsCommits() && (verdict == facts.VerdictCommittedInDoubt || verdict == facts.VerdictUncommitted)
 	if verdict == facts.NoVerdict || isInDoubt {
 		return
 	}

@@ -38,7 +38,7 @@ func TestOnlyTestsRecordCommandsAndAnswers(t *testing.T) {
 		must(t, err)
 		defer rec.Close()
 		if c.inTest {
-			rec.Internal().Begin(t.Name(), c.mode)
+			rec.BeginTest(t.Name(), c.mode)
 		}
 		conf, store, snapshots, transport := singleServer()
 		w := rec.Wrap(conf, consuming{}, store, store, snapshots, transport)

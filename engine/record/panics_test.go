@@ -31,7 +31,7 @@ func recordBatch(t *testing.T, inTest bool, n int, respond func() []any) (failur
 	must(t, err)
 	defer rec.Close()
 	if inTest {
-		rec.Internal().Begin(t.Name(), payload.On)
+		rec.BeginTest(t.Name(), payload.On)
 	}
 	conf, store, snapshots, transport := singleServer()
 	fsm := rec.Wrap(conf, scripted{respond: respond}, store, store, snapshots, transport).FSM.(raft.BatchingFSM)

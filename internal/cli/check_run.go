@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
-	"raftscope/internal/loader"
 	"raftscope/internal/source"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -196,9 +195,9 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 		c.roller.EndInstant()
 		t := c.roller.Timeline()
 		if got.Complete && got.Lost == 0 {
-			loader.SetEnd(t, ended)
+			load.SetEnd(t, ended)
 		}
-		c.end, w = t.View(), t.Internal().Watcher()
+		c.end, w = t.View(), t.Watcher()
 	} else if w.EndInstant(); c.end.Timeline() != nil {
 		overdue = slices.DeleteFunc(c.end.BrokenRules(), func(v rules.Violation) bool { return !rules.IsLiveness(v.Rule) || v.Seq+1 < c.first })
 	}

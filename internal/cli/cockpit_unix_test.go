@@ -17,7 +17,6 @@ import (
 	"raftscope"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -69,7 +68,7 @@ func TestClusterFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	status, errs := shown(t, func(_ context.Context, src tui.Source, o tui.Options) error {
-		if got, _ := recorded.Cluster(src.Timeline); got.String() != want[0].String() {
+		if got, _ := src.Timeline.Options(); got.String() != want[0].String() {
 			t.Errorf("flags give %q, want %q", got, want[0])
 		}
 		if src.Seed != 7 || len(src.Timeline.View().Nodes()) != 5 || o.Theme != "light" || !o.ASCII || o.Stats == nil {

@@ -65,7 +65,7 @@ func spoilKeyframes(t *testing.T, path string) {
 	}
 	defer file.Close()
 
-	for _, at := range file.Internal().Windows {
+	for _, at := range file.Attachments().Windows {
 		if at.Kind != wire.FrameKeyframe {
 			continue
 		}

@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/sidejobs/servers/join"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -59,7 +58,7 @@ type followedServers struct {
 
 // reach lets time pass in the run. What hangs makes no events, but it gets older.
 func (f *followedServers) reach(p join.Present) {
-	recorded.SetEnd(f.newest(), p.At)
+	f.newest().SetEnd(p.At)
 	f.present.Store(&p)
 }
 

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/stores/archive"
 	"raftscope/internal/stores/store"
 	"raftscope/internal/window"
@@ -56,7 +55,7 @@ func reachOf(ctx context.Context, f *grammar.File) *reach {
 // addRecorded adds what some commands of a recording read. Their paths begin in the current folder.
 func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
 	for _, at := range run.Commands()[len(run.Timeline().At(first).Commands()):] {
-		if forge, ok := recorded.At(run.Timeline(), int(at)).Typed.(grammar.Forge); ok && forge.From != "" {
+		if forge, ok := run.Timeline().CommandAt(int(at)).Typed.(grammar.Forge); ok && forge.From != "" {
 			r.addStore(ctx, ".", forge.From)
 		}
 	}

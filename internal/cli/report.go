@@ -20,7 +20,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/scenario"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -134,7 +133,7 @@ func commandsOf(ctx context.Context, r *recording) ([]string, error) {
 // copiedFiles returns the raft.db files that the nodes started with: "n1 with alpha.db".
 func copiedFiles(t *replay.Timeline) (all []string) {
 	for _, at := range t.View().Commands() {
-		if forge, ok := recorded.At(t, int(at)).Done().(grammar.Forge); ok && forge.From != "" {
+		if forge, ok := t.CommandAt(int(at)).Done().(grammar.Forge); ok && forge.From != "" {
 			all = append(all, strings.Join(forge.Nodes, " and ")+" with "+filepath.Base(forge.From))
 		}
 	}

@@ -10,7 +10,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -28,8 +27,8 @@ func (b *Branch) commands(from, to int) []window.Command { return window.Command
 
 // action returns a command as an action. ok is false if it did not change the cluster.
 func (b *Branch) action(c window.Command) (a action, ok bool) {
-	a = action{recorded.Parse(b.run, c.Text).Typed, b.run.At(c.Event).Later(c.At)}
-	refused := recorded.At(b.run, c.Event).Refused || slices.Contains(b.refusals, c.Event)
+	a = action{b.run.ParseCommand(c.Text).Typed, b.run.At(c.Event).Later(c.At)}
+	refused := b.run.CommandAt(c.Event).Refused || slices.Contains(b.refusals, c.Event)
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !refused
 }
 
@@ -48,7 +47,7 @@ func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
 		counted := false      // the plan was the last action
 		last := -1            // the position of the last action
 		for _, c := range commands {
-			if next, ok := recorded.Parse(b.run, c.Text).Plan(); ok {
+			if next, ok := b.run.ParseCommand(c.Text).Plan(); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
 					began, counted = action{grammar.Truncate{}, b.run.At(c.Event).Later(c.At)}, false
 				}
@@ -110,8 +109,8 @@ func (b *Branch) firstDifference() string {
 	case b.parent == nil && len(all) > 0:
 		return b.run.Event(int(all[0])).Text
 	case b.parent != nil && b.shared == 0:
-		was, _ := recorded.Cluster(b.parent.run)
-		is, _ := recorded.Cluster(b.run)
+		was, _ := b.parent.run.Options()
+		is, _ := b.run.Options()
 		return cmp.Or(strings.Join(is.Changes(*was), " "), is.String())
 	case b.again > 0: // its first commands are the same as those of its parent
 		return fmt.Sprintf("page %d again", b.again)
@@ -131,7 +130,7 @@ func (b *Branch) firstDifference() string {
 // ownCommands returns the commands since the branch began, without those that only insert breakpoints.
 func (b *Branch) ownCommands() []window.Command {
 	return slices.DeleteFunc(b.commands(b.shared, b.run.Events()), func(c window.Command) bool {
-		return grammar.AboutBreakpoints(recorded.Parse(b.run, c.Text).Typed)
+		return grammar.AboutBreakpoints(b.run.ParseCommand(c.Text).Typed)
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/explain/rundiff"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/internal/window/overview"
@@ -195,7 +194,7 @@ func (b *Branch) empty() bool { return b.parent != nil && b.Events() == b.shared
 
 // Seed returns the seed of its cluster, or else the given one.
 func (b *Branch) Seed(otherwise uint64) uint64 {
-	if options, ok := recorded.Cluster(b.run); ok {
+	if options, ok := b.run.Options(); ok {
 		return options.Seed
 	}
 	return otherwise

@@ -1,7 +1,6 @@
 package debugger
 
 import (
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
 	"raftscope/replay"
 )
@@ -15,7 +14,7 @@ func (c *cluster) shareCounts(r Report) {
 	end = end.Later(max(end.Now(), r.At))
 
 	if standsStill := !t.WallClock() && (r.Err == nil || r.Refused); standsStill {
-		window.RunOf(t).Reports().Add(facts.Injected(end), end.Now(), r.Rules)
+		window.RunOf(t).Reports().Add(end.Injected(), end.Now(), r.Rules)
 	} else {
 		shareOldCounts(end, r.Rules)
 	}
@@ -23,5 +22,5 @@ func (c *cluster) shareCounts(r Report) {
 
 // shareOldCounts gives a run the counts that its cluster had reported by a moment.
 func shareOldCounts(by replay.View, rules []Rule) {
-	window.RunOf(by.Timeline()).Reports().AddOutdated(facts.Injected(by), by.Now(), rules)
+	window.RunOf(by.Timeline()).Reports().AddOutdated(by.Injected(), by.Now(), rules)
 }

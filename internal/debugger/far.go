@@ -141,7 +141,7 @@ func (c Cursor) WithSelected(subject sm.ID) Trip {
 // lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
 func lacks(t *replay.Timeline, id sm.ID) bool {
 	if !IsOlder(id, t) {
-		return t.Internal().LacksTree(id) // a new copy of an old entry
+		return t.LacksTree(id) // a new copy of an old entry
 	}
 	m := t.Machine(id)
 	return m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication

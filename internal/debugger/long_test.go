@@ -32,7 +32,7 @@ func TestKeptLongRunHasAnIndex(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	if digest, _ := file.Digest(); digest != s.Digest() || len(file.Internal().Windows) == 0 {
-		t.Errorf("it has digest %s and %d frames of an index, expected %s and some", digest, len(file.Internal().Windows), s.Digest())
+	if digest, _ := file.Digest(); digest != s.Digest() || len(file.Attachments().Windows) == 0 {
+		t.Errorf("it has digest %s and %d frames of an index, expected %s and some", digest, len(file.Attachments().Windows), s.Digest())
 	}
 }

@@ -71,5 +71,5 @@ func hasHad(t *replay.Timeline, id sm.ID) bool { return t.Machine(id) != nil || 
 
 // IsOlder reports whether a machine was born before the first event of a timeline.
 func IsOlder(id sm.ID, t *replay.Timeline) bool {
-	return id != 0 && id <= t.Internal().Point(t.FirstEvent()).Machine
+	return id != 0 && id <= t.At(t.FirstEvent()).Point().Machine
 }

@@ -14,7 +14,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/save/replace"
 	"raftscope/recorder"
@@ -178,7 +177,7 @@ func (r *recording) start(ctx context.Context, s *engine.Session) {
 		target.Path = unusedFile(target.Path, r.branch)
 	}
 
-	options, _ := recorded.Cluster(s.Timeline())
+	options, _ := s.Timeline().Options()
 	file, err := target.Create(options.Seed, s.Timeline().WallClock(), r.fail)
 	if err == nil {
 		err = s.Record(ctx, file)

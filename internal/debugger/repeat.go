@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/replay"
 )
@@ -53,7 +52,7 @@ func (d *Debugger) optionsWith(changes string) (grammar.Cluster, error) {
 	if err := d.CanFork(d.current.End()); err != nil {
 		return grammar.Cluster{}, err
 	}
-	old, _ := recorded.Cluster(d.current.run)
+	old, _ := d.current.run.Options()
 	options, err := old.With(changes)
 	switch {
 	case err != nil:

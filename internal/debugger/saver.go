@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/save/replace"
 	"raftscope/internal/scenario"
@@ -276,7 +275,7 @@ func (s *Saver) Origin(b save.Branch) save.Options {
 	if isUnconfirmed {
 		header.Versions = s.Opened.File.Header.Versions
 	}
-	if options, ok := recorded.Cluster(b.Run.Timeline()); ok { // branches can have different seeds
+	if options, ok := b.Run.Timeline().Options(); ok { // branches can have different seeds
 		header.Seed = options.Seed
 	}
 	return save.Options{Header: header, Payload: s.payload}

@@ -12,7 +12,6 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/notes"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -157,7 +156,7 @@ func readAfter(ctx context.Context, past replay.View, b save.Branch) (*engine.St
 
 func readsFiles(run *replay.Timeline) bool {
 	return slices.ContainsFunc(run.View().Commands(), func(at uint32) bool {
-		forge, ok := recorded.At(run, int(at)).Typed.(grammar.Forge)
+		forge, ok := run.CommandAt(int(at)).Typed.(grammar.Forge)
 		return ok && forge.From != ""
 	})
 }

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
@@ -66,7 +65,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 
 // removesOlder reports whether a removal of entries concerns a write that began before the picture.
 func (p *messagesPicture) removesOlder(truncate *replay.Machine) bool {
-	for _, entry := range facts.RemovedEntries(p.v, p.v.Of(truncate)) {
+	for _, entry := range p.v.RemovedEntries(p.v.Of(truncate).Machine) {
 		if w := p.v.Writer(entry.Machine); w.Known() && w.Born() < p.From {
 			return true
 		}

@@ -3,7 +3,6 @@ package draw
 import (
 	"cmp"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -124,7 +123,7 @@ func (s *steps) alike(a, b replay.MachineView) bool {
 	case kind == catalog.Entry:
 		term, index, _ := a.Position()
 		nextTerm, next, _ := b.Position()
-		return s.fold && term == nextTerm && index+1 == next && facts.CachingOf(s.v, a) == facts.CachingOf(s.v, b)
+		return s.fold && term == nextTerm && index+1 == next && s.v.Caching(a.Machine) == s.v.Caching(b.Machine)
 	case catalog.IsMessage(kind):
 		return a.Failed() && a.Reason() == b.Reason() && narrate.LabelOf(s.v, a.Machine) == narrate.LabelOf(s.v, b.Machine)
 	}

@@ -46,7 +46,7 @@ func (t *treePicture) removed(i int) bool {
 		return true
 	}
 	if _, _, ok := m.Position(); ok && m.Kind().Model() == catalog.Entry && m.Abandoned() {
-		m = facts.CopyOn(t.v, m.Node(), m.Machine)
+		m = t.v.CopyOn(m.Node(), m.Machine)
 	}
 	return m.Removed()
 }

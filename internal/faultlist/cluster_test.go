@@ -62,11 +62,11 @@ func reports(t *testing.T, options, line string, mayRefuse bool) (*replay.Timeli
 // describe returns all that the list knows at a moment.
 func describe(v replay.View) string {
 	var text strings.Builder
-	list := facts.Injected(v)
+	list := v.Injected()
 	for _, f := range list.All() {
 		fmt.Fprintln(&text, f.Origin, list.Status(f), list.Hits(f))
 		if list.IsSpent(f) {
-			fmt.Fprintln(&text, "spent, and acts until", v.Timeline().Internal().LastEffect(v.Events(), f))
+			fmt.Fprintln(&text, "spent, and acts until", v.LastEffect(f))
 		}
 	}
 	return text.String()
@@ -99,12 +99,12 @@ func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
 				t.Error("no window begins in the second half of the run")
 			}
 
-			end := facts.Injected(whole.View())
+			end := whole.View().Injected()
 			for _, rule := range end.Rules() {
 				if end.Hits(rule) == 0 {
 					t.Errorf("%s has never fired", rule.Command)
 				}
-				if rule.Ops.From == "" && end.IsSpent(rule) && whole.Internal().LastEffect(whole.Events(), rule) == faultlist.Forever {
+				if rule.Ops.From == "" && end.IsSpent(rule) && whole.At(whole.Events()).LastEffect(rule) == faultlist.Forever {
 					t.Errorf("%s is spent, but still acts", rule.Command)
 				}
 			}

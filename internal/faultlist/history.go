@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -46,7 +45,7 @@ const (
 
 // Command is a command that the cluster has run, with what its words meant at that moment.
 type Command struct {
-	recorded.Command
+	grammar.RecordedCommand
 	Event int
 	At    sm.Time
 

@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -17,9 +16,9 @@ import (
 func historyOf(line string) *faultlist.History {
 	h := new(faultlist.History)
 	run := replay.NewTimeline()
-	options, _ := recorded.Cluster(run)
+	options, _ := run.Options()
 	for i, text := range strings.Split(line, " ; ") {
-		h.Take(faultlist.Command{Command: recorded.Parse(run, text), Event: i, At: sm.Time(i), Options: options, Nodes: []string{"n1", "n2"}})
+		h.Take(faultlist.Command{RecordedCommand: run.ParseCommand(text), Event: i, At: sm.Time(i), Options: options, Nodes: []string{"n1", "n2"}})
 	}
 	return h
 }

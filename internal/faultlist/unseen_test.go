@@ -109,7 +109,7 @@ func compareInWindows(t *testing.T, options, line string) (unseen uint64) {
 		wantNoFalseClaim(t, part, cluster)
 	}
 
-	end := facts.Injected(whole.View())
+	end := whole.View().Injected()
 	for _, rule := range reported[whole.Events()] {
 		unseen += rule.Fired - end.Hits(end.Rule(rule.N))
 	}

@@ -39,7 +39,7 @@ func annotated(t *testing.T, path string, more ...[]byte) string {
 	unknown, _ := wire.NewFrame(200, 0, []byte("from the future"))
 	err = errors.Join(rec.Take([]sm.Event{{Seq: 1, Type: sm.Note, Text: "event"}}), NewWriter(rec).Attach(t.Context(), v))
 	for _, frame := range append(more, unknown) {
-		err = errors.Join(err, rec.Internal().Attach(frame))
+		err = errors.Join(err, rec.Attach(frame))
 	}
 	if err := errors.Join(err, rec.Close()); err != nil {
 		t.Fatal(err)

@@ -35,13 +35,13 @@ func (w *Writer) Attach(ctx context.Context, v Investigation) error {
 	if err != nil {
 		return err
 	}
-	return w.file.Internal().Attach(frame)
+	return w.file.Attach(frame)
 }
 
 func (w *Writer) attachJournal(b Branch) error {
 	for part := range slices.Chunk(b.Journal, wire.PayloadMax) {
 		frame, _ := wire.NewFrame(wire.FrameJournal, b.Number, part) // it fits
-		if err := w.file.Internal().Attach(frame); err != nil {
+		if err := w.file.Attach(frame); err != nil {
 			return err
 		}
 	}
@@ -131,7 +131,7 @@ func (w *branchWriter) Write(inner []byte) (int, error) {
 	}
 
 	w.frames++
-	return len(inner), w.file.Internal().Attach(frame)
+	return len(inner), w.file.Attach(frame)
 }
 
 // branchFramer is the framer of a branch.

@@ -72,7 +72,7 @@ func Of(held *window.File) (*File, error) {
 
 	f := &File{
 		Path: held.Path(), Header: rec.Header(),
-		held: held, info: info, last: rec.Last(), damaged: rec.Damaged() > 0, attached: rec.Internal().Investigation,
+		held: held, info: info, last: rec.Last(), damaged: rec.Damaged() > 0, attached: rec.Attachments().Investigation,
 	}
 	f.ending.Digest, f.ending.Complete = rec.Digest()
 	if err := f.readInvestigation(); err != nil {

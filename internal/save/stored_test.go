@@ -107,7 +107,7 @@ func attachedFrames(t *testing.T, path string) []wire.Located {
 	}
 	defer rec.Close()
 
-	return rec.Internal().Investigation
+	return rec.Attachments().Investigation
 }
 
 // Damage in one frame of the investigation is reported, costs no event of another frame, and invents none.

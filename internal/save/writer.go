@@ -60,15 +60,15 @@ type Mark struct {
 	room frames.Room
 }
 
-// Mark is that of wire.Writing.
+// Mark is that of recorder.File.
 func (w *Writer) Mark() (_ Mark, ok bool) {
-	m, ok := w.file.Internal().Mark()
+	m, ok := w.file.Mark()
 	return Mark{m, w.own}, ok
 }
 
-// CopyEvents is that of wire.Writing. It also fails if the file would be too small for them, without the other frames of the original.
+// CopyEvents is that of recorder.File. It also fails if the file would be too small for them, without the other frames of the original.
 func (w *Writer) CopyEvents(recording io.Reader, upTo Mark) error {
-	if err := w.file.Internal().CopyEvents(recording, upTo.Mark); err != nil {
+	if err := w.file.CopyEvents(recording, upTo.Mark); err != nil {
 		return err
 	}
 

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -61,7 +60,7 @@ func TestComing(t *testing.T) {
 // queueTime returns how long an AppendEntries can wait for others, which its due time does not include: for the one before it
 // on a deep pipeline, or for those that share a link with a rate.
 func queueTime(v replay.View, m *replay.Machine) sm.Time {
-	options, _ := recorded.Cluster(v.Timeline())
+	options, _ := v.Timeline().Options()
 	isCrowded := options.Inflight > grammar.DefaultCluster().Inflight || options.Bandwidth > 0
 	if m == nil || m.Kind().Model() != catalog.AppendRPC || !isCrowded {
 		return 0

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
@@ -376,7 +375,7 @@ func (c *comparison) replications() {
 }
 
 func (c *comparison) hasCorruptedNext(peer string) bool {
-	return slices.ContainsFunc(recorded.Corruptions(c.v.Timeline(), c.v.Events()), func(change recorded.Corruption) bool {
+	return slices.ContainsFunc(c.v.Corruptions(), func(change replay.Corruption) bool {
 		return change.Node == c.ours.Name && change.Field.Peer == peer && change.Pipelined
 	})
 }

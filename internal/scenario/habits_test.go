@@ -8,7 +8,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -22,7 +21,7 @@ func actionsOf(run *replay.Timeline) string {
 	commands := run.View().Commands()
 	for _, at := range commands {
 		e := run.Event(int(at))
-		if c := recorded.At(run, int(at)).Done(); c != nil && grammar.Acts(c) {
+		if c := run.CommandAt(int(at)).Done(); c != nil && grammar.Acts(c) {
 			since := float64(e.At-run.Event(int(commands[2])).At) / 1e9
 			all = append(all, strings.Replace(e.Text, grammar.ExpiryMark, fmt.Sprintf(" @%.1f", since), 1))
 		}
@@ -85,7 +84,7 @@ func TestExpiriesRepeat(t *testing.T) {
 	t.Parallel()
 	run := passed(t, ledByN1+"cut leader 2s; kill n3 500ms; run 1s; drop n2>all 50% 1s; step 20; run 8s; set x 1 wait")
 	end := run.View()
-	expiries := slices.DeleteFunc(slices.Clone(end.Commands()), func(at uint32) bool { return recorded.IsGiven(run, int(at)) })
+	expiries := slices.DeleteFunc(slices.Clone(end.Commands()), func(at uint32) bool { return run.IsGiven(int(at)) })
 	if len(expiries) != 3 || end.IsCut("n1", "n2") || !run.At(int(expiries[0])).IsCut("n1", "n2") {
 		t.Fatalf("the run has: %s", actionsOf(run))
 	}

@@ -8,7 +8,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -41,7 +40,7 @@ func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, 
 		}
 		t := around.Timeline()
 		at := max(m.At, t.Event(n-1).At)
-		for n < around.Events() && t.Event(n).At <= at && !recorded.IsGiven(t, n) {
+		for n < around.Events() && t.Event(n).At <= at && !t.IsGiven(n) {
 			n++
 		}
 		if n < around.Events() {

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )
@@ -20,10 +19,10 @@ func TestOverlappingFaultsRepeat(t *testing.T) {
 		disk n2 unreadable 1; disk n2 full for=100ms; disk n2 unreadable 2 for=200ms; stop n3 for=100ms; crash n3 for=250ms
 		run 1s; disk follower heal unreadable 1; set b 1 wait`)
 	for _, at := range run.View().Commands() {
-		if recorded.At(run, int(at)).Done() == nil {
+		if run.CommandAt(int(at)).Done() == nil {
 			t.Errorf("readers ignore %q", run.Event(int(at)).Text)
 		}
-		if !recorded.IsGiven(run, int(at)) {
+		if !run.IsGiven(int(at)) {
 			jump(t, run.At(int(at)+1), engine.SessionOptions{})
 		}
 	}

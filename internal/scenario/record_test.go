@@ -11,13 +11,13 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/loader"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
+	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -52,7 +52,7 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 		t.Errorf("digest %s (%v), the run's is %s", d, ok, v.Digest)
 	}
 	read = readBack(t, file)
-	loader.SetEnd(read, file.End())
+	load.SetEnd(read, file.End())
 	return v.Kept, read
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -57,7 +56,7 @@ func TestDerivedRefusals(t *testing.T) {
 				if err != nil && !failed { // some faults make raft panic
 					return false
 				}
-				got := recorded.At(run, at)
+				got := run.CommandAt(at)
 				missed := failed && !failure.TimedOut() && run.Events() == at+1 && !got.Refused
 				if got.Refused && !failed || missed && !hidden && slices.Contains(exact, form) {
 					t.Errorf("%s: derived refusal %v, but the cluster says: %v", cmd, got.Refused, err)

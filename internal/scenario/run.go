@@ -494,7 +494,7 @@ func (r *runner) conclude(v Verdict) {
 	if own.Serve == nil { // otherwise a single server has checked the calls
 		r.w.summary(v.History.Lines()...)
 	}
-	r.w.summary(forgottenLines(v.Kept.Internal().Watcher().Undecided())...)
+	r.w.summary(forgottenLines(v.Kept.Watcher().Undecided())...)
 	r.w.summary(knownbugs.Summary(v.Diagnoses)...)
 	for _, d := range v.Diagnoses {
 		if advice := own.Suggest(d.Class.Option()); advice != "" {

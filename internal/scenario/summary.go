@@ -124,7 +124,7 @@ type clientTally struct {
 
 // callOf returns a call so far. No event says when a caller gives up, so that follows from its client's command.
 func (t *clientTally) callOf(v replay.View, first *replay.Machine) calls.Call {
-	c := v.Timeline().Internal().Call(v.Events(), first.ID())
+	c := v.Call(first)
 	if timeout := t.started.CallerTimeout(c.Client); timeout > 0 {
 		took, _ := facts.Waited(v, first, facts.LastAttempt(v, first))
 		c.TimedOut = took >= timeout || c.Status == calls.Never

@@ -12,7 +12,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -130,7 +129,7 @@ func (c *corrupter) corruption() grammar.CorruptRaft {
 func (c *corrupter) checkRecord(run *replay.Timeline) {
 	want := slices.DeleteFunc(slices.Clone(c.lines), func(line string) bool { return !strings.HasPrefix(line, "corrupt raft") })
 	var got []string
-	for _, change := range recorded.Corruptions(run, run.Events()) {
+	for _, change := range run.At(run.Events()).Corruptions() {
 		got = append(got, fmt.Sprintf("corrupt raft %s %s=%d", change.Node, change.Field, change.New))
 	}
 	if !slices.Equal(got, want) {
@@ -181,7 +180,7 @@ func (c *corrupter) checkWindows(run *replay.Timeline) {
 
 func (c *corrupter) checkSameEnd(what string, got, want replay.View) {
 	describe := func(v replay.View) string {
-		return fmt.Sprintf("%+v", []any{recorded.Corruptions(v.Timeline(), v.Events()), v.Node("n1"), v.Node("n2"), v.Node("n3")})
+		return fmt.Sprintf("%+v", []any{v.Corruptions(), v.Node("n1"), v.Node("n2"), v.Node("n3")})
 	}
 	if describe(got) != describe(want) {
 		c.t.Errorf("%s has\n%s, expected\n%s", what, describe(got), describe(want))

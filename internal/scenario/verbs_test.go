@@ -7,7 +7,6 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -36,7 +35,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 		var texts []string
 		for _, at := range end.Commands() {
 			text := end.Timeline().Event(int(at)).Text
-			if recorded.At(end.Timeline(), int(at)).Done() == nil {
+			if end.Timeline().CommandAt(int(at)).Done() == nil {
 				t.Errorf("readers take %q for refused. Correct replay/refused.go", text)
 			}
 			texts = append(texts, text)

@@ -39,7 +39,7 @@ func ClusterAt(v replay.View) Cluster {
 		IsFrozen: func(node string) bool { return v.Node(node).Frozen },
 		IsFull:   func(node string) bool { return resolve.Node(v, node).Full },
 		PreVote:  !facts.OptionsOf(v).PreVoteDisabled,
-		Rules:    len(facts.Injected(v).Rules()),
+		Rules:    len(v.Injected().Rules()),
 		pending:  earlier.BlocksAnother(),
 	}
 }

@@ -17,7 +17,7 @@ import (
 // planLoss plans for the write or the entry that a command names.
 func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
 	if c.OnlyReadLogs { // a node that is just starting has its entries, although it has not read them yet
-		logs := c.View.Timeline().Internal()
+		logs := c.View.Timeline()
 		logs.OnlyReadLogs(false)
 		defer logs.OnlyReadLogs(true)
 	}

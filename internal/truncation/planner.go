@@ -115,7 +115,7 @@ func (p *planner) possible(node string, from uint64) error {
 
 	isCommitted := from != 0 && from <= p.highestCommit()
 	switch last := p.View.Node(node).Last; {
-	case isCommitted && !facts.TrustsCommits(p.View):
+	case isCommitted && !p.View.TrustsCommits():
 		return fmt.Errorf("entry %d is committed, so there is no plan to lose it", from)
 	case isCommitted:
 		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)

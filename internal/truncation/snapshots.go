@@ -3,7 +3,6 @@ package truncation
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 )
 
@@ -15,7 +14,7 @@ const takeoverEntriesMax = 1000
 func snapshotMayReplace(v replay.View, from uint64) bool {
 	return slices.ContainsFunc(v.Roster(), func(node string) bool {
 		log := v.LogSpan(node)
-		settings, _ := facts.SettingsOf(v, node)
+		settings, _ := v.Settings(node)
 		isCompacted := log.Covered() > 0 && (log.First == 0 || log.First >= from)
 		mayCompact := log.Last+takeoverEntriesMax >= from+settings.TrailingLogs
 		return isCompacted || mayCompact

@@ -5,7 +5,6 @@ import (
 	"sort"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -111,8 +110,8 @@ func (t *Tracker) follow(v replay.View) {
 
 // read reads the command at a position.
 func (t *Tracker) read(event int) {
-	c := recorded.At(t.run, event)
-	if len(t.all) > 0 && !c.Class.Passive() && recorded.IsGiven(t.run, event) {
+	c := t.run.CommandAt(event)
+	if len(t.all) > 0 && !c.Class.Passive() && t.run.IsGiven(event) {
 		t.actions = append(t.actions, event)
 	}
 	plan, ok := c.Plan()

@@ -178,7 +178,7 @@ func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoi
 		own = from.events
 	}
 	b.show(t, own)
-	return t.Internal().ResumeRules(rules)
+	return t.ResumeRules(rules)
 }
 
 // learnFrom takes what a branch knows of their common past, and r does not. The branch must have no events of its own yet.

@@ -15,7 +15,6 @@ import (
 	"weak"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/race"
@@ -66,7 +65,7 @@ func (f family) finish(r *window.Roller, whole *replay.Timeline) *window.Run {
 	}
 	r.EndInstant()
 	r.Timeline().Reach(whole.Now())
-	recorded.SetEnd(r.Timeline(), whole.Now())
+	r.Timeline().SetEnd(whole.Now())
 	return r.Run()
 }
 
@@ -96,7 +95,7 @@ func (f family) contents(run *window.Run) map[string]any {
 	all := ofMoment(end)
 	all["events"] = f.hashAll(end)
 	all["digest"] = digest
-	all["findings"] = asJSON(end.Timeline().Internal().Findings())
+	all["findings"] = asJSON(end.Timeline().Findings())
 	all["summaries"] = asJSON(run.Windows())
 	return all
 }
@@ -126,7 +125,7 @@ func checkBranches(t *testing.T, whole *replay.Timeline, positions []int) {
 		branch, _ := f.fork(parent, whole.EndOfInstant(position))
 		run := f.finish(branch, whole)
 		d.compare(fmt.Sprint("the end of the ", what, " from ", position), want, f.contents(run))
-		if !reflect.DeepEqual(run.Newest().Internal().Watcher(), plain.Newest().Internal().Watcher()) {
+		if !reflect.DeepEqual(run.Newest().Watcher(), plain.Newest().Watcher()) {
 			t.Errorf("the rules of the %s from %d end in another state", what, position)
 		}
 		return run
@@ -151,7 +150,7 @@ func forksIn(whole *replay.Timeline, seed uint64) (positions []int) {
 		positions = append(positions, r.IntN(whole.Events()))
 	}
 
-	found := whole.Internal().Findings()
+	found := whole.Findings()
 	for _, f := range found[:min(len(found), 3)] {
 		at := min(f.Event, whole.Events()-1)
 		before := whole.AtTime(whole.Event(at).At - 1).Events()
@@ -170,7 +169,7 @@ func TestBranchFindsAViolationThatBeganInItsParent(t *testing.T) {
 		"divergence": scenariotest.Lines(t, loaded+"corrupt fsm n2 count=1\nadvance 4s\nrestart n2\nadvance 4s"),
 	} {
 		t.Run(name, func(t *testing.T) {
-			if len(whole.Internal().Findings()) < 2 {
+			if len(whole.Findings()) < 2 {
 				t.Fatal("the rules find too little")
 			}
 			checkBranches(t, whole, forksIn(whole, 1))

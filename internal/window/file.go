@@ -41,7 +41,7 @@ func OpenFile(path string) (*File, error) {
 }
 
 func fileOf(first *frames.File) *File {
-	return &File{handle: first.Internal().File, header: first.Header(), size: first.Size(), mayGrow: !first.Complete()}
+	return &File{handle: first.Handle(), header: first.Header(), size: first.Size(), mayGrow: !first.Complete()}
 }
 
 // Close closes the file. A long run in it cannot load any more parts then.

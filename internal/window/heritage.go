@@ -80,13 +80,12 @@ func (r *Roller) addSavepoint() {
 		return
 	}
 
-	now := r.now.Internal()
-	rules, err := b.rules.add(now.SaveRules())
+	rules, err := b.rules.add(r.now.SaveRules())
 	if err != nil {
 		return
 	}
 	b.savepoints = append(b.savepoints, savepoint{
-		hashed: b.hashed, at: r.at, closes: len(b.closes), findings: len(now.Findings()), rules: rules,
+		hashed: b.hashed, at: r.at, closes: len(b.closes), findings: len(r.now.Findings()), rules: rules,
 	})
 }
 
@@ -98,7 +97,7 @@ func (r *Roller) publish() {
 
 	r.run.change(func(s *state) {
 		s.heritage = &heritage{
-			size: r.run.size, kinds: s.kinds, findings: r.now.Internal().Findings(),
+			size: r.run.size, kinds: s.kinds, findings: r.now.Findings(),
 			stored: s.windows, scratch: r.scratch, waiting: slices.Clone(r.waiting), closes: r.bequest.closes,
 			savepoints: r.bequest.savepoints, rules: r.bequest.rules.file,
 		}

@@ -46,7 +46,7 @@ func (r *recording) payload(kind wire.FrameKind, window int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return readPayload(r, listed.Internal().Windows, kind, window)
+	return readPayload(r, listed.Attachments().Windows, kind, window)
 }
 
 // summaries returns the summaries of an index for the events up to a number. It fails unless the whole index is intact.
@@ -57,7 +57,7 @@ func (r *recording) summaries(last uint64) (windows []Summary, err error) {
 	}
 
 	byWindow := map[int][]wire.Located{}
-	for _, at := range listed.Internal().Windows {
+	for _, at := range listed.Attachments().Windows {
 		if _, _, err := readFrame(r, at); err != nil {
 			return nil, err
 		}
@@ -120,7 +120,7 @@ func Attach(to *recorder.File, v replay.View) error {
 			all = append(all, framesOf(wire.FrameKeyframe, n, payload)...)
 		}
 		for i := 0; i < len(all) && err == nil; i++ {
-			err = to.Internal().Attach(all[i])
+			err = to.Attach(all[i])
 		}
 		if err != nil {
 			return err

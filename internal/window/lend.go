@@ -92,7 +92,7 @@ func branchWithKeyframe(ctx context.Context, v replay.View) (*Roller, []byte, er
 	if err != nil {
 		return nil, nil, err
 	}
-	k, ok := b.now.Internal().Keyframe()
+	k, ok := b.now.Keyframe()
 	if !ok {
 		return nil, nil, errNoKeyframe
 	}
@@ -112,10 +112,10 @@ func lendStart(ctx context.Context, begins, takesOver replay.View) ([]byte, erro
 		return nil, err
 	}
 	t.EndInstant()
-	past.Findings = t.Internal().Findings()
+	past.Findings = t.Findings()
 
 	facts, err := json.Marshal(past)
-	rules := t.Internal().SaveRules()
+	rules := t.SaveRules()
 	var answer []byte
 	for _, section := range append([][]byte{payload, facts, rules.Data}, rules.Blobs...) {
 		answer = binary.AppendUvarint(answer, uint64(len(section)))

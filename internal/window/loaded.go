@@ -24,7 +24,7 @@ func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 func LoadedFrom(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {
 		t := v.Timeline()
-		for i := from; i < min(v.Events(), t.FirstEvent()) && t.Internal().IsLoaded(i); i++ {
+		for i := from; i < min(v.Events(), t.FirstEvent()) && t.IsLoaded(i); i++ {
 			if !yield(i, t.Event(i)) {
 				return
 			}

@@ -14,7 +14,7 @@ func Open(path string, opt Options) (*Reader, error) {
 	}
 
 	r := &Reader{Loader: l}
-	if first := l.Internal().File; first != nil { // else it is a trace
+	if first := l.File(); first != nil { // else it is a trace
 		r.file = fileOf(first)
 		if !opt.Follow { // a follower must see the file itself, to notice that it grows or is replaced
 			first.ReadThrough(r.file)
@@ -69,7 +69,7 @@ func (r *Reader) roll(opt Options) {
 		r.roller.recorded = true
 		r.run.events = &recording{File: r.file, damage: anyDamage}
 	}
-	r.Loader.Internal().Target = storing{r.roller}
+	r.Loader.Target = storing{r.roller}
 }
 
 // useIndex sets r.run if the recording or the cache has a usable index.
@@ -104,7 +104,7 @@ func (r *Reader) useIndex(opt Options) {
 		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true, frugal: opt.Frugal,
 		kinds: kinds, windows: windows, events: events, index: index,
 	}
-	r.Loader.Internal().SkipEvents = true
+	r.Loader.SkipEvents = true
 }
 
 // findIndex returns an intact index of the events up to a number, or nil. It holds one in the cache open, because any other

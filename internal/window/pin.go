@@ -73,15 +73,15 @@ func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref)
 	if whole {
 		p.setHasTrees(v)
 	} else {
-		place := v.Timeline().Internal().Place()
+		place := v.Timeline().Place()
 		place.HasCutTrees = true
-		v.Timeline().Internal().SetPlace(place)
+		v.Timeline().SetPlace(place)
 	}
 	return v, whole, nil
 }
 
 // HasCutTrees reports whether With has loaded a timeline, and has reached PinnedMax.
-func HasCutTrees(t *replay.Timeline) bool { return t.Internal().Place().HasCutTrees }
+func HasCutTrees(t *replay.Timeline) bool { return t.Place().HasCutTrees }
 
 // direction says which links of a machine lead to more pins.
 type direction uint8
@@ -261,9 +261,9 @@ func (p *pins) addRoot(id sm.ID) {
 func (p *pins) setHasTrees(v replay.View) {
 	for _, id := range p.roots {
 		for m := v.Machine(firstAttempt(v, id)); m.Known(); m = v.RetriedAs(m.Machine) {
-			v.Timeline().Internal().SetHasTree(m.ID())
+			v.Timeline().SetHasTree(m.ID())
 			if entry := v.Outcome(m.Machine).Entry; entry != nil {
-				v.Timeline().Internal().SetHasTree(entry.ID())
+				v.Timeline().SetHasTree(entry.ID())
 			}
 		}
 	}
@@ -365,12 +365,12 @@ func (p *pins) addLinked(g *graph) {
 // load returns the view in a timeline whose keyframe also carries the pins.
 func (p *pins) load() (replay.View, error) {
 	v, t := p.view, p.view.Timeline()
-	if len(p.order) == 0 || slices.Min(p.order) > t.Internal().Point(t.Events()).Machine { // none is born yet
+	if len(p.order) == 0 || slices.Min(p.order) > t.View().Point().Machine { // none is born yet
 		return v, nil
 	}
 
 	k, own, err := p.run.keyframeFor(max(Own(t), v.Events()-p.run.slack()))
-	newest := max(k.Machine, t.Internal().Point(t.FirstEvent()).Machine)
+	newest := max(k.Machine, t.At(t.FirstEvent()).Point().Machine)
 	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}

@@ -18,7 +18,7 @@ type unlinkedRemoval struct {
 
 func unlinkedRemovals(v replay.View) (all []unlinkedRemoval) {
 	for _, m := range v.ByKind(catalog.Truncate) {
-		if r := v.Timeline().Internal().Unlinked(m.ID()); r.Last > 0 {
+		if r := v.Timeline().Unlinked(m); r.Last > 0 {
 			all = append(all, unlinkedRemoval{onNode{m.ID(), m.Node()}, r})
 		}
 	}

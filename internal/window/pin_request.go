@@ -34,8 +34,8 @@ func firstRemoved(v replay.View, m replay.MachineView) replay.MachineView {
 	case m.Kind().Model() == catalog.Entry && (m.Removed() || m.RemovedBy().Known()):
 		return m
 	case m.Kind().Model() == catalog.Truncate:
-		for _, entry := range v.Timeline().Internal().Removes(v.Events(), m.ID()) {
-			return v.Machine(entry)
+		for _, entry := range v.RemovedEntries(m.Machine) {
+			return entry
 		}
 	}
 	return replay.MachineView{}

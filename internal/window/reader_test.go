@@ -117,7 +117,7 @@ func indexFrames(t *testing.T, path string) []wire.Located {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	return file.Internal().Windows
+	return file.Attachments().Windows
 }
 
 func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {

@@ -51,7 +51,7 @@ func TestReasonsSurviveTheIndex(t *testing.T) {
 	openTwice(t, "testdata/released/b9ca0549/recordings/wrong-commit.rsc", 200, func(end replay.View) {
 		var got []reasons.Violation
 		for _, broken := range end.BrokenRules() {
-			got = append(got, *broken.InternalReason())
+			got = append(got, broken.Reason)
 		}
 		isWanted := func(r reasons.Violation) bool { return reflect.DeepEqual(r, want) }
 		if !slices.ContainsFunc(got, isWanted) || got[0].Entry.Index == 0 {

@@ -38,9 +38,9 @@ func (r *Run) Reopen(end *replay.Timeline) bool {
 
 // TakeOver makes the roller append to a reopened run. The roller must come from Branch, at the end of that run.
 func (r *Roller) TakeOver(run *Run) {
-	place := r.now.Internal().Place()
+	place := r.now.Place()
 	place.Run = run
-	r.now.Internal().SetPlace(place)
+	r.now.SetPlace(place)
 
 	own := r.run.now()
 	run.change(func(s *state) { *s = own })

@@ -79,7 +79,7 @@ func NewRoller(opt RollerOptions) *Roller {
 }
 
 func (r *Roller) show(t *replay.Timeline, own int) {
-	t.Internal().SetPlace(keyframe.Place{Run: r.run, Own: own})
+	t.SetPlace(keyframe.Place{Run: r.run, Own: own})
 	r.now = t
 	r.run.change(func(s *state) { s.newest = t })
 }
@@ -106,7 +106,7 @@ func (r *Roller) AddKinds(kinds []sm.KindSpec) error {
 func (r *Roller) EndInstant() {
 	r.now.EndInstant()
 	if r.next != nil {
-		r.next.Internal().Know(r.now.Internal().Findings())
+		r.next.Know(r.now.Findings())
 		r.next.EndInstant()
 	}
 }
@@ -119,7 +119,7 @@ func (r *Roller) AppendPart(events []sm.Event) error {
 			return err
 		}
 		if r.next != nil {
-			r.next.Internal().Know(r.now.Internal().Findings())
+			r.next.Know(r.now.Findings())
 			r.next.AppendPart(events[:n]) // it has room if the other one has
 		}
 		if r.bequeaths() {
@@ -173,13 +173,13 @@ func (r *Roller) turn() error {
 		r.due = r.taken + int(r.run.size)
 		return nil
 	}
-	k, ok := r.now.Internal().Keyframe()
+	k, ok := r.now.Keyframe()
 	if !ok || k.Events == r.closed.Events {
 		return nil
 	}
 	if !r.opt.Forget {
 		summary := summarize(r.closed, r.now.At(k.Events), false)
-		summary.Liveness = r.now.Internal().Liveness()
+		summary.Liveness = r.now.Liveness()
 		r.waiting = append(r.waiting, closedWindow{summary, k})
 	}
 	r.closed, r.due = k.Point, r.taken+r.run.size.after(k)
@@ -193,13 +193,13 @@ func (r *Roller) turn() error {
 	}
 	r.began = keyframe.Point{Events: r.taken, At: k.At}
 	// If this keyframe is unusable, the timeline stays until the next one.
-	r.next, _ = begin(r.run.now().kinds, k, r.now.Internal().Findings())
+	r.next, _ = begin(r.run.now().kinds, k, r.now.Findings())
 	return nil
 }
 
 func (r *Roller) retire() error {
 	old, next := r.now, r.next
-	next.Internal().TakeOver(old.Internal())
+	next.TakeOver(old)
 	r.next = nil
 	r.show(next, next.Events())
 	if r.opt.Retired == nil {
@@ -244,7 +244,7 @@ func (r *Roller) store() error {
 // begin returns a timeline that continues from a keyframe, and checks no rules.
 func begin(kinds []sm.KindSpec, k keyframe.Keyframe, found []keyframe.Finding) (*replay.Timeline, error) {
 	t := replay.NewTimeline()
-	if err := cmp.Or(t.AddKinds(kinds), t.Internal().Begin(k, found)); err != nil {
+	if err := cmp.Or(t.AddKinds(kinds), t.Begin(k, found)); err != nil {
 		return nil, err
 	}
 	return t, nil

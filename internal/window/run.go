@@ -60,16 +60,16 @@ type indexFile interface {
 
 // RunOf returns the run of a timeline. If the timeline is not from this package, it is all of that run.
 func RunOf(t *replay.Timeline) *Run {
-	if r := t.Internal().Place().Run; r != nil {
+	if r := t.Place().Run; r != nil {
 		return r.(*Run)
 	}
 	r := &Run{size: usualSize, newest: t}
-	t.Internal().SetPlace(keyframe.Place{Run: r})
+	t.SetPlace(keyframe.Place{Run: r})
 	return r
 }
 
 // Own returns the position from which a timeline has enough past to answer as the whole run does.
-func Own(t *replay.Timeline) int { return t.Internal().Place().Own }
+func Own(t *replay.Timeline) int { return t.Place().Own }
 
 func (r *Run) now() state {
 	r.mu.Lock()
@@ -123,14 +123,14 @@ func (s state) last() keyframe.Point {
 		return p
 	}
 	v := s.newest.View()
-	p := s.newest.Internal().Point(v.Events())
+	p := s.newest.At(v.Events()).Point()
 	p.At = v.Now()
 	return p
 }
 
 func (s state) findings() (all []keyframe.Finding) {
 	if s.newest != nil {
-		return s.newest.Internal().Findings()
+		return s.newest.Findings()
 	}
 	for i := range s.windows {
 		all = append(all, s.windows[i].Findings...)

@@ -101,8 +101,7 @@ func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
 		return err
 	}
 
-	checker := s.checker.Internal()
-	watcher := checker.Watcher()
+	watcher := s.checker.Watcher()
 	watcher.EndInstant()
 	hasOtherSize := w.To.Events < s.due || w.To.At != dueAt
 	hasFinding := watcher.Count() > 0 || len(watcher.Divergences()) > 0 // the index is wrong, so the timeline must report it
@@ -110,8 +109,8 @@ func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
 		return errUnfit
 	}
 
-	checker.SetLiveness(w.Liveness)
-	rules, err := s.store.add(checker.SaveRules())
+	s.checker.SetLiveness(w.Liveness)
+	rules, err := s.store.add(s.checker.SaveRules())
 	if err != nil {
 		return err
 	}
@@ -127,7 +126,7 @@ func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
 func (s *skimmer) check(events []sm.Event) {
 	s.hashed.add(&s.digests, events)
 
-	watcher := s.checker.Internal().Watcher()
+	watcher := s.checker.Watcher()
 	for i := range events {
 		watcher.Take(&events[i])
 	}

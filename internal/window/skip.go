@@ -45,7 +45,7 @@ func (r *Roller) Skip(ctx context.Context, f Forecast, lender Lender) error {
 		return err
 	}
 	t.EndInstant()
-	if err := t.Internal().ResumeRules(imageOf(rest)); err != nil {
+	if err := t.ResumeRules(imageOf(rest)); err != nil {
 		return err
 	}
 

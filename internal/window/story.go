@@ -141,7 +141,7 @@ func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	then := v.Timeline().At(limit)
 	for id := range p.links {
 		if m := then.Machine(id); m.Known() && !isLongLived(m) {
-			synced := v.Timeline().Internal().Caching(limit, id).Event // a cached copy has no event for that
+			synced := then.Caching(m.Machine).Event // a cached copy has no event for that
 			to = max(to, afterLastEvent(m), synced)
 		}
 	}
@@ -156,8 +156,7 @@ func oldestRemoved(v replay.View, m replay.MachineView) int {
 		return oldest
 	}
 
-	for _, id := range v.Timeline().Internal().Removes(v.Events(), m.ID()) {
-		entry := v.Machine(id)
+	for _, entry := range v.RemovedEntries(m.Machine) {
 		term, index, _ := entry.Position()
 		for c := entry; c.Known(); c = v.Timeline().At(c.BornEvent()).Entry("", term, index) {
 			oldest = min(oldest, c.BornEvent())
@@ -201,13 +200,13 @@ func (p *pins) readStory(asked span) (*story, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := &story{start: t.Internal().Point(t.Events()), asked: asked}
-	found.Excerpt, err = t.Internal().Excerpt(func() error { return p.run.extend(p.ctx, t, asked.to) })
+	found := &story{start: t.View().Point(), asked: asked}
+	found.Excerpt, err = t.Excerpt(func() error { return p.run.extend(p.ctx, t, asked.to) })
 	if err != nil {
 		return nil, err
 	}
 
-	found.end = t.Internal().Point(t.Events())
+	found.end = t.View().Point()
 	p.run.change(func(s *state) { s.story = found })
 	return found, nil
 }

@@ -41,8 +41,7 @@ type Command struct {
 // summarize returns the summary of the events from a keyframe up to a view.
 func summarize(from keyframe.Point, v replay.View, final bool) Summary {
 	t := v.Timeline()
-	w := t.Internal()
-	s := Summary{Version: version(), From: from, To: w.Point(v.Events()), Final: final, Born: map[string]map[string]int{}, Calls: v.Calls()}
+	s := Summary{Version: version(), From: from, To: v.Point(), Final: final, Born: map[string]map[string]int{}, Calls: v.Calls()}
 	if final {
 		s.Ended = v.Now()
 	}
@@ -62,10 +61,10 @@ func summarize(from keyframe.Point, v replay.View, final bool) Summary {
 		_, index, _ := entry.Position()
 		s.Entries = catalog.Range{First: min(cmp.Or(s.Entries.First, index), index), Last: max(s.Entries.Last, index)}
 	}
-	s.Touches = rangesOf(w.Touched(from.Events, v.Events(), from.Machine))
+	s.Touches = rangesOf(t.Touched(from.Events, v.Events(), from.Machine))
 	s.Commands = commandsFrom(v, from.Events)
 	s.Overview = overview.DigestOf(v, from.Events)
-	for _, f := range w.Findings() {
+	for _, f := range t.Findings() {
 		if f.Event >= from.Events && (f.Event < v.Events() || final && f.Event == v.Events()) {
 			s.Findings = append(s.Findings, f)
 		}

@@ -96,8 +96,11 @@ func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete 
 // End returns when the run ended, which can be long after its last event. It is 0 if the recording does not say.
 func (f *File) End() sm.Time { return f.runEnd }
 
-// Internal is for raftscope itself. What it returns can change in any release.
-func (f *File) Internal() wire.Opened { return wire.Opened{File: f.file, Attachments: f.attached} }
+// Handle returns the open file. Do not close it.
+func (f *File) Handle() *os.File { return f.file }
+
+// Attachments lists the frames that are not part of the run.
+func (f *File) Attachments() wire.Attachments { return f.attached }
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

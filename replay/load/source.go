@@ -40,7 +40,7 @@ func From(src Source) *Loader {
 func newLoader(opt Options) *Loader {
 	l := &Loader{opt: opt, next: 1, progress: Progress{grew: time.Now()},
 		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
-	l.controls.Target = whole{replay.NewTimeline()}
+	l.Target = whole{replay.NewTimeline()}
 	return l
 }
 
@@ -48,7 +48,7 @@ func newLoader(opt Options) *Loader {
 func (l *Loader) readSource(ctx context.Context) error {
 	err := l.source.Read(ctx, filler{ctx, l})
 	if err == nil || ctx.Err() == nil { // else Run may continue in the middle of an instant
-		l.controls.Target.EndInstant()
+		l.Target.EndInstant()
 	}
 	p := &l.progress
 	p.Following, p.Awaited = false, ""
@@ -65,7 +65,7 @@ type filler struct {
 }
 
 // AddKinds implements Sink.
-func (f filler) AddKinds(kinds []sm.KindSpec) error { return f.controls.Target.AddKinds(kinds) }
+func (f filler) AddKinds(kinds []sm.KindSpec) error { return f.Target.AddKinds(kinds) }
 
 // Take implements Sink.
 func (f filler) Take(events []sm.Event) error {
@@ -97,7 +97,7 @@ func (f filler) Reached(done, total int64) {
 
 // Waits implements Sink.
 func (f filler) Waits(awaited string) {
-	f.controls.Target.EndInstant()
+	f.Target.EndInstant()
 	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()
 }

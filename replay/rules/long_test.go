@@ -81,9 +81,9 @@ func TestSavingChangesNoState(t *testing.T) {
 				continue
 			}
 
-			saved := persist.Save(w.Internal())
+			saved := persist.Save(w.Persist)
 			w = rules.NewWatcher()
-			if err := persist.Load(saved, w.Internal()); err != nil {
+			if err := persist.Load(saved, w.Persist); err != nil {
 				t.Fatal(err)
 			}
 		}

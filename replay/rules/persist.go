@@ -10,10 +10,8 @@ import (
 // A branch continues with the state that the rules had in its parent. This file lists that state. TestEveryFieldPersists names a
 // field that is missing here.
 
-// Internal is for raftscope itself. What it returns can change in any release.
-func (w *Watcher) Internal() persist.Fields { return w.persist }
-
-func (w *Watcher) persist(c *persist.Codec) {
+// Persist saves or loads the state of the rules.
+func (w *Watcher) Persist(c *persist.Codec) {
 	persist.Map(c, &w.kinds, persist.String, persistKind)
 	persist.Map(c, &w.states, persistKind, persist.To((*states).persist))
 	persist.Map(c, &w.machines, persist.Int, persistSubject)
@@ -395,10 +393,10 @@ func (v *Violation) persist(c *persist.Codec) {
 	persist.Slice(c, &v.Machines, persist.Int)
 	persist.Ints(c, &v.At)
 	persist.Ints(c, &v.Seq)
-	persist.Bools(c, &v.Overridden, &v.App, &v.reason.SplitsHistory)
-	persist.Strings(c, (*string)(&v.reason.Cause), &v.reason.Move.From, &v.reason.Move.To, &v.reason.SpelledOut)
-	persistPosition(&v.reason.Entry, c)
-	persistTampering(&v.reason.Tampering, c)
+	persist.Bools(c, &v.Overridden, &v.App, &v.Reason.SplitsHistory)
+	persist.Strings(c, (*string)(&v.Reason.Cause), &v.Reason.Move.From, &v.Reason.Move.To, &v.Reason.SpelledOut)
+	persistPosition(&v.Reason.Entry, c)
+	persistTampering(&v.Reason.Tampering, c)
 }
 
 func (d *Divergence) persist(c *persist.Codec) {

@@ -20,7 +20,7 @@ var subjects = []any{
 
 func TestEveryFieldPersists(t *testing.T) {
 	tier.OneShard(t)
-	persisttest.Complete(t, (*Watcher).persist, persisttest.Options{
+	persisttest.Complete(t, (*Watcher).Persist, persisttest.Options{
 		Constants: []any{catalog.Append},
 		Holds: map[reflect.Type][]any{
 			reflect.TypeFor[subject](): subjects,

@@ -53,18 +53,18 @@ var ownRules = []string{catalog.RuleStateVisible, catalog.RuleSnapshotFrozen, ca
 // withTampering adds to a violation what a user has broken before it.
 func (w *Watcher) withTampering(v Violation) Violation {
 	tampering := w.tampering
-	tampering.Outages = v.reason.Tampering.Outages
+	tampering.Outages = v.Reason.Tampering.Outages
 	if tampering.IsZero() || slices.Contains(ownRules, v.Rule) {
 		return v
 	}
 
 	postscript := tampering.Postscript()
-	reason := v.reason
+	reason := v.Reason
 	reason.Tampering = tampering
 	if reason.SpelledOut != "" {
 		reason.SpelledOut += postscript
 	}
-	v.reason = reason
+	v.Reason = reason
 
 	v.Sentence += postscript
 	v.Overridden = true

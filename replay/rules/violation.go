@@ -31,11 +31,9 @@ type Violation struct {
 	// App means that your own state machine or log store shows it. A run reports only its first such bug.
 	App bool `json:"-"`
 
-	reason reasons.Violation
+	// Reason says the same as the sentence, in values.
+	Reason reasons.Violation `json:"-"`
 }
-
-// InternalReason is for raftscope itself. What it returns can change in any release.
-func (v *Violation) InternalReason() *reasons.Violation { return &v.reason }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
 func (v Violation) String() string {
@@ -172,7 +170,7 @@ func (f *finding) keep() {
 	if f.reason.SpelledOut == f.v.Sentence {
 		f.reason.SpelledOut = ""
 	}
-	f.v.reason = f.reason
+	f.v.Reason = f.reason
 
 	f.v.At, f.v.Seq = f.w.at, f.w.seq
 	f.w.add(f.v)
@@ -180,10 +178,10 @@ func (f *finding) keep() {
 
 // Report adds a violation that was found elsewhere. It returns false if there are too many to keep it.
 func (w *Watcher) Report(v Violation) (kept bool) {
-	f := finding{w: w, v: v, reason: v.reason}
+	f := finding{w: w, v: v, reason: v.Reason}
 	f.v.Events = slices.Clone(v.Events)
 	f.blameCuts() // the caller decides what is a repetition
-	f.v.reason = f.reason
+	f.v.Reason = f.reason
 	return w.add(f.v)
 }
 

@@ -158,6 +158,6 @@ func (s badLog) LastIndex() (uint64, error) {
 
 // hasEntry reports whether a node stores an entry, with or without a machine.
 func hasEntry(v replay.View, node string, index uint64) bool {
-	isForgotten := v.Timeline().Internal().Forgotten(v.Events(), node, index) != 0
+	isForgotten := v.ForgottenTerm(node, index) != 0
 	return len(v.LogBetween(node, index, index)) > 0 || v.LogSpan(node).Untracked.Has(index) || isForgotten
 }

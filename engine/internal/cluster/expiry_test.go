@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm"
@@ -126,7 +125,7 @@ func (w *testWorld) give(line string) bool {
 	if err != nil && !errors.Is(err, ErrRefused) {
 		w.t.FailNow()
 	}
-	if err == nil && recorded.At(w.Timeline(), at).Refused {
+	if err == nil && w.Timeline().CommandAt(at).Refused {
 		w.t.Errorf("readers take %q as refused", line)
 	}
 	return err == nil

@@ -3,8 +3,6 @@ package cluster
 import (
 	"slices"
 	"testing"
-
-	"raftscope/internal/grammar/recorded"
 )
 
 const idleLeader = "run until leader ; advance 300ms"
@@ -94,7 +92,7 @@ func TestRefusedInterventions(t *testing.T) {
 			w.do(c.before)
 			at := w.Timeline().Events()
 			w.fails(ErrRefused, c.line, c.says)
-			if !recorded.At(w.Timeline(), at).Refused {
+			if !w.Timeline().CommandAt(at).Refused {
 				t.Errorf("readers do not see that %q was refused: %s", c.line, c.says)
 			}
 		})
@@ -112,7 +110,7 @@ func TestPipelineIgnoresNextIndex(t *testing.T) {
 		inWorld(t, "cluster leader=n1 "+c.option, func(w *testWorld) {
 			w.do(idleLeader, "corrupt raft n1 nextIndex[n2]=40")
 			v := w.Timeline().View()
-			change := recorded.Corruptions(v.Timeline(), v.Events())[0]
+			change := v.Corruptions()[0]
 			if next := v.Progress("n1", "n2").Next; change.String() != c.change || next != c.next {
 				t.Errorf("got %q and next index %d, expected %q and %d", change, next, c.change, c.next)
 			}

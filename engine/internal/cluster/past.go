@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -117,7 +116,7 @@ func (p *past) reach(now sm.Time) bool {
 }
 
 // shareFindings is needed because only the roller's timeline checks the rules.
-func (p *past) shareFindings() { p.pinned.Internal().Know(p.checked.Internal().Findings()) }
+func (p *past) shareFindings() { p.pinned.Know(p.checked.Findings()) }
 
 // read returns a timeline with the newest events and the named machines. It may collect garbage, so nothing else must be able to run.
 func (p *past) read() (*replay.Timeline, error) {
@@ -129,7 +128,7 @@ func (p *past) read() (*replay.Timeline, error) {
 		err = p.pin()
 	}
 	t = cmp.Or(p.pinned, t)
-	t.Internal().OnlyReadLogs(true) // a wait for a node's log also waits for its start. Recorded runs depend on that
+	t.OnlyReadLogs(true) // a wait for a node's log also waits for its start. Recorded runs depend on that
 	return t, err
 }
 
@@ -137,7 +136,7 @@ func (p *past) pin() error {
 	v, err := window.ForCondition(p.context(), p.checked.View(), p.named...)
 	if err == nil && v.Timeline() != p.checked {
 		p.pinned = v.Timeline()
-		recorded.SetEnd(p.pinned, 0) // the run continues
+		p.pinned.SetEnd(0) // the run continues
 	}
 	return err
 }

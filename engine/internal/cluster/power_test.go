@@ -30,7 +30,7 @@ func (w *testWorld) isLeftWith(node string, last uint64) {
 		w.t.Errorf("the log of %s ends at %d in its file, and at %d in the events; want %d", node, inFile, is.Last, last)
 	}
 
-	if _, err := os.Stat(filepath.Join(w.nodes[node].dir, nodedir.Durable)); err == nil || facts.CacheOf(v, node).IsDirty {
+	if _, err := os.Stat(filepath.Join(w.nodes[node].dir, nodedir.Durable)); err == nil || v.Cache(node).IsDirty {
 		w.t.Errorf("%s still has a cache", node)
 	}
 }

@@ -136,8 +136,8 @@ func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 
 	// In a long run, a plan sees the log of a node that is still starting. Digests depend on that.
 	isShort := t.FirstEvent() == 0
-	t.Internal().OnlyReadLogs(isShort)
-	defer t.Internal().OnlyReadLogs(true)
+	t.OnlyReadLogs(isShort)
+	defer t.OnlyReadLogs(true)
 
 	p, err := truncation.PlanFor(truncation.Cluster{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,

@@ -1,21 +1,6 @@
 package wire
 
-import (
-	"fmt"
-	"os"
-)
-
-// Attacher adds frames to a recording that are not part of its run.
-type Attacher interface {
-	// Attach writes a frame from NewFrame after the events so far. It only fails if the recording is closed.
-	Attach(frame []byte) error
-}
-
-// Opened is a recording that is open for reading. frames.File.Internal returns one.
-type Opened struct {
-	File *os.File
-	Attachments
-}
+import "fmt"
 
 // Attachments lists the frames of a recording that are not part of its run, in order.
 type Attachments struct {

@@ -1,21 +1,6 @@
 package wire
 
-import (
-	"hash/crc32"
-	"io"
-)
-
-// Writing is a recording that is being written. recorder.File.Internal returns one.
-type Writing interface {
-	Attacher
-
-	// Mark writes the pending events, and returns the place after them. ok is false if the recording has stopped, or cuts
-	// the payload.
-	Mark() (m Mark, ok bool)
-	// CopyEvents gives a recording without events those of another one up to a mark, and does not decode them. It fails unless
-	// they are intact. The recording may have some of them then, and is useless.
-	CopyEvents(recording io.Reader, upTo Mark) error
-}
+import "hash/crc32"
 
 // Mark is a place between two frames of events. It is also valid in a copy of them.
 type Mark struct {

@@ -31,7 +31,7 @@ func absence(v replay.View, node, peer string) Causes {
 func endOf(v replay.View, life replay.MachineView) (all Causes) {
 	if life.Known() && life.Number(catalog.AttrStopping) != 0 { // a shutdown can take long, or forever
 		began := v.Timeline().At(facts.SetAt(life, catalog.AttrStopping))
-		all = commandsOf(facts.Injected(began).StopSince(life.Node(), life.BornEvent()))
+		all = commandsOf(began.Injected().StopSince(life.Node(), life.BornEvent()))
 	}
 	if facts.IsIn(life, catalog.Crashed) || facts.IsIn(life, catalog.Stopped) {
 		all = append(all, facts.LastMove(life))

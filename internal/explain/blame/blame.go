@@ -11,10 +11,8 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -45,7 +43,7 @@ const minorPart = 5
 
 // commandAt returns the command at a position, if it has a type and the cluster has run it.
 func commandAt[C grammar.Command](v replay.View, position int) (c C, ok bool) {
-	c, ok = recorded.At(v.Timeline(), position).Done().(C)
+	c, ok = v.Timeline().CommandAt(position).Done().(C)
 	return c, ok
 }
 
@@ -61,18 +59,18 @@ func commandsOf(faults ...*faultlist.Fault) (all Causes) {
 
 // standing returns the faults of a kind that stand on a node, or on its link to a peer.
 func standing(v replay.View, kind faultlist.Kind, node, peer string) Causes {
-	return commandsOf(facts.Injected(v).On(kind, faultlist.Target{Node: node, Peer: peer})...)
+	return commandsOf(v.Injected().On(kind, faultlist.Target{Node: node, Peer: peer})...)
 }
 
 // newest returns the last fault whose command has a type and passes a test, if there is one. A nil test accepts all.
 func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
-	f, _ := faultlist.Newest(facts.Injected(v).All(), test)
+	f, _ := faultlist.Newest(v.Injected().All(), test)
 	return commandsOf(f)
 }
 
 // newestOn is newest among the faults of a kind on a node.
 func newestOn[C grammar.Command](v replay.View, kind faultlist.Kind, node string, test func(C) bool) Causes {
-	f, _ := faultlist.Newest(facts.Injected(v).BegunOn(kind, faultlist.Target{Node: node}), test)
+	f, _ := faultlist.Newest(v.Injected().BegunOn(kind, faultlist.Target{Node: node}), test)
 	return commandsOf(f)
 }
 

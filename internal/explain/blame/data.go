@@ -13,7 +13,7 @@ import (
 
 // Violation returns the faults of the operations that break an invariant, and the edits of their nodes. The view ends with it.
 func Violation(v replay.View, broken rules.Violation) (all Causes) {
-	all = Outages(v, broken.InternalReason().Tampering.Outages)
+	all = Outages(v, broken.Reason.Tampering.Outages)
 	if rules.IsLiveness(broken.Rule) {
 		for _, node := range broken.Nodes {
 			all = Join(all, Follower(v, node), Operation(v, v.Hung(node)))
@@ -44,7 +44,7 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 
 // Outages returns the commands that have cut the power of some nodes, and those that had stopped their syncs.
 func Outages(v replay.View, outages reasons.Outages) (all Causes) {
-	for _, cut := range facts.PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		seq := v.Timeline().Event(cut.Event).Seq
 		if slices.ContainsFunc(outages, func(o reasons.Outage) bool { return o.Seq == seq }) {
 			all = append(all, cut.Cache.Command, cut.Command)

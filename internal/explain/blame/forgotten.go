@@ -24,7 +24,7 @@ func PowerCutsBehind(v replay.View, attempt replay.MachineView) []reasons.PowerC
 }
 
 func (q *inquiry) powerCuts() (all []reasons.PowerCut) {
-	cuts := facts.PowerCuts(q.v)
+	cuts := q.v.PowerCuts()
 	if len(cuts) == 0 || q.entry == nil {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (q *inquiry) powerCuts() (all []reasons.PowerCut) {
 func (q *inquiry) namedByViolations() (all Causes) {
 	for _, m := range [...]*replay.Machine{q.attempt.Machine, q.entry} {
 		if b, ok := q.v.BrokenBy(m); ok {
-			all = Join(all, Outages(q.v, b.InternalReason().Tampering.Outages))
+			all = Join(all, Outages(q.v, b.Reason.Tampering.Outages))
 		}
 	}
 	return all

@@ -77,7 +77,7 @@ func commandOf(v replay.View, op replay.MachineView, by catalog.Hold) Causes {
 		return freeze(v, by.Node)
 	}
 
-	faults := facts.Injected(v)
+	faults := v.Injected()
 	if by.Rule > 0 {
 		return commandsOf(faults.Rule(by.Rule))
 	}

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -50,7 +49,7 @@ func rootsOf(v replay.View, position int) Causes {
 func asCommands(v replay.View, causes Causes) (all Causes) {
 	run := v.Timeline()
 	for _, position := range causes {
-		if recorded.At(run, position).Class == grammar.WorkClass {
+		if run.CommandAt(position).Class == grammar.WorkClass {
 			continue
 		}
 

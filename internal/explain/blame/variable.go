@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -14,7 +13,7 @@ import (
 
 // changes returns the commands that have changed some variables in a node's newest life.
 func changes(v replay.View, node string, matters func(raftvar.Change) bool) (all Causes) {
-	for _, c := range recorded.Corruptions(v.Timeline(), v.Events()) {
+	for _, c := range v.Corruptions() {
 		if c.Node == node && c.Life == v.Node(node).Life && matters(c.Change) {
 			all = Join(all, Causes{facts.CommandOf(v, c)})
 		}

@@ -178,7 +178,7 @@ func (r *reader) causeOfLosses(s facts.Setback) facts.LackCause {
 // unsent returns the cell of a node to which no request with the entry is on its way, or has failed in this term.
 func (r *reader) unsent() Cell {
 	origin := r.entry.Node()
-	hasAllRequests := facts.RecordsOf(r.v.Timeline()).Arrivals && !r.v.Timeline().Internal().LacksTree(r.entry.ID())
+	hasAllRequests := facts.RecordsOf(r.v.Timeline()).Arrivals && !r.v.Timeline().LacksTree(r.entry.ID())
 	if !hasAllRequests || r.Node == origin {
 		return Cell{Status: Pending}
 	}

@@ -90,7 +90,7 @@ func AccountOf(v replay.View, entry *replay.Machine) Account {
 func MayLackCopies(v replay.View, request replay.MachineView) bool {
 	o := v.Outcome(request.Machine)
 	isDecided := o.IsGone() || IsCommitted(o.Fate)
-	return isDecided && !request.Open() && v.Timeline().Internal().LacksTree(request.ID())
+	return isDecided && !request.Open() && v.Timeline().LacksTree(request.ID())
 }
 
 // On returns the row of a node. That of an unknown node is empty.
@@ -145,7 +145,7 @@ func (c *Copy) addLife(v replay.View, m replay.MachineView) {
 
 	c.addWrite(write)
 	c.addApply(m)
-	for _, op := range slices.Backward(RemovalsOf(v, m)) {
+	for _, op := range slices.Backward(v.Removals(m.Machine)) {
 		c.addRemoval(op)
 	}
 }
@@ -161,7 +161,7 @@ func (c *Copy) addArrival(m, handler, request replay.MachineView) {
 }
 
 func (c *Copy) addDeparture(v replay.View, m replay.MachineView) {
-	c.Departure = v.Timeline().Internal().Departure(v.Events(), m.ID())
+	c.Departure = v.Departure(m.Machine)
 	if c.Departure.Way != reasons.NotLeft {
 		c.Removed = Milestone{true, v.Timeline().Event(c.Departure.Event).At}
 	}

@@ -27,14 +27,9 @@ type Renewal struct {
 	Arrived, Stored, Confirmed, Committed, Applied Milestone
 }
 
-// CachingOf returns what has become of a copy that was stored without a sync. It is zero for other machines.
-func CachingOf(v replay.View, m replay.MachineView) reasons.Caching {
-	return v.Timeline().Internal().Caching(v.Events(), m.ID())
-}
-
 // ForgottenAt returns when a power cut took a copy. ok is false for any other machine.
 func ForgottenAt(v replay.View, m replay.MachineView) (_ sm.Time, ok bool) {
-	c := CachingOf(v, m)
+	c := v.Caching(m.Machine)
 	if c.State != reasons.Forgotten {
 		return 0, false
 	}
@@ -65,7 +60,7 @@ func (c *Copy) Latest() *Copy {
 // Raft never lowers a match index (commitment.go, match).
 func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, nodes []string) {
 	event, at, isCommitted := v.Of(entry).Entered(catalog.EntryCommitted)
-	if !isCommitted || len(PowerCuts(v.Timeline().At(event))) == 0 {
+	if !isCommitted || len(v.Timeline().At(event).PowerCuts()) == 0 {
 		return 0, nil
 	}
 
@@ -82,12 +77,12 @@ func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, 
 
 // addCaching adds a stored copy to a row that only has the newer ones so far.
 func (c *Copy) addCaching(v replay.View, m replay.MachineView) {
-	caching := CachingOf(v, m)
+	caching := v.Caching(m.Machine)
 	if isSameCopy := !c.Stored.Reached || c.IsFound && len(c.Lost) == 0; isSameCopy {
 		c.Caching = cmp.Or(c.Caching, caching)
 	}
 
-	for _, cut := range PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		if caching.State == reasons.Forgotten && caching.Event == cut.Event {
 			c.addLoss(LostCopy{m, cut})
 		}
@@ -113,5 +108,5 @@ func (c *Copy) addLoss(lost LostCopy) {
 // undoesRemoval reports whether a copy was durable, and its removal was in the cache that a power cut has taken.
 func undoesRemoval(v replay.View, cut reasons.PowerCut, m replay.MachineView) bool {
 	wasCached := m.Removed() && cut.Cache.Since < LastMove(m) && LastMove(m) < cut.Event
-	return wasCached && cut.Revives(IndexOf(m.Machine)) && CachingOf(v, m).State != reasons.Discarded
+	return wasCached && cut.Revives(IndexOf(m.Machine)) && v.Caching(m.Machine).State != reasons.Discarded
 }

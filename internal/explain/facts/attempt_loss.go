@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -73,7 +72,7 @@ func retriesAfterError(v replay.View, attempt replay.MachineView) bool {
 		return false
 	}
 
-	write, _ := recorded.At(v.Timeline(), int(commands[born-1])).Done().(grammar.Write)
+	write, _ := v.Timeline().CommandAt(int(commands[born-1])).Done().(grammar.Write)
 	return write.Retry
 }
 
@@ -91,7 +90,7 @@ func ClientCommand(v replay.View, attempt replay.MachineView) (_ grammar.Client,
 			continue
 		}
 
-		client, isStart := recorded.At(t, int(position)).Done().(grammar.Client)
+		client, isStart := t.CommandAt(int(position)).Done().(grammar.Client)
 		if !isStart {
 			continue
 		}

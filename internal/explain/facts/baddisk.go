@@ -18,7 +18,7 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 		return full, unreadable
 	}
 
-	disk := Injected(v).Disk(node)
+	disk := v.Injected().Disk(node)
 	isHealed := func(text string) bool {
 		index, _ := strconv.ParseUint(text, 10, 64)
 		return !slices.Contains(disk.Unreadable, index)
@@ -29,5 +29,5 @@ func BadDisk(v replay.View, node string) (full bool, unreadable string) {
 // FailsOnlyGrowth reports whether a node's disk is full, but still stores terms and votes, and removes entries.
 func FailsOnlyGrowth(v replay.View, node string) bool {
 	isFull, _ := BadDisk(v, node)
-	return isFull && Injected(v).Disk(node).OnlyGrowth
+	return isFull && v.Injected().Disk(node).OnlyGrowth
 }

@@ -204,5 +204,5 @@ func (b Ballot) Handler(x Vote) (first replay.MachineView) {
 
 // HasAllRequests reports whether a view has all that an election has sent. The loaded part of a long run can begin after it.
 func HasAllRequests(v replay.View, election replay.MachineView) bool {
-	return v.Timeline().Internal().IsLoaded(election.BornEvent())
+	return v.Timeline().IsLoaded(election.BornEvent())
 }

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -24,7 +23,7 @@ import (
 // Blockage is a changed variable that keeps its node from committing, sending or applying. The zero value means none.
 type Blockage struct {
 	Effect BlockageEffect
-	Change recorded.Corruption
+	Change replay.Corruption
 	Index  uint64 // see the effects
 	Peer   string
 }
@@ -48,8 +47,8 @@ const (
 func (b Blockage) Exists() bool { return b.Effect != 0 }
 
 // lastChange returns the newest change of a field in a node's present life. A leader's variables end with its leadership.
-func lastChange(v replay.View, node string, variable raftvar.Variable, peer string) (_ recorded.Corruption, ok bool) {
-	for _, c := range slices.Backward(recorded.Corruptions(v.Timeline(), v.Events())) {
+func lastChange(v replay.View, node string, variable raftvar.Variable, peer string) (_ replay.Corruption, ok bool) {
+	for _, c := range slices.Backward(v.Corruptions()) {
 		if c.Node != node || c.Field != (raftvar.Field{Variable: variable, Peer: peer}) {
 			continue
 		}
@@ -58,7 +57,7 @@ func lastChange(v replay.View, node string, variable raftvar.Variable, peer stri
 		isSameLife := IsOpen(life) && life.Life() == c.Life
 		return c, isSameLife && (!variable.Spec().OfLeader || LastMove(life) < c.Event)
 	}
-	return recorded.Corruption{}, false
+	return replay.Corruption{}, false
 }
 
 // CommitBlockage returns what keeps a leader from committing an entry, although enough followers have answered.
@@ -92,7 +91,7 @@ func hasMajority(v replay.View, leader string, index uint64) bool {
 }
 
 // hasCountedSince reports whether another match index has risen after a change. Only that makes raft count (commitment.go, match).
-func hasCountedSince(v replay.View, c recorded.Corruption) bool {
+func hasCountedSince(v replay.View, c replay.Corruption) bool {
 	then := At(v, c.At)
 	return slices.ContainsFunc(v.Voters(c.Node), func(voter string) bool {
 		return voter != c.Field.Peer && matchOf(v, c.Node, voter) > matchOf(then, c.Node, voter)
@@ -113,7 +112,7 @@ func SendBlockage(v replay.View, leader, peer string) Blockage {
 	}
 
 	next := v.Progress(leader, peer).Next
-	missing := MissingFor(v, leader, peer)
+	missing := v.MissingFor(leader, peer)
 	isInVain := missing > 0 && v.Node(leader).Snapshot == 0
 	if c, ok := lastChange(v, leader, raftvar.NextIndex, peer); ok && isInVain && next == c.New && missing < next {
 		return Blockage{EntryMissing, c, missing, peer}
@@ -134,18 +133,13 @@ func SendBlockage(v replay.View, leader, peer string) Blockage {
 }
 
 // SkippedBy returns the change that has raised a node's lastLogIndex over an index. The hole that this leaves outlasts a restart.
-func SkippedBy(v replay.View, node string, index uint64) (_ recorded.Corruption, ok bool) {
-	for _, c := range slices.Backward(recorded.Corruptions(v.Timeline(), v.Events())) {
+func SkippedBy(v replay.View, node string, index uint64) (_ replay.Corruption, ok bool) {
+	for _, c := range slices.Backward(v.Corruptions()) {
 		if c.Node == node && c.Field.Variable == raftvar.LastLogIndex && c.Old < index && index <= c.New {
 			return c, true
 		}
 	}
-	return recorded.Corruption{}, false
-}
-
-// MissingFor returns an entry that a changed variable makes a leader look for, although its log lacks it. Otherwise, it returns 0.
-func MissingFor(v replay.View, leader, peer string) uint64 {
-	return v.Timeline().Internal().MissingFor(v.Events(), leader, peer)
+	return replay.Corruption{}, false
 }
 
 // FollowerCommitBlockage returns what keeps a follower from taking over its leader's commit index. Raft limits that to its own last
@@ -182,22 +176,16 @@ func ApplyBlockage(v replay.View, node string) (b Blockage, first replay.Machine
 
 // ClaimOf returns the change of commitIndex that alone has put an entry into the state committed. That proves no majority, and
 // passes nothing to the FSM. ok is false for an entry in any other state.
-func ClaimOf(v replay.View, entry replay.MachineView) (c recorded.Corruption, ok bool) {
+func ClaimOf(v replay.View, entry replay.MachineView) (c replay.Corruption, ok bool) {
 	if !IsTampered(v) || !IsIn(entry, catalog.Committed) {
 		return c, false
 	}
-
-	event, ok := v.Timeline().Internal().Claim(v.Events(), entry.ID())
-	if !ok {
-		return c, false
-	}
-	upToIt := recorded.Corruptions(v.Timeline(), event+1)
-	return upToIt[len(upToIt)-1], true
+	return v.Claim(entry.Machine)
 }
 
 // CommandOf returns the position of the command that has made a change.
-func CommandOf(v replay.View, c recorded.Corruption) int {
-	if f, _ := faultlist.Newest[grammar.CorruptRaft](Injected(v.Timeline().At(c.Event)).All(), nil); f != nil {
+func CommandOf(v replay.View, c replay.Corruption) int {
+	if f, _ := faultlist.Newest[grammar.CorruptRaft](v.Timeline().At(c.Event).Injected().All(), nil); f != nil {
 		return f.Event
 	}
 	return c.Event

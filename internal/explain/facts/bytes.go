@@ -6,36 +6,27 @@ import (
 	"time"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
-
-// PayloadOf returns the bytes of a machine, if they matter. m may be the zero view.
-func PayloadOf(v replay.View, m replay.MachineView) recorded.Payload {
-	if !m.Known() {
-		return recorded.Payload{}
-	}
-	return recorded.PayloadOf(v.Timeline(), v.Events(), m.Kind().Model(), m)
-}
 
 // Shipment is a snapshot on its way from a leader's disk into a follower's state machine.
 type Shipment struct {
 	From, To string
 	// Step is the replication that reads it, the request that sends it, or the follower's write or restore.
 	Step replay.MachineView
-	recorded.Payload
+	replay.Payload
 }
 
 // ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
 func ShipmentTo(v replay.View, leader, follower string) (s Shipment, ok bool) {
 	options := OptionsOf(v)
-	bytesMatter := options.SnapshotSize > 0 || recorded.HasRates(v.Timeline())
+	bytesMatter := options.SnapshotSize > 0 || v.Timeline().HasRates()
 	if !bytesMatter || !v.Node(follower).Up {
 		return s, false
 	}
 	s = Shipment{From: leader, To: follower, Step: shipmentStep(v, leader, follower)}
-	s.Payload = PayloadOf(v, s.Step)
+	s.Payload = s.Step.Payload()
 	return s, s.Known()
 }
 
@@ -61,14 +52,14 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 // Oversized is a batch that needs longer on its link than its deadline allows. Raft sends the same entries again, or more.
 type Oversized struct {
 	Request replay.MachineView // the newest attempt
-	recorded.Payload
+	replay.Payload
 	Entries  int
 	Deadline time.Duration
 }
 
 // OversizedFor returns the next batch for a follower, if it can never meet its deadline.
 func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool) {
-	rate, all := recorded.Bandwidth(v.Timeline(), v.Events(), leader, follower), v.Requests(leader, follower)
+	rate, all := v.Bandwidth(leader, follower), v.Requests(leader, follower)
 	if rate == 0 || len(all) == 0 || !Follows(v, v, leader, follower) {
 		return b, false
 	}
@@ -82,7 +73,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 	} else if r.StateName() != catalog.Failed {
 		return b, false
 	}
-	options, _ := SettingsOf(v, leader)
+	options, _ := v.Settings(leader)
 	b = Oversized{
 		Request: r, Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate,
 		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout,
@@ -93,7 +84,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 
 // OversizedForMajority returns an oversized batch without which a leader has no majority.
 func OversizedForMajority(v replay.View, leader string) (b Oversized, ok bool) {
-	if !recorded.HasRates(v.Timeline()) {
+	if !v.Timeline().HasRates() {
 		return b, false
 	}
 	q := v.Quorum(leader)

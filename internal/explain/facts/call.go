@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/base/calls"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -28,11 +27,6 @@ func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
 		c.Told = ""
 	}
 	return c
-}
-
-// StatusOf classifies an attempt, which must exist in the view.
-func StatusOf(v replay.View, attempt *replay.Machine) calls.Status {
-	return v.Timeline().Internal().Status(v.Events(), attempt.ID())
 }
 
 // Waited returns the Took and the Pending of a call.

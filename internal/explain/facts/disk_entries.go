@@ -24,7 +24,7 @@ func DiskEntries(v replay.View, op replay.MachineView, limit int) (entries []*re
 
 	first, last, ok := op.Range()
 	if Is(op, catalog.Truncate) && ok && first <= last {
-		all := RemovedEntries(v, op)
+		all := v.RemovedEntries(op.Machine)
 		for _, entry := range all[max(0, len(all)-limit):] {
 			entries = append(entries, entry.Machine)
 		}

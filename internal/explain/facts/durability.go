@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,12 +41,12 @@ func DurabilityOf(v replay.View, op replay.MachineView) Durability {
 		end = LastEvent(op)
 	}
 
-	switch now := CacheOf(v, node); {
-	case !v.Timeline().Internal().Cache(end, node).NoSync:
+	switch now := v.Cache(node); {
+	case !v.Timeline().At(end).Cache(node).NoSync:
 		return Synced
 	case !tookEffect(op) && op.Number(catalog.AttrWrote) == 0:
 		return ForCache
-	case slices.ContainsFunc(PowerCuts(v), func(cut reasons.PowerCut) bool { return cut.Undoes(node, end) }):
+	case slices.ContainsFunc(v.PowerCuts(), func(cut reasons.PowerCut) bool { return cut.Undoes(node, end) }):
 		return Forgotten
 	case now.IsDirty && now.Since <= end:
 		return InCache
@@ -57,7 +56,7 @@ func DurabilityOf(v replay.View, op replay.MachineView) Durability {
 
 // CachedEntries returns the stored entries that a power cut would take from a node, or zero.
 func CachedEntries(v replay.View, node string) catalog.Range {
-	c := CacheOf(v, node)
+	c := v.Cache(node)
 	if !c.IsDirty {
 		return catalog.Range{}
 	}
@@ -71,7 +70,7 @@ func CachedEntries(v replay.View, node string) catalog.Range {
 
 // PowerCutNow returns what a power cut would do to a node. ok is false if its cache is empty. The end of its log has no term.
 func PowerCutNow(v replay.View, node string) (cut reasons.PowerCut, ok bool) {
-	c := CacheOf(v, node)
+	c := v.Cache(node)
 	if !c.IsDirty {
 		return cut, false
 	}
@@ -100,7 +99,7 @@ func PowerCutNow(v replay.View, node string) (cut reasons.PowerCut, ok bool) {
 
 // FlushDelay returns how long the oldest write stays in the cache of a node that does not sync.
 func FlushDelay(v replay.View, node string) time.Duration {
-	c, _ := recorded.At(v.Timeline(), CacheOf(v, node).Command).Done().(grammar.Disk)
+	c, _ := v.Timeline().CommandAt(v.Cache(node).Command).Done().(grammar.Disk)
 	return cmp.Or(c.Flush, grammar.DefaultFlush)
 }
 
@@ -117,7 +116,7 @@ func Flushes(v replay.View) (all []Flush) {
 	}
 
 	for _, node := range v.Roster() {
-		if c := CacheOf(v, node); c.IsDirty {
+		if c := v.Cache(node); c.IsDirty {
 			all = append(all, Flush{node, v.Timeline().Event(c.Since).At + sm.Time(FlushDelay(v, node))})
 		}
 	}
@@ -127,7 +126,7 @@ func Flushes(v replay.View) (all []Flush) {
 
 // LastPowerCut returns the newest one that has taken writes from a node.
 func LastPowerCut(v replay.View, node string) (_ reasons.PowerCut, ok bool) {
-	for _, cut := range slices.Backward(PowerCuts(v)) {
+	for _, cut := range slices.Backward(v.PowerCuts()) {
 		if cut.Node == node {
 			return cut, true
 		}
@@ -142,7 +141,7 @@ func EndsByPowerCut(life replay.MachineView) bool {
 
 // ForgottenSince returns those of some entries that a node has lost in the first power cut from a position on that took any.
 func ForgottenSince(v replay.View, node string, event int, among catalog.Range) (_ catalog.Range, ok bool) {
-	for _, cut := range PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		lost, _ := cut.Entries()
 		both := catalog.Range{First: max(lost.First, among.First), Last: min(lost.Last, among.Last)}
 		if cut.Node == node && cut.Event >= event && both.First <= both.Last {
@@ -155,10 +154,10 @@ func ForgottenSince(v replay.View, node string, event int, among catalog.Range) 
 // IsAmidPowerCut reports whether the events are listing the entries that a power cut has left on a node.
 func IsAmidPowerCut(v replay.View, node string) bool {
 	cut, ok := LastPowerCut(v, node)
-	return ok && cut.Cache == CacheOf(v, node)
+	return ok && cut.Cache == v.Cache(node)
 }
 
 // IsAnyCacheDirty reports whether some node has writes that are not synced.
 func IsAnyCacheDirty(v replay.View) bool {
-	return !TrustsCommits(v) && slices.ContainsFunc(v.Roster(), func(node string) bool { return CacheOf(v, node).IsDirty })
+	return !v.TrustsCommits() && slices.ContainsFunc(v.Roster(), func(node string) bool { return v.Cache(node).IsDirty })
 }

@@ -49,7 +49,7 @@ func (f *FailedWrites) Fates() (n int) {
 
 // HasFailed reports whether an attempt has ended its call without success: with an error, or because it is never answered.
 func HasFailed(v replay.View, attempt *replay.Machine) bool {
-	status := StatusOf(v, attempt)
+	status := v.Status(attempt)
 	return status == calls.Failed || status == calls.Never
 }
 
@@ -163,7 +163,7 @@ func (k *FailureTracker) read(v replay.View) {
 // countUpsets counts what can change a decided fate: starts, rewritten files, truncations and restored snapshots.
 func countUpsets(v replay.View) int {
 	removals := v.Count(catalog.Truncate, catalog.Done) + v.Count(catalog.Restore, catalog.Done)
-	return len(v.ByKind(catalog.Node)) + v.Timeline().Internal().Rewrites(v.Events()) + removals
+	return len(v.ByKind(catalog.Node)) + v.Rewrites() + removals
 }
 
 // update derives the fate for a view.
@@ -257,6 +257,6 @@ func IsTakenBack(v, end replay.View, write *replay.Machine) bool {
 
 	// If the term had two leaders, the leader's entry can be another one. Raft never notices that, so nobody removes this one.
 	other, _ := TermAt(end, leader.Name, index)
-	other = cmp.Or(other, end.Timeline().Internal().Forgotten(end.Events(), leader.Name, index))
+	other = cmp.Or(other, end.ForgottenTerm(leader.Name, index))
 	return other != 0 && other != term || index > max(leader.Last, leader.Snapshot)
 }

@@ -3,7 +3,6 @@ package facts
 import (
 	"cmp"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -80,9 +79,4 @@ func FaultBehind(v replay.View, op replay.MachineView) Fault {
 		return f
 	}
 	return cmp.Or(FaultOn(At(v, op.Since()-1).Of(op.Machine)), FaultOn(BlockerOf(then, peer).Root)) // a hold ends with its request
-}
-
-// LossOf returns why a message in flight, or its answer, will not arrive. It is the typed form of replay.View.Lost.
-func LossOf(v replay.View, message replay.MachineView) reasons.Loss {
-	return v.Timeline().Internal().Loss(v.Events(), message.ID())
 }

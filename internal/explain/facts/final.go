@@ -16,7 +16,7 @@ import (
 // MayUnsettle reports whether something has happened that can change the fate of a settled call: a user has written a node's
 // files or restored a backup, a node has lost its cache, or raft has broken a safety rule.
 func MayUnsettle(v replay.View) bool {
-	if len(PowerCuts(v)) > 0 {
+	if len(v.PowerCuts()) > 0 {
 		return true
 	}
 

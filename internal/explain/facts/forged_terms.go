@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/majority"
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -23,11 +22,11 @@ type ImpossibleTerms struct {
 // ImpossibleTermsAt checks the files from which the command at a position starts a cluster. found is false for other commands, and
 // if some voter has files that no command describes.
 func ImpossibleTermsAt(t *replay.Timeline, event int) (x ImpossibleTerms, found bool) {
-	if event >= t.Events() || !startsNodes(recorded.At(t, event).Done()) {
+	if event >= t.Events() || !startsNodes(t.CommandAt(event).Done()) {
 		return x, false
 	}
 
-	cluster, _ := recorded.Cluster(t)
+	cluster, _ := t.Options()
 	disks := disksAtStart(t.At(event), cluster)
 	for _, node := range cluster.NodeNames() {
 		if disks[node].lastTerm > x.Term {
@@ -58,13 +57,13 @@ func ImpossibleTermsAt(t *replay.Timeline, event int) (x ImpossibleTerms, found 
 
 // ImpossibleLogsAt returns where newly forged logs break log matching, if the command at a position starts nodes.
 func ImpossibleLogsAt(t *replay.Timeline, event int) (m reasons.Mismatch, found bool) {
-	if event >= t.Events() || !startsNodes(recorded.At(t, event).Done()) {
+	if event >= t.Events() || !startsNodes(t.CommandAt(event).Done()) {
 		return m, false
 	}
 
-	cluster, _ := recorded.Cluster(t)
+	cluster, _ := t.Options()
 	disks := disksAtStart(t.At(event), cluster)
-	m = t.Internal().Mismatch(event)
+	m = t.At(event).ForgedMismatch()
 	return m, disks[m.Node].isForged || disks[m.Other].isForged
 }
 
@@ -77,11 +76,11 @@ type SplitTerm struct {
 
 // SplitTermAt returns such a term among newly forged logs, if the command at a position starts nodes.
 func SplitTermAt(t *replay.Timeline, event int) (_ SplitTerm, found bool) {
-	if event >= t.Events() || !startsNodes(recorded.At(t, event).Done()) {
+	if event >= t.Events() || !startsNodes(t.CommandAt(event).Done()) {
 		return SplitTerm{}, false
 	}
 
-	cluster, _ := recorded.Cluster(t)
+	cluster, _ := t.Options()
 	disks := disksAtStart(t.At(event), cluster)
 	nodes := cluster.NodeNames()
 	for i, node := range nodes {
@@ -130,7 +129,7 @@ func disksAtStart(v replay.View, cluster *grammar.Cluster) termsByNode {
 	var forges []grammar.Forge
 	hasRun := cluster.Start
 	for _, event := range slices.Backward(v.Commands()) {
-		c := recorded.At(v.Timeline(), int(event)).Done()
+		c := v.Timeline().CommandAt(int(event)).Done()
 		if startsNodes(c) {
 			hasRun = true
 			break

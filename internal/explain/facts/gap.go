@@ -39,7 +39,7 @@ func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
 // TrailingLogs returns the option of a node at a moment, as commands spell it. Real servers do not record the value, so they get
 // only the name.
 func TrailingLogs(v replay.View, node string) string {
-	if options, ok := SettingsOf(v, node); ok {
+	if options, ok := v.Settings(node); ok {
 		return "TrailingLogs=" + strconv.FormatUint(options.TrailingLogs, 10)
 	}
 	return "TrailingLogs"
@@ -54,6 +54,6 @@ func Uncovered(v replay.View, compaction replay.MachineView) (lost catalog.Range
 		return lost, covered > 0
 	}
 
-	isLoaded := v.Timeline().Internal().IsLoaded(compaction.BornEvent()) // of earlier times, a long run may lack the newest snapshot
+	isLoaded := v.Timeline().IsLoaded(compaction.BornEvent()) // of earlier times, a long run may lack the newest snapshot
 	return catalog.Range{First: max(first, covered+1), Last: last}, covered > 0 && isLoaded
 }

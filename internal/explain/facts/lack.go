@@ -209,7 +209,7 @@ func (l *Lack) awaitsSnapshot(v replay.View) bool {
 	failed := l.Failures.Last
 	if Is(l.Request, catalog.InstallRPC) {
 		// A rejection is how the leader finds out. The deadline of a large snapshot is hours away, so no earlier failure matters.
-		return !failed.Known() || IsIn(failed, catalog.Rejected) || PayloadOf(v, l.Request).Known()
+		return !failed.Known() || IsIn(failed, catalog.Rejected) || l.Request.Payload().Known()
 	}
 
 	if failed.Known() || l.Wait != NoLack || v.Unseen(l.Node) {

@@ -54,7 +54,7 @@ func IsEcho(request replay.MachineView) bool {
 // lostRequest returns the first of some requests in flight that will get no answer, or the zero view.
 func lostRequest(v replay.View, open []*replay.Machine) replay.MachineView {
 	for _, m := range open {
-		if request := v.Of(m); LossOf(v, request).Cause != reasons.NotLost {
+		if request := v.Of(m); v.Loss(request.Machine).Cause != reasons.NotLost {
 			return request
 		}
 	}

@@ -11,12 +11,12 @@ import (
 
 // InLesson reports whether a lesson shows the run. Its readers have not typed the fault rules, and do not know raftscope's internals.
 func InLesson(v replay.View) bool {
-	return v.Timeline() != nil && v.Timeline().Internal().Lesson() != nil
+	return v.Timeline() != nil && v.Timeline().Lesson() != nil
 }
 
 // SetsStage reports whether a lesson only uses a fault to decide who campaigns first.
 func SetsStage(v replay.View, f *faultlist.Origin) bool {
-	lesson := v.Timeline().Internal().Lesson()
+	lesson := v.Timeline().Lesson()
 	c, isTimeouts := f.Command.(grammar.Timeouts)
 	if lesson == nil || !isTimeouts {
 		return false

@@ -20,7 +20,7 @@ type Matches struct {
 
 // MatchesOf counts the matches of a rule. To those with an event, it adds what other events imply, and what the cluster has reported.
 func MatchesOf(v replay.View, rule *faultlist.Fault) Matches {
-	faults := Injected(v)
+	faults := v.Injected()
 	seen := faults.Hits(rule)
 	if faults.IsSpent(rule) {
 		return Matches{Least: seen, IsExact: true, IsSpent: true}
@@ -50,7 +50,7 @@ func MatchesOf(v replay.View, rule *faultlist.Fault) Matches {
 
 // RuleStates returns some rules in the form in which a cluster reports them.
 func RuleStates(v replay.View, rules []*faultlist.Fault) (all []grammar.RuleState) {
-	faults := Injected(v)
+	faults := v.Injected()
 	for _, rule := range rules {
 		m := MatchesOf(v, rule)
 		all = append(all, grammar.RuleState{

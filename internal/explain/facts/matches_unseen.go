@@ -37,7 +37,7 @@ type unseenCount struct {
 
 // impliedMatches returns what the events say about the matches of a rule that have no event of their own.
 func impliedMatches(v replay.View, rule *faultlist.Fault) faultlist.Unseen {
-	c := unseenCount{v: v, rule: rule, until: Injected(v).Status(rule).To}
+	c := unseenCount{v: v, rule: rule, until: v.Injected().Status(rule).To}
 	if mayHitForwards(v, rule) {
 		c.doubt()
 	}
@@ -99,7 +99,7 @@ func (c *unseenCount) isNear(ended sm.Time) bool {
 func (c *unseenCount) addLife(life replay.MachineView, ended sm.Time) {
 	selectsQuiet := selectsKind(c.rule, catalog.Heartbeat) || selectsKind(c.rule, catalog.AppendRPC)
 	mayBeQuiet := selectsQuiet && OptionsOf(c.v).Quiet && Entered(c.v, life.Machine, catalog.Leader) != Forever
-	mayBeForgotten := !c.v.Timeline().Internal().IsLoaded(LastMove(life))
+	mayBeForgotten := !c.v.Timeline().IsLoaded(LastMove(life))
 	if (mayBeQuiet || mayBeForgotten) && c.isNear(ended) {
 		c.doubt()
 	}
@@ -173,7 +173,7 @@ func (c *unseenCount) mustMatch(request, handler replay.MachineView) bool {
 	}
 
 	// No further rule applies to a lost message.
-	faults := Injected(then)
+	faults := then.Injected()
 	return !slices.ContainsFunc(faults.StandingRules(), func(other *faultlist.Fault) bool {
 		verb := other.Command.(grammar.Fault).Verb
 		isSelected := other.Ops.Answers && selectsKind(other, request.Kind().Model()) &&

@@ -49,7 +49,7 @@ func hasRemoved(v replay.View, request replay.MachineView, write sm.ID) bool {
 		return false
 	}
 
-	return CopyOn(v, request.Node(), stake.Entry).RemovedBy().Machine == removal.Machine
+	return v.CopyOn(request.Node(), stake.Entry).RemovedBy().Machine == removal.Machine
 }
 
 // mainCause returns the cause through which an Origin continues, or the zero view.

@@ -25,7 +25,7 @@ func SplittingOutages(v replay.View) reasons.Outages {
 // OutagesBehindAnswer returns the power cuts that explain why a node's answer ignores a call. The view ends with the answer,
 // and that call began at since.
 func OutagesBehindAnswer(v replay.View, node string, since sm.Time) reasons.Outages {
-	if len(PowerCuts(v)) == 0 {
+	if len(v.PowerCuts()) == 0 {
 		return nil
 	}
 
@@ -45,7 +45,7 @@ func OutagesBehindAnswer(v replay.View, node string, since sm.Time) reasons.Outa
 	// A node that has forgotten a term confirms the leader of an older one, or lets it lead the same term afresh.
 	var all reasons.Outages
 	term := v.Node(node).Term
-	for _, cut := range PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		if o := OutageOf(v, cut); !isEarlier(o) && (o.Term > term || o.Term == term && o.Node == node) {
 			all = append(all, o)
 		}
@@ -68,12 +68,12 @@ func lacks(v replay.View, node string, r *reasons.Violation) bool {
 
 // blamedOutages returns the power cuts that some violations name.
 func blamedOutages(v replay.View, counts func(*reasons.Violation) bool) (all reasons.Outages) {
-	if len(PowerCuts(v)) == 0 {
+	if len(v.PowerCuts()) == 0 {
 		return nil
 	}
 
 	for _, broken := range v.BrokenRules() {
-		if r := broken.InternalReason(); counts(r) {
+		if r := &broken.Reason; counts(r) {
 			all = append(all, r.Tampering.Outages...)
 		}
 	}
@@ -83,5 +83,5 @@ func blamedOutages(v replay.View, counts func(*reasons.Violation) bool) (all rea
 
 // hasForgottenTerms reports whether a power cut has taken a term or a vote. Then a later leader need not have a later term.
 func hasForgottenTerms(v replay.View) bool {
-	return slices.ContainsFunc(PowerCuts(v), func(cut reasons.PowerCut) bool { return cut.ForgetsTerm() || cut.ForgetsVote() })
+	return slices.ContainsFunc(v.PowerCuts(), func(cut reasons.PowerCut) bool { return cut.ForgetsTerm() || cut.ForgetsVote() })
 }

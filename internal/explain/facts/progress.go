@@ -62,7 +62,7 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 		p.Leader = p.Entry.Node() // a handler can forward a write
 	}
 	p.Voters = len(v.Voters(p.Leader))
-	p.SkipsSync = CacheOf(v, p.Leader).NoSync
+	p.SkipsSync = v.Cache(p.Leader).NoSync
 	if p.Answered {
 		p.Ended = Milestone{true, call.Since()}
 	}
@@ -82,7 +82,7 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.Stored = entered(entry, catalog.Stored)
 	if event, _, ok := entry.Entered(catalog.EntryStored); ok {
-		p.SkipsSync = CacheOf(v.Timeline().At(event), p.Leader).NoSync
+		p.SkipsSync = v.Timeline().At(event).Cache(p.Leader).NoSync
 	}
 	for c := range copiesOf(v, entry) {
 		if c.Node() != p.Leader || wasSent(v, c) {
@@ -97,7 +97,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.findMajority(v, entry)
 
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
-		if len(PowerCuts(v)) > 0 { // a cut can take the entry, but not what the leader has done with it
+		if len(v.PowerCuts()) > 0 { // a cut can take the entry, but not what the leader has done with it
 			p.Committed = entered(entry, catalog.Committed)
 			p.Applied = entered(entry, catalog.Applied)
 		}
@@ -176,11 +176,6 @@ func copiesOf(v replay.View, entry replay.MachineView) iter.Seq[replay.MachineVi
 	}
 }
 
-// CopyOn returns a node's newest copy of an entry, or the zero view. View.Entry can return another entry, if the term has had two leaders.
-func CopyOn(v replay.View, node string, entry *replay.Machine) replay.MachineView {
-	return v.Machine(v.Timeline().Internal().CopyOn(v.Events(), node, entry.ID()))
-}
-
 // wasSent reports whether a node has put its copy of an entry into a message.
 func wasSent(v replay.View, entry replay.MachineView) bool {
 	for l := range entry.EffectsBack {
@@ -226,7 +221,7 @@ func copiesAmongVoters(v replay.View, leader string, entry replay.MachineView) (
 
 // hasTwin reports whether a node's entry only shares its term and index with this one, because that term has had two leaders.
 func hasTwin(v replay.View, node string, entry replay.MachineView) bool {
-	if len(PowerCuts(v)) == 0 {
+	if len(v.PowerCuts()) == 0 {
 		return false
 	}
 	term, index, _ := entry.Position()

@@ -20,7 +20,7 @@ func TestPowerCutLeavesMilestones(t *testing.T) {
 func TestTwinIsNeitherCopyNorLoss(t *testing.T) {
 	v := scenariotest.Run(t, "forgotten-vote").View()
 	p, _ := facts.ProgressOf(v, v.LastExec())
-	_, stored, ok := facts.CopyOn(v.Timeline().AtTime(p.Committed.At), "n2", p.Entry).Entered(catalog.EntryStored)
+	_, stored, ok := v.Timeline().AtTime(p.Committed.At).CopyOn("n2", p.Entry).Entered(catalog.EntryStored)
 	if !ok || p.Majority.At != stored {
 		t.Errorf("the majority is not n2's write: %+v", p)
 	}

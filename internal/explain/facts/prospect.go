@@ -26,15 +26,10 @@ func ProspectOf(v replay.View, entry *replay.Machine) Prospect {
 	if SafetyOf(v, entry).Risk == Safe {
 		return WillTakeEffect
 	}
-	if _, ok := SafeRival(v, entry); ok {
+	if _, ok := v.SafeRival(entry); ok {
 		return CannotTakeEffect
 	}
 	return MayTakeEffect
-}
-
-// SafeRival returns the entry because of which another one CannotTakeEffect. It has the same index or a lower one.
-func SafeRival(v replay.View, entry *replay.Machine) (rival catalog.Position, ok bool) {
-	return v.Timeline().Internal().SafeRival(v.Events(), entry.ID())
 }
 
 // ProspectOfCall returns the best prospect among the undecided attempts of a call. It must have some.

@@ -2,7 +2,6 @@ package facts
 
 import (
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -31,17 +30,12 @@ func RecordsOf(t *replay.Timeline) Records {
 // Simulated reports whether the network was simulated. Every message that will arrive then has an
 // arrival time.
 func Simulated(v replay.View) bool {
-	_, ok := recorded.Cluster(v.Timeline())
+	_, ok := v.Timeline().Options()
 	return ok
 }
 
-// OptionsOf returns the options with which a simulated cluster has started, see recorded.Cluster.
+// OptionsOf returns the options with which a simulated cluster has started.
 func OptionsOf(v replay.View) *grammar.Cluster {
-	options, _ := recorded.Cluster(v.Timeline())
+	options, _ := v.Timeline().Options()
 	return options
-}
-
-// SettingsOf returns the options that a node has now, see recorded.Settings.
-func SettingsOf(v replay.View, node string) (_ *grammar.Cluster, ok bool) {
-	return recorded.Settings(v.Timeline(), v.Events(), node)
 }

@@ -2,7 +2,6 @@ package facts
 
 import (
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -21,20 +20,11 @@ func Truncation(v replay.View, m replay.MachineView) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// RemovedEntries returns the entries that a truncation removes or has tried to, by index. truncation may be the zero view.
-// The log cannot tell: a pipelined disk already has the new entries, and a restarted real server does not show the old ones.
-func RemovedEntries(v replay.View, truncation replay.MachineView) []replay.MachineView {
-	if !truncation.Known() {
-		return nil
-	}
-	return machinesOf(v, v.Timeline().Internal().Removes(v.Events(), truncation.ID()))
-}
-
 // AppendRemoved appends the entries in a range that were in a node's log when a truncation of that range began. It needs no
 // recorded links, which the logs of a long run are loaded without.
 func AppendRemoved(dst []*replay.Machine, v replay.View, truncation replay.MachineView, r catalog.Range) []*replay.Machine {
-	if unlinked := v.Timeline().Internal().Unlinked(truncation.ID()); unlinked.Last > 0 {
-		for _, entry := range RemovedEntries(v, truncation) {
+	if unlinked := v.Timeline().Unlinked(truncation.Machine); unlinked.Last > 0 {
+		for _, entry := range v.RemovedEntries(truncation.Machine) {
 			if index := IndexOf(entry.Machine); unlinked.Has(index) && r.Has(index) {
 				dst = append(dst, entry.Machine)
 			}
@@ -46,22 +36,10 @@ func AppendRemoved(dst []*replay.Machine, v replay.View, truncation replay.Machi
 // FirstRemoved returns the entry at the first index of a truncation, or the zero view.
 func FirstRemoved(v replay.View, truncation replay.MachineView) replay.MachineView {
 	first, _, _ := truncation.Range()
-	if all := RemovedEntries(v, truncation); len(all) > 0 && IndexOf(all[0].Machine) == first {
+	if all := v.RemovedEntries(truncation.Machine); len(all) > 0 && IndexOf(all[0].Machine) == first {
 		return all[0]
 	}
 	return replay.MachineView{}
-}
-
-// RemovalsOf returns the truncations that remove a copy of an entry or have tried to, the oldest first.
-func RemovalsOf(v replay.View, entry replay.MachineView) []replay.MachineView {
-	return machinesOf(v, v.Timeline().Internal().Removals(v.Events(), entry.ID()))
-}
-
-func machinesOf(v replay.View, ids []sm.ID) (all []replay.MachineView) {
-	for _, id := range ids {
-		all = append(all, v.Machine(id))
-	}
-	return all
 }
 
 // IsRemoved reports whether a copy of an entry has given way to another entry.
@@ -84,7 +62,7 @@ type RemovedWrite struct {
 
 // RemovedWrites returns the writes whose entries a truncation has removed so far, by index. truncation may be the zero view.
 func RemovedWrites(v replay.View, truncation replay.MachineView) (all []RemovedWrite) {
-	for _, entry := range RemovedEntries(v, truncation) {
+	for _, entry := range v.RemovedEntries(truncation.Machine) {
 		if !IsRemoved(entry) {
 			continue
 		}

@@ -15,7 +15,7 @@ func RootOf(v replay.View, m replay.MachineView) replay.MachineView {
 		return m
 	}
 
-	if first := v.Machine(v.Timeline().Internal().FirstCopy(v.Events(), m.ID())); first.Known() {
+	if first := v.FirstCopy(m.Machine); first.Known() {
 		return first
 	}
 	return m

@@ -1,23 +1,19 @@
 package facts
 
 import (
-	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Injected returns the faults that a user has injected.
-func Injected(v replay.View) faultlist.List { return v.Timeline().Internal().Faults(v.Events()) }
-
 // StandingRules returns the fault rules that are not cleared, also spent ones.
 func StandingRules(v replay.View) []grammar.RuleState {
-	return RuleStates(v, Injected(v).StandingRules())
+	return RuleStates(v, v.Injected().StandingRules())
 }
 
 // RulesSince returns the numbers of the fault rules that nobody had cleared by a time, including newer ones.
 func RulesSince(v replay.View, from sm.Time) (numbers []int) {
-	faults := Injected(v)
+	faults := v.Injected()
 	for _, rule := range faults.Rules() {
 		if faults.Status(rule).To > from {
 			numbers = append(numbers, rule.Rule)
@@ -29,7 +25,7 @@ func RulesSince(v replay.View, from sm.Time) (numbers []int) {
 // RuleActsUntil returns when the rule that hit an operation was cleared, or Forever. It returns 0 if there is no such rule, or
 // if that may spare the next operation.
 func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {
-	faults := Injected(v)
+	faults := v.Injected()
 	rule := faults.Rule(FaultOn(op).By.Rule)
 	if rule == nil {
 		return 0
@@ -44,7 +40,7 @@ func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {
 // before the command.
 func OpsOf(before replay.View, c grammar.Fault) grammar.Ops {
 	event := before.Events()
-	if f := Injected(before.Timeline().At(event + 1)).BegunAt(event); f != nil {
+	if f := before.Timeline().At(event + 1).Injected().BegunAt(event); f != nil {
 		return f.Ops
 	}
 	return c.Ops

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
@@ -114,7 +113,7 @@ func checkSafeEntries(t *testing.T, run *replay.Timeline) (claims int) {
 	entries := slices.DeleteFunc(slices.Clone(end.ByKind(catalog.Entry)), func(m *replay.Machine) bool { return facts.FirstCopy(end, m) != m })
 	for _, entry := range entries[:min(len(entries), entriesMax)] {
 		// A variable that a user changes later can elect any node.
-		tookEffect := facts.IsCommitted(end.Fate(entry)) && len(recorded.Corruptions(run, end.Events())) == 0
+		tookEffect := facts.IsCommitted(end.Fate(entry)) && len(run.At(end.Events()).Corruptions()) == 0
 
 		var safe []replay.View
 		v := facts.AfterInstant(end, entry.BornEvent())
@@ -151,7 +150,7 @@ func checkSafeEntries(t *testing.T, run *replay.Timeline) (claims int) {
 // isExcused reports whether a user has replaced files, or a known bug has lost an entry that raft itself had committed.
 func isExcused(end, decided replay.View, entry *replay.Machine) bool {
 	for _, at := range end.Commands() {
-		switch recorded.At(end.Timeline(), int(at)).Typed.(type) {
+		switch end.Timeline().CommandAt(int(at)).Typed.(type) {
 		case grammar.Forge, grammar.Recover, grammar.Restore:
 			// A forged snapshot also replaces entries that are written later.
 			if int(at) > entry.BornEvent() || end.Fate(entry) == replay.FateReplaced {
@@ -169,7 +168,7 @@ func doubtAbout(v replay.View, entry *replay.Machine) string {
 	texts := []string{fmt.Sprint(narrate.Describe(v, entry, nil))}
 	call := v.Writer(entry)
 	if call.Known() {
-		row := v.Timeline().Internal().OutcomeRow(v.Events(), call.ID())
+		row := v.OutcomeRow(call.Machine)
 		texts = append(texts, row.Legend, fmt.Sprint(narrate.Describe(v, call.Machine, nil)))
 	}
 	if i := slices.IndexFunc(texts, doubt.MatchString); i >= 0 {

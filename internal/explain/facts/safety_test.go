@@ -53,7 +53,7 @@ func TestRiskOfTwoCopies(t *testing.T) {
 
 func TestDiskHasItsOwnConfiguration(t *testing.T) {
 	run := scenariotest.Lines(t, strings.Replace(onlyOnDisk, "write n1 set x 1", "remove n3", 1))
-	n := run.Internal().Electorate(run.Events(), 0).Node("n2")
+	n := run.At(run.Events()).Electorate(nil).Node("n2")
 	if !n.Cached.Config.HasVote("n3") || n.Disk.Config.HasVote("n3") {
 		t.Errorf("got %+v, want n3 only in raft's memory", n)
 	}

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +18,7 @@ const (
 
 // SnapshotFilesOf returns how far the files of a snapshot are. No event says which store an app or a real server uses.
 func SnapshotFilesOf(v replay.View, m replay.MachineView) SnapshotFiles {
-	options, isSimulated := recorded.Cluster(v.Timeline())
+	options, isSimulated := v.Timeline().Options()
 	switch {
 	case !Is(m, catalog.Snapshot) || !isSimulated || options.App != "":
 		return FilesUnknown

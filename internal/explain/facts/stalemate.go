@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -132,11 +131,11 @@ func (s Stalemate) Obstacle(v replay.View, candidate, voter string) VoteReason {
 func AwaitsExpiry(v replay.View) bool {
 	run := v.Timeline()
 	return slices.ContainsFunc(v.Commands(), func(event uint32) bool {
-		if c := recorded.At(run, int(event)); c.Refused || c.Class.Passive() {
+		if c := run.CommandAt(int(event)); c.Refused || c.Class.Passive() {
 			return false
 		}
 		e := run.Event(int(event))
-		typed, _ := grammar.ParseRecorded(e.Text) // a recorded.Command has no duration
+		typed, _ := grammar.ParseRecorded(e.Text) // a grammar.Recorded has no duration
 		if len(typed) != 1 {
 			return false
 		}

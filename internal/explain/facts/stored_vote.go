@@ -85,7 +85,7 @@ func StoredVoteOf(v replay.View, node string) StoredVote {
 
 // lastForge returns the position of the newest command that has forged a node's files, or -1.
 func lastForge(v replay.View, node string) int {
-	if f, _ := faultlist.Newest(Injected(v).All(), func(c grammar.Forge) bool { return slices.Contains(c.Nodes, node) }); f != nil {
+	if f, _ := faultlist.Newest(v.Injected().All(), func(c grammar.Forge) bool { return slices.Contains(c.Nodes, node) }); f != nil {
 		return f.Event
 	}
 	return -1

@@ -53,11 +53,11 @@ const (
 // this node truncates. The obstacle is nil if there is a takeover.
 func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 	safety := SafetyOf(v, entry)
-	c := electorateOf(v, entry)
+	c := v.Electorate(entry)
 	switch {
 	case safety.NeedsPowerCut():
 		return Takeover{}, &Obstacle{Kind: OnlyPowerCut}
-	case IsCommitted(v.Fate(entry)) && safety.Risk == UnknownRisk && !TrustsCommits(v):
+	case IsCommitted(v.Fate(entry)) && safety.Risk == UnknownRisk && !v.TrustsCommits():
 		return Takeover{}, &Obstacle{Kind: CommitInDoubt}
 	case IsCommitted(v.Fate(entry)):
 		return Takeover{}, &Obstacle{Kind: EntryCommitted, Safety: safety}
@@ -258,7 +258,7 @@ func isBusy(v replay.View, c *election.Cluster, x contender, entry *replay.Machi
 
 // isWriting reports whether a node's copy of an entry is on its way to the disk.
 func isWriting(v replay.View, node string, entry *replay.Machine) bool {
-	own := CopyOn(v, node, entry)
+	own := v.CopyOn(node, entry)
 	return own.Known() && own.Open() && own.StateName() == catalog.Created
 }
 

@@ -2,7 +2,6 @@ package facts
 
 import (
 	"raftscope/internal/base/reasons"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -10,11 +9,11 @@ import (
 // TamperingAt returns what a user has broken up to a moment. Forged files only count once they have broken an invariant.
 func TamperingAt(v replay.View) (t reasons.Tampering) {
 	if broken := v.BrokenRules(); len(broken) > 0 {
-		newest := broken[len(broken)-1].InternalReason().Tampering
+		newest := broken[len(broken)-1].Reason.Tampering
 		t.Election = newest.Election
 		t.Logs = newest.Logs
 	}
-	for _, c := range recorded.Corruptions(v.Timeline(), v.Events()) {
+	for _, c := range v.Corruptions() {
 		t = t.With(c.Node, c.Change)
 	}
 	return t
@@ -36,7 +35,7 @@ func TamperingBeforePanic(v replay.View, life replay.MachineView) reasons.Tamper
 }
 
 // IsTampered reports whether a user has set one of raft's variables.
-func IsTampered(v replay.View) bool { return len(recorded.Corruptions(v.Timeline(), v.Events())) > 0 }
+func IsTampered(v replay.View) bool { return len(v.Corruptions()) > 0 }
 
 // IsForcedTimeout reports whether an election began because a user made its node's timer expire.
 func IsForcedTimeout(v replay.View, election replay.MachineView) bool {

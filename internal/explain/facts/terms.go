@@ -46,7 +46,7 @@ func entriesOf(v replay.View, op replay.MachineView) (entries []*replay.Machine)
 	case catalog.AppendFollower:
 		return entriesOf(v, CauseAs(v, op, catalog.ArrivesAs))
 	case catalog.Truncate:
-		for _, entry := range RemovedEntries(v, op) {
+		for _, entry := range v.RemovedEntries(op.Machine) {
 			entries = append(entries, entry.Machine)
 		}
 	case catalog.AppendRPC:

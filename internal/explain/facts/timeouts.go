@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,13 +16,13 @@ type Timeouts struct{ Heartbeat, Election, Lease sm.Time }
 
 // TimeoutsOf returns the timeouts of a node, after the commands reload and timeouts. They are zero if the run does not record them.
 func TimeoutsOf(v replay.View, node string) Timeouts {
-	c, ok := SettingsOf(v, node)
+	c, ok := v.Settings(node)
 	life := v.Newest(catalog.Node, node)
 	if !ok || !life.Known() {
 		return Timeouts{}
 	}
 	// Raft only reads the lease when it starts, and it must not exceed the HeartbeatTimeout.
-	first, _ := recorded.Settings(v.Timeline(), life.BornEvent(), node)
+	first, _ := v.Timeline().At(life.BornEvent()).Settings(node)
 	lease := min(sm.Time(c.LeaderLeaseTimeout), scaled(first.HeartbeatTimeout, life.AtBirth()))
 	return Timeouts{scaled(c.HeartbeatTimeout, life), scaled(c.ElectionTimeout, life), lease}
 }
@@ -31,10 +30,10 @@ func TimeoutsOf(v replay.View, node string) Timeouts {
 // ShortenedLease returns the LeaderLeaseTimeout with which a node would start now. ok is false if that is the cluster's own.
 func ShortenedLease(v replay.View, node string) (lease sm.Time, ok bool) {
 	factor := 1.0 // a node that is down has no life that shows it
-	for _, f := range Injected(v).On(faultlist.Timeouts, faultlist.Target{Node: node}) {
+	for _, f := range v.Injected().On(faultlist.Timeouts, faultlist.Target{Node: node}) {
 		factor = f.Command.(grammar.Timeouts).Factor
 	}
-	c, _ := SettingsOf(v, node)
+	c, _ := v.Settings(node)
 	lease = scaledBy(c.HeartbeatTimeout, factor)
 	return lease, lease < sm.Time(c.LeaderLeaseTimeout)
 }

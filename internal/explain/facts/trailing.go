@@ -18,13 +18,13 @@ func KeepsWholeLog(v replay.View, snapshot replay.MachineView) (then replay.View
 	then = v
 	if !snapshot.Open() {
 		end := LastMove(snapshot)
-		if !v.Timeline().Internal().IsLoaded(end) { // of earlier times, a long run may lack the ends of the log
+		if !v.Timeline().IsLoaded(end) { // of earlier times, a long run may lack the ends of the log
 			return v, false
 		}
 		then = v.Timeline().At(end + 1)
 	}
 
-	options, isKnown := SettingsOf(then, snapshot.Node())
+	options, isKnown := then.Settings(snapshot.Node())
 	log := then.LogSpan(snapshot.Node())
 	first := cmp.Or(log.Untracked.First, log.First)
 	last := max(log.Untracked.Last, log.Last)

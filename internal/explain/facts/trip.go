@@ -180,7 +180,7 @@ func (f flight) drop(waiting replay.View, due sm.Time) (reasons.Loss, sm.Time) {
 		return reasons.Loss{Cause: reasons.InjectedFault, Fault: fault}, at
 	}
 
-	switch loss := LossOf(waiting, f.m); {
+	switch loss := waiting.Loss(f.m.Machine); {
 	case loss.Cause == reasons.BrokenPipeline:
 		return loss, f.left
 	case !cutLoses(f.v, f.m):

@@ -51,7 +51,7 @@ func VerdictOf(v replay.View, call Call, p *Progress) Verdict {
 
 func verdictOfAttempts(v replay.View, call Call, p *Progress) Verdict {
 	// A node that is cut off can still have an entry as applied, although the only leader has forgotten it.
-	mayBeTakenBack := p.Told == catalog.ToldOK && len(PowerCuts(v)) > 0 && len(call.Applied) <= 1
+	mayBeTakenBack := p.Told == catalog.ToldOK && len(v.PowerCuts()) > 0 && len(call.Applied) <= 1
 
 	switch {
 	case p.Fate == "", IsAppliedUncommitted(v, p.Outcome):

@@ -74,7 +74,7 @@ func TestTwinsHaveTheirOwnFates(t *testing.T) {
 
 			inEachReading(t, run, 1, func(t *testing.T, v replay.View, write *replay.Machine) {
 				p, _ := facts.ProgressOf(v, v.Of(write))
-				if p.Fate != replay.FateOverwritten || len(p.Weak.Forgotten) != 3 || facts.CopyOn(v, p.Leader, p.Entry).Machine != p.Entry {
+				if p.Fate != replay.FateOverwritten || len(p.Weak.Forgotten) != 3 || v.CopyOn(p.Leader, p.Entry).Machine != p.Entry {
 					t.Errorf("the lost write has %+v", p)
 				}
 			})

@@ -80,7 +80,7 @@ func (x Voter) answer() majority.Answer {
 // leader's commit index when it made the entry.
 func (x Voter) isBehind(v replay.View, entry replay.MachineView, committed uint64) bool {
 	switch {
-	case x.Stage == Answering, IsOpen(x.Request) && CopyOn(v, x.Node, entry.Machine).Known():
+	case x.Stage == Answering, IsOpen(x.Request) && v.CopyOn(x.Node, entry.Machine).Known():
 		return false
 	case x.Match < committed: // a majority was ahead of it before the write began
 		return true

@@ -10,7 +10,7 @@ import (
 
 // IsForgotten reports whether a power cut has taken a node's copy of an entry.
 func IsForgotten(v replay.View, entry *replay.Machine) bool {
-	return len(PowerCuts(v)) > 0 && v.Timeline().Internal().Departure(v.Events(), entry.ID()).Way == reasons.LeftByPowerCut
+	return len(v.PowerCuts()) > 0 && v.Departure(entry).Way == reasons.LeftByPowerCut
 }
 
 // WeakCopies names the nodes that a leader may count for an entry, although their disks do not have it.
@@ -23,7 +23,7 @@ type WeakCopies struct {
 func (w WeakCopies) Exist() bool { return len(w.Cached)+len(w.Forgotten) > 0 }
 
 // MayHaveWeakCopies reports whether any write is only cached, or was lost in a power cut.
-func MayHaveWeakCopies(v replay.View) bool { return IsAnyCacheDirty(v) || len(PowerCuts(v)) > 0 }
+func MayHaveWeakCopies(v replay.View) bool { return IsAnyCacheDirty(v) || len(v.PowerCuts()) > 0 }
 
 // WeakCopiesOf returns those of an entry, which may be nil.
 func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
@@ -37,7 +37,7 @@ func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
 			losers = append(losers, c.Node())
 		}
 	}
-	for _, n := range electorateOf(v, entry).Nodes {
+	for _, n := range v.Electorate(entry).Nodes {
 		switch {
 		case n.Disk.Has && IsCached(v, n.Name, IndexOf(entry)):
 			w.Cached = append(w.Cached, n.Name)
@@ -68,7 +68,7 @@ func (p *Progress) findSyncs(point replay.View) {
 		if !IsCached(point, node, IndexOf(p.Entry)) {
 			p.Synced = append(p.Synced, node)
 		}
-		if CacheOf(before, node).IsDirty && !CacheOf(point, node).IsDirty {
+		if before.Cache(node).IsDirty && !point.Cache(node).IsDirty {
 			p.Flusher = node
 		}
 	}

@@ -86,7 +86,7 @@ func TestLostWriteStaysLost(t *testing.T) {
 
 			check := func(v replay.View, exec *replay.Machine) {
 				o := v.Outcome(exec)
-				left := v.Timeline().Internal().Departure(v.Events(), o.Entry.ID())
+				left := v.Departure(o.Entry)
 				if o.IsGone() != c.isLost || !c.isLost && o.Fate != replay.FateApplied || left.Way != c.onN1 {
 					t.Errorf("from event %d on: it is %s, and has left n1 like %+v", v.Timeline().FirstEvent(), o.Fate, left)
 				}

@@ -198,7 +198,7 @@ func TestTruncationAfterAGapNamesNoOldEntry(t *testing.T) {
 	if first, last, _ := truncation.Range(); last-first+1 != 10 {
 		t.Fatalf("n1 truncates %d to %d, want 10 entries", first, last)
 	}
-	if entries := facts.RemovedEntries(v, truncation); len(entries) != 1 || entries[0].Life() != truncation.Life() {
+	if entries := v.RemovedEntries(truncation.Machine); len(entries) != 1 || entries[0].Life() != truncation.Life() {
 		t.Errorf("the truncation removes %d entries, want only the one that n1 has found", len(entries))
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
@@ -127,7 +126,7 @@ func firstOf(all []rules.Violation) rules.Violation {
 	isUnsafe := func(b rules.Violation) bool {
 		return isNews(b) && b.Rule != rules.Catalogue && !rules.IsLiveness(b.Rule)
 	}
-	if i := slices.IndexFunc(all, isUnsafe); i >= 0 && first.InternalReason().Cause == reasons.ForbiddenMove {
+	if i := slices.IndexFunc(all, isUnsafe); i >= 0 && first.Reason.Cause == reasons.ForbiddenMove {
 		return all[i]
 	}
 	return first
@@ -176,11 +175,11 @@ func removalsAfter(v replay.View, b rules.Violation) (sentences []string) {
 // unlinkedChanges returns the commands that have changed variables before a violation, unless the events link one of them to it.
 // After any such change, the violation shows no bug, so the reader must learn of one.
 func unlinkedChanges(then replay.View, b rules.Violation) (all blame.Causes) {
-	if len(b.InternalReason().Tampering.Assignments) == 0 {
+	if len(b.Reason.Tampering.Assignments) == 0 {
 		return nil
 	}
 
-	for _, c := range recorded.Corruptions(then.Timeline(), then.Events()) {
+	for _, c := range then.Corruptions() {
 		all = append(all, facts.CommandOf(then, c))
 	}
 	if slices.ContainsFunc(all, blame.Violation(then, b).Has) {

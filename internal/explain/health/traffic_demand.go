@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -95,7 +94,7 @@ func (cs *Clients) ReadUpTo(v replay.View) {
 		switch e := v.Timeline().Event(cs.read); {
 		case e.Type == sm.Command:
 			cs.typed = nil
-			switch c := recorded.At(v.Timeline(), cs.read).Typed; c.(type) {
+			switch c := v.Timeline().CommandAt(cs.read).Typed; c.(type) {
 			case grammar.Client, grammar.ClientStop:
 				cs.typed, cs.until = c, e.At+notesWithin
 			}

@@ -93,17 +93,17 @@ func blameForLoss(v replay.View) (blamed reasons.Tampering) {
 	if len(losses) == 0 {
 		return blamed
 	}
-	blamed = losses[0].InternalReason().Tampering
+	blamed = losses[0].Reason.Tampering
 	blamed.Outages = nil
 
-	hasOtherCause := func(b rules.Violation) bool { return len(b.InternalReason().Tampering.Outages) == 0 }
+	hasOtherCause := func(b rules.Violation) bool { return len(b.Reason.Tampering.Outages) == 0 }
 	isRestored := v.Newest(catalog.UserRestore, "").Known() // that loses writes without a violation
 	if isRestored || slices.ContainsFunc(losses, hasOtherCause) {
 		return blamed
 	}
 
 	for _, b := range losses {
-		blamed.Outages = append(blamed.Outages, b.InternalReason().Tampering.Outages...)
+		blamed.Outages = append(blamed.Outages, b.Reason.Tampering.Outages...)
 	}
 	blamed.Outages = withSimultaneous(v, blamed.Outages)
 	return blamed
@@ -113,7 +113,7 @@ func blameForLoss(v replay.View) (blamed reasons.Tampering) {
 // breaks at the cut that takes the majority, so it does not know the rest of "crash all power".
 func withSimultaneous(v replay.View, blamed reasons.Outages) reasons.Outages {
 	all := slices.Clone(blamed)
-	for _, cut := range facts.PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		o := facts.OutageOf(v, cut)
 		if o.Entries.Last > 0 && slices.ContainsFunc(blamed, func(b reasons.Outage) bool { return b.At == o.At }) {
 			all = append(all, o)

@@ -28,7 +28,7 @@ type Write struct {
 // ExplainWrite returns the write that an attempt belongs to, with its causes.
 func ExplainWrite(v replay.View, attempt *replay.Machine) Write {
 	last := facts.LastAttempt(v, attempt)
-	status := facts.StatusOf(v, last.Machine)
+	status := v.Status(last.Machine)
 
 	explain := endedWrite
 	if status.IsPending() {
@@ -41,7 +41,7 @@ func ExplainWrite(v replay.View, attempt *replay.Machine) Write {
 
 // explain is ExplainWrite, but it traces a write that has ended only once.
 func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
-	if v.Of(exec).Open() || facts.StatusOf(v, exec).IsPending() {
+	if v.Of(exec).Open() || v.Status(exec).IsPending() {
 		return ExplainWrite(v, exec)
 	}
 	x, ok := w.known[exec]

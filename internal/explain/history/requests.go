@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -81,7 +80,7 @@ func (r *requests) of(v replay.View, c *Call) *request {
 		return nil
 	}
 	if at := int(commands[n-1]); r.newest == nil || at != r.newestAt {
-		r.newest, r.newestAt = requestOf(recorded.At(v.Timeline(), at).Typed, c), at
+		r.newest, r.newestAt = requestOf(v.Timeline().CommandAt(at).Typed, c), at
 	}
 	return r.newest
 }

@@ -14,12 +14,12 @@ func Active(v replay.View) List { return lasting(v, facts.MatchesOf) }
 // process and in every release.
 func ActiveForPlans(v replay.View) List {
 	return lasting(v, func(v replay.View, f *faultlist.Fault) facts.Matches {
-		return facts.Matches{IsSpent: facts.Injected(v).IsSpent(f)}
+		return facts.Matches{IsSpent: v.Injected().IsSpent(f)}
 	})
 }
 
 func lasting(v replay.View, matchesOf counter) (active List) {
-	for _, listed := range facts.Injected(v).Standing() {
+	for _, listed := range v.Injected().Standing() {
 		if f := at(v, listed, matchesOf); f.Lasts() {
 			active = append(active, f)
 		}
@@ -38,7 +38,7 @@ func lasting(v replay.View, matchesOf counter) (active List) {
 // Among returns the faults whose commands are among some positions, which are in order.
 func Among(v replay.View, positions []int) (some List) {
 	for _, position := range positions {
-		if listed := facts.Injected(v).BegunAt(position); listed != nil {
+		if listed := v.Injected().BegunAt(position); listed != nil {
 			some = append(some, at(v, listed, facts.MatchesOf))
 		}
 	}

@@ -17,7 +17,7 @@ type counter func(replay.View, *faultlist.Fault) facts.Matches
 
 // at returns a fault at a moment after its start.
 func at(v replay.View, listed *faultlist.Fault, matchesOf counter) Fault {
-	status := facts.Injected(v).Status(listed)
+	status := v.Injected().Status(listed)
 	f := Fault{Origin: listed.Origin, To: facts.Forever, State: status.State}
 	f.Scope = status.Scope
 	f.endAt(status.To, status.State)
@@ -68,7 +68,7 @@ func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault, matches
 		return
 	}
 
-	end := max(v.Timeline().Internal().LastEffect(v.Events(), listed), matches.LastUnseen)
+	end := max(v.LastEffect(listed), matches.LastUnseen)
 	if f.Kind == faultlist.Rule {
 		f.endAt(end, faultlist.Spent)
 	} else {

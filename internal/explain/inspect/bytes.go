@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -12,7 +11,7 @@ import (
 // size returns the size of the machine. Where it matters, it has the decimal units in which users give it.
 func (in *inspector) size() Field {
 	exact := cmp.Or(in.field("size", catalog.AttrSize), in.field("size", catalog.AttrBytes))
-	p := facts.PayloadOf(in.v, in.m)
+	p := in.m.Payload()
 	if !p.Known() {
 		return exact
 	}
@@ -26,7 +25,7 @@ func (in *inspector) size() Field {
 
 // pace adds the rate of the machine's link or disk, and the time that its bytes take.
 func (in *inspector) pace() {
-	p := facts.PayloadOf(in.v, in.m)
+	p := in.m.Payload()
 	in.take(catalog.AttrArrived)
 	rate, _ := in.take(catalog.AttrRate)
 	switch wire := in.field("on the wire", catalog.AttrWire); {

@@ -107,7 +107,7 @@ func (in *inspector) log(n replay.NodeState) {
 func (in *inspector) cache(node string) {
 	if cached := narrate.CacheContents(in.v, node); cached != "" {
 		in.add(Field{Name: "no sync"}, textField("only cached", cached))
-	} else if facts.CacheOf(in.v, node).NoSync {
+	} else if in.v.Cache(node).NoSync {
 		in.add(Field{Name: "no sync"}, Field{Name: "no entry or vote is cached"})
 	}
 	if loss := narrate.PowerLoss(in.v, in.m); loss != "" {

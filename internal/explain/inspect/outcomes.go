@@ -40,7 +40,7 @@ func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) err
 			return all
 		}
 		return facts.EachFinal(ctx, end, 0, inOrder, func(v replay.View, m *replay.Machine) {
-			add(v.Timeline().Internal().OutcomeRow(v.Events(), m.ID()))
+			add(v.OutcomeRow(m))
 		})
 	})
 	if text := answers.String(); err == nil && text != "" {

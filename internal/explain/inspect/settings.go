@@ -58,7 +58,7 @@ func settingText(v replay.View, o grammar.Option) string {
 
 // settingsOf returns the options of a node, with its timeouts as raft has them.
 func settingsOf(v replay.View, node string) grammar.Cluster {
-	options, _ := facts.SettingsOf(v, node)
+	options, _ := v.Settings(node)
 	c := *options
 	if t := facts.TimeoutsOf(v, node); t != (facts.Timeouts{}) {
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = time.Duration(t.Heartbeat), time.Duration(t.Election), time.Duration(t.Lease)

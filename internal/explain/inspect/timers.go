@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 func (in *inspector) timers(n replay.NodeState) {
-	c, ok := recorded.Cluster(in.v.Timeline())
+	c, ok := in.v.Timeline().Options()
 	switch {
 	case n.Role == catalog.Alone, n.Stopping:
 	case !ok, in.v.Timeline().Dated():

@@ -32,7 +32,7 @@ func (c Class) Leaks() bool { return c.symptom == reasons.LeakedGoroutine }
 
 // symptom returns what chooses the advice, if the rule does not.
 func (s *scene) symptom() reasons.Cause {
-	cause := s.Violation.InternalReason().Cause
+	cause := s.Violation.Reason.Cause
 	hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
 	if cause == reasons.MissedEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
 		return reasons.DistortedWrite

@@ -87,7 +87,7 @@ func (r *run) causeOf(s *scene) cause {
 	if s.byUser() {
 		return cause{byUser: true}
 	}
-	if r.changed || s.InternalReason().Cause == reasons.WrongApply { // raft only passes on what the store returns
+	if r.changed || s.Reason.Cause == reasons.WrongApply { // raft only passes on what the store returns
 		return r.earlierCause(s)
 	}
 	if f, ok := s.finding(); ok {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -43,7 +42,7 @@ type deletion struct {
 }
 
 func (s *scene) deletions(node string) (all []deletion) {
-	if options, known := recorded.Cluster(s.Timeline()); known && !options.Monotonic { // raft only compacts other stores
+	if options, known := s.Timeline().Options(); known && !options.Monotonic { // raft only compacts other stores
 		return nil
 	}
 	for compact := range newestFirst(s.View, catalog.Compact, node) {

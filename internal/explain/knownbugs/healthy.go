@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -28,8 +26,8 @@ func turnsOf(v replay.View) (all []turn) {
 		var command grammar.Command
 		e := t.Event(i)
 		isFault := e.Key == catalog.AttrFault || e.Key == catalog.AttrHeld || e.Key == catalog.AttrCopy
-		if e.Type == sm.Command && !recorded.Parse(t, e.Text).Class.Passive() {
-			command = recorded.Parse(t, e.Text).Typed
+		if e.Type == sm.Command && !t.ParseCommand(e.Text).Class.Passive() {
+			command = t.ParseCommand(e.Text).Typed
 		} else if !isFault {
 			continue
 		}
@@ -126,7 +124,7 @@ func isUnhindered(v replay.View, node string) bool {
 	if !n.Up || n.Stopping || n.Frozen || full || unreadable != "" || hasMoved || isCut {
 		return false
 	}
-	c, _ := facts.SettingsOf(v, node)
+	c, _ := v.Settings(node)
 	slowest := 5*(c.Net.Hi+c.Disk.Hi+c.Apply.Hi) + c.Capture.Hi + 2*c.CommitTimeout
 	isQuick := slowest < min(c.LeaderLeaseTimeout, c.HeartbeatTimeout, c.RPCTimeout) && c.Bandwidth == 0 && c.DiskRate == 0
 	isHasty := catalog.ParseFactor(v.Newest(catalog.Node, node).Text(catalog.AttrTimeouts)) < 1
@@ -180,7 +178,7 @@ func (t turn) wrongEffect(request replay.MachineView) string {
 			return losesLeader
 		}
 	case grammar.Snapshot:
-		options, _ := facts.SettingsOf(t.before, request.Node())
+		options, _ := t.before.Settings(request.Node())
 		isOver := t.after.Now() > request.Since() && len(t.after.Unfinished(catalog.Compact)) == 0
 		if kept := uint64(len(t.after.Log(request.Node()))); isOver && kept > options.TrailingLogs && leads {
 			return fmt.Sprintf("leaves %d entries in the log, with TrailingLogs=%d", kept, options.TrailingLogs)

@@ -20,7 +20,7 @@ func blamedNodes(v replay.View) string {
 	var all []string
 	for _, broken := range v.BrokenRules() {
 		text := broken.Rule
-		for _, o := range broken.InternalReason().Tampering.Outages {
+		for _, o := range broken.Reason.Tampering.Outages {
 			text += " " + o.Node
 		}
 		all = append(all, text)

@@ -61,7 +61,7 @@ func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
 
 // lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
 func (s *scene) lacksEntry() bool {
-	cause := s.Violation.InternalReason().Cause
+	cause := s.Violation.Reason.Cause
 	return s.breaks(PanicRule) || cause == reasons.LogHasGap || cause == reasons.LogShrank
 }
 

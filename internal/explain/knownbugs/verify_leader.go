@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -141,7 +140,7 @@ func (w verifyWait) fitsQuietAnswer(peer string) bool {
 	t := w.end.Timeline()
 	options := facts.OptionsOf(w.end)
 	latency := options.Net.Hi
-	if options.Wall || recorded.HasRates(t) {
+	if options.Wall || t.HasRates() {
 		latency = options.RPCTimeout
 	}
 	return w.end.Now() > w.from && w.everSince(w.from, func(v replay.View) bool { return !v.IsCut(peer, w.leader) }) &&

@@ -24,7 +24,7 @@ const misleading = "moved APPLIED > TRUNCATED after a restart, and " + reasons.S
 // withSentence returns a run in which all violations have the same sentence.
 func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.View {
 	t.Helper()
-	found := slices.Clone(run.Internal().Findings())
+	found := slices.Clone(run.Findings())
 	for i, f := range found {
 		if f.Violation != nil {
 			found[i].Violation = new(*f.Violation)
@@ -37,7 +37,7 @@ func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.Vi
 	if err := out.AddKinds(engine.KindSpecs()); err != nil {
 		t.Fatal(err)
 	}
-	if err := out.Internal().Begin(keyframe.Keyframe{}, found); err != nil {
+	if err := out.Begin(keyframe.Keyframe{}, found); err != nil {
 		t.Fatal(err)
 	}
 	events := make([]sm.Event, run.Events())

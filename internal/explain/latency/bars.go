@@ -116,7 +116,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		}
 	}
 
-	switch caching := facts.CachingOf(v, m).State; {
+	switch caching := v.Caching(m.Machine).State; {
 	case caching == reasons.Forgotten:
 		return BarForgotten, ForgottenWords
 	case caching == reasons.InCache && !m.Open():

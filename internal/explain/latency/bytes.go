@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,18 +16,18 @@ import (
 func (r Resource) isRate() bool { return r == OnBandwidth || r == OnDiskRate }
 
 // payloadOf returns the bytes of an operation, if a rate makes them take time.
-func (t *tracer) payloadOf(op *replay.Machine) (p recorded.Payload) {
-	if recorded.HasRates(t.v.Timeline()) {
-		p = facts.PayloadOf(t.v, t.v.Of(op))
+func (t *tracer) payloadOf(op *replay.Machine) (p replay.Payload) {
+	if t.v.Timeline().HasRates() {
+		p = t.v.Of(op).Payload()
 	}
 	if p.Rate == 0 {
-		return recorded.Payload{}
+		return replay.Payload{}
 	}
 	return p
 }
 
 // withPayload names the bytes of an operation in the stretches that add adds.
-func (t *tracer) withPayload(op *replay.Machine, p recorded.Payload, add func()) {
+func (t *tracer) withPayload(op *replay.Machine, p replay.Payload, add func()) {
 	if t.explains && p.Known() {
 		t.payload = &Bytes{op: op.ID(), payload: p}
 	}
@@ -39,7 +38,7 @@ func (t *tracer) withPayload(op *replay.Machine, p recorded.Payload, add func())
 // onWire adds the part of a time in which the bytes of a request leave. It returns where that ends, and whether it was all.
 func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (rest sm.Time, all bool) {
 	p := t.payloadOf(r.Machine)
-	if !p.Known() || p.Wire > 0 && p.Wire < recorded.NoticeablePayload {
+	if !p.Known() || p.Wire > 0 && p.Wire < replay.NoticeablePayload {
 		return from, false
 	}
 	left := forever
@@ -82,7 +81,7 @@ func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Tim
 func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
 	p, delay := t.payloadOf(op), OnDisk.at(op.Node())
 	began := forever
-	if p.Time() >= recorded.NoticeablePayload {
+	if p.Time() >= replay.NoticeablePayload {
 		began = facts.Entered(t.v, op, catalog.Writing)
 	}
 	if began == forever {
@@ -102,7 +101,7 @@ func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cau
 // Several operations only have their rate. A sum of their sizes would count each retry in full, even one that timed out halfway.
 type Bytes struct {
 	op      sm.ID // 0 for several
-	payload recorded.Payload
+	payload replay.Payload
 }
 
 // plus returns what is true of both. Either side may be nil.
@@ -115,7 +114,7 @@ func (b *Bytes) plus(more *Bytes) *Bytes {
 	case b.payload.Rate != more.payload.Rate || b.payload.Began != more.payload.Began:
 		return &Bytes{}
 	}
-	return &Bytes{payload: recorded.Payload{Rate: b.payload.Rate, Began: b.payload.Began, OnDisk: b.payload.OnDisk}}
+	return &Bytes{payload: replay.Payload{Rate: b.payload.Rate, Began: b.payload.Began, OnDisk: b.payload.OnDisk}}
 }
 
 // String returns "20 MB at 80Mbit", or "at 80Mbit" for several operations. It is empty if these had different rates.

@@ -30,7 +30,7 @@ func Completions(v replay.View, from int) iter.Seq[Completion] {
 				continue
 			}
 
-			e := Completion{Attempt: v.Of(exec), Event: event, Status: facts.StatusOf(v, exec)}
+			e := Completion{Attempt: v.Of(exec), Event: event, Status: v.Status(exec)}
 			e.First, e.Took = facts.Elapsed(v, e.Attempt)
 			if e.Status == calls.Failed || e.Status == calls.Retried {
 				e.Error = cmp.Or(e.Attempt.Text(catalog.AttrTold), catalog.ToldError) // a trace does not say which

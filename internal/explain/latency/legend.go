@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -68,7 +67,7 @@ func (l *Legend) Lines(v replay.View) (lines []string) {
 	}
 
 	for _, n := range *l {
-		if rule := facts.Injected(v).Rule(n); rule != nil {
+		if rule := v.Injected().Rule(n); rule != nil {
 			command := v.Timeline().Event(rule.Event).Text
 			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(human.Clip(command, 3*labelMax)))
 		}

@@ -173,7 +173,7 @@ func labelOf(v replay.View, call facts.Call, answer Answer) string {
 	}
 	switch answer {
 	case Failed, Unknown:
-		if facts.StatusOf(v, call.Last().Machine) == calls.Never {
+		if v.Status(call.Last().Machine) == calls.Never {
 			return label + " (never answered)"
 		}
 		label += " (failed)"

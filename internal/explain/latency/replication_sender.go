@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -200,7 +199,7 @@ func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
 	default: // a real server's limit only shows in when it sends
 		full = u.open > 1 && u.next >= r.ended && (u.next == forever || u.next-r.ended < promptly)
 	}
-	if (unsent || paced) && !full && recorded.HasRates(t.v.Timeline()) {
+	if (unsent || paced) && !full && t.v.Timeline().HasRates() {
 		var all bool
 		if from, all = t.behindWrite(u, paced, from, to); all {
 			return
@@ -280,7 +279,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 // reading adds a wait for a leader that reads a snapshot before it sends it.
 func (t *tracer) reading(u round, from, to sm.Time) {
 	via := t.then(nil, t.replicating(u, SendsSnapshot), SnapshotRead{u.leader, u.peer})
-	p, read := facts.PayloadOf(t.v, u.machine), from
+	p, read := u.machine.Payload(), from
 	if !u.machine.IsHeld() {
 		read = u.machine.Since() + sm.Time(p.Time())
 	}

@@ -51,7 +51,7 @@ func (d *DiskOperation) Read(v replay.View, op replay.MachineView) {
 
 	*d = DiskOperation{op: op.Machine, v: v, earlier: d.earlier, isSettled: !op.Open()}
 	d.Entries, d.EntryCount = facts.DiskEntries(v, op, tracedMax)
-	d.Unloaded = !v.Timeline().Internal().IsLoaded(op.BornEvent())
+	d.Unloaded = !v.Timeline().IsLoaded(op.BornEvent())
 	if !facts.RecordsOf(v.Timeline()).Raft { // a trace does not say what blocks anything
 		return
 	}

@@ -66,7 +66,7 @@ func (l *Logs) readGraveFaults(n *Node, active injected.List) {
 	}
 
 	// A cache outlasts the process, so it also matters while the node is down.
-	if facts.CacheOf(l.View, n.Name).NoSync {
+	if l.View.Cache(n.Name).NoSync {
 		n.Faults = append(n.Faults, noSync)
 		n.Fault = cmp.Or(n.Fault, noSync)
 	}

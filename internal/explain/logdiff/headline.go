@@ -57,7 +57,7 @@ func (l *Logs) same() narrate.Headline {
 		return narrate.Headline{Text: narrate.Violation(b)}
 	}
 	for _, b := range l.View.BrokenRules() {
-		if b.InternalReason().Cause == reasons.WrongApply {
+		if b.Reason.Cause == reasons.WrongApply {
 			return narrate.Headline{Text: narrate.Violation(narrate.SpelledOut(b))}
 		}
 	}
@@ -335,7 +335,7 @@ func (l *Logs) anyCanWin(some func(*Node) bool) bool {
 
 // toDisk says where some nodes write to. It is empty if one of them only writes to its cache.
 func (l *Logs) toDisk(nodes ...string) string {
-	if slices.ContainsFunc(nodes, func(node string) bool { return facts.CacheOf(l.View, node).NoSync }) {
+	if slices.ContainsFunc(nodes, func(node string) bool { return l.View.Cache(node).NoSync }) {
 		return ""
 	}
 	return " to disk"

@@ -136,7 +136,7 @@ func (n *Node) holeAtFront() catalog.Range {
 
 // hasLostSnapshots reports whether a user has deleted the node's snapshots.
 func (n *Node) hasLostSnapshots() bool {
-	return slices.ContainsFunc(facts.Injected(n.view).All(), func(f *faultlist.Fault) bool {
+	return slices.ContainsFunc(n.view.Injected().All(), func(f *faultlist.Fault) bool {
 		forge, _ := f.Command.(grammar.Forge)
 		return forge.NoSnapshots && slices.Contains(forge.Nodes, n.Name)
 	})
@@ -157,7 +157,7 @@ func (n *Node) hole() catalog.Range {
 
 // Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.
 func (n *Node) Forgotten(index uint64) (term uint64) {
-	return n.view.Timeline().Internal().Forgotten(n.view.Events(), n.Name, index)
+	return n.view.ForgottenTerm(n.Name, index)
 }
 
 // forge shows the log of a node that has never started.

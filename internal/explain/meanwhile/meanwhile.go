@@ -79,7 +79,7 @@ func hasLostItsLeader(decided replay.View, call facts.Call) bool {
 	switch {
 	case len(call.Attempts) > 1:
 		return true
-	case o.Told == catalog.ToldOK && len(facts.PowerCuts(decided)) > 0:
+	case o.Told == catalog.ToldOK && len(decided.PowerCuts()) > 0:
 		return facts.IsTakenBack(decided, decided, call.Attempts[0].Machine)
 	case o.Entry == nil || o.Told == catalog.ToldOK || o.Fate == replay.FateNeverStored:
 		return false
@@ -153,7 +153,7 @@ func newestRequest(v replay.View, election replay.MachineView) (newest replay.Ma
 
 // conflicting returns the request of a leader that has made a node remove a lost entry. Until then, it is the zero view.
 func conflicting(v replay.View, o replay.Outcome, leader string) replay.MachineView {
-	own := facts.CopyOn(v, o.Entry.Node(), o.Entry)
+	own := v.CopyOn(o.Entry.Node(), o.Entry)
 	handling := facts.CauseAs(v, own.RemovedBy(), catalog.TruncatesBy)
 	if request := facts.CauseAs(v, handling, catalog.ArrivesAs); request.Known() && request.Node() == leader {
 		return request

@@ -47,7 +47,7 @@ func (a audience) request(m replay.MachineView) string {
 
 // violation returns a violation with the sentence for the audience.
 func (a audience) violation(b rules.Violation) rules.Violation {
-	if a == forScreen || b.InternalReason().Cause == reasons.ForbiddenMove {
+	if a == forScreen || b.Reason.Cause == reasons.ForbiddenMove {
 		return SpelledOut(b)
 	}
 	return b

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,7 +16,7 @@ import (
 func Brief(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	if e.Type == sm.Command {
-		return briefNetwork(recorded.At(v.Timeline(), i).Done())
+		return briefNetwork(v.Timeline().CommandAt(i).Done())
 	}
 	if note, ok := reasons.ParseCacheNote(&e); ok {
 		return cacheLine(v.Timeline(), i, note)

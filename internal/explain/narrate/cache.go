@@ -130,7 +130,7 @@ func endWords(life replay.MachineView, state string) string {
 // cacheAtEnd continues the sentence about the end of a life, unless a note will say what becomes of the cache.
 func cacheAtEnd(v replay.View, life replay.MachineView) string {
 	then := facts.AtEnd(v, life)
-	switch isDirty := facts.CacheOf(then, life.Node()).IsDirty; {
+	switch isDirty := then.Cache(life.Node()).IsDirty; {
 	case isDirty && !facts.EndsByPowerCut(life):
 		return ". Its cache survives"
 	case !isDirty && facts.EndsByPowerCut(life):
@@ -141,7 +141,7 @@ func cacheAtEnd(v replay.View, life replay.MachineView) string {
 
 // PowerLoss says what a power cut has taken from a node at the end of a life, or before the next one. It is empty if none has.
 func PowerLoss(v replay.View, life replay.MachineView) string {
-	for _, cut := range facts.PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		if cut.Node == life.Node() && v.Timeline().Event(cut.Event).Life == life.Life() {
 			return human.Sentence(powerCutWords(v.Timeline(), cut, inPast))
 		}

@@ -132,7 +132,7 @@ func saysAny(text string, phrases []string) bool {
 
 // checkedRun returns all that is said about a run. It also compares each power cut with what the cache was said to hold.
 func checkedRun(t *testing.T, run *replay.Timeline) string {
-	for _, cut := range facts.PowerCuts(run.View()) {
+	for _, cut := range run.View().PowerCuts() {
 		foreseen, _ := facts.PowerCutNow(run.At(cut.Command), cut.Node)
 		foreseen.Had.End.Term = cut.Had.End.Term
 		if foreseen.Had != cut.Had {
@@ -153,7 +153,7 @@ func checkedRun(t *testing.T, run *replay.Timeline) string {
 func checkedWords(t *testing.T, run *replay.Timeline, part narrate.InstantPart) string {
 	v := run.At(part.To)
 	told := narrate.TellInstant(run, part.From, part.To)
-	isPowerCut := len(facts.PowerCuts(v)) > len(facts.PowerCuts(run.At(part.From)))
+	isPowerCut := len(v.PowerCuts()) > len(run.At(part.From).PowerCuts())
 	if isPowerCut && strings.Contains(told, " finds ") {
 		t.Errorf("a power cut is told like a start: %s", told)
 	}
@@ -205,7 +205,7 @@ func takesCacheForDisk(v replay.View, text string) bool {
 		}
 	}
 	return slices.ContainsFunc(writeToDisk.FindAllStringSubmatch(text, -1), func(match []string) bool {
-		return facts.CacheOf(v, match[1]).NoSync && !strings.Contains(match[0], "snapshot")
+		return v.Cache(match[1]).NoSync && !strings.Contains(match[0], "snapshot")
 	})
 }
 
@@ -214,7 +214,7 @@ func TestFlushIsAnnounced(t *testing.T) {
 	next := narrate.Coming(scenariotest.Lines(t, cached).View(), 1)[0]
 	v := scenariotest.Lines(t, cached+"step").View()
 	if next.Text != "n2 flushes its cache to disk." || next.At != v.Now() || facts.IsAnyCacheDirty(v) {
-		t.Errorf("announced %+v, but the step ends at %v with %+v", next, v.Now(), facts.CacheOf(v, "n2"))
+		t.Errorf("announced %+v, but the step ends at %v with %+v", next, v.Now(), v.Cache("n2"))
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -18,7 +17,7 @@ import (
 // It quotes a command that it does not know.
 func TellCommand(t *replay.Timeline, event int) string {
 	text := t.Event(event).Text
-	command := recorded.At(t, event).Typed
+	command := t.CommandAt(event).Typed
 	if command == nil {
 		return "the command " + strconv.Quote(clipLabel(text)) + " runs"
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -20,7 +19,7 @@ func ClausesOf(t *replay.Timeline, event int) CommandClauses {
 	does := uncapitalized(before, TellCommand(t, event))
 
 	did := "a command ran"
-	if command := recorded.At(t, event).Typed; command != nil {
+	if command := t.CommandAt(event).Typed; command != nil {
 		did = uncapitalized(before, pastWords(before, command))
 	}
 	return CommandClauses{strings.Clone(does), strings.Clone(did)}

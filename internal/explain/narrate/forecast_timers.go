@@ -85,7 +85,7 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 		p := c.v.Progress(name, peer)
 		switch n := c.v.Node(peer); {
 		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
-		case facts.MissingFor(c.v, name, peer) > 0, facts.LackOf(c.v, name, peer).Cause.Lasts():
+		case c.v.MissingFor(name, peer) > 0, facts.LackOf(c.v, name, peer).Cause.Lasts():
 		case p.Next <= last:
 			behind[p.Next] = append(behind[p.Next], peer)
 		case n.Commit < leader.Commit:

@@ -128,7 +128,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	}
 	term, at, _ := o.Entry.Position()
 	node, index := o.Entry.Node(), "entry "+itoa(at)
-	own := facts.CopyOn(v, node, o.Entry) // a restart makes a new machine for the entry
+	own := v.CopyOn(node, o.Entry) // a restart makes a new machine for the entry
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {

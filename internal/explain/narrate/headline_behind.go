@@ -58,7 +58,7 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	_, at, _ := entry.Position()
 	index := "entry " + itoa(at)
 	skips, _ := facts.ApplyBlockage(v, node)
-	switch own := facts.CopyOn(v, node, entry); {
+	switch own := v.CopyOn(node, entry); {
 	case skips.Exists():
 		return human.Sentence(latency.Variable(skips).Clause())
 	case v.Node(node).Commit >= at:

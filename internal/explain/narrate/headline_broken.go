@@ -24,7 +24,7 @@ func violationSeenFrom(v replay.View, b rules.Violation) (text, more string) {
 		return Violation(b), ""
 	}
 	node := b.Nodes[0]
-	end := b.InternalReason().Tampering.Postscript() + "."
+	end := b.Reason.Tampering.Postscript() + "."
 	switch isOver := !v.Node(node).Up || v.Node(node).Commit != then.Node(node).Commit; {
 	case b.Rule == rules.WriteCommits && (isOver || v.NewestLeader() != node):
 		return past + node + " led, but committed no write" + end, ""

@@ -124,12 +124,12 @@ func lossOf(v replay.View, truncate replay.MachineView) string {
 // knownEntries says why the tree of a real server's truncation lacks some entries, or returns "".
 func knownEntries(v replay.View, truncate replay.MachineView) string {
 	first, last, _ := truncate.Range()
-	window := v.Timeline().Internal()
-	if window.Unlinked(truncate.ID()).Last == 0 || window.LacksTree(truncate.ID()) {
+	window := v.Timeline()
+	if window.Unlinked(truncate.Machine).Last == 0 || window.LacksTree(truncate.ID()) {
 		return ""
 	}
 
-	known := len(facts.RemovedEntries(v, truncate))
+	known := len(v.RemovedEntries(truncate.Machine))
 	if known == 0 || uint64(known) > last-first {
 		return ""
 	}

@@ -16,7 +16,7 @@ import (
 func messageFinding(v replay.View, m replay.MachineView) finding {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
-	loss := facts.LossOf(v, m)
+	loss := v.Loss(m.Machine)
 	lost := loss.Cause != reasons.NotLost
 	next, retransmits := facts.NextRetransmission(m)
 	switch state := m.StateName(); {
@@ -220,7 +220,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 	switch m.StateName() {
 	case catalog.Pipelining, catalog.Sequential:
 		next := v.Progress(from, to).Next
-		if missing := facts.MissingFor(v, from, to); missing > 0 {
+		if missing := v.MissingFor(from, to); missing > 0 {
 			return found(from + " needs entry " + itoa(missing) + " for its next request to " + to + ", but its log lacks it")
 		}
 		if next > v.Node(from).Last {

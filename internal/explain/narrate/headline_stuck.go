@@ -48,7 +48,7 @@ func withPayload(v replay.View, f finding, m replay.MachineView) finding {
 	if facts.Is(m, catalog.Install) {
 		m = cmp.Or(facts.CauseAs(v, m, catalog.ArrivesAs), m)
 	}
-	if p := facts.PayloadOf(v, m); p.Known() && !facts.Is(m, catalog.Entry) {
+	if p := m.Payload(); p.Known() && !facts.Is(m, catalog.Entry) {
 		f.Text = strings.TrimSuffix(f.Text, ".") + " (" + p.WithWire() + ")."
 	}
 	return f

@@ -37,7 +37,7 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 	if facts.Is(w, catalog.Compact) {
 		l.Detail = coverage(v, w)
 	}
-	if p := facts.PayloadOf(v, w); p.Known() && facts.Is(w, catalog.Entry) {
+	if p := w.Payload(); p.Known() && facts.Is(w, catalog.Entry) {
 		l.Detail = strings.TrimSuffix(p.Amount()+", "+l.Detail, ", ")
 	} else if p.Known() { // the entry above it says which ones
 		l.Detail = p.String()

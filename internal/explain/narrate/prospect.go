@@ -15,6 +15,6 @@ var prospectWords = map[facts.Prospect]string{
 
 // whyNoEffect names the safe rival of an entry that cannot take effect.
 func whyNoEffect(v replay.View, entry *replay.Machine) string {
-	rival, _ := facts.SafeRival(v, entry)
+	rival, _ := v.SafeRival(entry)
 	return "Entry " + itoa(rival.Index) + " of term " + itoa(rival.Term) + " conflicts with it, and is safe: no node can win an election without that one."
 }

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -73,7 +72,7 @@ func (t *teller) tellCauses() {
 		}
 
 		var c statement
-		if command := recorded.At(run, position).Done(); command == nil {
+		if command := run.CommandAt(position).Done(); command == nil {
 			c = t.endStatement(position)
 		} else if !isToldByEffect(run.At(position), command) {
 			c = faultStatement(run.At(position), command, inPast)
@@ -180,7 +179,7 @@ func (t *teller) withEffect(c statement) statement {
 		})
 	}
 
-	switch recorded.At(t.v.Timeline(), c.event).Done().(type) {
+	switch t.v.Timeline().CommandAt(c.event).Done().(type) {
 	case grammar.Crash:
 		if longer, ok := t.withForgotten(c); ok {
 			return longer

@@ -14,7 +14,7 @@ import (
 // withPowerLoss puts the loss of a write and the power cuts behind it into the headline. That says more than a violation, which moves
 // to the explanation.
 func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
-	if len(facts.PowerCuts(v)) == 0 || !blame.Explains(v, write) || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
+	if len(v.PowerCuts()) == 0 || !blame.Explains(v, write) || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
 		return f
 	}
 	o := v.Outcome(write.Machine)
@@ -48,7 +48,7 @@ func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
 
 // withForgotten adds what a power cut has done to the entry. ok is false if it has only acted as a crash.
 func (t *teller) withForgotten(c statement) (_ statement, ok bool) {
-	cuts := facts.PowerCuts(t.v)
+	cuts := t.v.PowerCuts()
 	at := slices.IndexFunc(cuts, func(cut reasons.PowerCut) bool { return cut.Command == c.event })
 	if at < 0 || t.Entry == nil || !t.Faults().Has(cuts[at].Cache.Command) {
 		return c, false

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -112,11 +111,11 @@ func continuesStep(t *replay.Timeline, i int) bool {
 func followsPause(t *replay.Timeline, i int) bool { return clockAt(t, i)-clockAt(t, i-1) > pauseMax }
 
 func isTypedCall(t *replay.Timeline, i int) bool {
-	if !recorded.IsGiven(t, i) {
+	if !t.IsGiven(i) {
 		return false
 	}
 
-	switch c := recorded.At(t, i); c.Typed.(type) {
+	switch c := t.CommandAt(i); c.Typed.(type) {
 	case grammar.Write, grammar.Read:
 		return !c.Refused
 	}
@@ -142,8 +141,8 @@ func activityAt(t *replay.Timeline, from int) (a activity) {
 		e := t.Event(i)
 		m := t.Machine(e.Machine)
 		switch {
-		case e.Type == sm.Command && recorded.IsGiven(t, i):
-			c := recorded.At(t, i)
+		case e.Type == sm.Command && t.IsGiven(i):
+			c := t.CommandAt(i)
 			a.hasCommand = true
 			a.intervenes = !c.Class.Passive() && !c.Refused
 		case testfail.IsEvent(e):

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/majority"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -59,7 +58,7 @@ func corrupts(node, value string) string {
 }
 
 // claims describes entries that are only committed by a changed commitIndex. See facts.ClaimOf.
-func claims(c recorded.Corruption, entries string) string {
+func claims(c replay.Corruption, entries string) string {
 	return fmt.Sprintf("%s takes %s for committed, because you set its commitIndex to %d. That alone applies nothing on %[1]s", c.Node, entries, c.New)
 }
 
@@ -79,7 +78,7 @@ func timerExpires(node string) string {
 
 // splitViolation separates what a user has broken before a violation, so that clipping the sentence does not lose it.
 func splitViolation(b rules.Violation) (sentence, postscript string) {
-	postscript = b.InternalReason().Tampering.Postscript()
+	postscript = b.Reason.Tampering.Postscript()
 	return strings.TrimSuffix(b.Sentence, postscript), postscript
 }
 
@@ -90,7 +89,7 @@ func whyEnded(v replay.View, life replay.MachineView) string {
 
 // commitMeans says in a sentence whether a committed entry can be lost. usual is that sentence while raft's rules hold.
 func commitMeans(v replay.View, entry *replay.Machine, usual string) string {
-	if facts.TrustsCommits(v) {
+	if v.TrustsCommits() {
 		return usual
 	}
 	if claim, rival := whyUnsafe(v, entry); claim != "" {

@@ -91,12 +91,12 @@ func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 	if name == catalog.Done && writeMedium(v, m) == cacheMedium {
 		return "The store returned without an error, and without a sync. Until the next flush, that survives a crash, but no power cut."
 	}
-	if facts.TrustsCommits(v) {
+	if v.TrustsCommits() {
 		return StateMeaning(m, state)
 	}
 
 	_, hasLostPower := facts.LastPowerCut(v, m.Node())
-	mayLackSync := hasLostPower || facts.CacheOf(v, m.Node()).NoSync
+	mayLackSync := hasLostPower || v.Cache(m.Node()).NoSync
 	isEntry := facts.Is(m, catalog.Entry)
 	sendsWrite := facts.Is(m, catalog.Apply) && name == catalog.Replicating
 	sendsChange := facts.Is(m, catalog.ConfigChange) && state == catalog.ConfigChangeAppended

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -102,7 +101,7 @@ func CourseTellsReason(v replay.View, request replay.MachineView, path []latency
 		return false
 	}
 
-	_, isCut := recorded.At(v.Timeline(), r.Causes[0]).Done().(grammar.Cut)
+	_, isCut := v.Timeline().CommandAt(r.Causes[0]).Done().(grammar.Cut)
 	return isCut && callOutcome(v, request, it, path).Absent
 }
 

@@ -27,7 +27,7 @@ func SentenceAbout(v replay.View, from, to int, clause string) string {
 
 // SpelledOut returns a violation with a sentence for readers who do not know that 3/5 is a term and an index.
 func SpelledOut(b rules.Violation) rules.Violation {
-	reason := *b.InternalReason()
+	reason := b.Reason
 	b.Sentence = cmp.Or(reason.SpelledOut, b.Sentence)
 	if reason.Cause == reasons.ForbiddenMove {
 		b.Sentence = moverOf(b) + " " + b.Sentence
@@ -38,7 +38,7 @@ func SpelledOut(b rules.Violation) rules.Violation {
 // moverOf names the machine that has made a forbidden move.
 func moverOf(b rules.Violation) string {
 	node := List(b.Nodes[:min(1, len(b.Nodes))]) // the others belong to what explains the move
-	if entry := b.InternalReason().Entry; entry.Index > 0 {
+	if entry := b.Reason.Entry; entry.Index > 0 {
 		return fmt.Sprintf("%s's entry %d (term %d)", node, entry.Index, entry.Term)
 	}
 	return "an operation" + Around(" of ", node, "")
@@ -47,7 +47,7 @@ func moverOf(b rules.Violation) string {
 // WithoutAssignments returns a violation that does not list the changed variables, for a text that quotes their commands.
 func WithoutAssignments(b rules.Violation) rules.Violation {
 	sentence, _ := splitViolation(b)
-	tampering := &b.InternalReason().Tampering
+	tampering := &b.Reason.Tampering
 	*tampering = reasons.Tampering{Election: tampering.Election, Logs: tampering.Logs, Outages: tampering.Outages}
 	b.Sentence = sentence + tampering.Postscript()
 	return b

@@ -180,7 +180,7 @@ func lostWrites(v replay.View, truncate replay.MachineView) (text string, n int)
 	var names []string
 	noun := "writes"
 	first, last, _ := truncate.Range()
-	for _, entry := range facts.RemovedEntries(v, truncate) {
+	for _, entry := range v.RemovedEntries(truncate.Machine) {
 		if facts.IndexOf(entry.Machine) >= first+asked {
 			break
 		}

@@ -38,7 +38,7 @@ func cacheIf(isCached bool) medium {
 }
 
 // nodeMedium returns where a node's writes go now.
-func nodeMedium(v replay.View, node string) medium { return cacheIf(facts.CacheOf(v, node).NoSync) }
+func nodeMedium(v replay.View, node string) medium { return cacheIf(v.Cache(node).NoSync) }
 
 // writeMedium returns where a disk operation goes, or went.
 func writeMedium(v replay.View, op replay.MachineView) medium {

@@ -210,7 +210,7 @@ func (all *examples) addRead(v replay.View, read replay.MachineView) {
 	failed := class{kind: FailedReads, node: read.Node()}
 	stale := class{kind: StaleReads, node: read.Node()}
 	switch {
-	case facts.StatusOf(v, read.Machine) == calls.Failed && all.wants(failed, span):
+	case v.Status(read.Machine) == calls.Failed && all.wants(failed, span):
 		all.pick(failed, example{kind: FailedReads, Span: span, causes: blame.Error(v, read)})
 	case all.wants(stale, span) && facts.IsStale(v, read):
 		all.pick(stale, example{kind: StaleReads, Span: span, causes: blame.StaleRead(v, read)})

@@ -60,7 +60,7 @@ func mayHaveLost(end replay.View) bool {
 // acknowledged returns the writes that were told ok in a part, in that order.
 func acknowledged(p window.Part) (all []*replay.Machine) {
 	for _, exec := range facts.FinishedWrites(p.View, p.From) {
-		if facts.StatusOf(p.View, exec) == calls.OK {
+		if p.View.Status(exec) == calls.OK {
 			all = append(all, exec)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -48,7 +47,7 @@ func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 		}
 	}
 	p.expect(op)
-	if isQueue := v.Node(l.node).Role == catalog.Alone; facts.CacheOf(v, l.node).NoSync && !isQueue {
+	if isQueue := v.Node(l.node).Role == catalog.Alone; v.Cache(l.node).NoSync && !isQueue {
 		p.cached = now.cached + p.ahead + 1
 	}
 

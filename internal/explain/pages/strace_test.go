@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
@@ -119,7 +118,7 @@ func compare(t *testing.T, v replay.View, byNode map[string][]string, normal fun
 
 // takenBack counts the transactions that power cuts have undone before an operation. Their IDs are used again.
 func takenBack(v replay.View, op replay.MachineView) (n int) {
-	for _, cut := range facts.PowerCuts(v.Timeline().At(op.BornEvent())) {
+	for _, cut := range v.Timeline().At(op.BornEvent()).PowerCuts() {
 		if cut.Node != op.Node() {
 			continue
 		}

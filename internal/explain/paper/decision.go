@@ -104,7 +104,7 @@ func (d decision) keepsLeading() bool {
 }
 
 func (d decision) lacksEntry() bool {
-	return d.after.Timeline().Internal().MissingFor(d.after.Events(), d.node, d.peer) > d.after.Node(d.node).Last
+	return d.after.MissingFor(d.node, d.peer) > d.after.Node(d.node).Last
 }
 
 // precedesElectionTimeout reports whether a follower has surely heard from a leader, or started, within its ElectionTimeout.

@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -139,7 +138,7 @@ func (l *Log) Read(p window.Part) {
 	commands := p.Commands()
 	first, _ := slices.BinarySearch(commands, uint32(from))
 	for _, i := range commands[first:] {
-		if isListed(recorded.At(t, int(i))) {
+		if isListed(t.CommandAt(int(i))) {
 			found = append(found, commandEvent(t, i))
 		}
 	}
@@ -222,7 +221,7 @@ func (l *Log) hasViolation(rule string, at sm.Time) bool {
 }
 
 // isListed reports whether a command is an event. If it takes effect at once, what it does to the node is the event.
-func isListed(c recorded.Command) bool {
+func isListed(c grammar.RecordedCommand) bool {
 	switch typed := c.Done().(type) {
 	case grammar.Write:
 		return typed.Times > Handful || isLargeWrite(typed)
@@ -239,7 +238,7 @@ func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
 	for _, b := range t.BrokenAt(i) {
 		stall, _ := facts.HeldStallOf(b)
-		isRepairable := facts.LacksMajority(b.InternalReason())
+		isRepairable := facts.LacksMajority(&b.Reason)
 		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, IsRepairable: isRepairable, HeldStall: stall})
 	}
 

@@ -6,7 +6,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -36,7 +35,7 @@ func (e Event) Disturbs() bool {
 // faultsIn returns the events for the newest commands that have injected a fault.
 func faultsIn(v replay.View) (all []Event) {
 	for _, position := range slices.Backward(v.Commands()) {
-		c := recorded.At(v.Timeline(), int(position))
+		c := v.Timeline().CommandAt(int(position))
 		if isListed(c) && effectOf(c) == Injects && len(all) < eventsMax {
 			e := commandEvent(v.Timeline(), position)
 			e.detach()
@@ -52,7 +51,7 @@ func faultsIn(v replay.View) (all []Event) {
 // commandEvent returns the event for the command at a position.
 func commandEvent(t *replay.Timeline, position uint32) Event {
 	raw := t.Event(int(position))
-	c := recorded.At(t, int(position))
+	c := t.CommandAt(int(position))
 	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(detached(raw.Text))}
 	e.Words = narrate.ClausesOf(t, int(position))
 	if timed, ok := e.command.(grammar.Timed); ok {
@@ -67,7 +66,7 @@ func commandEvent(t *replay.Timeline, position uint32) Event {
 	return e
 }
 
-func effectOf(c recorded.Command) Effect {
+func effectOf(c grammar.RecordedCommand) Effect {
 	switch {
 	case grammar.Undoes(c.Done()):
 		return Undoes

@@ -3,7 +3,6 @@ package periods
 import (
 	"slices"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -13,7 +12,7 @@ import (
 func (l *Log) markPlanned(t *replay.Timeline, commands []uint32, events []Event) {
 	planned := make([]*catalog.Plan, len(commands))
 	for i, position := range commands {
-		if plan, ok := recorded.At(t, int(position)).Plan(); ok {
+		if plan, ok := t.CommandAt(int(position)).Plan(); ok {
 			l.plan = plan
 			l.plan.Loser = detached(plan.Loser)
 		} else if len(l.plan.Lines) > 0 && l.plan.Lines[0] == t.Event(int(position)).Text {

@@ -18,7 +18,7 @@ func (e Event) StopsSyncs() (node string) {
 
 // appendPowerCuts appends those that have taken writes, from a position on.
 func appendPowerCuts(all []Event, v replay.View, from int) []Event {
-	for _, cut := range facts.PowerCuts(v) {
+	for _, cut := range v.PowerCuts() {
 		if cut.Event < from {
 			continue
 		}

@@ -263,7 +263,7 @@ func (s *Sheet) ReadOthers(ctx context.Context, v replay.View, from int, log *Lo
 		}
 		read := v.Of(m)
 		answer := Sample{ID: m.ID(), Position: event, At: read.Since(), Took: read.Since() - read.Born()}
-		switch facts.StatusOf(v, m) {
+		switch v.Status(m) {
 		case calls.OK:
 			p.sliceOf(answer, true).Reads++
 		case calls.Failed:

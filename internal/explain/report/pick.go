@@ -80,7 +80,7 @@ func newestRemoval(ctx context.Context, end replay.View, events []periods.Event)
 	}
 
 	err = window.VisitMachines(ctx, end, all[max(0, len(all)-back):], func(v replay.View, m *replay.Machine) {
-		for _, entry := range facts.RemovedEntries(v, v.Of(m)) {
+		for _, entry := range v.RemovedEntries(v.Of(m).Machine) {
 			if entry.Number(catalog.AttrBytes) > 0 {
 				newest = m.Ref()
 				return

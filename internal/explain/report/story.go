@@ -93,7 +93,7 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 // isLoaded reports whether a view has all events of a story. Its limit in a long run only cuts off the end.
 func isLoaded(v replay.View, first, last int) bool {
 	t := v.Timeline()
-	return t.Internal().IsLoaded(first) && t.Internal().IsLoaded(max(first, min(last, t.FirstEvent())-1))
+	return t.IsLoaded(first) && t.IsLoaded(max(first, min(last, t.FirstEvent())-1))
 }
 
 // subject is a machine that a story is about, with its entry if it has one.

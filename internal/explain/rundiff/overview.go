@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 )
 
@@ -73,8 +72,8 @@ func (x summary) rank() int {
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
 func optionsOf(runs [2]Run) (own [2][]string) {
-	a, knownA := recorded.Cluster(runs[0].View.Timeline())
-	b, knownB := recorded.Cluster(runs[1].View.Timeline())
+	a, knownA := runs[0].View.Timeline().Options()
+	b, knownB := runs[1].View.Timeline().Options()
 	if !knownA || !knownB {
 		return own
 	}

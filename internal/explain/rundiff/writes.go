@@ -132,7 +132,7 @@ type result struct {
 }
 
 func resultOf(v replay.View, attempt *replay.Machine) result {
-	r := result{isWrite: latency.IsWrite(v, attempt), status: facts.StatusOf(v, attempt)}
+	r := result{isWrite: latency.IsWrite(v, attempt), status: v.Status(attempt)}
 	if r.status == calls.Retried {
 		r.awaitsRetry = !v.RetriedAs(attempt).Known()
 		r.isFinal = !r.awaitsRetry

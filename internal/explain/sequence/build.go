@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -130,7 +129,7 @@ func (b *builder) held(e *sm.Event, m *replay.Machine) {
 // command adds a command about faults. Those that cut or limit links, or freeze nodes, also get a note. What the others do
 // shows in what happens next.
 func (b *builder) command(e *sm.Event, before replay.View) {
-	c, text := recorded.At(before.Timeline(), before.Events()), human.Clip(e.Text, labelMax)
+	c, text := before.Timeline().CommandAt(before.Events()), human.Clip(e.Text, labelMax)
 	noteOn := func(node string) {
 		b.note(&sm.Event{At: e.At, Node: node}, before.Newest(catalog.Node, node).Machine, Fault, text)
 	}

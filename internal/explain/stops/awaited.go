@@ -60,7 +60,7 @@ func (f *Finder) uncommittedOn(v replay.View, leader string) replay.MachineView 
 		if o.Entry == nil || o.Fate != replay.FateUndecided {
 			continue
 		}
-		if own := facts.CopyOn(v, leader, o.Entry); facts.IsIn(own, catalog.Stored) {
+		if own := v.CopyOn(leader, o.Entry); facts.IsIn(own, catalog.Stored) {
 			return own
 		}
 	}

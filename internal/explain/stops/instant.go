@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -30,13 +29,13 @@ func instantBefore(t *replay.Timeline, end int) instant {
 		if event < from {
 			break
 		}
-		if !recorded.IsGiven(t, event) {
+		if !t.IsGiven(event) {
 			continue
 		}
 
 		next := in.own.To
 		in.own.To = event
-		c := recorded.At(t, event)
+		c := t.CommandAt(event)
 		if isIdle := (c.Class.Passive() || c.Refused) && !hasNews(t, event+1, next); isIdle {
 			continue
 		}
@@ -111,8 +110,8 @@ func (in instant) pause() pause {
 // lastGiven returns the last of some commands that the user gave, or nil, and the positions before it.
 func lastGiven(t *replay.Timeline, commands []uint32) (_ grammar.Command, earlier []uint32) {
 	for i, event := range slices.Backward(commands) {
-		if recorded.IsGiven(t, int(event)) {
-			return recorded.At(t, int(event)).Typed, commands[:i]
+		if t.IsGiven(int(event)) {
+			return t.CommandAt(int(event)).Typed, commands[:i]
 		}
 	}
 	return nil, nil

@@ -137,8 +137,9 @@ func (t *Tree) isTouchedBy(e *sm.Event) bool {
 // hasNewFate reports whether a copy has left a cache, or an entry has another fate. Neither needs an event in the tree.
 func (t *Tree) hasNewFate(before, after replay.View) bool {
 	for id := range t.members {
-		wasCached := t.run.Internal().Caching(before.Events(), id).State == reasons.InCache
-		if wasCached && t.run.Internal().Caching(after.Events(), id).State != reasons.InCache {
+		member := t.run.Machine(id)
+		wasCached := t.run.At(before.Events()).Caching(member).State == reasons.InCache
+		if wasCached && after.Caching(member).State != reasons.InCache {
 			return true
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -60,7 +60,7 @@ type likeness struct {
 	traits  traits
 	absence facts.Absence
 	fault   facts.Fault
-	change  recorded.Corruption
+	change  replay.Corruption
 	frozen  bool // the node itself, and not its leader
 	leads   bool // of a shutdown: its heartbeats can go on
 

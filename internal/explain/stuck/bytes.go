@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/base/quantity"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,12 +19,12 @@ import (
 const large = 500 * time.Millisecond
 
 func (m moment) isLarge(op replay.MachineView) bool {
-	return facts.PayloadOf(m.View, op).Time() >= large
+	return op.Payload().Time() >= large
 }
 
 // movesBytes reports whether a node only waits for bytes that are moving, or that have just arrived.
 func (m moment) movesBytes(node string) bool {
-	if !recorded.HasRates(m.Timeline()) || m.Node(node).Frozen {
+	if !m.Timeline().HasRates() || m.Node(node).Frozen {
 		return false
 	}
 	if op := m.blocker(node); isSlowed(op) {
@@ -51,7 +50,7 @@ func (m moment) isMoving(r *replay.Machine) bool {
 	if !request.Open() {
 		return m.hasJustEnded(request)
 	}
-	p := facts.PayloadOf(m.View, request)
+	p := request.Payload()
 	_, lost := m.Lost(r)
 	return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.due)
 }
@@ -75,7 +74,7 @@ func (m moment) hasJustMoved() bool {
 
 // waitsForBytes reports whether bytes that move explain the wait of a call.
 func (m moment) waitsForBytes(s latency.Stretch) bool {
-	if s.Faulted() || m.leader == "" || !recorded.HasRates(m.Timeline()) {
+	if s.Faulted() || m.leader == "" || !m.Timeline().HasRates() {
 		return false
 	}
 	if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // it waits for other writes
@@ -106,7 +105,7 @@ func (m moment) whyOversized(b facts.Oversized) string {
 
 // ofBytes returns " (15 MB at 100Mbit)" for an operation whose bytes take time, or else "".
 func (m moment) ofBytes(op replay.MachineView) string {
-	if p := facts.PayloadOf(m.View, op); p.Rate > 0 {
+	if p := op.Payload(); p.Rate > 0 {
 		return " (" + p.String() + ")"
 	}
 	return ""
@@ -114,7 +113,7 @@ func (m moment) ofBytes(op replay.MachineView) string {
 
 // installBytes says what the bytes of a finished install have cost: " (10 GB: 80 s at 1Gbit, 60 s on disks)". It is empty if nothing.
 func (m moment) installBytes(request replay.MachineView) string {
-	p := facts.PayloadOf(m.View, request)
+	p := request.Payload()
 	const passes = 2 // the follower writes it, and restores it
 	disks := time.Duration(request.Number(catalog.AttrRead)) + passes*facts.OptionsOf(m.View).DiskRate.Time(quantity.Size(request.Number(catalog.AttrSize)))
 	link, disk := human.Lasting(p.Wire)+" at "+p.Pace(), human.Lasting(disks)+" on disks"
@@ -132,8 +131,8 @@ func (m moment) installBytes(request replay.MachineView) string {
 // tooThin says why a snapshot can never meet its deadline on its link, or returns "". The deadline grows with the size, so only the
 // rate decides (net_transport.go, InstallSnapshot).
 func (m moment) tooThin(request replay.MachineView, node string) string {
-	p := facts.PayloadOf(m.View, request)
-	p.Rate, p.Began, p.Arrived = recorded.Bandwidth(m.Timeline(), m.Events(), m.leader, node), 0, 0
+	p := request.Payload()
+	p.Rate, p.Began, p.Arrived = m.Bandwidth(m.leader, node), 0, 0
 	if !catalog.IsTimeout(request.Reason()) || sm.Time(p.Time()) <= took(request) {
 		return ""
 	}
@@ -142,7 +141,7 @@ func (m moment) tooThin(request replay.MachineView, node string) string {
 
 // sizeAdvice returns a sentence to append if a simulated snapshot has missed a deadline that a large one would not have.
 func (m moment) sizeAdvice() string {
-	if options, simulated := recorded.Cluster(m.Timeline()); !simulated || options.SnapshotSize > 0 {
+	if options, simulated := m.Timeline().Options(); !simulated || options.SnapshotSize > 0 {
 		return ""
 	}
 	return ". Raft's deadline grows with the snapshot's size, so model a large one with snapshot-size="

@@ -36,7 +36,7 @@ func (m moment) healed(op replay.MachineView) string {
 
 // isCleared reports whether a command has deleted a rule.
 func (m moment) isCleared(number int) bool {
-	faults := facts.Injected(m.View)
+	faults := m.View.Injected()
 	rule := faults.Rule(number)
 	return rule != nil && faults.Status(rule).State == faultlist.Cleared
 }

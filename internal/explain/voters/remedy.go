@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -71,7 +70,7 @@ func panicsAgain(v replay.View, node string) bool {
 	}
 
 	mayRepair := func(position uint32) bool {
-		switch c := recorded.At(v.Timeline(), int(position)).Done().(type) {
+		switch c := v.Timeline().CommandAt(int(position)).Done().(type) {
 		case grammar.Forge:
 			return slices.Contains(c.Nodes, node)
 		case grammar.Disk:

@@ -3,7 +3,6 @@ package winners
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
@@ -26,6 +25,6 @@ func mayDisturbVotes(v replay.View) bool {
 // started records the addresses in its configuration.
 func mayMisaddress(v replay.View, candidates []Candidate) bool {
 	isDown := func(c Candidate) bool { return !v.Node(c.Name).Up }
-	move, _ := faultlist.Newest[grammar.Address](facts.Injected(v).All(), nil)
+	move, _ := faultlist.Newest[grammar.Address](v.Injected().All(), nil)
 	return move != nil && slices.ContainsFunc(candidates, isDown)
 }

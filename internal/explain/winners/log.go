@@ -23,7 +23,7 @@ func logOf(v replay.View, n election.Node) *log {
 	l := &log{
 		view: v, node: n.Name, unseen: state.Unseen, end: n.Disk.End, commit: state.Commit,
 		snapshot: catalog.Position{Term: state.SnapTerm, Index: state.Snapshot},
-		terms:    v.Timeline().Internal().Terms(v.Events(), n.Name),
+		terms:    v.Terms(n.Name),
 	}
 	if state.Up && state.Last > l.end.Index {
 		l.end = catalog.Position{Term: state.LastTerm, Index: state.Last}

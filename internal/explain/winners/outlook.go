@@ -46,13 +46,12 @@ func At(v replay.View) *Outlook {
 	if !facts.RecordsOf(v.Timeline()).Raft {
 		return o
 	}
-	run := v.Timeline().Internal()
-	all := run.Electorate(v.Events(), 0)
+	all := v.Electorate(nil)
 	if all.Incomplete {
 		return o
 	}
 
-	o.mismatch = run.Mismatch(v.Events())
+	o.mismatch = v.ForgedMismatch()
 	for _, n := range all.Nodes {
 		o.logs = append(o.logs, logOf(v, n))
 	}
@@ -67,7 +66,7 @@ func At(v replay.View) *Outlook {
 			c.Removals = o.removalsBy(c)
 			o.Candidates = append(o.Candidates, c)
 		default:
-			c.ByBug = run.WinsByTornVote(v.Events(), c.Candidate)
+			c.ByBug = v.WinsByTornVote(c.Candidate)
 			losers = append(losers, c)
 		}
 	}
@@ -132,10 +131,9 @@ func (o *Outlook) lastSafe() uint64 {
 		return 0
 	}
 	l := o.Candidates[0].log
-	run := o.View.Timeline().Internal()
 	isSafe := func(index uint64) bool {
 		entry := catalog.Position{Term: l.termAt(index), Index: index}
-		return entry.Term > 0 && run.Risk(o.View.Events(), entry) == election.Safe
+		return entry.Term > 0 && o.View.Risk(entry) == election.Safe
 	}
 
 	// The search skips what is committed, because old terms may be unknown. Only after a broken rule is that not safe.

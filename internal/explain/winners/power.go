@@ -90,7 +90,7 @@ func (o *Outlook) riskBy(rivals []election.Winner, kept *log) PowerRisk {
 
 // synced returns the log that a power cut would leave. That can have entries again which the node has removed.
 func (l *log) synced() *log {
-	cache := facts.CacheOf(l.view, l.node)
+	cache := l.view.Cache(l.node)
 	if !cache.IsDirty {
 		return l
 	}
@@ -101,7 +101,7 @@ func (l *log) synced() *log {
 		left.end = l.snapshot
 	}
 
-	old := l.view.Timeline().Internal().Terms(cache.Since, l.node)
+	old := l.view.Timeline().At(cache.Since).Terms(l.node)
 	left.terms = func(index uint64) uint64 {
 		if index < cache.From && index <= l.end.Index {
 			return l.terms(index)

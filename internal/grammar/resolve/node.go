@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/faultlist"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +18,7 @@ func Node(v replay.View, name string) grammar.Node {
 		Held: heldOnDisk(v, name), Snapshot: isAskedForSnapshot(v, name), Paused: v.Node(name).Paused, Role: v.Node(name).Role,
 		Stopping: v.Node(name).Stopping || IsUp(v, name) && (isToldToStop(v, name) || isLeaving(v, name)), Full: full, Lost: unreadable != "",
 	}
-	n.NoSync = v.Timeline().Internal().Cache(v.Events(), name).NoSync
+	n.NoSync = v.Cache(name).NoSync
 	leader, members := Leader(v)
 	if is := members.Of(name); is != replay.Outside {
 		n.Suffrage = is
@@ -38,12 +37,12 @@ func Node(v replay.View, name string) grammar.Node {
 // isToldToStop reports whether a node has got the command stop since its start. No other event shows an abrupt stop before it ends.
 func isToldToStop(v replay.View, name string) bool {
 	life := v.Newest(catalog.Node, name)
-	return life.Known() && v.Timeline().Internal().Faults(v.Events()).StopSince(name, life.BornEvent()) != nil
+	return life.Known() && v.Injected().StopSince(name, life.BornEvent()) != nil
 }
 
 // isLeaving reports whether a leader shuts down because it has removed itself. With compat=on, no event shows that either.
 func isLeaving(v replay.View, name string) bool {
-	options, _ := recorded.Cluster(v.Timeline())
+	options, _ := v.Timeline().Options()
 	newest, committed := v.Members(name)
 	return options.ShutdownOnRemove && v.Node(name).Role == catalog.Leader &&
 		replay.Configuration{Newest: newest, Committed: committed}.IsCommitted() && newest.Of(name) != replay.Voter
@@ -51,7 +50,7 @@ func isLeaving(v replay.View, name string) bool {
 
 // nextAddress returns the newest address that a command has given to a node, or "". While it is down, only the command says so.
 func nextAddress(v replay.View, name string) string {
-	all := v.Timeline().Internal().Faults(v.Events()).All()
+	all := v.Injected().All()
 	_, given := faultlist.Newest(all, func(c grammar.Address) bool { return c.Node == name })
 	return given.Address
 }

@@ -140,7 +140,7 @@ func (c *Copy) extend(ctx context.Context, work save.Investigation) error {
 		return err
 	}
 	c.frame, c.stale = frame, c.stale+int64(len(frame))
-	return cmp.Or(c.file.Internal().Attach(frame), c.file.Err())
+	return cmp.Or(c.file.Attach(frame), c.file.Err())
 }
 
 // counted adds the number of commands to an investigation, so that nobody has to read the events to find the work in a copy.

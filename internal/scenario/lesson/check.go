@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -72,7 +71,7 @@ func records(e sm.Event, c grammar.Command) bool {
 // of the run.
 func (r *homework) next(c grammar.Command) (at int, ok bool) {
 	for at = r.at; at < r.t.Events(); at++ {
-		if e := r.t.Event(at); recorded.IsGiven(r.t, at) && (c == nil || records(e, r.standard(c, at)[0])) {
+		if e := r.t.Event(at); r.t.IsGiven(at) && (c == nil || records(e, r.standard(c, at)[0])) {
 			return at, true
 		}
 	}

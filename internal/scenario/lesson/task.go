@@ -8,7 +8,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -147,7 +146,7 @@ func Actions(t *replay.Timeline, from, to int) (all []string) {
 func commands(t *replay.Timeline, from, to int) iter.Seq2[int, grammar.Command] {
 	return func(yield func(int, grammar.Command) bool) {
 		for _, at := range t.At(to).Commands()[len(t.At(min(from, to)).Commands()):] {
-			if c := recorded.At(t, int(at)).Typed; c != nil && recorded.IsGiven(t, int(at)) && !yield(int(at), c) {
+			if c := t.CommandAt(int(at)).Typed; c != nil && t.IsGiven(int(at)) && !yield(int(at), c) {
 				return
 			}
 		}

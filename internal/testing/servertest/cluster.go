@@ -127,7 +127,7 @@ func (c *Cluster) Leader() *Server {
 func (c *Cluster) Fail(failure calls.Fail, passed time.Time) {
 	for _, s := range c.Servers {
 		if s.life != nil {
-			s.Recorder().Internal().Fail(failure, passed)
+			s.Recorder().FailTest(failure, passed)
 		}
 	}
 }

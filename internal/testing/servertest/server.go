@@ -106,7 +106,7 @@ func (s *Server) Start() {
 	l.recorder, err = record.Open(s.path, c.options.Record)
 	c.check(err)
 	if c.options.InTest {
-		l.recorder.Internal().Begin(c.t.Name(), payload.Off)
+		l.recorder.BeginTest(c.t.Name(), payload.Off)
 	}
 	l.listener = c.network.listen(s)
 	l.transport = raft.NewNetworkTransport(l.listener, 3, time.Second, io.Discard)

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"testing"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/save"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -64,7 +63,7 @@ func RollWith(t testing.TB, whole *replay.Timeline, opt window.RollerOptions) *w
 	}
 	r.EndInstant()
 	r.Timeline().Reach(whole.Now())
-	recorded.SetEnd(r.Timeline(), whole.Now())
+	r.Timeline().SetEnd(whole.Now())
 	if err := r.Store(); err != nil {
 		t.Fatal(err)
 	}

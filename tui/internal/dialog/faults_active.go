@@ -68,7 +68,7 @@ func (b *builder) withActive(p Page) Page {
 // endOf returns the command that ends a fault. A disk's syncs and its other faults have separate choices.
 func (b *builder) endOf(f injected.Fault) grammar.Command {
 	c, _ := f.Command.(grammar.Disk)
-	if f.Kind != faultlist.BadDisk || !facts.CacheOf(b.View, c.Node).NoSync {
+	if f.Kind != faultlist.BadDisk || !b.View.Cache(c.Node).NoSync {
 		return f.End
 	}
 	return grammar.Disk{Node: c.Node, State: grammar.DiskHeal, Only: c.State, Index: c.Index}
@@ -84,7 +84,7 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 		if c.State == grammar.DiskNoSync {
 			return node + " does not sync", "The disk of " + node + " flushes its cache, and syncs again."
 		}
-		if c.State == grammar.DiskUnreadable && facts.CacheOf(b.View, c.Node).NoSync { // see endOf
+		if c.State == grammar.DiskUnreadable && b.View.Cache(c.Node).NoSync { // see endOf
 			return node + " cannot read " + strconv.FormatUint(c.Index, 10), node + " can read that entry again."
 		}
 		return b.diskFault(c.Node), "The disk of " + node + " works again."

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -124,7 +123,7 @@ func (b *builder) compact(leader string) (all []grammar.Command) {
 		client.Calls = written
 		all = append(all, client, until(cond.Index{What: cond.Applied, Node: leader, Op: cond.GreaterEqual, N: b.Node(leader).Last + written}))
 	}
-	old, _ := recorded.Settings(b.Timeline(), b.Events(), leader)
+	old, _ := b.Settings(leader)
 	return append(all, trailing(kept), grammar.Snapshot{Node: leader, Wait: true}, trailing(old.TrailingLogs))
 }
 

@@ -157,7 +157,7 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 	}
 
 	exec := v.Writer(e.Machine)
-	if !exec.Known() && v.Timeline().Internal().LacksTree(e.ID()) {
+	if !exec.Known() && v.Timeline().LacksTree(e.ID()) {
 		return NotLoaded, NotLoaded
 	}
 	if !exec.Known() {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 )
@@ -15,7 +14,7 @@ import (
 func ParserOf(t *replay.Timeline, more ...grammar.Verb) grammar.Parser {
 	scope := t.Scope()
 	p := grammar.Parser{Nodes: scope.Nodes, Kinds: scope.Kinds, More: more, App: new(t.App())}
-	p.Options, _ = recorded.Cluster(t)
+	p.Options, _ = t.Options()
 	if p.Kinds == nil {
 		p.Kinds = grammar.Kinds()
 	}

@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/base/keysearch"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -98,7 +97,7 @@ func isDescribed(t *replay.Timeline, i int, text cond.Cond) bool {
 		return true
 	}
 	e, line := t.Event(i), t.Describe(i, false)
-	_, awaits := recorded.At(t, i).Typed.(grammar.RunUntil)
+	_, awaits := t.CommandAt(i).Typed.(grammar.RunUntil)
 	switch {
 	case awaits && hasWords(e.Text, says.Text):
 		return strings.HasPrefix(plain(e.Text), plain(says.Text))

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,7 +19,7 @@ func EventWords(t *replay.Timeline, i int) string {
 	m := t.Machine(e.Machine)
 	_, isAboutCache := reasons.ParseCacheNote(&e)
 	switch {
-	case e.Type == sm.Command && changesCluster(recorded.At(t, i).Class):
+	case e.Type == sm.Command && changesCluster(t.CommandAt(i).Class):
 		return narrate.ClausesOf(t, i).Does
 	case e.Type == sm.Violation, isAboutCache:
 		if text := narrate.ShowNotable(t, i); text != "" {

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/replay"
@@ -154,7 +153,7 @@ func coverageOf(v replay.View) Coverage {
 func faultOfEvent(t *replay.Timeline, e sm.Event) (f fault, ok bool) {
 	switch {
 	case e.Type == sm.Command:
-		return faultOfCommand(recorded.Parse(t, e.Text).Typed)
+		return faultOfCommand(t.ParseCommand(e.Text).Typed)
 	case e.Type == sm.Attributed && e.Key == catalog.AttrFault:
 		return faultOfOperation(catalog.ByName(t.Machine(e.Machine).Kind().Name()), e.Text)
 	}

@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -48,7 +47,7 @@ func explanation(class knownbugs.Class) (title string, why []string) {
 func story(o *outcome) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, v.InternalReason().Entry))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, v.Reason.Entry))), " ")
 }
 
 // broken says how a rule is broken, and explains the position of an entry, unless that is zero.
@@ -124,7 +123,7 @@ func outlineClause(v replay.View, i int) string {
 // faultClause says which fault hits what at event i, or what an operator does. It is empty for other events.
 func faultClause(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
-	switch c := recorded.At(v.Timeline(), i).Done().(type) {
+	switch c := v.Timeline().CommandAt(i).Done().(type) {
 	case grammar.Cut:
 		return narrate.Brief(v, i)
 	case grammar.Fault:

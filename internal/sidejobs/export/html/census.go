@@ -82,7 +82,7 @@ func traitsOfCourse(v replay.View, machine *replay.Machine) (all traits) {
 	switch m.Kind().Name() {
 	case catalog.Exec.Name():
 		if isLastAttempt() && !facts.ProposesNothing(v, m) {
-			status := facts.StatusOf(v, machine)
+			status := v.Status(machine)
 			add(isLost, v.Outcome(machine).IsGone() && facts.ExtentOf(v, m) == facts.WriteLost)
 			add(gotError, status == calls.Failed)
 			add(isUnanswered, status != calls.OK && status != calls.Failed)

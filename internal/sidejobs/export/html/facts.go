@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 )
@@ -79,7 +78,7 @@ const rulesMax = 40
 // rules lists the faults that sentences call by their numbers. It also has those before the part that the page shows, because they
 // can still have an effect.
 func (b *builder) rules() (all []pair) {
-	for _, rule := range atMost(rulesMax, facts.Injected(b.v).Rules()) {
+	for _, rule := range atMost(rulesMax, b.v.Injected().Rules()) {
 		all = append(all, pair{"rule " + strconv.Itoa(rule.Rule) + ":", short(b.t.Event(rule.Event).Text)})
 	}
 	return all

@@ -93,7 +93,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		} else if r.App {
 			clause = "the application broke the invariant " + short(r.Rule)
 		}
-		text, reason := narrate.SpelledOut(r.Violation).Sentence, *r.Violation.InternalReason()
+		text, reason := narrate.SpelledOut(r.Violation).Sentence, r.Violation.Reason
 		if reason.Cause == reasons.ForbiddenMove && len(r.involved) > 0 {
 			text = on(r.involved[len(r.involved)-1]) + " " + reason.SpelledOut
 			if reason.Move == (reasons.Move{From: catalog.Applied, To: catalog.Truncated}) {

@@ -66,7 +66,7 @@ func (n *node) onShutdown() {
 	}
 
 	if line, panics := panicLine(); panics {
-		n.recorder.Internal().Fail(calls.Fail{How: calls.Unwinding, Test: s.name, Line: line}, s.passBefore)
+		n.recorder.FailTest(calls.Fail{How: calls.Unwinding, Test: s.name, Line: line}, s.passBefore)
 	}
 	s.noticeFailure()
 }
@@ -113,13 +113,13 @@ func (s *scope) fail(failure calls.Fail) {
 	mu.Unlock()
 
 	for _, n := range live {
-		n.recorder.Internal().Fail(failure, s.passBefore)
+		n.recorder.FailTest(failure, s.passBefore)
 	}
 	for _, n := range stopped { // these can wait for the disk, so they come last
-		n.recorder.Internal().FailAfterStop(failure, s.passBefore)
+		n.recorder.FailTestAfterStop(failure, s.passBefore)
 	}
 	for _, n := range slices.Concat(live, stopped) { // a timeout, a panic or os.Exit may follow
-		n.recorder.Internal().Drain()
+		n.recorder.DrainFailure()
 	}
 }
 

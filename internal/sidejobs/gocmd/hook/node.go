@@ -62,7 +62,7 @@ func openNode(who identity) (*node, error) {
 		warn("cannot record %q yet: %q", who.id, err)
 	}
 	if inTests() {
-		recorder.Internal().Begin(n.owner.top().name, payloadMode)
+		recorder.BeginTest(n.owner.top().name, payloadMode)
 	}
 
 	mu.Lock()
@@ -113,7 +113,7 @@ func (n *node) handOver() *record.Recorder {
 // close ends the recording now. Many tests never stop their nodes, and readers should not advise them to call Close later.
 func (n *node) close() {
 	if !n.stopped.Load() {
-		n.recorder.Internal().End()
+		n.recorder.EndTest()
 		n.recorder.Off()
 	}
 	n.recorder.Close()

@@ -71,7 +71,7 @@ func columnsOf(s *pane.Scene) columns {
 	for _, name := range s.Last.Roster() {
 		node = max(node, min(nodeMax, grid.Width(s.NodeName(name, nodeMax))))
 	}
-	machines := len(strconv.Itoa(int(s.End.Timeline().Internal().Point(s.End.Events()).Machine)))
+	machines := len(strconv.Itoa(int(s.End.Point().Machine)))
 	for _, k := range s.Last.Timeline().Kinds() {
 		if k.Machines() > 0 {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)

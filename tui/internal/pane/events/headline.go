@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -76,7 +75,7 @@ func (p *Events) sentence() string {
 	switch m := l.t.Machine(e.Machine); {
 	case m != nil && e.Type != sm.Log:
 		return narrate.HeadlineOf(l.t.At(l.t.EndOfInstant(l.at)), m).Text
-	case recorded.At(l.t, l.at).Refused:
+	case l.t.CommandAt(l.at).Refused:
 		return `The cluster refused the command "` + text + `".`
 	case e.Type == sm.Command:
 		return `The command "` + text + `" began.`

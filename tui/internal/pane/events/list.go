@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 )
@@ -73,7 +72,7 @@ func (l *list) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
 // each second, and in an idle cluster they would fill the list.
 func (l *list) repeats(i int) bool {
 	isStep := func(i int) bool {
-		step, _ := recorded.At(l.t, i).Typed.(grammar.Step)
+		step, _ := l.t.CommandAt(i).Typed.(grammar.Step)
 		return step.N == 1
 	}
 	return i > 0 && isStep(i) && isStep(i-1)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
@@ -231,9 +230,9 @@ func (p *page) links(m replay.MachineView) {
 		return removes
 	})
 	p.list("caused by", causes)
-	p.list("removed by", withDerived(facts.RemovalsOf(p.v, m), removers))
+	p.list("removed by", withDerived(p.v.Removals(m.Machine), removers))
 	if m.Kind().Model() == catalog.Truncate {
-		p.list("affects", withDerived(facts.RemovedEntries(p.v, m), m.Effects()))
+		p.list("affects", withDerived(p.v.RemovedEntries(m.Machine), m.Effects()))
 	} else {
 		p.list("caused", m.Effects())
 	}

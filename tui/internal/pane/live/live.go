@@ -58,7 +58,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 	rows := slices.Clone(p.rows)
 	for i := range rows {
 		m := pane.Same(rows[i].Machine, to)
-		if p.pinned = p.pinned && m != nil && !facts.StatusOf(to.View(), m).IsPending(); p.pinned {
+		if p.pinned = p.pinned && m != nil && !to.View().Status(m).IsPending(); p.pinned {
 			rows[i].Write = health.ExplainWrite(to.View(), m)
 		}
 	}
@@ -83,7 +83,7 @@ func (p *Pane) update(s *pane.Scene) {
 	p.readFates(s)
 	if p.pinned {
 		for i, r := range p.rows {
-			if r.Status.IsPending() || facts.StatusOf(f.View, r.Machine).IsPending() {
+			if r.Status.IsPending() || f.View.Status(r.Machine).IsPending() {
 				p.rows[i] = p.rowOf(health.ExplainWrite(f.View, r.Machine), i < p.slowest, s)
 			}
 		}

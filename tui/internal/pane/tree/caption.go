@@ -77,7 +77,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	c.isDeciding = r.Machine == t.request.Progress.Decider
 	c.hasMoved = t.step.changes(r.MachineView)
 
-	caching := facts.CachingOf(t.v, r.MachineView).State
+	caching := t.v.Caching(r.MachineView.Machine).State
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
 	if countsAsDelivered(t.v, r.MachineView) {
@@ -223,7 +223,7 @@ func (t *Tree) detailOf(s *pane.Scene, r *row) remark {
 		return remark{long: detail}
 	}
 
-	bytes := facts.PayloadOf(t.v, r.MachineView)
+	bytes := r.MachineView.Payload()
 	if bytes.Arrived > 0 {
 		return remark{long: detail, brief: fmt.Sprintf("%d %%", 100*bytes.Arrived/bytes.Size), matters: true}
 	}

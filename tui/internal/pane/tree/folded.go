@@ -26,7 +26,7 @@ type step struct {
 // stepAt returns a step without events if time has passed since the last one.
 func stepAt(v replay.View) step {
 	t := v.Timeline()
-	s := step{before: t.AtTime(v.Now() - 1), after: v, hasPowerCuts: len(facts.PowerCuts(v)) > 0}
+	s := step{before: t.AtTime(v.Now() - 1), after: v, hasPowerCuts: len(v.PowerCuts()) > 0}
 	if s.before.Events() >= v.Events() {
 		return s
 	}

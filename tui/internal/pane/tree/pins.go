@@ -48,11 +48,11 @@ func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Ac
 	for i := range account {
 		c := &account[i]
 		for _, op := range c.Removals {
-			p.addRemoval(op, facts.CopyOn(facts.Before(v, op), c.Node, entry).Machine)
+			p.addRemoval(op, facts.Before(v, op).CopyOn(c.Node, entry).Machine)
 			p.addReplacement(v, op)
 		}
 		if c.Removed.Reached { // a compaction can truncate too
-			removed := facts.CopyOn(v, c.Node, entry)
+			removed := v.CopyOn(c.Node, entry)
 			p.addRemoval(removed.RemovedBy(), removed.Machine)
 		}
 		if n := len(c.Lost); n > 0 {

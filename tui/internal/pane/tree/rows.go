@@ -81,7 +81,7 @@ func (g *grower) withSelection(root, selected replay.MachineView) []replay.Machi
 	if facts.Is(root, catalog.Entry) {
 		entry := selected
 		if !replay.SameEntry(root.Machine, selected.Machine) {
-			entry = facts.CopyOn(g.v, selected.Node(), root.Machine)
+			entry = g.v.CopyOn(selected.Node(), root.Machine)
 		}
 		if entry.Known() {
 			if stored := facts.WithItsDiskWrite(g.v, entry); slices.Contains(stored, selected) {

@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -36,7 +35,7 @@ func (d *digest) read(v replay.View) {
 	}
 	commands := v.Commands()
 	for _, i := range commands[sort.Search(len(commands), func(k int) bool { return int(commands[k]) >= d.next }):] {
-		if _, starts := recorded.At(t, int(i)).Typed.(grammar.Cluster); !starts && needsLine(recorded.At(t, int(i))) {
+		if _, starts := t.CommandAt(int(i)).Typed.(grammar.Cluster); !starts && needsLine(t.CommandAt(int(i))) {
 			d.events = append(d.events, int(i))
 		}
 	}

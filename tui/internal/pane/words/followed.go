@@ -3,7 +3,6 @@ package words
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
@@ -47,7 +46,7 @@ func (p *Pane) tellOfWrite(t *replay.Timeline, from, to int) string {
 		return ""
 	}
 
-	followsAction := from > 0 && t.Event(from-1).Type == sm.Command && !recorded.At(t, from-1).Class.Passive()
+	followsAction := from > 0 && t.Event(from-1).Type == sm.Command && !t.CommandAt(from-1).Class.Passive()
 	isCaused := followsAction && t.Event(from-1).At == t.Event(from).At
 	if !isCaused && !p.stops.Concerns(t.At(from), t.At(to)) {
 		return ""

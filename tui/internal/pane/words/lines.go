@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -84,7 +83,7 @@ func tell(s *pane.Scene, from, to int, old []line, narrator narrator) (lines []l
 		default:
 			lines = append(lines, l)
 		}
-		joins = part.Command && !recorded.IsGiven(t, part.From) && (told || l.text != "")
+		joins = part.Command && !t.IsGiven(part.From) && (told || l.text != "")
 		told = l.text != "" && !part.Command
 	}
 	return lines
@@ -97,7 +96,7 @@ func wholeInstant(v replay.View) int {
 	if n == 0 {
 		return 0
 	}
-	for end := min(narrate.EndOfStep(t, n-1), n+eventsBack); n < end && !recorded.IsGiven(t, n); n++ {
+	for end := min(narrate.EndOfStep(t, n-1), n+eventsBack); n < end && !t.IsGiven(n); n++ {
 	}
 	return n
 }
@@ -115,14 +114,14 @@ func subject(t *replay.Timeline, part narrate.InstantPart) *replay.Machine {
 
 // command returns the line for a command whose effects have none, or "".
 func command(t *replay.Timeline, event int) string {
-	if !needsLine(recorded.At(t, event)) {
+	if !needsLine(t.CommandAt(event)) {
 		return ""
 	}
 	return commandSign + grid.Clean(narrate.Sentence(t.At(event+1), human.Clip(narrate.TellCommand(t, event), commandMax)))
 }
 
 // needsLine is false for commands that only let time pass, for plans, which the cockpit shows by itself, and for refused commands.
-func needsLine(c recorded.Command) bool {
+func needsLine(c grammar.RecordedCommand) bool {
 	switch c.Typed.(type) {
 	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
 		return false

@@ -1,10 +1,9 @@
-package loader
+package load
 
 import (
 	"slices"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -12,11 +11,11 @@ import (
 // SetEnd ends a timeline that has all events of its run. stated is the end that the recording has, or 0.
 func SetEnd(t *replay.Timeline, stated sm.Time) {
 	if stated == 0 {
-		recorded.SetEnd(t, lastAdvance(t.View()))
+		t.SetEnd(lastAdvance(t.View()))
 		return
 	}
 	t.Reach(stated)
-	recorded.SetEnd(t, stated)
+	t.SetEnd(stated)
 }
 
 // lastAdvance returns when the last command ended, if that is an advance and nothing suggests that it stopped early. Otherwise
@@ -27,7 +26,7 @@ func lastAdvance(v replay.View) sm.Time {
 		return 0
 	}
 	last := int(commands[len(commands)-1])
-	advance, ok := recorded.At(t, last).Typed.(grammar.Advance)
+	advance, ok := t.CommandAt(last).Typed.(grammar.Advance)
 	if !ok {
 		return 0
 	}
@@ -38,7 +37,7 @@ func lastAdvance(v replay.View) sm.Time {
 	skipsCall := v.RunningClients() > 0 && v.LastExec().Known() && !v.LastExec().Open()
 	// A breakpoint stops the clock at an event, so it has not stopped an advance without events.
 	mayBreak := last < v.Events()-1 && slices.ContainsFunc(commands, func(at uint32) bool {
-		return recorded.At(t, int(at)).Class == grammar.BreakpointClass
+		return t.CommandAt(int(at)).Class == grammar.BreakpointClass
 	})
 	if died || skipsEvent || skipsCall || mayBreak {
 		return 0

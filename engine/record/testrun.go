@@ -9,22 +9,18 @@ import (
 	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/sidejobs/servers/payload"
 	"raftscope/internal/sidejobs/servers/spool"
-	"raftscope/internal/sidejobs/servers/testrec"
 )
 
-// Internal is for "raftscope go test". Its result can change in any release.
-func (r *Recorder) Internal() testrec.Recorder { return testRecorder{r} }
+// The methods in this file are for "raftscope go test". Its recorders record one server at a time.
 
-type testRecorder struct{ *Recorder }
-
-// Begin implements testrec.Recorder.
-func (r testRecorder) Begin(test string, mode payload.Mode) {
+// BeginTest makes the recorder record what only tests do. Call it before NewRaft. test is not empty.
+func (r *Recorder) BeginTest(test string, mode payload.Mode) {
 	r.test = test
 	r.payload = mode
 }
 
-// End implements testrec.Recorder.
-func (r testRecorder) End() {
+// EndTest records that the test has returned while the server runs.
+func (r *Recorder) EndTest() {
 	for _, l := range r.lives.all() {
 		l.lock()
 		add(l, calls.EndTest{})
@@ -32,8 +28,8 @@ func (r testRecorder) End() {
 	}
 }
 
-// Fail implements testrec.Recorder.
-func (r testRecorder) Fail(failure calls.Fail, passed time.Time) {
+// FailTest records a failure of the test while the server runs, and sets its times. passed is when the previous test passed, or zero.
+func (r *Recorder) FailTest(failure calls.Fail, passed time.Time) {
 	l := r.reachableLife()
 	if l == nil {
 		return
@@ -46,8 +42,8 @@ func (r testRecorder) Fail(failure calls.Fail, passed time.Time) {
 	l.unlock()
 }
 
-// Drain implements testrec.Recorder.
-func (r testRecorder) Drain() {
+// DrainFailure waits briefly until the file has the failure.
+func (r *Recorder) DrainFailure() {
 	if currentBubble() != "" { // waiting would advance the test's clock
 		return
 	}
@@ -57,8 +53,8 @@ func (r testRecorder) Drain() {
 	r.spool.Drain(ctx)
 }
 
-// FailAfterStop implements testrec.Recorder.
-func (r testRecorder) FailAfterStop(failure calls.Fail, passed time.Time) {
+// FailTestAfterStop is FailTest for a server that has shut down. The recorder may be closed.
+func (r *Recorder) FailTestAfterStop(failure calls.Fail, passed time.Time) {
 	l := r.reachableLife()
 	if l == nil {
 		return
@@ -79,7 +75,7 @@ func (r testRecorder) FailAfterStop(failure calls.Fail, passed time.Time) {
 }
 
 // reachableLife returns the newest life, or nil. One in another bubble has another clock, and channels that this goroutine must not use.
-func (r testRecorder) reachableLife() *life {
+func (r *Recorder) reachableLife() *life {
 	if r.bubble != currentBubble() {
 		return nil
 	}

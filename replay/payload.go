@@ -1,4 +1,4 @@
-package recorded
+package replay
 
 import (
 	"cmp"
@@ -26,25 +26,20 @@ type Payload struct {
 	Wire    time.Duration // until its last byte had left; zero before that
 }
 
-// Machine is a replay.MachineView.
-type Machine interface {
-	Number(key string) uint64
-	Ends() (from, to string, ok bool)
-	Events() []uint32
-	Open() bool
-}
-
-// PayloadOf returns the payload of a machine of a kind, in the view that has some events.
-func PayloadOf(t Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
-	options, simulated := Cluster(t)
+// Payload returns the bytes of the machine, if they matter. m may be the zero view.
+func (m MachineView) Payload() (p Payload) {
+	if !m.Known() {
+		return p
+	}
+	options, simulated := m.t().Options()
 	if !simulated {
 		return p
 	}
 	p.Size = quantity.Size(cmp.Or(m.Number(catalog.AttrSize), m.Number(catalog.AttrBytes)))
 	modeled := m.Number(catalog.AttrModeled) > 0
-	switch {
+	switch kind := m.model(); {
 	case kind == catalog.AppendRPC, kind == catalog.InstallRPC:
-		p.readLink(t, events, m)
+		p.readLink(m)
 	case kind == catalog.Replication:
 		p = Payload{Size: quantity.Size(m.Number(catalog.AttrReading)), Rate: options.DiskRate, OnDisk: true}
 		modeled = options.SnapshotSize > 0
@@ -59,7 +54,7 @@ func PayloadOf(t Timeline, events int, kind *sm.Kind, m Machine) (p Payload) {
 	return p
 }
 
-func (p *Payload) readLink(t Timeline, events int, m Machine) {
+func (p *Payload) readLink(m MachineView) {
 	began, arrived := quantity.Rate(m.Number(catalog.AttrRate)), quantity.Size(m.Number(catalog.AttrArrived))
 	if began == 0 && arrived == 0 {
 		return
@@ -68,19 +63,20 @@ func (p *Payload) readLink(t Timeline, events int, m Machine) {
 	if p.Leaving = p.Wire == 0 && m.Open(); arrived < p.Size {
 		p.Arrived = arrived
 	}
+	v := m.view()
 	if !p.Leaving {
-		events = leftAt(t, m)
+		v.n = m.leftAt()
 	}
 	from, to, _ := m.Ends()
-	if p.Rate = cmp.Or(Bandwidth(t, events, from, to), began); p.Rate != began {
+	if p.Rate = cmp.Or(v.Bandwidth(from, to), began); p.Rate != began {
 		p.Began = began
 	}
 }
 
 // leftAt returns the position at which a request had left, or else that of its newest event.
-func leftAt(t Timeline, m Machine) (at int) {
-	for _, event := range m.Events() {
-		if at = int(event); t.Event(at).Key == catalog.AttrWire {
+func (m MachineView) leftAt() (at uint32) {
+	for _, at = range m.events() {
+		if m.t().Event(int(at)).Key == catalog.AttrWire {
 			break
 		}
 	}
