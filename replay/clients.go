@@ -6,17 +6,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// ClientTally counts the calls of a client in the background and their answers.
-type ClientTally struct {
-	Client  int
-	Calls   int // a call and its retries count once
-	OK      int
-	Errors  int
-	Open    int // not answered yet, or to be retried
-	Never   int // of the open ones, those that raft left without an answer when it shut down
-	Retried int // retries
-}
-
 // noteClient follows the notes about clients in the background.
 func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 	c, ok := catalog.ParseClient(e.Text)
@@ -34,12 +23,7 @@ func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 func (v View) RunningClients() int { return stepAt(&v.t.running, v.n) }
 
 // Clients returns the tallies of all clients in the background, by number.
-func (v View) Clients() (all []ClientTally) {
-	for _, c := range v.tally().Clients {
-		all = append(all, ClientTally(c))
-	}
-	return all
-}
+func (v View) Clients() []calls.ClientTally { return v.tally().Clients }
 
 func (v View) tally() (t calls.Tally) {
 	for _, kind := range clientKinds {

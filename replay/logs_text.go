@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -65,7 +66,7 @@ func (v *logView) choose(width int) {
 		for i := range forged.Terms {
 			v.indexes = append(v.indexes, forged.First+uint64(i))
 		}
-		term = max(term, forged.end().Term)
+		term = max(term, forged.End().Term)
 	}
 	slices.Sort(v.indexes)
 	v.indexes = withGaps(slices.Compact(v.indexes))
@@ -177,7 +178,7 @@ func (v *logView) forgedCells(name string) string {
 	case forged.Last() == 0:
 		return ""
 	case forged.Last() < v.indexes[0]:
-		return v.endsWith(forged.end())
+		return v.endsWith(forged.End())
 	}
 
 	var b strings.Builder
@@ -200,7 +201,7 @@ func (v *logView) forgedCells(name string) string {
 }
 
 // firstConflict returns the first index at which the leader has another entry than a forged log, or else the highest index.
-func (v *logView) firstConflict(forged ForgedLog) uint64 {
+func (v *logView) firstConflict(forged reasons.ForgedLog) uint64 {
 	leader := v.elector(v.leader.nodeName(), stake{})
 	for index := forged.First; index <= forged.Last(); index++ {
 		if term := leader.termAt(index); term != 0 && term != forged.At(index) {

@@ -64,8 +64,8 @@ type life struct {
 	forgedTerm   uint64             // on its disk, as a user wrote it before the first start
 	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
 
-	unread list[step[*life]] // the life that wrote the log on its disk; nil once it has read that log
-	forged *ForgedLog        // only in a stand-in for the user who wrote the log before the first start
+	unread list[step[*life]]  // the life that wrote the log on its disk; nil once it has read that log
+	forged *reasons.ForgedLog // only in a stand-in for the user who wrote the log before the first start
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
@@ -173,7 +173,7 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 			set(&l.machines, event, m.value)
 		}
 		set(&l.snapshots, event, snapshot)
-		set(&l.untrackeds, event, parseForged(e.Text).Untracked)
+		set(&l.untrackeds, event, reasons.ParseForgedLog(e.Text).Untracked)
 		t.afterPowerCut(l, e, event)
 		l.log.ends(event) // the new log may be empty
 		old = l

@@ -58,7 +58,7 @@ func (v View) lastEntry(node string) catalog.Position {
 	switch n := v.Node(node); {
 	case n.Life == 0:
 		forged := v.ForgedLog(node)
-		return forged.end()
+		return forged.End()
 	case n.Up && n.RaftLast != 0:
 		return catalog.Position{Term: n.RaftLastTerm, Index: n.RaftLast}
 	default:

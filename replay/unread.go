@@ -71,7 +71,7 @@ func (l lifeView) lastInLog() catalog.Position {
 		return last.key.Position
 	}
 	if forged := l.disk().forged; forged != nil {
-		return forged.end()
+		return forged.End()
 	}
 	return catalog.Position{}
 }

@@ -21,8 +21,6 @@ const (
 	// PageSize is the size of a page in a new database, in bytes. bbolt's default is the system's page size, so the same run
 	// would give larger files on some computers.
 	PageSize = 4096
-	// ForgedMax is how many entries a forged log can have.
-	ForgedMax = 10_000
 	// AttemptsMax is how many attempts a client makes before it gives up. No event has that number.
 	AttemptsMax = 10
 )

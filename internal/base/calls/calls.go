@@ -19,12 +19,20 @@ type Call struct {
 	Applied  []string // the names of its applied attempts, if there are several or the client got an error
 }
 
-// Client is a replay.ClientTally.
-type Client struct{ Client, Calls, OK, Errors, Open, Never, Retried int }
+// ClientTally counts the calls of a client in the background and their answers.
+type ClientTally struct {
+	Client  int
+	Calls   int // a call and its retries count once
+	OK      int
+	Errors  int
+	Open    int // not answered yet, or to be retried
+	Never   int // of the open ones, those that raft left without an answer when it shut down
+	Retried int // retries
+}
 
 // Tally adds up calls, in any order. The zero value is ready.
 type Tally struct {
-	Clients []Client // in the background, by number
+	Clients []ClientTally // in the background, by number
 
 	timedOut      map[int]int // calls, by client
 	retried       bool        // a write
@@ -51,9 +59,9 @@ func (t *Tally) Add(c Call) {
 	if c.Client == 0 {
 		return
 	}
-	i, known := slices.BinarySearchFunc(t.Clients, c.Client, func(x Client, n int) int { return cmp.Compare(x.Client, n) })
+	i, known := slices.BinarySearchFunc(t.Clients, c.Client, func(x ClientTally, n int) int { return cmp.Compare(x.Client, n) })
 	if !known {
-		t.Clients = slices.Insert(t.Clients, i, Client{Client: c.Client})
+		t.Clients = slices.Insert(t.Clients, i, ClientTally{Client: c.Client})
 	}
 	client := &t.Clients[i]
 	client.Calls++

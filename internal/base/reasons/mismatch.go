@@ -21,22 +21,14 @@ func MismatchOf(logs map[string]ForgedLog) Mismatch {
 		for _, other := range nodes[i+1:] {
 			a := logs[node]
 			b := logs[other]
-			for index := max(a.First, b.First) + 1; a.at(index) > 0 && b.at(index) > 0; index++ {
-				if a.at(index) == b.at(index) && a.at(index-1) != b.at(index-1) {
-					return Mismatch{node, other, a.at(index), index}
+			for index := max(a.First, b.First) + 1; a.At(index) > 0 && b.At(index) > 0; index++ {
+				if a.At(index) == b.At(index) && a.At(index-1) != b.At(index-1) {
+					return Mismatch{node, other, a.At(index), index}
 				}
 			}
 		}
 	}
 	return Mismatch{}
-}
-
-// at returns the term of an entry, or 0.
-func (l *ForgedLog) at(index uint64) uint64 {
-	if index < l.First || index-l.First >= uint64(len(l.Terms)) {
-		return 0
-	}
-	return l.Terms[index-l.First]
 }
 
 // Exists reports whether m is not the zero value.

@@ -2,10 +2,8 @@ package reasons
 
 import (
 	"regexp"
-	"strconv"
 	"strings"
 
-	"raftscope/internal/base/bounds"
 	"raftscope/sm/catalog"
 )
 
@@ -82,63 +80,4 @@ type Unchecked struct {
 func ParseUnchecked(text string) Unchecked {
 	why, quote, _ := strings.Cut(text, ": ")
 	return Unchecked{Why: why, Error: quote}
-}
-
-// ForgedLog is a replay.ForgedLog.
-type ForgedLog struct {
-	First     uint64
-	Terms     []uint64
-	Term      uint64
-	Untracked catalog.Range
-}
-
-// KeptLog begins the description of forged files that still have the node's log. It is part of a run's digest.
-const KeptLog = "the log it had"
-
-// NoSnapshots follows KeptLog if the snapshots are deleted. It is part of a run's digest too.
-const NoSnapshots = "no snapshots"
-
-// ParseForgedLog parses a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7".
-func ParseForgedLog(note string) *ForgedLog {
-	_, text, _ := catalog.ParseForged(note)
-	text, _, _ = strings.Cut(text, "; ")
-	l := &ForgedLog{}
-	for i, part := range strings.Split(text, ", ") {
-		if untracked, ok := strings.CutPrefix(part, catalog.Untracked); ok {
-			l.Untracked, _ = catalog.ParseRange(untracked)
-		}
-		if term, ok := strings.CutPrefix(part, "term "); ok {
-			l.Term, _ = strconv.ParseUint(term, 10, 64)
-		}
-		entries, terms, ok := strings.Cut(part, " of terms ")
-		r, isRange := catalog.ParseRange(strings.TrimPrefix(entries, "entries "))
-		if i == 0 && ok && isRange && r.First > 0 && r.Last-r.First < bounds.ForgedMax {
-			if l.Terms = forgedTerms(terms, int(r.Last-r.First)+1); l.Terms != nil {
-				l.First = r.First
-			}
-		}
-	}
-	return l
-}
-
-// forgedTerms reads terms like "1,1,2x9". It returns nil unless there are n.
-func forgedTerms(text string, n int) (terms []uint64) {
-	for part := range strings.SplitSeq(text, ",") {
-		text, times, repeated := strings.Cut(part, "x")
-		term, err := strconv.ParseUint(text, 10, 64)
-		count := 1
-		if repeated && err == nil {
-			count, err = strconv.Atoi(times)
-		}
-		if err != nil || count < 1 || count > n-len(terms) {
-			return nil
-		}
-		for range count {
-			terms = append(terms, term)
-		}
-	}
-	if len(terms) != n {
-		return nil
-	}
-	return terms
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/faultlist"
@@ -23,17 +24,17 @@ type Node struct {
 	Fault     string   // what the user did to it: "cut off"; empty: nothing
 	Faults    []string // all of that, also while it is down; Fault is the first one
 	Span      replay.LogSpan
-	Member    string           // replay.Voter, Nonvoter or Outside
-	Committed uint64           // the last entry that is committed as far as the node knows
-	Differs   uint64           // the first entry that the best log has in another term; 0: none
-	Diverges  uint64           // an earlier entry that differs too, unnoticed by raft; 0: none is known
-	WrongFrom uint64           // the entry since which its app's state differs; 0: it does not
-	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
-	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
-	Hole      catalog.Range    // the first entries that it lacks between its snapshot and its last entry; the zero value: none
-	Cached    catalog.Range    // the stored entries that a power cut would take; the zero value: none
-	Recalled  *replay.Machine  // the truncation that removed it, if Logs.Recall has named one
-	Forged    replay.ForgedLog // what its disk has before the first start
+	Member    string            // replay.Voter, Nonvoter or Outside
+	Committed uint64            // the last entry that is committed as far as the node knows
+	Differs   uint64            // the first entry that the best log has in another term; 0: none
+	Diverges  uint64            // an earlier entry that differs too, unnoticed by raft; 0: none is known
+	WrongFrom uint64            // the entry since which its app's state differs; 0: it does not
+	LeftOut   bool              // a recovery has left it out, and it is no member. Its log has a history of its own.
+	Truncated catalog.Range     // what the node removed a moment ago; the zero value: nothing
+	Hole      catalog.Range     // the first entries that it lacks between its snapshot and its last entry; the zero value: none
+	Cached    catalog.Range     // the stored entries that a power cut would take; the zero value: none
+	Recalled  *replay.Machine   // the truncation that removed it, if Logs.Recall has named one
+	Forged    reasons.ForgedLog // what its disk has before the first start
 
 	apart   bool // see Logs.isApart
 	view    replay.View
@@ -161,7 +162,7 @@ func (n *Node) Forgotten(index uint64) (term uint64) {
 }
 
 // forge shows the log of a node that has never started.
-func (n *Node) forge(f replay.ForgedLog) {
+func (n *Node) forge(f reasons.ForgedLog) {
 	last := f.Last()
 	n.Forged, n.State.Term, n.State.Last, n.State.LastTerm = f, f.Term, last, f.At(last)
 	n.Span.First, n.Span.Last, n.Span.Stored = f.First, last, last
