@@ -4,8 +4,8 @@ import (
 	"regexp"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 // Accident is the error for an end of the cluster that nothing in the run has caused:
@@ -43,10 +43,10 @@ func (s *Session) killedBy() (reason string, ok bool) {
 	return crash.Reason, sentByKill.MatchString(crash.Report)
 }
 
-// EndsWithKill reports whether the last event of a view is a kill, see reasons.IsKill. A journal leaves that out.
+// EndsWithKill reports whether the last event of a view is a kill, see catalog.IsKill. A journal leaves that out.
 func EndsWithKill(v replay.View) bool {
 	last := v.Events() - 1
-	return last >= v.Timeline().FirstEvent() && reasons.IsKill(v.Timeline().Event(last))
+	return last >= v.Timeline().FirstEvent() && catalog.IsKill(v.Timeline().Event(last))
 }
 
 func withoutKill(v replay.View) replay.View {

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/truncation"
@@ -122,5 +122,5 @@ func (s *Session) runPlan(plan truncation.Plan) (hit *breaks.Stop, err error) {
 }
 
 func planError(class string, err error) error {
-	return &CommandError{Class: class, Message: err.Error(), reason: errtext.WithoutAdvice(err)}
+	return &CommandError{Class: class, Message: err.Error(), reason: human.WithoutAdvice(err)}
 }

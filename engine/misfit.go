@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -31,7 +30,7 @@ func withoutAdvice(err error) error {
 	if failed, ok := errors.AsType[*CommandError](err); ok {
 		return errors.New(failed.reason)
 	}
-	return errors.New(errtext.WithoutAdvice(err))
+	return errors.New(human.WithoutAdvice(err))
 }
 
 // Act is what one typed command stood for in a run, and the cluster that it met.

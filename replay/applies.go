@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -28,10 +27,10 @@ func (v View) Applies(entry *Machine) (all []MachineView) {
 // Answer returns what the FSM of a recorded test has returned for one of [View.Applies], as a short text like "3" or "nil". It is
 // empty if that is not recorded.
 func (m MachineView) Answer() string {
-	if !m.Known() || !m.t().inTest.Load() || m.Text(reasons.AttrAnswerHash) == "" {
+	if !m.Known() || !m.t().inTest.Load() || m.Text(catalog.AttrAnswerHash) == "" {
 		return ""
 	}
-	return cmp.Or(m.Text(catalog.AttrAnswer), reasons.NilAnswer)
+	return cmp.Or(m.Text(catalog.AttrAnswer), catalog.NilAnswer)
 }
 
 func (m *Machine) isFSMApply() bool { return m.model() == catalog.FSMApply && m.key != nil }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -23,7 +22,7 @@ func (v *logView) applies() (text string) {
 	}
 
 	for _, b := range v.broken() {
-		if b.value.Reason.Cause == reasons.WrongApply {
+		if b.value.Reason.Cause == catalog.WrongApply {
 			return text + "\n" + human.Sentence(human.Clean(b.value.Sentence)) + "\n"
 		}
 	}

@@ -4,27 +4,27 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/keyframe"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// caches is what the notes say about disks that do not sync. See reasons.NoteCache.
+// caches is what the notes say about disks that do not sync. See catalog.NoteCache.
 type caches struct {
 	steps       list[step[[]nodeCache]] // of all nodes that have ever stopped syncing
-	cuts        list[reasons.PowerCut]
+	cuts        list[rules.PowerCut]
 	reelections list[reelection]
 }
 
 type nodeCache struct {
 	node string
-	reasons.Cache
+	rules.Cache
 }
 
 // noteCache must precede forged, which replaces the node's log.
 func (t *Timeline) noteCache(e *sm.Event, event uint32) {
-	note, ok := reasons.ParseCacheNote(e)
+	note, ok := catalog.ParseCacheNote(e)
 	if !ok {
 		return
 	}
@@ -33,22 +33,22 @@ func (t *Timeline) noteCache(e *sm.Event, event uint32) {
 	c := before.Cache(note.Node)
 	command, _ := lastItem(&t.commands)
 	switch note.Change {
-	case reasons.CacheOn:
-		c = reasons.Cache{NoSync: true, Command: int(command)}
-	case reasons.CacheOff:
-		c = reasons.Cache{}
-	case reasons.CacheFlushes, reasons.CacheGone:
-		c = reasons.Cache{NoSync: c.NoSync, Command: c.Command}
-	case reasons.CacheFills:
+	case catalog.CacheOn:
+		c = rules.Cache{NoSync: true, Command: int(command)}
+	case catalog.CacheOff:
+		c = rules.Cache{}
+	case catalog.CacheFlushes, catalog.CacheGone:
+		c = rules.Cache{NoSync: c.NoSync, Command: c.Command}
+	case catalog.CacheFills:
 		if !c.IsDirty {
 			c.Since = int(event)
 		}
 		c.IsDirty = true
 		c.From = note.From
 		c.Durable = note.Stored
-	case reasons.CacheForgets:
+	case catalog.CacheForgets:
 		snapshot, _ := catalog.ParsePosition(e.Key)
-		push(&t.caches.cuts, reasons.PowerCut{Node: note.Node, Event: int(event), Command: int(command), Cache: c, Had: note.Stored, Snapshot: snapshot})
+		push(&t.caches.cuts, rules.PowerCut{Node: note.Node, Event: int(event), Command: int(command), Cache: c, Had: note.Stored, Snapshot: snapshot})
 		return
 	}
 
@@ -65,7 +65,7 @@ func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
 		return
 	}
 
-	note, _ := reasons.ParseCacheNote(e)
+	note, _ := catalog.ParseCacheNote(e)
 	set(&l.untrackeds, event, note.Untracked)
 
 	newest, fallback := View{t: t, n: event}.durableMembers(cut.Node, cut.Cache, cut.Snapshot.Index)
@@ -76,27 +76,27 @@ func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
 func (v View) allCaches() []nodeCache { return stepAt(&v.t.caches.steps, v.n) }
 
 // Cache returns the write cache of a node's disk. The node may be down.
-func (v View) Cache(node string) reasons.Cache {
+func (v View) Cache(node string) rules.Cache {
 	for _, c := range v.allCaches() {
 		if c.node == node {
 			return c.Cache
 		}
 	}
-	return reasons.Cache{}
+	return rules.Cache{}
 }
 
 // PowerCuts returns those that have taken writes, the oldest first.
-func (v View) PowerCuts() []reasons.PowerCut {
+func (v View) PowerCuts() []rules.PowerCut {
 	all := items(&v.t.caches.cuts)
 	n := sort.Search(len(all), func(i int) bool { return all[i].Event >= int(v.n) })
 	return all[:n:n]
 }
 
 // powerCutAt returns the power cut whose note is at a position.
-func (t *Timeline) powerCutAt(event uint32) (_ reasons.PowerCut, ok bool) {
+func (t *Timeline) powerCutAt(event uint32) (_ rules.PowerCut, ok bool) {
 	all := View{t: t, n: event + 1}.PowerCuts()
 	if len(all) == 0 || all[len(all)-1].Event != int(event) {
-		return reasons.PowerCut{}, false
+		return rules.PowerCut{}, false
 	}
 	return all[len(all)-1], true
 }

@@ -3,8 +3,8 @@ package replay
 import (
 	"sort"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/keyframe"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -19,20 +19,20 @@ import (
 
 // Caching returns what has become of a copy that was stored without a sync. It follows the copy as Departure does, and is zero for
 // other machines.
-func (v View) Caching(entry *Machine) reasons.Caching {
+func (v View) Caching(entry *Machine) Caching {
 	if len(v.allCaches()) == 0 {
-		return reasons.Caching{}
+		return Caching{}
 	}
 	return v.own(entry).caching()
 }
 
-func (m MachineView) caching() reasons.Caching {
+func (m MachineView) caching() Caching {
 	if !m.Known() || !m.isRaftEntry() || len(m.view().allCaches()) == 0 {
-		return reasons.Caching{}
+		return Caching{}
 	}
 	stored, _, isStored := m.Entered(catalog.EntryStored)
 	if _, isListed := m.listedBy(); !isStored || isListed {
-		return reasons.Caching{}
+		return Caching{}
 	}
 
 	v := m.view()
@@ -42,14 +42,14 @@ func (m MachineView) caching() reasons.Caching {
 		return isFlushedBy(event) || !cache.Holds(m.key.Index, v.t.At(event+1).Node(m.Node()).Snapshot)
 	}
 	if isDurableBy(stored) {
-		return reasons.Caching{}
+		return Caching{}
 	}
 
 	end := v.Events()
 	switch left := v.departure(m); left.Way {
-	case reasons.NotLeft:
-	case reasons.LeftByPowerCut:
-		return reasons.Caching{State: reasons.Forgotten, Event: left.Event}
+	case NotLeft:
+	case LeftByPowerCut:
+		return Caching{State: Forgotten, Event: left.Event}
 	default:
 		end = max(stored, left.Event)
 	}
@@ -57,13 +57,13 @@ func (m MachineView) caching() reasons.Caching {
 	synced := stored + sort.Search(end-stored, func(i int) bool { return isDurableBy(stored + i) })
 	switch {
 	case synced == v.Events():
-		return reasons.Caching{State: reasons.InCache}
+		return Caching{State: InCache}
 	case synced == end:
-		return reasons.Caching{State: reasons.Discarded}
+		return Caching{State: Discarded}
 	case !v.t.IsLoaded(synced) && !v.hasSnapshotsSince(m.Node(), stored) && !isFlushedBy(synced):
-		return reasons.Caching{State: reasons.Synced}
+		return Caching{State: Synced}
 	}
-	return reasons.Caching{State: reasons.Synced, Event: synced}
+	return Caching{State: Synced, Event: synced}
 }
 
 // hasSnapshotsSince reports whether a timeline has all snapshots of a node from a position on. A keyframe only carries the newest.
@@ -75,18 +75,18 @@ func (v View) hasSnapshotsSince(node string, position int) bool {
 // forgottenAt returns when a power cut took a copy.
 func (m MachineView) forgottenAt() (_ sm.Time, ok bool) {
 	c := m.caching()
-	if c.State != reasons.Forgotten {
+	if c.State != Forgotten {
 		return 0, false
 	}
 	return m.t().Event(c.Event).At, true
 }
 
 // listedBy returns the power cut that has made a machine for an entry that is left on its node.
-func (m MachineView) listedBy() (_ reasons.PowerCut, ok bool) {
+func (m MachineView) listedBy() (_ rules.PowerCut, ok bool) {
 	then := m.t().At(m.BornEvent())
 	cuts := then.PowerCuts()
 	if len(cuts) == 0 || !m.isRaftEntry() {
-		return reasons.PowerCut{}, false
+		return rules.PowerCut{}, false
 	}
 
 	cut := cuts[len(cuts)-1]

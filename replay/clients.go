@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"raftscope/internal/base/calls"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -23,9 +22,9 @@ func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 func (v View) RunningClients() int { return stepAt(&v.t.running, v.n) }
 
 // Clients returns the tallies of all clients in the background, by number.
-func (v View) Clients() []calls.ClientTally { return v.tally().Clients }
+func (v View) Clients() []ClientTally { return v.tally().Clients }
 
-func (v View) tally() (t calls.Tally) {
+func (v View) tally() (t CallTally) {
 	for _, kind := range clientKinds {
 		for _, m := range v.ByKind(kind) {
 			if !v.RetryOf(m).Known() {
@@ -37,16 +36,16 @@ func (v View) tally() (t calls.Tally) {
 }
 
 // Call returns a client's call, from its first attempt. The view must have that.
-func (v View) Call(first *Machine) calls.Call { return v.call(v.own(first)) }
+func (v View) Call(first *Machine) Call { return v.call(v.own(first)) }
 
-func (v View) call(first MachineView) calls.Call {
-	c := calls.Call{Order: first.BornEvent(), Client: first.client(), Write: first.model() != catalog.Read, Attempts: 1}
+func (v View) call(first MachineView) Call {
+	c := Call{Order: first.BornEvent(), Client: first.client(), Write: first.model() != catalog.Read, Attempts: 1}
 	last := first
 	for next := last.retried(true); next.Known(); next = next.retried(true) {
 		last, c.Attempts = next, c.Attempts+1
 	}
 	c.Status = last.status()
-	if c.Attempts > 1 || c.Status != calls.OK {
+	if c.Attempts > 1 || c.Status != CallOK {
 		for _, m := range v.doubtful(first) {
 			c.Applied = append(c.Applied, m.Name())
 		}
@@ -55,10 +54,10 @@ func (v View) call(first MachineView) calls.Call {
 }
 
 // Status returns how an attempt stands. The view must have it.
-func (v View) Status(attempt *Machine) calls.Status { return v.own(attempt).status() }
+func (v View) Status(attempt *Machine) CallStatus { return v.own(attempt).status() }
 
 // status classifies an attempt of a client's call.
-func (m MachineView) status() calls.Status {
+func (m MachineView) status() CallStatus {
 	told := m.Text(catalog.AttrTold)
 	if catalog.IsDqliteExec(m.model()) {
 		told = dqliteOutcome(m).Told
@@ -66,19 +65,19 @@ func (m MachineView) status() calls.Status {
 
 	switch {
 	case told == catalog.ToldOK:
-		return calls.OK
+		return CallOK
 	case m.Number(catalog.AttrRetry) > 0:
-		return calls.Retried
+		return CallRetried
 	case told != "":
-		return calls.Failed
+		return CallFailed
 	case m.Open():
-		return calls.Open
+		return CallOpen
 	case m.Abandoned() && !m.Interrupted():
-		return calls.Never
+		return CallNever
 	case m.Failed(): // its error is among the lost events
-		return calls.Failed
+		return CallFailed
 	}
-	return calls.Unseen
+	return CallUnseen
 }
 
 // Doubtful returns the writes that were applied more than once, and those that were applied

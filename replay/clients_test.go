@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -50,7 +49,7 @@ func (h *history) call(client, ordinal int, before sm.ID, told, stored string, a
 
 // clientsText adds up the calls of a run, as the summary of a scenario does.
 func clientsText(tl *replay.Timeline) string {
-	var tally calls.Tally
+	var tally replay.CallTally
 	v := tl.View()
 	for _, m := range slices.Concat(v.ByKind(catalog.Exec), v.ByKind(catalog.Read)) {
 		if !v.RetryOf(m).Known() {

@@ -3,7 +3,7 @@ package replay
 import (
 	"iter"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/sm/catalog"
 )
 
@@ -80,7 +80,7 @@ func (v View) fateInSnapshots(entry *Machine) string {
 	switch {
 	case !isKept:
 		return ""
-	case others >= majority.Of(len(voters.Voters)):
+	case others >= election.Majority(len(voters.Voters)):
 		return FateLost
 	}
 	return FateApplied

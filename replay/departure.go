@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -24,7 +23,7 @@ import (
 // long run knows every rewrite.
 type rewrite struct {
 	event    uint32
-	way      reasons.Way
+	way      Way
 	command  uint32 // its position
 	life     uint32 // the number of the node's last life, in which the entries of the new log are born
 	snapshot uint64 // the last index in the newest snapshot afterwards
@@ -34,9 +33,9 @@ type rewrite struct {
 func (t *Timeline) noteRewrite(e *sm.Event, event uint32, snapshot uint64) {
 	if n := t.node(e.Node); n != nil {
 		command, _ := lastItem(&t.commands)
-		way := reasons.LeftByForge
+		way := LeftByForge
 		if _, ok := t.powerCutAt(event); ok {
-			way = reasons.LeftByPowerCut
+			way = LeftByPowerCut
 		}
 		push(&n.rewrites, rewrite{event: event, way: way, command: command, life: e.Life, snapshot: snapshot})
 	}
@@ -87,7 +86,7 @@ func (v View) keepsInSnapshot(r rewrite, n *node, entry *Machine) bool {
 	if r.snapshot < entry.key.Index {
 		return false
 	}
-	if r.way == reasons.LeftByPowerCut {
+	if r.way == LeftByPowerCut {
 		return !View{t: v.t, n: r.event + 1}.snapshotHasRival(n, entry)
 	}
 	c, _ := v.t.CommandAt(int(r.command)).Typed.(grammar.Forge)
@@ -106,19 +105,19 @@ func (v View) keepsInLog(r rewrite, n *node, entry *Machine) bool {
 
 // Departure returns when and how the node of an entry's copy has lost that entry. It follows the copy through restarts. If the node
 // has got the entry again, that newer copy has a departure of its own.
-func (v View) Departure(entry *Machine) reasons.Departure {
+func (v View) Departure(entry *Machine) Departure {
 	m := v.own(entry)
 	if !m.Known() || !m.isRaftEntry() {
-		return reasons.Departure{}
+		return Departure{}
 	}
 	return v.departure(m)
 }
 
 // departure returns how the node of a copy has first lost the entry after that copy's birth.
-func (v View) departure(own MachineView) (first reasons.Departure) {
+func (v View) departure(own MachineView) (first Departure) {
 	n, index := own.life.node, own.key.Index
-	consider := func(d reasons.Departure) {
-		if first.Way == reasons.NotLeft || d.Event < first.Event {
+	consider := func(d Departure) {
+		if first.Way == NotLeft || d.Event < first.Event {
 			first = d
 		}
 	}
@@ -131,27 +130,27 @@ func (v View) departure(own MachineView) (first reasons.Departure) {
 		wasStored = wasStored || c.history().stored || c.reachedDisk()
 		switch c.role() {
 		case roleTruncated:
-			consider(c.departs(reasons.LeftByTruncation))
+			consider(c.departs(LeftByTruncation))
 		case roleOverwritten:
-			consider(c.departs(reasons.LeftByOverwrite))
+			consider(c.departs(LeftByOverwrite))
 		}
 		if op := c.truncatedLater(); op.Known() {
-			consider(reasons.Departure{Way: reasons.LeftByTruncation, Event: int(op.lastMove()), Machine: c.ID()})
+			consider(Departure{Way: LeftByTruncation, Event: int(op.lastMove()), Machine: c.ID()})
 		}
 	}
 	if !wasStored {
-		return reasons.Departure{}
+		return Departure{}
 	}
 
 	if r, ok := v.erasure(own.Machine, own.Machine); ok {
-		consider(reasons.Departure{Way: r.way, Event: int(r.event), Command: int(r.command)})
+		consider(Departure{Way: r.way, Event: int(r.event), Command: int(r.command)})
 	}
 	if backup := v.undoneOn(n, index, own.born); backup != nil {
-		consider(v.Of(backup).departs(reasons.LeftByBackup))
+		consider(v.Of(backup).departs(LeftByBackup))
 	}
 	for _, restore := range append(v.firstInstalled(own), v.installed(n, index)...) {
 		if restore.born > own.born && v.isSentWithout(restore, own.Machine) {
-			consider(restore.departs(reasons.LeftBySnapshot))
+			consider(restore.departs(LeftBySnapshot))
 		}
 	}
 	return first
@@ -174,8 +173,8 @@ func (v View) firstInstalled(own MachineView) (all []MachineView) {
 }
 
 // departs returns a departure at the machine's last move.
-func (m MachineView) departs(way reasons.Way) reasons.Departure {
-	return reasons.Departure{Way: way, Event: int(m.lastMove()), Machine: m.ID()}
+func (m MachineView) departs(way Way) Departure {
+	return Departure{Way: way, Event: int(m.lastMove()), Machine: m.ID()}
 }
 
 // isSentWithout reports whether a leader's snapshot is known to lack an entry.

@@ -14,7 +14,7 @@
 //
 // You can ask about any moment. At, AtTime and AtSeq return a View, and a View of the past is
 // as fast as one of the present. One goroutine may append while others ask: a View never
-// changes, and nobody takes a lock.
+// changes.
 //
 //	v = t.View() // take one per frame of a screen, so that everything on it agrees
 //	state, writes := v.Node("n2"), v.ByKind(catalog.Exec)

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -117,7 +116,7 @@ func (e elector) configBetween(after, last uint64, otherwise election.Config) el
 		if !isConfiguration(entry) {
 			continue
 		}
-		if m, ok := reasons.ParseMembers(catalog.ParseLabel(entry.label).Text); ok && len(m.Voters) > 0 {
+		if m, ok := catalog.ParseMembers(catalog.ParseLabel(entry.label).Text); ok && len(m.Voters) > 0 {
 			return election.Config{Index: entry.key.Index, Voters: m.Voters}
 		}
 	}

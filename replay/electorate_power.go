@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/reasons"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -52,7 +52,7 @@ func (e elector) withPower(n election.Node) election.Node {
 }
 
 // durableMembers is elector.members for what a power cut leaves. The node's snapshot, which ends at an index, can have newer ones.
-func (v View) durableMembers(node string, cache reasons.Cache, snapshot uint64) (newest, fallback *Members) {
+func (v View) durableMembers(node string, cache rules.Cache, snapshot uint64) (newest, fallback *Members) {
 	newest, fallback = View{t: v.t, n: uint32(cache.Since)}.elector(node, stake{}).members()
 	if newest.config().Index > max(cache.Durable.End.Index, snapshot) {
 		newest = fallback

@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -76,7 +76,7 @@ func (v View) canForgetVote(node string, term uint64) bool {
 
 // hasForgottenVote reports whether such a power cut has happened.
 func (v View) hasForgottenVote(node string, term uint64) bool {
-	return slices.ContainsFunc(v.PowerCuts(), func(cut reasons.PowerCut) bool {
+	return slices.ContainsFunc(v.PowerCuts(), func(cut rules.PowerCut) bool {
 		return cut.Node == node && cut.ForgetsVote() && cut.Cache.Durable.Term <= term && term <= cut.Had.Term
 	})
 }

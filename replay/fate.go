@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/sm/catalog"
 )
 
@@ -137,7 +137,7 @@ func (v View) majorityLacks(entry *Machine) bool {
 			lack++
 		}
 	}
-	return lack >= majority.Of(len(members.Voters))
+	return lack >= election.Majority(len(members.Voters))
 }
 
 // history is what happened to an entry so far.

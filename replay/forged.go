@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -14,7 +14,7 @@ import (
 type forgedLog struct {
 	event uint32
 	node  string
-	log   *reasons.ForgedLog
+	log   *catalog.ForgedLog
 }
 
 // forgedLogsMax is how many forged logs a timeline keeps.
@@ -28,8 +28,8 @@ func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 		return
 	}
 
-	log := reasons.ParseForgedLog(e.Text)
-	if strings.HasPrefix(text, reasons.KeptLog) {
+	log := catalog.ParseForgedLog(e.Text)
+	if strings.HasPrefix(text, catalog.KeptLog) {
 		kept := t.forgedBefore(node, at)
 		kept.Term = log.Term
 		log = &kept
@@ -38,26 +38,26 @@ func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 }
 
 // ForgedLog returns the log that a user wrote to the disk of a node before its first start, until the node has read it.
-func (v View) ForgedLog(node string) reasons.ForgedLog {
+func (v View) ForgedLog(node string) catalog.ForgedLog {
 	if l := v.life(node); l.life != nil && l.disk().forged == nil {
-		return reasons.ForgedLog{}
+		return catalog.ForgedLog{}
 	}
 	return v.t.forgedBefore(node, v.n)
 }
 
 // forgedBefore returns the newest of a node's forged logs before an event.
-func (t *Timeline) forgedBefore(node string, event uint32) reasons.ForgedLog {
+func (t *Timeline) forgedBefore(node string, event uint32) catalog.ForgedLog {
 	for _, f := range slices.Backward(items(&t.forgedLogs)) {
 		if f.event < event && f.node == node {
 			return *f.log
 		}
 	}
-	return reasons.ForgedLog{}
+	return catalog.ForgedLog{}
 }
 
 // ForgedMismatch returns where the newest logs that a user has invented for the nodes break log matching.
-func (v View) ForgedMismatch() reasons.Mismatch {
-	logs := map[string]reasons.ForgedLog{}
+func (v View) ForgedMismatch() rules.Mismatch {
+	logs := map[string]catalog.ForgedLog{}
 	for _, f := range v.Injected().All() {
 		c, _ := f.Command.(grammar.Forge)
 		keepsLog := len(c.Terms) == 0 && !c.Empty && !c.NoLog && c.From == ""
@@ -65,8 +65,8 @@ func (v View) ForgedMismatch() reasons.Mismatch {
 			continue
 		}
 		for _, node := range c.Nodes {
-			logs[node] = reasons.ForgedLog{First: 1, Terms: c.Terms}
+			logs[node] = catalog.ForgedLog{First: 1, Terms: c.Terms}
 		}
 	}
-	return reasons.MismatchOf(logs)
+	return rules.MismatchOf(logs)
 }

@@ -4,14 +4,14 @@ import (
 	"reflect"
 	"testing"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // TestForgedLog reads the logs of nodes that have never started from notes.
 func TestForgedLog(t *testing.T) {
-	for note, want := range map[string]reasons.ForgedLog{
+	for note, want := range map[string]catalog.ForgedLog{
 		"forged n1: entries 1..5 of terms 1,1,2,2,4, term 7, vote for n2 in term 5": {First: 1, Terms: []uint64{1, 1, 2, 2, 4}, Term: 7},
 		"forged n1: entries 3..9 of terms 1,2x5,3, a snapshot up to 2, term 3":      {First: 3, Terms: []uint64{1, 2, 2, 2, 2, 2, 3}, Term: 3},
 		"forged n1: no entries, term 2":                                             {Term: 2},

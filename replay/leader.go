@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/sm"
 )
 
@@ -27,7 +27,7 @@ func (v View) TooFewVoters() string {
 		}
 	}
 	switch {
-	case len(all) == 0 || up >= majority.Of(len(all)):
+	case len(all) == 0 || up >= election.Majority(len(all)):
 		return ""
 	case up == 0:
 		return "no voter is running"

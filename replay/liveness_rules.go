@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -226,7 +225,7 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 
 	n := w.now.Node(leader)
 	if index := w.now.MissingFor(leader, follower); index > 0 && n.Snapshot == 0 {
-		return leader + " " + reasons.LooksInVain(index, follower), m
+		return leader + " " + rules.LooksInVain(index, follower), m
 	}
 	if last := max(n.Last, n.Snapshot); n.Commit > last {
 		return fmt.Sprintf("%s's log ends with entry %d", leader, last), m

@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -201,7 +200,7 @@ func (v *logView) forgedCells(name string) string {
 }
 
 // firstConflict returns the first index at which the leader has another entry than a forged log, or else the highest index.
-func (v *logView) firstConflict(forged reasons.ForgedLog) uint64 {
+func (v *logView) firstConflict(forged catalog.ForgedLog) uint64 {
 	leader := v.elector(v.leader.nodeName(), stake{})
 	for index := forged.First; index <= forged.Last(); index++ {
 		if term := leader.termAt(index); term != 0 && term != forged.At(index) {

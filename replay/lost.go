@@ -1,9 +1,6 @@
 package replay
 
-import (
-	"raftscope/internal/base/reasons"
-	"raftscope/sm/catalog"
-)
+import "raftscope/sm/catalog"
 
 // Lost reports whether a message under way, or its answer, was lost already
 // though its sender does not know that yet: a user lost it, its link was cut when
@@ -11,18 +8,18 @@ import (
 // "dropped by rule 1". A message that TCP will retransmit is not lost.
 func (v View) Lost(m *Machine) (why string, lost bool) {
 	loss := v.loss(m)
-	return loss.String(), loss.Cause != reasons.NotLost
+	return loss.String(), loss.Cause != NotLost
 }
 
 // Loss returns why a message in flight, or its answer, will not arrive. It is the typed form of Lost.
-func (v View) Loss(message *Machine) reasons.Loss { return v.loss(v.own(message).Machine) }
+func (v View) Loss(message *Machine) Loss { return v.loss(v.own(message).Machine) }
 
-func (v View) loss(m *Machine) reasons.Loss {
+func (v View) loss(m *Machine) Loss {
 	w := v.Of(m)
 	if !w.isOpen() || !catalog.IsMessage(w.model()) || w.IsHeld() {
-		return reasons.Loss{}
+		return Loss{}
 	}
-	if own := w.ownLoss(); own.Cause != reasons.NotLost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
+	if own := w.ownLoss(); own.Cause != NotLost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
 		return own
 	}
 	for _, before := range v.Unfinished(catalog.AppendRPC) {
@@ -30,24 +27,24 @@ func (v View) loss(m *Machine) reasons.Loss {
 			break
 		}
 		if before.life == m.life && before.subject == m.subject && before.request().pipelined && before.breaks() {
-			return reasons.Loss{Cause: reasons.BrokenPipeline, Behind: before.Name()}
+			return Loss{Cause: BrokenPipeline, Behind: before.Name()}
 		}
 	}
-	return reasons.Loss{}
+	return Loss{}
 }
 
 // ownLoss is loss without what happened to other messages.
-func (m MachineView) ownLoss() reasons.Loss {
+func (m MachineView) ownLoss() Loss {
 	state := m.StateName()
 	if state != catalog.Sent && state != catalog.Answered {
-		return reasons.Loss{}
+		return Loss{}
 	}
 	if fault := m.Fault(); fault.Over() {
-		return reasons.Loss{Cause: reasons.InjectedFault, Fault: fault}
+		return Loss{Cause: InjectedFault, Fault: fault}
 	}
 	from, to, ok := m.Ends()
 	if !ok || from != m.Node() {
-		return reasons.Loss{}
+		return Loss{}
 	}
 	if state == catalog.Answered {
 		from, to = to, from
@@ -57,9 +54,9 @@ func (m MachineView) ownLoss() reasons.Loss {
 		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 	}
 	if isLost {
-		return reasons.Loss{Cause: reasons.CutLink}
+		return Loss{Cause: CutLink}
 	}
-	return reasons.Loss{}
+	return Loss{}
 }
 
 // breaks reports whether nothing arrives that was sent behind a message on the same
@@ -68,7 +65,7 @@ func (m MachineView) ownLoss() reasons.Loss {
 func (m MachineView) breaks() bool {
 	switch m.StateName() {
 	case catalog.Sent:
-		return m.ownLoss().Cause != reasons.NotLost
+		return m.ownLoss().Cause != NotLost
 	case catalog.Delivered:
 		f := m.effect(catalog.AppendFollower, "")
 		return f.Known() && !f.Open()

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -21,7 +20,7 @@ func (m *Members) same(o *Members) bool {
 	return m == o || m.Index == o.Index && m.names().Same(o.names())
 }
 
-func (m *Members) names() reasons.Members { return reasons.Members{Voters: m.Voters, Others: m.Others} }
+func (m *Members) names() catalog.Members { return catalog.Members{Voters: m.Voters, Others: m.Others} }
 
 // The roles of a node in a configuration.
 const (
@@ -60,7 +59,7 @@ func parseMembers(text string) *Members {
 	if !ok {
 		return nil
 	}
-	m, ok := reasons.ParseMembers(c.Members)
+	m, ok := catalog.ParseMembers(c.Members)
 	if !ok || len(m.Voters)+len(m.Others) > NodesMax {
 		return nil
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -65,7 +64,7 @@ type life struct {
 	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
 
 	unread list[step[*life]]  // the life that wrote the log on its disk; nil once it has read that log
-	forged *reasons.ForgedLog // only in a stand-in for the user who wrote the log before the first start
+	forged *catalog.ForgedLog // only in a stand-in for the user who wrote the log before the first start
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
@@ -173,11 +172,11 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 			set(&l.machines, event, m.value)
 		}
 		set(&l.snapshots, event, snapshot)
-		set(&l.untrackeds, event, reasons.ParseForgedLog(e.Text).Untracked)
+		set(&l.untrackeds, event, catalog.ParseForgedLog(e.Text).Untracked)
 		t.afterPowerCut(l, e, event)
 		l.log.ends(event) // the new log may be empty
 		old = l
-	} else if _, text, _ := catalog.ParseForged(e.Text); strings.HasPrefix(text, reasons.KeptLog+", "+reasons.NoSnapshots) {
+	} else if _, text, _ := catalog.ParseForged(e.Text); strings.HasPrefix(text, catalog.KeptLog+", "+catalog.NoSnapshots) {
 		old.loseSnapshots(event)
 	}
 	set(&old.terms, event, uint64(max(e.Num, 0)))
@@ -224,7 +223,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	case catalog.AttrTerm:
 		set(&l.terms, event, number)
 		l.noteTerm(event)
-	case reasons.AttrTest:
+	case catalog.AttrTest:
 		t.inTest.Store(true)
 	case catalog.AttrCluster:
 		l.node.cluster.Store(e.Num)

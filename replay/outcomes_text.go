@@ -5,7 +5,6 @@ import (
 	"io"
 	"strconv"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
@@ -35,7 +34,7 @@ func (v View) OutcomesText(w io.Writer) error {
 	if leftOut > 0 {
 		remark = "The run is long, so this leaves out its first " + human.Count(leftOut, "call") + "."
 	}
-	return calls.PrintTable(w, remark, func(add func(calls.Row)) error {
+	return PrintCalls(w, remark, func(add func(CallRow)) error {
 		for n := leftOut + 1; v.Exec(n).Known(); n++ {
 			add(v.outcomeRow(v.Exec(n)))
 		}
@@ -44,7 +43,7 @@ func (v View) OutcomesText(w io.Writer) error {
 }
 
 // OutcomeRow returns the row of an attempt in the table of outcomes.
-func (v View) OutcomeRow(attempt *Machine) calls.Row { return v.outcomeRow(v.own(attempt)) }
+func (v View) OutcomeRow(attempt *Machine) CallRow { return v.outcomeRow(v.own(attempt)) }
 
 // shownFate returns a fate for a reader, who would take a bare "undecided" for "at risk".
 func (v View) shownFate(o Outcome) string {
@@ -54,7 +53,7 @@ func (v View) shownFate(o Outcome) string {
 	return o.Fate
 }
 
-func (v View) outcomeRow(m MachineView) calls.Row {
+func (v View) outcomeRow(m MachineView) CallRow {
 	o := v.outcome(m)
 	if r := v.LostInRecovery(o.Entry); r != nil {
 		o.Fate += " in the recovery of " + r.Node()
@@ -64,7 +63,7 @@ func (v View) outcomeRow(m MachineView) calls.Row {
 	switch {
 	case o.Told == catalog.ToldOK && (m.model() == catalog.Read || m.Number(catalog.AttrServed) > 0 && o.Result != ""):
 		told = "ok: " + human.Clip(o.Result, aboutMax)
-	case o.Result != "" && v.t.Joined(): // see reasons.NoteApplyError
+	case o.Result != "" && v.t.Joined(): // see catalog.NoteApplyError
 		told = "the FSM's error: " + human.Clip(o.Result, reasonMax)
 	case m.Text(catalog.AttrAnswer) != "":
 		told = "ok: " + human.Clip(m.Text(catalog.AttrAnswer), aboutMax)
@@ -90,7 +89,7 @@ func (v View) outcomeRow(m MachineView) calls.Row {
 	if n := m.client(); n > 0 {
 		by = strconv.Itoa(n)
 	}
-	row := calls.Row{Cells: []string{m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by}}
+	row := CallRow{Cells: []string{m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by}}
 	for rank, f := range fateMeanings {
 		if f.fate == o.Fate {
 			row.Rank, row.Legend = rank, f.fate+": "+f.means

@@ -3,7 +3,7 @@ package replay
 import (
 	"cmp"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -88,8 +88,8 @@ func (r route) sooner(other route) int {
 	return cmp.Or(cmp.Compare(r.at[r.stage], other.at[other.stage]), cmp.Compare(r.rpc.id, other.rpc.id))
 }
 
-func (r route) progress() majority.Answer {
-	return majority.Answer{Lost: r.silent, Steps: int(stageDone - r.stage)}
+func (r route) progress() election.Nearness {
+	return election.Nearness{Lost: r.silent, Steps: int(stageDone - r.stage)}
 }
 
 func (r route) isSlowed() bool {
@@ -98,7 +98,7 @@ func (r route) isSlowed() bool {
 }
 
 // answer is progress with the faults.
-func (r route) answer() majority.Answer {
+func (r route) answer() election.Nearness {
 	a, op := r.progress(), r.rpc
 	if r.stage == stageSent && op.Open() {
 		v := op.t().At(int(op.n))

@@ -3,7 +3,6 @@ package replay
 import (
 	"strings"
 
-	"raftscope/internal/base/keysearch"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -83,8 +82,8 @@ func (m MachineView) fits(c cond.Cond) bool {
 
 // writesKeyOf reports whether c is key:KEY, and the machine is a client's write of exactly that key.
 func (m *Machine) writesKeyOf(c cond.Says) bool {
-	key, ok := keysearch.Key(c.Text)
-	return ok && m.Kind().Model() == catalog.Exec && keysearch.Written(catalog.ParseRequest(m.label).Args) == key
+	key, ok := SearchedKey(c.Text)
+	return ok && m.Kind().Model() == catalog.Exec && WrittenKey(catalog.ParseRequest(m.label).Args) == key
 }
 
 // anyEvent reports whether one of the machine's events fits. The links to its effects do not count.

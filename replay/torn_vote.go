@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/reasons"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -43,7 +43,7 @@ func (v View) tornVote(n NodeState) string {
 
 // isUndone reports whether a power cut has undone a disk operation.
 func (m MachineView) isUndone() bool {
-	return slices.ContainsFunc(m.view().PowerCuts(), func(cut reasons.PowerCut) bool {
+	return slices.ContainsFunc(m.view().PowerCuts(), func(cut rules.PowerCut) bool {
 		events := m.events()
 		return cut.Undoes(m.Node(), int(events[len(events)-1]))
 	})

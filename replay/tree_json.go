@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"io"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 )
 
@@ -83,7 +82,7 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 	if b.motion != NeverMoved {
 		j.Motion, j.Took = motionNames[b.motion], &b.took
 	}
-	j.Cached = m.caching().State == reasons.InCache
+	j.Cached = m.caching().State == InCache
 	if at, isForgotten := m.forgottenAt(); isForgotten {
 		j.Lost = new(at - born)
 	}

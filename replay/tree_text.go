@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -271,9 +270,9 @@ func (b *branch) remark(blocker string) string {
 		parts = append(parts, fate)
 	}
 	switch b.caching().State {
-	case reasons.Forgotten:
+	case Forgotten:
 		parts = append(parts, "in a power cut")
-	case reasons.InCache:
+	case InCache:
 		parts = append(parts, "(only cached)")
 	}
 	if source, _ := b.source.words(); source != "" {
@@ -300,7 +299,7 @@ func (m MachineView) fateRemark() string {
 		return ""
 	}
 	switch o := m.view().outcome(m); {
-	case o.Result != "" && m.t().Joined(): // see reasons.NoteApplyError
+	case o.Result != "" && m.t().Joined(): // see catalog.NoteApplyError
 		return "(the FSM returned an error: " + human.Clean(human.Clip(o.Result, reasonMax)) + ")"
 	case !o.Answered || o.Told == catalog.ToldOK || o.Entry == nil:
 		return ""

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"raftscope/internal/base/userfile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/prompt"
@@ -30,7 +30,7 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 	if file == "" {
 		return nil
 	}
-	lines, err := userfile.Read(file, settingsBytesMax)
+	lines, err := fsutil.ReadUserFile(file, settingsBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("your settings cannot be read: %w", err)
 	}
@@ -79,7 +79,7 @@ func (s *settings) save() error {
 	if s.file == "" || !s.changed {
 		return nil
 	}
-	return userfile.Write(s.file, s.lines)
+	return fsutil.WriteUserFile(s.file, s.lines)
 }
 
 // showNames switches the labels of the tree.

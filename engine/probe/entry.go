@@ -7,7 +7,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -92,7 +91,7 @@ func (log *Log) describe(m *sm.Machine) {
 	m.AttrText(catalog.AttrType, typeName(log.Type))
 	showBytes(m, int64(log.Bytes), int64(log.modeled))
 	if log.Hash != "" {
-		m.AttrText(reasons.AttrCommandHash, log.Hash)
+		m.AttrText(catalog.AttrCommandHash, log.Hash)
 	}
 	if log.Exec > 0 {
 		m.Attr(catalog.AttrExec, log.Exec)

@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
+	"raftscope/sm/catalog"
 )
 
 // How many entries a follower gets after a restore. Only the first one gets many, which bounds the cost.
@@ -122,9 +122,9 @@ func (t *Twin) keepsUp(f *follower, log *raft.Log, want effect) error {
 		t.erratic = true
 		return nil
 	case got.state.Equal(want.state):
-		return violation(f.rule, "%s", ContrastAnswers(want.answer, reasons.SaysOriginal, got.answer, "at "+where))
+		return violation(f.rule, "%s", ContrastAnswers(want.answer, catalog.SaysOriginal, got.answer, "at "+where))
 	}
-	return violation(f.rule, "%s", Contrast(want.state, reasons.SaysOriginal, got.state, "at "+where))
+	return violation(f.rule, "%s", Contrast(want.state, catalog.SaysOriginal, got.state, "at "+where))
 }
 
 // perform applies an entry and returns its effect, or restores a snapshot.

@@ -18,8 +18,8 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
@@ -88,7 +88,7 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	defer watching.Wait() // the caller may close the terminal
 	defer cancel(nil)
 	watching.Go(func() { p.term.watch(ctx, cancel) })
-	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
+	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: fsutil.StatePath("history"), Settings: fsutil.ConfigPath("settings")}
 	if src.Process != nil {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
 	}

@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/base/userfile"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
@@ -165,11 +164,11 @@ const (
 
 // readProgress reads the learner's progress. The error says that none is saved, and why.
 func readProgress() (lesson.Progress, error) {
-	path := userfile.State(progressFile)
+	path := fsutil.StatePath(progressFile)
 	if path == "" {
 		return nil, errors.New("your progress is not saved, because you have no home directory. Set XDG_STATE_HOME to another directory")
 	}
-	lines, err := userfile.Read(path, progressBytesMax)
+	lines, err := fsutil.ReadUserFile(path, progressBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("your progress is not saved: %w", err)
 	}
@@ -188,7 +187,7 @@ func saveProgress(l *lesson.Lesson, r lesson.Result) error {
 		return err
 	}
 	progress.Keep(l, r)
-	if err := userfile.Write(userfile.State(progressFile), progress.Lines()); err != nil {
+	if err := fsutil.WriteUserFile(fsutil.StatePath(progressFile), progress.Lines()); err != nil {
 		return fmt.Errorf("your progress is not saved: %w", err)
 	}
 	return nil

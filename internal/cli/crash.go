@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 	"raftscope/internal/save/kept"
 	"raftscope/internal/strip/clip"
@@ -29,7 +28,7 @@ type crashFiles struct {
 // newCrashFiles creates the file for the details, in the user's folder for state or else in the temporary one.
 func newCrashFiles() (c crashFiles, details *os.File, err error) {
 	name := fmt.Sprintf("crash-%s-%d", time.Now().Format("20060102-150405"), os.Getpid())
-	for _, path := range []string{userfile.State(name), filepath.Join(os.TempDir(), "raftscope-"+name)} {
+	for _, path := range []string{fsutil.StatePath(name), filepath.Join(os.TempDir(), "raftscope-"+name)} {
 		if c.Details = path + ".txt"; path == "" || os.MkdirAll(filepath.Dir(path), fsutil.FolderMode) != nil {
 			continue
 		}

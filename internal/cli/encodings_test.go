@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/userfile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/testing/tier"
 )
 
@@ -53,7 +53,7 @@ func TestDamagedLogIsRead(t *testing.T) {
 func TestSettingsWithFlawAreRefused(t *testing.T) {
 	t.Chdir(t.TempDir())
 	saveAs(t, "settings", "theme light\n# caf\xe9\n")
-	if _, err := userfile.Read("settings", 100); err == nil || !strings.HasPrefix(err.Error(), "settings, line 2: byte 0xe9 is not UTF-8") {
+	if _, err := fsutil.ReadUserFile("settings", 100); err == nil || !strings.HasPrefix(err.Error(), "settings, line 2: byte 0xe9 is not UTF-8") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -8,13 +8,13 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/userfile"
 	"raftscope/internal/debugger"
 	"raftscope/internal/save/kept"
 )
 
-func keptRuns() kept.Dir { return kept.Dir(userfile.State("runs")) }
+func keptRuns() kept.Dir { return kept.Dir(fsutil.StatePath("runs")) }
 
 func isKept(path string) bool { return keptRuns().Has(path) }
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/base/errtext"
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond/words"
 )
@@ -119,7 +119,7 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 }
 
 // ErrNoLeader is why a command for the leader is refused.
-var ErrNoLeader = errtext.Advise(errors.New("there is no leader"), "To wait for one, type: run until leader")
+var ErrNoLeader = human.Advise(errors.New("there is no leader"), "To wait for one, type: run until leader")
 
 func (n Node) leads() bool { return n.Leads }
 
@@ -216,7 +216,7 @@ func (c *casting) Nodes(role string) (names []string) {
 	}
 	followers := c.followers()
 	members := slices.Concat(followers, leader)
-	quorum := min(majority.Of(len(members)), len(members))
+	quorum := min(election.Majority(len(members)), len(members))
 	if role == habit.Follower && c.used < len(followers) {
 		c.used++
 		return []string{followers[(c.skip+c.used-1)%len(followers)]}

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 
@@ -120,7 +120,7 @@ func (n Node) Refuses(c Command) error {
 		if r.advice == "" {
 			return err
 		}
-		return errtext.Advise(err, "%s", strings.ReplaceAll(r.advice, "NODE", n.Name))
+		return human.Advise(err, "%s", strings.ReplaceAll(r.advice, "NODE", n.Name))
 	}
 	return nil
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/sm/catalog"
 )
 
 // The words of forge, start and timeouts.
@@ -57,10 +57,10 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 				if v.Is(noneWord) {
 					r.Fail(v, "the last index in the snapshot. To delete the snapshots, write "+snapshotsPrefix+noneWord)
 				}
-				f.Snapshot = r.number(v, "the last index in the snapshot,", 1, reasons.ForgedMax+1)
+				f.Snapshot = r.number(v, "the last index in the snapshot,", 1, catalog.ForgedMax+1)
 			}},
 		{name: firstPrefix, doc: "the first index in the log", unless: []string{fromPrefix},
-			set: func(v words.Word) { f.FirstIndex = r.number(v, "the first index in the log,", 1, reasons.ForgedMax+1) }},
+			set: func(v words.Word) { f.FirstIndex = r.number(v, "the first index in the log,", 1, catalog.ForgedMax+1) }},
 		{name: serversPrefix, doc: "the names of the store's servers, in the order of our nodes", unless: []string{termsPrefix, snapshotPrefix, firstPrefix},
 			set: func(v words.Word) { f.Servers = r.servers(v) }},
 	}
@@ -96,15 +96,15 @@ func (r *Reader) terms(v words.Word) (terms []uint64) {
 		term, n := r.term(piece(number, at.Column)), uint64(1)
 		if repeated {
 			var ok bool
-			if n, ok = words.ParseUint(words.Word{Text: times}, 1, reasons.ForgedMax); !ok {
-				r.Fail(at, fmt.Sprintf("a term, or TERMxN for N entries of it, N from 1 to %d", reasons.ForgedMax))
+			if n, ok = words.ParseUint(words.Word{Text: times}, 1, catalog.ForgedMax); !ok {
+				r.Fail(at, fmt.Sprintf("a term, or TERMxN for N entries of it, N from 1 to %d", catalog.ForgedMax))
 			}
 		}
 		if len(terms) > 0 && terms[len(terms)-1] > term {
 			r.Fail(at, fmt.Sprintf("a term of at least %d, because terms never decrease in a log", terms[len(terms)-1]))
 		}
-		if uint64(len(terms))+n > reasons.ForgedMax {
-			r.Fail(at, fmt.Sprintf("at most %d entries", reasons.ForgedMax))
+		if uint64(len(terms))+n > catalog.ForgedMax {
+			r.Fail(at, fmt.Sprintf("at most %d entries", catalog.ForgedMax))
 		}
 		if r.Err != nil {
 			return nil

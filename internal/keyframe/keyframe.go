@@ -2,7 +2,6 @@
 package keyframe
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/faultlist"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -110,6 +109,6 @@ type Finding struct {
 	Violation  *rules.Violation  `json:"violation,omitempty"`
 	Overridden bool              `json:"overridden,omitempty"` // the JSON of a Violation lacks these three
 	App        bool              `json:"app,omitempty"`
-	Reason     reasons.Violation `json:"reason,omitzero"`
+	Reason     rules.Reason      `json:"reason,omitzero"`
 	Divergence *rules.Divergence `json:"divergence,omitempty"`
 }

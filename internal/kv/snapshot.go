@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/statehash"
+	"raftscope/sm/catalog"
 )
 
 // image is the contents of a snapshot. Each pair is encoded as a write set, so that binary data
@@ -68,7 +68,7 @@ func (s *Store) Restore(r io.ReadCloser) error {
 			return fmt.Errorf("restore snapshot: %w", err)
 		}
 		values[w.Key] = w.Value
-		hash ^= statehash.OfPair(w.Key, w.Value)
+		hash ^= catalog.HashOfPair(w.Key, w.Value)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/statehash"
+	"raftscope/sm/catalog"
 )
 
 // Store is the replicated map. It implements raft.FSM and raft.ConfigurationStore. Without the
@@ -16,7 +16,7 @@ import (
 type Store struct {
 	mu       sync.Mutex
 	values   map[string]string
-	hash     uint64 // XOR of statehash.OfPair over all pairs, so the order does not matter
+	hash     uint64 // XOR of catalog.HashOfPair over all pairs, so the order does not matter
 	applied  uint64 // the last entry that was applied or restored
 	config   raft.Configuration
 	configAt uint64
@@ -64,12 +64,12 @@ func (s *Store) apply(log *raft.Log, wrong bool) any {
 		value = corrupt(value)
 	}
 	if existed {
-		s.hash ^= statehash.OfPair(w.Key, old)
+		s.hash ^= catalog.HashOfPair(w.Key, old)
 		delete(s.values, w.Key)
 	}
 	if w.Op != OpDel || wrong {
 		s.values[w.Key] = value
-		s.hash ^= statehash.OfPair(w.Key, value)
+		s.hash ^= catalog.HashOfPair(w.Key, value)
 	}
 	if w.Op == OpAdd {
 		return value

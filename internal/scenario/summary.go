@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/app"
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
@@ -117,17 +116,17 @@ func isWorthTable(o *outcome.Outcome) bool {
 
 // clientTally counts each call once it is settled.
 type clientTally struct {
-	calls.Tally
-	open    window.Backlog[calls.Call]
+	replay.CallTally
+	open    window.Backlog[replay.Call]
 	started health.Clients
 }
 
 // callOf returns a call so far. No event says when a caller gives up, so that follows from its client's command.
-func (t *clientTally) callOf(v replay.View, first *replay.Machine) calls.Call {
+func (t *clientTally) callOf(v replay.View, first *replay.Machine) replay.Call {
 	c := v.Call(first)
 	if timeout := t.started.CallerTimeout(c.Client); timeout > 0 {
 		took, _ := facts.Waited(v, first, facts.LastAttempt(v, first))
-		c.TimedOut = took >= timeout || c.Status == calls.Never
+		c.TimedOut = took >= timeout || c.Status == replay.CallNever
 	}
 	return c
 }
@@ -143,7 +142,7 @@ func (t *clientTally) review(ctx context.Context, end replay.View) error {
 	if end.Timeline().FirstEvent() == 0 || !facts.MayUnsettle(end) {
 		return nil
 	}
-	t.Tally = calls.Tally{}
+	t.CallTally = replay.CallTally{}
 	return facts.EachFinal(ctx, end, 0, firstAttempts, func(v replay.View, first *replay.Machine) {
 		t.Add(t.callOf(v, first))
 	})
@@ -152,7 +151,7 @@ func (t *clientTally) review(ctx context.Context, end replay.View) error {
 func (t *clientTally) add(p window.Part) {
 	t.started.ReadUpTo(p.View)
 	t.open.AddAll(firstAttempts(p))
-	t.open.Settle(p, func(first replay.MachineView, c *calls.Call) bool {
+	t.open.Settle(p, func(first replay.MachineView, c *replay.Call) bool {
 		*c = t.callOf(p.View, first.Machine)
 		return p.Last || facts.IsSettled(p.View, first.Machine)
 	}, t.Add)

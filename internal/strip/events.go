@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/strip/clip"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -201,8 +200,8 @@ func (s *Stripper) attribute(e *sm.Event) string {
 		return s.secret.state(text)
 	case e.Key == catalog.AttrTold, e.Key == catalog.AttrReason, e.Key == catalog.AttrUnchecked:
 		return s.limit.Error(text)
-	case e.Key == reasons.AttrPanic:
-		if p, ok := reasons.ParsePanic(text); ok {
+	case e.Key == catalog.AttrPanic:
+		if p, ok := catalog.ParsePanic(text); ok {
 			p.Text = s.limit.Text(p.Text)
 			return p.String()
 		}
@@ -226,13 +225,13 @@ func isOwnReason(text string) bool {
 // remark strips a note. It is known if a user has written it, or if it has a form of raftscope. Other notes can quote an app.
 func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 	_, _, forged := catalog.ParseForged(e.Text)
-	_, isOfCache := reasons.ParseCacheNote(e)
+	_, isOfCache := catalog.ParseCacheNote(e)
 	_, planned := catalog.ParsePlan(e.Text)
 	switch {
 	case e.Key == catalog.NoteMark:
 		return s.limit.Mark(e.Text), true
-	case e.Key == reasons.NoteApplyError:
-		return reasons.SaysReturned + s.limit.Text(strings.TrimPrefix(e.Text, reasons.SaysReturned)), true
+	case e.Key == catalog.NoteApplyError:
+		return catalog.SaysReturned + s.limit.Text(strings.TrimPrefix(e.Text, catalog.SaysReturned)), true
 	case e.Text == s.note, planned:
 		return commands{s.limit}.plan(e.Text), true
 	case forged, isOfCache, e.Key == catalog.NoteGap, notes().Has(e.Text):

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
@@ -26,7 +26,7 @@ type Cluster struct {
 }
 
 // ErrPending is the refusal while the faults of another truncation are in place.
-var ErrPending = errtext.Advise(errors.New("another truncation is in progress"), "Let it finish first")
+var ErrPending = human.Advise(errors.New("another truncation is in progress"), "Let it finish first")
 
 // ClusterAt returns the cluster as the events show it.
 func ClusterAt(v replay.View) Cluster {

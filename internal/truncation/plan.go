@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -104,7 +104,7 @@ func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	case exists && (err != nil || wouldCommit || c.hasFrozenMember()):
 		return planLoss(c, cmd, entry)
 	case wouldCommit && cmd.Node != "" && !cmd.Plan:
-		return Plan{}, errtext.Advise(fmt.Errorf("%s does not have entry %d yet", cmd.Node, cmd.From),
+		return Plan{}, human.Advise(fmt.Errorf("%s does not have entry %d yet", cmd.Node, cmd.From),
 			"To lose it, type: truncate %s from=%d", leader, cmd.From)
 	case err != nil:
 		return planBehindChange(c, cmd, err)

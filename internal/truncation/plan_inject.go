@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -17,7 +17,7 @@ import (
 
 // This file ends the plans of "truncate wait=off". No time passes between their faults, and none after them.
 
-var errWallRace = errtext.Advise(errors.New("the wall clock cannot stop, so this entry would spread before the faults are in place"),
+var errWallRace = human.Advise(errors.New("the wall clock cannot stop, so this entry would spread before the faults are in place"),
 	"To lose the next entries, type: truncate wait=off")
 
 // roundMin is raft's default. Disks and backoffs are no faster if the timeouts are shorter.

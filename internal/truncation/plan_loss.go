@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -59,7 +58,7 @@ func (p *planner) lose(stake facts.Stake) (pl Plan, err error) {
 	t, blocked := facts.TakeoverOf(p.View, stake.Entry)
 	if blocked != nil {
 		_, index, _ := stake.Entry.Position()
-		return pl, obstacle.Error(blocked, index)
+		return pl, ObstacleError(blocked, index)
 	}
 
 	pl.takeover = t

@@ -4,10 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/obstacle"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -29,12 +28,12 @@ func (p *planner) electable(node string) error {
 	missing := p.missingVoters(node)
 	switch {
 	case !p.isAble(node):
-		return obstacle.Unable(slices.Insert(missing, 0, p.whyUnable(node))...)
+		return Unable(slices.Insert(missing, 0, p.whyUnable(node))...)
 	case len(p.others(node)) >= p.majority():
 		return nil
 	}
 	return fmt.Errorf("the others must elect a leader without %s, which takes %s, but %w",
-		node, human.Plural(p.majority(), "vote"), obstacle.Unable(missing...))
+		node, human.Plural(p.majority(), "vote"), Unable(missing...))
 }
 
 // missingVoters returns as many unable voters as an election without a node still needs.
@@ -89,7 +88,7 @@ func (p *planner) with(s string) []string {
 func (p *planner) members() []string { return append(p.voters(), p.with(replay.Nonvoter)...) }
 
 // majority is how many votes a leader needs.
-func (p *planner) majority() int { return majority.Of(len(p.voters())) }
+func (p *planner) majority() int { return election.Majority(len(p.voters())) }
 
 // runs reports whether raft runs on the node.
 func (c Cluster) runs(node string) bool {

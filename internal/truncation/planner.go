@@ -5,10 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/explain/obstacle"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -72,11 +71,11 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 		}
 	}
 	if p.busy && from != 0 {
-		return Plan{}, errtext.Advise(fmt.Errorf("background clients decide what is at index %d", from),
+		return Plan{}, human.Advise(fmt.Errorf("background clients decide what is at index %d", from),
 			"Leave out from=, or type: client stop")
 	}
 	if last := p.View.Node(node).Last; from != 0 && from <= last {
-		return Plan{}, errtext.Advise(fmt.Errorf("the log of %s has entry %d already, and ends at %d", node, from, last),
+		return Plan{}, human.Advise(fmt.Errorf("the log of %s has entry %d already, and ends at %d", node, from, last),
 			"Use entries=%d", last+1-from)
 	}
 	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
@@ -87,7 +86,7 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	case p.IsFrozen(leader):
 		return p.replaceLeader(leader), nil
 	case !p.isAble(leader):
-		return Plan{}, obstacle.Unable(p.whyUnable(leader))
+		return Plan{}, Unable(p.whyUnable(leader))
 	}
 	if prepare := p.prepare(node); len(prepare.Commands) > 0 {
 		if leader := p.View.Leader(); leader != "" && !p.canFollow(node, leader) {
@@ -120,7 +119,7 @@ func (p *planner) possible(node string, from uint64) error {
 	case isCommitted:
 		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)
 	case from > last+1+fillMax:
-		return errtext.Advise(fmt.Errorf("the log of %s ends at %d", node, last),
+		return human.Advise(fmt.Errorf("the log of %s ends at %d", node, last),
 			"A plan writes at most %d entries, which is too few to reach %d", fillMax, from)
 	}
 	return nil
@@ -231,7 +230,7 @@ func someLeader(names []string) (c cond.Cond) {
 // need a connection.
 func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (Plan, error) {
 	if from != 0 && from != split.Index {
-		return Plan{}, errtext.Advise(fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated", node, leader, split.Index),
+		return Plan{}, human.Advise(fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated", node, leader, split.Index),
 			"Use from=%d", split.Index)
 	}
 	if p.injects {
@@ -255,7 +254,7 @@ func (p *planner) entryAt(node string, index uint64) Goal {
 // enough returns an error if the entries that a node is about to lose are too few.
 func (p *planner) enough(node string, from uint64) error {
 	if last := p.View.Node(node).Last; last+1 < from+p.entries {
-		return errtext.Advise(fmt.Errorf("%s is already about to lose its %s", node, catalog.Range{First: from, Last: last}.Entries()),
+		return human.Advise(fmt.Errorf("%s is already about to lose its %s", node, catalog.Range{First: from, Last: last}.Entries()),
 			"Use entries=%d", last+1-from)
 	}
 	return nil
@@ -265,7 +264,7 @@ func (p *planner) enough(node string, from uint64) error {
 // others only need to elect a leader. Its first entry replaces them.
 func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
 	if from != 0 && from != own {
-		return Plan{}, errtext.Advise(fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated", node, own),
+		return Plan{}, human.Advise(fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated", node, own),
 			"Use from=%d", own)
 	}
 	if p.injects {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/userfile"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 )
@@ -25,7 +24,7 @@ const indexFolder = "index"
 
 // Cached returns the path in the cache for the file that some facts identify, or "" if there is no cache.
 func Cached(facts ...any) string {
-	return userfile.Cache(filepath.Join(indexFolder, fmt.Sprintf("%.16x.rsc", sha256.Sum256(fmt.Appendln(nil, facts...)))))
+	return fsutil.CachePath(filepath.Join(indexFolder, fmt.Sprintf("%.16x.rsc", sha256.Sum256(fmt.Appendln(nil, facts...)))))
 }
 
 // cachedIndex returns the path for the index of a recording. It stays the same if the file moves or gets notes.
@@ -83,7 +82,7 @@ const suspectEnd = ".suspect"
 // TrimCache removes the files whose recordings are gone. Then it removes those that were not used for longest, until the others are
 // within the limits. It reads a few KiB for each file, so every start of the program can afford it.
 func TrimCache() {
-	folder := userfile.Cache(indexFolder)
+	folder := fsutil.CachePath(indexFolder)
 	fsutil.Sweep(folder)
 	var total int64
 	for _, info := range newestFirst(folder) {
@@ -99,7 +98,7 @@ func TrimCache() {
 		}
 	}
 
-	for _, info := range newestFirst(userfile.Cache(sourcesFolder)) {
+	for _, info := range newestFirst(fsutil.CachePath(sourcesFolder)) {
 		if isOverdue(info) { // somebody else has removed its file
 			fsutil.Remove(sourcesPath(info.Name()))
 		}

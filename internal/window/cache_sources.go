@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/userfile"
 )
 
 // A file in the cache has users' keys and values, so it must go when they delete the recordings that it was made from. Another
@@ -51,7 +50,7 @@ func sourceOf(path string, head []byte) Source {
 
 // sourcesPath returns where the sources of a file in the cache are listed.
 func sourcesPath(cached string) string {
-	return userfile.Cache(filepath.Join(sourcesFolder, filepath.Base(cached)))
+	return fsutil.CachePath(filepath.Join(sourcesFolder, filepath.Base(cached)))
 }
 
 // listSources replaces the sources of a file in the cache.

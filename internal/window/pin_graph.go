@@ -1,7 +1,6 @@
 package window
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -66,7 +65,7 @@ func (g *graph) take(e *sm.Event) {
 			g.wipes = append(g.wipes, wipe{e.Machine, e.Node})
 		}
 	case sm.Note:
-		if note, ok := reasons.ParseCacheNote(e); ok && note.Change == reasons.CacheForgets {
+		if note, ok := catalog.ParseCacheNote(e); ok && note.Change == catalog.CacheForgets {
 			g.wipes = append(g.wipes, wipe{g.newest, note.Node})
 		}
 	case sm.Moved:

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -42,18 +42,18 @@ func openTwice(t *testing.T, path string, size int, check func(end replay.View))
 
 func TestReasonsSurviveTheIndex(t *testing.T) {
 	tier.OneShard(t)
-	want := reasons.Violation{
-		Cause:      reasons.ForbiddenMove,
-		Move:       reasons.Move{From: catalog.Applied, To: catalog.Truncated},
+	want := rules.Reason{
+		Cause:      catalog.ForbiddenMove,
+		Move:       catalog.Move{From: catalog.Applied, To: catalog.Truncated},
 		Entry:      catalog.Position{Term: 2, Index: 4},
 		SpelledOut: "was truncated after it was applied",
 	}
 	openTwice(t, "testdata/released/b9ca0549/recordings/wrong-commit.rsc", 200, func(end replay.View) {
-		var got []reasons.Violation
+		var got []rules.Reason
 		for _, broken := range end.BrokenRules() {
 			got = append(got, broken.Reason)
 		}
-		isWanted := func(r reasons.Violation) bool { return reflect.DeepEqual(r, want) }
+		isWanted := func(r rules.Reason) bool { return reflect.DeepEqual(r, want) }
 		if !slices.ContainsFunc(got, isWanted) || got[0].Entry.Index == 0 {
 			t.Errorf("got %+v, want an entry first, and later %+v", got, want)
 		}

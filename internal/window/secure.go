@@ -8,7 +8,6 @@ import (
 	"os"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/userfile"
 	"raftscope/replay/frames"
 )
 
@@ -22,7 +21,7 @@ func (f *File) Secure() error {
 		return nil
 	}
 
-	err := f.secureIn(userfile.Cache("")) // first, because the temporary folder is often in memory
+	err := f.secureIn(fsutil.CachePath("")) // first, because the temporary folder is often in memory
 	if err == nil || errors.Is(err, ErrStale) {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"sync"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/userfile"
 )
 
 // ErrDisk means that the disk does not take the past of a long run.
@@ -72,7 +71,7 @@ func sizeOnDisk(file *os.File) int64 {
 
 // addPiece prefers the cache, because the folder for temporary files is often in memory.
 func (s *Spool) addPiece(from int64) error {
-	folder := userfile.Cache("")
+	folder := fsutil.CachePath("")
 	file, err := fsutil.CreateNameless(folder)
 	if err != nil {
 		var second error

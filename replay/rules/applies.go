@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -64,7 +63,7 @@ func (w *Watcher) checkCommitted(got *entry) {
 		f = w.found(StateMachineSafety, "%s applied entry %s, %s, but the committed one is entry %s, %s", n.name, got, got.brief(), want, want.brief())
 		f.say(". The wrong entry came from %s's LogStore.GetLog", n.name)
 	}
-	f.because(reasons.WrongApply).event(p.committedSeq, want.node).event(w.seq, n)
+	f.because(catalog.WrongApply).event(p.committedSeq, want.node).event(w.seq, n)
 	f.machine(p.original(got.term), got.id, want.id).report()
 }
 
@@ -78,10 +77,10 @@ func (w *Watcher) checkOrder(got *entry) {
 	switch {
 	case got.index == n.lastApplied:
 		w.found(StateMachineSafety, "%s applied entry %s twice in a row", n.name, got).
-			because(reasons.WrongApply).event(w.seq, n).machine(got.id).report()
+			because(catalog.WrongApply).event(w.seq, n).machine(got.id).report()
 	case got.index < n.lastApplied:
 		w.found(StateMachineSafety, "%s applied entry %s after index %d", n.name, got, n.lastApplied).
-			because(reasons.WrongApply).event(w.seq, n).machine(got.id).report()
+			because(catalog.WrongApply).event(w.seq, n).machine(got.id).report()
 	}
 	n.lastApplied = got.index
 }

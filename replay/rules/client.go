@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -70,7 +70,7 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 		return
 	}
 	holders, others := w.holders(x, x.node)
-	if w.isMajority(holders) || len(holders) >= majority.Of(others) {
+	if w.isMajority(holders) || len(holders) >= election.Majority(others) {
 		return
 	}
 	p.lossReported = true

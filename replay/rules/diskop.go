@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -123,6 +122,6 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	if x != nil && next > s.index+1 {
 		n.gapReported = true
 		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: %s in neither",
-			n.name, s.index, next, entriesAre(s.index+1, next-1)).because(reasons.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
+			n.name, s.index, next, entriesAre(s.index+1, next-1)).because(catalog.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
 	}
 }

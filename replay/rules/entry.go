@@ -5,7 +5,6 @@ import (
 	"hash/fnv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -93,7 +92,7 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 		}
 	case catalog.AttrBytes:
 		x.size = e.Num
-	case reasons.AttrCommandHash:
+	case catalog.AttrCommandHash:
 		x.sum = hashed(e.Text)
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
@@ -261,7 +260,7 @@ func (w *Watcher) checkGap(x, last *entry) {
 	if last != nil {
 		f.entry(last)
 	}
-	f.because(reasons.LogHasGap).entry(x).report()
+	f.because(catalog.LogHasGap).entry(x).report()
 }
 
 // entriesAre returns "entry 3 is" or "entries 3 to 5 are".

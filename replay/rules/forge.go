@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -99,7 +98,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	}
 	// All nodes have forged files, so this is a new cluster.
 	clear(w.leaders)
-	w.tampering.Election = reasons.StaleElection{}
+	w.tampering.Election = StaleElection{}
 	w.newestConfig = configuration{}
 	w.committedConfig = configuration{}
 	w.cuts = nil

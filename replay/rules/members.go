@@ -3,21 +3,20 @@ package rules
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
-	"raftscope/internal/base/reasons"
+	"raftscope/internal/base/election"
 	"raftscope/sm/catalog"
 )
 
 // configuration is the members of the cluster from an index on. The zero value means that they are unknown.
 type configuration struct {
 	index uint64
-	reasons.Members
+	catalog.Members
 }
 
 // parseConfiguration parses a node's attribute config or config-committed.
 func parseConfiguration(text string) configuration {
 	c, _ := catalog.ParseConfig(text)
-	members, _ := reasons.ParseMembers(c.Members)
+	members, _ := catalog.ParseMembers(c.Members)
 	if len(members.Voters) == 0 {
 		return configuration{}
 	}
@@ -34,12 +33,12 @@ func sameMembers(label, other string) bool {
 	return knowsA && knowsB && a.Same(b)
 }
 
-func membersIn(label string) (m reasons.Members, known bool) {
+func membersIn(label string) (m catalog.Members, known bool) {
 	l := catalog.ParseLabel(label)
 	if l.Form != catalog.LabelConfiguration {
 		return m, false
 	}
-	return reasons.ParseMembers(l.Text)
+	return catalog.ParseMembers(l.Text)
 }
 
 // hasQuorum reports whether some nodes include a majority of the voters.
@@ -50,7 +49,7 @@ func (c configuration) hasQuorum(nodes []string) bool {
 			votes++
 		}
 	}
-	return votes > 0 && votes >= majority.Of(len(c.Voters))
+	return votes > 0 && votes >= election.Majority(len(c.Voters))
 }
 
 // tenure says whether the cluster still relies on a node in some role. That ends when a configuration without the role is

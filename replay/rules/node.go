@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -54,7 +53,7 @@ type node struct {
 	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
 	foundData  uint64      // the last entry in the data that it found on its disk
 
-	invented reasons.ForgedLog // the log that forge has made from terms
+	invented catalog.ForgedLog // the log that forge has made from terms
 
 	edited    userEdit // a user's changes to its log
 	allForged bool     // the whole log is forged, and the node has not started since
@@ -240,5 +239,5 @@ func (n *node) crashed(w *Watcher, e *sm.Event) {
 		return
 	}
 	w.found(DurableLog, "%s needs entry %d, which is missing from its log", n.name, crash.Index).
-		because(reasons.LogHasGap).event(e.Seq, n).machine(e.Machine).report()
+		because(catalog.LogHasGap).event(e.Seq, n).machine(e.Machine).report()
 }

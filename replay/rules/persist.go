@@ -2,7 +2,6 @@ package rules
 
 import (
 	"raftscope/internal/base/persist"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -276,12 +275,12 @@ func (f *forgeCommand) persist(c *persist.Codec) {
 	persist.Ints(c, &f.lastTerm)
 }
 
-func persistForgedLog(l *reasons.ForgedLog, c *persist.Codec) {
+func persistForgedLog(l *catalog.ForgedLog, c *persist.Codec) {
 	persist.Ints(c, &l.First, &l.Term, &l.Untracked.First, &l.Untracked.Last)
 	persist.Slice(c, &l.Terms, persist.Int)
 }
 
-func persistTampering(t *reasons.Tampering, c *persist.Codec) {
+func persistTampering(t *Tampering, c *persist.Codec) {
 	persist.Strings(c, &t.Election.Winner, &t.Logs.Node, &t.Logs.Other)
 	persist.Ints(c, &t.Election.Term, &t.Election.ForgedTerm, &t.Logs.Term, &t.Logs.Index)
 	persist.Slice(c, &t.Assignments, persistAssignment)
@@ -289,7 +288,7 @@ func persistTampering(t *reasons.Tampering, c *persist.Codec) {
 	persist.Slice(c, &t.Outages, persistOutage)
 }
 
-func persistAssignment(a *reasons.Assignment, c *persist.Codec) {
+func persistAssignment(a *Assignment, c *persist.Codec) {
 	persist.Strings(c, &a.Node, &a.Variable)
 	persist.Ints(c, &a.Value)
 }
@@ -322,7 +321,7 @@ func (p *powerCut) persist(c *persist.Codec) {
 	persist.Slice(c, &p.reported, persist.String)
 }
 
-func persistOutage(o *reasons.Outage, c *persist.Codec) {
+func persistOutage(o *Outage, c *persist.Codec) {
 	persist.Strings(c, &o.Node)
 	persist.Ints(c, &o.At)
 	persist.Ints(c, &o.Seq, &o.Entries.First, &o.Entries.Last, &o.Removal.First, &o.Removal.Last, &o.Term, &o.FromTerm, &o.VoteTerm)

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -18,18 +17,18 @@ import (
 //	only n1 has it         acknowledged-write at the cut: n2 and n3 can elect a leader without it
 //	the ok is yet to come  acknowledged-write at the ok, if the leader has needed n2's copy for its majority
 //
-// See reasons.NoteCache for the events.
+// See catalog.NoteCache for the events.
 
 // cache is what the rules know about a node's disk that does not sync.
 type cache struct {
 	from    uint64 // the entries from this index on are not synced; 0 if the cache is empty
-	durable reasons.Stored
+	durable catalog.StoredState
 	relists bool // a power cut is in progress, and the entries that are left are born again
 }
 
 // noteCache handles any note.
 func (w *Watcher) noteCache(e *sm.Event) {
-	note, ok := reasons.ParseCacheNote(e)
+	note, ok := catalog.ParseCacheNote(e)
 	if !ok || w.joined { // a real server's application can write anything
 		return
 	}
@@ -39,11 +38,11 @@ func (w *Watcher) noteCache(e *sm.Event) {
 	}
 
 	switch note.Change {
-	case reasons.CacheFills:
+	case catalog.CacheFills:
 		n.cache = cache{from: note.From, durable: note.Stored}
-	case reasons.CacheForgets:
+	case catalog.CacheForgets:
 		n.losesPower(w, e, note)
-	case reasons.CacheGone:
+	case catalog.CacheGone:
 		n.endPowerCut(w)
 	default:
 		n.cache = cache{}
@@ -51,13 +50,13 @@ func (w *Watcher) noteCache(e *sm.Event) {
 }
 
 // losesPower sets the node's log aside, until the events have listed what is left of it.
-func (n *node) losesPower(w *Watcher, e *sm.Event, note reasons.CacheNote) {
+func (n *node) losesPower(w *Watcher, e *sm.Event, note catalog.CacheNote) {
 	if n.up { // its crash is missing
 		return
 	}
 	snapshot, _ := catalog.ParsePosition(e.Key)
-	unsynced := reasons.Cache{From: note.From, Durable: n.cache.durable}
-	w.addCut(n, e, reasons.PowerCut{Node: n.name, Cache: unsynced, Had: note.Stored, Snapshot: snapshot})
+	unsynced := Cache{From: note.From, Durable: n.cache.durable}
+	w.addCut(n, e, PowerCut{Node: n.name, Cache: unsynced, Had: note.Stored, Snapshot: snapshot})
 
 	w.drop(n)
 	n.before = n.log
@@ -119,7 +118,7 @@ func (n *node) checkForgotten(w *Watcher, had *log) {
 			first, last, w.whoHasSynced(last))
 	}
 	p := w.placeOf(first.index)
-	f.because(reasons.LostMajority).event(p.ackedSeq, nil).event(w.seq, n).machine(p.ackedBy, first.id).report()
+	f.because(catalog.LostMajority).event(p.ackedSeq, nil).event(w.seq, n).machine(p.ackedBy, first.id).report()
 }
 
 // checkCounted checks the copies behind an ok. A leader never lowers a follower's match index (commitment.go, match).
@@ -135,7 +134,7 @@ func (x *exec) checkCounted(w *Watcher) {
 	w.placeOf(x.entry.index).lossReported = true
 	leader := x.entry.node
 	w.found(AcknowledgedWrite, "entry %s is acknowledged, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
-		because(reasons.CountedLostCopy).event(w.seq, leader).machine(x.id, x.entry.id).report()
+		because(catalog.CountedLostCopy).event(w.seq, leader).machine(x.id, x.entry.id).report()
 }
 
 // whoHasSynced is whoHas for the copies that no power cut can take.

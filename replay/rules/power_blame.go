@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -30,7 +29,7 @@ import (
 
 // powerCut follows a node that has lost its cache.
 type powerCut struct {
-	reasons.Outage
+	Outage
 	node *node
 
 	missingFrom uint64             // the first lost entry that the node has not got again
@@ -51,7 +50,7 @@ type powerCut struct {
 const cutsMax = 128
 
 // addCut needs the log that the node had before.
-func (w *Watcher) addCut(n *node, note *sm.Event, cut reasons.PowerCut) {
+func (w *Watcher) addCut(n *node, note *sm.Event, cut PowerCut) {
 	c := &powerCut{Outage: cut.Outage(note), node: n, end: cut.Had.End, snapshot: cut.Snapshot}
 	if cut.Snapshot.Index > c.end.Index {
 		c.end = cut.Snapshot
@@ -149,7 +148,7 @@ func (f *finding) links() []link {
 		return []link{f.reopenedTerm, splitHistory, f.leftBehind}
 	case rule == LogMatching, rule == OneConfiguration:
 		return []link{f.reopenedTerm, f.revivedEntry, splitHistory}
-	case slices.Contains(quorumRules, rule), f.reason.Cause == reasons.ForbiddenMove:
+	case slices.Contains(quorumRules, rule), f.reason.Cause == catalog.ForbiddenMove:
 		return []link{f.tookEntry, f.reopenedTerm, f.revivedEntry, splitHistory}
 	case rule == WriteCommits && len(f.v.Machines) > 1: // the second one is a disk operation that hangs
 		return nil

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -60,7 +59,7 @@ func (n *node) doneLoading(w *Watcher) {
 	if first == nil {
 		return
 	}
-	f := w.found(DurableLog, "%s had stored ", n.name).because(reasons.LostAtRestart)
+	f := w.found(DurableLog, "%s had stored ", n.name).because(catalog.LostAtRestart)
 	if last == first {
 		f.say("entry %s", first)
 	} else {

@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -81,7 +80,7 @@ func (n *node) checkKept(w *Watcher, before *log) {
 	if y != nil {
 		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
 	}
-	f.because(reasons.LogShrank).entry(x).event(w.seq, n).machine(n.machine).report()
+	f.because(catalog.LogShrank).entry(x).event(w.seq, n).machine(n.machine).report()
 	w.lostCopy(x, w.seq, "no longer has it")
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/raftvar"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -26,7 +25,7 @@ func (n *node) checkForgedTerms(w *Watcher) {
 		highest = max(highest, other.forgedTerm)
 	}
 	if n.term <= highest && w.tampering.Election.Term == 0 {
-		w.tampering.Election = reasons.StaleElection{Winner: n.name, Term: n.term, ForgedTerm: highest}
+		w.tampering.Election = StaleElection{Winner: n.name, Term: n.term, ForgedTerm: highest}
 	}
 }
 
@@ -35,16 +34,16 @@ func (n *node) checkForgedLog(w *Watcher, note string) {
 	if !w.forgeCommand.log {
 		return
 	}
-	n.invented = reasons.ForgedLog{}
+	n.invented = catalog.ForgedLog{}
 	if w.forgeCommand.lastTerm > 0 {
-		n.invented = *reasons.ParseForgedLog(note)
+		n.invented = *catalog.ParseForgedLog(note)
 	}
 
-	logs := map[string]reasons.ForgedLog{}
+	logs := map[string]catalog.ForgedLog{}
 	for _, other := range w.order {
 		logs[other.name] = other.invented
 	}
-	w.tampering.Logs = reasons.MismatchOf(logs)
+	w.tampering.Logs = MismatchOf(logs)
 }
 
 // ownRules are those that an app must keep whichever entries raft gives it.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -32,7 +31,7 @@ type Violation struct {
 	App bool `json:"-"`
 
 	// Reason says the same as the sentence, in values.
-	Reason reasons.Violation `json:"-"`
+	Reason Reason `json:"-"`
 }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
@@ -63,7 +62,7 @@ type Undecided struct {
 type finding struct {
 	w      *Watcher
 	v      Violation
-	reason reasons.Violation
+	reason Reason
 
 	// What it is about.
 	entries []catalog.Position
@@ -96,7 +95,7 @@ func (f *finding) say(format string, args ...any) *finding {
 }
 
 // because says in which way the rule is broken.
-func (f *finding) because(cause reasons.Cause) *finding {
+func (f *finding) because(cause catalog.ViolationCause) *finding {
 	f.reason.Cause = cause
 	return f
 }
@@ -110,9 +109,9 @@ func (f *finding) inTerm(term uint64) *finding {
 // misbehaved reports an event of the type sm.Violation.
 func (w *Watcher) misbehaved(e *sm.Event) {
 	f := w.found(Catalogue, "%s", e.Text)
-	if move, objection, ok := reasons.ParseMove(e.Text); ok {
-		f.reason = reasons.Violation{
-			Cause:      reasons.ForbiddenMove,
+	if move, objection, ok := catalog.ParseMove(e.Text); ok {
+		f.reason = Reason{
+			Cause:      catalog.ForbiddenMove,
 			Move:       move,
 			SpelledOut: move.SpelledOut(objection),
 		}

@@ -3,7 +3,6 @@ package rules
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -34,7 +33,7 @@ type Watcher struct {
 	acked         frontier
 	forgeCommand  forgeCommand
 	overrides     [causes]override
-	tampering     reasons.Tampering
+	tampering     Tampering
 	cuts          []*powerCut // in order
 	joined        bool        // the run is joined from the recordings of real servers
 	damaged       bool        // a safety rule is broken

@@ -19,7 +19,7 @@
 // server logs, and JoinedSpecs those of a run that is joined from the recordings of real servers.
 //
 // It also has the texts that events carry, like Label, Rejection and Hold. Writers call String and
-// readers call the type's parser. These texts are file format, so no other package spells them out, except internal/base/reasons.
+// readers call the type's parser. These texts are file format, so no other package spells them out.
 //
 // The kinds are only data: the states, the moves between them, and what they mean. The docs
 // name functions of hashicorp/raft v1.7.3. If the doc of a state says "simulated", the

@@ -18,7 +18,7 @@ type DiskWork struct {
 // To add a kind of operation, first read what CONTRIBUTING.md says about released runs. Then:
 //
 //  1. Describe its states, like Compact in sm/catalog/disk.go, and add it to the list: all in sm/catalog/doc.go.
-//     If it waits in a state with a new name, add the name to internal/base/waitstate/waitstate.go.
+//     If it waits in a state with a new name, add the name to internal/explain/narrate/waitstate.go.
 //  2. If it is a disk operation, add it to diskKinds, and its words to byKind in internal/base/diskwork/diskwork.go.
 //     Fault rules, menus and labels read both tables.
 //  3. Report it where raft makes the call, as engine/probe/deleterange.go does. For real servers, also record the call in

@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 )
 
@@ -36,7 +36,7 @@ func (w *World) checkAddresses(starting ...*node) error {
 			continue
 		}
 		if other, taken := users[w.address(name)]; taken {
-			return errtext.Advise(refuse("%s and %s both have the address %s", other, name, w.address(name)),
+			return human.Advise(refuse("%s and %s both have the address %s", other, name, w.address(name)),
 				"Give one of them another: address %s ADDRESS", name)
 		}
 		users[w.address(name)] = name

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -48,7 +48,7 @@ func (w *World) startClient(cmd grammar.Client) error {
 		}
 	}
 	if running >= grammar.ClientsMax {
-		return errtext.Advise(refuse("%d clients are running, the maximum", running), "Stop one first: client stop N")
+		return human.Advise(refuse("%d clients are running, the maximum", running), "Stop one first: client stop N")
 	}
 	if cmd.Node != grammar.LeaderNode {
 		if _, err := w.nodeFor(cmd.Node); err != nil {

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -55,7 +55,7 @@ func TestClient(t *testing.T) {
 		if took := time.Duration(last - first); took < 4*time.Second || took > 6*time.Second {
 			t.Errorf("1000 calls at 200 a second took %v", took)
 		}
-		if c := w.Timeline().View().Clients(); len(c) != 1 || c[0] != (calls.ClientTally{Client: 1, Calls: 1000, OK: 1000}) {
+		if c := w.Timeline().View().Clients(); len(c) != 1 || c[0] != (replay.ClientTally{Client: 1, Calls: 1000, OK: 1000}) {
 			t.Errorf("its tally is %v", c)
 		}
 		sum := 0

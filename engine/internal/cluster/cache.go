@@ -9,7 +9,6 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -30,7 +29,7 @@ type writeCache struct {
 	flushAfter time.Duration
 
 	timer     *time.Timer // nil while the cache is empty
-	durable   reasons.Stored
+	durable   catalog.StoredState
 	from      uint64          // the lowest index whose entry may differ from the durable one
 	untracked probe.Untracked // of the durable log
 }
@@ -50,7 +49,7 @@ func (w *World) skipsSyncs(name string) bool {
 
 func (w *World) stopSyncing(n *node, c grammar.Disk) {
 	n.cache = &writeCache{world: w, node: n, flushAfter: cmp.Or(c.Flush, grammar.DefaultFlush)}
-	n.cache.note(reasons.CacheOn)
+	n.cache.note(catalog.CacheOn)
 }
 
 func (n *node) syncAgain() {
@@ -58,7 +57,7 @@ func (n *node) syncAgain() {
 		return
 	}
 	n.cache.flush()
-	n.cache.note(reasons.CacheOff)
+	n.cache.note(catalog.CacheOff)
 	n.cache = nil
 }
 
@@ -81,7 +80,7 @@ func (c *writeCache) beforeWrite(log nodeLog, first uint64) (err error) {
 		c.timer = time.AfterFunc(c.flushAfter, c.flush)
 	}
 	c.from = min(c.from, first)
-	c.note(reasons.CacheFills)
+	c.note(catalog.CacheFills)
 	return nil
 }
 
@@ -113,7 +112,7 @@ func (c *writeCache) flush() {
 	if err != nil {
 		c.world.fail(c.world.hostError(c.node, err))
 	}
-	c.empty(reasons.CacheFlushes)
+	c.empty(catalog.CacheFlushes)
 }
 
 // flushBeforeEdit precedes a user's change to the files of a node that is down. Call it once the command can no longer be refused.
@@ -124,15 +123,15 @@ func (c *writeCache) flushBeforeEdit() {
 	}
 }
 
-func (c *writeCache) empty(how reasons.CacheChange) {
+func (c *writeCache) empty(how catalog.CacheChange) {
 	c.timer.Stop()
 	c.timer = nil
 	c.note(how)
 }
 
-func (c *writeCache) note(change reasons.CacheChange) {
-	note := reasons.CacheNote{Node: c.node.name, Change: change, From: c.from, Stored: c.durable}
-	c.world.buffer.NoteOf(reasons.NoteCache, 0, note.String())
+func (c *writeCache) note(change catalog.CacheChange) {
+	note := catalog.CacheNote{Node: c.node.name, Change: change, From: c.from, Stored: c.durable}
+	c.world.buffer.NoteOf(catalog.NoteCache, 0, note.String())
 }
 
 // cachedLog tells a node's cache, if it has one, about raft's writes.

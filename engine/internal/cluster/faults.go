@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -24,7 +24,7 @@ func (w *World) doFault(cmd grammar.Command) error {
 			return w.withOperation(c.Machine, (*fault.Op).Release)
 		}
 		if w.faults.ReleaseAll() == 0 {
-			return errtext.Advise(refuse("nothing is held"), "To thaw a frozen node, type: thaw NODE")
+			return human.Advise(refuse("nothing is held"), "To thaw a frozen node, type: thaw NODE")
 		}
 	case grammar.Clear:
 		if !c.All {

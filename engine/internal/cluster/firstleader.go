@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -37,7 +37,7 @@ func (w *World) reservedAgainst(n *node) bool { return w.reserved() && n.name !=
 // checkReservation refuses to start an election on such a node.
 func (w *World) checkReservation(n *node) error {
 	if w.reservedAgainst(n) {
-		return errtext.Advise(refuse("with leader=%s, the first election is for %[1]s", w.cfg.Leader),
+		return human.Advise(refuse("with leader=%s, the first election is for %[1]s", w.cfg.Leader),
 			"To wait for it, type: run until leader")
 	}
 	return nil

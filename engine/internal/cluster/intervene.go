@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -108,9 +108,9 @@ func (w *World) tryIntervention(node string, c grammar.Command, act func(*life) 
 
 	switch now := w.now(n); {
 	case now.Held != "":
-		return errtext.Advise(refuse("raft on %s is busy, and %s is held", n.name, now.Held), "To let it continue, type: release %s", now.Held)
+		return human.Advise(refuse("raft on %s is busy, and %s is held", n.name, now.Held), "To let it continue, type: release %s", now.Held)
 	case now.Frozen:
-		return errtext.Advise(refuse("raft on %s is busy, and the node is frozen", n.name), "To let it continue, type: thaw %s", n.name)
+		return human.Advise(refuse("raft on %s is busy, and the node is frozen", n.name), "To let it continue, type: thaw %s", n.name)
 	}
 	return err
 }

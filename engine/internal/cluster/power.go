@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -77,9 +76,9 @@ func (c *writeCache) forget() error {
 	c.node.untracked = c.untracked
 	c.node.fileSize.Store(0)
 
-	note := reasons.CacheNote{Node: c.node.name, Change: reasons.CacheForgets, From: c.from, Stored: had, Untracked: c.untracked.Range}
+	note := catalog.CacheNote{Node: c.node.name, Change: catalog.CacheForgets, From: c.from, Stored: had, Untracked: c.untracked.Range}
 	err = c.world.recordLog(c.node, c.durable.Term, note.String())
 	c.world.flush() // so that the last note follows the entries
-	c.empty(reasons.CacheGone)
+	c.empty(catalog.CacheGone)
 	return err
 }

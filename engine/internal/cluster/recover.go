@@ -11,7 +11,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -102,7 +102,7 @@ func (r *recovery) rehearse() error {
 		return nil
 	}
 	if has, failed := raft.HasExistingState(r.log, r.log, r.snaps); !has && failed == nil {
-		return errtext.Advise(refuse("%s is empty, so raft answers: %q", r.node.name, err),
+		return human.Advise(refuse("%s is empty, so raft answers: %q", r.node.name, err),
 			"Recover the others, and name %s in peers= or add it later", r.node.name)
 	}
 	return refuse("raft cannot recover %s: %w", r.node.name, err)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
 )
@@ -26,12 +26,12 @@ func (w *World) checkReload(c grammar.Reload) error {
 			if err := w.checkReload(c); err != nil {
 				return err
 			}
-			return errtext.Advise(refuse("HeartbeatTimeout (%s) must be at most ElectionTimeout (%s)", grammar.FormatDuration(o.HeartbeatTimeout), grammar.FormatDuration(o.ElectionTimeout)),
+			return human.Advise(refuse("HeartbeatTimeout (%s) must be at most ElectionTimeout (%s)", grammar.FormatDuration(o.HeartbeatTimeout), grammar.FormatDuration(o.ElectionTimeout)),
 				"To set both, type: %s", c)
 		}
 		if n := w.nodes[name]; n != nil {
 			if err := n.checkLease(n.config(next, n.factor())); err != nil {
-				return errtext.Advise(err, "Or type: crash %s ; %s ; start %[1]s", c.Node, c)
+				return human.Advise(err, "Or type: crash %s ; %s ; start %[1]s", c.Node, c)
 			}
 		}
 	}
@@ -41,7 +41,7 @@ func (w *World) checkReload(c grammar.Reload) error {
 // checkLease refuses a heartbeat timeout below the lease of a running node.
 func (n *node) checkLease(c raft.Config) error {
 	if l := n.up(); l != nil && c.HeartbeatTimeout < l.lease {
-		return errtext.Advise(refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s", n.name, c.HeartbeatTimeout, l.lease),
+		return human.Advise(refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s", n.name, c.HeartbeatTimeout, l.lease),
 			"Raft cannot change that one while it runs: stop %s first", n.name)
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )
@@ -52,7 +52,7 @@ func (n *node) backup(w *World) (b backup, err error) {
 	defer done()
 	all, err := snaps.List() // newest first
 	if err != nil || len(all) == 0 {
-		return b, errtext.Advise(refuse("%s has no snapshot", n.name), "To take one, type: snapshot %s wait", n.name)
+		return b, human.Advise(refuse("%s has no snapshot", n.name), "To take one, type: snapshot %s wait", n.name)
 	}
 	meta, r, err := snaps.Open(all[0].ID)
 	if err == nil {

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 )
 
@@ -30,7 +30,7 @@ func (w *World) startNew(name string) error {
 	}
 	for _, other := range w.names {
 		if w.address(other) == w.address(name) {
-			return errtext.Advise(refuse("%s has the address %s", other, name), "Choose another name")
+			return human.Advise(refuse("%s has the address %s", other, name), "Choose another name")
 		}
 	}
 	w.launch(w.addNode(name), 0)

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -128,7 +128,7 @@ func (w *World) runUntil(cmd grammar.RunUntil) error {
 // run runs until a breakpoint matches.
 func (w *World) run(cmd grammar.Run) error {
 	if !w.watch.breaks.Active() {
-		return errtext.Advise(refuse("no breakpoint is enabled, so nothing would stop the run"), "Set one, like: break kind:append")
+		return human.Advise(refuse("no breakpoint is enabled, so nothing would stop the run"), "Set one, like: break kind:append")
 	}
 	err := w.until(cmd.Timeout, func() bool { return false })
 	if !errors.Is(err, ErrTimeout) {

@@ -11,7 +11,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
 	"raftscope/sm"
@@ -56,7 +56,7 @@ func (w *World) diskQueue(c grammar.DiskQueue) error {
 		return err
 	}
 	if !w.cfg.Pipelined {
-		return errtext.Advise(refuse("only pipelined disks have a queue"), "Begin the scenario with: cluster disk-mode=pipelined")
+		return human.Advise(refuse("only pipelined disks have a queue"), "Begin the scenario with: cluster disk-mode=pipelined")
 	}
 	b := n.standaloneDisk()
 	switch {
@@ -95,13 +95,13 @@ func (n *node) standaloneDisk() *standalone {
 // openDisk opens the disk of a stopped node. It becomes a life of the node in begin.
 func (w *World) openDisk(n *node) (*standalone, error) {
 	if l := n.up(); l != nil && !l.stopping.Load() {
-		return nil, errtext.Advise(refuse("%s is running", n.name), "Stop or crash it first")
+		return nil, human.Advise(refuse("%s is running", n.name), "Stop or crash it first")
 	}
 	if err := w.awaitStop(n, n.hasClosedFiles); err != nil {
 		return nil, err
 	}
 	if !n.booted {
-		return nil, errtext.Advise(refuse("%s has no files yet", n.name), "Start or forge it first")
+		return nil, human.Advise(refuse("%s has no files yet", n.name), "Start or forge it first")
 	}
 	db, err := n.openLog()
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/source"
 	"raftscope/sm/catalog"
 )
@@ -197,7 +196,7 @@ func pileOf(own []sighting) string {
 		}
 		slices.Sort(calls)
 		if g, n := pile[0], len(slices.Compact(calls)); n >= app.LeaksMin {
-			return fmt.Sprintf("%d calls on %s"+reasons.SaysPiledUp+" for %s. It is started at %s, and %s at %s",
+			return fmt.Sprintf("%d calls on %s"+catalog.SaysPiledUp+" for %s. It is started at %s, and %s at %s",
 				n, g.server.life.node.name, app.Grace, g.Start.Position(), g.does(), g.At.Position())
 		}
 	}
@@ -209,7 +208,7 @@ func pileOf(own []sighting) string {
 func survivorOf(ended []sighting) string {
 	for _, pile := range leaks(ended, sighting.loops) {
 		if g := pile[0]; len(pile) > 1 {
-			return fmt.Sprintf(reasons.SaysSurvives+" %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
+			return fmt.Sprintf(catalog.SaysSurvives+" %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
 				app.Grace, g.Start.Position(), g.does(), g.At.Position())
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar"
 )
@@ -33,7 +33,7 @@ func (s *server) status(phase string, failed error) protocol.Report {
 	}
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
-		st.Reason = errtext.WithoutAdvice(failed)
+		st.Reason = human.WithoutAdvice(failed)
 		st.NoLeader = errors.Is(failed, grammar.ErrNoLeader)
 		_, st.Located = errors.AsType[cluster.LocatedError](failed)
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/stores/evidence"
@@ -61,7 +60,7 @@ func Check(s *evidence.Server) error {
 	from, snapshot := s.Store, s.Snapshot()
 	switch {
 	case from.Damaged:
-		return errtext.Advise(errors.New("a part of its log cannot be read"),
+		return human.Advise(errors.New("a part of its log cannot be read"),
 			"%s", human.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
 	case s.Broken != "":
 		return fmt.Errorf("raft cannot start from these files: %s", s.Broken)

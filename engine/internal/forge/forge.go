@@ -19,10 +19,10 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/errtext"
-	"raftscope/internal/base/reasons"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
+	"raftscope/sm/catalog"
 )
 
 // Refused is an error in the command or in the file to copy. All other errors of this package
@@ -166,7 +166,7 @@ func keepLog(f *Files, n Node, cmd grammar.Forge) error {
 		return err
 	}
 	defer db.Close()
-	f.Text, f.SameLog = reasons.KeptLog, true
+	f.Text, f.SameLog = catalog.KeptLog, true
 	return f.writeTerm(db, cmd, false)
 }
 
@@ -194,7 +194,7 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 		return err
 	}
 	defer db.Close()
-	log, snapshots := reasons.KeptLog, reasons.NoSnapshots
+	log, snapshots := catalog.KeptLog, catalog.NoSnapshots
 	if f.OwnEntries = !cmd.NoLog; cmd.NoLog {
 		log = "no raft.db"
 	}
@@ -211,7 +211,7 @@ func keepPart(f *Files, n Node, cmd grammar.Forge) error {
 
 func (f *Files) keepFiles(n Node) error {
 	if !n.Started {
-		return errtext.Advise(refuse("%s has no log yet", f.node), "Add terms=, from= or empty")
+		return human.Advise(refuse("%s has no log yet", f.node), "Add terms=, from= or empty")
 	}
 	if err := nodedir.Copy(f.Dir, os.DirFS(n.Dir)); err != nil {
 		return fmt.Errorf("copy the files of %s: %w", f.node, err)

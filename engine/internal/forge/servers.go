@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/kv"
 	"raftscope/internal/stores/evidence"
@@ -60,7 +60,7 @@ func (s *servers) assign(ids []string, latest evidence.Configuration) error {
 		}
 		free := slices.IndexFunc(s.nodes, func(node string) bool { return !s.taken[node] })
 		if free < 0 {
-			return errtext.Advise(refuse("no node is left for the server %s", kv.Show(m.ID)),
+			return human.Advise(refuse("no node is left for the server %s", kv.Show(m.ID)),
 				"Start with more than %d nodes, or choose the servers with servers=", len(s.nodes))
 		}
 		s.set(m.ID, s.nodes[free])

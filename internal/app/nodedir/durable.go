@@ -10,7 +10,6 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -45,7 +44,7 @@ func Copy(dir string, files fs.FS) error {
 }
 
 // RestoreDurable replaces a closed database with its copy, and returns what it had.
-func RestoreDurable(dir string) (had reasons.Stored, err error) {
+func RestoreDurable(dir string) (had catalog.StoredState, err error) {
 	db, err := Unsynced.Open(dir)
 	if err != nil {
 		return had, err
@@ -58,7 +57,7 @@ func RestoreDurable(dir string) (had reasons.Stored, err error) {
 }
 
 // ReadStored returns the end of the log, the term and the vote in an open database.
-func ReadStored(logs raft.LogStore, stable raft.StableStore) (reasons.Stored, error) {
+func ReadStored(logs raft.LogStore, stable raft.StableStore) (catalog.StoredState, error) {
 	var last raft.Log
 	index, logErr := logs.LastIndex()
 	if index > 0 {
@@ -72,6 +71,6 @@ func ReadStored(logs raft.LogStore, stable raft.StableStore) (reasons.Stored, er
 		voteErr = nil
 	}
 
-	stored := reasons.Stored{End: catalog.Position{Term: last.Term, Index: last.Index}, Term: term, VoteTerm: voteTerm, Candidate: string(candidate)}
+	stored := catalog.StoredState{End: catalog.Position{Term: last.Term, Index: last.Index}, Term: term, VoteTerm: voteTerm, Candidate: string(candidate)}
 	return stored, errors.Join(logErr, termErr, voteTermErr, voteErr)
 }

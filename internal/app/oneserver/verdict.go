@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/sm/catalog"
 )
 
@@ -70,7 +69,7 @@ func (w *Wrong) Sentence(call string) string {
 	var text string
 	switch {
 	case w.Unapplied:
-		text = fmt.Sprintf("%s answers %s"+reasons.SaysUnapplied+" applies it and answers %s", call, w.Got.Answer(), w.Want.Answer())
+		text = fmt.Sprintf("%s answers %s"+catalog.SaysUnapplied+" applies it and answers %s", call, w.Got.Answer(), w.Want.Answer())
 	case w.WantErr != nil:
 		text = fmt.Sprintf("%s answers %s, but a single server fails with %q", call, w.Got.Answer(), human.Clip(w.WantErr.Error(), 100))
 	case w.Got.Len() > 1 || w.Want.Len() > 1:
@@ -80,11 +79,11 @@ func (w *Wrong) Sentence(call string) string {
 	}
 	switch {
 	case w.Repeats > 0:
-		text += fmt.Sprintf(reasons.SaysRepeated+"%d times", w.Repeats)
+		text += fmt.Sprintf(catalog.SaysRepeated+"%d times", w.Repeats)
 	case w.Missed.Index > 0:
-		text += reasons.SaysMissed + w.Missed.String()
+		text += catalog.SaysMissed + w.Missed.String()
 	case w.Distorted.Index > 0:
-		text += ". Entry " + w.Distorted.String() + reasons.SaysDistorted
+		text += ". Entry " + w.Distorted.String() + catalog.SaysDistorted
 	}
 	return text
 }

@@ -7,7 +7,6 @@ package election
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
 	"raftscope/sm/catalog"
 )
 
@@ -18,7 +17,7 @@ type Config struct {
 }
 
 // Needs returns how many votes are a majority.
-func (c Config) Needs() int { return majority.Of(len(c.Voters)) }
+func (c Config) Needs() int { return Majority(len(c.Voters)) }
 
 // HasVote reports whether a node is a voter.
 func (c Config) HasVote(node string) bool { return slices.Contains(c.Voters, node) }

@@ -3,7 +3,6 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -43,10 +42,10 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 }
 
 // Outages returns the commands that have cut the power of some nodes, and those that had stopped their syncs.
-func Outages(v replay.View, outages reasons.Outages) (all Causes) {
+func Outages(v replay.View, outages rules.Outages) (all Causes) {
 	for _, cut := range v.PowerCuts() {
 		seq := v.Timeline().Event(cut.Event).Seq
-		if slices.ContainsFunc(outages, func(o reasons.Outage) bool { return o.Seq == seq }) {
+		if slices.ContainsFunc(outages, func(o rules.Outage) bool { return o.Seq == seq }) {
 			all = append(all, cut.Cache.Command, cut.Command)
 		}
 	}

@@ -3,9 +3,9 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -19,11 +19,11 @@ import (
 // The last two are mostly harmless, so a violation must name the cut. Otherwise a power cut is only blamed as a crash.
 
 // PowerCutsBehind returns the power cuts that have helped to lose the entry of an attempt, or to break an invariant with it.
-func PowerCutsBehind(v replay.View, attempt replay.MachineView) []reasons.PowerCut {
+func PowerCutsBehind(v replay.View, attempt replay.MachineView) []rules.PowerCut {
 	return inquiryOf(v, attempt).powerCuts()
 }
 
-func (q *inquiry) powerCuts() (all []reasons.PowerCut) {
+func (q *inquiry) powerCuts() (all []rules.PowerCut) {
 	cuts := q.v.PowerCuts()
 	if len(cuts) == 0 || q.entry == nil {
 		return nil
@@ -51,7 +51,7 @@ func (q *inquiry) powerCuts() (all []reasons.PowerCut) {
 	// A violation only names one of the writes that are lost together.
 	term, _, _ := q.entry.Position()
 	named = Outages(q.v, facts.SplittingOutages(q.v))
-	return slices.DeleteFunc(slices.Clone(cuts), func(cut reasons.PowerCut) bool { return !named.Has(cut.Command) || cut.Had.Term < term })
+	return slices.DeleteFunc(slices.Clone(cuts), func(cut rules.PowerCut) bool { return !named.Has(cut.Command) || cut.Had.Term < term })
 }
 
 // namedByViolations returns the power cuts behind the newest violations that involve the attempt or its entry.
@@ -65,7 +65,7 @@ func (q *inquiry) namedByViolations() (all Causes) {
 }
 
 // powerCutsOn returns all that have taken a copy of an entry, or brought one back.
-func powerCutsOn(account facts.Account) (all []reasons.PowerCut) {
+func powerCutsOn(account facts.Account) (all []rules.PowerCut) {
 	for _, c := range account {
 		all = slices.Concat(all, c.Revivals)
 		for _, lost := range c.Lost {
@@ -76,7 +76,7 @@ func powerCutsOn(account facts.Account) (all []reasons.PowerCut) {
 }
 
 // withTheirDisks returns the commands of some power cuts, and those that had stopped the syncs.
-func withTheirDisks(cuts []reasons.PowerCut) (all Causes) {
+func withTheirDisks(cuts []rules.PowerCut) (all Causes) {
 	for _, cut := range cuts {
 		all = append(all, cut.Cache.Command, cut.Command)
 	}

@@ -3,7 +3,6 @@ package blame
 import (
 	"cmp"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -50,9 +49,9 @@ func (q *inquiry) askLoss() {
 func departures(v replay.View, account facts.Account) (all Causes) {
 	for _, c := range account {
 		switch d := c.Departure; d.Way {
-		case reasons.LeftByForge:
+		case replay.LeftByForge:
 			all = Join(all, Causes{d.Command})
-		case reasons.LeftByBackup:
+		case replay.LeftByBackup:
 			all = Join(all, newest[grammar.Restore](v.Timeline().At(d.Event), nil))
 		}
 	}
@@ -62,7 +61,7 @@ func departures(v replay.View, account facts.Account) (all Causes) {
 // removals returns the faults behind the truncations of some copies.
 func removals(v replay.View, account facts.Account) (all Causes) {
 	for _, c := range account {
-		if c.Departure.Way == reasons.LeftByTruncation {
+		if c.Departure.Way == replay.LeftByTruncation {
 			all = Join(all, removal(v, v.Machine(c.Departure.Machine).RemovedBy()))
 		}
 	}

@@ -3,7 +3,7 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -80,7 +80,7 @@ func (w wait) isMissing(peer string) bool {
 
 // denies reports whether the voters that are not blocked are too few.
 func denies(voters []string, isBlocked func(string) bool) bool {
-	return len(slices.DeleteFunc(slices.Clone(voters), isBlocked)) < majority.Of(len(voters))
+	return len(slices.DeleteFunc(slices.Clone(voters), isBlocked)) < election.Majority(len(voters))
 }
 
 // hitsAll reports whether a fault is a rule that would also hit the peers that are absent.

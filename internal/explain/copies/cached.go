@@ -3,8 +3,8 @@ package copies
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 )
 
 // On a disk that does not sync, the stage Stored is only Reached once the copy is durable:
@@ -18,9 +18,9 @@ import (
 func (r *reader) afterStore() Cell {
 	cell := reached(r.Stored)
 	switch r.Caching.State {
-	case reasons.InCache, reasons.Discarded:
+	case replay.InCache, replay.Discarded:
 		cell.Status = Cached
-	case reasons.Synced:
+	case replay.Synced:
 		cell = Cell{Status: Reached, Detail: Synced}
 		if r.Caching.Event > 0 {
 			cell.At = r.v.Timeline().Event(r.Caching.Event).At

@@ -1,7 +1,6 @@
 package copies
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -25,7 +24,7 @@ func (r *reader) row() Row {
 		return row
 	}
 
-	if r.Departure.Way == reasons.LeftByPowerCut {
+	if r.Departure.Way == replay.LeftByPowerCut {
 		row.Cells[Stored] = r.forgotten()
 		return row
 	}
@@ -103,7 +102,7 @@ func (r *reader) stored() Cell {
 	switch {
 	case r.Install.Known() && r.Stored.At == r.Install.Since():
 		return Cell{Status: Reached, Detail: InSnapshot, At: r.Stored.At}
-	case r.IsFound && r.Caching.State == reasons.NeverCached:
+	case r.IsFound && r.Caching.State == replay.NeverCached:
 		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Stored.At}
 	case r.Stored.Reached:
 		return r.afterStore()

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -31,7 +31,7 @@ type Copy struct {
 	Confirmed                           Milestone // its sender has the answer
 	Removed                             Milestone // and it has not come back. A compaction is no removal
 
-	Departure reasons.Departure    // how it was Removed
+	Departure replay.Departure     // how it was Removed
 	Install   replay.MachineView   // the snapshot that has brought it, or the zero view
 	Removals  []replay.MachineView // every truncation, also the failed ones
 	Tries     []replay.MachineView // the requests with the entry that have failed, the newest first
@@ -43,10 +43,10 @@ type Copy struct {
 	IsFound  bool                 // a start has found it on the disk, and no event has stored it. So Stored is only the latest possible time
 
 	// These are zero for a disk that has always synced.
-	Caching  reasons.Caching    // of the newest stored copy
-	Lost     []LostCopy         // the oldest first
-	Renewal  *Renewal           // nil unless it has got the entry again since
-	Revivals []reasons.PowerCut // that have undone a removal, the oldest first
+	Caching  replay.Caching   // of the newest stored copy
+	Lost     []LostCopy       // the oldest first
+	Renewal  *Renewal         // nil unless it has got the entry again since
+	Revivals []rules.PowerCut // that have undone a removal, the oldest first
 
 	oldest replay.MachineView // of the stored copies that have been added
 }
@@ -162,7 +162,7 @@ func (c *Copy) addArrival(m, handler, request replay.MachineView) {
 
 func (c *Copy) addDeparture(v replay.View, m replay.MachineView) {
 	c.Departure = v.Departure(m.Machine)
-	if c.Departure.Way != reasons.NotLeft {
+	if c.Departure.Way != replay.NotLeft {
 		c.Removed = Milestone{true, v.Timeline().Event(c.Departure.Event).At}
 	}
 }
@@ -173,13 +173,13 @@ func (c *Copy) addInstall(install replay.MachineView) {
 	}
 
 	done := Milestone{true, install.Since()}
-	if c.Departure.Way == reasons.LeftByPowerCut {
+	if c.Departure.Way == replay.LeftByPowerCut {
 		c.Renewal = &Renewal{Stored: done, Applied: done}
 	}
-	c.Caching = reasons.Caching{}
+	c.Caching = replay.Caching{}
 	c.Install = install
 	c.Stored = cmp.Or(c.Stored, done)
 	c.Applied = cmp.Or(c.Applied, done)
 	c.Removed = Milestone{}
-	c.Departure = reasons.Departure{}
+	c.Departure = replay.Departure{}
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -18,7 +18,7 @@ import (
 // LostCopy is a copy that a power cut has taken.
 type LostCopy struct {
 	Entry replay.MachineView // the machine that has stored it
-	Cut   reasons.PowerCut
+	Cut   rules.PowerCut
 }
 
 // Renewal has the milestones of the copy that a node has got after its last LostCopy.
@@ -30,14 +30,14 @@ type Renewal struct {
 // ForgottenAt returns when a power cut took a copy. ok is false for any other machine.
 func ForgottenAt(v replay.View, m replay.MachineView) (_ sm.Time, ok bool) {
 	c := v.Caching(m.Machine)
-	if c.State != reasons.Forgotten {
+	if c.State != replay.Forgotten {
 		return 0, false
 	}
 	return v.Timeline().Event(c.Event).At, true
 }
 
 // IsLostIn reports whether a power cut has taken a copy from the node.
-func (c *Copy) IsLostIn(cut reasons.PowerCut) bool {
+func (c *Copy) IsLostIn(cut rules.PowerCut) bool {
 	return slices.ContainsFunc(c.Lost, func(lost LostCopy) bool { return lost.Cut == cut })
 }
 
@@ -71,7 +71,7 @@ func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, 
 	}
 	return event, all.Where(func(c *Copy) bool {
 		wasCounted := c.Confirmed.Reached && c.Confirmed.At <= at && slices.Contains(then.Voters(entry.Node()), c.Node)
-		return wasCounted && account.On(c.Node).Departure.Way == reasons.LeftByPowerCut
+		return wasCounted && account.On(c.Node).Departure.Way == replay.LeftByPowerCut
 	})
 }
 
@@ -83,7 +83,7 @@ func (c *Copy) addCaching(v replay.View, m replay.MachineView) {
 	}
 
 	for _, cut := range v.PowerCuts() {
-		if caching.State == reasons.Forgotten && caching.Event == cut.Event {
+		if caching.State == replay.Forgotten && caching.Event == cut.Event {
 			c.addLoss(LostCopy{m, cut})
 		}
 		if cut.Node == c.Node && undoesRemoval(v, cut, m) {
@@ -106,7 +106,7 @@ func (c *Copy) addLoss(lost LostCopy) {
 }
 
 // undoesRemoval reports whether a copy was durable, and its removal was in the cache that a power cut has taken.
-func undoesRemoval(v replay.View, cut reasons.PowerCut, m replay.MachineView) bool {
+func undoesRemoval(v replay.View, cut rules.PowerCut, m replay.MachineView) bool {
 	wasCached := m.Removed() && cut.Cache.Since < LastMove(m) && LastMove(m) < cut.Event
-	return wasCached && cut.Revives(IndexOf(m.Machine)) && v.Caching(m.Machine).State != reasons.Discarded
+	return wasCached && cut.Revives(IndexOf(m.Machine)) && v.Caching(m.Machine).State != replay.Discarded
 }

@@ -3,7 +3,6 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -33,12 +32,12 @@ func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
 	other := applies[i]
 
 	for _, m := range applies {
-		if m.Answer() != "" && m.Text(reasons.AttrCommandHash) == other.Text(reasons.AttrCommandHash) {
+		if m.Answer() != "" && m.Text(catalog.AttrCommandHash) == other.Text(catalog.AttrCommandHash) {
 			all = withAnswer(all, answerOf(v, m))
 		}
 	}
 	if len(all) == 1 { // a long run has forgotten the first one
-		first := Response{Text: other.Text(reasons.AttrFirstAnswer), Nodes: []string{other.Text(reasons.AttrFirstNode)}}
+		first := Response{Text: other.Text(catalog.AttrFirstAnswer), Nodes: []string{other.Text(catalog.AttrFirstNode)}}
 		return []Response{first, all[0]}
 	}
 	slices.SortStableFunc(all, func(a, b Response) int { return len(b.Nodes) - len(a.Nodes) })
@@ -47,18 +46,18 @@ func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
 
 // IsOtherAnswer reports whether an apply has returned something else than the first apply of its entry.
 func IsOtherAnswer(apply replay.MachineView) bool {
-	return apply.Answer() != "" && apply.Text(reasons.AttrFirstNode) != ""
+	return apply.Answer() != "" && apply.Text(catalog.AttrFirstNode) != ""
 }
 
 func answerOf(v replay.View, apply replay.MachineView) Response {
-	then := v.Timeline().At(SetAt(apply, reasons.AttrAnswerHash))
+	then := v.Timeline().At(SetAt(apply, catalog.AttrAnswerHash))
 	restore := then.Newest(catalog.Restore, apply.Node())
 	return Response{
 		Text:      apply.Answer(),
 		Nodes:     []string{apply.Node()},
 		Restarted: apply.Life() > 1,
 		Restored:  IsIn(restore, catalog.Done) && restore.Life() == apply.Life(),
-		hash:      apply.Text(reasons.AttrAnswerHash),
+		hash:      apply.Text(catalog.AttrAnswerHash),
 	}
 }
 

@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -151,7 +151,7 @@ func (b Ballot) Candidate() string { return b.Election.Node() }
 func (b Ballot) IsPreVote() bool { return b.Round == catalog.PreVoteRPC }
 
 // Needs returns how many votes are a majority.
-func (b Ballot) Needs() int { return majority.Of(len(b.Votes)) }
+func (b Ballot) Needs() int { return election.Majority(len(b.Votes)) }
 
 // Count returns how many voters have given an answer.
 func (b Ballot) Count(a Answer) (n int) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -46,7 +46,7 @@ func DurabilityOf(v replay.View, op replay.MachineView) Durability {
 		return Synced
 	case !tookEffect(op) && op.Number(catalog.AttrWrote) == 0:
 		return ForCache
-	case slices.ContainsFunc(v.PowerCuts(), func(cut reasons.PowerCut) bool { return cut.Undoes(node, end) }):
+	case slices.ContainsFunc(v.PowerCuts(), func(cut rules.PowerCut) bool { return cut.Undoes(node, end) }):
 		return Forgotten
 	case now.IsDirty && now.Since <= end:
 		return InCache
@@ -69,14 +69,14 @@ func CachedEntries(v replay.View, node string) catalog.Range {
 }
 
 // PowerCutNow returns what a power cut would do to a node. ok is false if its cache is empty. The end of its log has no term.
-func PowerCutNow(v replay.View, node string) (cut reasons.PowerCut, ok bool) {
+func PowerCutNow(v replay.View, node string) (cut rules.PowerCut, ok bool) {
 	c := v.Cache(node)
 	if !c.IsDirty {
 		return cut, false
 	}
 
 	span := v.LogSpan(node)
-	cut = reasons.PowerCut{Node: node, Event: v.Events(), Cache: c, Had: c.Durable}
+	cut = rules.PowerCut{Node: node, Event: v.Events(), Cache: c, Had: c.Durable}
 	cut.Snapshot = catalog.Position{Term: span.SnapTerm, Index: span.Snapshot}
 	cut.Had.End = catalog.Position{Index: span.Stored}
 
@@ -125,13 +125,13 @@ func Flushes(v replay.View) (all []Flush) {
 }
 
 // LastPowerCut returns the newest one that has taken writes from a node.
-func LastPowerCut(v replay.View, node string) (_ reasons.PowerCut, ok bool) {
+func LastPowerCut(v replay.View, node string) (_ rules.PowerCut, ok bool) {
 	for _, cut := range slices.Backward(v.PowerCuts()) {
 		if cut.Node == node {
 			return cut, true
 		}
 	}
-	return reasons.PowerCut{}, false
+	return rules.PowerCut{}, false
 }
 
 // EndsByPowerCut reports whether a node's life has ended in that way.

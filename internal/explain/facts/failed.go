@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -50,7 +49,7 @@ func (f *FailedWrites) Fates() (n int) {
 // HasFailed reports whether an attempt has ended its call without success: with an error, or because it is never answered.
 func HasFailed(v replay.View, attempt *replay.Machine) bool {
 	status := v.Status(attempt)
-	return status == calls.Failed || status == calls.Never
+	return status == replay.CallFailed || status == replay.CallNever
 }
 
 // Fates follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.

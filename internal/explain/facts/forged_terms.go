@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/majority"
-	"raftscope/internal/base/reasons"
+	"raftscope/internal/base/election"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 )
 
 // ImpossibleTerms says that forged files have an entry of a term in which no majority can have voted. So the cluster can elect
@@ -52,11 +52,11 @@ func ImpossibleTermsAt(t *replay.Timeline, event int) (x ImpossibleTerms, found 
 
 	// If all voters have reached the term, nobody campaigns for it. Then it does not matter that their votes are left out.
 	hasCandidate := len(x.Behind)+len(x.Fresh) > 0
-	return x, hasCandidate && spent < majority.Of(len(voters))
+	return x, hasCandidate && spent < election.Majority(len(voters))
 }
 
 // ImpossibleLogsAt returns where newly forged logs break log matching, if the command at a position starts nodes.
-func ImpossibleLogsAt(t *replay.Timeline, event int) (m reasons.Mismatch, found bool) {
+func ImpossibleLogsAt(t *replay.Timeline, event int) (m rules.Mismatch, found bool) {
 	if event >= t.Events() || !startsNodes(t.CommandAt(event).Done()) {
 		return m, false
 	}

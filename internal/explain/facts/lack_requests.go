@@ -3,7 +3,6 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -54,7 +53,7 @@ func IsEcho(request replay.MachineView) bool {
 // lostRequest returns the first of some requests in flight that will get no answer, or the zero view.
 func lostRequest(v replay.View, open []*replay.Machine) replay.MachineView {
 	for _, m := range open {
-		if request := v.Of(m); v.Loss(request.Machine).Cause != reasons.NotLost {
+		if request := v.Of(m); v.Loss(request.Machine).Cause != replay.NotLost {
 			return request
 		}
 	}
@@ -75,7 +74,7 @@ func CauseOfLoss(v replay.View, request replay.MachineView) LackCause {
 	switch {
 	case fault == catalog.FaultDropped:
 		return LackDropped
-	case leg.Loss.Cause == reasons.CutLink, trip.Answer.Loss.Cause == reasons.CutLink:
+	case leg.Loss.Cause == replay.CutLink, trip.Answer.Loss.Cause == replay.CutLink:
 		return LackCut
 	case isAstray, disconnect == catalog.PeerUnknown, leg.Refusal == catalog.PeerUnknown:
 		return LackAddress

@@ -3,7 +3,6 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -12,16 +11,16 @@ import (
 func IsTest(v replay.View) bool {
 	return v.Timeline().Joined() && slices.ContainsFunc(v.Nodes(), func(node string) bool {
 		life := v.Newest(catalog.Node, node)
-		return life.Known() && life.Number(reasons.AttrTest) != 0
+		return life.Known() && life.Number(catalog.AttrTest) != 0
 	})
 }
 
 // PanicOf returns the panic in a life of a real server. life may be the zero view.
-func PanicOf(life replay.MachineView) (_ reasons.Panic, ok bool) {
+func PanicOf(life replay.MachineView) (_ catalog.Panic, ok bool) {
 	if !life.Known() {
-		return reasons.Panic{}, false
+		return catalog.Panic{}, false
 	}
-	return reasons.ParsePanic(life.Text(reasons.AttrPanic))
+	return catalog.ParsePanic(life.Text(catalog.AttrPanic))
 }
 
 // ApplyError returns the error that a real server's state machine has returned for a write, or "".

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -18,7 +17,7 @@ type Takeover struct {
 	Losers     []string // the running members that will have the entry, and then remove it
 }
 
-// Obstacle is why there is no takeover. Package obstacle words it.
+// Obstacle is why there is no takeover. Package truncation words it.
 type Obstacle struct {
 	Kind   ObstacleKind
 	Safety Safety   // for EntryCommitted and EntrySafe
@@ -281,7 +280,7 @@ func completeMajority(electors []contender, all []contender, voters []string, sp
 		}
 
 		next := slices.IndexFunc(rest, func(x contender) bool { return helps(x) && x.isAble() })
-		isMajority := len(voters)-len(rest) >= majority.Of(len(voters))
+		isMajority := len(voters)-len(rest) >= election.Majority(len(voters))
 		if isMajority && len(needed) > 0 {
 			return nil, &Obstacle{Kind: ElectorUnable, Nodes: needed}
 		}

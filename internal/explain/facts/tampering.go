@@ -1,13 +1,13 @@
 package facts
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
 // TamperingAt returns what a user has broken up to a moment. Forged files only count once they have broken an invariant.
-func TamperingAt(v replay.View) (t reasons.Tampering) {
+func TamperingAt(v replay.View) (t rules.Tampering) {
 	if broken := v.BrokenRules(); len(broken) > 0 {
 		newest := broken[len(broken)-1].Reason.Tampering
 		t.Election = newest.Election
@@ -20,10 +20,10 @@ func TamperingAt(v replay.View) (t reasons.Tampering) {
 }
 
 // TamperingBeforePanic returns what a user had broken when raft ended a node's life. It is zero if the life ended in another way.
-func TamperingBeforePanic(v replay.View, life replay.MachineView) reasons.Tampering {
+func TamperingBeforePanic(v replay.View, life replay.MachineView) rules.Tampering {
 	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
 	if !crash.IsPanic() && crash.Cause != catalog.CrashNoStart {
-		return reasons.Tampering{}
+		return rules.Tampering{}
 	}
 
 	event := SetAt(life, catalog.AttrReason)

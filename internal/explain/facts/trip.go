@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -21,9 +20,9 @@ type Trip struct{ Request, Answer Leg }
 // Leg is one direction of a trip.
 type Leg struct {
 	Fate     LegFate
-	From, To sm.Time      // when the message left, and when it met its fate. That is the present while it is in flight or held
-	Due      sm.Time      // of a message in flight; 0 if unknown
-	Loss     reasons.Loss // why it was dropped
+	From, To sm.Time     // when the message left, and when it met its fate. That is the present while it is in flight or held
+	Due      sm.Time     // of a message in flight; 0 if unknown
+	Loss     replay.Loss // why it was dropped
 
 	Refusal catalog.DisconnectCause // of ReceiverDown. The node itself may run, at another address or in a new life
 }
@@ -104,7 +103,7 @@ func answerLeg(v replay.View, m replay.MachineView) Leg {
 	case handler.Abandoned():
 		return Leg{Fate: ReceiverCrashed, From: end, To: end}
 	case cutLoses(v, m) && AtEnd(v, handler).IsCut(handler.Node(), sender): // a pipelined request then stays delivered
-		return Leg{Fate: LegDropped, From: end, To: end, Loss: reasons.Loss{Cause: reasons.CutLink}}
+		return Leg{Fate: LegDropped, From: end, To: end, Loss: replay.Loss{Cause: replay.CutLink}}
 	}
 	return Leg{}
 }
@@ -137,7 +136,7 @@ func (f flight) leg() Leg {
 		pending, _ = waiting.PendingOf(f.m.Machine)
 	}
 	if RecordsOf(f.v.Timeline()).Arrivals {
-		if loss, at := f.drop(waiting, pending.Due); loss.Cause != reasons.NotLost {
+		if loss, at := f.drop(waiting, pending.Due); loss.Cause != replay.NotLost {
 			return Leg{Fate: LegDropped, From: f.left, To: max(at, f.left), Loss: loss}
 		}
 		if at, isRefused := f.refusal(pending.Due); isRefused {
@@ -170,26 +169,26 @@ func (f flight) whileWaiting() replay.View {
 }
 
 // drop returns why and when the network has lost the message, if it has.
-func (f flight) drop(waiting replay.View, due sm.Time) (reasons.Loss, sm.Time) {
-	cut := reasons.Loss{Cause: reasons.CutLink}
+func (f flight) drop(waiting replay.View, due sm.Time) (replay.Loss, sm.Time) {
+	cut := replay.Loss{Cause: replay.CutLink}
 	if fault := f.m.Fault(); fault.Over() || fault.Verb == catalog.FaultLost {
 		at := f.v.Timeline().At(SetAt(f.m, catalog.AttrFault) + 1).Now()
 		if fault.Error == catalog.LinkIsCut {
 			return cut, at
 		}
-		return reasons.Loss{Cause: reasons.InjectedFault, Fault: fault}, at
+		return replay.Loss{Cause: replay.InjectedFault, Fault: fault}, at
 	}
 
 	switch loss := waiting.Loss(f.m.Machine); {
-	case loss.Cause == reasons.BrokenPipeline:
+	case loss.Cause == replay.BrokenPipeline:
 		return loss, f.left
 	case !cutLoses(f.v, f.m):
-	case loss.Cause == reasons.CutLink:
+	case loss.Cause == replay.CutLink:
 		return cut, f.left
 	case f.isOverdue(due) && At(f.v, due-1).IsCut(f.from, f.to): // no event says that it has met a cut on its way
 		return cut, due
 	}
-	return reasons.Loss{}, 0
+	return replay.Loss{}, 0
 }
 
 // refusal returns when a request has found its receiver down. The sender only learns that one latency later.

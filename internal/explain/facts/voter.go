@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -71,9 +71,9 @@ func IsNewVoter(v replay.View, leader, peer string) bool {
 // Compare puts the voter first that is likely to answer first.
 func (x Voter) Compare(other Voter) int { return x.answer().Compare(other.answer()) }
 
-func (x Voter) answer() majority.Answer {
+func (x Voter) answer() election.Nearness {
 	gone := x.Absence != Present && x.Absence != Deadlocked // a deadlock counts as a backoff, so that it gets the blame
-	return majority.Answer{Lost: gone, Held: x.Fault.Held(), Behind: x.IsBehind, Delayed: x.Fault.Slows() || x.BacksOff, Steps: int(x.Stage)}
+	return election.Nearness{Lost: gone, Held: x.Fault.Held(), Behind: x.IsBehind, Delayed: x.Fault.Slows() || x.BacksOff, Steps: int(x.Stage)}
 }
 
 // isBehind reports whether a located voter has more to do than to answer one request with a leader's entry. committed is the

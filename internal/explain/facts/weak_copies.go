@@ -3,14 +3,13 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
-	"raftscope/internal/base/reasons"
+	"raftscope/internal/base/election"
 	"raftscope/replay"
 )
 
 // IsForgotten reports whether a power cut has taken a node's copy of an entry.
 func IsForgotten(v replay.View, entry *replay.Machine) bool {
-	return len(v.PowerCuts()) > 0 && v.Departure(entry).Way == reasons.LeftByPowerCut
+	return len(v.PowerCuts()) > 0 && v.Departure(entry).Way == replay.LeftByPowerCut
 }
 
 // WeakCopies names the nodes that a leader may count for an entry, although their disks do not have it.
@@ -53,7 +52,7 @@ func (p *Progress) findWeakCopies(v replay.View) {
 	p.Weak = WeakCopiesOf(v, p.Entry)
 	if len(p.Weak.Forgotten) > 0 {
 		s := SafetyOf(v, p.Entry)
-		p.HasLostMajority = len(s.Holders) < majority.Of(s.Voters)
+		p.HasLostMajority = len(s.Holders) < election.Majority(s.Voters)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
@@ -39,24 +38,24 @@ func TestLostWriteStaysLost(t *testing.T) {
 	for name, c := range map[string]struct {
 		fault  string
 		isLost bool
-		onN1   reasons.Way
+		onN1   replay.Way
 	}{
-		"forge":            {"crash all ; forge n1 n2 n3 terms=1,2 ; start all", true, reasons.LeftByForge},
-		"forge same term":  {"crash all ; forge n1 n2 n3 terms=1 ; start all", true, reasons.LeftByForge},
-		"forged snapshot":  {compact + " ; crash all ; forge n1 n2 n3 terms=1,2,2,2 snapshot=3 from-index=4 ; start all", true, reasons.LeftByForge},
-		"wipe":             {"crash all ; wipe n1 ; forge n2 n3 terms=1,2 ; start all", true, reasons.LeftByForge},
-		"wiped install":    {compact + " ; " + rolling + " ; crash all ; forge n1 n2 n3 terms=1,2 ; start all", true, reasons.LeftByForge},
-		"recover":          {"crash all ; forge n1 terms=1,2,3 ; recover n1 ; wipe n2 ; wipe n3 ; start n1", true, reasons.LeftByForge},
-		"restore":          {"restore from=n1 wait", true, reasons.LeftByBackup},
-		"disk-queue":       {"crash all ; " + eachNode("disk-queue NODE truncate from=3 ; advance 50ms ; disk-queue NODE close") + "start all", true, reasons.LeftByTruncation},
-		"another snapshot": {"crash all ; forge n2 n3 terms=1,3,3,3,3 snapshot=5 from-index=5 ; start all", true, reasons.LeftBySnapshot},
+		"forge":            {"crash all ; forge n1 n2 n3 terms=1,2 ; start all", true, replay.LeftByForge},
+		"forge same term":  {"crash all ; forge n1 n2 n3 terms=1 ; start all", true, replay.LeftByForge},
+		"forged snapshot":  {compact + " ; crash all ; forge n1 n2 n3 terms=1,2,2,2 snapshot=3 from-index=4 ; start all", true, replay.LeftByForge},
+		"wipe":             {"crash all ; wipe n1 ; forge n2 n3 terms=1,2 ; start all", true, replay.LeftByForge},
+		"wiped install":    {compact + " ; " + rolling + " ; crash all ; forge n1 n2 n3 terms=1,2 ; start all", true, replay.LeftByForge},
+		"recover":          {"crash all ; forge n1 terms=1,2,3 ; recover n1 ; wipe n2 ; wipe n3 ; start n1", true, replay.LeftByForge},
+		"restore":          {"restore from=n1 wait", true, replay.LeftByBackup},
+		"disk-queue":       {"crash all ; " + eachNode("disk-queue NODE truncate from=3 ; advance 50ms ; disk-queue NODE close") + "start all", true, replay.LeftByTruncation},
+		"another snapshot": {"crash all ; forge n2 n3 terms=1,3,3,3,3 snapshot=5 from-index=5 ; start all", true, replay.LeftBySnapshot},
 
-		"only the term":      {"crash all ; forge n1 n2 n3 term=7 ; start all", false, reasons.NotLeft},
-		"only the log":       {compact + " ; crash all ; forge n1 n2 n3 log=none term=2 ; start all", false, reasons.NotLeft},
-		"only the snapshots": {"crash all ; forge n1 n2 n3 snapshots=none ; start all", false, reasons.NotLeft},
-		"recover all":        {"crash all ; recover n1 n2 n3 ; start all", false, reasons.NotLeft},
-		"rolling wipe":       {rolling, false, reasons.LeftByForge},
-		"rolling install":    {compact + " ; " + rolling, false, reasons.LeftByForge},
+		"only the term":      {"crash all ; forge n1 n2 n3 term=7 ; start all", false, replay.NotLeft},
+		"only the log":       {compact + " ; crash all ; forge n1 n2 n3 log=none term=2 ; start all", false, replay.NotLeft},
+		"only the snapshots": {"crash all ; forge n1 n2 n3 snapshots=none ; start all", false, replay.NotLeft},
+		"recover all":        {"crash all ; recover n1 n2 n3 ; start all", false, replay.NotLeft},
+		"rolling wipe":       {rolling, false, replay.LeftByForge},
+		"rolling install":    {compact + " ; " + rolling, false, replay.LeftByForge},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster, write := "cluster leader=n1 TrailingLogs=0", 1

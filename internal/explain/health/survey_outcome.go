@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -126,7 +125,7 @@ func firstOf(all []rules.Violation) rules.Violation {
 	isUnsafe := func(b rules.Violation) bool {
 		return isNews(b) && b.Rule != rules.Catalogue && !rules.IsLiveness(b.Rule)
 	}
-	if i := slices.IndexFunc(all, isUnsafe); i >= 0 && first.Reason.Cause == reasons.ForbiddenMove {
+	if i := slices.IndexFunc(all, isUnsafe); i >= 0 && first.Reason.Cause == catalog.ForbiddenMove {
 		return all[i]
 	}
 	return first

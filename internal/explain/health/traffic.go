@@ -3,12 +3,12 @@ package health
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -32,10 +32,10 @@ type Traffic struct {
 	Slowest []Write // within the TrafficSpan, the slowest first
 	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
 
-	Lost      int               // acknowledged writes, in the whole run
-	LostAfter reasons.Tampering // what the invariants blame for that; zero if they blame nothing, or if Wrong says it
-	Wrong     Findings          // see State.Wrong. A violation is spelled out for the screen
-	Shipments []string          // see narrate.Shipments
+	Lost      int             // acknowledged writes, in the whole run
+	LostAfter rules.Tampering // what the invariants blame for that; zero if they blame nothing, or if Wrong says it
+	Wrong     Findings        // see State.Wrong. A violation is spelled out for the screen
+	Shipments []string        // see narrate.Shipments
 
 	Table    periods.Table    // of at most the last Counted; its last period ends now
 	Present  periods.Period   // that period. While it is very young, it includes the one before

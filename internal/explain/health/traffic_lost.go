@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
@@ -87,7 +86,7 @@ func (w *TrafficWindow) addWrong(f *Traffic) {
 
 // blameForLoss returns what the user has done before the first loss, with the power cuts of all losses. The count covers all of them, so
 // it has no power cuts unless they explain each one.
-func blameForLoss(v replay.View) (blamed reasons.Tampering) {
+func blameForLoss(v replay.View) (blamed rules.Tampering) {
 	isOther := func(b rules.Violation) bool { return b.Rule != rules.AcknowledgedWrite }
 	losses := slices.DeleteFunc(v.BrokenRules(), isOther)
 	if len(losses) == 0 {
@@ -111,17 +110,17 @@ func blameForLoss(v replay.View) (blamed reasons.Tampering) {
 
 // withSimultaneous returns some power cuts in order, with those of the same instants that have also taken entries. An invariant
 // breaks at the cut that takes the majority, so it does not know the rest of "crash all power".
-func withSimultaneous(v replay.View, blamed reasons.Outages) reasons.Outages {
+func withSimultaneous(v replay.View, blamed rules.Outages) rules.Outages {
 	all := slices.Clone(blamed)
 	for _, cut := range v.PowerCuts() {
 		o := facts.OutageOf(v, cut)
-		if o.Entries.Last > 0 && slices.ContainsFunc(blamed, func(b reasons.Outage) bool { return b.At == o.At }) {
+		if o.Entries.Last > 0 && slices.ContainsFunc(blamed, func(b rules.Outage) bool { return b.At == o.At }) {
 			all = append(all, o)
 		}
 	}
 
-	slices.SortStableFunc(all, func(a, b reasons.Outage) int { return cmp.Compare(a.Seq, b.Seq) })
-	return slices.CompactFunc(all, func(a, b reasons.Outage) bool { return a.Seq == b.Seq })
+	slices.SortStableFunc(all, func(a, b rules.Outage) int { return cmp.Compare(a.Seq, b.Seq) })
+	return slices.CompactFunc(all, func(a, b rules.Outage) bool { return a.Seq == b.Seq })
 }
 
 // LossWords returns the outcome's sentence for the Lost writes and then their cause, or "".

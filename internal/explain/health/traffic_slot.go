@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay"
@@ -87,7 +86,7 @@ func (s *slot) read(v replay.View, log *periods.Log) {
 
 // list gives a write its places among the newest and the slowest.
 func (s *slot) list(e latency.Completion) {
-	if e.Status == calls.Retried { // its last attempt stands for the call
+	if e.Status == replay.CallRetried { // its last attempt stands for the call
 		return
 	}
 
@@ -95,7 +94,7 @@ func (s *slot) list(e latency.Completion) {
 	if len(s.newest) > NewestMax {
 		s.newest = slices.Delete(s.newest, 0, 1)
 	}
-	if e.Status != calls.Unseen { // nobody knows how long that took
+	if e.Status != replay.CallUnseen { // nobody knows how long that took
 		s.slowest.add(finish{e.Attempt.Machine, min(e.Took, endOfTime)})
 	}
 }

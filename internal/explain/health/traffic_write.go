@@ -3,7 +3,6 @@ package health
 import (
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -16,7 +15,7 @@ import (
 type Write struct {
 	replay.MachineView // its newest attempt
 
-	Status calls.Status
+	Status replay.CallStatus
 	Took   sm.Time // so far, if it is pending
 
 	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is pending.

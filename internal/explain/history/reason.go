@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay/rules"
 )
 
 // namedMax is how many calls a sentence names.
@@ -131,10 +131,10 @@ func (h *setting) lostInRecovery(calls []*Call) string {
 }
 
 // tamperingBefore returns what a user had broken when a call got its answer. For nil, it covers the whole history.
-func (h *setting) tamperingBefore(c *Call) reasons.Tampering {
+func (h *setting) tamperingBefore(c *Call) rules.Tampering {
 	switch {
 	case h.view.Timeline() == nil:
-		return reasons.Tampering{}
+		return rules.Tampering{}
 	case c == nil:
 		return facts.TamperingAt(h.view)
 	}
@@ -142,7 +142,7 @@ func (h *setting) tamperingBefore(c *Call) reasons.Tampering {
 }
 
 // outagesBehind returns the power cuts that explain why a key is not linearizable.
-func (h *setting) outagesBehind(k *KeyVerdict) reasons.Outages {
+func (h *setting) outagesBehind(k *KeyVerdict) rules.Outages {
 	switch {
 	case h.view.Timeline() == nil:
 		return nil

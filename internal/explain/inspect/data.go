@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/statehash"
 	"raftscope/internal/strip"
 	"raftscope/internal/window"
 	"raftscope/replay"
@@ -85,7 +84,7 @@ func (d *Data) check(recorded string) {
 			d.Cut = true
 			return
 		}
-		hash ^= statehash.OfPair(unquote(p.Key), unquote(p.Value))
+		hash ^= catalog.HashOfPair(unquote(p.Key), unquote(p.Value))
 	}
 	if want, err := strconv.ParseUint(recorded, 16, 64); err != nil || hash != want {
 		*d = Data{Unknown: "not known: the recorded entries do not give the node's state hash"}

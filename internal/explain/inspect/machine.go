@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -124,7 +123,7 @@ func fieldOf(name string, a replay.Attr) Field {
 		return Field{name, Bytes(a.Num)}
 	case catalog.AttrPipelined, catalog.AttrFast, catalog.AttrCopy, catalog.AttrTransfer, catalog.AttrTimeoutNow, catalog.AttrLoaded, catalog.AttrHeld,
 		catalog.AttrInferred, catalog.AttrBlocks, catalog.AttrFrozen, catalog.AttrPaused, catalog.AttrStopping, catalog.AttrDiskFull, catalog.AttrResumed,
-		catalog.AttrOutlives, reasons.AttrTest, reasons.AttrTestEnded:
+		catalog.AttrOutlives, catalog.AttrTest, catalog.AttrTestEnded:
 		if a.Num == 0 {
 			return Field{}
 		}

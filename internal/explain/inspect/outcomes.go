@@ -5,8 +5,6 @@ import (
 	"context"
 	"io"
 
-	"raftscope/internal/base/calls"
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
@@ -23,13 +21,13 @@ func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) err
 		return printFailed(ctx, w, end)
 	}
 
-	printTable := calls.PrintTable
+	printTable := replay.PrintCalls
 	if p.Narrow {
-		printTable = calls.PrintNarrowTable
+		printTable = replay.PrintNarrowCalls
 	}
 
 	var answers knownbugs.Answers
-	err := printTable(w, "", func(add func(calls.Row)) error {
+	err := printTable(w, "", func(add func(replay.CallRow)) error {
 		next := 1
 		answers = knownbugs.Answers{} // the table may be read twice
 		inOrder := func(p window.Part) (all []*replay.Machine) {
@@ -55,7 +53,7 @@ func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 	each := func(do func(facts.Fate, []string)) error {
 		return facts.EachFinal(ctx, end, 0, facts.FailedIn, func(v replay.View, m *replay.Machine) {
 			fate := facts.FateOf(v, m)
-			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], errtext.Clip(latency.ErrorOf(v.Of(m)), errorMax)})
+			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.ClipError(latency.ErrorOf(v.Of(m)), errorMax)})
 		})
 	}
 	var tab human.Table

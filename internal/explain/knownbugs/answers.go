@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -60,7 +59,7 @@ func (a *Answers) Take(e *sm.Event) {
 		}
 	case catalog.AttrUnchecked:
 		if a.calls > 0 {
-			u := reasons.ParseUnchecked(e.Text)
+			u := catalog.ParseUnchecked(e.Text)
 			a.unchecked[u.Why]++
 			a.firstError[u.Why] = cmp.Or(a.firstError[u.Why], u.Error)
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -28,14 +27,14 @@ func (c Class) InApp() bool {
 }
 
 // Leaks reports whether the user's code leaves goroutines behind.
-func (c Class) Leaks() bool { return c.symptom == reasons.LeakedGoroutine }
+func (c Class) Leaks() bool { return c.symptom == catalog.LeakedGoroutine }
 
 // symptom returns what chooses the advice, if the rule does not.
-func (s *scene) symptom() reasons.Cause {
+func (s *scene) symptom() catalog.ViolationCause {
 	cause := s.Violation.Reason.Cause
 	hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
-	if cause == reasons.MissedEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
-		return reasons.DistortedWrite
+	if cause == catalog.MissedEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
+		return catalog.DistortedWrite
 	}
 	return cause
 }
@@ -62,14 +61,14 @@ var remedies = map[string]remedy{
 }
 
 // remediesBySymptom take precedence.
-var remediesBySymptom = map[reasons.Cause]remedy{
-	reasons.LeakedGoroutine: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
+var remediesBySymptom = map[catalog.ViolationCause]remedy{
+	catalog.LeakedGoroutine: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
 
-	reasons.MissedEntry:    {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
-	reasons.UnappliedWrite: {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
-	reasons.RepeatedWrite:  {check: "An Apply that has failed may still take effect. Give the request an ID, so that the FSM recognizes a retry."},
-	reasons.DistortedWrite: {check: "Does it check the state before Apply, or repeat an Apply? Make such a check in the FSM."},
-	reasons.OtherAnswer:    {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
+	catalog.MissedEntry:    {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
+	catalog.UnappliedWrite: {check: "Does it answer before Apply has succeeded, or turn an error into an answer? After an error, the write may still be applied."},
+	catalog.RepeatedWrite:  {check: "An Apply that has failed may still take effect. Give the request an ID, so that the FSM recognizes a retry."},
+	catalog.DistortedWrite: {check: "Does it check the state before Apply, or repeat an Apply? Make such a check in the FSM."},
+	catalog.OtherAnswer:    {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
 }
 
 func (c Class) remedy() remedy {
@@ -77,7 +76,7 @@ func (c Class) remedy() remedy {
 		return remedy{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
 			"however raft groups the entries. If it does, something else in it is not deterministic."}
 	}
-	if c.symptom == reasons.LaterApply { // the two state machines need not have applied the entry at the same time
+	if c.symptom == catalog.LaterApply { // the two state machines need not have applied the entry at the same time
 		r := remedies[c.Rule]
 		r.check = "The states were equal after Restore, and only a later Apply made a difference. " +
 			"If Apply reads the clock, use Log.AppendedAt instead. Otherwise, " + r.check

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/replay/cond"
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 // Rules that only Diagnose and random runs check. Package rules has the others.
@@ -40,7 +40,7 @@ type Class struct {
 	Hangs bool `json:"-"`
 
 	// These only choose the advice.
-	symptom reasons.Cause
+	symptom catalog.ViolationCause
 	batches batches
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/history"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -87,7 +86,7 @@ func (r *run) causeOf(s *scene) cause {
 	if s.byUser() {
 		return cause{byUser: true}
 	}
-	if r.changed || s.Reason.Cause == reasons.WrongApply { // raft only passes on what the store returns
+	if r.changed || s.Reason.Cause == catalog.WrongApply { // raft only passes on what the store returns
 		return r.earlierCause(s)
 	}
 	if f, ok := s.finding(); ok {

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -62,7 +61,7 @@ func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
 // lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
 func (s *scene) lacksEntry() bool {
 	cause := s.Violation.Reason.Cause
-	return s.breaks(PanicRule) || cause == reasons.LogHasGap || cause == reasons.LogShrank
+	return s.breaks(PanicRule) || cause == catalog.LogHasGap || cause == catalog.LogShrank
 }
 
 // before returns the cluster just before a machine was born.

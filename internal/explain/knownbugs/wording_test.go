@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/scenariotest"
@@ -19,7 +18,7 @@ import (
 )
 
 // misleading has phrases of many different violations.
-const misleading = "moved APPLIED > TRUNCATED after a restart, and " + reasons.SaysSurvives + reasons.SaysMissed + "2/3"
+const misleading = "moved APPLIED > TRUNCATED after a restart, and " + catalog.SaysSurvives + catalog.SaysMissed + "2/3"
 
 // withSentence returns a run in which all violations have the same sentence.
 func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.View {

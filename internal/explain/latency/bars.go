@@ -3,7 +3,6 @@ package latency
 import (
 	"cmp"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/states"
 	"raftscope/replay"
@@ -117,9 +116,9 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	}
 
 	switch caching := v.Caching(m.Machine).State; {
-	case caching == reasons.Forgotten:
+	case caching == replay.Forgotten:
 		return BarForgotten, ForgottenWords
-	case caching == reasons.InCache && !m.Open():
+	case caching == replay.InCache && !m.Open():
 		return BarCached, "only cached"
 	case facts.IsTruncatedLater(m):
 		return BarRemoved, m.AfterRestart()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -15,7 +14,7 @@ import (
 type Completion struct {
 	Attempt replay.MachineView
 	Event   int // at which it ended
-	Status  calls.Status
+	Status  replay.CallStatus
 	Error   string // if it has failed or is retried
 
 	First *replay.Machine // the first attempt
@@ -32,7 +31,7 @@ func Completions(v replay.View, from int) iter.Seq[Completion] {
 
 			e := Completion{Attempt: v.Of(exec), Event: event, Status: v.Status(exec)}
 			e.First, e.Took = facts.Elapsed(v, e.Attempt)
-			if e.Status == calls.Failed || e.Status == calls.Retried {
+			if e.Status == replay.CallFailed || e.Status == replay.CallRetried {
 				e.Error = cmp.Or(e.Attempt.Text(catalog.AttrTold), catalog.ToldError) // a trace does not say which
 			}
 			if !yield(e) {

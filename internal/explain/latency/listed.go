@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -173,7 +172,7 @@ func labelOf(v replay.View, call facts.Call, answer Answer) string {
 	}
 	switch answer {
 	case Failed, Unknown:
-		if v.Status(call.Last().Machine) == calls.Never {
+		if v.Status(call.Last().Machine) == replay.CallNever {
 			return label + " (never answered)"
 		}
 		label += " (failed)"

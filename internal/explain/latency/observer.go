@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -30,7 +29,7 @@ type Answered struct {
 	At       sm.Time
 	Took     sm.Time // since the first attempt
 	Error    string  // if it has failed or is retried
-	Status   calls.Status
+	Status   replay.CallStatus
 	Twice    bool // more than one attempt has been applied by then
 	ByValue  bool // see facts.FailedByValue
 }
@@ -39,7 +38,7 @@ type Answered struct {
 func ObserveEnded(v replay.View, from int, o Observer) {
 	t := newObservedTracer(withHindsight(v), o)
 	for e := range Completions(v, from) {
-		if e.Status != calls.Retried {
+		if e.Status != replay.CallRetried {
 			t.call(e.First)
 			t.tellWaits(forever)
 		}
@@ -195,14 +194,14 @@ func (t *tracer) tellDeferred() {
 
 // tellAnswer tells the observer how an attempt has ended, if that is recorded.
 func (t *tracer) tellAnswer(e Completion) {
-	if e.Status == calls.Unseen {
+	if e.Status == replay.CallUnseen {
 		return
 	}
 
 	a := Answered{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took, Error: e.Error, Status: e.Status}
-	if e.First != e.Attempt.Machine && e.Status != calls.Retried {
+	if e.First != e.Attempt.Machine && e.Status != replay.CallRetried {
 		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, e.Attempt), e.First).Applied) > 1
 	}
-	a.ByValue = e.Status == calls.Failed && facts.FailedByValue(t.v, e.Attempt)
+	a.ByValue = e.Status == replay.CallFailed && facts.FailedByValue(t.v, e.Attempt)
 	t.observer.Answered(a)
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -68,7 +67,7 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 	all := r.Slowest
 	for e := range Completions(p.View, p.From) {
 		began := e.First.Born()
-		if e.Status == calls.Retried || began >= span.To || began+e.Took < span.From {
+		if e.Status == replay.CallRetried || began >= span.To || began+e.Took < span.From {
 			continue
 		}
 		m := Member{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took, Began: began}

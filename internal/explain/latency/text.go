@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -61,7 +60,7 @@ func (s *Summary) FailuresText() string {
 		} else if f.fates[facts.NeverStored] == f.Writes {
 			then = replay.FateNeverStored
 		}
-		t.Add(human.Clean(errtext.Clip(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)
+		t.Add(human.Clean(human.ClipError(cmp.Or(f.Error, "other errors"), errorMax)), human.Thousands(f.Writes), then)
 	}
 	return t.String()
 }

@@ -3,9 +3,9 @@ package latency
 import (
 	"fmt"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 )
 
@@ -30,7 +30,7 @@ func (b Variable) predicate() string {
 	case facts.IndexReused:
 		does = fmt.Sprintf("has reused the committed index %d", b.Index)
 	case facts.EntryMissing:
-		does = reasons.LooksInVain(b.Index, b.Peer)
+		does = rules.LooksInVain(b.Index, b.Peer)
 	case facts.EntryHidden:
 		does = fmt.Sprintf("sends nothing after entry %d", b.Index)
 	case facts.CommitCapped:

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -57,7 +56,7 @@ func (l *Logs) same() narrate.Headline {
 		return narrate.Headline{Text: narrate.Violation(b)}
 	}
 	for _, b := range l.View.BrokenRules() {
-		if b.Reason.Cause == reasons.WrongApply {
+		if b.Reason.Cause == catalog.WrongApply {
 			return narrate.Headline{Text: narrate.Violation(narrate.SpelledOut(b))}
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/faultlist"
@@ -34,7 +33,7 @@ type Node struct {
 	Hole      catalog.Range     // the first entries that it lacks between its snapshot and its last entry; the zero value: none
 	Cached    catalog.Range     // the stored entries that a power cut would take; the zero value: none
 	Recalled  *replay.Machine   // the truncation that removed it, if Logs.Recall has named one
-	Forged    reasons.ForgedLog // what its disk has before the first start
+	Forged    catalog.ForgedLog // what its disk has before the first start
 
 	apart   bool // see Logs.isApart
 	view    replay.View
@@ -162,7 +161,7 @@ func (n *Node) Forgotten(index uint64) (term uint64) {
 }
 
 // forge shows the log of a node that has never started.
-func (n *Node) forge(f reasons.ForgedLog) {
+func (n *Node) forge(f catalog.ForgedLog) {
 	last := f.Last()
 	n.Forged, n.State.Term, n.State.Last, n.State.LastTerm = f, f.Term, last, f.At(last)
 	n.Span.First, n.Span.Last, n.Span.Stored = f.First, last, last

@@ -3,7 +3,6 @@ package narrate
 import (
 	"cmp"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -47,7 +46,7 @@ func (a audience) request(m replay.MachineView) string {
 
 // violation returns a violation with the sentence for the audience.
 func (a audience) violation(b rules.Violation) rules.Violation {
-	if a == forScreen || b.Reason.Cause == reasons.ForbiddenMove {
+	if a == forScreen || b.Reason.Cause == catalog.ForbiddenMove {
 		return SpelledOut(b)
 	}
 	return b

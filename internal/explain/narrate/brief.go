@@ -3,7 +3,6 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -18,7 +17,7 @@ func Brief(v replay.View, i int) string {
 	if e.Type == sm.Command {
 		return briefNetwork(v.Timeline().CommandAt(i).Done())
 	}
-	if note, ok := reasons.ParseCacheNote(&e); ok {
+	if note, ok := catalog.ParseCacheNote(&e); ok {
 		return cacheLine(v.Timeline(), i, note)
 	}
 	m, then := v.Machine(e.Machine), v.Timeline().At(i+1)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -18,17 +18,17 @@ import (
 //	n2 forgets entry 4, term 3 and its vote for n1 in the power cut. It is back in term 2
 
 // cacheLine tells the note at a position. It is empty for those that only keep the books.
-func cacheLine(t *replay.Timeline, event int, note reasons.CacheNote) string {
+func cacheLine(t *replay.Timeline, event int, note catalog.CacheNote) string {
 	before, after := t.At(event), t.At(event+1)
 	switch note.Change {
-	case reasons.CacheOn:
+	case catalog.CacheOn:
 		wait := lengthWords(facts.FlushDelay(after, note.Node))
 		return note.Node + " stops syncing: its writes stay in a cache for up to " + wait + ", and a power cut takes them"
-	case reasons.CacheOff:
+	case catalog.CacheOff:
 		return syncsAgain(note.Node)
-	case reasons.CacheFlushes:
+	case catalog.CacheFlushes:
 		return flushWords(note.Node) + Around(", with ", CacheContents(before, note.Node), "") + madeSafe(before, after, note.Node)
-	case reasons.CacheForgets:
+	case catalog.CacheForgets:
 		cut, _ := facts.LastPowerCut(after, note.Node)
 		return powerCutWords(t, cut, inPresent)
 	}
@@ -73,7 +73,7 @@ func CacheContents(v replay.View, node string) string {
 }
 
 // forgottenBy names the entries, the term and the vote that a power cut takes.
-func forgottenBy(before replay.View, cut reasons.PowerCut) (all []string) {
+func forgottenBy(before replay.View, cut rules.PowerCut) (all []string) {
 	if lost, ok := cut.Entries(); ok {
 		all = append(all, lost.Entries())
 	}
@@ -95,17 +95,17 @@ func forgottenBy(before replay.View, cut reasons.PowerCut) (all []string) {
 }
 
 // powerCutWords says what a node forgets, and what it gets back.
-func powerCutWords(t *replay.Timeline, cut reasons.PowerCut, tense tense) string {
+func powerCutWords(t *replay.Timeline, cut rules.PowerCut, tense tense) string {
 	before := t.At(cut.Event)
 	return cut.Node + tense(" forgets ", " forgot ") + lossWords(before, cut) + " in the power cut" + undoneWords(before, cut)
 }
 
-func lossWords(before replay.View, cut reasons.PowerCut) string {
+func lossWords(before replay.View, cut rules.PowerCut) string {
 	return cmp.Or(human.JoinAnd(forgottenBy(before, cut)), "no entry, term or vote")
 }
 
 // undoneWords continues the sentence about a power cut with what the node gets back.
-func undoneWords(before replay.View, cut reasons.PowerCut) (text string) {
+func undoneWords(before replay.View, cut rules.PowerCut) (text string) {
 	if cut.ForgetsTerm() {
 		text += ". It is back in term " + itoa(cut.Cache.Durable.Term)
 	}
@@ -151,7 +151,7 @@ func PowerLoss(v replay.View, life replay.MachineView) string {
 
 // cacheNote is a note of a scene, with its position.
 type cacheNote struct {
-	reasons.CacheNote
+	catalog.CacheNote
 	event int
 }
 
@@ -163,7 +163,7 @@ func (s *scene) describeCaches() {
 
 	for _, note := range s.cacheNotes {
 		switch text := cacheLine(s.t, note.event, note.CacheNote); {
-		case note.Change == reasons.CacheForgets:
+		case note.Change == catalog.CacheForgets:
 			s.describePowerCut(note)
 		case text != "":
 			s.say(rankUser, text)

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -40,7 +39,7 @@ func doing(v replay.View, node string) Activity {
 	case NotKnown:
 		return Activity{down + ": its start is missing", nil}
 	default:
-		if life := v.Newest(catalog.Node, node); life.Known() && reasons.EndsAbruptly(life.Text(catalog.AttrReason)) {
+		if life := v.Newest(catalog.Node, node); life.Known() && catalog.EndsAbruptly(life.Text(catalog.AttrReason)) {
 			down += " at some time after " + human.Rounded(life.Since(), 3)
 		}
 		return Activity{down, nil}

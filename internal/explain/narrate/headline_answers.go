@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -31,7 +31,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 		} else if now != nil {
 			f.More = listDoes(now.Voters, " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
-				f.Why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
+				f.Why = stillCount(down) + ": a majority is " + strconv.Itoa(election.Majority(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
 			}
 		}
 	default:

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -17,7 +16,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
 	loss := v.Loss(m.Machine)
-	lost := loss.Cause != reasons.NotLost
+	lost := loss.Cause != replay.NotLost
 	next, retransmits := facts.NextRetransmission(m)
 	switch state := m.StateName(); {
 	case m.Outlives():
@@ -90,12 +89,12 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // lostWords says why a message is lost, and what its sender does.
-func lostWords(v replay.View, loss reasons.Loss, from string) string {
+func lostWords(v replay.View, loss replay.Loss, from string) string {
 	text := from + " does not know that yet. It waits for a response until its timeout."
 	switch {
-	case loss.Cause == reasons.CutLink && facts.OptionsOf(v).Retransmits():
+	case loss.Cause == replay.CutLink && facts.OptionsOf(v).Retransmits():
 		return "A partition has dropped it, and TCP does not retransmit it in time. " + text
-	case loss.Cause == reasons.CutLink:
+	case loss.Cause == replay.CutLink:
 		return "The link is cut. " + text
 	case loss.Fault.Verb == catalog.FaultDropped:
 		return "You dropped it. " + text

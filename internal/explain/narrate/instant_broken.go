@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
@@ -61,7 +60,7 @@ func (s *scene) describeRunEvents() {
 			s.say(rankViolation, violationOf(s.after, s.after.Machine(e.Machine), e, s.reader))
 		case e.Type == sm.Log && e.Key == replay.LevelPanic:
 			s.say(rankViolation, deathWords(s.after, e))
-		case e.Type == sm.Note && e.Key == reasons.NoteApplyError:
+		case e.Type == sm.Note && e.Key == catalog.NoteApplyError:
 			s.say(rankViolation, "on ", e.Node, ", ", clipReason(e.Text))
 		case e.Type == sm.Note:
 			if _, isPlan := catalog.ParsePlan(e.Text); isPlan {

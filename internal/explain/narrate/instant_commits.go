@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -115,7 +115,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		s.important = true
 		s.say(rankCommit, node, " commits ", what, ": it counts a majority", quorumShare(s.after, node, confirmed(s.after, node, last)),
 			", but ", weak, older, s.afterCommit(node, applies))
-	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
+	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= election.Majority(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
 			also = ", and now " + listDoes(acks, " has ", " have ") + it + " too"
@@ -147,7 +147,7 @@ func (s *scene) acks(leader string, index uint64) (peers []string) {
 // quorumShare names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
 func quorumShare(v replay.View, leader string, peers []string) string {
 	n, who := len(v.Voters(leader)), countedVoters(v, leader, peers)
-	if len(who) < majority.Of(n) {
+	if len(who) < election.Majority(n) {
 		return ""
 	}
 	return " (" + List(who) + ", " + outOf(len(who), n) + ")"
@@ -161,7 +161,7 @@ func (s *scene) whyLate(node string, index uint64) string {
 		}
 
 		ended := s.t.At(facts.LastMove(m))
-		hadMajority := len(countedVoters(ended, node, confirmed(ended, node, index))) >= majority.Of(len(ended.Voters(node)))
+		hadMajority := len(countedVoters(ended, node, confirmed(ended, node, index))) >= election.Majority(len(ended.Voters(node)))
 		if m.Open() || !hadMajority {
 			break
 		}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -76,9 +76,9 @@ func (s *scene) describeStored(c *change) {
 	if n := len(s.after.Voters(c.node)); s.leads(c.node) {
 		switch own := s.after.Quorum(c.node).HasVote(); {
 		case own && n > 1:
-			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
+			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(election.Majority(n)) + " are needed)"
 		case !own:
-			counts = ", which does not count: " + c.node + " is no longer a voter (" + outOf(majority.Of(n), n) + " others are needed to commit)"
+			counts = ", which does not count: " + c.node + " is no longer a voter (" + outOf(election.Majority(n), n) + " others are needed to commit)"
 		}
 	}
 	s.say(rankDiskDone, onDisk(s.after, c.m), counts, s.sends(c))

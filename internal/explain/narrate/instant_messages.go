@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -100,7 +99,7 @@ func (s *scene) describeConfirmed(c *change) {
 	case s.leads(from):
 		have := len(countedVoters(s.after, from, peers))
 		had := len(countedVoters(s.before, from, confirmed(s.before, from, counted)))
-		if completes := had < have && have == majority.Of(n); completes {
+		if completes := had < have && have == election.Majority(n); completes {
 			text += ", which makes a majority, " + outOf(have, n)
 			if counted != last {
 				text += ", for entry " + itoa(counted)
@@ -110,8 +109,8 @@ func (s *scene) describeConfirmed(c *change) {
 		} else {
 			text += ": " + outOf(have, n) + " have entry " + itoa(counted)
 		}
-		if have < majority.Of(n) {
-			text += ", " + strconv.Itoa(majority.Of(n)) + " are needed"
+		if have < election.Majority(n) {
+			text += ", " + strconv.Itoa(election.Majority(n)) + " are needed"
 		} else {
 			text += whyNoCommit(s.after, from, counted)
 		}
@@ -175,7 +174,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	from, to := c.from, c.to
 	reason := clipReason(c.failure())
 	if s.before.Timeline().Joined() && len(reason) > transportErrorMax {
-		reason = errtext.Cause(reason)
+		reason = human.ErrorCause(reason)
 	}
 	text := from + " gets no response from " + to + " to " + what
 	was := ""

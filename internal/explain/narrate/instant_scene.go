@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -66,7 +65,7 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 		e := t.Event(i)
 		switch e.Type {
 		case sm.Violation, sm.Log, sm.Note:
-			if note, ok := reasons.ParseCacheNote(&e); ok {
+			if note, ok := catalog.ParseCacheNote(&e); ok {
 				s.cacheNotes = append(s.cacheNotes, cacheNote{note, i})
 			} else {
 				s.events = append(s.events, e)

@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -110,7 +109,7 @@ func (t *teller) tellRemovals() {
 		row := &t.Nodes[i]
 		var c statement
 		switch row.Departure.Way {
-		case reasons.LeftByTruncation:
+		case replay.LeftByTruncation:
 			request := facts.CauseAs(t.v, t.v.Machine(row.Departure.Machine).RemovedBy(), catalog.TruncatesBy)
 			if !request.Known() {
 				continue
@@ -118,9 +117,9 @@ func (t *teller) tellRemovals() {
 			leader, _ := endsOf(request)
 			c = does(row.Departure.Event, row.Node, " heard from "+leader+", it removed "+t.entry, " heard from "+leader+", they removed "+t.entry)
 			c.before = "When "
-		case reasons.LeftBySnapshot:
+		case replay.LeftBySnapshot:
 			c = does(row.Departure.Event, row.Node, " got a snapshot without "+t.entry, " got a snapshot without "+t.entry)
-		case reasons.LeftByOverwrite:
+		case replay.LeftByOverwrite:
 			c = does(row.Departure.Event, row.Node, " overwrote its old "+t.entry, " overwrote their old "+t.entry)
 		default:
 			continue

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -49,7 +49,7 @@ func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
 // withForgotten adds what a power cut has done to the entry. ok is false if it has only acted as a crash.
 func (t *teller) withForgotten(c statement) (_ statement, ok bool) {
 	cuts := t.v.PowerCuts()
-	at := slices.IndexFunc(cuts, func(cut reasons.PowerCut) bool { return cut.Command == c.event })
+	at := slices.IndexFunc(cuts, func(cut rules.PowerCut) bool { return cut.Command == c.event })
 	if at < 0 || t.Entry == nil || !t.Faults().Has(cuts[at].Cache.Command) {
 		return c, false
 	}
@@ -61,7 +61,7 @@ func (t *teller) withForgotten(c statement) (_ statement, ok bool) {
 }
 
 // forgottenIn lists what a power cut has taken, as far as it concerns the entry.
-func (t *teller) forgottenIn(cut reasons.PowerCut) (all []string) {
+func (t *teller) forgottenIn(cut rules.PowerCut) (all []string) {
 	term, index, _ := t.Entry.Position()
 	lost, _ := cut.Entries()
 	switch row := t.Nodes.On(cut.Node); {

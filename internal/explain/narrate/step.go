@@ -4,7 +4,6 @@ import (
 	"math"
 	"time"
 
-	"raftscope/internal/base/waitstate"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
 	"raftscope/internal/grammar"
@@ -209,35 +208,35 @@ func wakesNode(t *replay.Timeline, m *replay.Machine, e *sm.Event, from int) boo
 	}
 
 	wait := waitEndedBy(m, e)
-	return wait == waitstate.Always || wait == waitstate.IfBusy && isOvertaken(t, m, from)
+	return wait == waitsAlways || wait == waitsIfBusy && isOvertaken(t, m, from)
 }
 
 // waitEndedBy returns how an operation has waited for an event.
-func waitEndedBy(m *replay.Machine, e *sm.Event) waitstate.Wait {
+func waitEndedBy(m *replay.Machine, e *sm.Event) waitKind {
 	if e.Type != sm.Moved && e.Type != sm.Failed {
-		return waitstate.None
+		return waitsNever
 	}
 	if m == nil { // an entry that a long run has forgotten
 		if e.From == catalog.EntryApplying {
-			return waitstate.Always
+			return waitsAlways
 		}
-		return waitstate.None
+		return waitsNever
 	}
 
 	kind := m.Kind().Model()
 	givesUp := e.Type == sm.Failed && catalog.IsMessage(kind) // the sender waits in every state
 	endsLife := kind == catalog.Node && m.Kind().Is(e.State, sm.Final)
 	if givesUp || endsLife {
-		return waitstate.Always
+		return waitsAlways
 	}
-	return waitstate.In(kind, m.Kind().StateName(e.From))
+	return waitIn(kind, m.Kind().StateName(e.From))
 }
 
 // isOvertaken reports whether another wait has ended between the birth of a queued operation and a position.
 func isOvertaken(t *replay.Timeline, queued *replay.Machine, to int) bool {
 	from := max(t.EndOfInstant(queued.BornEvent()), t.FirstEvent())
 	for i := to - 1; i >= from; i-- {
-		if e := t.Event(i); waitEndedBy(t.Machine(e.Machine), &e) != waitstate.None {
+		if e := t.Event(i); waitEndedBy(t.Machine(e.Machine), &e) != waitsNever {
 			return true
 		}
 	}

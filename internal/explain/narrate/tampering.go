@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/resolve"
@@ -119,7 +119,7 @@ func brokenCommit(v replay.View, leader string, index uint64) string {
 
 	s := facts.SafetyOf(v, entry.Machine)
 	switch copies := len(s.Holders); {
-	case s.Voters > 0 && copies < majority.Of(s.Voters):
+	case s.Voters > 0 && copies < election.Majority(s.Voters):
 		return "only " + outOf(copies, s.Voters) + " voters" + human.Pick(copies, " has", " have") + " entry " + itoa(index)
 	case term < v.Node(leader).Term:
 		return "entry " + itoa(index) + " is of the older term " + itoa(term)

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 // SentenceAbout is Sentence for what TellInstant or Notable says about some events. If an app has broken an invariant there, the
@@ -29,7 +29,7 @@ func SentenceAbout(v replay.View, from, to int, clause string) string {
 func SpelledOut(b rules.Violation) rules.Violation {
 	reason := b.Reason
 	b.Sentence = cmp.Or(reason.SpelledOut, b.Sentence)
-	if reason.Cause == reasons.ForbiddenMove {
+	if reason.Cause == catalog.ForbiddenMove {
 		b.Sentence = moverOf(b) + " " + b.Sentence
 	}
 	return b
@@ -48,7 +48,7 @@ func moverOf(b rules.Violation) string {
 func WithoutAssignments(b rules.Violation) rules.Violation {
 	sentence, _ := splitViolation(b)
 	tampering := &b.Reason.Tampering
-	*tampering = reasons.Tampering{Election: tampering.Election, Logs: tampering.Logs, Outages: tampering.Outages}
+	*tampering = rules.Tampering{Election: tampering.Election, Logs: tampering.Logs, Outages: tampering.Outages}
 	b.Sentence = sentence + tampering.Postscript()
 	return b
 }

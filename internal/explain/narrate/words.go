@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -55,7 +54,7 @@ const (
 func clipLabel(text string) string { return human.Clip(text, LabelMax) }
 
 // clipReason shortens an error or a reason from a recording.
-func clipReason(text string) string { return errtext.Clip(text, ReasonMax) }
+func clipReason(text string) string { return human.ClipError(text, ReasonMax) }
 
 // colonReason is Colon for an error or a reason from a recording.
 func colonReason(text string) string { return Colon(clipReason(text)) }

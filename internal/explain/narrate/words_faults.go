@@ -3,7 +3,6 @@ package narrate
 import (
 	"math"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -20,7 +19,7 @@ func violationOf(v replay.View, m replay.MachineView, e *sm.Event, reader audien
 	}
 
 	what := e.Text
-	if move, objection, ok := reasons.ParseMove(e.Text); ok {
+	if move, objection, ok := catalog.ParseMove(e.Text); ok {
 		what = "it " + move.SpelledOut(objection)
 	}
 	return "an invariant is broken by " + name + ": " + clipReason(what) + facts.TamperingAt(v).Postscript()

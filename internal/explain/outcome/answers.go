@@ -4,7 +4,6 @@ import (
 	"context"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
@@ -21,7 +20,7 @@ type answers struct {
 	apply cond.Ref // the first one with another answer; zero if there is none
 
 	unread       string // the first part of an answer that the recorder has not looked into
-	isUncompared bool   // see reasons.AttrUncompared
+	isUncompared bool   // see catalog.AttrUncompared
 }
 
 func (a *answers) read(p window.Part) {
@@ -35,8 +34,8 @@ func (a *answers) read(p window.Part) {
 		if a.unread == "" && e.Type == sm.Attributed && e.Key == catalog.AttrAnswer {
 			a.unread = strings.Clone(unreadIn(e.Text))
 		}
-		a.isUncompared = a.isUncompared || e.Type == sm.Attributed && e.Key == reasons.AttrUncompared
-		if e.Type != sm.Attributed || e.Key != reasons.AttrFirstNode || !p.Machine(e.Machine).Known() {
+		a.isUncompared = a.isUncompared || e.Type == sm.Attributed && e.Key == catalog.AttrUncompared
+		if e.Type != sm.Attributed || e.Key != catalog.AttrFirstNode || !p.Machine(e.Machine).Known() {
 			continue
 		}
 

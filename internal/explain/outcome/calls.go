@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -76,7 +75,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 		if len(c.first) > Handful {
 			break
 		}
-		if e.Status != calls.Retried {
+		if e.Status != replay.CallRetried {
 			c.note(e.First)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -135,8 +134,8 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 }
 
 func (all *examples) addWrite(v replay.View, e latency.Completion) {
-	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == calls.Retried}
-	x.isCutOff = e.Status == calls.Never || e.Status == calls.Unseen
+	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == replay.CallRetried}
+	x.isCutOff = e.Status == replay.CallNever || e.Status == replay.CallUnseen
 	if x.isCutOff {
 		x.To = e.First.Born() + e.Took // it has waited for longer than until its last move
 		all.addUnanswered(e)
@@ -210,7 +209,7 @@ func (all *examples) addRead(v replay.View, read replay.MachineView) {
 	failed := class{kind: FailedReads, node: read.Node()}
 	stale := class{kind: StaleReads, node: read.Node()}
 	switch {
-	case v.Status(read.Machine) == calls.Failed && all.wants(failed, span):
+	case v.Status(read.Machine) == replay.CallFailed && all.wants(failed, span):
 		all.pick(failed, example{kind: FailedReads, Span: span, causes: blame.Error(v, read)})
 	case all.wants(stale, span) && facts.IsStale(v, read):
 		all.pick(stale, example{kind: StaleReads, Span: span, causes: blame.StaleRead(v, read)})

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -90,9 +90,9 @@ func (m *madeUp) outcome(perPart int) outcome.Outcome {
 		sheet.Bound(&m.log)
 		pen := sheet.Observer(&m.log)
 		for _, w := range part {
-			a := latency.Answered{ID: sm.ID(w.To), Position: int(w.To), At: w.To, Took: w.To - w.From, Status: calls.OK}
+			a := latency.Answered{ID: sm.ID(w.To), Position: int(w.To), At: w.To, Took: w.To - w.From, Status: replay.CallOK}
 			if w.hasFailed {
-				a.Status, a.Error = calls.Failed, "refused"
+				a.Status, a.Error = replay.CallFailed, "refused"
 			}
 			pen.Waited(latency.Cause{Resource: w.cause, Node: "n1"}, w.Span, 1)
 			pen.Answered(a)

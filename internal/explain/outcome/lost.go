@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -60,7 +59,7 @@ func mayHaveLost(end replay.View) bool {
 // acknowledged returns the writes that were told ok in a part, in that order.
 func acknowledged(p window.Part) (all []*replay.Machine) {
 	for _, exec := range facts.FinishedWrites(p.View, p.From) {
-		if p.View.Status(exec) == calls.OK {
+		if p.View.Status(exec) == replay.CallOK {
 			all = append(all, exec)
 		}
 	}

@@ -64,7 +64,7 @@ type Outcome struct {
 	isTrace bool   // of dqlite
 
 	unread        string // see unreadIn
-	isUncompared  bool   // see reasons.AttrUncompared
+	isUncompared  bool   // see catalog.AttrUncompared
 	lacksRefusals bool   // its writes are inferred from their entries
 	mayLackWrites bool   // the last moments of a leader are not recorded
 	isIncomplete  bool   // the run has more incidents than its sums have room for

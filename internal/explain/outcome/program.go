@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/window"
@@ -74,7 +73,7 @@ func (g *program) read(p window.Part) {
 func (g *program) readPanics(p window.Part) {
 	var events []int
 	for _, life := range p.ByKind(catalog.Node) {
-		if event := facts.SetAt(p.Of(life), reasons.AttrPanic); event > 0 && event >= p.From {
+		if event := facts.SetAt(p.Of(life), catalog.AttrPanic); event > 0 && event >= p.From {
 			events = append(events, event)
 		}
 	}
@@ -83,7 +82,7 @@ func (g *program) readPanics(p window.Part) {
 	t := p.Timeline()
 	for _, event := range events {
 		e := t.Event(event)
-		if found, ok := reasons.ParsePanic(e.Text); ok {
+		if found, ok := catalog.ParsePanic(e.Text); ok {
 			// If the entry arrives in the instant of the panic, the entry's events are sorted after the panic.
 			v := t.At(t.EndOfInstant(event))
 			x := faultAt(Panic, v, Subject{Node: e.Node, First: found.First, Last: found.Last})
@@ -96,12 +95,12 @@ func (g *program) readApplyErrors(p window.Part) {
 	t := p.Timeline()
 	for i := p.From; i < p.Events(); i++ {
 		e := t.Event(i)
-		if e.Type != sm.Note || e.Key != reasons.NoteApplyError {
+		if e.Type != sm.Note || e.Key != catalog.NoteApplyError {
 			continue
 		}
 		if v := t.At(t.EndOfInstant(i)); !g.wasRejectedEarlier(v, facts.EntryAt(v, e.Node, uint64(e.Num))) {
 			x := faultAt(ApplyError, v, Subject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
-			g.add(x, "FSM.Apply", strings.TrimPrefix(e.Text, reasons.SaysReturned))
+			g.add(x, "FSM.Apply", strings.TrimPrefix(e.Text, catalog.SaysReturned))
 		}
 	}
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
@@ -25,7 +24,7 @@ func (u *unseenWrites) read(p window.Part) {
 
 	u.undecided = slices.Clip(u.undecided) // a copy continues on its own
 	for e := range latency.Completions(p.View, p.From) {
-		if e.Status != calls.Unseen {
+		if e.Status != replay.CallUnseen {
 			continue
 		}
 		switch o := p.Outcome(e.First); {

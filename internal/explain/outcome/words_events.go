@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
+	"raftscope/replay/rules"
 )
 
 // listOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
@@ -165,7 +165,7 @@ func (o *Outcome) Truncations() string {
 
 // lostPower returns a clause for the power cuts of one instant.
 func lostPower(cuts []periods.Event) string {
-	var all reasons.Outages
+	var all rules.Outages
 	for _, e := range cuts {
 		all = append(all, e.Outage)
 	}

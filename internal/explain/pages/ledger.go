@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -93,16 +92,16 @@ func (l *ledger) takeNote(e *sm.Event) {
 		l.obstacle = Forged
 	}
 
-	switch note, ok := reasons.ParseCacheNote(e); {
+	switch note, ok := catalog.ParseCacheNote(e); {
 	case !ok || note.Node != l.node:
-	case note.Change == reasons.CacheFills && !l.now.isDirty:
+	case note.Change == catalog.CacheFills && !l.now.isDirty:
 		l.durable = l.now
 		l.now.isDirty = true
-	case note.Change == reasons.CacheFlushes:
+	case note.Change == catalog.CacheFlushes:
 		l.now.isDirty = false
 		l.now.cached = 0
 		l.add()
-	case note.Change == reasons.CacheForgets:
+	case note.Change == catalog.CacheForgets:
 		l.now = l.durable
 		l.now.calls = slices.Clone(l.now.calls) // earlier states keep the lost calls
 		l.opened = l.life

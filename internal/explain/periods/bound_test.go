@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -17,7 +17,7 @@ func steadyWrites(n, slowEvery int) []write {
 	r := rand.New(rand.NewPCG(1, 2))
 	all := make([]write, n)
 	for i := range all {
-		all[i].Answered = latency.Answered{ID: sm.ID(i + 1), Position: i, At: sm.Time(i+1) * 200e6, Took: 9e6, Status: calls.OK}
+		all[i].Answered = latency.Answered{ID: sm.ID(i + 1), Position: i, At: sm.Time(i+1) * 200e6, Took: 9e6, Status: replay.CallOK}
 		if r.IntN(slowEvery) == 0 {
 			all[i].Took = 150e6
 		}

@@ -6,7 +6,6 @@ import (
 	"sort"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -14,6 +13,7 @@ import (
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -66,7 +66,7 @@ type Event struct {
 
 	// A Crash can be a power cut, also of a node that is down. The others are zero if its cache was empty.
 	IsPowerCut bool
-	Outage     reasons.Outage
+	Outage     rules.Outage
 	CutBy      int // the position of the command
 
 	Words narrate.CommandClauses // of a Command
@@ -80,7 +80,7 @@ type Event struct {
 	LastAt  sm.Time
 
 	isStep     bool   // of a recovery, which starts and stops a node at once
-	postscript string // to the Text of a panic: see reasons.Tampering
+	postscript string // to the Text of a panic: see rules.Tampering
 	isRoutine  bool   // it is a part of the cluster's first start
 	command    grammar.Command
 
@@ -336,7 +336,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		crash := catalog.ParseCrash(reason)
 		e.IsPowerCut = crash.Cause == catalog.CrashPower
 		e.IsOfServer = then.Timeline().Joined()
-		e.IsAbrupt = reasons.EndsAbruptly(reason)
+		e.IsAbrupt = catalog.EndsAbruptly(reason)
 		if crash.IsPanic() {
 			e.Text = reason
 			e.postscript = facts.TamperingBeforePanic(then, then.Of(life.Machine)).Postscript()
@@ -346,7 +346,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		e.isStep = life.Born() == e.At
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded
-		e.IsAbrupt = reasons.EndsAbruptly(then.Of(life.Machine).Text(catalog.AttrReason))
+		e.IsAbrupt = catalog.EndsAbruptly(then.Of(life.Machine).Text(catalog.AttrReason))
 	case e.Led && state != catalog.Leader:
 		e.Kind = StepDown
 		e.Why, _ = facts.StepDownAfter(then, e.Node, event)

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -25,7 +25,7 @@ func unevenTable(r *rand.Rand) Table {
 		}
 		for range 40 + r.IntN(100) {
 			at += 25e6
-			answer := latency.Answered{At: at + took, Took: took, Status: calls.OK}
+			answer := latency.Answered{At: at + took, Took: took, Status: replay.CallOK}
 			writes = append(writes, write{answer, latency.Cause{Resource: latency.OnDisk, Node: "n1"}})
 		}
 	}

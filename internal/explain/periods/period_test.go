@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/latency"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -29,10 +29,10 @@ func randomWrites(r *rand.Rand, n int, within sm.Time) []write {
 		w.Took = sm.Time(math.Pow(10, 9*r.Float64()))
 		w.At = sm.Time(r.Int64N(int64(within))) + w.Took
 		w.Twice = r.IntN(20) == 0
-		w.Status = calls.OK
+		w.Status = replay.CallOK
 		if isOutage := w.At > within/3 && w.At < within/2; isOutage {
 			w.Error = "error " + strconv.Itoa(r.IntN(3))
-			w.Status = []calls.Status{calls.Retried, calls.Failed}[r.IntN(2)]
+			w.Status = []replay.CallStatus{replay.CallRetried, replay.CallFailed}[r.IntN(2)]
 		}
 	}
 	return all
@@ -80,7 +80,7 @@ func naiveFigures(writes []write, span latency.Span, isLast bool) map[string]int
 		switch {
 		case w.Error == "":
 			took = append(took, w.Took)
-		case w.Status == calls.Retried:
+		case w.Status == replay.CallRetried:
 			figures["retried"]++
 		default:
 			figures["failed"]++

@@ -6,7 +6,6 @@ import (
 	"sort"
 	"unique"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -199,21 +198,21 @@ func (p *pen) Waited(c latency.Cause, during latency.Span, writes int) {
 // Answered implements latency.Observer.
 func (p *pen) Answered(a latency.Answered) {
 	answer := Sample{ID: a.ID, Position: a.Position, At: a.At, Took: a.Took}
-	s := p.sliceOf(answer, a.Status == calls.OK)
+	s := p.sliceOf(answer, a.Status == replay.CallOK)
 	s.Oldest.keepOldest(answer)
 	switch a.Status {
-	case calls.OK:
+	case replay.CallOK:
 		s.OK++
 		s.took.Add(a.Took)
 		s.FirstOK.keepFirst(answer)
 		s.LastOK.keepLast(answer)
 		s.Slowest.keepSlowest(answer)
-	case calls.Retried:
+	case replay.CallRetried:
 		s.Retried++
 		s.addError(ErrorCount{Error: a.Error, Writes: 1})
-	case calls.Never:
+	case replay.CallNever:
 		s.Never++
-	case calls.Failed:
+	case replay.CallFailed:
 		s.Failed++
 		s.addError(ErrorCount{Error: a.Error, Writes: 1, Final: 1, isByValue: a.ByValue})
 		s.FirstFailed.keepFirst(answer)
@@ -264,9 +263,9 @@ func (s *Sheet) ReadOthers(ctx context.Context, v replay.View, from int, log *Lo
 		read := v.Of(m)
 		answer := Sample{ID: m.ID(), Position: event, At: read.Since(), Took: read.Since() - read.Born()}
 		switch v.Status(m) {
-		case calls.OK:
+		case replay.CallOK:
 			p.sliceOf(answer, true).Reads++
-		case calls.Failed:
+		case replay.CallFailed:
 			in := p.sliceOf(answer, false)
 			in.FailedReads++
 			in.FirstFailedRead.keepFirst(answer)

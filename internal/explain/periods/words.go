@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -203,7 +202,7 @@ func errorsText(p *Period) string {
 // Quote returns an error in quotes, and cuts a long one.
 func Quote(err string) string {
 	const errorMax = 48 // characters
-	return strconv.Quote(errtext.Clip(catalog.ShortError(err), errorMax))
+	return strconv.Quote(human.ClipError(catalog.ShortError(err), errorMax))
 }
 
 func inFlight(p *Period) string {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
@@ -120,7 +119,7 @@ func TestGrowthIgnoresWhoLeads(t *testing.T) {
 
 func TestUnknownFateIsNotCommitted(t *testing.T) {
 	var writes WriteTally
-	writes.add(result{isWrite: true, status: calls.Failed, fate: facts.NotRecorded, showsFate: true})
+	writes.add(result{isWrite: true, status: replay.CallFailed, fate: facts.NotRecorded, showsFate: true})
 	if got := writes.String(); got != "1 failed (1 not recorded)" {
 		t.Errorf("got %q", got)
 	}

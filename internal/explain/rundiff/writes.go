@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -51,8 +50,8 @@ func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) 
 
 // WriteTally is Writes for a run that comes in parts. The first part begins at the fork. The zero value has no writes.
 type WriteTally struct {
-	counts  [calls.Statuses]int
-	fates   [calls.Statuses]latency.FateCounts
+	counts  [replay.CallStatuses]int
+	fates   [replay.CallStatuses]latency.FateCounts
 	open    window.Backlog[result]
 	isBegun bool
 	fork    int // where the first part begins
@@ -122,7 +121,7 @@ func isOpenAt(fork replay.View, attempt *replay.Machine) bool {
 // result is what an attempt adds to a WriteTally.
 type result struct {
 	isWrite     bool
-	status      calls.Status
+	status      replay.CallStatus
 	awaitsRetry bool // so no open attempt stands for its write
 	isFinal     bool
 	isEarlier   bool // its write had failed before the fork
@@ -133,7 +132,7 @@ type result struct {
 
 func resultOf(v replay.View, attempt *replay.Machine) result {
 	r := result{isWrite: latency.IsWrite(v, attempt), status: v.Status(attempt)}
-	if r.status == calls.Retried {
+	if r.status == replay.CallRetried {
 		r.awaitsRetry = !v.RetriedAs(attempt).Known()
 		r.isFinal = !r.awaitsRetry
 		return r
@@ -159,7 +158,7 @@ func (t *WriteTally) add(r result) {
 		return
 	}
 	if !r.isWrite {
-		if r.status == calls.Failed {
+		if r.status == replay.CallFailed {
 			t.otherErrors++
 		}
 		return
@@ -167,7 +166,7 @@ func (t *WriteTally) add(r result) {
 
 	t.counts[r.status]++
 	if r.awaitsRetry {
-		t.counts[calls.Open]++
+		t.counts[replay.CallOpen]++
 	}
 	if r.showsFate {
 		t.fates[r.status][r.fate]++
@@ -176,9 +175,9 @@ func (t *WriteTally) add(r result) {
 
 // statusWords are in the order in which Writes has them.
 var statusWords = []struct {
-	status calls.Status
+	status replay.CallStatus
 	word   string
-}{{calls.OK, "ok"}, {calls.Failed, "failed"}, {calls.Unseen, "not recorded"}, {calls.Never, "never answered"}, {calls.Open, "pending"}}
+}{{replay.CallOK, "ok"}, {replay.CallFailed, "failed"}, {replay.CallUnseen, "not recorded"}, {replay.CallNever, "never answered"}, {replay.CallOpen, "pending"}}
 
 // String returns the counts as Writes does.
 func (t WriteTally) String() string {
@@ -188,7 +187,7 @@ func (t WriteTally) String() string {
 			texts = append(texts, strconv.Itoa(n)+" "+s.word+fatesText(t.fates[s.status]))
 		}
 	}
-	if n := t.counts[calls.Retried]; n > 0 {
+	if n := t.counts[replay.CallRetried]; n > 0 {
 		texts = append(texts, human.Plural(n, "retried attempt"))
 	}
 	if t.earlier > 0 {

@@ -3,7 +3,6 @@ package rundiff
 import (
 	"context"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/window"
@@ -17,7 +16,7 @@ func (t *WriteTally) revise(ctx context.Context, end replay.View) error {
 		return nil
 	}
 
-	var final [calls.Statuses]latency.FateCounts
+	var final [replay.CallStatuses]latency.FateCounts
 	err := facts.EachFinal(ctx, end, t.fork, finishedIn, func(v replay.View, attempt *replay.Machine) {
 		if r := resultOf(v, attempt); r.isWrite && r.showsFate {
 			final[r.status][r.fate]++
@@ -27,7 +26,7 @@ func (t *WriteTally) revise(ctx context.Context, end replay.View) error {
 		return err
 	}
 
-	for _, status := range [...]calls.Status{calls.OK, calls.Failed} {
+	for _, status := range [...]replay.CallStatus{replay.CallOK, replay.CallFailed} {
 		t.isRevised = t.isRevised || t.fates[status] != final[status]
 		t.fates[status] = final[status]
 	}

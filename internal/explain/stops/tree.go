@@ -3,7 +3,6 @@ package stops
 import (
 	"slices"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -138,8 +137,8 @@ func (t *Tree) isTouchedBy(e *sm.Event) bool {
 func (t *Tree) hasNewFate(before, after replay.View) bool {
 	for id := range t.members {
 		member := t.run.Machine(id)
-		wasCached := t.run.At(before.Events()).Caching(member).State == reasons.InCache
-		if wasCached && after.Caching(member).State != reasons.InCache {
+		wasCached := t.run.At(before.Events()).Caching(member).State == replay.InCache
+		if wasCached && after.Caching(member).State != replay.InCache {
 			return true
 		}
 	}

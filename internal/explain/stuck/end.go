@@ -3,7 +3,6 @@ package stuck
 import (
 	"time"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
@@ -77,7 +76,7 @@ func TestEnd(v replay.View) (end replay.View, ok bool) {
 		if !life.Known() {
 			continue
 		}
-		if event := facts.SetAt(life, reasons.AttrTestEnded); v.Timeline().FirstEvent() < event && event < end.Events() {
+		if event := facts.SetAt(life, catalog.AttrTestEnded); v.Timeline().FirstEvent() < event && event < end.Events() {
 			end = v.Timeline().At(event + 1)
 			ok = true
 		}

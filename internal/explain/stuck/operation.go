@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
@@ -101,5 +100,5 @@ func quote(reason string) string {
 	if reason == "" {
 		return "an error that is not recorded"
 	}
-	return `"` + errtext.Clip(reason, reasonMax) + `"`
+	return `"` + human.ClipError(reason, reasonMax) + `"`
 }

@@ -10,9 +10,9 @@ import (
 	"sort"
 
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -23,8 +23,8 @@ type Outlook struct {
 	Safe       uint64      // the winners' entries up to this index can no longer be lost
 	Power      PowerRisk
 
-	logs     []*log           // sorted by name
-	mismatch reasons.Mismatch // with one, equal terms and indexes no longer mean equal logs
+	logs     []*log         // sorted by name
+	mismatch rules.Mismatch // with one, equal terms and indexes no longer mean equal logs
 }
 
 // Candidate is a node in that election.

@@ -9,7 +9,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm/catalog"
 )
@@ -140,7 +139,7 @@ func (o *Outlook) lossText(c Candidate) string {
 	}
 
 	const given = "If it wins and replicates, "
-	if lost := o.widestLoss(c); lost.copies >= majority.Of(len(o.logs)) {
+	if lost := o.widestLoss(c); lost.copies >= election.Majority(len(o.logs)) {
 		n := int(lost.Last - lost.First + 1)
 		return fmt.Sprintf(given+"%s of term %d %s lost, although %d of %d nodes have %s.",
 			lost.Entries(), lost.term, human.Pick(n, "is", "are"), lost.copies, len(o.logs), human.Pick(n, "it", "them"))

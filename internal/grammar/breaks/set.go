@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/errtext"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )
@@ -65,7 +65,7 @@ type watch struct {
 func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 	switch {
 	case len(s.all) >= Max:
-		return 0, errtext.Advise(fmt.Errorf("%w: the maximum is %d", ErrFull, Max), "Delete one first")
+		return 0, human.Advise(fmt.Errorf("%w: the maximum is %d", ErrFull, Max), "Delete one first")
 	case len(b.Cond.String()) > CondBytesMax:
 		return 0, fmt.Errorf("%w: the maximum is %d bytes", ErrLong, CondBytesMax)
 	}

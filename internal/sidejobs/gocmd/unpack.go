@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"raftscope/internal/base/userfile"
+	"raftscope/internal/base/fsutil"
 )
 
 const (
@@ -137,7 +137,7 @@ func unpack(prefix string, files map[string][]byte) (dir string, err error) {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		fmt.Fprintf(sum, "%s %d\n%s", name, len(files[name]), files[name])
 	}
-	dir = userfile.Cache(fmt.Sprintf("%s-%x", prefix, sum.Sum(nil)[:8]))
+	dir = fsutil.CachePath(fmt.Sprintf("%s-%x", prefix, sum.Sum(nil)[:8]))
 	if dir == "" {
 		return "", errors.New("there is no directory for caches")
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/sm/catalog"
 )
 
@@ -190,7 +190,7 @@ func (s *Server) recovered() catalog.Position {
 // outcomes returns what happens for each log that a majority of the kept servers would vote for.
 func (c *Cluster) outcomes(kept Group) (all []Outcome) {
 	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return b.recovered().Compare(a.recovered()) })
-	oldestWinner := newestFirst[len(kept)-majority.Of(len(kept))].recovered()
+	oldestWinner := newestFirst[len(kept)-election.Majority(len(kept))].recovered()
 	for _, s := range newestFirst {
 		if s.recovered().Compare(oldestWinner) < 0 {
 			break

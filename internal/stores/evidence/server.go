@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/sm/catalog"
 )
 
@@ -223,7 +223,7 @@ func (c Configuration) Voters() (n int) {
 }
 
 // Quorum returns the smallest majority of the voters.
-func (c Configuration) Quorum() int { return majority.Of(c.Voters()) }
+func (c Configuration) Quorum() int { return election.Majority(c.Voters()) }
 
 // sameMembers reports whether two lists have the same members in any order.
 func sameMembers(a, b []Member) bool {

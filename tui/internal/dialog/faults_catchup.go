@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
@@ -35,7 +35,7 @@ func (b *builder) addNodeWithSnapshot(add grammar.Change) Item {
 	if leader == "" {
 		return refuse(it, true, noLeaderForMembers)
 	}
-	if b.reachedVoters(leader, members.Voters, "") < majority.Of(len(members.Voters)) {
+	if b.reachedVoters(leader, members.Voters, "") < election.Majority(len(members.Voters)) {
 		return refuse(it, true, "The leader cannot reach a majority.")
 	}
 
@@ -94,7 +94,7 @@ func (b *builder) whyNoSnapshot(name string) string {
 		return n + " is not a member."
 	case b.IsCut(leader, name) || b.IsCut(name, leader):
 		return "The link between " + n + " and the leader is cut. Heal it first."
-	case b.reachedVoters(leader, members.Voters, name) < majority.Of(len(members.Voters)):
+	case b.reachedVoters(leader, members.Voters, name) < election.Majority(len(members.Voters)):
 		return "The leader cannot commit without " + n + "."
 	}
 	return ""

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
@@ -74,7 +73,7 @@ func (b *builder) loss(t Stake, offer Truncations) Item {
 	case t.IsSafe(b.View):
 		it.remark = "too late"
 		if _, err := b.planFor(action.Goal); err != nil && offer.NoChance != nil {
-			it.Refused = human.Capital(b.sentences(err.Error())) + " Going back does not help: " + b.sentences(errtext.WithoutAdvice(offer.NoChance))
+			it.Refused = human.Capital(b.sentences(err.Error())) + " Going back does not help: " + b.sentences(human.WithoutAdvice(offer.NoChance))
 		}
 	default:
 		it.remark = b.whereIs(t.Entry)

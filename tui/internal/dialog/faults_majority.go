@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 )
@@ -27,7 +26,7 @@ func (b *builder) without(g group, also missing) string {
 
 	leader := b.NewestLeader()
 	hitsLeader := slices.Contains(g.nodes, leader)
-	needed := majority.Of(len(voters))
+	needed := election.Majority(len(voters))
 	if left := b.largestGroup(others); len(left) >= needed {
 		return b.majorityOf(left, hitsLeader)
 	}

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
+	"raftscope/replay/rules"
 )
 
 const (
@@ -81,7 +81,7 @@ func (b *builder) powerLoss(node string) string {
 }
 
 // lossOf lists what a power cut takes.
-func lossOf(cut reasons.PowerCut) string {
+func lossOf(cut rules.PowerCut) string {
 	if !cut.Cache.IsDirty {
 		return "nothing that it has stored: its cache is empty"
 	}

@@ -1,7 +1,6 @@
 package pane
 
 import (
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/logdiff"
@@ -175,6 +174,6 @@ func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 		}
 		return o.Told + narrate.Around(", ", grid.CleanFor(exec.Text(catalog.AttrAnswer), narrate.LabelMax), ""), o.Told
 	default:
-		return "error, " + grid.Clean(errtext.Clip(catalog.ShortError(o.Told), 100)), "error"
+		return "error, " + grid.Clean(human.ClipError(catalog.ShortError(o.Told), 100)), "error"
 	}
 }

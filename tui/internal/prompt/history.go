@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/userfile"
+	"raftscope/internal/base/fsutil"
 	"raftscope/replay/cond/words"
 )
 
@@ -115,7 +115,7 @@ func (h *History) Save() error {
 	}
 	lines, err := readLines(h.file)
 	if err == nil || errors.Is(err, os.ErrNotExist) {
-		err = userfile.Write(h.file, fold(append(lines, h.added...)))
+		err = fsutil.WriteUserFile(h.file, fold(append(lines, h.added...)))
 	}
 	if err != nil {
 		return fmt.Errorf("history %s: %w", h.file, err)
@@ -126,6 +126,6 @@ func (h *History) Save() error {
 
 // readLines reads the lines of a file that are safe to show.
 func readLines(file string) (lines []string, err error) {
-	lines, err = userfile.Tail(file, fileBytesMax)
+	lines, err = fsutil.TailUserFile(file, fileBytesMax)
 	return fold(slices.DeleteFunc(lines, func(line string) bool { return !keeps(line) })), err
 }

@@ -6,7 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftscope/internal/base/keysearch"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
 	"raftscope/internal/window"
@@ -56,7 +55,7 @@ func labelOf(v replay.View, m *replay.Machine) string {
 // where the step has the words of a filter. Otherwise it returns "".
 func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 	says, ok := f.Cond.(cond.Says)
-	_, isKey := keysearch.Key(says.Text)
+	_, isKey := replay.SearchedKey(says.Text)
 	if !ok || isKey || !narrate.EndsStep(t, i) {
 		return ""
 	}
@@ -93,7 +92,7 @@ func isDescribed(t *replay.Timeline, i int, text cond.Cond) bool {
 		return false
 	}
 	says := text.(cond.Says) // as a parameter, it would be allocated again for each event
-	if _, isKey := keysearch.Key(says.Text); isKey {
+	if _, isKey := replay.SearchedKey(says.Text); isKey {
 		return true
 	}
 	e, line := t.Event(i), t.Describe(i, false)

@@ -15,7 +15,6 @@ package search
 import (
 	"strings"
 
-	"raftscope/internal/base/keysearch"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -77,7 +76,7 @@ func (q Query) meanings(end replay.View) []Meaning {
 		return []Meaning{{Text, q.Filter}}
 	}
 
-	asKey := Meaning{Key, replay.Filter{Cond: cond.Says{Text: keysearch.For(says.Text)}}}
+	asKey := Meaning{Key, replay.Filter{Cond: cond.Says{Text: replay.KeySearch(says.Text)}}}
 	if _, ok := KeyOf(q.Filter); ok { // the name of a key can begin with "key:" too
 		return []Meaning{{Key, q.Filter}, asKey}
 	}
@@ -144,5 +143,5 @@ func inTrace(event cond.Cond) cond.Cond {
 // KeyOf returns the key whose writes a filter finds. ok is false for all other filters.
 func KeyOf(f replay.Filter) (key string, ok bool) {
 	says, _ := f.Cond.(cond.Says)
-	return keysearch.Key(says.Text)
+	return replay.SearchedKey(says.Text)
 }

@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 
-	"raftscope/internal/base/keysearch"
 	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -109,7 +108,7 @@ func (r *Reading) findKey(ctx context.Context) error {
 }
 
 // keyIn returns the key in the label of a write.
-func keyIn(label string) string { return keysearch.Written(catalog.ParseRequest(label).Args) }
+func keyIn(label string) string { return replay.WrittenKey(catalog.ParseRequest(label).Args) }
 
 // Add takes a reading that has run without an error.
 func (l *List) Add(r *Reading) {

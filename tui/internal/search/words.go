@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
 	"raftscope/internal/grammar"
@@ -17,7 +16,7 @@ import (
 func EventWords(t *replay.Timeline, i int) string {
 	e := t.Event(i)
 	m := t.Machine(e.Machine)
-	_, isAboutCache := reasons.ParseCacheNote(&e)
+	_, isAboutCache := catalog.ParseCacheNote(&e)
 	switch {
 	case e.Type == sm.Command && changesCluster(t.CommandAt(i).Class):
 		return narrate.ClausesOf(t, i).Does

@@ -76,7 +76,7 @@ func (t *trial) outage() {
 	t.do("advance %s", t.one("10m", "2h", "2h", "2h"))
 	t.down += t.now() - began
 	t.do("start all")
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 }
 
 // fill gives an app some state before the faults begin.

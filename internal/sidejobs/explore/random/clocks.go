@@ -22,7 +22,7 @@ func (t *trial) pauseLeader() {
 		return
 	}
 	t.target = old
-	if t.until(election, "leader %s", strings.Join(others, " or leader ")) {
+	if t.until(electionTime, "leader %s", strings.Join(others, " or leader ")) {
 		t.write()
 	}
 	t.call(old, "read %s get x")

@@ -38,7 +38,7 @@ func (t *trial) failOver() {
 	for _, node := range down {
 		t.do("restart %s", node)
 	}
-	if t.until(election, "leader") {
+	if t.until(electionTime, "leader") {
 		t.write()
 	}
 }
@@ -67,9 +67,9 @@ func (t *trial) crashStranded() {
 func (t *trial) rollOutage() {
 	for range pick(t.rnd, 1, 2, 3) {
 		t.restartAll()
-		t.until(election, "leader")
+		t.until(electionTime, "leader")
 		stale := t.leader()
-		if t.chance(4) || !t.on(stale, "crash %s") || !t.do("restart %s", stale) || !t.until(election, "leader") || stale == t.leader() {
+		if t.chance(4) || !t.on(stale, "crash %s") || !t.do("restart %s", stale) || !t.until(electionTime, "leader") || stale == t.leader() {
 			stale = t.follower()
 		}
 		if !t.on(stale, "crash %s") {
@@ -80,9 +80,9 @@ func (t *trial) rollOutage() {
 		t.trap(onElection, voter)
 		t.on(t.leader(), "crash %s")
 		t.do("restart %s", stale)
-		if voter != "" && t.until(election, "leader or state %s CRASHED", voter) && !t.isUp(voter) {
+		if voter != "" && t.until(electionTime, "leader or state %s CRASHED", voter) && !t.isUp(voter) {
 			t.do("restart %s", voter)
-			t.until(election, "leader")
+			t.until(electionTime, "leader")
 		}
 	}
 }

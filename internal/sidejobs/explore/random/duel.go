@@ -24,7 +24,7 @@ const (
 // one gets further.
 func (t *trial) duel(turns int, work func(leader, rival string), last reach) {
 	t.repairAll()
-	t.until(election, "leader and logs equal")
+	t.until(electionTime, "leader and logs equal")
 	t.do("advance %s", 2*t.cluster.CommitTimeout+t.roundTrip()) // until the followers know what is committed
 	leader, rival := t.leader(), t.successor()
 	if leader == "" || rival == "" {

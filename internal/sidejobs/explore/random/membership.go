@@ -34,7 +34,7 @@ func someNonvoters(rnd *rand.Rand, c *grammar.Cluster) {
 
 // changeMembers removes or demotes a voter, perhaps the leader. Or it adds one.
 func (t *trial) changeMembers() {
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 	t.trap(onChange, t.leader())
 	voters, _ := t.members()
 	if len(voters) < 2 || len(voters) < len(t.nodes) && t.chance(2) {

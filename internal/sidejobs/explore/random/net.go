@@ -24,7 +24,7 @@ var netFamily = Family{
 // a majority if the cluster has over two. It returns no voters if it could not cut.
 func (t *trial) strand() (old string, rest []string) {
 	t.heal()
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 	old = t.leader()
 	voters, others := t.members()
 	side := []string{old}
@@ -46,7 +46,7 @@ func (t *trial) strand() (old string, rest []string) {
 // depose strands the leader, and lets the others continue.
 func (t *trial) depose() {
 	old, rest := t.strand()
-	if len(rest) < 2 || !t.until(election, "leader and not leader %s", old) {
+	if len(rest) < 2 || !t.until(electionTime, "leader and not leader %s", old) {
 		return
 	}
 	if !t.chance(4) {

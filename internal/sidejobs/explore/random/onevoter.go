@@ -20,7 +20,7 @@ func oneVoter(rnd *rand.Rand, c *grammar.Cluster) { c.Voters, c.Nonvoters = 1, p
 func (t *trial) shrinkToOne() {
 	format := t.one("remove %s", "remove %s", "demote %s")
 	for range t.nodes {
-		t.until(election, "leader")
+		t.until(electionTime, "leader")
 		voters, _ := t.members()
 		if len(voters) < 2 {
 			break
@@ -36,7 +36,7 @@ func (t *trial) shrinkToOne() {
 
 // grow asks for two more members. A removed leader has shut itself down, so it may be added before it runs again.
 func (t *trial) grow() {
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 	t.trap(onChange, t.leader())
 	t.addOne()
 	t.addOne()

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/internal/grammar"
 )
 
@@ -51,7 +51,7 @@ func (p *past) campaign(candidate int, asked ...int) bool {
 			}
 		}
 	}
-	if votes >= majority.Of(p.voters) {
+	if votes >= election.Majority(p.voters) {
 		p.leader, p.commit = candidate, c.commit
 	}
 	return p.leader >= 0
@@ -95,7 +95,7 @@ func (p *past) advanceCommit() {
 				copies++
 			}
 		}
-		if copies >= majority.Of(p.voters) {
+		if copies >= election.Majority(p.voters) {
 			p.commit, l.commit = index, index
 		}
 	}

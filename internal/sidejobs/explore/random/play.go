@@ -8,8 +8,8 @@ import (
 
 // Virtual time that a trial waits for something that faults may prevent.
 const (
-	answer   = 3 * time.Second // for a command with wait; enough for a write or a transfer
-	election = 5 * time.Second // enough for most elections
+	answer       = 3 * time.Second // for a command with wait; enough for a write or a transfer
+	electionTime = 5 * time.Second // enough for most elections
 )
 
 // troubleEvents is after how many events a round injects no more faults. A long trial finds no more than a short one.
@@ -92,7 +92,7 @@ func (t *trial) interlude() {
 		case 0, 1, 2:
 			t.write()
 		case 3:
-			t.until(election, "leader")
+			t.until(electionTime, "leader")
 		case 4:
 			t.do("advance %s", t.one("10ms", "100ms", "500ms", "1s", "3s"))
 		case 5:

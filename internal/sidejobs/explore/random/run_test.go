@@ -152,7 +152,7 @@ func TestFindsConsequence(t *testing.T) {
 		old := tr.leader()
 		tr.cut([]string{old}, "|", without(tr.nodes, old))
 		tr.do("write %s set x 1 x3", old)
-		tr.until(election, "leader and not leader %s", old)
+		tr.until(electionTime, "leader and not leader %s", old)
 		tr.do("fail append %s count=1", old)
 		tr.do("heal")
 		tr.do("advance 2s")
@@ -177,7 +177,7 @@ func TestLeavesLoopEarly(t *testing.T) {
 		tr.do("crash %s", node)
 		tr.outrun()
 		tr.do("restart %s", node)
-		tr.until(election, "states equal and idle")
+		tr.until(electionTime, "states equal and idle")
 		tr.do("drop append-rpc %s>%s answers count=1", leader, node)
 		tr.do("fail truncate all") // liveness is not judged while this rule exists
 		tr.do("write leader set x 1")

@@ -55,7 +55,7 @@ func (t *trial) reconnect() {
 	}
 	t.heal()
 	t.restartAll()
-	t.until(election, "leader and logs equal")
+	t.until(electionTime, "leader and logs equal")
 	t.write()
 }
 

@@ -53,7 +53,7 @@ func (t *trial) transferAway() {
 		t.ask(node, "transfer %s")
 	}
 	if !t.chance(3) && t.on(t.one(without(t.up(), leader, node)...), "elect %s") {
-		t.until(election, "not leader %s", leader)
+		t.until(electionTime, "not leader %s", leader)
 	}
 }
 

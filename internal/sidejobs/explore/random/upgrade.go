@@ -50,7 +50,7 @@ func (t *trial) upgradeOne() {
 		return
 	}
 	t.upgraded = append(t.upgraded, node)
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 	t.write()
 	if voters, _ := t.members(); slices.Contains(voters, node) && t.chance(2) {
 		t.leadUpgraded(node)
@@ -60,7 +60,7 @@ func (t *trial) upgradeOne() {
 // leadUpgraded lets an upgraded node lead. Half of the time, it must send its snapshot to a node that is not upgraded.
 func (t *trial) leadUpgraded(node string) {
 	t.ask(node, "transfer %s")
-	t.until(election, "leader")
+	t.until(electionTime, "leader")
 	t.write()
 	old := t.one(without(t.up(), t.upgraded...)...)
 	if t.leader() != node || t.chance(2) || !t.on(old, "crash %s") {

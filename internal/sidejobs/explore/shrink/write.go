@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
@@ -44,7 +43,7 @@ func write(o *outcome, base, dir string) (string, error) {
 
 // Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
 func Unshrunk(class knownbugs.Class, sentence string) string {
-	named := reasons.ParseEntries(catalog.Broken{Rule: class.Rule, Sentence: sentence}) // the folder of a search only stores the text
+	named := catalog.ParseEntries(catalog.Broken{Rule: class.Rule, Sentence: sentence}) // the folder of a search only stores the text
 	return head(class, "The invariant "+broken(class.Rule, sentence, cmp.Or(named...)), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 

@@ -6,7 +6,6 @@ import (
 	"iter"
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/window"
@@ -84,8 +83,8 @@ func traitsOfCourse(v replay.View, machine *replay.Machine) (all traits) {
 		if isLastAttempt() && !facts.ProposesNothing(v, m) {
 			status := v.Status(machine)
 			add(isLost, v.Outcome(machine).IsGone() && facts.ExtentOf(v, m) == facts.WriteLost)
-			add(gotError, status == calls.Failed)
-			add(isUnanswered, status != calls.OK && status != calls.Failed)
+			add(gotError, status == replay.CallFailed)
+			add(isUnanswered, status != replay.CallOK && status != replay.CallFailed)
 		}
 	case catalog.Read.Name():
 		add(isLastRead, isLastAttempt())

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/latency"
@@ -94,9 +93,9 @@ func (b *builder) violations(n *run) (all []finding) {
 			clause = "the application broke the invariant " + short(r.Rule)
 		}
 		text, reason := narrate.SpelledOut(r.Violation).Sentence, r.Violation.Reason
-		if reason.Cause == reasons.ForbiddenMove && len(r.involved) > 0 {
+		if reason.Cause == catalog.ForbiddenMove && len(r.involved) > 0 {
 			text = on(r.involved[len(r.involved)-1]) + " " + reason.SpelledOut
-			if reason.Move == (reasons.Move{From: catalog.Applied, To: catalog.Truncated}) {
+			if reason.Move == (catalog.Move{From: catalog.Applied, To: catalog.Truncated}) {
 				clause = "a node removed an entry that it had already applied"
 			}
 		}
@@ -108,7 +107,7 @@ func (b *builder) violations(n *run) (all []finding) {
 		if rule, ok := rules.Named(r.Rule); ok {
 			f.Note = "The invariant “" + rule.Name + "”: " + rule.Doc
 		}
-		if reason.Cause == reasons.ForbiddenMove {
+		if reason.Cause == catalog.ForbiddenMove {
 			f.Note = "The invariant “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
 		}
 		all = append(all, f)

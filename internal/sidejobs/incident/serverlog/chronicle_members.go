@@ -3,7 +3,7 @@ package serverlog
 import (
 	"time"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 )
 
 // membership is what the configurations in the lines say of a server.
@@ -44,7 +44,7 @@ func (c *chronicle) lacksVoter() bool {
 	return logs < c.voters()
 }
 
-func (c *chronicle) quorum() int { return majority.Of(c.voters()) }
+func (c *chronicle) quorum() int { return election.Majority(c.voters()) }
 
 // votersMin is the size of a cluster whose lines mention fewer servers, and have no configuration.
 const votersMin = 3

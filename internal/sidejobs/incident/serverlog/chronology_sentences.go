@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 )
 
 // sentencesOf words a headline, in at least one sentence.
@@ -137,7 +137,7 @@ func (o *Outage) unshownText() string {
 
 // quorumOf returns nothing for fewer than two voters.
 func quorumOf(voters int) string {
-	return sayIf(voters > 1, fmt.Sprintf("The newest configuration has %d voters, so a leader needs %d.", voters, majority.Of(voters)))
+	return sayIf(voters > 1, fmt.Sprintf("The newest configuration has %d voters, so a leader needs %d.", voters, election.Majority(voters)))
 }
 
 func (s *Story) episodeSentences(f *Finding) []string {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 )
 
 // failingReplication reports the longest time in which a server kept leading, but could not replicate to a majority.
@@ -79,7 +79,7 @@ func (c *scene) blockedIn(spell events) *episode {
 	}
 	voters := c.votersAt(spell[0])
 	failing = slices.DeleteFunc(failing, func(own events) bool { return !voters.hasPeerOf(own[0]) })
-	spare := voters.most - majority.Of(voters.most)
+	spare := voters.most - election.Majority(voters.most)
 	if len(failing) <= spare || !voters.proven && len(failing) < 2 {
 		return nil
 	}

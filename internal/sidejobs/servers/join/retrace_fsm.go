@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/sidejobs/servers/payload"
 	"raftscope/sm"
@@ -99,21 +98,21 @@ func (l *retracedLife) returns(c calls.Return) {
 			w.exec.AttrText(catalog.AttrAnswer, c.Text)
 		}
 	}
-	a.machine.AttrText(reasons.AttrAnswerHash, hashText(c.Hash))
+	a.machine.AttrText(catalog.AttrAnswerHash, hashText(c.Hash))
 
 	// A reader of a long run has forgotten the first answer when a node replays the entry. So the events repeat it.
 	first, known := l.run.answers.get(a.hashedEntry)
 	l.run.lastAnswered = max(l.run.lastAnswered, c.Index)
 	mayBeForgotten := !known && l.run.lastAnswered-c.Index >= recentMin
 	if mayBeForgotten || strings.HasPrefix(c.Text, payload.Partial) {
-		a.machine.Attr(reasons.AttrUncompared, 1)
+		a.machine.Attr(catalog.AttrUncompared, 1)
 	}
 	switch {
 	case !known:
 		l.run.answers.put(a.hashedEntry, firstAnswer{l.stretch.Node, c.Text, c.Hash})
 	case first.hash != c.Hash:
-		a.machine.AttrText(reasons.AttrFirstAnswer, cmp.Or(first.text, reasons.NilAnswer))
-		a.machine.AttrText(reasons.AttrFirstNode, first.node)
+		a.machine.AttrText(catalog.AttrFirstAnswer, cmp.Or(first.text, catalog.NilAnswer))
+		a.machine.AttrText(catalog.AttrFirstNode, first.node)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -52,7 +51,7 @@ func (r *run) begin(s *Stretch, number uint32) *retracedLife {
 	l.probe = probe.NewRecorded(probe.Options{Buffer: l.buffer, Node: s.Node, Peers: r.names, Runtime: runtime{&r.clock},
 		CommitTimeout: server.CommitTimeout, NoPreVote: server.NoPreVote}, past)
 	if server.InTest {
-		l.probe.Machine().Attr(reasons.AttrTest, 1)
+		l.probe.Machine().Attr(catalog.AttrTest, 1)
 	}
 	return l
 }
@@ -73,20 +72,20 @@ func ending(e Ending) (state sm.State, reason string) {
 	case ShutDown:
 		return catalog.NodeStopped, ""
 	case Died:
-		return catalog.NodeCrashed, reasons.EndsInDeath
+		return catalog.NodeCrashed, catalog.EndsInDeath
 	}
 	return catalog.NodeUnseen, whyUnseen[e]
 }
 
 // whyUnseen has the reasons for the endings after which a server may have run on.
 var whyUnseen = map[Ending]string{
-	Unknown: reasons.EndsUnknown,
-	Silent:  reasons.EndsInSilence,
+	Unknown: catalog.EndsUnknown,
+	Silent:  catalog.EndsInSilence,
 	Off:     "the recorder was switched off",
 	Closed:  "the recorder was closed while raft was running",
 	Sampled: catalog.SampledOut,
-	Dropped: reasons.EndsDropped,
-	Missing: reasons.EndsMissing,
+	Dropped: catalog.EndsDropped,
+	Missing: catalog.EndsMissing,
 	Long:    "raftscope forgets the older entries of a long log to save memory, and continues at once",
 }
 
@@ -143,7 +142,7 @@ func (l *retracedLife) take(step Step) {
 	case calls.Refuse:
 		l.run.refuse(c)
 	case calls.EndTest:
-		l.probe.Machine().Attr(reasons.AttrTestEnded, 1)
+		l.probe.Machine().Attr(catalog.AttrTestEnded, 1)
 	case calls.Fail:
 		l.run.failure.take(step.At, c)
 	case calls.Mark:

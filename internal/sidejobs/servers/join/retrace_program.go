@@ -6,7 +6,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/probe"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/sm/catalog"
 )
@@ -15,12 +14,12 @@ import (
 
 func (l *retracedLife) panics(c calls.Panic) {
 	l.hasPanicked = true
-	l.probe.Machine().AttrText(reasons.AttrPanic, reasons.Panic(c).String())
+	l.probe.Machine().AttrText(catalog.AttrPanic, catalog.Panic(c).String())
 }
 
 // reject notes an error of the state machine. On the leader, it is also the result of a write.
 func (l *retracedLife) reject(c calls.Reject) {
-	l.buffer.NoteOf(reasons.NoteApplyError, int64(c.Index), reasons.SaysReturned+c.Err)
+	l.buffer.NoteOf(catalog.NoteApplyError, int64(c.Index), catalog.SaysReturned+c.Err)
 	if w := l.clients.inFlight[c.Index]; w != nil {
 		w.exec.AttrText(catalog.AttrResult, c.Err)
 	}

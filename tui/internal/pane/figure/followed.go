@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/internal/base/election"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -46,7 +45,7 @@ func (c *column) follow(before *column) followed {
 
 // onlyAwaitsCommit reports whether a majority has an uncommitted entry, and no node without it can win. Nothing is at stake then.
 func (c *column) onlyAwaitsCommit(f followed) bool {
-	if f.isCommitted() || f.copies < majority.Of(f.nodes) {
+	if f.isCommitted() || f.copies < election.Majority(f.nodes) {
 		return false
 	}
 

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/calls"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
@@ -152,14 +151,14 @@ func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
 	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
 	r := row{Write: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
 	switch {
-	case w.Status == calls.Retried:
+	case w.Status == replay.CallRetried:
 		r.why = shown(w.Brief)
 		r.sentence = shown("retrying: " + w.Brief)
-	case w.Status == calls.Open:
+	case w.Status == replay.CallOpen:
 		r.why, r.sentence = shown(w.Brief), shown("in flight: "+w.Brief)
-	case w.Status != calls.OK:
+	case w.Status != replay.CallOK:
 		r.why = shown(w.Reason())
-		if w.Status != calls.Unseen {
+		if w.Status != replay.CallUnseen {
 			r.why = string(theme.Failed) + " " + r.why
 		}
 	case slowest || p.figures.IsSlow(w.Took):

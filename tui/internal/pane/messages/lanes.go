@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/base/election"
 	"raftscope/replay"
 	"raftscope/tui/internal/pane"
 )
@@ -33,7 +33,7 @@ func lanes(s *pane.Scene, w, scrolled int) []lane {
 	wide := max(1, min(lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
 	narrow := min(lanesMax, (w-timeWidth+1)/pitchNarrow)
 	if len(show) > max(wide, narrow) {
-		room := max(wide, min(narrow, majority.Of(len(show))))
+		room := max(wide, min(narrow, election.Majority(len(show))))
 		show = chosenNodes(s, room, scrolled)
 	}
 

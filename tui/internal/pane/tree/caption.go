@@ -6,9 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -87,10 +85,10 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
-	case caching == reasons.Forgotten:
+	case caching == replay.Forgotten:
 		c.remark = remark{long: "power cut", brief: "power cut", matters: true}
 		c.isMishap = true
-	case r.Answer() != "" && (r.Answer() != reasons.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
+	case r.Answer() != "" && (r.Answer() != catalog.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
 		answer := s.Shown(human.Clip(r.Answer(), copyWidth))
 		c.remark = remark{long: "returned " + answer, brief: "= " + answer, matters: true, mayBeCut: true}
 	case facts.Is(r.MachineView, catalog.Entry) && t.applyRemark(r) != remark{}:
@@ -98,7 +96,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 		c.ending = latency.BarFailed
 	case source != "" && c.ending != latency.BarFailed:
 		c.remark = remark{long: source, brief: briefSource, matters: true}
-	case caching == reasons.InCache:
+	case caching == replay.InCache:
 		c.remark = remark{long: strings.TrimPrefix(label.Detail+", only cached", ", "), brief: "cached", matters: true}
 	case c.isDeciding:
 		c.remark = remark{long: safeRemark, brief: safeRemark, matters: true}
@@ -193,12 +191,12 @@ func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 		}
 	}
 
-	long := s.Shown(errtext.Clip(why, copyWidth))
+	long := s.Shown(human.ClipError(why, copyWidth))
 	brief := long
 	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
 		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation
 	} else if isForeign := failed && s.View.Timeline().Joined() && catalog.ParseFailure(err) == ""; isForeign {
-		if cause := errtext.Cause(err); cause != err { // a real transport or store wraps it
+		if cause := human.ErrorCause(err); cause != err { // a real transport or store wraps it
 			return remark{long: long, brief: s.Shown(human.Clip(cause, copyWidth)), matters: true, mayBeCut: true}
 		}
 	}

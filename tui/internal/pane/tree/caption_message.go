@@ -4,9 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/errtext"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/reasons"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -17,10 +15,10 @@ import (
 // lossRemark says what became of a lost message. Its state only says what the sender knows.
 func lossRemark(s *pane.Scene, trip facts.Trip) remark {
 	long, brief := latency.LossWords(s.View, trip)
-	if trip.Request.Loss.Cause == reasons.CutLink { // the cut has a line of its own
+	if trip.Request.Loss.Cause == replay.CutLink { // the cut has a line of its own
 		brief = catalog.FaultDropped
 	}
-	return remark{long: s.Shown(errtext.Clip(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+	return remark{long: s.Shown(human.ClipError(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
 }
 
 // isStoredUnheard reports whether a follower has stored the entries of a request, and the sender will never hear of that.

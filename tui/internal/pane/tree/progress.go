@@ -4,11 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/explain/testfail"
-
+	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -132,7 +131,7 @@ func copiesName(voters int) string {
 		return "copies"
 	}
 
-	needed := majority.Of(voters)
+	needed := election.Majority(voters)
 	return fmt.Sprint(needed, human.Pick(needed, " copy", " copies"))
 }
 

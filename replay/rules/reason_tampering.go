@@ -1,0 +1,84 @@
+package rules
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/raftvar"
+)
+
+// Tampering is how a user has put raft into a state that it cannot reach by itself. Nothing that goes wrong after that shows a bug.
+// The zero value means that no user has.
+type Tampering struct {
+	Election    StaleElection `json:"election,omitzero"` // the first one
+	Logs        Mismatch      `json:"logs,omitzero"`
+	Assignments []Assignment  `json:"assignments,omitempty"` // the newest ones, in order
+	Older       int           `json:"older,omitempty"`       // how many more there were
+
+	// Outages are only those power cuts that have led to the harm at hand. Unlike the others, they excuse nothing else.
+	Outages Outages `json:"outages,omitempty"`
+}
+
+// StaleElection is an election that was won in a term that a forged log had already reached.
+type StaleElection struct {
+	Winner     string `json:"winner"`
+	Term       uint64 `json:"term"`
+	ForgedTerm uint64 `json:"forged_term"` // the highest one of any forged entry
+}
+
+// Assignment is a value that a user has given to one of raft's variables.
+type Assignment struct {
+	Node     string `json:"node"`
+	Variable string `json:"variable"`
+	Value    uint64 `json:"value"`
+}
+
+// assignmentsMax is how many of them a sentence names.
+const assignmentsMax = 3
+
+// IsZero reports whether raft's state is all its own.
+func (t Tampering) IsZero() bool {
+	return t.Election.Term == 0 && !t.Logs.Exists() && len(t.Assignments) == 0 && len(t.Outages) == 0
+}
+
+// With returns the tampering after one more change of a variable.
+func (t Tampering) With(node string, c raftvar.Change) Tampering {
+	t.Assignments = append(slices.Clip(t.Assignments), Assignment{node, c.Field.String(), c.New})
+	if len(t.Assignments) > assignmentsMax {
+		t.Assignments = t.Assignments[1:]
+		t.Older++
+	}
+	return t
+}
+
+// Postscript continues a sentence about what went wrong: ". Before that, you set n1's commitIndex to 9". It is empty for the zero value.
+func (t Tampering) Postscript() (text string) {
+	if e := t.Election; e.Term != 0 {
+		text = fmt.Sprintf(". The forged terms are impossible, and let %s win term %d. Forge every voter with term=%d or more",
+			e.Winner, e.Term, e.ForgedTerm)
+	}
+	if t.Logs.Exists() {
+		text += ". " + human.Capital(t.Logs.String())
+	}
+	if len(t.Outages) > 0 {
+		text += ". Raft cannot prevent that: " + t.Outages.String()
+	}
+
+	var set []string
+	for _, a := range t.Assignments {
+		set = append(set, fmt.Sprintf("%s's %s to %d", a.Node, a.Variable, a.Value))
+	}
+	if len(set) > 0 {
+		text += ". Before that, you set " + human.JoinAnd(set)
+	}
+	if t.Older > 0 {
+		text += ", after " + human.Count(t.Older, "other change")
+	}
+	return text
+}
+
+// LooksInVain is the predicate for a leader that needs a missing entry for its next request to a peer.
+func LooksInVain(index uint64, peer string) string {
+	return fmt.Sprintf("looks in vain for entry %d or a snapshot to send to %s", index, peer)
+}
