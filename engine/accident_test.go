@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/awake"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/replay/grammar"
 )
 
 var signalsFromOutside = []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGABRT, syscall.SIGSEGV}

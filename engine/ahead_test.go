@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // isGuessed reports whether Ahead runs the commands up to a moment before anybody waits for them.

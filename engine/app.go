@@ -5,10 +5,10 @@ import (
 	"os"
 	"os/exec"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // outputEnv names a file that gets what apps print. Otherwise, that only shows if their process dies.

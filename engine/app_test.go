@@ -17,14 +17,14 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

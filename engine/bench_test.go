@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 var benchEvents = flag.Int("events", 1000, "the longest run of the benchmarks")

@@ -17,13 +17,13 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

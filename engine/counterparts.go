@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // nodeWord matches the parts of a command that can be the name of a node.

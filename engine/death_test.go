@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // If a debuggee dies while it waits, the next command reports it.

@@ -16,10 +16,10 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Delve opens the user's debugger at an event. A new process repeats the run, and waits where the event is recorded.

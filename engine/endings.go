@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // ending is how a line of a journal ended.

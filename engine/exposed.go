@@ -6,9 +6,9 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/grammar"
 	"raftscope/internal/stores/evidence"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // These are the names from inside the cluster's process that the users of a Session need.

@@ -7,8 +7,8 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/base/crash"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

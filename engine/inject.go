@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"raftscope/engine/internal/protocol"
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/truncation"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
 )
 
 // The session plans "truncate wait=off", and not the cluster. Its timeline is up to date, so a loaded cluster does not pause, and the

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/engine/truncation"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 )
 

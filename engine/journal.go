@@ -10,9 +10,9 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

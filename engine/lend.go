@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // answer answers a protocol.Question. If the debuggee is gone, wait notices that.

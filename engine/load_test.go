@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 const heavyLoad = "run until leader ; client rate=2000 set=1"

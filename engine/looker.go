@@ -10,8 +10,8 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 // Misfit is a command that does not do in a Variation what it did in the old run.

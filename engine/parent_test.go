@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

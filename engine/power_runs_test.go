@@ -15,14 +15,14 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/base/election"
-	"raftscope/internal/kv"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -17,7 +17,7 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.

@@ -12,9 +12,9 @@ import (
 
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }

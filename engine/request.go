@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // request is one thing that the user asked of the old run of a Variation.

@@ -11,14 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // shortcut is a checkpoint on the way of a journal.

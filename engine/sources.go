@@ -11,8 +11,8 @@ import (
 	"sync"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/stores/store"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -7,7 +7,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/memory"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

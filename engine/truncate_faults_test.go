@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/truncation"
 	"raftscope/sm"
 )
 

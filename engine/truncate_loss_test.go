@@ -15,9 +15,9 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

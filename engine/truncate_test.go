@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

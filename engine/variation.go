@@ -10,10 +10,10 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
-	"raftscope/internal/save"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/source"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -7,5 +7,5 @@
 // After a failed write, the package writes nothing more, because nothing after a torn frame could be read.
 // It does not know what events mean.
 //
-// Package internal/base/wire defines the layout, and package replay/frames reads it.
+// Package recorder/wire defines the layout, and package replay/frames reads it.
 package recorder

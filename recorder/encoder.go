@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/base/wire"
-	"raftscope/internal/strip"
-	"raftscope/internal/strip/clip"
+	"raftscope/recorder/strip"
+	"raftscope/recorder/strip/clip"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

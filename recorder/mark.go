@@ -6,7 +6,7 @@ import (
 	"io"
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 )
 
 // Mark writes the pending events, and returns the place after them. ok is false if the recording has stopped, or cuts the payload.

@@ -3,7 +3,7 @@ package replay
 import (
 	"sort"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

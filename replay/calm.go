@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

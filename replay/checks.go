@@ -3,8 +3,8 @@ package replay
 import (
 	"math"
 
-	"raftscope/internal/base/persist"
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
+	"raftscope/replay/persist"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

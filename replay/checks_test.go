@@ -5,9 +5,9 @@ package replay
 import (
 	"testing"
 
-	"raftscope/internal/base/persist"
 	"raftscope/internal/testing/persisttest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/persist"
 	"raftscope/replay/rules"
 )
 

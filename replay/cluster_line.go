@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

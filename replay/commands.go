@@ -3,7 +3,7 @@ package replay
 import (
 	"sync"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

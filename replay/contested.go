@@ -3,7 +3,7 @@ package replay
 import (
 	"iter"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

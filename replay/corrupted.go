@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Corruption is a change that "corrupt raft" has made.

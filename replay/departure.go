@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/replay/rules"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

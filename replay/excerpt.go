@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -1,9 +1,9 @@
 package replay
 
 import (
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

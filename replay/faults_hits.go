@@ -3,8 +3,8 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

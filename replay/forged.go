@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/sm/catalog"
 )
 

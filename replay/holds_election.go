@@ -3,9 +3,9 @@ package replay
 import (
 	"fmt"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/replay/cond"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

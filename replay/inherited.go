@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 	"raftscope/sm"
 )
 

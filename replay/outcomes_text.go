@@ -5,8 +5,8 @@ import (
 	"io"
 	"strconv"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

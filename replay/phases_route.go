@@ -3,7 +3,7 @@ package replay
 import (
 	"cmp"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

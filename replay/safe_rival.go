@@ -3,7 +3,7 @@ package replay
 import (
 	"sort"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

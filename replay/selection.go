@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/keyframe"
+	"raftscope/replay/grammar"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -18,17 +18,17 @@ import (
 //
 //  1. Keep its events or machines in selection below. A node's list of steps goes into state.
 //  2. If it also depends on events that are left out, like a total, store the value: View.factsOf in replay/keyframe.go.
-//     Add a field to Life in internal/keyframe/keyframe.go, and read it back in Timeline.restore.
-//  3. If its reader looks back by a count or a time, both sides use one constant from internal/keyframe/kept.go.
-//  4. If only the tree of an old operation needs it, pin it instead, as internal/window/pin_removal.go does. The events of that
-//     operation's own time need nothing, because internal/window/story.go loads them.
-//  5. Add the question to ofMoment in internal/window/answers_test.go, or to ofMachine there. Use a run in which the fact is
+//     Add a field to Life in replay/keyframe/keyframe.go, and read it back in Timeline.restore.
+//  3. If its reader looks back by a count or a time, both sides use one constant from replay/keyframe/kept.go.
+//  4. If only the tree of an old operation needs it, pin it instead, as replay/window/pin_removal.go does. The events of that
+//     operation's own time need nothing, because replay/window/story.go loads them.
+//  5. Add the question to ofMoment in replay/window/answers_test.go, or to ofMachine there. Use a run in which the fact is
 //     several windows old, and see the test fail without your change.
-//  6. Raise indexVersion in internal/window/codec.go, and then update the golden file of TestIndexVersion.
+//  6. Raise indexVersion in replay/window/codec.go, and then update the golden file of TestIndexVersion.
 //
 // Then run these tests, and compare your command's output with and without RAFTSCOPE_WINDOW=1500:
 //
-//	go test -tags slow ./internal/window -run 'Windows|IndexVersion'
+//	go test -tags slow ./replay/window -run 'Windows|IndexVersion'
 
 // How much of the past a keyframe carries, besides all that is still open. Package keyframe has the limits that readers share.
 const (

@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 )
 
 // truncation keeps what the newest injected truncation has lost. Its result stays on the screen for any length of time.

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var defaultOptions = sync.OnceValue(func() *grammar.Cluster { return new(grammar.DefaultCluster()) })

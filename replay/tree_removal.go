@@ -7,7 +7,7 @@ import (
 )
 
 // The events make a truncation a cause of the entries that it removes. But it also ends their stories, so a tree turns that link
-// around. In a long run, internal/window/pin_removal.go loads what this file needs.
+// around. In a long run, replay/window/pin_removal.go loads what this file needs.
 
 // RemovedBy returns the disk operation that has truncated a copy of an entry, or is doing so. If every attempt has failed, it
 // returns the last one. Otherwise the result is the zero view, also for an entry that was compacted or overwritten.

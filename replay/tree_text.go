@@ -8,11 +8,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/diskwork"
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // Style says what the output of a tree contains.

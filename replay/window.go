@@ -5,7 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // A closure cannot be sent to another process. So a cluster's process is the test binary, which runs

@@ -13,9 +13,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/sidejobs/explore"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
 )

@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"raftscope"
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 var length = flag.Duration("length", 20*time.Second, "virtual time that each correct state machine must pass, like 1h")

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore/random"
+	"raftscope/replay/grammar"
 )
 
 // search runs random clusters with an app until one fails.

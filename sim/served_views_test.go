@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted/service"
+	"raftscope/replay/grammar"
 )
 
 func TestCallsOfHandlersAreExplained(t *testing.T) {

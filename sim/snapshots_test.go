@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
 )

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestBadUpgradesAreFound(t *testing.T) {

@@ -13,11 +13,11 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/planted/service"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 

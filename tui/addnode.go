@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // whyNoSnapshot explains why a new node gets entries although the leader has a snapshot. It is empty for all other commands.

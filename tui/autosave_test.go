@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 )
 
 func TestAFailingAutosaveStaysInTheHeader(t *testing.T) {

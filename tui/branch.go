@@ -4,8 +4,8 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/stops"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/walk"
 )
 

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // written returns a cockpit after two writes.

@@ -7,8 +7,8 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"

@@ -6,9 +6,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/save"
 )
 
 // plain returns the cockpit that raftscope opens without arguments.

@@ -6,9 +6,9 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"

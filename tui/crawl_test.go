@@ -12,9 +12,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

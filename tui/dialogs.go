@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/prompt"
 )

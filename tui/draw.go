@@ -9,9 +9,9 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane/messages"
 	"raftscope/tui/internal/prompt"

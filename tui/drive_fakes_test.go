@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

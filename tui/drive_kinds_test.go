@@ -8,10 +8,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/runtest"
-	"raftscope/internal/window"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/tui/internal/grid"
 )
 

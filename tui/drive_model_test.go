@@ -7,13 +7,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"

@@ -9,13 +9,13 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/stores/evidence"
 	"raftscope/internal/testing/race"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
 )
 
 // withPool lets the user of a source start branches and save them.

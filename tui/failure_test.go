@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 	"raftscope/internal/testing/servertest"
 )
 

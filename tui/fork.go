@@ -11,9 +11,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/habit"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/habit"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

@@ -11,7 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/memory"
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 )
 
 // TestHeaderLeavesRoom checks that the header always shows the moment and the state, even with

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )

@@ -14,12 +14,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
+	"raftscope/engine/kv"
 	"raftscope/internal/base/memory"
-	"raftscope/internal/grammar/habit"
-	"raftscope/internal/kv"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar/habit"
 )
 
 // hintCase is a line that gets a hint, after before has run.
@@ -266,7 +266,7 @@ func habitCases() (all []hintCase) {
 
 // hintsInSource returns the file of each string with a hint, in the packages whose messages the cockpit shows.
 func hintsInSource(t *testing.T) map[string]string {
-	all := repo.Strings(t, "tui", "engine", "internal/debugger", "internal/grammar", "replay")
+	all := repo.Strings(t, "tui", "engine", "internal/debugger", "replay/grammar", "replay")
 	maps.DeleteFunc(all, func(text, _ string) bool { return linesIn(text, hintPattern) == nil })
 	return all
 }

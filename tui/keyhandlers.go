@@ -7,9 +7,9 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

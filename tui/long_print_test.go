@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 func TestLongRunPrintsLikeAWholeOne(t *testing.T) {

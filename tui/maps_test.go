@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )

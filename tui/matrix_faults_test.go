@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/oracle"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/memory"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 func TestFullMemoryPauses(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/replay/load"

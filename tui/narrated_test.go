@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/habit"
+	"raftscope/replay/grammar/habit"
 )
 
 func TestNamedBreakpointsReadLikeThePrompt(t *testing.T) {

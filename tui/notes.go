@@ -7,8 +7,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/prompt"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 func TestNotesBelongToTheBranchesThatHaveTheirMoment(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/background"

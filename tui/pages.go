@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/keyframe"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"

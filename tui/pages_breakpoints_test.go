@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar/breaks"
 )
 
 // usersBreaks are hit during all kinds of waits. The scenario "breakpoints" sets the last one too.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
-	"raftscope/internal/truncation"
 	"raftscope/tui/internal/theme"
 )
 

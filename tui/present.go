@@ -1,7 +1,7 @@
 package tui
 
 import (
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/walk"
 )
 

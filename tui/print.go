@@ -10,9 +10,9 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/tui/internal/pane"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/pane"
 )
 

@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/background"
 )
 

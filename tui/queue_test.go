@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // queueWith returns a queue whose job has started.

@@ -9,13 +9,13 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

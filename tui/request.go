@@ -3,8 +3,8 @@ package tui
 import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )

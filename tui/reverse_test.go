@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/tier"
 )

@@ -6,9 +6,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
+	"raftscope/replay/grammar"
 )
 
 // TestScreens compares screens of real runs with the goldens, at all sizes that the layout

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 )
 
 // habitsFile has typed lines. Below each one, indented, is what it means or why it is refused.

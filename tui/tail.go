@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/breaks"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )

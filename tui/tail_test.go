@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

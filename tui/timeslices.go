@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // timeSlices cuts a run at a factor of real time into slices of virtual time, and says when each is due. A factor

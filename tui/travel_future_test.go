@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

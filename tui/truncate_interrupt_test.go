@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/truncation"
 	"raftscope/sm/catalog"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

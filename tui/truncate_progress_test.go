@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

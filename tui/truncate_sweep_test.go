@@ -12,11 +12,11 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/prompt"
 )
 

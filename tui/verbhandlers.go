@@ -7,10 +7,10 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"

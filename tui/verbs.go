@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/walk"

@@ -10,12 +10,12 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/search"
 )

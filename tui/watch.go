@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
 	"raftscope/tui/internal/place"

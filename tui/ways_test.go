@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/background"
 	"raftscope/tui/internal/pane"
 )

@@ -11,7 +11,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // disk slows down a real node's files as the embedded cluster's disk does. The

@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/kv"
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/kv"
 )
 
 // slowFSM is a state machine that follows the node's rules for the kind fsm. It skips the padding of large entries and

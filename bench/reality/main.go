@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func main() {

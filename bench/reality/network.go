@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // network is a TCP proxy between the real nodes. Raft's own transport dials a

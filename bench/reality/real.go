@@ -14,8 +14,8 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
+	"raftscope/replay/grammar"
 )
 
 // realCluster is hashicorp/raft on the wall clock: its own TCP transport, its own

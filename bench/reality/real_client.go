@@ -6,9 +6,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/kv"
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/replay/grammar"
 )
 
 // write has a client send a write, without waiting for the answer.

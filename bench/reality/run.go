@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // cluster carries out commands. There are two: realCluster and embeddedCluster.

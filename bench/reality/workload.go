@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // workload is one row of the comparison. Both clusters carry out the same

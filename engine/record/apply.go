@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // Limits for the proposals that wait for their entry. If raft refuses a command, and nobody waits for its future, it stays, and keeps

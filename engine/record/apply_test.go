@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 func commandsOf(r recording) (all []calls.Entry) {

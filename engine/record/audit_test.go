@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/engine/record/calls"
+	"raftscope/internal/sidejobs/join"
+	"raftscope/recorder/wire"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // When a batch is cut. What is not cut is lost if the process is killed.

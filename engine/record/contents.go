@@ -3,8 +3,8 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/payload"
 )
 
 // This file has the commands and the answers, which only tests record.

@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/payload"
 )
 
 // consuming is a state machine that answers with its command, and then overwrites it.

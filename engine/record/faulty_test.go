@@ -3,7 +3,7 @@ package record
 import (
 	"io/fs"
 
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/spool"
 	"raftscope/internal/testing/disktest"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 )

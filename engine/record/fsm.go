@@ -6,7 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // heartbeat is a request that raft handles on a goroutine of the transport, at the same time as others. A life reuses them.

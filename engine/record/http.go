@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // incoming is the request that is offered to raft's main goroutine, or that it handles. There is only one at a time, see

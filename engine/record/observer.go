@@ -7,8 +7,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/gocmd/plug"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/plug"
 )
 
 // attach begins to observe raft, and to pass requests to it. Raft's goroutines start before NewRaft returns. So the logger calls

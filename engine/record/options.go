@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/spool"
 )
 
 // Options say what a Recorder keeps. The zero value is safe in production, and keeps no keys or values.

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/sidejobs/gocmd/plug"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/plug"
 )
 
 // panicDelayMax is how long a panic waits for the disk.

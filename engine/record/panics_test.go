@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/payload"
 )
 
 // scripted is a state machine whose responses come from a function.

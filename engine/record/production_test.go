@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/spool"
 	"raftscope/internal/testing/disktest"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"

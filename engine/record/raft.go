@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/gocmd/plug"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/plug"
 )
 
 // NewRaft is raft.NewRaft, and records the server that it starts until that shuts down. You can call it several times, for other

@@ -20,7 +20,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 	"raftscope/internal/testing/tier"
 )
 
@@ -32,8 +32,8 @@ func TestDependencies(t *testing.T) {
 		must(t, err)
 		return strings.Fields(string(out))
 	}
-	allowed := append(list("github.com/hashicorp/raft", "raftscope/internal/sidejobs/servers/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap",
-		"raftscope/internal/sidejobs/gocmd/plug", "raftscope/internal/sidejobs/servers/payload", "raftscope/internal/sidejobs/servers/testrec")
+	allowed := append(list("github.com/hashicorp/raft", "raftscope/engine/record/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap",
+		"raftscope/engine/record/plug", "raftscope/engine/record/payload", "raftscope/internal/sidejobs/servers/testrec")
 	for _, p := range list(".") {
 		if !slices.Contains(allowed, p) || strings.Contains(p, "bolt") || strings.Contains(p, "catalog") {
 			t.Errorf("it depends on %s", p)

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // sampleBlock is how many consecutive entries sampling takes or leaves out together.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 )

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // Raft reports a shutdown before its goroutines have ended. They can still store entries and respond, and clients get their errors

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // snapshots is the part of a life that knows which snapshots raft writes and restores.

@@ -15,9 +15,9 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/base/wire"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 	"raftscope/internal/testing/disktest"
+	"raftscope/recorder/wire"
 )
 
 // solo is a cluster of one recorded server in virtual time, for tests of what happens to its recording.

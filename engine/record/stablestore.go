@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // Keys in raft's stable store (raft.go).

@@ -3,7 +3,7 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // readState returns what a server knows before raft starts. It reads one entry, however long the log is. It ignores errors, because

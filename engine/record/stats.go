@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/spool"
 )
 
 const (

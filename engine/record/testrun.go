@@ -6,9 +6,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/payload"
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/payload"
+	"raftscope/engine/record/spool"
 )
 
 // The methods in this file are for "raftscope go test". Its recorders record one server at a time.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/sidejobs/gocmd/plug"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
+	"raftscope/engine/record/plug"
 )
 
 // This file has what only "raftscope go test" records.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // slowPause is the least time between two reports of a slow write. On a slow disk, all writes are slow.

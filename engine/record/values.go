@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/strip/clip"
+	"raftscope/engine/record/calls"
+	"raftscope/recorder/strip/clip"
 )
 
 // Limits of one record. They keep a batch below calls.BatchMax, and are far above what a real cluster has.

@@ -17,12 +17,12 @@ import (
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
 	"raftscope/tui"
 )
 

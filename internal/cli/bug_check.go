@@ -13,9 +13,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/source"
+	"raftscope/replay/grammar"
 )
 
 // scenario returns the bug with its scenario. A file of the same name in the working folder must not replace that.

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestBugCheck(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/base/crash"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/tui"
 )

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // wantCached starts raftscope for something else, and then counts the indexes and joined recordings.

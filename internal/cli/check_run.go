@@ -15,10 +15,10 @@ import (
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

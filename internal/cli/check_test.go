@@ -11,14 +11,14 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/recorder/wire"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
+	"raftscope/replay/save"
 )
 
 const violations = "../../testdata/violations"

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/replay/load"
 	"raftscope/tui"
 )

@@ -22,11 +22,11 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/source"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
 	"raftscope/tui"
 )
 

@@ -16,11 +16,11 @@ import (
 
 	"raftscope"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui"
 )

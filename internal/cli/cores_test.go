@@ -5,10 +5,10 @@ import (
 	"runtime"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 )
 

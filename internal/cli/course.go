@@ -16,8 +16,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
+	"raftscope/replay/grammar"
 )
 
 // noLesson is the position in a course that stands for its list of lessons.

@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save/kept"
-	"raftscope/internal/strip/clip"
+	"raftscope/recorder/strip/clip"
+	"raftscope/replay/save/kept"
 	"raftscope/tui"
 )
 

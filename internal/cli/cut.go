@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

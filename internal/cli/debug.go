@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
 	"raftscope/internal/scenario"
-	"raftscope/internal/window"
 	"raftscope/recorder"
+	"raftscope/replay/window"
 )
 
 func newDebug(s streams) *cobra.Command {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/tui"
 )
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // TestDocsClusterOptions compares the table of cluster options with their declarations. With -update, it writes the table.

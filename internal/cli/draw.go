@@ -12,8 +12,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

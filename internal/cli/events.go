@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

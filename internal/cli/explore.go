@@ -16,12 +16,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/sidejobs/explore/random"
+	"raftscope/replay/grammar"
 )
 
 // exploreFolder begins the name of the default folder for results.

@@ -7,9 +7,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/sidejobs/export/html"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // exportHTML writes a page for a browser.

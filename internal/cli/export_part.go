@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -10,11 +10,11 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/sidejobs/export"
-	"raftscope/internal/sidejobs/servers/join"
-	"raftscope/internal/strip/clip"
+	"raftscope/internal/sidejobs/join"
+	"raftscope/recorder/strip/clip"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 func exportRecording(ctx context.Context, j *exportJob) (next string, err error) {

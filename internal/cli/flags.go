@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // addNumber adds a flag for a whole number. The help names its current value as the default, unless that is zero.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/replay"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 )
 

@@ -16,10 +16,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // printHandout runs a lesson and prints it as Markdown. The logs are pictures in a folder, or text if there is none.

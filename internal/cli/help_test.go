@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/paper"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui"
 )
 

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 func newHistory(s streams) *cobra.Command {

@@ -14,9 +14,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // rerunMax is how long the commands of a homework may run, in real time. A few bytes can ask for years of virtual time.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 func TestUnsolvedHomeworkNamesItsOtherBranches(t *testing.T) {

@@ -16,8 +16,8 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/replay"
+	"raftscope/replay/dqlite"
 )
 
 // dqliteFormat is the name of dqlite's traces as a format.

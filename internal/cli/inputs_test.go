@@ -17,12 +17,12 @@ import (
 
 	"raftscope/internal/base/datadir"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/incident"
 	"raftscope/internal/sidejobs/incident/serverlog"
 	"raftscope/internal/stores/archive"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 const (

@@ -9,10 +9,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

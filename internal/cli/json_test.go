@@ -13,10 +13,10 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/rundiff"
-	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/sidejobs/export/ndjson"
 	"raftscope/replay"
+	"raftscope/replay/dqlite"
 	"raftscope/replay/rules"
 )
 

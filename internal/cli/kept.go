@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save/kept"
+	"raftscope/replay/save/kept"
 )
 
 func keptRuns() kept.Dir { return kept.Dir(fsutil.StatePath("runs")) }

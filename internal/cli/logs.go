@@ -11,8 +11,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/scenario"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 func newLogs(s streams) *cobra.Command {

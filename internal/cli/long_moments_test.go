@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // sameInWindows runs some commands on a whole run, and twice with tiny windows: to build the index, and to use it.

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/tuitest"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 func TestNoWorkIsLost(t *testing.T) {

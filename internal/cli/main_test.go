@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui"

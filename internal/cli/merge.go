@@ -14,10 +14,10 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/save/replace"
+	"raftscope/replay/save/replace"
 )
 
 // writeOutput makes the file of --output: see replace.File. If it sets an old file aside, it says so on w.

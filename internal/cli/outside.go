@@ -15,11 +15,11 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/stores/archive"
 	"raftscope/internal/stores/store"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // reach collects what a scenario, a course or a recording reads outside its own folder. Anybody may have written it, and what it

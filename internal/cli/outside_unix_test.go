@@ -13,7 +13,7 @@ import (
 
 	"github.com/creack/pty"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui"
 )
 

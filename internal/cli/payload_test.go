@@ -19,12 +19,12 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"raftscope/engine/record"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // markedScenario has marked keys and values wherever the language takes text. Package strip tests each verb.

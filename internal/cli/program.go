@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // This file has what differs in a user's own program, which has called sim.Use.

@@ -13,8 +13,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/window"
 	"raftscope/replay/load"
+	"raftscope/replay/window"
 )
 
 // showLine keeps a line of progress up to date, once the work has taken a second. If w is no terminal, it shows nothing.

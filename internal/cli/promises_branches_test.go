@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
 	"raftscope/recorder"
+	"raftscope/replay/grammar"
 )
 
 // recordFlags are the flags for recording a run.

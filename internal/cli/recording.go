@@ -11,12 +11,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/notes"
 	"raftscope/replay/load"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // eventsAhead is how far a scan reads beyond --to. That is about half a second of the heaviest load.

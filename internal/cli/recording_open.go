@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"raftscope/engine"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // needs is what a command needs of a run. The zero value takes any run.

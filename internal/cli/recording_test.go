@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/tier"
+	"raftscope/recorder/wire"
 )
 
 const keptRecording = "../../testdata/recordings/v1.rsc"

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 )
 
 func TestLastLinesSayEitherKeptOrNot(t *testing.T) {

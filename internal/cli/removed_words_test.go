@@ -10,9 +10,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/save"
 )
 
 const removedWords = "testdata/removed-words/"

@@ -19,10 +19,10 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 func newReport(s streams) *cobra.Command {

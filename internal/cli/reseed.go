@@ -13,8 +13,8 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 )
 
 // reseedMax is the highest seed that --reseed tries.

@@ -5,8 +5,8 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // saved returns what the input has besides its events, and warns if that is unreadable. It is empty for traces and the

@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 	"raftscope/tui"
 )
 

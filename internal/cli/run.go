@@ -15,8 +15,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 )
 
 // verifyMax is the largest number of runs for --verify and --schedules.

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // addToRun adds --seed and --clock. People also try the cockpit's other cluster flags with run. Those are hidden, and only exist

@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 )
 
 const (

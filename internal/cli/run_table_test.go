@@ -12,9 +12,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 const shortLoad = "cluster seed=5 leader=n1\nrun until leader timeout=3s\nclient rate=20 set=1\nadvance 500ms\nexpect leader n1\n"

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/save"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/save"
 )
 
 const hungWrite = "cluster nodes=1\nrun until leader ; advance 100ms\ndelay fsm n1 by=4m\nwrite n1 set x 1\n"

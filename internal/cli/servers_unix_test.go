@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/tui"
 )
 

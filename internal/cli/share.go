@@ -10,10 +10,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/scenario"
 	"raftscope/recorder"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 func newShare(s streams) *cobra.Command {

@@ -16,9 +16,9 @@ import (
 	"github.com/creack/pty"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/notes"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
+	"raftscope/replay/grammar/notes"
 	"raftscope/tui"
 )
 

@@ -9,9 +9,9 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // troubled has all kinds of calls, a lost write, a crash, snapshots and wrong data. In the middle, a known bug breaks a safety rule

@@ -19,9 +19,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
 	"raftscope/tui"
 )
 

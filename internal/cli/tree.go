@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

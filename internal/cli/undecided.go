@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/replay"
 	"raftscope/replay/frames"
+	"raftscope/replay/grammar"
 )
 
 // errUndecided is returned by a subcommand that has found no violation, and has already printed why that proves nothing.

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/recorder/wire"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 const (

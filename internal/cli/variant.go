@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 )
 
 // The flags that change a scenario's cluster.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 func TestWaitsSayWhatALongRunCannotDecide(t *testing.T) {

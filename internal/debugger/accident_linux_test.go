@@ -7,8 +7,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/grammar"
 )
 
 // pidOf returns the process of a cluster. Its number is in the name of its folder.

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package debugger
 import (
 	"math/rand/v2"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/replay"
 )
 

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
 	"raftscope/recorder"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 )
 
 // retryAfter is the pause after a failure. Each attempt writes the whole run.

@@ -7,12 +7,12 @@ import (
 	"sync/atomic"
 
 	"raftscope/internal/explain/rundiff"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 )
 

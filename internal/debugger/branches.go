@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/save"
+	"raftscope/replay/save"
 )
 
 // Branch returns the branch with a number.

@@ -8,11 +8,11 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
 )
 
 // Breakpoints is the one list for all branches and all moments.

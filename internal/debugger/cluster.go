@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/base/awake"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

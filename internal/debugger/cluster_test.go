@@ -11,7 +11,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func TestMain(m *testing.M) {

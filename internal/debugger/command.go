@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/grammar/resolve"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/rundiff"
-	"raftscope/internal/save"
+	"raftscope/replay/save"
 )
 
 // ErrOneBranch means that there is nothing to compare.

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Continue goes forward through the recorded events, to where a breakpoint or the condition until would have stopped the

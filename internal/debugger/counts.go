@@ -1,8 +1,8 @@
 package debugger
 
 import (
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // Only the cluster knows all matches of a fault rule. Its counts go to the run, where every view finds them: see facts.MatchesOf.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/stops"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

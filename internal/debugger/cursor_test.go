@@ -4,10 +4,10 @@ import (
 	"reflect"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // cursorAt returns a cursor after some events of a recording.

@@ -6,10 +6,10 @@ import (
 	"math"
 	"slices"
 
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/replay"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // Config says what a Debugger opens.

@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

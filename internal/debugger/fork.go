@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/save"
 	"raftscope/replay"
+	"raftscope/replay/save"
 )
 
 // Why the user cannot act.

@@ -3,8 +3,8 @@ package debugger
 import (
 	"context"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // This file has the waits that begin in the past, and may end after the present.

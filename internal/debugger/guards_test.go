@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"raftscope/internal/base/progress"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/save"
 )
 
 // These tests are about rules that only matter while a cluster wakes, or for an unread branch.

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

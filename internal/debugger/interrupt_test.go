@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/grammar"
 )
 
 // impatient is a context that ends within a stage. It looks at the meter whenever the work looks at it, so no timer decides where.

@@ -12,9 +12,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

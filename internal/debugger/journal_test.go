@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 	"raftscope/sm"
 )
 

@@ -4,11 +4,11 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/frames"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 )
 
 // The copy is up to date although the cockpit has only reported the first timeline.

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -3,8 +3,8 @@ package debugger
 import (
 	"slices"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // missing is a branch of the opened file that has no events here. Nobody can go to it, but its notes are listed, and it goes into

@@ -9,17 +9,17 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

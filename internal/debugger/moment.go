@@ -3,8 +3,8 @@ package debugger
 import (
 	"sort"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

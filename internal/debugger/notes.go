@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
 )
 
 // Notes returns the notes of all branches. Their numbers are their positions, from 1.

@@ -9,11 +9,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
 	"raftscope/internal/scenario"
 	"raftscope/internal/source"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
 )
 
 // Origin is the header of the recording that a run comes from. It says whether the run's commands can run again.

@@ -7,9 +7,9 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // An outline is the text of a user's notes and commands. It needs no events and little room, so it can be written when a

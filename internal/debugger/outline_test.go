@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/save/kept"
 )
 
 // replayingLong returns a user who has put a note on the long recording long.rsc, which has no private copy.

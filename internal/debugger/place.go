@@ -1,7 +1,7 @@
 package debugger
 
 import (
-	"raftscope/internal/grammar/notes"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 )
 

@@ -14,10 +14,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/human"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // Options say how the clusters of a pool run.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/internal/save"
+	"raftscope/replay/save"
 )
 
 // receipts say what some bytes contain, so that a Check need not decode a file that the cockpit has written or opened. They know

@@ -14,10 +14,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/save"
-	"raftscope/internal/save/replace"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/replay/save/replace"
 	"raftscope/sm"
 )
 

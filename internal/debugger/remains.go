@@ -3,8 +3,8 @@ package debugger
 import (
 	"context"
 
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
 )
 
 // Remains is what the automatic copy has of a cockpit that has ended.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // With repeats the current branch with other options of the cluster, as a new branch. Its commit fills in the comparison.

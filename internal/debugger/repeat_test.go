@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
 )
 
 // A repeated run has its own cluster line, which its recording and its journal must keep.

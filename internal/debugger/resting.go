@@ -6,7 +6,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/crash"
-	"raftscope/internal/save"
+	"raftscope/replay/save"
 )
 
 // The recording of a branch outlasts its cluster. The next cluster appends to it, or else the pool closes it.

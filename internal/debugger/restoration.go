@@ -9,9 +9,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

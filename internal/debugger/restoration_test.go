@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // forkedUser returns a user on branch 2, whose first branch has run a line that the second one lacks.

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // restoring is the part of a saved investigation that depends on the events.

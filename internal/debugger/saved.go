@@ -6,9 +6,9 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // Nothing remembers that work is saved, because a file can be replaced, cut or damaged at any time. The debugger only remembers

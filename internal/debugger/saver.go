@@ -11,14 +11,14 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/save/replace"
 	"raftscope/internal/scenario"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
+	"raftscope/replay/save/replace"
+	"raftscope/replay/window"
 )
 
 // Saver writes the recordings that the user asks for in the cockpit. That of a Pool also lists scenarios and shared lines.

@@ -15,9 +15,9 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // StoryEnd ends the name of a file that gets a scenario instead of a recording.

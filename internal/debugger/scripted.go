@@ -3,9 +3,9 @@ package debugger
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
 )
 
 // A scenario must give the same events as a run of its file, and a command that has stopped halfway cannot continue. So only the

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/crash"
-	"raftscope/internal/window"
 	"raftscope/recorder"
+	"raftscope/replay/window"
 )
 
 // On a busy computer, copying a large file would delay the first frame by a tenth. So that frame gets a head start.

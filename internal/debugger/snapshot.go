@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 )
 
 // Snapshot returns the investigation as a file stores it. It shares nothing that changes later.

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -2,9 +2,9 @@ package debugger
 
 import (
 	"raftscope/internal/explain/stops"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Step advances to the next stop. At the present, the cluster runs until there.

@@ -1,9 +1,9 @@
 package debugger
 
 import (
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // tail is the search through the new events of a followed recording, while the user is at its end. A hit only stops the cursor:

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // BenchmarkTravel runs a load, and measures each step of a user who then acts and goes back. Run one case in a process, with

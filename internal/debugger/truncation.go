@@ -1,11 +1,11 @@
 package debugger
 
 import (
+	"raftscope/engine/truncation"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // LateTruncation is what it means if the wait for a truncation times out.

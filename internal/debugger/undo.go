@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // Undo has no history of its own. It starts a branch before an action, and the undone future stays as the parent. Redo moves along

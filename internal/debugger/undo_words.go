@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // undoneWords returns what to call an action after "undid" or "redid". A user who chose it from a menu has never typed its

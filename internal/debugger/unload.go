@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // A branch takes a process, and up to three windows of events. So one that the user has left becomes unread, like one from a file:

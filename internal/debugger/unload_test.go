@@ -11,12 +11,12 @@ import (
 	"testing"
 	"weak"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -10,10 +10,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

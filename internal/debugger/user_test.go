@@ -13,14 +13,14 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/save/kept"
 	"raftscope/internal/testing/runtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
+	"raftscope/replay/save/kept"
+	"raftscope/replay/window"
 )
 
 // user is the smallest client of a Debugger. It runs each task at once, and remembers what it has been told.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestVanishedFilesEndNoBranch(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/crash"
 	"raftscope/internal/base/progress"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

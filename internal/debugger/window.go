@@ -3,9 +3,9 @@ package debugger
 import (
 	"context"
 
-	"raftscope/internal/window"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 )
 

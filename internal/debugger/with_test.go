@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/save"
 )
 
 // experimenter returns a user of a settled cluster, with its leader and a follower.

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 )
 
 // work passes the investigation from the Debugger to the goroutines that write it.

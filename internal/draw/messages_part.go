@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

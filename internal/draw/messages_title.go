@@ -4,8 +4,8 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

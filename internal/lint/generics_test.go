@@ -21,7 +21,7 @@ import (
 // through unexported fields. Half of all packages import replay, so one such field slows the whole build.
 func TestImportersCompileNoGenericMethods(t *testing.T) {
 	tier.OneShard(t)
-	for _, path := range []string{"raftscope/replay", "raftscope/internal/base/wire"} {
+	for _, path := range []string{"raftscope/replay", "raftscope/recorder/wire"} {
 		scope := compiledPackage(t, path).Scope()
 		seen := map[types.Type]bool{}
 		var visit func(typ types.Type, owner string)

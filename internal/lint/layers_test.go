@@ -28,22 +28,22 @@ var layers = []layer{
 		"They decide which commands a cluster gets: a user's, a file's or random ones.",
 	},
 	{
-		"cluster", []string{"engine", "internal/app", "internal/kv", "internal/sidejobs/servers", "internal/sidejobs/gocmd"},
+		"cluster", []string{"engine", "engine/app", "engine/kv", "internal/sidejobs/servers", "internal/sidejobs/gocmd"},
 		"It runs raft or records a real server, and turns raft's calls into events.",
 	},
 	{
 		"readers", []string{
-			"internal/explain", "internal/draw", "internal/sidejobs/export", "internal/sidejobs/incident", "internal/window", "internal/save", "internal/source",
-			"internal/truncation", "internal/stores",
+			"internal/explain", "internal/draw", "internal/sidejobs/export", "internal/sidejobs/incident", "replay/window", "replay/save", "internal/source",
+			"engine/truncation", "internal/stores",
 		},
 		"They explain, draw and save runs of any length, and read servers' files and raft's source.",
 	},
 	{
-		"timeline", []string{"replay", "internal/grammar", "internal/faultlist", "internal/keyframe", "internal/loader", "internal/sidejobs/dqlite"},
+		"timeline", []string{"replay", "replay/grammar", "replay/faultlist", "replay/keyframe", "internal/loader", "replay/dqlite"},
 		"It derives the state at any moment from events, checks the invariants, and parses commands.",
 	},
 	{
-		"events", []string{"sm", "recorder", "internal/strip", "internal/base"},
+		"events", []string{"sm", "recorder", "recorder/strip", "internal/base"},
 		"It defines operations, their events and the file format, and has the basic helpers.",
 	},
 }

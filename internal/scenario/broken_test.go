@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // breaking returns a scenario in which a follower commits entries that no leader has committed. It

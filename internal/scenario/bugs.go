@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // bugSeedMax is the highest seed that a bug's scenario gets after its own. Any change to raft can change who wins an

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"raftscope/engine"
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 	"raftscope/internal/base/fsutil"
 )
 

@@ -14,10 +14,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -7,8 +7,8 @@ import (
 	"iter"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"

@@ -11,13 +11,13 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -7,9 +7,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/stores/evidence"
+	"raftscope/replay/grammar"
 )
 
 // FromFiles returns a cluster with a node for each server, and the commands that start it from copies of

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

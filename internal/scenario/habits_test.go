@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 const ledByN1 = "cluster leader=n1\nrun until leader\n"

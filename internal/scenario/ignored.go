@@ -3,9 +3,9 @@ package scenario
 import (
 	"slices"
 
-	"raftscope/internal/app"
-	"raftscope/internal/window"
+	"raftscope/engine/app"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

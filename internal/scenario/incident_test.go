@@ -12,10 +12,10 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/repo"
+	"raftscope/replay/grammar"
 )
 
 // stores is a folder with three files of another application, and a scenario that starts from them.

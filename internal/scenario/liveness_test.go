@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

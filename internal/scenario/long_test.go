@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // aboutThePast names machines that both processes have forgotten, if windows are tiny.

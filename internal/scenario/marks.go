@@ -7,9 +7,9 @@ import (
 	"sort"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"raftscope/internal/explain/health"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Measured is what Measure has found out about one scenario.

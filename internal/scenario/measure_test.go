@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/grammar"
 )
 
 func TestMeasureKeepsFinishedRuns(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // memberOptions are clusters for membership changes.

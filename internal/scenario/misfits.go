@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // typedAct is the engine.Act of a command in a file.

@@ -10,10 +10,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/grammar"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // print runs a print command.

@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // The timeline must never call a command refused that ran, and it must know each refused fault.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestTranscriptCountsRepeats(t *testing.T) {

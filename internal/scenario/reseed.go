@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"math"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // NoSeedError says that a scenario fails with all seeds that were tried.

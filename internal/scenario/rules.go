@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // cleared names the rules that a command has removed and that never matched.

@@ -12,7 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/app"
+	"raftscope/engine/app"
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
@@ -21,12 +22,11 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/paper"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
-	"raftscope/internal/truncation"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
+	"raftscope/replay/save"
 )
 
 // loaded reads a recording and returns it with its digest.

@@ -13,11 +13,11 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestMain(m *testing.M) {

@@ -10,7 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Schedules runs a scenario with n schedules: the same seed, and so the same network, disks and timeouts, but other

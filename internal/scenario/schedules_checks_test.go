@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // A run only counts for the checks that it has reached, in whichever order the runs come.

@@ -6,8 +6,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/window"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/window"
 )
 
 // ShareLine returns the line for a journal, with the notes up to its moment. It runs the journal, because a run does not say which commands

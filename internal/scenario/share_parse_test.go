@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // kept are lines that people may have in their chats. They must always mean the same. Never update them.

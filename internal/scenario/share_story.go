@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/notes"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 )
 

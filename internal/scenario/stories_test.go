@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // The tests only run a few random stories of each kind. .ci/long runs more of them.

@@ -13,13 +13,13 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

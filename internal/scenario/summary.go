@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

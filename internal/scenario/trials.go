@@ -8,7 +8,7 @@ import (
 	"iter"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // trial is one of many runs of a scenario. A command that stops the run is a result: see Verdict.Stopped.

@@ -3,7 +3,7 @@ package scenario
 import (
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Unfinished returns what a scenario needs instead of a command that timed out or was interrupted: what

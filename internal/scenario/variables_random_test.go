@@ -10,14 +10,14 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/load"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 var corruptSeeds = flag.Int("corrupt-seeds", 12, "how many clusters TestRandomCorruptions runs")

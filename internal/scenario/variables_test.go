@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
+	"raftscope/sm/raftvar"
 )
 
 func needsRepeatableRuns(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // onStage runs lines after enginetest.Stage.
@@ -43,7 +43,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 		_, isPlan := c.(grammar.Truncate) // its commands are recorded instead
 		want := !isPlan && grammar.VerbOf(c).Class != grammar.QueryClass
 		if slices.Contains(texts, c.String()) != want {
-			t.Errorf("the run has recorded %q. Correct its class, or EventText in internal/grammar/effect.go", texts)
+			t.Errorf("the run has recorded %q. Correct its class, or EventText in replay/grammar/effect.go", texts)
 		}
 		if _, timed := c.(grammar.Timed); timed && !slices.ContainsFunc(texts, grammar.IsExpiry) {
 			t.Errorf("%s never ends. Undo it in engine/internal/cluster/effects.go", c)

@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // Verdict is the result of a run. Use OK to decide whether it passed: no single field says that.

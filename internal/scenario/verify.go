@@ -8,9 +8,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package scenario
 import (
 	"errors"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // CheckClock refuses a scenario on the wall clock that needs virtual time. Run calls it first, so that

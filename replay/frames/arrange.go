@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 )
 
 // arrange takes all frames in the order of the file, and reports missing and repeated events.

@@ -2,7 +2,7 @@ package frames
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

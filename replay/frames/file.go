@@ -5,7 +5,7 @@ import (
 	"io"
 	"os"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

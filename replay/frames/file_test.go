@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/heaptest"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -3,7 +3,7 @@ package frames
 import (
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 )
 
 // openIndex lists the frames, from the index if possible, or else from the frames themselves. A

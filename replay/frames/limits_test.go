@@ -12,10 +12,10 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

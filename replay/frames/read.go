@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"sort"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

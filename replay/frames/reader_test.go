@@ -9,10 +9,10 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

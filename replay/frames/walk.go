@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 )
 
 const (

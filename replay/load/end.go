@@ -3,8 +3,8 @@ package load
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"

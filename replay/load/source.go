@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"raftscope/internal/base/wire"
+	"raftscope/recorder/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"

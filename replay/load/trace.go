@@ -11,8 +11,8 @@ import (
 
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/recorder"
+	"raftscope/replay/dqlite"
 	"raftscope/sm"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/sidejobs/dqlite"
+	"raftscope/replay/dqlite"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/persist"
 	"raftscope/internal/testing/heaptest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
+	"raftscope/replay/persist"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

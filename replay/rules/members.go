@@ -3,7 +3,7 @@ package rules
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"raftscope/internal/base/persist"
+	"raftscope/replay/persist"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/raftvar"
+	"raftscope/sm/raftvar"
 )
 
 // Tampering is how a user has put raft into a state that it cannot reach by itself. Nothing that goes wrong after that shows a bug.

@@ -3,8 +3,8 @@ package rules
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // An override can only break certain rules. A changed variable or a term with a second leader can break any of them, on any node and

@@ -3,8 +3,8 @@ package catalog
 import (
 	"slices"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/sm"
+	"raftscope/sm/diskwork"
 )
 
 // DiskWork is the wording for the disk operations of a kind, in sentences and on screens.
@@ -19,14 +19,14 @@ type DiskWork struct {
 //
 //  1. Describe its states, like Compact in sm/catalog/disk.go, and add it to the list: all in sm/catalog/doc.go.
 //     If it waits in a state with a new name, add the name to internal/explain/narrate/waitstate.go.
-//  2. If it is a disk operation, add it to diskKinds, and its words to byKind in internal/base/diskwork/diskwork.go.
+//  2. If it is a disk operation, add it to diskKinds, and its words to byKind in sm/diskwork/diskwork.go.
 //     Fault rules, menus and labels read both tables.
 //  3. Report it where raft makes the call, as engine/probe/deleterange.go does. For real servers, also record the call in
-//     engine/record, in the format of internal/sidejobs/servers/calls.
+//     engine/record, in the format of engine/record/calls.
 //  4. Say what it waits for on the simulated disk, in engine/internal/cluster/diskqueue.go.
 //  5. If it changes a log, tell the timeline and the invariants: replay/take.go and replay/rules/diskop.go.
 //  6. Explain it in internal/explain/narrate, and in internal/explain/latency if a write can wait for it.
-//  7. If a tree needs the operation long after it has finished, pin it, as internal/window/pin_removal.go does.
+//  7. If a tree needs the operation long after it has finished, pin it, as replay/window/pin_removal.go does.
 //  8. Add a scenario that reaches every state.
 //
 // This lists the files that treat one such kind specially:

@@ -6,7 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // setAddress gives a node the address of its next lives.

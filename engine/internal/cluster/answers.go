@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
+	"raftscope/replay/grammar"
 )
 
 // App.Next runs in the cluster's process, so it gets the real answers, and no recording needs to hold them.

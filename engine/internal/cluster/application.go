@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/replica"
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // application is what the nodes run on top of raft: builtIn, or a userApp.

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

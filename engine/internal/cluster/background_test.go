@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -15,7 +15,7 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/engine/probe"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

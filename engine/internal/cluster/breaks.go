@@ -1,11 +1,11 @@
 package cluster
 
 import (
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
 )
 
 // watch checks each event for breakpoints and for the condition of `run until`, at the end of its

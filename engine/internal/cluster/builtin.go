@@ -9,11 +9,11 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
 	"raftscope/internal/stores/evidence"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"math"
 
-	"raftscope/internal/keyframe"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 )
 

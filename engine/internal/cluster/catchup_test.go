@@ -9,8 +9,8 @@ import (
 
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -11,10 +11,10 @@ import (
 
 	"raftscope/engine/internal/replica"
 	"raftscope/engine/internal/tap"
+	"raftscope/engine/kv"
 	"raftscope/engine/probe"
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

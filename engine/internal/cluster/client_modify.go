@@ -3,8 +3,8 @@ package cluster
 import (
 	"fmt"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

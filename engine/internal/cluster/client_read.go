@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -12,10 +12,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

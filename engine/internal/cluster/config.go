@@ -3,7 +3,7 @@ package cluster
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // configOf returns raft's options, without LocalID and Logger, which differ per node.

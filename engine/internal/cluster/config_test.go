@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // The grammar may not import raft, so this test compares its defaults with raft's.

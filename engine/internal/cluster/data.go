@@ -11,8 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/kv"
 	"raftscope/engine/probe"
-	"raftscope/internal/kv"
 )
 
 // With fsm=disk, a state machine keeps its data in the node's folder, so that it shares the fate of

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/engine/kv"
 	"raftscope/engine/probe"
-	"raftscope/internal/kv"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"

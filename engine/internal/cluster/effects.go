@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // effect is what a fault or a client does to one part of the cluster, like one direction of a link.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Faults compose by one rule: each part of the cluster obeys the newest command whose time is not up.

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

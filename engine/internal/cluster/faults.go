@@ -5,8 +5,8 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

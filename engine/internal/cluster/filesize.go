@@ -1,8 +1,8 @@
 package cluster
 
 import (
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
 	"raftscope/sm/catalog"
 )
 

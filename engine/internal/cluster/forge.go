@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"os"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"

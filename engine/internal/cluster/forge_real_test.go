@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/forge"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"

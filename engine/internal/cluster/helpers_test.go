@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

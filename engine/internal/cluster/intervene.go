@@ -8,10 +8,10 @@ import (
 
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // busyMax is how long an intervention waits for a raft that is starting or busy.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 )
 
 // Another program can delete a node's files during a run, as a cleaner of temporary files does. No error tells us that:

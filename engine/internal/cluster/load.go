@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
 )
 
 // openLog opens the node's database.

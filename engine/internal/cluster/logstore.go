@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/sm/catalog"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/probe"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"iter"
 
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

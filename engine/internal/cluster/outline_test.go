@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

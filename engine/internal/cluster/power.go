@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app/nodedir"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/forge"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/planted"

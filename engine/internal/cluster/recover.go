@@ -9,10 +9,10 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// The modules in the folder releases build raftscope with older versions of raft. This file has
+// The modules in internal/testing/releases build raftscope with older versions of raft. This file has
 // everything that those lack.
 
 // currentTerm returns a node's term. Raft.CurrentTerm is new in v1.7.2, and much cheaper than Stats.

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 // checkReload refuses options that raft would refuse on any node. So a command changes all of its nodes, or none.

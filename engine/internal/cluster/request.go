@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
+	"raftscope/engine/kv"
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // addNode creates a node that has not started yet.

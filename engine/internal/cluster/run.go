@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Errors of commands.

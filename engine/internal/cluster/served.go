@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/engine/app"
+	"raftscope/engine/app/oneserver"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app"
-	"raftscope/internal/app/oneserver"
 	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )

@@ -9,9 +9,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
+	"raftscope/engine/app/oneserver"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/app"
-	"raftscope/internal/app/oneserver"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

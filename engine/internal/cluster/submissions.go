@@ -8,10 +8,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/tap"
 	"raftscope/engine/probe"
-	"raftscope/internal/app"
 	"raftscope/sm/catalog"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/hashicorp/raft"
 	bolterrors "go.etcd.io/bbolt/errors"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/testing/tier"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine/probe"
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

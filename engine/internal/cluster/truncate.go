@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/grammar"
-	"raftscope/internal/truncation"
+	"raftscope/engine/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

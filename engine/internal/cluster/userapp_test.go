@@ -14,7 +14,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

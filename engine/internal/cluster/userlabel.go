@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
+	"raftscope/engine/kv"
 	"raftscope/internal/base/human"
-	"raftscope/internal/kv"
 )
 
 func (u *userApp) describe(data []byte) string {

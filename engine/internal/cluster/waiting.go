@@ -8,10 +8,10 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/wire"
-	"raftscope/internal/window"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

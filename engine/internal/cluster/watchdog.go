@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/source"
 	"raftscope/sm/catalog"

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app"
 	"raftscope/internal/base/awake"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftscope/engine/internal/protocol"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // lender returns the function for cluster.Options.Lender. Under Delve, no session listens. On the wall clock, events come in

@@ -7,7 +7,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Work is an estimate of how long it takes to repeat a run. Unlike real time, it is the same in every

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // errOutput: the session no longer reads the output.

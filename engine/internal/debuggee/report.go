@@ -13,7 +13,7 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/memory"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // report writes the events so far and a status.

@@ -15,8 +15,8 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/grammar"
 	"raftscope/recorder"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,11 +7,11 @@ import (
 	"runtime"
 	"time"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/internal/rawio"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/app"
 	"raftscope/internal/base/datadir"
 )
 

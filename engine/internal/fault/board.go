@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

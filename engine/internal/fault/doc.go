@@ -18,9 +18,9 @@
 //
 // Such a fault hits single operations, like duplicate.
 //
-//  1. Add its constant: FaultVerb in internal/grammar/fault.go.
-//  2. Add its command, and run the tests, as internal/grammar/doc.go describes. The trait hits says which operations it applies to.
-//     If it has options, read them: Reader.faultOptions in internal/grammar/read_fault.go. Fault.String must print them.
+//  1. Add its constant: FaultVerb in replay/grammar/fault.go.
+//  2. Add its command, and run the tests, as replay/grammar/doc.go describes. The trait hits says which operations it applies to.
+//     If it has options, read them: Reader.faultOptions in replay/grammar/read_fault.go. Fault.String must print them.
 //  3. Do it to new operations: Op.apply in verbs.go. [Op.Do] does it to one that is in flight.
 //     An Op does not have the content of a message. To change that content, also edit engine/internal/simnet/deliver.go.
 //     There, a message only arrives if its outcome is [Arrived].
@@ -35,10 +35,10 @@
 //
 // The command is the smaller part, because every view must also explain the fault's effects. These are the steps for timeout:
 //
-//  1. Add its command, and run the tests, as internal/grammar/doc.go describes.
+//  1. Add its command, and run the tests, as replay/grammar/doc.go describes.
 //  2. Carry it out: World.timeout in engine/internal/cluster/intervene.go.
 //  3. Record it as an attribute of the node: AttrTimedOut in sm/catalog/attributes.go. List the attribute in
-//     internal/strip/known.go, so that --payload keeps it.
+//     recorder/strip/known.go, so that --payload keeps it.
 //  4. Let a recording show whether the cluster refused it: View.showsAtOnce in replay/refused.go.
 //  5. Offer it in the menu of the key x, as in tui/internal/dialog/faults_variables.go.
 //  6. Say what the screen follows after it: causes in tui/subject.go.
@@ -48,14 +48,14 @@
 //
 // A fault that lasts, like freeze, needs more:
 //
-//   - Give it a scope and an end: begin in internal/faultlist/commands.go.
+//   - Give it a scope and an end: begin in replay/faultlist/commands.go.
 //   - Give it a field: NodeState in replay/node.go.
 //   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
 //   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.
-//   - Let the plans of truncate allow for it, in internal/truncation.
+//   - Let the plans of truncate allow for it, in engine/truncation.
 //   - If its explanation needs old events besides its command, let long runs keep them: see replay/selection.go.
 //
-// A new state of a disk has its own steps, in internal/grammar/disk.go.
+// A new state of a disk has its own steps, in replay/grammar/disk.go.
 //
 // If a fault breaks one of raft's rules, like corrupt raft, later violations must name it. See replay/rules/tampering.go.
 //

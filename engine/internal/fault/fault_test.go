@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

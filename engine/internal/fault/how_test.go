@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // A user's command decides at once how much of an operation is done. It refuses operations that

@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Range is a range of durations, including both ends.

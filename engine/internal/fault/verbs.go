@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/internal/stores/evidence"
 	"raftscope/internal/stores/store"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

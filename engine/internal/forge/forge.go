@@ -17,11 +17,11 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/engine/probe"
-	"raftscope/internal/app/nodedir"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app/nodedir"
 	"raftscope/engine/internal/forge"
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/replay/grammar"
 )
 
 // build runs a forge command for n1, which has no files yet.

@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
 	"raftscope/internal/base/human"
 	"raftscope/internal/stores/evidence"
 	"raftscope/sm/catalog"

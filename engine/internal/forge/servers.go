@@ -9,9 +9,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/kv"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
-	"raftscope/internal/kv"
 	"raftscope/internal/stores/evidence"
 )
 

@@ -8,9 +8,9 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/kv"
 )
 
 // copySnapshot copies the snapshot that raft would restore, if there is one. Our state machine

@@ -163,9 +163,9 @@ func (g goroutine) blame(cause source.Cause, does string, args ...any) *source.B
 // aftermath returns a sentence about the aborted snapshot whose effects the goroutine is testing, or "".
 func (g goroutine) aftermath() string {
 	switch {
-	case g.frames.has("raftscope/internal/app.(*Spare).skipPersist"):
+	case g.frames.has("raftscope/engine/app.(*Spare).skipPersist"):
 		return ". The last snapshot was released without a call of Persist, as raft may do. Clean up in Release"
-	case g.frames.has("raftscope/internal/app.(*Spare).fillDisk"):
+	case g.frames.has("raftscope/engine/app.(*Spare).fillDisk"):
 		return ". The sink of the last snapshot has failed, as on a full disk. Clean up in Release"
 	}
 	return ""

@@ -67,11 +67,11 @@ func (g goroutine) start() source.Frame {
 }
 
 // isGuarded reports whether raftscope has called the app with a time limit, as it does for a state machine.
-func (g goroutine) isGuarded() bool { return g.frames.has("raftscope/internal/app.Guard") }
+func (g goroutine) isGuarded() bool { return g.frames.has("raftscope/engine/app.Guard") }
 
 // handles reports whether raftscope has called App.Serve or its handler. These may wait for as long as a fault lasts.
 func (g goroutine) handles() bool {
-	return g.frames.has("raftscope/internal/app.Recover") && !g.isGuarded()
+	return g.frames.has("raftscope/engine/app.Recover") && !g.isGuarded()
 }
 
 // serves reports whether the goroutine runs the user's code that calls raft.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // The keys of the labels. Delve shows them too: goroutines -l.

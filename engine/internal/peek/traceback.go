@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/source"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // witness supplies the stack for events that raft causes without a call to us. For example, the probe notices a commit

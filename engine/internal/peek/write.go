@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/raftvar"
+	"raftscope/sm/raftvar"
 )
 
 // The functions in this file change a raft whose goroutines are all parked. They use reflection, which can draw random numbers.

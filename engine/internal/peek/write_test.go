@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftscope/internal/base/raftvar"
+	"raftscope/sm/raftvar"
 )
 
 // A changed raft can lack a field, or give it another type.

@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/kv"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/internal/stores/evidence"
 	"raftscope/sm/catalog"
 )

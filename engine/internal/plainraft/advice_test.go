@@ -14,9 +14,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftscope/internal/app/nodedir"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 	"raftscope/internal/base/datadir"
-	"raftscope/internal/kv"
 	"raftscope/internal/stores/evidence"
 	"raftscope/internal/stores/store"
 	"raftscope/internal/testing/tier"

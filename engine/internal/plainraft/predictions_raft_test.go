@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"raftscope/internal/app/nodedir"
-	"raftscope/internal/kv"
+	"raftscope/engine/app/nodedir"
+	"raftscope/engine/kv"
 )
 
 // trial is an attempt of one server to become the leader. It uses raft alone, without raftscope's

@@ -18,9 +18,9 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/source"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 )
 

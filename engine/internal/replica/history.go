@@ -4,7 +4,7 @@ import (
 	"hash/maphash"
 	"sync"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package replica
 import (
 	"testing"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/sm/catalog"
 )
 

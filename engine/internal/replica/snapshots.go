@@ -7,8 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/probe"
-	"raftscope/internal/app"
 	"raftscope/sm/catalog"
 )
 

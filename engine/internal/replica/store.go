@@ -11,8 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/internal/tap"
-	"raftscope/internal/app"
 	"raftscope/sm/catalog"
 )
 

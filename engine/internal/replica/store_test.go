@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/app"
 	"raftscope/engine/probe"
-	"raftscope/internal/app"
 )
 
 // quirkyLog is raft's InmemStore with a quirk, which may be harmless.

@@ -1,7 +1,7 @@
 package replica
 
 import (
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/sm/catalog"
 )
 

@@ -29,8 +29,8 @@
 //     can give different runs.
 //   - nanotime gives the real time inside a bubble (engine/internal/rawio/doc.go).
 //   - poolCleanup and runtime_registerPoolCleanup let extra collections leave each sync.Pool alone (pools.go).
-//   - pprof's labels give the node of a goroutine (internal/app/labels.go). In a user's program, they give its test
-//     (internal/sidejobs/gocmd/hook/tests.go).
+//   - pprof's labels give the node of a goroutine (engine/app/labels.go). In a user's program, they give its test
+//     (engine/record/hook/tests.go).
 //
 // Without these, runs can differ:
 //

@@ -10,7 +10,7 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/simnet"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -11,14 +11,14 @@ import (
 
 	"raftscope/internal/base/bounds"
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
-	"raftscope/internal/sidejobs/dqlite"
 	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/sidejobs/export/ndjson"
 	"raftscope/internal/sidejobs/incident/serverlog"
 	"raftscope/internal/stores/archive"
 	"raftscope/internal/stores/magic"
+	"raftscope/replay/dqlite"
+	"raftscope/replay/grammar"
 )
 
 // Kind is what a path is.

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore"
 	"raftscope/internal/sidejobs/explore/random"
+	"raftscope/recorder/wire"
 )
 
 // inSamples changes to a folder that has a path of each kind.

@@ -12,11 +12,11 @@ import (
 	"strings"
 
 	"raftscope"
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Scenario reads the scenario that an argument stands for.

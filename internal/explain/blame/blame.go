@@ -11,9 +11,9 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 )
 
 // Causes are the positions of commands, and of the events at which nodes stepped down, crashed or shut down. They are in order.

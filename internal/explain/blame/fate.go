@@ -3,12 +3,12 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Once its leader is gone, an election decides about an entry. Say that only the frozen leader n2 has entry 3:

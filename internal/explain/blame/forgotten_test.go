@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 func TestReasonNamesWhatAPowerCutTook(t *testing.T) {

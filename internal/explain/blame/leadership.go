@@ -1,13 +1,13 @@
 package blame
 
 import (
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // StepDown returns why a leader has stepped down at a position.

@@ -3,11 +3,11 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

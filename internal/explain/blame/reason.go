@@ -3,13 +3,13 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Reason is all that a view needs to say why a request has taken its course. It is zero for one that nothing has harmed.

@@ -12,8 +12,8 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

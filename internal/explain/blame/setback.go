@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Stop is a setback of one node's copy, with the faults behind it.

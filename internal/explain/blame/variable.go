@@ -3,10 +3,10 @@ package blame
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // A changed variable leaves no mark on the operations that it harms. So it is only blamed for what raft decides by it.

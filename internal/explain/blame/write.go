@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Two questions lead to the faults behind a write, and each finds faults that the other one misses. Say that the leader n2 is cut

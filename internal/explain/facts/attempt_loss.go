@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

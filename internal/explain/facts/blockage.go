@@ -3,11 +3,11 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // This file finds the changed variable that keeps raft from its next step. For example:

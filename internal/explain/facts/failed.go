@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/election"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 

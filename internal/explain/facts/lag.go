@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -1,10 +1,10 @@
 package facts
 
 import (
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

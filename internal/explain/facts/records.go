@@ -1,8 +1,8 @@
 package facts
 
 import (
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // Records says what the events of a run show. Ask it instead of asking where the run comes from.

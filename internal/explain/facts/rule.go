@@ -1,8 +1,8 @@
 package facts
 
 import (
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -15,13 +15,13 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

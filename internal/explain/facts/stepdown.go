@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

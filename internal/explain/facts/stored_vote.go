@@ -3,9 +3,9 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -3,8 +3,8 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

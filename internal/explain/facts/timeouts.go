@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -8,9 +8,9 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 )
 
 // inEachReading checks a write at the end of a run: as it ran, from a recording, and in windows with a new and a cached index.

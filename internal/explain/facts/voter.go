@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/election"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

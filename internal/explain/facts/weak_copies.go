@@ -3,8 +3,8 @@ package facts
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/replay"
+	"raftscope/replay/election"
 )
 
 // IsForgotten reports whether a power cut has taken a node's copy of an entry.

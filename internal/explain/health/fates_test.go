@@ -10,13 +10,13 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 )
 
 // Each run acknowledges set x 1 as entry 3, and meets a fault. Then it compacts that index and restarts all nodes.

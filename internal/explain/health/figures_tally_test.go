@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 const lightLoad = "cluster leader=n1\nrun until leader\nclient rate=20 set=1\nadvance 1s\n"

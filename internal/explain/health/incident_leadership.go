@@ -5,8 +5,8 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -2,8 +2,8 @@ package health
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 )
 

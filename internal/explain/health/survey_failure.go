@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"raftscope/internal/explain/testfail"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // addFailure surveys a failed test again, up to its failure. So neither its cleanup nor other tests get into that outcome.

@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine/record/calls"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 // Only the writes of the failed test count, and the nodes are described as they were at its first failure. The same holds for a long run.

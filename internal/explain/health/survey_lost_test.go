@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

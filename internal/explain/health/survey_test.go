@@ -16,8 +16,8 @@ import (
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 const load = "client rate=40 set=1; advance 1s; "

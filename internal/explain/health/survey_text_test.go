@@ -7,8 +7,8 @@ import (
 
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // truncations returns a run in which each of some writes is truncated.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

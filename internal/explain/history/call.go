@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

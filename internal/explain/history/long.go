@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // What a Long keeps in memory. Tests make these limits tiny.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 func limit(t *testing.T, at *int, to int) {

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

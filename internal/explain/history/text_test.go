@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/kv"
+	"raftscope/engine/kv"
 )
 
 func randomText(rnd *rand.Rand) string {

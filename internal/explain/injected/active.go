@@ -2,9 +2,9 @@ package injected
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 )
 
 // Active returns the faults that last at a moment.

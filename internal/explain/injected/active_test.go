@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/faultlist"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay/faultlist"
 )
 
 func TestFaultHasItsScopeSpanAndEnd(t *testing.T) {

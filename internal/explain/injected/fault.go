@@ -7,8 +7,8 @@ package injected
 import (
 	"slices"
 
-	"raftscope/internal/faultlist"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
 	"raftscope/sm"
 )
 

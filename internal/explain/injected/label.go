@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var threeNodes = []string{"n1", "n2", "n3"}

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/sm/raftvar"
 )
 
 // Mark is what is being done to one node. A fault of a link belongs to the sender, unless it only names the receiver.

@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/raftvar"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // Remedy names some faults, and has the command that ends them.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func sameName(node string) string { return node }

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/strip"
-	"raftscope/internal/window"
+	"raftscope/recorder/strip"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // outcomes prints all calls with their outcomes, or only the failed writes by fate. It reads a long run several times, and

@@ -13,12 +13,12 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/winners"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // printSettings prints the options that the nodes have at a moment. It fails if the run does not record them.

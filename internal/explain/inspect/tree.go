@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,13 +7,13 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/stores/store"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 const votedForN1 = "cluster leader=n1\nrun until leader ; run until logs equal and idle\n"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/strip"
+	"raftscope/recorder/strip"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

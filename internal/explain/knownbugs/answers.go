@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -15,5 +15,5 @@
 //
 //	go test ./tui -run TestEveryBug/NAME -v
 //	go test ./internal/cli -run Docs -update
-//	go test ./releases -build all -update
+//	go test ./internal/testing/releases -build all -update
 package knownbugs

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 )
 
 const (

@@ -4,7 +4,7 @@ package knownbugs
 
 import (
 	"context"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"slices"
 
 	"raftscope/internal/explain/history"

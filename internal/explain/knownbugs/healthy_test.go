@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // Raft as released breaks HealthyRule in none of these runs. To see a flaw, a case judges its result as that of another request.

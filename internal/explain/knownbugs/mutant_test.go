@@ -13,11 +13,11 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/mutant"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 var mutants = flag.Bool("mutants", false, "build the tests with a changed copy of raft, which takes minutes")

@@ -3,9 +3,9 @@ package knownbugs
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // corruptedStory returns a scenario that sets a variable to a random value, and then changes the leader.

@@ -7,9 +7,9 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

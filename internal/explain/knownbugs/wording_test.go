@@ -7,11 +7,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/keyframe"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/replay/keyframe"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

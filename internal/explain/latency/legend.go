@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

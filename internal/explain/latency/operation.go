@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // Operation is a Blocker that has a machine: a disk operation, an entry in FSM.Apply, a message or another call. It can stand for

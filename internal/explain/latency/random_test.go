@@ -10,13 +10,13 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

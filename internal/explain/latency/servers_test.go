@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/servertest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/faultlist"
+	"raftscope/replay/faultlist"
 )
 
 // linksMax is the largest number of nodes for which single cut links are shown.

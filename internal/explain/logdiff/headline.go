@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )

@@ -8,9 +8,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

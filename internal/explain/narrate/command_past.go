@@ -3,8 +3,8 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // CommandClauses has a command in plain words, for lists and sentences. Each clause begins in lower case, unless it begins with a name.

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -3,8 +3,8 @@ package narrate
 import (
 	"sync"
 
-	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/habit"
 )
 
 // namedEvent returns the prompt's words for a condition that has a name there, like "truncation". For others, it returns "".

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // Activity is what a node's raft is doing.

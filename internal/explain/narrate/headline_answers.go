@@ -5,13 +5,13 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -3,10 +3,10 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

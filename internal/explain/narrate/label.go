@@ -3,11 +3,11 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // Label says what a machine does, as the tree shows it. Both parts are safe to print to a terminal.

@@ -1,9 +1,9 @@
 package narrate
 
 import (
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 )
 
 // prospectWords continue a sentence about a request whose entry is undecided.

@@ -6,8 +6,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // ForgedTermsWarning returns a warning if the command at a position starts a cluster from impossible terms, or else "". A mismatch

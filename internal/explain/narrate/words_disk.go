@@ -1,10 +1,10 @@
 package narrate
 
 import (
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // butError ends the clause on a disk operation that was done, but failed.

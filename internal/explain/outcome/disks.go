@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -11,8 +11,8 @@ import (
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 func TestMain(m *testing.M) {

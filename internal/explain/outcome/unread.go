@@ -7,7 +7,7 @@ import (
 )
 
 // unreadIn returns the first part of an answer's text that only has a type, like "<*kv.Result>", or "". It skips the common types that
-// the recorder never reads. Package internal/sidejobs/servers/payload writes these texts.
+// the recorder never reads. Package engine/record/payload writes these texts.
 func unreadIn(text string) string {
 	for {
 		i := strings.IndexAny(text, `"<`)

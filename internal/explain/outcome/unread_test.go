@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/engine/record/payload"
 	testtier "raftscope/internal/testing/tier"
 )
 

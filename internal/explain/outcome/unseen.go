@@ -6,9 +6,9 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 )
 
 // unseenWrites counts the lost writes among those whose response is not recorded. The zero value is ready.

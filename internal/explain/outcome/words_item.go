@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
+	"raftscope/replay/election"
 	"raftscope/sm"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"raftscope/internal/base/bounds"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -1,11 +1,11 @@
 package paper
 
 import (
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 )
 
 // reason is what a run records about why a node has acted. At most one field is set.

@@ -9,11 +9,11 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -5,8 +5,8 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // Effect says what a Command does to a run.

@@ -12,10 +12,10 @@ import (
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar/notes"
 	"raftscope/internal/source"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

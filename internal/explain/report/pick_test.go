@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

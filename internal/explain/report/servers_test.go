@@ -20,8 +20,8 @@ import (
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -11,8 +11,8 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -12,7 +12,6 @@ import (
 	"unicode/utf8"
 
 	"raftscope/engine"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
@@ -20,6 +19,7 @@ import (
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/save"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

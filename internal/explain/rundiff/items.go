@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

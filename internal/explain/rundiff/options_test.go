@@ -11,11 +11,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // mockApp is registered before TestMain, so the cluster's process has it too.

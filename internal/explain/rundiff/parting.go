@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/strip"
-	"raftscope/internal/window"
+	"raftscope/recorder/strip"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/internal/strip"
+	"raftscope/recorder/strip"
 )
 
 // whole is how many bytes of each text a recording keeps if it has all of its payload.

@@ -3,8 +3,8 @@ package rundiff
 import (
 	"context"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // revise counts the fates again, as they are at the end of the run. A wipe or a restore can lose a write long after its part has

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

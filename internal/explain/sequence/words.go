@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // labelMax is the largest number of characters of a label. It can hold a user's values, and the name of a node.

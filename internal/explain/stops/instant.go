@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -22,10 +22,10 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/truncation"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

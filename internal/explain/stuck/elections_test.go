@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine/record/calls"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/sidejobs/servers/calls"
 	"raftscope/internal/testing/servertest"
 )
 

@@ -3,8 +3,8 @@ package stuck
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/faultlist"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
 	"raftscope/sm/catalog"
 )
 

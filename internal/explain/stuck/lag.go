@@ -9,8 +9,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/keyframe"
 	"raftscope/replay"
+	"raftscope/replay/keyframe"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -9,10 +9,10 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

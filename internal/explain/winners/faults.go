@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/injected"
-	"raftscope/internal/faultlist"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/faultlist"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/winners"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // troubled returns the commands for random logs with crashes, freezes and cuts. No timer expires by itself.

@@ -1,9 +1,9 @@
 package winners
 
 import (
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )

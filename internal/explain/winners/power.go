@@ -4,10 +4,10 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -9,12 +9,12 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/winners"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

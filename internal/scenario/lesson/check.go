@@ -6,9 +6,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

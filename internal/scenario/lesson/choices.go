@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

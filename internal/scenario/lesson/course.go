@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // lessonsMax is the largest number of lessons in a course.

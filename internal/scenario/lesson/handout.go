@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 )
 
 // Handout turns a lesson into Markdown. It needs a new cluster, because the run gives the answers.

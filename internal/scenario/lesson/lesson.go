@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Lesson is a scenario, divided into pages.

@@ -10,11 +10,11 @@ import (
 
 	"raftscope"
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 const example = `# What does a client know?

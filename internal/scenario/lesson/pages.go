@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // paragraph is a line with commands, or comments with the same mark in a row.

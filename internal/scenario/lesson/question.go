@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 // Form says how a question is answered.

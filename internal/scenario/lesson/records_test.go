@@ -3,7 +3,7 @@ package lesson
 import (
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Merge combines the searches in dirs, and writes the result into the folder out. If that already has

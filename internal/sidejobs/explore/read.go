@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/sidejobs/explore/searchstate"
+	"raftscope/replay/grammar"
 )
 
 // Limits for a folder from outside. Real ones are far smaller.

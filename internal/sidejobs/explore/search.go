@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/sidejobs/explore/random"
 	"raftscope/internal/sidejobs/explore/searchstate"
 	"raftscope/internal/sidejobs/explore/shrink"
+	"raftscope/replay/grammar"
 )
 
 // Search is a search with its folder. Progress and Summary may be called while Run runs.

@@ -15,8 +15,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/grammar"
 	"raftscope/internal/sidejobs/explore/random"
+	"raftscope/replay/grammar"
 )
 
 // Spec has the options that decide what each seed does.

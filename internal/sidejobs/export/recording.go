@@ -3,8 +3,8 @@ package export
 import (
 	"cmp"
 
-	"raftscope/internal/save"
 	"raftscope/recorder"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

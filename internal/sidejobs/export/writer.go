@@ -1,8 +1,8 @@
 package export
 
 import (
-	"raftscope/internal/base/wire"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 )
 

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
+	"raftscope/engine/record/ledger"
 	"raftscope/internal/base/human"
-	"raftscope/internal/sidejobs/gocmd/ledger"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 )
 
 // testCluster is a cluster of a test.

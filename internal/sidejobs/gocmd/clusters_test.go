@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/sidejobs/gocmd/ledger"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/engine/record/ledger"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/internal/testing/tier"
 )
 

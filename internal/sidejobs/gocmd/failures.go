@@ -5,13 +5,13 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/engine/record/ledger"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/testfail"
-	"raftscope/internal/sidejobs/gocmd/ledger"
-	"raftscope/internal/sidejobs/servers/join"
-	"raftscope/internal/window"
+	"raftscope/internal/sidejobs/join"
+	"raftscope/replay/window"
 )
 
 // testRun is a "go test" that has ended.

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/record/payload"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/sidejobs/servers/join"
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/internal/testing/tier"
 )
 

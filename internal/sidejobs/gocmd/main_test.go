@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"raftscope/internal/sidejobs/gocmd/ledger"
+	"raftscope/engine/record/ledger"
 )
 
 func TestMain(m *testing.M) {

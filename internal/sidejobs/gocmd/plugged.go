@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"raftscope/internal/sidejobs/gocmd/plug"
+	"raftscope/engine/record/plug"
 )
 
 // simulationPath is a package of each program that simulates a cluster.

@@ -76,7 +76,7 @@ func recorderFiles(l libraries) (map[string][]byte, error) {
 		replaced = append(replaced, "engine/internal/tap/newer.go")
 	}
 	if !l.zstd {
-		replaced = append(replaced, "internal/base/wire/pack.go")
+		replaced = append(replaced, "recorder/wire/pack.go")
 	}
 	for _, name := range replaced {
 		files[name], err = standins.ReadFile("standin/" + path.Base(name) + ".txt")

@@ -17,7 +17,7 @@ import (
 )
 
 // partial are the packages of which the recorder only needs some files. Each test that records compiles those.
-var partial = []string{"engine/internal/tap", "internal/base/wire", "sm"}
+var partial = []string{"engine/internal/tap", "recorder/wire", "sm"}
 
 func TestRecorderIsComplete(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "./hook").Output()

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/sidejobs/gocmd/ledger"
-	"raftscope/internal/sidejobs/servers/join"
-	"raftscope/internal/sidejobs/servers/spool"
+	"raftscope/engine/record/ledger"
+	"raftscope/engine/record/spool"
+	"raftscope/internal/sidejobs/join"
 )
 
 // A node needs its file before anything shows which cluster it will join. So the files of tests are sorted afterwards.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/engine/record/ledger"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/testfail"
-	"raftscope/internal/sidejobs/gocmd/ledger"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

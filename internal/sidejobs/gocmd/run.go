@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"raftscope/engine/record/ledger"
+	"raftscope/engine/record/payload"
 	"raftscope/internal/base/human"
-	"raftscope/internal/sidejobs/gocmd/ledger"
-	"raftscope/internal/sidejobs/servers/payload"
 )
 
 // Command is one "raftscope go".

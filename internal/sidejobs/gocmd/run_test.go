@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/sidejobs/gocmd/ledger"
+	"raftscope/engine/record/ledger"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

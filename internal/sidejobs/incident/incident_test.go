@@ -13,11 +13,11 @@ import (
 
 	"raftscope"
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/incident"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/replay/grammar"
 )
 
 func TestMain(m *testing.M) {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 )
 
 // Election says how a server would do in the next election, if all servers started as they are.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -5,9 +5,9 @@ import (
 	"archive/tar"
 	"bytes"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/stores/boltfile"
 	"raftscope/internal/stores/walfile"
+	"raftscope/recorder/wire"
 )
 
 // Format is a binary format.

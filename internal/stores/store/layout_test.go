@@ -16,9 +16,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/waltest"
+	"raftscope/recorder/wire"
 )
 
 // example is a folder of files.

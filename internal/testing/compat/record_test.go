@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/engine/record/calls"
+	"raftscope/internal/sidejobs/join"
 )
 
 // A recorded server restores a backup and restarts. raft-wal allows no gap in its log. So it only works if raft still sees its

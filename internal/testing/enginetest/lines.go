@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 // Cluster returns the cluster of a line like "cluster nodes=3". The line may end with compat=on, which only old share tokens set.

@@ -3,7 +3,7 @@ package enginetest
 import (
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Stage begins a scenario in which the example of any verb works. Only disk-queue needs its pipelined disks.

@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // TestClaims shares one run of each cluster between the experiments on figures, periods, health, windows and the past.

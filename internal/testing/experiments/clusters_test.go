@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // kind is a kind of fault or limit.

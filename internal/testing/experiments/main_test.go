@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 var (

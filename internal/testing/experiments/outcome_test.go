@@ -10,8 +10,8 @@ import (
 	runoutcome "raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

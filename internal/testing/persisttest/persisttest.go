@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftscope/internal/base/persist"
+	"raftscope/replay/persist"
 )
 
 // Options describe what reflection cannot find out.

@@ -11,7 +11,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // medium keeps one value on disk.

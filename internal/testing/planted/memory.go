@@ -14,7 +14,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 type data struct {

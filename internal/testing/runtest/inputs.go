@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/fsutil"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"

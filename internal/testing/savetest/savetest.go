@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/notes"
-	"raftscope/internal/save"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // shipped has the timelines that Run has returned, by name.

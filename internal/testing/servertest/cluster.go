@@ -19,7 +19,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
 )
 
 // Options describe a cluster. The zero value is three servers n1, n2 and n3 with empty logs.

@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/sidejobs/servers/payload"
+	"raftscope/engine/record/payload"
 )
 
 // Server is a member of a Cluster.

@@ -3,7 +3,7 @@ package servertest
 import (
 	"testing"
 
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/replay"
 	"raftscope/replay/load"
 )

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/wire"
-	"raftscope/internal/sidejobs/servers/calls"
+	"raftscope/engine/record/calls"
+	"raftscope/recorder/wire"
 )
 
 // Skew returns the path of a copy of the recording at path. In the copy, the server's clock is ahead at the first batch, and runs

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"testing"
 
-	"raftscope/internal/save"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )

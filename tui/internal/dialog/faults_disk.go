@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/tui/internal/pane"
 )
 

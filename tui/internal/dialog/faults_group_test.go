@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/tui/internal/pane"
 )
 

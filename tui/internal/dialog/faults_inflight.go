@@ -3,12 +3,12 @@ package dialog
 import (
 	"cmp"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 	"raftscope/tui/internal/grid"
 )
 

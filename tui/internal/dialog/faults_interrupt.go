@@ -1,7 +1,7 @@
 package dialog
 
 import (
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"fmt"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

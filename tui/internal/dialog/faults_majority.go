@@ -3,10 +3,10 @@ package dialog
 import (
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar"
 )
 
 // without says whether a majority is left once some nodes no longer take part. If not, it says

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )

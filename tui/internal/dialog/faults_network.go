@@ -3,8 +3,8 @@ package dialog
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 // needsOtherSide is why a fault between a group and the rest is impossible for all nodes.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/grid"
 )
 

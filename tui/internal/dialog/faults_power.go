@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

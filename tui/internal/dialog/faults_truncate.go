@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/truncation"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

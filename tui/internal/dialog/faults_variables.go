@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/raftvar"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
+	"raftscope/sm/raftvar"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )

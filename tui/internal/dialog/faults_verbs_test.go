@@ -3,7 +3,7 @@ package dialog
 import (
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/golden"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"

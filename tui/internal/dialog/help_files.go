@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/paper"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"

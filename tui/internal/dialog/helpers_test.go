@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

@@ -7,9 +7,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

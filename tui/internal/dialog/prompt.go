@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"

@@ -3,7 +3,7 @@ package dialog
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/save"
+	"raftscope/replay/save"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

@@ -2,9 +2,9 @@ package pane
 
 import (
 	"raftscope/internal/debugger"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/cluster"

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"raftscope/internal/explain/pages"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

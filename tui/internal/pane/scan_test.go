@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/testing/savetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )

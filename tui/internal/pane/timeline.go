@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"

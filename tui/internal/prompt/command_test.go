@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/tui/internal/theme"
 )

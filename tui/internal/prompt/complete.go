@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/habit"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"raftscope/internal/base/quantity"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	promises "raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar/habit"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar/habit"
 )
 
 // groups stand for several nodes. They are short forms, like a list of nodes, so the parser offers neither them nor what follows.

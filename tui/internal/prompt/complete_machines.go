@@ -8,10 +8,10 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"unicode"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 var long = flag.Bool("long", false, "type every line of every scenario, not a sample")

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // People paste paths of Windows, like "C:\temp\new run.rsc", whose backslashes are no escapes. Only this file knows that. It gives

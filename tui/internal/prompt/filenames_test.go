@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // writesFile is a command of the cockpit that has read the name of a file.

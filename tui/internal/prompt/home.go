@@ -4,7 +4,7 @@ import (
 	"os"
 	"strings"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // ExpandHome replaces a leading ~ in the path that a command for the cluster reads. So a recording of the command means the same

@@ -3,7 +3,7 @@ package prompt
 import (
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func TestExpandHome(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // ParserOf returns a parser for the language and more verbs. It knows the nodes and kinds of a timeline. While the timeline is

@@ -6,10 +6,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/paper"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/search"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 const (

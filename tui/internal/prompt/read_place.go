@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

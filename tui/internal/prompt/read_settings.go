@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // Pace is the speed of a run. At most one field is set. With none, the run is as fast as possible.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // Topic is what a question is about.

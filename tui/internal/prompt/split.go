@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar"
 )
 
 // Word is a word of a line, with its quotes. Positions are in runes, from 0.

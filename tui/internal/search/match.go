@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 )
 
 // pass is some events that are read in one go, with the timeline that has them.

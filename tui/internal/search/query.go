@@ -15,9 +15,9 @@ package search
 import (
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

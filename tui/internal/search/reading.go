@@ -3,8 +3,8 @@ package search
 import (
 	"context"
 
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

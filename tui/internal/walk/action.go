@@ -1,8 +1,8 @@
 package walk
 
 import (
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/history"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

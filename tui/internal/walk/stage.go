@@ -1,9 +1,9 @@
 package walk
 
 import (
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

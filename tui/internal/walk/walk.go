@@ -9,8 +9,8 @@ import (
 	"fmt"
 	"sort"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 

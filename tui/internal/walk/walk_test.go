@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 const story = `# Who leads?

@@ -6,10 +6,10 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // shapes returns lists of cluster options. Each cluster gets one item of each list. Many items are

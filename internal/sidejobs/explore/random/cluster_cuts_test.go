@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 func TestCutsLoseMessagesUnlessTheUserSaysOtherwise(t *testing.T) {

@@ -3,8 +3,8 @@ package random
 import (
 	"math/rand/v2"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 )
 
 var diskFamily = Family{

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Raft's rules for commits and for changes of the members are about leaders that are interrupted before a majority has

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // Family is a group of actions that users choose by name.

@@ -1,7 +1,7 @@
 package random
 
 import (
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // serverFiles writes the data folders of four servers into the working directory. One has no vote, and one is behind.

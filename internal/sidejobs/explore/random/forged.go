@@ -1,6 +1,6 @@
 package random
 
-import "raftscope/internal/grammar"
+import "raftscope/replay/grammar"
 
 var forgedFamily = Family{
 	Name: "forged", Doc: "clusters that start with random logs that conflict, as in figure 7 of the raft paper",

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // playForged runs a scenario. repair is the line that its transcript proposes for impossible terms, or "".

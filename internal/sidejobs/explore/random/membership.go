@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var membershipFamily = Family{

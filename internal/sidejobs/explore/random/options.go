@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
+	"raftscope/replay/grammar"
 )
 
 // Options say what a seed tries. The zero value tries everything.

@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"raftscope/internal/base/election"
-	"raftscope/internal/grammar"
+	"raftscope/replay/election"
+	"raftscope/replay/grammar"
 )
 
 // past invents what a cluster did before a trial. It only takes the steps of figure 2 in the raft paper, so every state that it

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var seven = strings.Fields("n1 n2 n3 n4 n5 n6 n7")

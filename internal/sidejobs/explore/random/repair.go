@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftscope/engine"
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // later adds a repair for a fault that repairs cannot see in the cluster's state.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/app"
-	"raftscope/internal/grammar"
+	"raftscope/engine/app"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package random
 import (
 	"math/rand/v2"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var snapshotsFamily = Family{

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 var transfersFamily = Family{

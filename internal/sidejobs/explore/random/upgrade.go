@@ -3,7 +3,7 @@ package random
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // outdated returns the nodes that still run App.Old, including those outside the cluster.

@@ -3,8 +3,8 @@ package random
 import (
 	"testing"
 
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 func TestEveryVerbOfAFaultIsInTheSearch(t *testing.T) {

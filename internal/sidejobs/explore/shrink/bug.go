@@ -9,8 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 )
 
 // classOfBug runs a file, and returns the last class that a known bug explains. Earlier ones only lead up to the damage.

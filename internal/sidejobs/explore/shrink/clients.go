@@ -3,7 +3,7 @@ package shrink
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

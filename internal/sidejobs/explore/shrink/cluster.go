@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // dropNodes removes nodes, down to the default number. It tries two at once first, because an even

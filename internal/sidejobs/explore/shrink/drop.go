@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // withoutIdleRules drops the rules for faults that never matched.

@@ -3,7 +3,7 @@ package shrink
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // joinSteps returns the ways in which an earlier step can also do the work of step i.

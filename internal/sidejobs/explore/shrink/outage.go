@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // An app's scenario may keep all nodes down for hours, which costs little. If an edit leaves a node running, the same

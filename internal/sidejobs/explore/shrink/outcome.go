@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

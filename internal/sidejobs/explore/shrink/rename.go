@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // renamed returns a command with other names for its nodes. Names that are not in the map stay. If a

@@ -8,10 +8,10 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/internal/scenario"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 )
 
 // started returns the first run of a scenario.

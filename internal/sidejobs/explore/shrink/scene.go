@@ -3,8 +3,8 @@ package shrink
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // script is a scenario as the shrinker edits it. Edits return a copy.

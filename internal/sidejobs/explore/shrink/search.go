@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"raftscope/internal/grammar"
+	"raftscope/replay/grammar"
 )
 
 // shrinker searches for a better script.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 )
 
 // ErrNotBroken means that a scenario does not show the violation.

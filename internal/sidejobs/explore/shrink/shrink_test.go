@@ -13,11 +13,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 

@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/diskwork"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
 	"raftscope/internal/source"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/sm/diskwork"
 )
 
 // sentencesMax is how many things a comment lists. The cockpit shows it as one page.

@@ -8,8 +8,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/knownbugs"
-	"raftscope/internal/grammar"
 	"raftscope/internal/scenario"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 

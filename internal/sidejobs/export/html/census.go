@@ -8,9 +8,9 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/outcome"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

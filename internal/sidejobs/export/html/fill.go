@@ -6,8 +6,8 @@ import (
 	"iter"
 	"slices"
 
-	"raftscope/internal/window"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 )
 
 // Candidates get room in a fixed order, until the first one does not fit. But the size of a tree is only known when it is made, and

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window/overview"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 )
 

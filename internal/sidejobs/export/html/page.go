@@ -8,9 +8,9 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/grammar/notes"
 	"raftscope/recorder"
 	"raftscope/replay"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 )
 

@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/sidejobs/incident/serverlog"
 	"raftscope/internal/sidejobs/incident/serverlog/derive"
-	"raftscope/internal/sidejobs/servers/join"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 )
 
 const heldDisk = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; delay fsm n3 by=1ms; hold append n1; advance 1s; clear all; advance 1s"

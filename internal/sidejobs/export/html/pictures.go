@@ -7,8 +7,8 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/window"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -10,9 +10,9 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/window"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window"
+	"raftscope/replay/window/overview"
 	"raftscope/sm/catalog"
 )
 

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/sidejobs/export"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

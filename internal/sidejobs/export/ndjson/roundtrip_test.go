@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/sidejobs/export"
 	"raftscope/internal/sidejobs/export/ndjson"
 	"raftscope/internal/testing/exporttest"
@@ -20,6 +19,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/recorder"
+	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"io"
 
-	"raftscope/internal/save"
 	"raftscope/recorder"
+	"raftscope/replay/save"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package serverlog
 import (
 	"time"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 )
 
 // membership is what the configurations in the lines say of a server.

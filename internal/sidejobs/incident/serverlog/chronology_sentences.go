@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
+	"raftscope/replay/election"
 )
 
 // sentencesOf words a headline, in at least one sentence.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/election"
+	"raftscope/replay/election"
 )
 
 // failingReplication reports the longest time in which a server kept leading, but could not replicate to a majority.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // Stuck returns the servers that stop answering, hang or leak.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // server is the code that calls raft on one node.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/app"
+	"raftscope/engine/app"
 )
 
 // tricky returns servers for single scenarios. They are hard to judge, and not all of them are correct.

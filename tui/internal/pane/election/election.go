@@ -7,8 +7,8 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/voters"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

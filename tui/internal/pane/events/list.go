@@ -3,8 +3,8 @@ package events
 import (
 	"slices"
 
-	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/tui/internal/pane"
 )
 

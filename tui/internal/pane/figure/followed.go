@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/logdiff"
-	"raftscope/internal/window"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )

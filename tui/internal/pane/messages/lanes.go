@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/tui/internal/pane"
 )
 

@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/grammar/notes"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

@@ -10,9 +10,9 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
-	"raftscope/internal/window"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

@@ -1,8 +1,8 @@
 package story
 
 import (
-	"raftscope/internal/window/overview"
 	"raftscope/replay"
+	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/resolve"
 	"raftscope/replay"
+	"raftscope/replay/grammar/resolve"
 	"raftscope/sm/catalog"
 )
 

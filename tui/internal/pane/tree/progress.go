@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/election"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/internal/strip/clip"
+	"raftscope/recorder/strip/clip"
 )
 
 // errorLevels are the ways in which the formats say that a line is an error.

@@ -1,0 +1,71 @@
+package oneserver
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/app"
+)
+
+// version is a log that a single server could have written. It is the real one, except where an entry was a retry,
+// or was made from an old state. A correct app hardly needs another version than the real one.
+type version struct {
+	instead map[int][]command // by the position after the entry; none if the entry is left out
+	states  [app.Releases][]*image
+}
+
+// command is what a handler passes to raft.
+type command struct{ data, extensions string }
+
+func commandOf(log *raft.Log) command { return command{string(log.Data), string(log.Extensions)} }
+
+// in returns the command in the place of an entry.
+func (c command) in(entry *raft.Log) *raft.Log {
+	log := *entry
+	log.Data, log.Extensions = []byte(c.data), []byte(c.extensions)
+	return &log
+}
+
+// with returns a version in which the entry before a position is replaced.
+func (v *version) with(at int, commands ...command) *version {
+	w := &version{instead: map[int][]command{}}
+	maps.Copy(w.instead, v.instead)
+	w.instead[at] = commands
+	for r, states := range v.states {
+		w.states[r] = slices.Clone(states[:min(at, len(states))])
+	}
+	return w
+}
+
+// state returns the state at a position.
+func (v *version) state(m *model, log []*raft.Log, at int) (*image, error) {
+	states := &v.states[m.release]
+	if len(*states) == 0 {
+		*states = []*image{m.empty}
+	}
+	for next := len(*states); next <= at; next++ {
+		entry, now := log[next-1], (*states)[next-1]
+		commands, replaced := v.instead[next]
+		if len(commands) > 0 {
+			entry = commands[0].in(entry)
+		}
+		if !replaced || len(commands) > 0 {
+			var err error
+			if now, err = m.after(now, entry); err != nil {
+				return nil, err
+			}
+		}
+		*states = append(*states, now)
+	}
+	return (*states)[at], nil
+}
+
+// firstChange returns the first position at which the version departs from the real log, or zero.
+func (v *version) firstChange() int {
+	if len(v.instead) == 0 {
+		return 0
+	}
+	return slices.Min(slices.Collect(maps.Keys(v.instead)))
+}

@@ -1,0 +1,50 @@
+package truncation
+
+import (
+	"errors"
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/replay/grammar/resolve"
+)
+
+// Cluster is the state of a cluster for which a plan is made.
+type Cluster struct {
+	View     replay.View
+	Nodes    []string // all of them, members or not
+	IsCut    func(from, to string) bool
+	IsFrozen func(node string) bool
+	IsFull   func(node string) bool
+	PreVote  bool
+	Rules    int // fault rules made so far: the next one gets the next number
+
+	OnlyReadLogs bool // the view's timeline hides a node's log until that has started
+
+	pending bool // another truncation is in progress
+}
+
+// ErrPending is the refusal while the faults of another truncation are in place.
+var ErrPending = human.Advise(errors.New("another truncation is in progress"), "Let it finish first")
+
+// ClusterAt returns the cluster as the events show it.
+func ClusterAt(v replay.View) Cluster {
+	earlier, _ := new(Tracker).At(v)
+
+	return Cluster{
+		View:     v,
+		Nodes:    v.Roster(),
+		IsCut:    v.IsCut,
+		IsFrozen: func(node string) bool { return v.Node(node).Frozen },
+		IsFull:   func(node string) bool { return resolve.Node(v, node).Full },
+		PreVote:  !facts.OptionsOf(v).PreVoteDisabled,
+		Rules:    len(v.Injected().Rules()),
+		pending:  earlier.BlocksAnother(),
+	}
+}
+
+// heldByUser returns the held operations, without those that only a freeze holds.
+func heldByUser(v replay.View) []replay.Held {
+	return slices.DeleteFunc(v.Held(), func(h replay.Held) bool { return resolve.FrozenOnly(h.By) })
+}

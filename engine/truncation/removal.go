@@ -1,0 +1,122 @@
+package truncation
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/replay/keyframe"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Removal is what raft has removed together with the entry of a truncation.
+type Removal struct {
+	Nodes     []string // that have truncated their logs
+	Operation sm.ID    // the truncation of the goal's node, or else another one
+	Request   sm.ID    // the handling of the AppendEntries that has caused it; may be 0
+
+	Voters []string // of the configuration that is back; nil unless a change of members is lost
+}
+
+// removals returns for each node the disk operation that has removed the entry. That of the goal's node comes first.
+func (in Injection) removals(v replay.View) (all []replay.MachineView) {
+	for _, node := range v.Roster() {
+		switch op := in.removalOn(v, node); {
+		case !op.Known():
+		case node == in.Node:
+			all = slices.Insert(all, 0, op)
+		default:
+			all = append(all, op)
+		}
+	}
+	return all
+}
+
+// removalOn returns the disk operation that has removed the entry from a node, or the zero view. It may have ended in an error or a crash.
+func (in Injection) removalOn(v replay.View, node string) replay.MachineView {
+	for _, op := range slices.Backward(in.attempts(v, node)) {
+		if facts.IsIn(op, catalog.Done) || op.DoneAnyway() {
+			return op
+		}
+	}
+	return replay.MachineView{}
+}
+
+// attempts returns the truncations of a node that cover the entry, the newest first. It leaves out those that ended before the injection.
+func (in Injection) attempts(v replay.View, node string) (all []replay.MachineView) {
+	for op := range v.Recent(catalog.Truncate, node, keyframe.RareKept) {
+		first, last, _ := op.Range()
+		if first <= in.Index && in.Index <= last && (op.Open() || facts.LastMove(op) > in.Event) {
+			all = append(all, op)
+		}
+	}
+	return all
+}
+
+// removalEnd returns the position of the last event that belongs to a removal. After a crash, the node's next write belongs to it.
+func removalEnd(v replay.View, op replay.MachineView) int {
+	if !op.Abandoned() {
+		return facts.LastMove(op)
+	}
+
+	crash := lastEvent(v, op, interrupts)
+	if !isReplaced(v, op) {
+		return crash
+	}
+	return facts.First(v, crash, func(then replay.View) bool { return isReplaced(then, then.Of(op.Machine)) }).Events() - 1
+}
+
+// conclude adds the result to the progress of a truncation that has ended.
+func (p *Progress) conclude(v replay.View) {
+	p.Entries = catalog.Range{First: p.Index, Last: p.Index}
+	p.End = max(p.Event, p.decidedAt(v))
+
+	if isGone(p.Fate) {
+		p.concludeLoss(v)
+	}
+	p.EndAt = v.Timeline().At(p.End + 1).Now()
+}
+
+func (p *Progress) concludeLoss(v replay.View) {
+	lost := p.lostEntries(v)
+	p.Entries = lost
+
+	var removal replay.MachineView
+	if removals := p.removals(v); len(removals) > 0 {
+		removal = removals[0]
+		p.Entries.First, p.Entries.Last, _ = removal.Range()
+		p.Removal = removalBy(v, removal)
+		for _, op := range removals {
+			p.Removal.Nodes = append(p.Removal.Nodes, op.Node())
+			p.End = max(p.End, removalEnd(v, op))
+		}
+		slices.Sort(p.Removal.Nodes)
+	}
+	p.Loss = p.lossOf(v, lost, removal)
+}
+
+// decidedAt returns the position of the event that has given the entry its fate.
+func (p *Progress) decidedAt(v replay.View) int {
+	if event, ok := v.Decided(replay.Outcome{Entry: p.entry(v).Machine, Fate: p.Fate}); ok {
+		return event
+	}
+	if p.Fate == replay.FateTruncated { // the entry is forgotten, but its removal is not
+		return p.Event
+	}
+	return facts.First(v, p.Event, func(then replay.View) bool { return p.fate(then) == p.Fate }).Events() - 1
+}
+
+func removalBy(v replay.View, op replay.MachineView) (r Removal) {
+	r.Operation = op.ID()
+	if request := facts.CauseAs(v, op, catalog.TruncatesBy); request.Known() {
+		r.Request = request.ID()
+	}
+
+	for _, w := range facts.RemovedWrites(v, op) {
+		if facts.Is(w.Write, catalog.ConfigChange) {
+			r.Voters = facts.AfterInstant(v, facts.LastMove(op)).Voters(op.Node())
+		}
+	}
+	return r
+}

@@ -1,0 +1,147 @@
+package join
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/engine/record/calls"
+	"raftscope/internal/base/human"
+)
+
+// Outdated is the error of Steps if the files that it follows no longer continue its run. Open them again with Options.After.
+type Outdated struct {
+	NewCluster bool     // it has replaced that of the run
+	Merged     *Cluster // the run's cluster has become a part of this one. Use it as Options.Cluster
+	File       string   // shows the new cluster, or else has appeared with calls from the run's past
+
+	superseded map[lifeKey]bool // the lives of all earlier clusters
+}
+
+// Error implements error.
+func (o *Outdated) Error() string {
+	switch {
+	case o.Merged != nil:
+		return human.JoinAnd(o.Merged.Nodes) + " have become one cluster"
+	case o.NewCluster:
+		return "a new cluster has begun to write into " + o.File
+	}
+	return o.File + " has appeared, with earlier calls"
+}
+
+// leavesOut reports whether a life is of an earlier cluster. o may be nil.
+func (o *Outdated) leavesOut(key lifeKey) bool { return o != nil && o.superseded[key] }
+
+// outdated returns the error for a life that does not continue the run. isOld picks the lives of the cluster that it replaces. It is nil
+// if the cluster is the same.
+func (r *Run) outdated(by *life, isOld func(*life) bool) *Outdated {
+	o := &Outdated{NewCluster: isOld != nil, File: by.path(), superseded: map[lifeKey]bool{}}
+	for key, l := range r.lifeOf {
+		if l.excluded || (isOld != nil && isOld(l)) {
+			o.superseded[key] = true
+		}
+	}
+	return o
+}
+
+// kinship says whether a new life is of the cluster that is followed.
+type kinship uint8
+
+const (
+	undecided kinship = iota
+	sameCluster
+	otherCluster
+)
+
+// admitNewLives lets the lives that have started join the run, whose steps have reached now. While one is undecided, no step
+// may be returned. It fails with *Outdated.
+func (r *Run) admitNewLives(now time.Duration) (decided bool, err error) {
+	// One life that has kept its disk can vouch for the others.
+	for again := true; again; {
+		again = false
+		for _, l := range r.lives {
+			if l.admitted || r.kinshipOf(l) != sameCluster {
+				continue
+			}
+			if isLate := l.server.begun == 0 && l.begin() < now-silenceMax; isLate {
+				return false, r.outdated(l, nil)
+			}
+			l.admitted = true
+			again = true
+		}
+	}
+
+	decided = true
+	for _, l := range r.lives {
+		decided = decided && l.admitted
+		if l.admitted || r.kinshipOf(l) != otherCluster {
+			continue
+		}
+
+		// A user who has chosen one of several clusters stays with it while it runs.
+		isChosen := func(old *life) bool { return old.admitted && r.options.Cluster != nil }
+		l.excluded = slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && old.outlasts(l) })
+		mayStillRun := slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && r.holdsUp(old) })
+		if !l.excluded && !mayStillRun {
+			return false, r.outdated(l, func(old *life) bool { return old.admitted || !old.listed })
+		}
+	}
+	r.forget(func(l *life) bool { return l.excluded })
+	return decided, nil
+}
+
+// kinshipOf judges a new life by its disk, its members, and by who else still runs. Ties prove nothing yet: each run of a program
+// begins with the same requests.
+func (r *Run) kinshipOf(l *life) kinship {
+	some := func(is func(old *life) bool) bool {
+		return slices.ContainsFunc(r.lives, func(old *life) bool { return old.admitted && is(old) })
+	}
+	stillRuns := func(old *life) bool { return old.outlasts(l) }
+	isDouble := func(old *life) bool { return old.server == l.server && old.last().file.path != l.first().file.path }
+
+	isKnown := some(l.isAcquainted)
+	hasOwnMembers := !isKnown && len(l.members) > 0 && some(func(old *life) bool { return len(old.members) > 0 })
+	startsBlank := l.first().after == calls.AfterStart && l.terms.stored <= 1 // a bootstrap stores term 1
+	hasForgotten := startsBlank && some(func(old *life) bool { return old.server == l.server && !old.terms.isFresh() })
+
+	switch {
+	case hasOwnMembers, some(func(old *life) bool { return isDouble(old) && stillRuns(old) }):
+		return otherCluster
+	case some(func(old *life) bool { return isDouble(old) && r.isLive(old) }):
+		return undecided
+	case isKnown && !hasForgotten, some(stillRuns): // a wiped or new server can join those that run
+		return sameCluster
+	case some(r.holdsUp):
+		return undecided
+	}
+	return otherCluster
+}
+
+// outlasts reports whether a life has written since a newer one appeared.
+func (l *life) outlasts(newer *life) bool { return l.grew.After(newer.appeared) }
+
+// isAcquainted reports whether two lives have a server in common: their own, or a member.
+func (l *life) isAcquainted(other *life) bool {
+	has := func(s *server) bool { return s == other.server || other.members[s] }
+	for s := range l.members {
+		if has(s) {
+			return true
+		}
+	}
+	return has(l.server)
+}
+
+// checkNewLives fails with *Outdated if a life that seemed to continue the cluster has turned out to contradict it.
+func (r *Run) checkNewLives() error {
+	known := r.lineages()
+	for _, l := range r.lives {
+		isOther := func(old *life) bool { return !old.listed || known.of(old) != known.of(l) }
+		contradicts := func(old *life) bool {
+			isSettled := old.initial && l.initial && l.server != old.server // the rules of raft judge servers that were opened as one cluster
+			return old.number < l.number && !isSettled && isOther(old) && l.terms.contradicts(&old.terms)
+		}
+		if r.isLive(l) && slices.ContainsFunc(r.lives, contradicts) {
+			return r.outdated(l, isOther)
+		}
+	}
+	return nil
+}

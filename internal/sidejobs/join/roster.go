@@ -1,0 +1,129 @@
+package join
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sync"
+
+	"raftscope/engine/record/calls"
+	"raftscope/internal/base/nodename"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+const (
+	// serversMax leaves room in a timeline for the name overflow.
+	serversMax = replay.NodesMax - 1
+	// overflow is the name of all servers after these.
+	overflow = "other-servers"
+	// aliasesMax is the largest number of IDs and addresses.
+	aliasesMax = 16 * serversMax
+)
+
+// server is a server that the files mention.
+type server struct {
+	Server
+	lives  []*life // in order, once the clocks are set
+	hidden bool    // only Run.Node has been asked for it
+	begun  int     // how many of them Steps has begun to read; these keep their places
+}
+
+// roster knows the servers and their names. A name never changes.
+type roster struct {
+	mu      sync.Mutex // guards the roster, and the Server of each server
+	servers []*server
+	known   map[calls.ServerID]*server // by ID and by address
+	names   []string
+
+	unlimited bool // the servers need not fit into one timeline
+}
+
+// recorded returns the server that wrote a batch.
+func (r *roster) recorded(head calls.Server) (*server, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := r.add(head.ID, head.Address, head.Name)
+	if s == nil {
+		return nil, fmt.Errorf("%w: more than %d servers", frames.ErrTooLarge, serversMax)
+	}
+	return s, nil
+}
+
+func (r *roster) addFile(s *server, name string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if n := len(s.Files); n == 0 || s.Files[n-1] != name && !slices.Contains(s.Files, name) {
+		s.Files = append(s.Files, name)
+	}
+}
+
+// member returns the server in a configuration, or nil if it is new and there are too many.
+func (r *roster) member(m calls.Member) *server {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.add(m.ID, m.Address, "")
+}
+
+// find returns the server with an ID or an address, and adds it if it is new. It returns nil if there are too many.
+func (r *roster) find(id calls.ServerID, hidden bool) *server {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.known[id]; s != nil {
+		s.hidden = s.hidden && hidden
+		return s
+	}
+	s := r.add(id, "", "")
+	if s != nil {
+		s.hidden = hidden
+	}
+	return s
+}
+
+// add returns the server with an ID, or nil if it is new and there are too many.
+func (r *roster) add(id calls.ServerID, address, name string) *server {
+	s := r.known[id]
+	if s == nil || s.ID != id {
+		if len(r.servers) == livesMax || len(r.servers) == serversMax && !r.unlimited {
+			return nil
+		}
+		name = nodename.Make(cmp.Or(name, nodename.ShortID(string(id)), address), append(r.names, overflow))
+		s = &server{Node: name, ID: id}
+		r.known[id], r.servers, r.names = s, append(r.servers, s), append(r.names, name)
+	}
+	s.Address, s.hidden = cmp.Or(s.Address, address), false
+	if alias := calls.ServerID(address); alias != "" && r.known[alias] == nil && len(r.known) < aliasesMax {
+		r.known[alias] = s
+	}
+	return s
+}
+
+// update lets change write to the servers.
+func (r *roster) update(change func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	change()
+}
+
+// all returns the servers, sorted by name.
+func (r *roster) all() []*server {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.SortedFunc(slices.Values(r.servers), func(a, b *server) int { return nodename.Compare(a.Node, b.Node) })
+}
+
+// peers finds servers without the roster's lock.
+type peers struct {
+	roster *roster
+	known  map[calls.ServerID]*server
+}
+
+func (p *peers) find(id calls.ServerID) *server {
+	s := p.known[id]
+	if s == nil {
+		if s = p.roster.find(id, false); s != nil {
+			p.known[id] = s
+		}
+	}
+	return s
+}

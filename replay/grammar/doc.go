@@ -1,0 +1,53 @@
+// Package grammar parses and prints the commands of scenarios and of the prompt.
+//
+// Recordings hold the same commands. A command is a plain value. If its text is wrong, the error
+// says where. It prints as text that parses to the same value. The package also has the options
+// of a cluster, with their defaults and limits. Package cluster carries the commands out.
+//
+//	commands, err := grammar.ParseLine(1, "write leader set x 1 ; run until answered")
+//
+// Package cond has the conditions and the names of machines. docs/reference/language.md explains the
+// language to its users.
+//
+// # Add a command to the language
+//
+//  1. Add its row, with its class, reader, traits, help and an example: verbs in verbs.go. The parser, completion, the help, for=,
+//     the wall clock and the shrinker all read that table.
+//  2. Add its type, with Pos and a String method, as in snapshot.go. Call a field with a node Node, one with several Nodes, and the
+//     option wait Wait.
+//  3. Carry it out: World.do in engine/internal/cluster/do.go.
+//  4. Give it short forms, so that it takes roles like leader: rules in replay/grammar/habit/habit.go. Its other names go into
+//     replay/grammar/habit/synonyms.go.
+//
+// A fault has further steps, which engine/internal/fault/doc.go lists.
+//
+// Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
+//
+//	RAFTSCOPE_TESTS=full go test -run EveryVerb/NAME \
+//		./internal/{grammar,strip,scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
+//
+// They ask for these things:
+//
+//   - Every command needs an example in docs/reference/language.md. For a row in a table there, add its name to the table's marker.
+//   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in recorder/strip/command.go.
+//   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
+//     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
+//   - One with the trait Lasts needs the command that ends it, in engine/internal/cluster/effects.go.
+//   - One with the trait onNode must say when a node cannot do it: Node.Refuses in node.go.
+//
+// Finally, update the golden files, which list the commands. CONTRIBUTING.md says how.
+//
+// # Add an option of the cluster
+//
+//  1. Add a field: Cluster in cluster.go.
+//  2. Add its row to worldOptions in options.go, with a syntax from optiontypes.go. If it cannot work on the wall clock, end the
+//     row with simulated. The flag, its help and completion follow from the row.
+//  3. Use it in the engine. For an option of raft, that is configOf in engine/internal/cluster/config.go.
+//
+// Then update the manual:
+//
+//	go test ./internal/cli -run Docs -update
+//
+// The default must keep today's behavior. Recordings only name options that differ from their defaults, so old runs keep their
+// digests. An option of a client has the same kind of row: clientOptions in client.go.
+package grammar

@@ -1,0 +1,133 @@
+package window
+
+import (
+	"context"
+	"errors"
+
+	"raftscope/replay"
+	"raftscope/replay/keyframe"
+	"raftscope/sm"
+)
+
+// A recording has summaries and keyframes, but no savepoints. The safety rules need every event, but no timeline, and the summaries
+// have the state of the liveness rules. So a branch skims the windows before it: it copies them, and only shows their events to the
+// safety rules. That gives a savepoint at the end of each one, and the branch begins at the last as at any other:
+//
+//	window    1           2           3           4
+//	skimmed   |-----------|-----------|-----------|
+//	timeline                          |-- run-up -|-- checked again --|
+//	                                          savepoint              fork
+//
+// A finding changes the rules in ways that only a timeline can repeat. So skimming ends before the first one.
+
+// errUnfit means that a roller would not have made a window as the parent has it.
+var errUnfit = errors.New("the window does not fit the branch")
+
+// skimmer makes a heritage from the windows of a run.
+type skimmer struct {
+	heritage
+	checker *replay.Timeline // only its rules get the events
+	store   ruleStore
+	hashed  hashed
+	digests Run // only remembers them
+	due     int // see Roller.due
+}
+
+// skim gives the parent a heritage, as far as its windows allow that. It only changes the brancher's copy of the parent.
+func (b *brancher) skim(ctx context.Context) error {
+	kinds := b.run.now().kinds
+	windows := b.skimmable()
+	if len(windows) == 0 || !SameKinds(kinds, b.parent.kinds) {
+		return nil
+	}
+
+	s := &skimmer{checker: replay.NewTimeline(), store: ruleStore{file: new(Spool)}, due: b.due}
+	s.heritage = heritage{size: b.run.size, kinds: kinds, scratch: &scratch{file: new(Spool)}, rules: s.store.file}
+	if err := s.checker.AddKinds(kinds); err != nil {
+		return err
+	}
+
+	for n, w := range windows {
+		k, err := b.parent.keyframeBefore(n + 1)
+		if err != nil {
+			break // the events may still be intact
+		}
+
+		err = s.add(w, k, func(do func([]sm.Event) error) error { return b.read(ctx, w.From.Events, w.To.Events, do) })
+		if errors.Is(err, errUnfit) || errors.Is(err, ErrDisk) { // a short branch needs no disk
+			break
+		}
+		if err != nil {
+			return err
+		}
+	}
+
+	b.parent.heritage = new(s.heritage)
+	b.parent.digests = s.digests.now().digests
+	return nil
+}
+
+// skimmable returns the parent's windows before the fork, the first finding and the first damage.
+func (b *brancher) skimmable() []Summary {
+	limit := b.fork
+	if found := b.parent.findings(); len(found) > 0 {
+		limit = min(limit, found[0].Event)
+	}
+
+	for n, w := range b.parent.windows {
+		lacksEvents := w.To.Seq != uint64(w.To.Events)
+		lacksLiveness := w.Liveness.NextCheck <= w.To.At
+		if w.To.Events >= limit || lacksEvents || lacksLiveness {
+			return b.parent.windows[:n]
+		}
+	}
+	return b.parent.windows
+}
+
+// add copies the next window, and saves the rules at its end. If it fails, the heritage ends with the window before.
+func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
+	var dueAt sm.Time // the time of the event after which a roller ends the window
+	checkAndCopy := func(write func([]sm.Event) error) error {
+		return each(func(events []sm.Event) error {
+			if i := s.due - 1 - s.hashed.events; 0 <= i && i < len(events) {
+				dueAt = events[i].At
+			}
+			s.check(events)
+			return write(events)
+		})
+	}
+	number := len(s.stored)
+	if err := s.scratch.add(number, k, checkAndCopy); err != nil {
+		return err
+	}
+
+	watcher := s.checker.Watcher()
+	watcher.EndInstant()
+	hasOtherSize := w.To.Events < s.due || w.To.At != dueAt
+	hasFinding := watcher.Count() > 0 || len(watcher.Divergences()) > 0 // the index is wrong, so the timeline must report it
+	if hasOtherSize || hasFinding {
+		return errUnfit
+	}
+
+	s.checker.SetLiveness(w.Liveness)
+	rules, err := s.store.add(s.checker.SaveRules())
+	if err != nil {
+		return err
+	}
+
+	s.due = k.Events + s.size.after(k)
+	s.stored = append(s.stored, w)
+	s.closes = append(s.closes, closing{k.Point, s.due})
+	s.savepoints = append(s.savepoints, savepoint{hashed: s.hashed, at: k.At, closes: number, rules: rules})
+	return nil
+}
+
+// check hashes some events, and shows them to the safety rules.
+func (s *skimmer) check(events []sm.Event) {
+	s.hashed.add(&s.digests, events)
+
+	watcher := s.checker.Watcher()
+	for i := range events {
+		watcher.Take(&events[i])
+	}
+}

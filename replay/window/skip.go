@@ -1,0 +1,120 @@
+package window
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+
+	"raftscope/recorder/wire"
+	"raftscope/replay/frames"
+	"raftscope/replay/persist"
+	"raftscope/sm"
+)
+
+var errBacklog = errors.New("a backlog has made the windows longer than foreseen")
+
+// Skip brings the roller to the last replacement of a forecast, and continues as if it had got all events before Forecast.Skips.
+// It only builds the run-up. Its run then reads older events from the lender, and lacks their commands and their overview.
+//
+// The run must have all events of a simulated cluster, and no options besides Size. If Skip fails, the roller is as it was.
+func (r *Roller) Skip(ctx context.Context, f Forecast, lender Lender) error {
+	answer, err := lender.ask(aboutStart, f.begins, f.Skips)
+	if err != nil {
+		return err
+	}
+	payload, rest := cutSection(answer)
+	facts, rest := cutSection(rest)
+
+	var past lentPast
+	k, err := decodeKeyframe(payload)
+	if err := cmp.Or(err, json.Unmarshal(facts, &past)); err != nil {
+		return err
+	}
+	if r.run.size.after(k) > int(r.run.size) {
+		return errBacklog
+	}
+
+	t, err := begin(r.run.now().kinds, k, past.Findings)
+	if err != nil {
+		return err
+	}
+	if err := lender.each(ctx, f.begins, f.Skips, t.AppendPart); err != nil {
+		return err
+	}
+	t.EndInstant()
+	if err := t.ResumeRules(imageOf(rest)); err != nil {
+		return err
+	}
+
+	files := &borrowed{lender: lender, windows: past.Windows, keyframe: bytes.Clone(payload), own: &scratch{file: new(Spool)}}
+	*r = Roller{run: r.run, opt: r.opt, bequest: r.bequest, taken: f.Skips, at: f.at, due: f.due, closed: k.Point, scratch: files.own}
+	r.run.change(func(s *state) {
+		s.windows = past.Windows
+		s.events = files
+		s.index = files
+	})
+	r.show(t, f.Skips)
+	return nil
+}
+
+func imageOf(sections []byte) (image persist.Image) {
+	image.Data, sections = cutSection(sections)
+	for len(sections) > 0 {
+		var blob []byte
+		blob, sections = cutSection(sections)
+		image.Blobs = append(image.Blobs, blob)
+	}
+	return image
+}
+
+// lentMax is how many events one request asks for.
+const lentMax = 1 << 16
+
+// each calls do with the lender's events between two positions, until it fails.
+func (l Lender) each(ctx context.Context, from, to int, do func([]sm.Event) error) error {
+	for ; from < to; from += lentMax {
+		stream, err := l.ask(aboutEvents, from, min(from+lentMax, to))
+		for r := frames.NewReader(bytes.NewReader(stream)); err == nil; {
+			var f frames.Frame
+			f, err = r.Next()
+			if err == nil {
+				err = cmp.Or(do(f.Events), ctx.Err())
+			}
+		}
+		if !errors.Is(err, io.EOF) {
+			return err
+		}
+	}
+	return nil
+}
+
+// borrowed has the windows of a roller that has skipped some. It asks by position, because a copy of this process has another
+// lender.
+type borrowed struct {
+	lender   Lender
+	windows  []Summary // those of the lender
+	keyframe []byte    // after the last of them
+	own      *scratch  // has the later ones
+}
+
+func (b *borrowed) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+	end := b.windows[len(b.windows)-1].To
+	if err := b.lender.each(ctx, int(after), end.Events, do); err != nil {
+		return err
+	}
+	return b.own.each(ctx, max(after, end.Seq), do)
+}
+
+func (b *borrowed) payload(kind wire.FrameKind, window int) ([]byte, error) {
+	switch last := len(b.windows) - 1; {
+	case window > last:
+		return b.own.payload(kind, window)
+	case window == last:
+		return b.keyframe, nil
+	}
+	position := b.windows[window].To.Events
+	return b.lender.ask(aboutKeyframe, position, position)
+}
