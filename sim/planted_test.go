@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"raftscope"
 	"raftscope/engine/app"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/scenario"
@@ -103,7 +102,7 @@ func TestRaftsBugsAreNotTheApps(t *testing.T) {
 	needRepeatableRuns(t)
 	name := register(t, correct()).Name
 	for _, bug := range []string{"wrong-commit", "stale-entries", "failed-install", "lost-restore"} {
-		text, err := fs.ReadFile(raftscope.Scenarios, bug+".txt")
+		text, err := fs.ReadFile(scenario.Shipped, bug+".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

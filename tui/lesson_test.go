@@ -12,7 +12,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
@@ -25,7 +25,7 @@ func lessonSource(t *testing.T, l *lesson.Lesson) Source {
 }
 
 func shippedLesson(t *testing.T, name string) *lesson.Lesson {
-	text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+	text, err := fs.ReadFile(scenario.ShippedLessons, name+".txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func withoutCode(screens string) string {
 // it prints all pages. The slides of the first learner at 80x24 are golden: if one changes, check that its picture still
 // shows what its text says.
 func TestEveryLesson(t *testing.T) {
-	files, _ := fs.Glob(raftscope.Lessons, "*.txt")
+	files, _ := fs.Glob(scenario.ShippedLessons, "*.txt")
 	for i, file := range files {
 		name := strings.TrimSuffix(file, ".txt")
 		for j, size := range [][2]int{{80, 24}, {120, 36}} {

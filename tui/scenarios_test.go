@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -24,7 +24,7 @@ var walked = []string{
 // between the pages.
 func TestWalkEveryScenario(t *testing.T) {
 	tier.SlowSweep(t)
-	files, err := fs.Glob(raftscope.Scenarios, "*.txt")
+	files, err := fs.Glob(scenario.Shipped, "*.txt")
 	if err != nil || len(files) < 15 {
 		t.Fatalf("%d scenarios, %v", len(files), err)
 	}

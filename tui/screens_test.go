@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/replay/grammar"
@@ -126,7 +126,7 @@ func seven(t testing.TB, w, h int) *cockpit {
 // scenarioSource returns a shipped scenario before its first command.
 func scenarioSource(t testing.TB, name string) Source {
 	t.Helper()
-	text, err := raftscope.Scenarios.Open(name + ".txt")
+	text, err := scenario.Shipped.Open(name + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}

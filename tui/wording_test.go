@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 )
 
@@ -57,7 +57,7 @@ func taskOf(t *testing.T, name string) *cockpit {
 }
 
 func TestPagesOfElectionShowTheirStep(t *testing.T) {
-	text, err := fs.ReadFile(raftscope.Scenarios, "election.txt")
+	text, err := fs.ReadFile(scenario.Shipped, "election.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

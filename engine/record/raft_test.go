@@ -33,7 +33,7 @@ func TestDependencies(t *testing.T) {
 		return strings.Fields(string(out))
 	}
 	allowed := append(list("github.com/hashicorp/raft", "raftscope/engine/record/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap",
-		"raftscope/engine/record/plug", "raftscope/engine/record/payload", "raftscope/internal/sidejobs/servers/testrec")
+		"raftscope/engine/record/plug", "raftscope/engine/record/payload")
 	for _, p := range list(".") {
 		if !slices.Contains(allowed, p) || strings.Contains(p, "bolt") || strings.Contains(p, "catalog") {
 			t.Errorf("it depends on %s", p)

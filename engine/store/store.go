@@ -1,7 +1,7 @@
 // Package store finds and reads the files that a raft server keeps on its disk.
 //
-// [Find] says what the files in a directory are. [Read] turns those of one server into a [raftscope/replay/evidence.Store].
-// The other names describe their results and errors. The rest of package evidence serves raftscope itself.
+// [Find] says what the files in a directory are. [Read] turns those of one server into a [Store].
+// The other names describe their results and errors.
 //
 // Both functions recognize files by their contents. They never write, and never wait for a lock or a pipe.
 //
@@ -22,7 +22,6 @@ import (
 	"raftscope/internal/stores/boltfile"
 	"raftscope/internal/stores/store"
 	"raftscope/internal/stores/walfile"
-	"raftscope/replay/evidence"
 )
 
 // IndexMax is the highest index or term that Read accepts. No real log gets there, so sums of indexes
@@ -54,4 +53,4 @@ func Find(ctx context.Context, paths ...string) (Found, error) { return store.Fi
 //
 // If a part of the files is damaged, the store has the rest, and its Problems say so. An error is one
 // line that names the file. Read starts no goroutine, and does not wait for a running server.
-func Read(ctx context.Context, path string) (*evidence.Store, error) { return store.Read(ctx, path) }
+func Read(ctx context.Context, path string) (*Store, error) { return store.Read(ctx, path) }

@@ -14,8 +14,8 @@ import (
 
 	"github.com/creack/pty"
 
-	"raftscope"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/grammar"
@@ -178,7 +178,7 @@ func TestOpenLists(t *testing.T) {
 		}
 		text := strings.Join(strings.Fields(b.String()), " ")
 		for _, name := range input.ScenarioNames() {
-			if want := " " + name + " " + raftscope.Question(name) + " "; !strings.Contains(text, want) {
+			if want := " " + name + " " + scenario.Question(name) + " "; !strings.Contains(text, want) {
 				t.Errorf("%d columns: no line%s", width, want)
 			}
 			if _, err := input.ReadScenario(name, nil); err != nil {

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
 )
@@ -99,7 +100,7 @@ func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, e
 		if isFile {
 			r.add(fsutil.Absolute(path))
 		}
-		isCourse = isCourse || isFile || slices.Contains(input.ScenarioNames(), entry) || slices.Contains(input.NamesIn(raftscope.Lessons), input.LessonName(entry))
+		isCourse = isCourse || isFile || slices.Contains(input.ScenarioNames(), entry) || slices.Contains(input.NamesIn(scenario.ShippedLessons), input.LessonName(entry))
 	}
 	if err := allow(r); err != nil {
 		return nil, err
@@ -150,7 +151,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 		return nil, fmt.Errorf("%s is not a file, expected a lesson", path)
 	}
 	hint := "To list the lessons, type: raftscope learn"
-	if near := human.Nearest(name, input.NamesIn(raftscope.Lessons)); near != "" {
+	if near := human.Nearest(name, input.NamesIn(scenario.ShippedLessons)); near != "" {
 		hint = fmt.Sprintf("Did you mean %q?", near)
 	}
 	return nil, fmt.Errorf("there is no lesson or file %q. %s", human.Clip(name, 100), hint)

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
@@ -66,7 +66,7 @@ func (c *classroom) learn(want int, args string) {
 // solve records a lesson up to a mark, and then some commands.
 func (c *classroom) solve(file, name, mark, commands string, flags ...string) {
 	c.t.Helper()
-	text, _ := fs.ReadFile(raftscope.Lessons, name+input.ScenarioEnd)
+	text, _ := fs.ReadFile(scenario.ShippedLessons, name+input.ScenarioEnd)
 	before, _, _ := strings.Cut(string(text), mark)
 	if status, _, errs := call(c.t.Context(), before+commands, append([]string{"run", "--record", file, "-"}, flags...)...); status == statusInput {
 		c.t.Fatalf("%s: %s", file, errs)

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/draw"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
@@ -22,7 +22,7 @@ import (
 func TestTextsStayApart(t *testing.T) {
 	tier.FullOnly(t)
 	var names []string
-	for _, topic := range raftscope.Topics {
+	for _, topic := range scenario.Topics {
 		names = append(names, topic.Scenarios...)
 	}
 	for i, name := range names {

@@ -11,11 +11,11 @@ import (
 	"os"
 	"strings"
 
-	"raftscope"
 	"raftscope/engine/app"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
+	"raftscope/internal/scenario"
 	"raftscope/replay/grammar"
 )
 
@@ -109,7 +109,7 @@ func shipped(name string) *grammar.File {
 }
 
 // ScenarioNames returns the names of the scenarios that ship with the program.
-func ScenarioNames() []string { return NamesIn(raftscope.Scenarios) }
+func ScenarioNames() []string { return NamesIn(scenario.Shipped) }
 
 // NamesIn lists a folder of the program's scenarios or lessons.
 func NamesIn(shipped fs.FS) (names []string) {
@@ -127,12 +127,12 @@ func LessonName(name string) string {
 
 // ShippedScenario reads a scenario that ships with the program, even if a file has its name.
 func ShippedScenario(name string) (*grammar.File, error) {
-	return parseIn(raftscope.Scenarios, strings.TrimSuffix(name, ScenarioEnd))
+	return parseIn(scenario.Shipped, strings.TrimSuffix(name, ScenarioEnd))
 }
 
 // ShippedLesson reads a lesson that ships with the program.
 func ShippedLesson(name string) (*grammar.File, error) {
-	return parseIn(raftscope.Lessons, LessonName(name))
+	return parseIn(scenario.ShippedLessons, LessonName(name))
 }
 
 func parseIn(shipped fs.FS, name string) (*grammar.File, error) {

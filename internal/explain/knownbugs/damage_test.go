@@ -9,7 +9,6 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"raftscope"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
@@ -68,7 +67,7 @@ func expand(t *testing.T, text string) string {
 	if m == nil {
 		return text
 	}
-	shipped, err := fs.ReadFile(raftscope.Scenarios, m[1]+".txt")
+	shipped, err := fs.ReadFile(scenario.Shipped, m[1]+".txt")
 	start, _, found := strings.Cut(string(shipped), "\n"+m[2]+"\n")
 	if err != nil || !found {
 		t.Fatalf("%s has no line %q: %v", m[1], m[2], err)

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope"
 	"raftscope/internal/explain/pages"
+	"raftscope/internal/scenario"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
@@ -157,9 +157,9 @@ func TestWritesEqualStrace(t *testing.T) {
 	}
 
 	scenarios := map[string]string{}
-	names, _ := fs.Glob(raftscope.Scenarios, "*.txt")
+	names, _ := fs.Glob(scenario.Shipped, "*.txt")
 	for _, name := range names {
-		text, _ := fs.ReadFile(raftscope.Scenarios, name)
+		text, _ := fs.ReadFile(scenario.Shipped, name)
 		scenarios[name] = string(text)
 	}
 	for seed := range *seeds {

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,8 +25,14 @@ func TestEachDifferenceHasItsLineAndScenario(t *testing.T) {
 		if line := strings.Split(string(text), "\n")[d.Source.Line-1]; !strings.Contains(line, d.Source.Code) {
 			t.Errorf("%s: %s is %q, expected %q", d.Subject, d.Source.URL(), line, d.Source.Code)
 		}
-		if d.Commands == "" && raftscope.Question(d.Scenario) == "" {
+		if d.Commands == "" && !isShipped(d.Scenario) {
 			t.Errorf("%s: there is no scenario %s", d.Subject, d.Scenario)
 		}
 	}
+}
+
+func isShipped(scenario string) bool {
+	_, err := fs.Stat(raftscope.Testdata, "testdata/scenarios/"+scenario+".txt")
+	_, asFinding := fs.Stat(raftscope.Testdata, "testdata/scenarios/findings/"+scenario+".txt")
+	return err == nil || asFinding == nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"raftscope"
 	"raftscope/engine"
+	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
@@ -117,13 +118,13 @@ func TestQuestions(t *testing.T) {
 // The course has each lesson that ships with raftscope, and each is short enough for ten minutes.
 func TestCourse(t *testing.T) {
 	course, err := lesson.ParseCourse("course", raftscope.Course, func(name string) (*grammar.File, error) {
-		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+		text, err := fs.ReadFile(scenario.ShippedLessons, name+".txt")
 		return parse(t, string(text)).File, err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if files, _ := fs.Glob(raftscope.Lessons, "*.txt"); len(files) != len(course.Lessons) {
+	if files, _ := fs.Glob(scenario.ShippedLessons, "*.txt"); len(files) != len(course.Lessons) {
 		t.Errorf("%d files, and %d lessons in testdata/course.txt", len(files), len(course.Lessons))
 	}
 	for i, l := range course.Lessons {
@@ -189,7 +190,7 @@ func TestReleasedProgressCounts(t *testing.T) {
 		"last-term 62b25934", "match-index 9b54aa1a", "own-term f965c089", "fsync 44abcf83",
 	} {
 		name, _, _ := strings.Cut(key, " ")
-		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+		text, err := fs.ReadFile(scenario.ShippedLessons, name+".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

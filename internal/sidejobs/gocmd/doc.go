@@ -17,6 +17,6 @@
 //
 // # Change the recorder
 //
-// List a new file in Recorder, in the root package. Use nothing of Go that is newer than goOldest, and import no new library.
-// Use what is new in raft through engine/internal/tap/newer.go. The files in standin replace those that a user's module cannot build.
+// Recorder in the root package names its directories. In those, use nothing of Go that is newer than goOldest, and import no
+// new library. Use what is new in raft through engine/internal/tap/newer.go. The files in standin replace those that a user's module cannot build.
 package gocmd

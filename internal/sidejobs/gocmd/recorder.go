@@ -15,10 +15,9 @@ import (
 const (
 	// goOldest is the oldest Go that builds the recorder.
 	goOldest = "go1.23"
-	// hookDir is not below a directory named internal, because the user's packages import it.
-	hookDir = "hook"
-	// plugDir is not either, because raft imports it.
-	plugDir = "plug"
+	// hookDir has the package that the user's packages import, and plugDir the one that raft imports.
+	hookDir = "engine/record/hook"
+	plugDir = "engine/record/plug"
 
 	hclogPath      = "github.com/hashicorp/go-hclog"
 	msgpackPath    = "github.com/hashicorp/go-msgpack/v2/codec"
@@ -62,7 +61,7 @@ func mentions(p *pkg, text string) bool {
 func recorderFiles(l libraries) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	err := fs.WalkDir(raftscope.Recorder, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
+		if err == nil && !entry.IsDir() && !strings.HasSuffix(name, "_test.go") {
 			files[name], err = raftscope.Recorder.ReadFile(name)
 		}
 		return err
@@ -71,7 +70,7 @@ func recorderFiles(l libraries) (map[string][]byte, error) {
 		return nil, err
 	}
 
-	replaced := []string{"sm/event.go"}
+	var replaced []string
 	if !l.preVote {
 		replaced = append(replaced, "engine/internal/tap/newer.go")
 	}
@@ -87,7 +86,7 @@ func recorderFiles(l libraries) (map[string][]byte, error) {
 	return files, nil
 }
 
-// relocated returns the recorder's source with import paths that begin with root. Its hookDir has package hook.
+// relocated returns the recorder's source with import paths that begin with root.
 func relocated(l libraries, root string) (map[string][]byte, error) {
 	files, err := recorderFiles(l)
 	if err != nil {
@@ -96,10 +95,7 @@ func relocated(l libraries, root string) (map[string][]byte, error) {
 
 	moved := map[string][]byte{}
 	for name, text := range files {
-		name = strings.Replace(name, "internal/sidejobs/gocmd/"+hookDir, hookDir, 1)
-		name = strings.Replace(name, "internal/sidejobs/gocmd/"+plugDir, plugDir, 1)
-		text = bytes.ReplaceAll(text, []byte("internal/sidejobs/gocmd/"+plugDir), []byte(plugDir))
-		text = bytes.ReplaceAll(text, []byte("\t\"raftscope/"), []byte("\t\""+root+"/"))
+		text = bytes.ReplaceAll(text, []byte(`"raftscope/`), []byte(`"`+root+"/"))
 		text = bytes.ReplaceAll(text, []byte(msgpackPath), []byte(l.msgpack))
 		moved[name] = withLanguage(text)
 	}

@@ -3,52 +3,43 @@ package gocmd
 import (
 	goflag "flag"
 	"go/version"
-	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
-	"raftscope"
 	"raftscope/internal/testing/tier"
 )
 
-// partial are the packages of which the recorder only needs some files. Each test that records compiles those.
-var partial = []string{"engine/internal/tap", "recorder/wire", "sm"}
-
-func TestRecorderIsComplete(t *testing.T) {
-	out, err := exec.Command("go", "list", "-deps", "./hook").Output()
+func TestRecorderHasTheDirectoriesThatItNeeds(t *testing.T) {
+	out, err := exec.Command("go", "list", "-deps", "raftscope/"+hookDir).Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-
-	var needed []string
+	needed := map[string]bool{}
 	for imported := range strings.FieldsSeq(string(out)) {
-		dir, ours := strings.CutPrefix(imported, "raftscope/")
-		if !ours {
-			continue
-		}
-		files, _ := fs.Glob(os.DirFS("../../.."), dir+"/*.go")
-		for _, name := range files {
-			if strings.HasSuffix(name, "_test.go") || path.Base(name) == "doc.go" {
-				continue
-			}
-			needed = append(needed, name)
-			if _, err := fs.Stat(raftscope.Recorder, name); err != nil && !slices.Contains(partial, dir) {
-				t.Errorf("add %s to Recorder in recorder.go of the root package", name)
-			}
+		if dir, ours := strings.CutPrefix(imported, "raftscope/"); ours {
+			needed[dir] = true
 		}
 	}
 
-	fs.WalkDir(raftscope.Recorder, ".", func(name string, entry fs.DirEntry, _ error) error {
-		if !entry.IsDir() && !slices.Contains(needed, name) {
-			t.Errorf("the recorder does not need %s", name)
+	files, err := recorderFiles(libraries{preVote: true, zstd: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	embedded := map[string]bool{}
+	for name := range files {
+		embedded[path.Dir(name)] = true
+		if strings.HasSuffix(name, "_test.go") {
+			t.Errorf("a user's program gets %s", name)
 		}
-		return nil
-	})
+	}
+	if !maps.Equal(embedded, needed) {
+		t.Errorf("Recorder in embed.go has %v, but package hook needs %v", embedded, needed)
+	}
 }
 
 // The compiler checks the language by the //go:build lines, and go vet checks the standard library.
@@ -61,7 +52,7 @@ func TestRecorderFitsTheOldestGo(t *testing.T) {
 	for name, text := range files {
 		s.write(name, string(text))
 	}
-	s.plainGo("vet", "-stdversion", "./engine/...", "./hook", "./plug", "./internal/...")
+	s.plainGo("vet", "-stdversion", "./engine/...", "./recorder/...", "./sm")
 }
 
 var oldestToolchain = goflag.String("oldest-go", "", "record with this toolchain, like go1.23.12, which the go command downloads")

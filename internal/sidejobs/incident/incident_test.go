@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/incident"
@@ -72,7 +71,7 @@ func TestOpen(t *testing.T) {
 	kept, err := filepath.Abs("testdata/open.golden")
 	must(t, err)
 	t.Chdir(t.TempDir())
-	outage, err := fs.ReadFile(raftscope.Scenarios, "outage.txt")
+	outage, err := fs.ReadFile(scenario.Shipped, "outage.txt")
 	must(t, err)
 	collect(t, "all", string(outage))
 	collect(t, "other", "cluster nodes=1\nrun until leader")

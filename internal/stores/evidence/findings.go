@@ -89,7 +89,7 @@ func (c *Cluster) findDamage() {
 	for _, s := range c.Servers {
 		if s.Broken != "" {
 			text := s.Name + " cannot start from these files: " + s.Broken + "."
-			c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: text, Server: s, ofSnapshot: IntegrityOf(s.snapshot) == Failed})
+			c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: text, Server: s, ofSnapshot: s.snapshot.Integrity() == Failed})
 		}
 		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
 			c.addAbout(s, Damaged, 0, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
@@ -103,7 +103,7 @@ func (c *Cluster) findDamage() {
 		}
 		for i, snap := range s.Store.Snapshots {
 			mayBeTried := i == 0 || !s.Store.snapshotStore.IsRqlite
-			if mayBeTried && IntegrityOf(snap) == Failed {
+			if mayBeTried && snap.Integrity() == Failed {
 				c.Findings = append(c.Findings, Finding{Topic: Damaged, Text: s.cannotRestore(snap), Server: s, ofSnapshot: s.integrity() == Failed})
 			}
 		}

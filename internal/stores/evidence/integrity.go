@@ -37,19 +37,17 @@ type SnapshotStore struct {
 	IsIncremental bool   // the newest snapshot builds on older ones
 }
 
-// The next four are functions, because package replay/evidence promises all fields and methods of Store and Snapshot.
-
 // NoteLog records the state of a store's log, unless a worse one is known.
-func NoteLog(s *Store, state LogState) { s.logState = max(s.logState, state) }
+func (s *Store) NoteLog(state LogState) { s.logState = max(s.logState, state) }
 
-// SnapshotStoreOf returns the place for what a reader finds out about a store's snapshots.
-func SnapshotStoreOf(s *Store) *SnapshotStore { return &s.snapshotStore }
+// SnapshotStore returns the place for what a reader finds out about a store's snapshots.
+func (s *Store) SnapshotStore() *SnapshotStore { return &s.snapshotStore }
 
 // SetChecksum records how far a snapshot was verified.
-func SetChecksum(s *Snapshot, c Checksum) { s.checksum = c }
+func (s *Snapshot) SetChecksum(c Checksum) { s.checksum = c }
 
-// IntegrityOf returns the result of verifying a snapshot.
-func IntegrityOf(s Snapshot) Integrity {
+// Integrity returns the result of verifying a snapshot.
+func (s Snapshot) Integrity() Integrity {
 	switch {
 	case s.Problem != "":
 		return Failed
@@ -73,7 +71,7 @@ func (s *Server) newestSnapshot() (_ Snapshot, ok bool) {
 // integrity returns that of the newest snapshot, or "" if the server needs none.
 func (s *Server) integrity() Integrity {
 	if newest, ok := s.newestSnapshot(); ok {
-		return IntegrityOf(newest)
+		return newest.Integrity()
 	}
 	return ""
 }

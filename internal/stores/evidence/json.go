@@ -103,7 +103,7 @@ func (c *Cluster) serverJSON(s *Server) serverJSON {
 		out.ID, out.Address = s.ID, s.Address
 	}
 	for _, snap := range store.Snapshots {
-		out.Snapshots = append(out.Snapshots, snapshotJSON{snap.Path, snap.Index, snap.Term, snap.Size, snap.Problem, IntegrityOf(snap)})
+		out.Snapshots = append(out.Snapshots, snapshotJSON{snap.Path, snap.Index, snap.Term, snap.Size, snap.Problem, snap.Integrity()})
 	}
 	return out
 }

@@ -40,7 +40,7 @@ func newServer(store *Store, skipsRestore bool) *Server {
 // chooseSnapshot sets snapshot. If none can be restored, the newest one still tells the members, and what the server had committed.
 func (s *Server) chooseSnapshot(skipsRestore bool) {
 	all := s.Store.Snapshots
-	usable := slices.IndexFunc(all, func(snap Snapshot) bool { return IntegrityOf(snap) != Failed })
+	usable := slices.IndexFunc(all, func(snap Snapshot) bool { return snap.Integrity() != Failed })
 
 	s.snapshot = all[0]
 	switch {
@@ -150,7 +150,7 @@ func (s *Server) Span() catalog.Range {
 
 // Snapshot returns the snapshot that raft would restore. It is zero if there is none.
 func (s *Server) Snapshot() Snapshot {
-	if s.SnapshotMissing || s.Broken != "" && IntegrityOf(s.snapshot) == Failed {
+	if s.SnapshotMissing || s.Broken != "" && s.snapshot.Integrity() == Failed {
 		return Snapshot{}
 	}
 	return s.snapshot

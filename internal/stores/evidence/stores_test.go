@@ -93,7 +93,7 @@ func vote(term uint64, address string) option {
 func snapshot(index, term uint64) option {
 	return func(s *evidence.Store) {
 		s.Snapshots = append(s.Snapshots, evidence.Snapshot{Index: index, Term: term, Configuration: s.Configurations[0]})
-		evidence.SetChecksum(&s.Snapshots[len(s.Snapshots)-1], evidence.ChecksumMatches)
+		s.Snapshots[len(s.Snapshots)-1].SetChecksum(evidence.ChecksumMatches)
 	}
 }
 

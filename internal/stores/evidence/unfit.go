@@ -43,7 +43,7 @@ func (s *Server) hasDamagedLog() bool { return s.Store.Damaged || s.Store.logSta
 // onlySnapshotFails reports whether a server's snapshot fails, but all entries that it had still count in the comparison.
 func (s *Server) onlySnapshotFails() bool {
 	newest, _ := s.newestSnapshot()
-	return IntegrityOf(newest) == Failed && newest.Index > 0 && s.Last.Index >= newest.Index
+	return newest.Integrity() == Failed && newest.Index > 0 && s.Last.Index >= newest.Index
 }
 
 func (g Group) unfit() Group { return g.where((*Server).isUnfit) }
@@ -73,7 +73,7 @@ func (s *Server) unfitText() string {
 		text += fmt.Sprintf(" It died of its files (%s:%d).", show(s.death.File), s.death.Line)
 	case s.Broken != "":
 		text += " It cannot start from these files."
-	case s.Snapshot().Index > 0 && IntegrityOf(s.snapshot) != Failed:
+	case s.Snapshot().Index > 0 && s.snapshot.Integrity() != Failed:
 		text += " Raft can fall back on an older one."
 	}
 	return text

@@ -28,7 +28,7 @@ func TestServerThatDiedOfItsFilesIsLeftOut(t *testing.T) {
 }
 
 func TestRecoveryNamesUnverifiedSnapshots(t *testing.T) {
-	noChecksum := func(s *evidence.Store) { evidence.SetChecksum(&s.Snapshots[0], evidence.NoChecksum) }
+	noChecksum := func(s *evidence.Store) { s.Snapshots[0].SetChecksum(evidence.NoChecksum) }
 	c := cluster(
 		store("a", five, "1 2x9", snapshot(5, 2), noChecksum),
 		store("b", five, "1 2x9", from(6)), // its snapshot was not copied

@@ -32,10 +32,10 @@ func betterText(r *evidence.Recovery) string {
 
 func TestUnverifiedServersRankLower(t *testing.T) {
 	flaws := map[string]option{
-		"no checksum": func(s *evidence.Store) { evidence.SetChecksum(&s.Snapshots[0], evidence.NoChecksum) },
-		"partial":     func(s *evidence.Store) { evidence.SetChecksum(&s.Snapshots[0], evidence.ChecksumPartial) },
+		"no checksum": func(s *evidence.Store) { s.Snapshots[0].SetChecksum(evidence.NoChecksum) },
+		"partial":     func(s *evidence.Store) { s.Snapshots[0].SetChecksum(evidence.ChecksumPartial) },
 		"missing":     func(s *evidence.Store) { from(3)(s); s.Snapshots = nil },
-		"log":         func(s *evidence.Store) { evidence.NoteLog(s, evidence.LogUncertain) },
+		"log":         func(s *evidence.Store) { s.NoteLog(evidence.LogUncertain) },
 	}
 	const behind, committed, ahead = "1 2x4", "1 2x9", "1 2x11"
 	for _, c := range []struct {

@@ -75,7 +75,7 @@ func (c *collector) noteLive(name string, inUse, changed bool) {
 
 // noteOlder says that a database was read through its older meta page.
 func (c *collector) noteOlder(name string) {
-	evidence.NoteLog(&c.Store, evidence.LastWriteDamaged)
+	c.Store.NoteLog(evidence.LastWriteDamaged)
 	c.problem("The last write to %s is damaged, perhaps because the file was copied while the server was running. "+
 		"You see the state before that write.", name)
 }

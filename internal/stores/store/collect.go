@@ -45,7 +45,7 @@ func (c *collector) problem(format string, args ...any) {
 
 // doubt notes a problem that may hide entries of the log.
 func (c *collector) doubt(format string, args ...any) {
-	evidence.NoteLog(&c.Store, evidence.LogUncertain)
+	c.Store.NoteLog(evidence.LogUncertain)
 	c.problem(format, args...)
 }
 

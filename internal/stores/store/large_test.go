@@ -57,7 +57,7 @@ func TestLargeSnapshotsAreVerifiedToTheirEnd(t *testing.T) {
 	for name, writeLarge := range largeWriters {
 		home := t.TempDir()
 		path := writeLarge(t, home, mebibytes)
-		if got := evidence.IntegrityOf(mustRead(t, home).Snapshots[0]); got != evidence.Verified {
+		if got := mustRead(t, home).Snapshots[0].Integrity(); got != evidence.Verified {
 			t.Errorf("%s: an intact snapshot is %s", name, got)
 		}
 
@@ -65,7 +65,7 @@ func TestLargeSnapshotsAreVerifiedToTheirEnd(t *testing.T) {
 		must(t, err)
 		_, err = f.WriteAt([]byte{1}, mebibytes<<20-1)
 		must(t, err, f.Close())
-		if got := evidence.IntegrityOf(mustRead(t, home).Snapshots[0]); got != evidence.Failed {
+		if got := mustRead(t, home).Snapshots[0].Integrity(); got != evidence.Failed {
 			t.Errorf("%s: with a wrong last byte, the snapshot is %s", name, got)
 		}
 	}

@@ -78,7 +78,7 @@ func checkRqlite(ctx context.Context, folder string, snapshots []evidence.Snapsh
 	}
 	if exists(filepath.Join(folder, reapPlanName)) {
 		for i := range snapshots {
-			evidence.SetChecksum(&snapshots[i], evidence.ChecksumPartial)
+			snapshots[i].SetChecksum(evidence.ChecksumPartial)
 		}
 		return files[0].incremental
 	}
@@ -100,7 +100,7 @@ func checkRqlite(ctx context.Context, folder string, snapshots []evidence.Snapsh
 			hasFull = true
 		}
 		base = checksum
-		evidence.SetChecksum(s, checksum)
+		s.SetChecksum(checksum)
 
 		switch {
 		case own != "":

@@ -112,7 +112,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		}
 	}
 
-	whole := evidence.SnapshotStoreOf(&c.Store)
+	whole := c.Store.SnapshotStore()
 	whole.IsRqlite = len(list) > 0 && !slices.ContainsFunc(list, func(m *snapshotMeta) bool { return !m.isRqlite() })
 	for _, meta := range list {
 		s := evidence.Snapshot{Path: meta.dir, Index: meta.Index, Term: meta.Term, Size: meta.Size}
@@ -121,7 +121,7 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
 		} else if !whole.IsRqlite {
 			checksum, problem := checkState(ctx, meta)
-			evidence.SetChecksum(&s, checksum)
+			s.SetChecksum(checksum)
 			s.Problem = problem
 		}
 		c.Snapshots = append(c.Snapshots, s)

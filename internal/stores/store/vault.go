@@ -33,7 +33,7 @@ func (c *collector) addVault(ctx context.Context, path string) {
 		}
 	}
 	c.problem("The snapshot is left out, because %s cannot be read: %v.", filepath.Base(path), err)
-	evidence.SnapshotStoreOf(&c.Store).NewestProblem = "its " + vaultName + " cannot be read"
+	c.Store.SnapshotStore().NewestProblem = "its " + vaultName + " cannot be read"
 }
 
 func readVault(ctx context.Context, path string) (s evidence.Snapshot, err error) {

@@ -82,7 +82,7 @@ func TestDamagedSnapshotsAreNeverRecommended(t *testing.T) {
 
 				s, err := Read(t.Context(), home)
 				must(t, err)
-				if got := evidence.IntegrityOf(s.Snapshots[0]); got != want {
+				if got := s.Snapshots[0].Integrity(); got != want {
 					t.Errorf("the snapshot of %s is %s, expected %s", name, got, want)
 				}
 				s.ID = name
@@ -151,7 +151,7 @@ func TestIntegrityOfRqliteChain(t *testing.T) {
 
 		s, err := Read(t.Context(), home)
 		must(t, err)
-		if got := s.Snapshots[0]; evidence.IntegrityOf(got) != c.want {
+		if got := s.Snapshots[0]; got.Integrity() != c.want {
 			t.Errorf("%s with %q: got %+v, expected %s", c.path, c.contents, got, c.want)
 		}
 	}

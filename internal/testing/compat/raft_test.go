@@ -35,7 +35,7 @@ func TestRealRaft(t *testing.T) {
 				alone := evidence.Configuration{Index: 1, Members: []evidence.Member{{ID: "a:1", Address: "a:1"}}}
 				for i, meta := range list {
 					want := evidence.Snapshot{Path: got.Snapshots[i].Path, Index: meta.Index, Term: meta.Term, Size: meta.Size, Configuration: alone}
-					evidence.SetChecksum(&want, evidence.ChecksumMatches)
+					want.SetChecksum(evidence.ChecksumMatches)
 					if !reflect.DeepEqual(got.Snapshots[i], want) {
 						t.Errorf("snapshot %+v, expected %+v", got.Snapshots[i], want)
 					}

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"testing"
 
-	"raftscope"
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
@@ -26,7 +25,7 @@ func Run(t testing.TB, name string) *replay.Timeline {
 		return known.(*replay.Timeline)
 	}
 
-	in, err := raftscope.Scenarios.Open(name + ".txt")
+	in, err := scenario.Shipped.Open(name + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,21 +1,19 @@
-package lint
+package scenario
 
 import (
 	"io/fs"
 	"strings"
 	"testing"
-
-	"raftscope"
 )
 
 func TestEveryScenarioHasOneTopic(t *testing.T) {
 	topics := map[string]int{}
-	for _, topic := range raftscope.Topics {
+	for _, topic := range Topics {
 		for _, name := range topic.Scenarios {
 			topics[name+".txt"]++
 		}
 	}
-	files, err := fs.ReadDir(raftscope.Scenarios, ".")
+	files, err := fs.ReadDir(Shipped, ".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +22,7 @@ func TestEveryScenarioHasOneTopic(t *testing.T) {
 			t.Errorf("%s is in %d topics, expected 1: see topics.go", f.Name(), n)
 		}
 		delete(topics, f.Name())
-		if q := raftscope.Question(strings.TrimSuffix(f.Name(), ".txt")); !strings.HasSuffix(q, "?") || len(q) > 88 {
+		if q := Question(strings.TrimSuffix(f.Name(), ".txt")); !strings.HasSuffix(q, "?") || len(q) > 88 {
 			t.Errorf("%s begins with %q, expected a question of at most 88 characters", f.Name(), q)
 		}
 	}

@@ -1,5 +1,4 @@
-// Package evidence names the types in which package engine/store returns a server's files.
-package evidence
+package store
 
 import "raftscope/internal/stores/evidence"
 

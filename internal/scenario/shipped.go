@@ -1,6 +1,15 @@
-// Package raftscope holds the scenarios and lessons that ship with the program.
-//
-// # Add a scenario
+package scenario
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"slices"
+
+	"raftscope"
+)
+
+// To add a scenario:
 //
 //  1. Write testdata/scenarios/NAME.txt. Its first line is the question that it answers, in at most 88 characters.
 //  2. Try it with "raftscope run --schedules 50 FILE". Its expectations must always hold.
@@ -11,7 +20,7 @@
 //	go test ./internal/scenario -run 'TestScenarios/^NAME$' -update
 //	go test ./internal/cli -run Docs -update
 //
-// # Add a lesson
+// To add a lesson:
 //
 //  1. Write testdata/scenarios/lessons/NAME.txt. docs/reference/lessons.md explains the marks.
 //  2. Add NAME to testdata/course.txt.
@@ -22,34 +31,17 @@
 //	go test ./tui -run TestEveryLesson/NAME -v
 //
 // An edit resets the learners' progress in a lesson. To keep it, see reworded in internal/scenario/lesson/progress.go.
-package raftscope
 
-import (
-	"cmp"
-	"embed"
-	"errors"
-	"io/fs"
-	"slices"
-)
-
-//go:embed testdata/scenarios/*.txt testdata/scenarios/findings/*.txt testdata/scenarios/lessons/*.txt
-var testdata embed.FS
-
-// Scenarios are the scenarios that ship with the program, NAME.txt each, without
+// Shipped are the scenarios that ship with the program, NAME.txt each, without
 // folders. Those in the folder findings show how unmodified raft breaks a rule.
-var Scenarios fs.FS = flat{sub("testdata/scenarios"), sub("testdata/scenarios/findings")}
+var Shipped fs.FS = flat{shippedFolder("testdata/scenarios"), shippedFolder("testdata/scenarios/findings")}
 
-// Lessons are the lessons that ship with the program, NAME.txt each. Some have the
+// ShippedLessons are the lessons that ship with the program, NAME.txt each. Some have the
 // name of a scenario.
-var Lessons = sub("testdata/scenarios/lessons")
+var ShippedLessons = shippedFolder("testdata/scenarios/lessons")
 
-// Course lists the Lessons in order, as a lecturer's own course would.
-//
-//go:embed testdata/course.txt
-var Course string
-
-func sub(folder string) fs.FS {
-	files, err := fs.Sub(testdata, folder)
+func shippedFolder(folder string) fs.FS {
+	files, err := fs.Sub(raftscope.Testdata, folder)
 	if err != nil {
 		panic(err) // the path above is none
 	}

@@ -1,4 +1,4 @@
-package raftscope
+package scenario
 
 import (
 	"io/fs"
@@ -147,7 +147,7 @@ var Topics = []Topic{
 // Question returns the question that the scenario NAME.txt answers: its first
 // line. It is empty if there is no such scenario.
 func Question(name string) string {
-	text, _ := fs.ReadFile(Scenarios, name+".txt")
+	text, _ := fs.ReadFile(Shipped, name+".txt")
 	line, _, _ := strings.Cut(string(text), "\n")
 	return strings.TrimPrefix(line, "# ")
 }
