@@ -118,7 +118,7 @@ func (a *Ahead) Close() {
 }
 
 // awaitStart waits until it is time to resume, or ctx ends. It reports whether somebody already waits for the session.
-func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trailer) (isWanted bool) {
+func (t *attempt) awaitStart(ctx context.Context, at replay.View, standby *Standby) (isWanted bool) {
 	rested := time.After(restAfter)
 	for {
 		select {
@@ -127,7 +127,7 @@ func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trail
 		case <-t.hurry:
 			return true
 		case <-rested:
-			if !trailer.serves(ctx, at) {
+			if !standby.serves(ctx, at) {
 				return false
 			}
 		}
@@ -135,8 +135,8 @@ func (t *attempt) awaitStart(ctx context.Context, at replay.View, trailer *Trail
 }
 
 // awaitJournal returns the journal of a moment when it is time to run it.
-func (t *attempt) awaitJournal(ctx context.Context, at replay.View, trailer *Trailer) (*Journal, error) {
-	isWanted := t.awaitStart(ctx, at, trailer)
+func (t *attempt) awaitJournal(ctx context.Context, at replay.View, standby *Standby) (*Journal, error) {
+	isWanted := t.awaitStart(ctx, at, standby)
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -161,7 +161,7 @@ func (t *attempt) awaitJournal(ctx context.Context, at replay.View, trailer *Tra
 
 func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
 	var s *Session
-	j, err := t.awaitJournal(ctx, at, opt.Trailer)
+	j, err := t.awaitJournal(ctx, at, opt.Standby)
 	if ctx.Err() != nil {
 		return
 	}

@@ -309,7 +309,7 @@ func TestMissingApp(t *testing.T) {
 	if err := run.Append([]sm.Event{first}); err != nil {
 		t.Fatal(err)
 	}
-	l := NewLooker(SessionOptions{})
+	l := NewStackReader(SessionOptions{})
 	defer l.Close()
 	_, started := Start(grammar.Recorded(first.Text).(grammar.Cluster), SessionOptions{})
 	_, resumed := JournalOf(run.View())
@@ -329,7 +329,7 @@ func TestFramesOfAnApp(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	s, l := start(t, withApp(t), SessionOptions{}), NewLooker(SessionOptions{})
+	s, l := start(t, withApp(t), SessionOptions{}), NewStackReader(SessionOptions{})
 	defer l.Close()
 	do(t, s, "run until leader", `write n1 apply "sleep"`, "advance 500ms")
 	jobs := map[source.Job]source.Frame{}

@@ -34,7 +34,7 @@ type Delve struct {
 
 // Delve returns the debugger for an event, which is a position in the run. It fails like Stack, or if Delve
 // cannot be used here.
-func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*Delve, error) {
+func (l *StackReader) Delve(ctx context.Context, run *replay.Timeline, event int) (*Delve, error) {
 	all := run.View()
 	if Resumable(all) != nil { // the damage may come after the event
 		all = run.At(event + 1)
@@ -67,7 +67,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 }
 
 // suggestNear adds the nearest event with a frame in raft to the error about one without.
-func (l *Looker) suggestNear(ctx context.Context, in replay.View, event int, err error) error {
+func (l *StackReader) suggestNear(ctx context.Context, in replay.View, event int, err error) error {
 	const distanceMax = 100
 	run := in.Timeline()
 	for distance := 1; distance <= distanceMax; distance++ {

@@ -23,10 +23,10 @@
 // checkpoints.go thins them out with age, and shortcut.go finds those that fit a branch. If a copy hangs or gives other events,
 // Resume starts from the beginning. Three such failures turn checkpoints off.
 //
-// Without checkpoints, a [Trailer] keeps one ordinary process shortly behind the user, and Resume takes that.
+// Without checkpoints, a [Standby] keeps one ordinary process shortly behind the user, and Resume takes that.
 //
 // # Looking into raft
 //
-// Stacks and variables are not recorded. A [Looker] repeats the run in a throwaway process, where package peek reads them.
+// Stacks and variables are not recorded. A [StackReader] repeats the run in a throwaway process, where package peek reads them.
 // delve.go stops such a process inside an event, and delve_program.go attaches the user's Delve to it.
 package engine

@@ -25,11 +25,11 @@ type Journal struct {
 	Cluster grammar.Cluster
 	Lines   []Line
 
-	past     replay.View // a shadow drops it, because it keeps a timeline in memory
+	past     replay.View // a rerun drops it, because it keeps a timeline in memory
 	end      cluster.Moment
-	course   *protocol.Course // nil unless a shadow runs the journal
+	course   *protocol.Course // nil unless a rerun runs the journal
 	progress *headway
-	isGuess  bool                 // the user may never act at its end, so it must not use up the trailer
+	isGuess  bool                 // the user may never act at its end, so it must not use up the standby
 	inPlace  bool                 // the session appends to the run of past, and not to a branch of it
 	passes   func(cluster.Moment) // is told how far a repetition is, and may delay it; may be nil
 }

@@ -67,7 +67,7 @@ func TestLongRunResumesAnywhere(t *testing.T) {
 
 func TestLongRunHasOldStacks(t *testing.T) {
 	tier.Slow(t)
-	s, l := longRun(t, SessionOptions{}), NewLooker(SessionOptions{})
+	s, l := longRun(t, SessionOptions{}), NewStackReader(SessionOptions{})
 	defer l.Close()
 	early, err := s.Run().At(t.Context(), 2000)
 	if err != nil {
@@ -81,7 +81,7 @@ func TestLongRunHasOldStacks(t *testing.T) {
 
 func TestOldTimelinesAreGarbage(t *testing.T) {
 	tier.Slow(t)
-	s, l := longRun(t, SessionOptions{}), NewLooker(SessionOptions{})
+	s, l := longRun(t, SessionOptions{}), NewStackReader(SessionOptions{})
 	defer l.Close()
 	var a Ahead
 	defer a.Close()

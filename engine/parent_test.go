@@ -30,7 +30,7 @@ const parentEnv = "RAFTSCOPE_TEST_PARENT"
 const (
 	parentIdle    = "idle"    // the debuggee waits for a command
 	parentRunning = "running" // the debuggee runs a command
-	parentTrailed = "trailed" // the debuggee is a trailer, which pauses inside a command
+	parentTrailed = "trailed" // the debuggee is a standby, which pauses inside a command
 	parentJumping = "jumping" // it goes back and acts, again and again, with checkpoints
 
 	parentImpatient = "impatient" // the debuggee runs a command until standard input ends, and may be silent for shortSilence
@@ -53,7 +53,7 @@ func maybeParent() {
 	}
 	s, err := Start(grammar.DefaultCluster(), opt)
 	if err == nil && does == parentTrailed {
-		s, err = trailerOf(s)
+		s, err = standbyOf(s)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -94,12 +94,12 @@ func runImpatiently(s *Session) (err error) {
 	return err
 }
 
-// trailerOf runs a load in a session, closes it, and returns the session of its trailer.
-func trailerOf(s *Session) (*Session, error) {
+// standbyOf runs a load in a session, closes it, and returns the session of its standby.
+func standbyOf(s *Session) (*Session, error) {
 	err := errors.Join(s.doLine("run until leader ; client rate=20 set=1 ; advance 1s"), s.Close())
-	t := newTestTrailer(SessionOptions{})
+	t := newTestStandby(SessionOptions{})
 	t.Follow(presentOf(s), s.Timeline().At(0))
-	return settled(t).shadow.session, err
+	return settled(t).rerun.session, err
 }
 
 // jumpAround goes back and acts until standard input ends. Then it closes everything, and fails if the

@@ -16,13 +16,13 @@ import (
 // Stored is a run that has its events, but needs no process until it continues.
 type Stored struct {
 	run    *window.Run
-	events *window.Roller // nil while they are only in the file
+	events *window.Appender // nil while they are only in the file
 	kinds  []sm.KindSpec
 }
 
 // ReadStored keeps the events that read passes to its argument. It fails with the error of read, or if memory or the disk is full.
 func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
-	events := SessionOptions{}.newRoller()
+	events := SessionOptions{}.newAppender()
 	if err := events.AddKinds(kinds); err != nil {
 		return nil, err
 	}
@@ -40,16 +40,16 @@ func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, re
 	return fillStored(events, kinds, read)
 }
 
-// LoadStored returns the run on a shelf. doing names that work for the user. It fails like window.Branch.
-func LoadStored(ctx context.Context, doing string, shelf *window.Shelf) (*Stored, error) {
-	opt, end := copying(ctx, doing, shelf.End().At, shelf.Kinds())
+// LoadStored returns the run on a disk run. doing names that work for the user. It fails like window.Branch.
+func LoadStored(ctx context.Context, doing string, diskRun *window.DiskRun) (*Stored, error) {
+	opt, end := copying(ctx, doing, diskRun.End().At, diskRun.Kinds())
 	defer end()
 
-	events, err := shelf.Load(ctx, opt)
+	events, err := diskRun.Load(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
-	return &Stored{run: events.Run(), events: events, kinds: shelf.Kinds()}, nil
+	return &Stored{run: events.Run(), events: events, kinds: diskRun.Kinds()}, nil
 }
 
 // copying returns the options for a branch that begins at a time. It shows the progress until end is called.
@@ -62,7 +62,7 @@ func copying(ctx context.Context, doing string, until sm.Time, kinds []sm.KindSp
 	}
 
 	end = progress.Show(ctx, doing, func() float64 { return float64(copied.Load()) / float64(max(1, until)) })
-	return window.BranchOptions{RollerOptions: SessionOptions{}.rolling(), Kinds: kinds, Reached: reached}, end
+	return window.BranchOptions{AppenderOptions: SessionOptions{}.rolling(), Kinds: kinds, Reached: reached}, end
 }
 
 // Stored returns the run of a session that is closed.
@@ -80,7 +80,7 @@ func OpenStored(end *replay.Timeline, kinds []sm.KindSpec) (_ *Stored, ok bool) 
 	return &Stored{run: run, kinds: kinds}, true
 }
 
-func fillStored(events *window.Roller, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+func fillStored(events *window.Appender, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
 	defer events.EndInstant()
 
 	var guard memory.Guard

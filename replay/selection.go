@@ -21,7 +21,7 @@ import (
 //     Add a field to Life in replay/keyframe/keyframe.go, and read it back in Timeline.restore.
 //  3. If its reader looks back by a count or a time, both sides use one constant from replay/keyframe/kept.go.
 //  4. If only the tree of an old operation needs it, pin it instead, as replay/window/pin_removal.go does. The events of that
-//     operation's own time need nothing, because replay/window/story.go loads them.
+//     operation's own time need nothing, because replay/window/lifetime.go loads them.
 //  5. Add the question to ofMoment in replay/window/answers_test.go, or to ofMachine there. Use a run in which the fact is
 //     several windows old, and see the test fail without your change.
 //  6. Raise indexVersion in replay/window/codec.go, and then update the golden file of TestIndexVersion.

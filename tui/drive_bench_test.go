@@ -23,7 +23,7 @@ func benchCockpit(b *testing.B, src Source) *cockpit {
 }
 
 // place, pick and drawFrame bypass Update, so that a benchmark only measures the frame.
-func (c *cockpit) place(events int) { c.m.dbg.Travel(debugger.TripTo(debugger.Moment{Events: events})) }
+func (c *cockpit) place(events int) { c.m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: events})) }
 
 func (c *cockpit) pick(subject sm.ID) { c.m.display.pick(subject) }
 
@@ -65,7 +65,7 @@ func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, aga
 		var at, changed time.Duration
 		var taken resumeMsg
 		frame := func() {
-			m.dbg.Travel(debugger.TripTo(debugger.Moment{Events: t.AtTime(sm.Time(from + at)).Events()}))
+			m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: t.AtTime(sm.Time(from + at)).Events()}))
 			m.watch.read = time.Now().Add(changed - at)
 			if taken != nil {
 				taken()

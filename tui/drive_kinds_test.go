@@ -56,7 +56,7 @@ func openedSource(t testing.TB, kind runtest.Kind, path string) Source {
 	must(t, err)
 	src.Pool.Opened = debugger.Opened{File: file}
 	src.Return = true
-	src.Process = src.Saved.Dormant(src.Pool, journal)
+	src.Process = src.Saved.Unstarted(src.Pool, journal)
 	src.Saved.Continue(t.Context(), src.Pool)
 	if src.Process != nil {
 		return src

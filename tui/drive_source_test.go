@@ -31,8 +31,8 @@ func newSaver() *debugger.Saver {
 	return &debugger.Saver{Header: recorder.Header{Seed: 7, Versions: engine.Versions()}}
 }
 
-func looker(t testing.TB) *engine.Looker {
-	l := engine.NewLooker(engine.SessionOptions{})
+func stackReader(t testing.TB) *engine.StackReader {
+	l := engine.NewStackReader(engine.SessionOptions{})
 	t.Cleanup(l.Close)
 	return l
 }
@@ -102,14 +102,14 @@ func liveCockpit(t testing.TB, cluster string, w, h int, first ...string) *cockp
 // lookingIntoRaft lets the cockpit read stacks, variables and exact timers. That repeats the run in more processes, so only
 // the tests that need it pay for it.
 func lookingIntoRaft(t testing.TB, src Source) Source {
-	src.Target = looker(t)
+	src.Target = stackReader(t)
 	return src
 }
 
 // lookIntoRaft is lookingIntoRaft for a cockpit that is open.
 func (c *cockpit) lookIntoRaft() *cockpit {
 	c.t.Helper()
-	c.setTarget(looker(c.t))
+	c.setTarget(stackReader(c.t))
 	c.refresh()
 	c.settle()
 	return c
@@ -178,7 +178,7 @@ func recordingSource(t testing.TB, path string) Source {
 	}
 	t.Cleanup(func() { l.Close() })
 	return withPool(t, debugger.Options{}, Source{
-		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Target: looker(t),
+		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Target: stackReader(t),
 		Load: l.Run, Loading: l.Progress,
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )
@@ -48,7 +48,7 @@ func useOf(line string) lineUse {
 		return notYetKnown
 	}
 
-	name := cmp.Or(habit.Verb(word), word)
+	name := cmp.Or(synonym.Verb(word), word)
 	isOfLanguage := grammar.ClassOf(name) != grammar.UnknownClass
 	if isOfLanguage && languageVerbs.named(name).has(acts) {
 		return toAct
@@ -148,7 +148,7 @@ func (m *Model) switchTo(b *debugger.Branch) {
 func (m *Model) switchToEnd(b *debugger.Branch) {
 	m.noteFocus()
 	m.dbg.Switch(b)
-	m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
+	m.dbg.Travel(debugger.SeekTo(debugger.Moment{End: true}))
 	m.look()
 	m.display.busyPane() // the view must notice the switch now, or it takes a move on the same line for a part of it
 }

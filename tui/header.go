@@ -140,8 +140,8 @@ func (st *status) headerParts() []headerPart {
 	if present := st.presentPart(); present.text != "" {
 		parts = append(parts, present)
 	}
-	if st.waking != "" && st.doing == "" && parts[0].text != st.waking {
-		parts = append(parts, headerPart{st.waking, theme.Soft})
+	if st.resuming != "" && st.doing == "" && parts[0].text != st.resuming {
+		parts = append(parts, headerPart{st.resuming, theme.Soft})
 	}
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
@@ -185,8 +185,8 @@ func (st *status) state() headerPart {
 		return headerPart{"the cluster's process has died", theme.Strong}
 	case st.Wall:
 		return headerPart{wallClock, theme.Ink}
-	case st.Cluster && st.waking != "":
-		return headerPart{st.waking, theme.Ink}
+	case st.Cluster && st.resuming != "":
+		return headerPart{st.resuming, theme.Ink}
 	case st.Cluster:
 		return headerPart{"paused", theme.Ink}
 	case st.outdated, l.Following && !st.Moment.End:

@@ -19,7 +19,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // hintCase is a line that gets a hint, after before has run.
@@ -241,11 +241,11 @@ var exampleNeeds = map[string]string{
 	"delete 1":               "break election",
 }
 
-// habitCases tries each word that a short form begins with. It returns a case for each different hint or example.
-func habitCases() (all []hintCase) {
+// synonymCases tries each word that a short form begins with. It returns a case for each different hint or example.
+func synonymCases() (all []hintCase) {
 	parser := threeNodes()
 	seen := map[string]bool{"": true}
-	for _, word := range append([]string{"wq"}, habit.FirstWords()...) {
+	for _, word := range append([]string{"wq"}, synonym.FirstWords()...) {
 		for _, line := range []string{word, word + " ?"} {
 			_, err := parser.Line(1, line)
 			if err == nil {
@@ -279,7 +279,7 @@ func madeOf(message, text string) bool {
 func TestEveryHintNamesALineThatWorks(t *testing.T) {
 	tier.Slow(t)
 	var messages []string
-	cases := slices.Concat(hintCases, habitCases())
+	cases := slices.Concat(hintCases, synonymCases())
 	for _, h := range cases {
 		t.Run(h.line, func(t *testing.T) { messages = append(messages, h.follow(t)) })
 	}

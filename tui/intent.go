@@ -39,12 +39,12 @@ func (m *Model) fails(err error) intent {
 	return intent{refuses: true, do: func() { m.message.fail(err) }}
 }
 
-// tripIntent is the intent to pass a trip to take. Unless it is cheap, only a press works out the trip.
-func tripIntent(isCheap bool, trip func() debugger.Trip, take func(debugger.Trip)) intent {
+// seekIntent is the intent to pass a seek to take. Unless it is cheap, only a press works out the seek.
+func seekIntent(isCheap bool, seek func() debugger.Seek, take func(debugger.Seek)) intent {
 	if !isCheap {
-		return intent{do: func() { take(trip()) }}
+		return intent{do: func() { take(seek()) }}
 	}
 
-	t := trip()
+	t := seek()
 	return intent{refuses: t.Stays(), do: func() { take(t) }}
 }

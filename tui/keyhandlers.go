@@ -19,15 +19,15 @@ func with[T any](do func(*Model, T), arg T) handler {
 	return func(m *Model) { do(m, arg) }
 }
 
-func goes(trip func(debugger.Cursor) debugger.Trip) handler {
-	return func(m *Model) { m.take(trip(m.cursor())) }
+func goes(seek func(debugger.Cursor) debugger.Seek) handler {
+	return func(m *Model) { m.take(seek(m.cursor())) }
 }
 
 // hops is the asker for a step through the past. Under load, the next stop can be thousands of instants away.
 func hops(dir int) asker {
 	return func(m *Model) intent {
 		c := m.cursor()
-		return tripIntent(c.IsNearEdge(dir), func() debugger.Trip { return c.Hop(dir) }, m.take)
+		return seekIntent(c.IsNearEdge(dir), func() debugger.Seek { return c.Hop(dir) }, m.take)
 	}
 }
 
@@ -72,7 +72,7 @@ func stepKey(m *Model) intent {
 	if m.bugView().before && !c.Present { // the damage can be that nothing happens
 		return intent{do: func() { m.take(c.ToTime(m.bug.After.Now())) }}
 	}
-	return tripIntent(!c.Present && c.IsNearEdge(1), c.Step, m.take)
+	return seekIntent(!c.Present && c.IsNearEdge(1), c.Step, m.take)
 }
 
 func finishKey(m *Model) intent {
@@ -83,11 +83,11 @@ func finishKey(m *Model) intent {
 		return intent{do: func() { m.afterCommands(again, finish) }}
 	}
 
-	// In the past, the trip looks for the stop at which the selection has ended. Under load, that can take long.
+	// In the past, the seek looks for the stop at which the selection has ended. Under load, that can take long.
 	selected := m.scene.Machine()
 	endsLater := selected.Known() && c.Part.At(debugger.Ended(c.Part, selected.Machine)).Now() > c.At.Now()
 	isCheap := c.Present || !endsLater
-	return tripIntent(isCheap, c.Finish, m.finish)
+	return seekIntent(isCheap, c.Finish, m.finish)
 }
 
 // spaceKey runs or stops the clock, or continues a scenario.
@@ -106,7 +106,7 @@ func spaceKey(m *Model) intent {
 	case w == nil && m.current().AtPresent() && m.queue.blocked():
 		in.refuses = m.queue.doing() != "" // a command that is over in a moment would only make it flicker
 	case w == nil && m.isPlayedOut():
-		return m.declines(tripText(m.cursor().Edge(true)))
+		return m.declines(seekText(m.cursor().Edge(true)))
 	case s.Question() != nil && !s.Answering(): // the user has looked around
 		in.words = "question"
 	case s.Task() != nil, w != nil && w.Over() && s.End:
@@ -117,8 +117,8 @@ func spaceKey(m *Model) intent {
 	return in
 }
 
-// finish takes a trip to the end of what the user follows. A request that has begun meanwhile does not take its place.
-func (m *Model) finish(t debugger.Trip) {
+// finish takes a seek to the end of what the user follows. A request that has begun meanwhile does not take its place.
+func (m *Model) finish(t debugger.Seek) {
 	subject, selection := m.scene.Subject, m.scene.Selection()
 	if m.current().AtPresent() || !pane.IsWrite(m.scene.View.Machine(subject)) {
 		m.take(t)
@@ -209,7 +209,7 @@ func closeKey(m *Model) {
 	case m.display.zoom:
 		m.display.zoom = false
 	case !m.current().IsRecording() && !m.current().Moment().End:
-		m.dbg.Travel(debugger.TripTo(debugger.Moment{End: true}))
+		m.dbg.Travel(debugger.SeekTo(debugger.Moment{End: true}))
 	case hasWayBack:
 		m.back()
 	}

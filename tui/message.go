@@ -109,8 +109,8 @@ func firstWord(text string) string {
 	return w
 }
 
-// tripText returns what a trip says, and which key helps. The debugger knows no keys.
-func tripText(t debugger.Trip) string { return t.Say + obstacleHints[t.Obstacle] }
+// seekText returns what a seek says, and which key helps. The debugger knows no keys.
+func seekText(t debugger.Seek) string { return t.Say + obstacleHints[t.Obstacle] }
 
 var obstacleHints = map[debugger.Obstacle]string{
 	debugger.AtPresent:         ": s steps",
@@ -118,7 +118,7 @@ var obstacleHints = map[debugger.Obstacle]string{
 	debugger.AlreadyFinished:   ". Select another row, or press s to see what follows",
 }
 
-// errorText is tripText for an error.
+// errorText is seekText for an error.
 func errorText(err error) string {
 	for _, h := range errorHints {
 		if errors.Is(err, h.err) {

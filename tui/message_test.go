@@ -9,8 +9,8 @@ import (
 
 func TestKeyHintsIgnoreWording(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
-		{tripText(debugger.Trip{Say: "other words", Obstacle: debugger.AtPresent}), "other words: s steps"},
-		{tripText(debugger.Trip{Say: "this is the present"}), "this is the present"},
+		{seekText(debugger.Seek{Say: "other words", Obstacle: debugger.AtPresent}), "other words: s steps"},
+		{seekText(debugger.Seek{Say: "this is the present"}), "this is the present"},
 		{errorText(debugger.ErrNoRedo), debugger.ErrNoRedo.Error() + ". Press | to see all branches"},
 		{errorText(errors.New(debugger.ErrNoRedo.Error())), debugger.ErrNoRedo.Error()},
 	} {

@@ -134,7 +134,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
 	m.load()
-	m.wake()
+	m.resumeCluster()
 	m.play(m.walk(), m.walk().Start()...)
 	m.seekBug()
 	m.page()

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 func TestNamedBreakpointsReadLikeThePrompt(t *testing.T) {
 	t.Parallel()
 	c := plain(t)
-	for i, e := range habit.Events {
+	for i, e := range synonym.Events {
 		c.command("break " + e.Name)
 		if want := fmt.Sprintf("breakpoint %d waits until %s", i+1, e.Doc); c.message() != want {
 			t.Errorf("got %q, want %q", c.message(), want)

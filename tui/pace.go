@@ -164,7 +164,7 @@ func (m *Model) playFrom(events int, recaps bool) {
 	if events >= m.current().Run().Events() {
 		return
 	}
-	m.dbg.Travel(debugger.TripTo(debugger.Moment{Events: events}))
+	m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: events}))
 	m.look()
 	m.whenLoaded(func() {
 		first := m.pace.start(false, hurryFrom(m.dbg.Window().Part(), events, m.current().Run().Events()))
@@ -417,7 +417,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 	}
 	if m.isPlayedOut() {
 		m.pace.on = false
-		m.message.say(tripText(m.cursor().Edge(true)))
+		m.message.say(seekText(m.cursor().Edge(true)))
 		return false
 	}
 	to, endsRange := m.withinRange(to)
@@ -425,13 +425,13 @@ func (m *Model) onward(to debugger.Moment) bool {
 	if m.pace.recaps {
 		play = m.dbg.PlayScripted
 	}
-	trip := play(to)
-	if trip.Stop != nil {
+	seek := play(to)
+	if seek.Stop != nil {
 		m.branch().pageAtHit = m.pace.recaps
-		m.take(trip)
+		m.take(seek)
 		return false
 	}
-	if m.dbg.Travel(trip); m.dbg.HasEnabledBreakpoint() { // it may have ignored a hit
+	if m.dbg.Travel(seek); m.dbg.HasEnabledBreakpoint() { // it may have ignored a hit
 		m.showBreaks()
 	}
 	if endsRange {

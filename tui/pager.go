@@ -23,7 +23,7 @@ type paging struct {
 
 	window *debugger.Window // required
 	part   *replay.Timeline // the window's, as far as the panes know
-	trip   debugger.Trip    // its Far is the leg that comes next, or nil
+	seek   debugger.Seek    // its Far is the leg that comes next, or nil
 
 	job   *loadJob         // nil: none
 	wait  *background.Task // runs while the user waits
@@ -36,7 +36,7 @@ type paging struct {
 type loadJob struct {
 	task  *background.Task
 	ahead bool // nobody waits for it
-	far   bool // it is a leg of the trip
+	far   bool // it is a leg of the seek
 }
 
 // waiting reports whether the user waits for a load.
@@ -47,8 +47,8 @@ func (p *paging) doing() string {
 	switch {
 	case p.clock.Now().Sub(p.since) <= busyShown:
 		return ""
-	case p.legs > 2 || p.trip.Searches:
-		return "searching at " + human.Rounded(p.trip.Near, 0) + ", esc stops"
+	case p.legs > 2 || p.seek.Searches:
+		return "searching at " + human.Rounded(p.seek.Near, 0) + ", esc stops"
 	}
 	return "loading, esc stops"
 }
@@ -78,7 +78,7 @@ func (p *paging) reset() {
 
 // waits reports whether the screen must wait for a load. It needs the tree of subject, which may be 0.
 func (p *paging) waits(subject sm.ID) bool {
-	return p.trip.Far != nil || !p.window.HasMoment() || p.window.Lacks(subject)
+	return p.seek.Far != nil || !p.window.HasMoment() || p.window.Lacks(subject)
 }
 
 // collect frees the parts that were dropped. Otherwise the heap would grow to twice the size of all of them.
@@ -159,13 +159,13 @@ func (m *Model) page() {
 }
 
 // onLeg takes the result of a load.
-func (m *Model) onLeg(job *loadJob, t debugger.Trip) {
+func (m *Model) onLeg(job *loadJob, t debugger.Seek) {
 	p := &m.paging
 	if p.job != job {
 		return
 	}
 	if p.stop(); job.far {
-		p.trip = debugger.Trip{}
+		p.seek = debugger.Seek{}
 	}
 	if m.message.fail(p.window.Arrive(t, job.ahead)) {
 		m.giveUp()
@@ -200,8 +200,8 @@ func (m *Model) followPart() {
 	if t == old {
 		return
 	}
-	hasWoken := old != nil && window.SameRun(old, t) // nothing else replaces the timeline of a short run
-	if !hasWoken && !m.current().Whole().Long() {
+	hasResumed := old != nil && window.SameRun(old, t) // nothing else replaces the timeline of a short run
+	if !hasResumed && !m.current().Whole().Long() {
 		return
 	}
 	m.display.move(t)
@@ -212,7 +212,7 @@ func (m *Model) followPart() {
 	}
 }
 
-// startLeg runs the next leg of the trip or, without one, loads what is around the moment.
+// startLeg runs the next leg of the seek or, without one, loads what is around the moment.
 func (m *Model) startLeg(ahead bool) {
 	p := &m.paging
 	subject := m.subjects().wanted()
@@ -220,18 +220,18 @@ func (m *Model) startLeg(ahead bool) {
 		subject = m.defaultRequest()
 	}
 
-	leg := p.trip.Far
+	leg := p.seek.Far
 	if leg == nil {
 		leg = p.window.Around(subject, m.pace.on)
 	}
 
 	p.stop()
-	job := &loadJob{ahead: ahead, far: p.trip.Far != nil}
+	job := &loadJob{ahead: ahead, far: p.seek.Far != nil}
 	p.job = job
 	job.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
-		trip := leg(ctx)
+		seek := leg(ctx)
 		return func(bool) {
-			if m.onLeg(job, trip); m.current().Whole().Long() {
+			if m.onLeg(job, seek); m.current().Whole().Long() {
 				m.spawn(collect)
 			}
 		}

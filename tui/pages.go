@@ -69,7 +69,7 @@ func (m *Model) skipPlayback() {
 		return
 	}
 
-	m.branch().pageAtHit = true // unless the trip reaches the present
+	m.branch().pageAtHit = true // unless the seek reaches the present
 	m.take(m.dbg.SkipScripted())
 }
 
@@ -182,7 +182,7 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.ToEnd:
 		m.moveTo(debugger.Moment{End: true})
 	case walk.Revisit:
-		m.dbg.Travel(debugger.TripTo(m.cursor().MomentAfter(a.Events)))
+		m.dbg.Travel(debugger.SeekTo(m.cursor().MomentAfter(a.Events)))
 		m.pace.on = false
 		m.subjects().wish = wish{chosen: a.Subject}
 		m.look()

@@ -42,7 +42,7 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 		if c.What == grammar.PrintEvents || c.What == grammar.PrintLog {
 			return printNewest(&out, v, c)
 		}
-		if p.View, _, err = window.WithStory(ctx, v, inspect.PrintedMachines(c)...); err != nil {
+		if p.View, _, err = window.WithLifetime(ctx, v, inspect.PrintedMachines(c)...); err != nil {
 			return err
 		}
 		if window.HasCutTrees(p.View.Timeline()) && len(inspect.PrintedMachines(c)) > 0 {
@@ -60,8 +60,8 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 
 // await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
 func (m *Model) await(work func(context.Context) error, then sequel) {
-	leg := func(ctx context.Context) debugger.Trip { return debugger.Trip{Err: work(ctx)} }
-	m.travel(debugger.Trip{Near: m.scene.View.Now(), Far: leg}, then)
+	leg := func(ctx context.Context) debugger.Seek { return debugger.Seek{Err: work(ctx)} }
+	m.travel(debugger.Seek{Near: m.scene.View.Now(), Far: leg}, then)
 }
 
 // printNewest prints as many events as a dialog can hold. The events view shows all of them.

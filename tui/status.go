@@ -27,7 +27,7 @@ type status struct {
 	last       debugger.Report
 	busy       bool   // a job is running
 	doing      string // what the user waits for, or empty
-	waking     string // how far the cluster of a resumed run is, or empty
+	resuming   string // how far the cluster of a resumed run is, or empty
 	waits      bool   // for a moment to be loaded
 	toLive     bool   // backspace shows the live view
 	truncates  bool   // a truncation is in progress
@@ -64,7 +64,7 @@ func (m *Model) status() *status {
 	if st.message.text == "" {
 		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
-	st.waking = m.wakingText()
+	st.resuming = m.resumingText()
 	st.warning = m.src.Warning
 	st.unkept = m.dbg.AutosaveFails()
 	st.unsaved = m.walk().IsLesson() && m.hasUnsavedTask()

@@ -15,11 +15,11 @@ import (
 	"raftscope/replay/grammar/resolve"
 )
 
-// habitsFile has typed lines. Below each one, indented, is what it means or why it is refused.
-const habitsFile = "internal/prompt/testdata/habits.txt"
+// synonymsFile has typed lines. Below each one, indented, is what it means or why it is refused.
+const synonymsFile = "internal/prompt/testdata/synonyms.txt"
 
-func habits(t testing.TB) (lines []string) {
-	text, err := os.ReadFile(habitsFile)
+func synonyms(t testing.TB) (lines []string) {
+	text, err := os.ReadFile(synonymsFile)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,9 +54,9 @@ func standardForm(line string) (all []grammar.Command, err error) {
 	return all, err
 }
 
-func TestHabits(t *testing.T) {
+func TestSynonyms(t *testing.T) {
 	var got strings.Builder
-	for _, line := range habits(t) {
+	for _, line := range synonyms(t) {
 		fmt.Fprintln(&got, line)
 		if all, err := standardForm(line); err != nil {
 			fmt.Fprintln(&got, "    refused:", err)
@@ -64,18 +64,18 @@ func TestHabits(t *testing.T) {
 			fmt.Fprintln(&got, "   ", resolve.Line(all))
 		}
 	}
-	golden.Same(t, habitsFile, got.String())
+	golden.Same(t, synonymsFile, got.String())
 }
 
-func FuzzHabits(f *testing.F) {
+func FuzzSynonyms(f *testing.F) {
 	tier.Slow(f)
-	for _, line := range habits(f) {
+	for _, line := range synonyms(f) {
 		f.Add(line)
 	}
-	f.Fuzz(checkHabit)
+	f.Fuzz(checkSynonym)
 }
 
-func checkHabit(t *testing.T, line string) {
+func checkSynonym(t *testing.T, line string) {
 	threeNodes().Complete(line)
 	all, err := standardForm(line)
 	if err != nil && (len(err.Error()) > 2000 || words.CheckLine(1, err.Error()) != nil) {
@@ -89,9 +89,9 @@ func checkHabit(t *testing.T, line string) {
 }
 
 // The fuzzer changes bytes, and rarely finds a new order of known words.
-func TestShuffledHabits(t *testing.T) {
+func TestShuffledSynonyms(t *testing.T) {
 	tier.Slow(t)
-	lines, random := habits(t), rand.New(rand.NewPCG(1, 1))
+	lines, random := synonyms(t), rand.New(rand.NewPCG(1, 1))
 	known := strings.Fields(strings.Join(lines, " "))
 	for range 2000 {
 		all := strings.Fields(lines[random.IntN(len(lines))])
@@ -99,6 +99,6 @@ func TestShuffledHabits(t *testing.T) {
 			at := random.IntN(len(all))
 			all = slices.Replace(all, at, at+random.IntN(2), known[random.IntN(len(known))])
 		}
-		checkHabit(t, strings.Join(all[:len(all)-random.IntN(2)], " "))
+		checkSynonym(t, strings.Join(all[:len(all)-random.IntN(2)], " "))
 	}
 }

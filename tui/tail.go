@@ -49,7 +49,7 @@ func (m *Model) checkTail() {
 		m.scene.Late = servers.Late()
 		m.scene.Touch()
 	}
-	if m.paging.trip.Far != nil { // a search has its own copy of the breakpoints
+	if m.paging.seek.Far != nil { // a search has its own copy of the breakpoints
 		return
 	}
 
@@ -58,15 +58,15 @@ func (m *Model) checkTail() {
 		then = m.tail.afterStop
 	}
 	before := m.dbg.BreakpointStates()
-	if trip, ok := m.dbg.CheckTail(); ok {
-		m.travelToStop(trip, then)
+	if seek, ok := m.dbg.CheckTail(); ok {
+		m.travelToStop(seek, then)
 	} else if !slices.Equal(before, m.dbg.BreakpointStates()) { // it has ignored a hit
 		m.showBreaks()
 	}
 }
 
-// travelToStop is travel for a trip that may have to wait for its stop to be recorded.
-func (m *Model) travelToStop(t debugger.Trip, then sequel) {
+// travelToStop is travel for a seek that may have to wait for its stop to be recorded.
+func (m *Model) travelToStop(t debugger.Seek, then sequel) {
 	m.travel(t, func() {
 		if !m.dbg.AwaitsStop() {
 			then()

@@ -26,10 +26,10 @@ func (m *Model) cursor() debugger.Cursor {
 	return c
 }
 
-// take carries out a trip.
-func (m *Model) take(t debugger.Trip) {
+// take carries out a seek.
+func (m *Model) take(t debugger.Seek) {
 	if t.Far != nil {
-		m.paging.trip, m.pace.on = t, false
+		m.paging.seek, m.pace.on = t, false
 		return
 	}
 	if t.Moves {
@@ -47,20 +47,20 @@ func (m *Model) take(t debugger.Trip) {
 		m.look()
 		m.showStop(*t.Stop)
 	}
-	m.message.say(m.scene.Alias.In(tripText(t)))
+	m.message.say(m.scene.Alias.In(seekText(t)))
 	if m.message.fail(t.Err) || t.Command == nil {
 		return
 	}
 	m.do(jobOf(t))
 }
 
-// jobOf returns the job for a trip that has a command.
-func jobOf(t debugger.Trip) job {
+// jobOf returns the job for a seek that has a command.
+func jobOf(t debugger.Seek) job {
 	return job{Command: t.Command, More: t.More, late: t.Late}
 }
 
-// travel takes a trip that needs no cluster. If that succeeds, it calls then at its end.
-func (m *Model) travel(t debugger.Trip, then sequel) {
+// travel takes a seek that needs no cluster. If that succeeds, it calls then at its end.
+func (m *Model) travel(t debugger.Seek, then sequel) {
 	if m.take(t); t.Err != nil {
 		return
 	}
@@ -71,10 +71,10 @@ func (m *Model) travel(t debugger.Trip, then sequel) {
 func (m *Model) jump(events int) { m.take(m.cursor().Jump(events)) }
 
 // moveTo moves the cursor and stops a run.
-func (m *Model) moveTo(to debugger.Moment) { m.move(debugger.TripTo(to)) }
+func (m *Model) moveTo(to debugger.Moment) { m.move(debugger.SeekTo(to)) }
 
-// move is moveTo for a trip, which may count hits on its way.
-func (m *Model) move(t debugger.Trip) {
+// move is moveTo for a seek, which may count hits on its way.
+func (m *Model) move(t debugger.Seek) {
 	m.opening = false
 	m.subjects().uncover(&m.scene)
 	m.walk().Moved()
@@ -169,7 +169,7 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	switch p.Form {
 	case prompt.AtTime:
 		if m.take(c.ToTime(p.Time)); p.Time > m.scene.End.Now() {
-			m.message.say(tripText(c.Edge(true)))
+			m.message.say(seekText(c.Edge(true)))
 			if wait := time.Duration(p.Time - c.End.Now()); c.Live && !c.Wall {
 				wait = min(max(wait.Round(time.Microsecond), grammar.DurationMin), grammar.DurationMax)
 				m.message.say(fmt.Sprintf("that is in the future. To run the cluster, type: %s", grammar.Advance{Duration: wait}))

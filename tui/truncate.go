@@ -55,12 +55,12 @@ func (m *Model) offerTruncations() {
 		return
 	}
 
-	search := func(ctx context.Context) debugger.Trip {
+	search := func(ctx context.Context) debugger.Seek {
 		offer.Chance, offer.NoChance = truncation.LastChance(ctx, v, stake.Entry)
-		return debugger.Trip{Then: func() { open(m) }}
+		return debugger.Seek{Then: func() { open(m) }}
 	}
 	if m.current().Whole().Long() {
-		m.take(debugger.Trip{Far: search})
+		m.take(debugger.Seek{Far: search})
 		return
 	}
 	search(m.ctx).Then()

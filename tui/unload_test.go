@@ -45,7 +45,7 @@ func TestLeftBranchesLeaveTheMemory(t *testing.T) {
 
 			runtime.GC()
 			isFreed := func(run weak.Pointer[replay.Timeline]) bool { return run.Value() == nil }
-			if kept := len(slices.DeleteFunc(left[1:5], isFreed)); kept > 1 { // the source has the first run, and a trailer may have another
+			if kept := len(slices.DeleteFunc(left[1:5], isFreed)); kept > 1 { // the source has the first run, and a standby may have another
 				t.Errorf("%d old branches are still in memory", kept)
 			}
 			if read := c.readBranches(); read != debugger.RecentMax {

@@ -105,7 +105,7 @@ func recoverCommand(m *Model, keep []string) {
 
 func saveCommand(m *Model, c debugger.SaveRequest, then sequel) {
 	story := verb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
-	if c.IsStory() && m.message.fail(story.refusal(m.current(), true)) {
+	if c.IsScenario() && m.message.fail(story.refusal(m.current(), true)) {
 		return
 	}
 	m.save(c, then)

@@ -12,7 +12,7 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// The commands of the prompt. Synonyms like "q" or "go back to" are in package habit, which also reads them in a sentence.
+// The commands of the prompt. Synonyms like "q" or "go back to" are in package synonym, which also reads them in a sentence.
 var (
 	timeVerbs, lookVerbs, otherVerbs verbTable
 

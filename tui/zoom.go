@@ -163,7 +163,7 @@ func (m *Model) isAtEndOfRange() bool {
 
 // playRange plays the range from its start, or the run if there is none.
 func (m *Model) playRange() {
-	start := debugger.TripTo(debugger.Moment{})
+	start := debugger.SeekTo(debugger.Moment{})
 	if from := m.scene.Range.From; from > 0 {
 		start = m.cursor().ToTime(from)
 	}

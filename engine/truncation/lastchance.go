@@ -40,7 +40,7 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 	if commit, ok := v.Decided(replay.Outcome{Entry: entry, Fate: replay.FateCommitted}); ok {
 		to = min(to, commit+1) // without syncs it stays at risk, but no plan loses a committed entry
 	}
-	loaded, err := window.LoadBetween(ctx, v, from-1, min(to, from+window.StoryMax))
+	loaded, err := window.LoadBetween(ctx, v, from-1, min(to, from+window.LifetimeMax))
 	if err != nil {
 		return Chance{}, err
 	}

@@ -193,7 +193,7 @@ func TestForgedFileHasChanged(t *testing.T) {
 	}
 }
 
-// A long run opens before its cluster has woken. If that fails, the status is the same as for a short one.
+// A long run opens before its cluster has resumed. If that fails, the status is the same as for a short one.
 func TestResumeFailsInTheBackground(t *testing.T) {
 	tier.Slow(t)
 	needsEqualRuns(t)
@@ -207,7 +207,7 @@ func TestResumeFailsInTheBackground(t *testing.T) {
 	resume := func(window string) (status int, errs string, failure error) {
 		t.Setenv("RAFTSCOPE_WINDOW", window)
 		status, errs = onTerminal(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-			if task := debugger.New(src.Config).Wake(); task != nil {
+			if task := debugger.New(src.Config).ResumeCluster(); task != nil {
 				_, failure = task(ctx)(false)
 			}
 			return nil

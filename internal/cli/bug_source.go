@@ -25,9 +25,9 @@ func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
 	if err != nil {
 		return err
 	}
-	looker := engine.NewLooker(engine.SessionOptions{})
-	defer looker.Close()
-	trace, err := culprit.Trace(ctx, looker)
+	stackReader := engine.NewStackReader(engine.SessionOptions{})
+	defer stackReader.Close()
+	trace, err := culprit.Trace(ctx, stackReader)
 	if err != nil {
 		return err
 	}

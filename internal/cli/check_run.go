@@ -79,7 +79,7 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 	return got, nil
 }
 
-// checker is the load.Sink that checks the rules. It has either a watcher or a roller.
+// checker is the load.Sink that checks the rules. It has either a watcher or an appender.
 type checker struct {
 	unwatched
 	facts replay.JoinReader
@@ -88,8 +88,8 @@ type checker struct {
 	got   checkJSON
 	seen  examined
 
-	watcher *rules.Watcher
-	roller  *window.Roller
+	watcher  *rules.Watcher
+	appender *window.Appender
 
 	ignoresIndex bool
 	isIndexed    bool           // end comes from an index
@@ -147,13 +147,13 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 		return errNoRoles
 	}
 	if !traced && !c.isIndexed {
-		r := window.NewRoller(window.RollerOptions{
+		r := window.NewAppender(window.AppenderOptions{
 			Forget: true, Garbage: memory.CollectSooner,
 			Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil },
 		})
 		err := r.AddKinds(kinds)
 		if err == nil {
-			c.roller, c.watcher = r, nil
+			c.appender, c.watcher = r, nil
 			return nil
 		}
 		c.unfollowed = err.Error()
@@ -181,19 +181,19 @@ func (c *checker) Take(events []sm.Event) error {
 			c.earlier = c.watcher.Count()
 		}
 	}
-	if c.roller == nil {
+	if c.appender == nil {
 		return nil
 	}
-	return cmp.Or(c.roller.AppendPart(events), c.guard.Check(0))
+	return cmp.Or(c.appender.AppendPart(events), c.guard.Check(0))
 }
 
 // finish completes the result, after the last event. ended is when the recording says that the run ended, or 0.
 func (c *checker) finish(ctx context.Context, ended sm.Time) {
 	got, w := &c.got, c.watcher
 	var overdue []rules.Violation // that w does not have
-	if c.roller != nil {
-		c.roller.EndInstant()
-		t := c.roller.Timeline()
+	if c.appender != nil {
+		c.appender.EndInstant()
+		t := c.appender.Timeline()
 		if got.Complete && got.Lost == 0 {
 			load.SetEnd(t, ended)
 		}

@@ -183,8 +183,8 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all.Opened.File = run.file
 	defer all.SecureOpened()()
 	if run.journal != nil {
-		if process := run.saved.Dormant(all, run.journal); process != nil {
-			return p.showDormant(ctx, all, process, run)
+		if process := run.saved.Unstarted(all, run.journal); process != nil {
+			return p.showUnstarted(ctx, all, process, run)
 		}
 	}
 
@@ -219,8 +219,8 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	})
 }
 
-// showDormant shows a resumed run while its cluster wakes. If that fails, the cockpit stays open, and the error is a notWoken.
-func (p *cockpit) showDormant(ctx context.Context, all *debugger.Pool, process debugger.Process, run liveRun) error {
+// showUnstarted shows a resumed run while its cluster resumes. If that fails, the cockpit stays open, and the error is a notResumed.
+func (p *cockpit) showUnstarted(ctx context.Context, all *debugger.Pool, process debugger.Process, run liveRun) error {
 	shown, done := showStages(ctx, p.s.err, "running the commands of the other branches again")
 	run.saved.Continue(shown, all)
 	done()
@@ -233,8 +233,8 @@ func (p *cockpit) showDormant(ctx context.Context, all *debugger.Pool, process d
 		Notice: sentences(append(run.saved.Problems(), run.notice)...),
 		Name:   run.name, Warning: run.warning, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
 	})
-	if why := all.WakeError(); err == nil && why != nil {
-		return notWoken{why}
+	if why := all.ResumeError(); err == nil && why != nil {
+		return notResumed{why}
 	}
 	return err
 }

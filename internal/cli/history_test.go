@@ -20,14 +20,14 @@ import (
 
 const histories = "../../testdata/recordings/history/"
 
-// story has the events of client calls, without a cluster: raft does not allow these
+// callEvents has the events of client calls, without a cluster: raft does not allow these
 // histories.
-type story struct {
+type callEvents struct {
 	*recordertest.Script
 	calls int
 }
 
-func (s *story) begin(kind, node, command string, after time.Duration) sm.ID {
+func (s *callEvents) begin(kind, node, command string, after time.Duration) sm.ID {
 	s.calls++
 	s.Wait(after)
 	return s.Born(kind, node, 1, "", itoa(s.calls), command)
@@ -35,7 +35,7 @@ func (s *story) begin(kind, node, command string, after time.Duration) sm.ID {
 
 func itoa(n int) string { return string(rune('0' + n)) } // only for one digit
 
-func (s *story) ok(id sm.ID, result string, after time.Duration) {
+func (s *callEvents) ok(id sm.ID, result string, after time.Duration) {
 	s.Wait(after)
 	s.AttrText(id, "told", "ok")
 	s.AttrText(id, "stored", "yes")
@@ -43,7 +43,7 @@ func (s *story) ok(id sm.ID, result string, after time.Duration) {
 	s.Move(id, "DONE")
 }
 
-func (s *story) fails(id sm.ID, told string, after time.Duration) {
+func (s *callEvents) fails(id sm.ID, told string, after time.Duration) {
 	s.Wait(after)
 	s.AttrText(id, "told", told)
 	s.AttrText(id, "stored", "unknown")
@@ -53,9 +53,9 @@ func (s *story) fails(id sm.ID, told string, after time.Duration) {
 const ms = time.Millisecond
 
 // wrongHistories are histories that are not linearizable, by the names of their recordings.
-var wrongHistories = map[string]func(s *story){
+var wrongHistories = map[string]func(s *callEvents){
 	// A deposed leader answers a read from its own data.
-	"stale-answer": func(s *story) {
+	"stale-answer": func(s *callEvents) {
 		s.ok(s.begin("exec", "n3", "set x 1", 1500*ms), "1", 11*ms)
 		s.ok(s.begin("exec", "n3", "set y 1", ms), "1", 12*ms)
 		second := s.begin("exec", "n1", "set x 2", 1456*ms)
@@ -67,7 +67,7 @@ var wrongHistories = map[string]func(s *story){
 		s.ok(s.begin("read", "n1", "get x", 5*ms), "2", 3*ms)
 	},
 	// An acknowledged entry is missing in the log of the next leader.
-	"lost-write": func(s *story) {
+	"lost-write": func(s *callEvents) {
 		s.ok(s.begin("exec", "n3", "set x 1", 1500*ms), "1", 11*ms)
 		s.ok(s.begin("exec", "n3", "set x 2", 10*ms), "2", 11*ms)
 		concurrent := s.begin("exec", "n3", "set x 3", ms)
@@ -76,7 +76,7 @@ var wrongHistories = map[string]func(s *story){
 		s.ok(s.begin("read", "n1", "get x", 10*ms), "1", 4*ms)
 	},
 	// An increment with an unknown result takes effect twice.
-	"double-incr": func(s *story) {
+	"double-incr": func(s *callEvents) {
 		s.ok(s.begin("exec", "n3", "incr c", 1500*ms), "1", 11*ms)
 		s.fails(s.begin("exec", "n3", "incr c", 5*ms), "leadership lost while committing log", 500*ms)
 		s.ok(s.begin("exec", "n1", "incr d", 900*ms), "1", 12*ms)
@@ -110,7 +110,7 @@ func writeHistory(t *testing.T, path string, events []sm.Event) {
 func TestHistories(t *testing.T) {
 	for name, play := range wrongHistories {
 		t.Run(name, func(t *testing.T) {
-			s := &story{Script: recordertest.New()}
+			s := &callEvents{Script: recordertest.New()}
 			play(s)
 			path := histories + name + ".rsc"
 			if golden.Update() {
@@ -184,7 +184,7 @@ func TestHistoryWithoutPayload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := &story{Script: recordertest.New()}
+		s := &callEvents{Script: recordertest.New()}
 		s.ok(s.begin("exec", "n1", "set x 123456", ms), "123456", ms)
 		s.ok(s.begin("read", "n1", "get x", ms), "123456", ms)
 		if err := rec.WriteKinds(recordertest.Kinds()); err != nil {

@@ -239,7 +239,7 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
 	v := r.view
 	r.leave()
-	v, whole, err := window.WithStory(ctx, v, ref)
+	v, whole, err := window.WithLifetime(ctx, v, ref)
 	if err != nil {
 		return nil, err
 	}

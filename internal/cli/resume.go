@@ -101,7 +101,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 
 	// For any other file, replay is the better command, and shows as much.
 	hasWork := errors.Is(err, engine.ErrDiverged) || holdsWork
-	if _, wasShown := errors.AsType[notWoken](err); wasShown {
+	if _, wasShown := errors.AsType[notResumed](err); wasShown {
 		if !hasWork {
 			return fmt.Errorf("%s: %w", paths[0], err)
 		}
@@ -141,10 +141,10 @@ type notLive struct{ error }
 
 func (e notLive) Unwrap() error { return e.error }
 
-// notWoken is notLive for a recording that the cockpit has shown already.
-type notWoken struct{ error }
+// notResumed is notLive for a recording that the cockpit has shown already.
+type notResumed struct{ error }
 
-func (e notWoken) Unwrap() error { return e.error }
+func (e notResumed) Unwrap() error { return e.error }
 
 // resumed returns the run that continues a recording.
 func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err error) {

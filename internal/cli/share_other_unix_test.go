@@ -138,7 +138,7 @@ func TestAdviceForAnotherRunWorks(t *testing.T) {
 		var notice string
 		_, errs := onTerminal(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
 			notice = src.Notice
-			if task := debugger.New(src.Config).Wake(); task != nil {
+			if task := debugger.New(src.Config).ResumeCluster(); task != nil {
 				_, err := task(t.Context())(false)
 				notice = err.Error()
 			}

@@ -11,7 +11,7 @@ import (
 // An engine.Accident fails one command, and ends no branch:
 //
 //	           a kill, or a full disk              the next command
-//	running  ─────────────────────────▶  dormant  ─────────────────▶  running
+//	running  ─────────────────────────▶  unstarted  ─────────────────▶  running
 //
 // Only a command of the user starts a process, so nothing loops while the cause lasts.
 
@@ -41,7 +41,7 @@ func (c *cluster) afterAccident(err error) Report {
 	return Report{Err: accidentError(err), Rules: before.Rules, Breaks: before.Breaks, At: at}
 }
 
-// surviveAccident makes a branch dormant if its cluster has had an accident. reported is how many of its events the last
+// surviveAccident makes a branch unstarted if its cluster has had an accident. reported is how many of its events the last
 // list of rules and breakpoints covers.
 func (d *Debugger) surviveAccident(b *Branch, reported int) {
 	c := clusterIn(b.process)

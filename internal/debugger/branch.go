@@ -18,15 +18,15 @@ import (
 
 // Branch is one run, and where the user is in it.
 type Branch struct {
-	number int              // unique, and higher than that of parent
-	run    *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
-	unread *unread          // not nil while run is nil
-	shelf  *window.Shelf    // has its events as of the last Unload; may be nil
-	opened bool             // the investigation began with it
-	serial int64            // see save.Branch.Serial
-	report Report           // the newest one; zero for a recording
-	moment Moment           // only moveTo changes it
-	focus  save.Focus
+	number  int              // unique, and higher than that of parent
+	run     *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
+	unread  *unread          // not nil while run is nil
+	diskRun *window.DiskRun  // has its events as of the last Unload; may be nil
+	opened  bool             // the investigation began with it
+	serial  int64            // see save.Branch.Serial
+	report  Report           // the newest one; zero for a recording
+	moment  Moment           // only moveTo changes it
+	focus   save.Focus
 
 	parent *Branch // nil for a root. Otherwise it is among Debugger.branches
 	began  sm.Time // when it left its parent
@@ -45,13 +45,13 @@ type Branch struct {
 	again      int     // the page of a scenario that it starts again, from 1; 0: none
 	onTrial    bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
-	misfits []save.Misfit // one for each With in its ancestry that made another experiment
-	unseen  stretch       // the events whose commands ran elsewhere, so that refusals may lack some
-	typed   []save.Typed  // in order, without overlaps
-	marks   []Mark        // what the user expects
-	stories []story       // the scenarios that it was saved as
-	stored  save.Branch   // see storedAs
-	outline overview.Outline
+	misfits        []save.Misfit   // one for each With in its ancestry that made another experiment
+	unseen         stretch         // the events whose commands ran elsewhere, so that refusals may lack some
+	typed          []save.Typed    // in order, without overlaps
+	marks          []Mark          // what the user expects
+	savedScenarios []savedScenario // the scenarios that it was saved as
+	stored         save.Branch     // see storedAs
+	outline        overview.Outline
 
 	lastAction lastAction
 

@@ -199,7 +199,7 @@ func (k *Breakpoints) spend(stop *Stop) {
 	}
 }
 
-// pass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled trip counts no hit.
+// pass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled seek counts no hit.
 type pass struct {
 	originals []breaks.Break
 	before    []breaks.State
@@ -237,7 +237,7 @@ func (p *pass) checkStep(t *replay.Timeline, from int) *Stop {
 	return stop
 }
 
-// trip ends the pass at a moment.
-func (p *pass) trip(to Moment, stop *Stop) Trip {
-	return Trip{Moves: true, To: to, Stop: stop, counted: counted{p.before, p.copies.States(), p.muted}}
+// seek ends the pass at a moment.
+func (p *pass) seek(to Moment, stop *Stop) Seek {
+	return Seek{Moves: true, To: to, Stop: stop, counted: counted{p.before, p.copies.States(), p.muted}}
 }

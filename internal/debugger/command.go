@@ -126,12 +126,12 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 	}, d.withOtherVerb(r.Command, err)
 }
 
-// firstCommand waits for a waking cluster, because only that knows which breakpoints it has. It then returns what commandsFor
+// firstCommand waits for a resuming cluster, because only that knows which breakpoints it has. It then returns what commandsFor
 // would, and the cluster's report. If it fails, there are no commands, and the report says why.
 type firstCommand func(context.Context) ([]grammar.Command, Report)
 
 func (d *Debugger) firstCommand(r Request) firstCommand {
-	p := d.current.process.(*dormant)
+	p := d.current.process.(*unstarted)
 	muted := d.breakpoints.mutedFor(r.By)
 	var list Breakpoints // the task's own copy
 	list.Replace(d.breakpoints.List())

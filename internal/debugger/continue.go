@@ -15,13 +15,13 @@ import (
 // Continue goes forward through the recorded events, to where a breakpoint or the condition until would have stopped the
 // cluster. Without a hit, it goes to the end, where a live cluster must run the command orElse. Both may be nil. In a followed
 // recording, it waits there instead, see [Debugger.CheckTail]. Otherwise it fails.
-func (d *Debugger) Continue(until cond.Cond, orElse grammar.Command) Trip {
+func (d *Debugger) Continue(until cond.Cond, orElse grammar.Command) Seek {
 	c := d.Cursor()
 	switch {
 	case until == nil && !d.breakpoints.Active():
-		return Trip{Err: errors.New("no breakpoint is enabled, so nothing would stop the run. Set one, like: break commit")}
+		return Seek{Err: errors.New("no breakpoint is enabled, so nothing would stop the run. Set one, like: break commit")}
 	case until != nil && c.At.Holds(until):
-		return Trip{}
+		return Seek{}
 	}
 
 	rest := tail{checked: c.At.Events(), until: until, orElse: orElse, awaited: true}
@@ -33,7 +33,7 @@ func (d *Debugger) Continue(until cond.Cond, orElse grammar.Command) Trip {
 }
 
 // searchForward looks for the first stop after the events that are checked.
-func (c Cursor) searchForward(pass *pass, rest tail) Trip {
+func (c Cursor) searchForward(pass *pass, rest tail) Seek {
 	from, until := rest.checked, rest.until
 	var stop *Stop
 	return c.search(from, search{
@@ -43,13 +43,13 @@ func (c Cursor) searchForward(pass *pass, rest tail) Trip {
 			rest.checked = i + 1
 			return stop != nil
 		},
-		found: func(c Cursor, _ int) Trip { return pass.trip(c.momentOf(stop), stop) },
-		none: func(c Cursor) Trip {
+		found: func(c Cursor, _ int) Seek { return pass.seek(c.momentOf(stop), stop) },
+		none: func(c Cursor) Seek {
 			if c.Follows {
 				return pass.waitAt(rest)
 			}
 
-			t := pass.trip(c.MomentAfter(c.Run.Events()), nil)
+			t := pass.seek(c.MomentAfter(c.Run.Events()), nil)
 			switch {
 			case !rest.awaited:
 			case rest.orElse != nil && c.canRun(rest.orElse):
@@ -78,9 +78,9 @@ func (p *pass) checkEvent(t *replay.Timeline, i int, begins bool, until cond.Con
 }
 
 // ReverseContinue goes back to the previous hit of a breakpoint. Without one, it goes to the beginning, as gdb and Delve do.
-func (d *Debugger) ReverseContinue() Trip {
+func (d *Debugger) ReverseContinue() Seek {
 	if !d.breakpoints.Active() {
-		return Trip{Moves: true, Say: "no breakpoint is enabled, so this is the beginning of the run"}
+		return Seek{Moves: true, Say: "no breakpoint is enabled, so this is the beginning of the run"}
 	}
 
 	pass := d.breakpoints.pass()
@@ -101,9 +101,9 @@ func (d *Debugger) ReverseContinue() Trip {
 			hit = pass.checkStep(t, i)
 			return hit != nil
 		},
-		found: func(c Cursor, _ int) Trip { return pass.trip(c.momentOf(hit), hit) },
-		none: func(Cursor) Trip {
-			t := pass.trip(Moment{}, nil)
+		found: func(c Cursor, _ int) Seek { return pass.seek(c.momentOf(hit), hit) },
+		none: func(Cursor) Seek {
+			t := pass.seek(Moment{}, nil)
 			t.Say = "no breakpoint was met earlier, so this is the beginning of the run"
 			return t
 		},
@@ -138,24 +138,24 @@ func stepEnd(t *replay.Timeline, i int) (events int) {
 func (c Cursor) momentOf(stop *Stop) Moment { return c.JumpBack(stepEnd(c.Part, stop.Event)).To }
 
 // Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
-func (d *Debugger) Play(to Moment) Trip { return d.Cursor().play(d.breakpoints.pass(), to) }
+func (d *Debugger) Play(to Moment) Seek { return d.Cursor().play(d.breakpoints.pass(), to) }
 
-func (c Cursor) play(pass *pass, to Moment) Trip {
+func (c Cursor) play(pass *pass, to Moment) Seek {
 	for i := c.At.Events(); i < to.Events && pass.copies.Active(); i = stepEnd(c.Part, i) {
 		if hit := pass.checkStep(c.Part, i); hit != nil {
-			return pass.trip(c.momentOf(hit), hit)
+			return pass.seek(c.momentOf(hit), hit)
 		}
 	}
 
 	if to.Later == 0 {
 		to = c.MomentAfter(to.Events)
 	}
-	return pass.trip(to, nil)
+	return pass.seek(to, nil)
 }
 
 // Rewind goes to the last earlier moment at which a condition became true. Stopping wherever it holds would only go back one
 // step at a time, for as long as it holds.
-func (c Cursor) Rewind(until cond.Cond) Trip {
+func (c Cursor) Rewind(until cond.Cond) Seek {
 	latest := c.At.Events() - 1 // the latest moment before this one
 	if momentAt(c.At).Later > 0 {
 		latest++
@@ -177,7 +177,7 @@ func (c Cursor) Rewind(until cond.Cond) Trip {
 			}
 			return since >= 0
 		},
-		found: func(c Cursor, _ int) Trip {
+		found: func(c Cursor, _ int) Seek {
 			t := c.JumpBack(since)
 			t.Say = fmt.Sprintf("%q was true from the beginning", until)
 			if since > 0 {
@@ -185,22 +185,22 @@ func (c Cursor) Rewind(until cond.Cond) Trip {
 			}
 			return t
 		},
-		none: func(c Cursor) Trip { return Trip{Moves: true, To: c.Moment, Err: never} },
+		none: func(c Cursor) Seek { return Seek{Moves: true, To: c.Moment, Err: never} },
 	})
 }
 
 // rewindToEvent is Rewind for a condition that only holds for one event, so that each match counts.
-func (c Cursor) rewindToEvent(until cond.Cond, from int) Trip {
+func (c Cursor) rewindToEvent(until cond.Cond, from int) Seek {
 	return c.search(from, search{
 		dir:   -1,
 		meets: replay.Filter{Cond: until}.Event,
-		found: func(c Cursor, i int) Trip {
+		found: func(c Cursor, i int) Seek {
 			t := c.JumpBack(i + 1)
 			t.Stop, t.Say = &Stop{Event: i, Selects: true}, c.Part.At(i+1).Met(until)
 			return t
 		},
-		none: func(c Cursor) Trip {
-			return Trip{Moves: true, To: c.Moment, Err: fmt.Errorf("run back until %s: no earlier event matches", until)}
+		none: func(c Cursor) Seek {
+			return Seek{Moves: true, To: c.Moment, Err: fmt.Errorf("run back until %s: no earlier event matches", until)}
 		},
 	})
 }
@@ -209,13 +209,13 @@ func (c Cursor) rewindToEvent(until cond.Cond, from int) Trip {
 type search struct {
 	dir   int // 1 or -1
 	meets func(t *replay.Timeline, position int) bool
-	found func(c Cursor, position int) Trip // c has the position
-	none  func(Cursor) Trip
+	found func(c Cursor, position int) Seek // c has the position
+	none  func(Cursor) Seek
 }
 
 // search begins at a position. Each part of a long run is a leg of its own.
-func (c Cursor) search(from int, s search) Trip {
-	return Trip{Searches: true, Near: c.At.Now(), Far: func(ctx context.Context) Trip {
+func (c Cursor) search(from int, s search) Seek {
+	return Seek{Searches: true, Near: c.At.Now(), Far: func(ctx context.Context) Seek {
 		first, end := 0, c.Part.Events()
 		if s.dir < 0 {
 			first, end = window.Own(c.Part), end+1 // the moment after the last event counts
@@ -223,7 +223,7 @@ func (c Cursor) search(from int, s search) Trip {
 		i := from
 		for ; first <= i && i < end; i += s.dir {
 			if err := ctx.Err(); err != nil {
-				return Trip{Err: err}
+				return Seek{Err: err}
 			}
 			if s.meets(c.Part, i) {
 				t := s.found(c, i)
@@ -235,6 +235,6 @@ func (c Cursor) search(from int, s search) Trip {
 		if !c.goesOn(border, s.dir) {
 			return s.none(c)
 		}
-		return c.via(LoadBeyond(c.whole(), border, s.dir), func(c Cursor) Trip { return c.search(i, s) })
+		return c.via(LoadBeyond(c.whole(), border, s.dir), func(c Cursor) Seek { return c.search(i, s) })
 	}}
 }

@@ -13,7 +13,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Cursor is a copy of where the user is in a run. Its methods work out trips from there, and change nothing.
+// Cursor is a copy of where the user is in a run. Its methods work out seeks from there, and change nothing.
 type Cursor struct {
 	Views
 	Moment Moment
@@ -34,8 +34,8 @@ type Cursor struct {
 	Follows bool // Reading, and another process still writes them
 }
 
-// Trip is the answer to a wish to go elsewhere in time. If it has Far, it has neither Moves nor Command.
-type Trip struct {
+// Seek is the answer to a wish to go elsewhere in time. If it has Far, it has neither Moves nor Command.
+type Seek struct {
 	Moves bool // the cursor goes to the moment To, even if there is an error
 	To    Moment
 	Pick  sm.ID // the subject there; 0: as before
@@ -49,7 +49,7 @@ type Trip struct {
 	More    Script          // and then this; may be nil
 	Late    string          // what it means if that times out; empty: its error says so
 
-	Far      Leg     // works out the trip in the background
+	Far      Leg     // works out the seek in the background
 	Near     sm.Time // how far that has come
 	Searches bool    // it looks at every event on its way
 	Then     func()  // is for the caller to call once it shows the moment; may be nil
@@ -60,16 +60,16 @@ type Trip struct {
 	tail    *tail            // how a search continues at the end of a followed recording, or nil
 }
 
-// Stays reports whether the trip leads nowhere. It can still say why.
-func (t Trip) Stays() bool { return !t.Moves && t.Command == nil && t.Far == nil }
+// Stays reports whether the seek leads nowhere. It can still say why.
+func (t Seek) Stays() bool { return !t.Moves && t.Command == nil && t.Far == nil }
 
-// TripTo returns the trip straight to a moment. It passes no breakpoint, and says nothing.
-func TripTo(to Moment) Trip { return Trip{Moves: true, To: to} }
+// SeekTo returns the seek straight to a moment. It passes no breakpoint, and says nothing.
+func SeekTo(to Moment) Seek { return Seek{Moves: true, To: to} }
 
-// Leg is a part of a trip that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
-type Leg func(context.Context) Trip
+// Leg is a part of a seek that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
+type Leg func(context.Context) Seek
 
-// Obstacle is why a trip goes no further, where a client may want to add how to continue.
+// Obstacle is why a seek goes no further, where a client may want to add how to continue.
 type Obstacle int
 
 // The obstacles.
@@ -89,28 +89,28 @@ func (c Cursor) MomentAfter(events int) Moment {
 }
 
 // Jump goes to the moment after a number of events.
-func (c Cursor) Jump(events int) Trip { return Trip{Moves: true, To: c.MomentAfter(events)} }
+func (c Cursor) Jump(events int) Seek { return Seek{Moves: true, To: c.MomentAfter(events)} }
 
 // JumpBack is jump, but the last event is in the past too if time has passed since.
-func (c Cursor) JumpBack(events int) Trip {
+func (c Cursor) JumpBack(events int) Seek {
 	if c.Part.At(events).Now() < c.End.Now() {
-		return Trip{Moves: true, To: Moment{Events: events}}
+		return Seek{Moves: true, To: Moment{Events: events}}
 	}
 	return c.Jump(events)
 }
 
 // ToTime goes to a time, even if nothing happens then. The user may want to act there.
-func (c Cursor) ToTime(at sm.Time) Trip {
+func (c Cursor) ToTime(at sm.Time) Seek {
 	if c.hasTime(at) {
 		return c.toLoadedTime(at)
 	}
-	return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Trip { return c.toLoadedTime(at) })
+	return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedTime(at) })
 }
 
-func (c Cursor) toLoadedTime(at sm.Time) Trip {
+func (c Cursor) toLoadedTime(at sm.Time) Seek {
 	v := c.Part.AtTime(window.ShownUntil(at))
 	if v.Now() < at && at < c.End.Now() {
-		return Trip{Moves: true, To: Moment{Events: v.Events(), Later: at}}
+		return Seek{Moves: true, To: Moment{Events: v.Events(), Later: at}}
 	}
 	if at < c.End.Now() {
 		return c.JumpBack(v.Events())
@@ -119,49 +119,49 @@ func (c Cursor) toLoadedTime(at sm.Time) Trip {
 }
 
 // ToDayTime goes to a time of day.
-func (c Cursor) ToDayTime(d replay.DayTime) Trip {
+func (c Cursor) ToDayTime(d replay.DayTime) Seek {
 	if !c.Part.Dated() {
-		return Trip{Err: fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d)}
+		return Seek{Err: fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d)}
 	}
 	days := c.Run.Calendar()
 	at, ok := days.Find(d, c.At.Now())
 	if !ok {
-		return Trip{Err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.End.Now()))}
+		return Seek{Err: fmt.Errorf("goto %s: the run goes from %s to %s", d, days.Full(0), days.Full(c.End.Now()))}
 	}
 	return c.ToTime(at)
 }
 
-// Edge returns the trip that stays at the beginning or the end of the run.
-func (c Cursor) Edge(forward bool) Trip {
+// Edge returns the seek that stays at the beginning or the end of the run.
+func (c Cursor) Edge(forward bool) Seek {
 	switch {
 	case !forward:
-		return Trip{Say: "this is the beginning of the run"}
+		return Seek{Say: "this is the beginning of the run"}
 	case c.Part.Derived() && !c.Reading:
-		return Trip{Say: "the logs end here"}
+		return Seek{Say: "the logs end here"}
 	case c.Cluster && !c.Live:
-		return Trip{Say: "this is the end: the cluster's process died here"}
+		return Seek{Say: "this is the end: the cluster's process died here"}
 	case c.Wall:
-		return Trip{Say: "this is the present, and the wall clock keeps running"}
+		return Seek{Say: "this is the present, and the wall clock keeps running"}
 	case c.Cluster:
-		return Trip{Say: "this is the present", Obstacle: AtPresent}
+		return Seek{Say: "this is the present", Obstacle: AtPresent}
 	case c.Follows:
-		return Trip{Say: "nothing later is recorded yet"}
+		return Seek{Say: "nothing later is recorded yet"}
 	case c.Reading:
-		return Trip{Say: "later events are not loaded yet"}
+		return Seek{Say: "later events are not loaded yet"}
 	}
-	return Trip{Say: "the recording ends here"}
+	return Seek{Say: "the recording ends here"}
 }
 
 // None says that there is nothing to go to in a direction.
-func None(dir int, what string) Trip {
+func None(dir int, what string) Seek {
 	if dir < 0 {
-		return Trip{Say: "there is no earlier " + what}
+		return Seek{Say: "there is no earlier " + what}
 	}
-	return Trip{Say: "there is no later " + what}
+	return Seek{Say: "there is no later " + what}
 }
 
 // noneYet is none for what may still come in the rest of a recording.
-func (c Cursor) noneYet(dir int, what string) Trip {
+func (c Cursor) noneYet(dir int, what string) Seek {
 	if dir > 0 && c.Reading {
 		what += " so far"
 	}
@@ -170,7 +170,7 @@ func (c Cursor) noneYet(dir int, what string) Trip {
 
 // ToWrite goes to another request. On real servers, it goes to the end of a write. Many of those overlap, so it continues from the
 // one on the screen.
-func (c Cursor) ToWrite(dir int) Trip {
+func (c Cursor) ToWrite(dir int) Seek {
 	t, from := c.Part, c.At.Events()
 	if on := c.At.Machine(c.Subject); t.Joined() && on.Known() && on.Kind().Model() == catalog.Exec {
 		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
@@ -180,7 +180,7 @@ func (c Cursor) ToWrite(dir int) Trip {
 	w := t.NextWrite(from, dir)
 	switch isLoaded := w != nil && w.BornEvent() >= t.FirstEvent(); {
 	case !isLoaded && c.goesOn(c.border(dir, hasCalls), dir):
-		return c.beyond(dir, hasCalls, func(c Cursor) Trip {
+		return c.beyond(dir, hasCalls, func(c Cursor) Seek {
 			c.Subject = 0
 			c.At = c.Part.At(c.At.Events() + max(0, -dir)) // a call is found after its first event
 			return c.ToWrite(dir)
@@ -194,33 +194,33 @@ func (c Cursor) ToWrite(dir int) Trip {
 	case t.Joined():
 		return c.toRest(w.ID())
 	}
-	return Trip{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}
+	return Seek{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}
 }
 
 // toRest goes to where a machine has come to rest, or else to the end, and makes it the subject.
-func (c Cursor) toRest(id sm.ID) Trip {
+func (c Cursor) toRest(id sm.ID) Seek {
 	end, ok := c.Part.RestOf(c.Part.Machine(id))
 	switch {
 	case !ok && !c.hasEnd():
-		return c.follow(id, func(c Cursor) Trip { return c.toRest(id) })
+		return c.follow(id, func(c Cursor) Seek { return c.toRest(id) })
 	case !ok:
 		end = c.Part.Events()
 	}
-	return Trip{Moves: true, To: c.MomentAfter(end), Pick: id}
+	return Seek{Moves: true, To: c.MomentAfter(end), Pick: id}
 }
 
 // ToNote goes to the moment of a note.
-func (c Cursor) ToNote(note notes.Note) Trip {
+func (c Cursor) ToNote(note notes.Note) Seek {
 	switch {
 	case c.Reading && note.Seq > c.End.Seq():
 		return c.Edge(true)
 	case !c.HasSeq(note.Seq):
-		return c.via(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Trip { return c.toLoadedNote(note) })
+		return c.via(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Seek { return c.toLoadedNote(note) })
 	}
 	return c.toLoadedNote(note)
 }
 
-func (c Cursor) toLoadedNote(note notes.Note) Trip {
+func (c Cursor) toLoadedNote(note notes.Note) Seek {
 	last := c.Last
 	if !c.hasEnd() { // the note can be between the last event of this window and the first one of the next
 		last = last.Later(max(last.Now(), note.At))
@@ -230,5 +230,5 @@ func (c Cursor) toLoadedNote(note notes.Note) Trip {
 	if endStays := !c.Wall && !c.Reading; endStays && note.Compare(notes.MomentOf(c.End)) >= 0 {
 		return c.Jump(v.Events())
 	}
-	return Trip{Moves: true, To: momentAt(v)}
+	return Seek{Moves: true, To: momentAt(v)}
 }

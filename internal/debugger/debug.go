@@ -15,7 +15,7 @@ func (p *Pool) Debug(ctx context.Context, run *replay.Timeline, event int) (Delv
 	if err := p.mayLook(run.At(event + 1)); err != nil {
 		return nil, err
 	}
-	d, err := p.looker.Delve(ctx, run, event)
+	d, err := p.stackReader.Delve(ctx, run, event)
 	if err != nil {
 		return nil, p.lookError(err)
 	}

@@ -30,7 +30,7 @@ type Config struct {
 	Return bool // also restore the view, the current branch and the moments
 }
 
-// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time, besides those of Read, Unload and Wake.
+// Debugger is an investigation. One goroutine owns it, and runs at most one [Task] at a time, besides those of Read, Unload and ResumeCluster.
 type Debugger struct {
 	branches    []*Branch // by number. There are 1 to save.BranchesMax
 	current     *Branch   // one of branches. No other one is empty
@@ -75,7 +75,7 @@ func New(c Config) *Debugger {
 		b = d.add(newBranch(1, c.Timeline, c.Process))
 	}
 	b.unseen.to = b.run.Events()
-	_, b.unreported = c.Process.(*dormant)
+	_, b.unreported = c.Process.(*unstarted)
 	if b.IsRecording() {
 		b.unseen.to = math.MaxInt
 		b.moveTo(Moment{End: c.Follow})
@@ -134,9 +134,9 @@ func (d *Debugger) Cursor() Cursor {
 	}
 }
 
-// Travel takes a trip that moves. It changes the moment, counts hits, and begins or ends a wait. A client has no other way to set
+// Travel takes a seek that moves. It changes the moment, counts hits, and begins or ends a wait. A client has no other way to set
 // the moment.
-func (d *Debugger) Travel(t Trip) {
+func (d *Debugger) Travel(t Seek) {
 	d.moveTail(t)
 	d.current.moveTo(t.To)
 	d.breakpoints.count(t.counted)

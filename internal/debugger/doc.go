@@ -14,15 +14,15 @@
 // user looks.
 //
 // Looking never changes a run. Any earlier state is computed from the events, so going back only changes the moment. A [Cursor]
-// turns a wish like Step, Finish or Rewind into a [Trip], and [Debugger.Travel] takes it. If the wish leads beyond the present, the
-// trip goes there, and has a command for the rest. Of a long run only a [Window] is loaded, so a trip can have legs that load more.
+// turns a wish like Step, Finish or Rewind into a [Seek], and [Debugger.Travel] takes it. If the wish leads beyond the present, the
+// seek goes there, and has a command for the rest. Of a long run only a [Window] is loaded, so a seek can have legs that load more.
 //
 // A client reads the state through accessors, and changes it only through methods. It sets the moment only through
-// [Debugger.Travel]: [TripTo] makes the trip to a moment that it already knows. A Commit, [Debugger.Restore] and [Debugger.Drop] can
+// [Debugger.Travel]: [SeekTo] makes the seek to a moment that it already knows. A Commit, [Debugger.Restore] and [Debugger.Drop] can
 // switch to another branch, so a client asks [Debugger.Current] each time.
 //
 // Acting happens at the present, through [Debugger.Command]. To act in the past, [Debugger.Fork] first runs the commands up to the
-// moment in a new process, from a checkpoint or a trailer. That is a new branch, and the old future stays as its parent.
+// moment in a new process, from a checkpoint or a standby. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
 //
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
@@ -32,7 +32,7 @@
 //
 // A saved file has the events of every branch, and a [Restoration] reads them without a cluster. It only runs the [Journal] of a
 // branch whose events are damaged, or that an older release has saved. If that fails, the branch is missing, but keeps its notes.
-// A large file opens before its other branches are read, and before its cluster runs: see unread.go and waking.go.
+// A large file opens before its other branches are read, and before its cluster runs: see unread.go and resuming.go.
 // A branch that the user has left becomes unread again: see unload.go.
 //
 // A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user. Two rules give

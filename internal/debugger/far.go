@@ -11,7 +11,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// This file has the trips that leave the loaded part of a long run. They put a cursor into another part, and ask that one.
+// This file has the seeks that leave the loaded part of a long run. They put a cursor into another part, and ask that one.
 
 func (c Cursor) whole() *window.Run { return window.RunOf(c.Run) }
 
@@ -33,15 +33,15 @@ func (c Cursor) HasSeq(seq uint64) bool {
 	return seq >= c.Part.At(window.Own(c.Part)).Seq() && (c.hasEnd() || seq <= c.Part.LastSeq())
 }
 
-// via returns the trip that ask works out for a cursor at the view that load returns.
-func (c Cursor) via(load Load, ask func(Cursor) Trip) Trip {
+// via returns the seek that ask works out for a cursor at the view that load returns.
+func (c Cursor) via(load Load, ask func(Cursor) Seek) Seek {
 	near := c.At.Now()
 	c.Part, c.At, c.Last = nil, replay.View{}, replay.View{} // the old part need not stay in memory
 	c.Stops = nil                                            // it belongs to the caller's goroutine
-	return Trip{Near: near, Far: func(ctx context.Context) Trip {
+	return Seek{Near: near, Far: func(ctx context.Context) Seek {
 		v, err := load(ctx)
 		if err != nil {
-			return Trip{Err: err}
+			return Seek{Err: err}
 		}
 		c.Part, c.At, c.Last = v.Timeline(), v, v.Timeline().View()
 		t := ask(c)
@@ -52,9 +52,9 @@ func (c Cursor) via(load Load, ask func(Cursor) Trip) Trip {
 	}}
 }
 
-// Visit goes to the view that load returns. See [Trip] for then.
-func (c Cursor) Visit(load Load, then func()) Trip {
-	return c.via(load, func(c Cursor) Trip { return Trip{Moves: true, To: momentAt(c.At), Then: then} })
+// Visit goes to the view that load returns. See [Seek] for then.
+func (c Cursor) Visit(load Load, then func()) Seek {
+	return c.via(load, func(c Cursor) Seek { return Seek{Moves: true, To: momentAt(c.At), Then: then} })
 }
 
 // wanted says from its summary and the one before whether a window is worth loading.
@@ -85,7 +85,7 @@ func (c Cursor) goesOn(border, dir int) bool {
 }
 
 // beyond asks a cursor at the border.
-func (c Cursor) beyond(dir int, want wanted, ask func(Cursor) Trip) Trip {
+func (c Cursor) beyond(dir int, want wanted, ask func(Cursor) Seek) Seek {
 	return c.via(LoadBeyond(c.whole(), c.border(dir, want), dir), ask)
 }
 
@@ -108,11 +108,11 @@ func LoadBeyond(run *window.Run, border, dir int) Load {
 }
 
 // follow asks a cursor that has a machine, where that may move next.
-func (c Cursor) follow(id sm.ID, ask func(Cursor) Trip) Trip {
+func (c Cursor) follow(id sm.ID, ask func(Cursor) Seek) Seek {
 	load := LoadBeyond(c.whole(), c.border(1, func(_, w *window.Summary) bool { return w.IsAbout(id) }), 1)
-	return c.via(func(ctx context.Context) (replay.View, error) { return WithMachine(ctx, id)(load(ctx)) }, func(c Cursor) Trip {
+	return c.via(func(ctx context.Context) (replay.View, error) { return WithMachine(ctx, id)(load(ctx)) }, func(c Cursor) Seek {
 		if c.Part.Machine(id) == nil {
-			return Trip{Err: window.ErrStale}
+			return Seek{Err: window.ErrStale}
 		}
 		return ask(c)
 	})
@@ -122,20 +122,20 @@ func (c Cursor) follow(id sm.ID, ask func(Cursor) Trip) Trip {
 func WithMachine(ctx context.Context, id sm.ID) func(replay.View, error) (replay.View, error) {
 	return func(v replay.View, err error) (replay.View, error) {
 		if err == nil && lacks(v.Timeline(), id) {
-			v, _, err = window.WithStory(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
+			v, _, err = window.WithLifetime(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 		return v, err
 	}
 }
 
 // WithSelected loads the selected machine without moving the cursor. A list of the whole run can select one that is not loaded.
-func (c Cursor) WithSelected(subject sm.ID) Trip {
+func (c Cursor) WithSelected(subject sm.ID) Seek {
 	here, stay := c.At, c.Moment
 	refs := []cond.Ref{{Form: cond.ByID, ID: uint64(c.Selected)}, {Form: cond.ByID, ID: uint64(subject)}}
 	return c.via(func(ctx context.Context) (replay.View, error) {
-		v, _, err := window.WithStory(ctx, here, refs...)
+		v, _, err := window.WithLifetime(ctx, here, refs...)
 		return v, err
-	}, func(Cursor) Trip { return Trip{Moves: true, To: stay, pinned: subject} })
+	}, func(Cursor) Seek { return Seek{Moves: true, To: stay, pinned: subject} })
 }
 
 // lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
@@ -148,15 +148,15 @@ func lacks(t *replay.Timeline, id sm.ID) bool {
 }
 
 // ToMachine finds a machine anywhere in the run, and then calls show. If the machine is born later, it goes to when it had ended.
-func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Trip {
+func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Seek {
 	whole, here, stay := c.whole(), c.At, c.Moment
 	var id sm.ID
 	var later bool
 	load := func(ctx context.Context) (replay.View, error) {
-		v, _, err := window.WithStory(ctx, here, which)
+		v, _, err := window.WithLifetime(ctx, here, which)
 		if later = err == nil && !v.Find(which).Known(); later {
 			if v, err = whole.End(ctx); err == nil {
-				v, _, err = window.WithStory(ctx, v, which)
+				v, _, err = window.WithLifetime(ctx, v, which)
 			}
 		}
 		if err != nil {
@@ -171,12 +171,12 @@ func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Trip {
 		}
 		return v, nil
 	}
-	var arrive func(c Cursor) Trip
-	arrive = func(c Cursor) Trip {
-		t, m := Trip{Moves: true, To: stay, pinned: id, Then: func() { show(id) }}, c.Part.Machine(id)
+	var arrive func(c Cursor) Seek
+	arrive = func(c Cursor) Seek {
+		t, m := Seek{Moves: true, To: stay, pinned: id, Then: func() { show(id) }}, c.Part.Machine(id)
 		switch {
 		case m == nil:
-			return Trip{Err: window.ErrStale}
+			return Seek{Err: window.ErrStale}
 		case !later:
 		case m.Now().Open() && !c.hasEnd() && catalog.IsCall(m.Kind().Model()):
 			return c.follow(id, arrive)

@@ -13,43 +13,43 @@ import (
 	"raftscope/replay/save"
 )
 
-// These tests are about rules that only matter while a cluster wakes, or for an unread branch.
+// These tests are about rules that only matter while a cluster resumes, or for an unread branch.
 
 // resumedTree returns a user whose cluster has not begun to wake.
-func resumedTree(t *testing.T) (*user, *dormant) {
+func resumedTree(t *testing.T) (*user, *unstarted) {
 	tier.Slow(t)
 	u := savedTree(t)
 	u.must(u.resume(ownFile))
-	return u, u.d.current.process.(*dormant)
+	return u, u.d.current.process.(*unstarted)
 }
 
-// heldWaking makes a waking that only ends when it is canceled.
-func heldWaking(p *Pool, of *dormant) *waking {
-	w := &waking{of: of, done: make(chan struct{})}
+// heldResuming makes a resuming that only ends when it is canceled.
+func heldResuming(p *Pool, of *unstarted) *resuming {
+	w := &resuming{of: of, done: make(chan struct{})}
 	w.cancel = func() {
 		if !w.isOver() {
 			close(w.done)
 		}
 	}
-	p.waking.Store(w)
+	p.resuming.Store(w)
 	return w
 }
 
-func TestCloseEndsTheWaking(t *testing.T) {
+func TestCloseEndsTheResuming(t *testing.T) {
 	pool := NewPool(Options{})
-	w := heldWaking(pool, &dormant{})
+	w := heldResuming(pool, &unstarted{})
 	if err := pool.Close(); err != nil || !w.isOver() {
 		t.Errorf("got %v, and it is over: %t", err, w.isOver())
 	}
 }
 
 // The exit status is about the cluster that the user has used last.
-func TestWokenClusterIsNotTheLastUsed(t *testing.T) {
+func TestResumedClusterIsNotTheLastUsed(t *testing.T) {
 	u, _ := resumedTree(t)
 	u.take(u.d.Cursor().Jump(500))
 	u.enter("crash n1")
 
-	u.wake()
+	u.resumeCluster()
 	if all := u.d.pool.all; len(all) != 2 || all[1] != clusterIn(u.d.current.process) {
 		t.Errorf("the current branch does not have the last of %d clusters", len(all))
 	}
@@ -71,12 +71,12 @@ func (s waitSpy) Done() <-chan struct{} {
 	return s.Context.Done()
 }
 
-func TestOnlyALateBranchWaitsForTheWaking(t *testing.T) {
+func TestOnlyALateBranchWaitsForTheResuming(t *testing.T) {
 	u, p := resumedTree(t)
-	if u.d.pool.trailer.Needed() {
+	if u.d.pool.standby.Needed() {
 		t.Skip("there are no checkpoints to wait for")
 	}
-	heldWaking(u.d.pool, p)
+	heldResuming(u.d.pool, p)
 
 	end := u.d.current.End()
 	for at, want := range map[replay.View]bool{end: true, end.Timeline().At(1): false} {
@@ -95,9 +95,9 @@ func TestOnlyALateBranchWaitsForTheWaking(t *testing.T) {
 	}
 }
 
-func TestCommandTriesAgainAfterAFailedWaking(t *testing.T) {
+func TestCommandTriesAgainAfterAFailedResuming(t *testing.T) {
 	u, p := resumedTree(t)
-	w := heldWaking(u.d.pool, p)
+	w := heldResuming(u.d.pool, p)
 	w.err = errors.New("the disk was full")
 	w.cancel()
 
@@ -108,8 +108,8 @@ func TestCommandTriesAgainAfterAFailedWaking(t *testing.T) {
 	}
 }
 
-// A short run is one timeline, and a woken cluster brings another one. The past must come from that too.
-func TestWindowFollowsAWokenCluster(t *testing.T) {
+// A short run is one timeline, and a resumed cluster brings another one. The past must come from that too.
+func TestWindowFollowsAResumedCluster(t *testing.T) {
 	tier.Slow(t)
 	u := savedTree(t)
 	windowtest.Tiny(t, 20_000)
@@ -120,7 +120,7 @@ func TestWindowFollowsAWokenCluster(t *testing.T) {
 	u.must(u.resume("short.rsc"))
 	u.take(u.d.Cursor().Jump(500))
 	old := u.d.window.Part()
-	u.wake()
+	u.resumeCluster()
 	if b := u.d.current; b.Whole().Long() || b.run == old || u.d.window.Part() != b.run {
 		t.Errorf("long: %t, the same timeline: %t, the part is the newest: %t", b.Whole().Long(), b.run == old, u.d.window.Part() == b.run)
 	}

@@ -153,7 +153,7 @@ func (u *sharer) mustShowNotes(path string, notOpened error) {
 }
 
 func (u *sharer) write() {
-	u.take(Trip{Moves: true, To: Moment{End: true}})
+	u.take(Seek{Moves: true, To: Moment{End: true}})
 	u.enter(pickOf(u.user, "set x 1 wait", "set x 2 wait", "crash n3 ; advance 20ms"))
 }
 

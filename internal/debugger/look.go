@@ -21,7 +21,7 @@ func (p *Pool) Stack(ctx context.Context, in replay.View, event int) (source.Sta
 	if err := p.mayLook(in.Timeline().At(event + 1)); err != nil {
 		return nil, err
 	}
-	stack, err := p.looker.Stack(ctx, in, event)
+	stack, err := p.stackReader.Stack(ctx, in, event)
 	return stack, p.lookError(err)
 }
 
@@ -37,7 +37,7 @@ func (p *Pool) Node(ctx context.Context, at replay.View, name string) (source.No
 	if err := p.mayLook(at); err != nil {
 		return source.Node{}, err
 	}
-	n, err := p.looker.Node(ctx, at, name)
+	n, err := p.stackReader.Node(ctx, at, name)
 	return n, p.lookError(err)
 }
 

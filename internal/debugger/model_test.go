@@ -116,7 +116,7 @@ var readingMoves = []move{
 	{"step", inThePast, func(u *user) { u.take(u.d.Cursor().Step()) }},
 	{"step back", always, func(u *user) { u.take(u.d.Cursor().Hop(-1)) }},
 	{"goto", always, (*user).goAnywhere},
-	{"goto end", always, func(u *user) { u.take(Trip{Moves: true, To: Moment{End: true}}) }},
+	{"goto end", always, func(u *user) { u.take(Seek{Moves: true, To: Moment{End: true}}) }},
 	{"another write", always, func(u *user) { u.take(u.d.Cursor().ToWrite(pickOf(u, -1, 1))) }},
 	{"break", inThePast, (*user).setBreakpoint},
 	{"amend", inThePast, (*user).amendBreakpoint},

@@ -28,7 +28,7 @@ func (c Cursor) notable(dir int) int {
 }
 
 // ToNotable goes to the next notable event. In a long run, it also stops at slow writes.
-func (c Cursor) ToNotable(dir int) Trip {
+func (c Cursor) ToNotable(dir int) Seek {
 	var slow *overview.Incident
 	if o := c.Outline; o != nil {
 		if x, ok := o.NextSlow(c.At.Now(), dir); ok {
@@ -39,7 +39,7 @@ func (c Cursor) ToNotable(dir int) Trip {
 }
 
 // toNearer goes to the notable event at position i, or to a slow write if that comes first. i is -1 if the loaded events have none.
-func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
+func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Seek {
 	reached, found := i, i >= c.Part.FirstEvent()
 	if !found {
 		reached = c.border(dir, hasNotable)
@@ -52,15 +52,15 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Trip {
 	case !c.goesOn(reached, dir):
 		return c.noneYet(dir, "event that matters")
 	}
-	return c.beyond(dir, hasNotable, func(c Cursor) Trip {
+	return c.beyond(dir, hasNotable, func(c Cursor) Seek {
 		return c.toNearer(NextStop(c.Part, c.At.Events()-max(0, dir), dir), slow, dir)
 	})
 }
 
 // ToIncident goes to the end of an incident's step, and makes its machine the root of the tree.
-func (c Cursor) ToIncident(x overview.Incident) Trip {
+func (c Cursor) ToIncident(x overview.Incident) Seek {
 	if !c.Has(x.Event + 1) {
-		return c.via(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Trip { return c.ToIncident(x) })
+		return c.via(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Seek { return c.ToIncident(x) })
 	}
 	t := c.Jump(narrate.EndOfStep(c.Part, x.Event))
 	if t.Pick = x.Write; t.Pick == 0 {

@@ -7,7 +7,7 @@ const openingEvents = 100
 
 // Opening goes to the first leader of a new recording, because there is little to see before. One that does not say who
 // leads begins at its end. final is false if events that are not read yet may change that.
-func (c Cursor) Opening() (_ Trip, final bool) {
+func (c Cursor) Opening() (_ Seek, final bool) {
 	t := c.Part
 	if t.FirstEvent() > 0 {
 		return c.Jump(0), false
@@ -20,11 +20,11 @@ func (c Cursor) Opening() (_ Trip, final bool) {
 		}
 	}
 	if c.Reading {
-		return Trip{}, false
+		return Seek{}, false
 	}
 	if t.Traced() || !t.HasRoles() {
 		return c.Jump(t.Events()), true
 	}
 	to, ok := t.NextVisible(0, 1)
-	return Trip{Moves: ok, To: c.MomentAfter(to)}, true
+	return Seek{Moves: ok, To: c.MomentAfter(to)}, true
 }

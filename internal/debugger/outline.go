@@ -76,7 +76,7 @@ func commandTexts(b save.Branch) (all []string) {
 
 // saveOutline writes an outline next to a recording that has failed, and returns the sentence that says so.
 func (s *Saver) saveOutline(work save.Investigation, recording string) string {
-	path := UnusedName(strings.TrimSuffix(recording, filepath.Ext(recording))+"-notes"+StoryEnd, nil)
+	path := UnusedName(strings.TrimSuffix(recording, filepath.Ext(recording))+"-notes"+ScenarioEnd, nil)
 	if err := fsutil.WriteBytes(path, false, s.outlineOf(work)); err != nil {
 		return fmt.Sprintf("Your notes and commands cannot be saved either: %s", human.OneLine(err))
 	}

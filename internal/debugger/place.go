@@ -20,21 +20,21 @@ type Place struct {
 }
 
 // ToPlace goes to a place, and on to the end of its instant.
-func (c Cursor) ToPlace(p Place) Trip {
+func (c Cursor) ToPlace(p Place) Seek {
 	switch {
 	case p.IsEnd:
-		return TripTo(Moment{End: true})
+		return SeekTo(Moment{End: true})
 	case p.At > 0:
 		return c.ToTime(p.At)
 	case p.IsNote:
 		return c.ToNote(p.Note)
 	case !c.Has(p.Events):
-		return c.via(LoadAt(c.whole().At, p.Events), func(c Cursor) Trip { return c.toLoadedPlace(p) })
+		return c.via(LoadAt(c.whole().At, p.Events), func(c Cursor) Seek { return c.toLoadedPlace(p) })
 	}
 	return c.toLoadedPlace(p)
 }
 
-func (c Cursor) toLoadedPlace(p Place) Trip {
+func (c Cursor) toLoadedPlace(p Place) Seek {
 	t := c.Jump(p.Events)
 	if !p.IsExact && p.Events > 0 {
 		t = c.JumpBack(c.Part.EndOfInstant(p.Events - 1))

@@ -36,18 +36,18 @@ type Options struct {
 // Its life is [NewPool], [Pool.Adopt] unless the user opens a recording, [Pool.Close] and [Pool.Settle].
 type Pool struct {
 	Saver
-	opt     Options
-	ahead   engine.Ahead
-	looker  *engine.Looker
-	trailer *engine.Trailer
-	first   *File // the recording of the cluster from Adopt, or nil
+	opt         Options
+	ahead       engine.Ahead
+	stackReader *engine.StackReader
+	standby     *engine.Standby
+	first       *File // the recording of the cluster from Adopt, or nil
 
-	warning atomic.Pointer[string] // see TakeWarning
-	waking  atomic.Pointer[waking] // nil before Debugger.Wake
+	warning  atomic.Pointer[string]   // see TakeWarning
+	resuming atomic.Pointer[resuming] // nil before Debugger.ResumeCluster
 
 	mu       sync.Mutex
-	all      []*cluster // the one that was used last is at the end
-	resting  []*dormant // those whose recordings have started
+	all      []*cluster   // the one that was used last is at the end
+	resting  []*unstarted // those whose recordings have started
 	closed   bool
 	broken   error        // why the first incomplete recording has ended early
 	recorded []*recording // of the stopped clusters, except the first one
@@ -63,9 +63,9 @@ func NewPool(opt Options) *Pool {
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
 	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints(), Sources: new(engine.Sources), Restarts: true}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
-	p.trailer = engine.NewTrailer(p.ahead.Options)
-	p.ahead.Options.Trailer = p.trailer
-	p.looker = engine.NewLooker(p.ahead.Options)
+	p.standby = engine.NewStandby(p.ahead.Options)
+	p.ahead.Options.Standby = p.standby
+	p.stackReader = engine.NewStackReader(p.ahead.Options)
 	return p
 }
 
@@ -104,7 +104,7 @@ func (p *Pool) add(s *engine.Session, record *recording) (Process, error) {
 	closed := p.closed
 	if !closed {
 		p.all = append(p.all, c)
-		p.resting = slices.DeleteFunc(p.resting, func(d *dormant) bool { return d.record == record })
+		p.resting = slices.DeleteFunc(p.resting, func(d *unstarted) bool { return d.record == record })
 	}
 	p.mu.Unlock()
 	if closed {
@@ -145,7 +145,7 @@ func (p *Pool) Prepare(at replay.View) { p.ahead.Prepare(at) }
 // Yield says that the user is typing, so that work in the background leaves a processor to the screen. The pool may be nil.
 func (p *Pool) Yield() {
 	if p != nil {
-		p.trailer.Yield()
+		p.standby.Yield()
 	}
 }
 
@@ -185,7 +185,7 @@ func (p *Pool) journal(at replay.View) (*engine.Journal, error) {
 
 // Drop stops a cluster. The branch's recording stays.
 func (p *Pool) Drop(dropped Process) {
-	if w := p.waking.Load(); w.isOf(dropped) {
+	if w := p.resuming.Load(); w.isOf(dropped) {
 		w.cancel()
 	}
 
@@ -244,7 +244,7 @@ func (p *Pool) Death() *Death {
 
 // Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
 func (p *Pool) Close() error {
-	p.stopWaking()
+	p.stopResuming()
 	work, _ := p.work.newest()
 	p.mu.Lock()
 	for _, c := range p.all {
@@ -256,8 +256,8 @@ func (p *Pool) Close() error {
 	p.all, p.resting, p.closed = nil, nil, true
 	p.mu.Unlock()
 	p.ahead.Close()
-	p.looker.Close()
-	p.trailer.Close()
+	p.stackReader.Close()
+	p.standby.Close()
 	p.stopping.Wait()
 	p.ahead.Options.Checkpoints.Close()
 	p.mu.Lock()

@@ -11,17 +11,17 @@ import (
 
 // The recording of a branch outlasts its cluster. The next cluster appends to it, or else the pool closes it.
 
-// rest ends the cluster of a branch that becomes dormant, if it has one. It returns the process that takes its place.
-func (p *Pool) rest(b *Branch) *dormant {
-	d := &dormant{
+// rest ends the cluster of a branch that becomes unstarted, if it has one. It returns the process that takes its place.
+func (p *Pool) rest(b *Branch) *unstarted {
+	d := &unstarted{
 		pool: p, number: b.number, stored: b.report, record: recordingOf(b.process), hasRun: !b.OnlyRead(),
-		shelf: b.shelf, end: runEnd{ending: b.run.View().Ending(), at: b.run.View().Now()},
+		diskRun: b.diskRun, end: runEnd{ending: b.run.View().Ending(), at: b.run.View().Now()},
 	}
-	if old, ok := b.process.(*dormant); ok && !d.hasRun {
+	if old, ok := b.process.(*unstarted); ok && !d.hasRun {
 		d.origin = old.origin
 	}
-	if w := p.waking.Load(); w.isOf(b.process) {
-		p.waking.Store(nil) // it has succeeded, and would keep the run
+	if w := p.resuming.Load(); w.isOf(b.process) {
+		p.resuming.Store(nil) // it has succeeded, and would keep the run
 	}
 
 	p.mu.Lock()
@@ -42,11 +42,11 @@ func (p *Pool) rest(b *Branch) *dormant {
 
 // restingIndex returns the position of a process in Pool.resting, or -1. The caller must hold the lock.
 func (p *Pool) restingIndex(of Process) int {
-	return slices.IndexFunc(p.resting, func(d *dormant) bool { return Process(d) == of })
+	return slices.IndexFunc(p.resting, func(d *unstarted) bool { return Process(d) == of })
 }
 
 // stopResting is stop for a process without a cluster.
-func (p *Pool) stopResting(d *dormant, work save.Investigation) {
+func (p *Pool) stopResting(d *unstarted, work save.Investigation) {
 	p.stopping.Go(crash.Guard(func() {
 		end := d.end
 		needsIndex := d.record.branch == 0 // the readers of the other files build their own
@@ -54,8 +54,8 @@ func (p *Pool) stopResting(d *dormant, work save.Investigation) {
 		case !needsIndex:
 		case d.events != nil:
 			end.view = d.events.Timeline().View()
-		case d.shelf.Long():
-			if events, err := engine.LoadStored(context.Background(), "indexing", d.shelf); err == nil {
+		case d.diskRun.Long():
+			if events, err := engine.LoadStored(context.Background(), "indexing", d.diskRun); err == nil {
 				end.view = events.Timeline().View()
 			}
 		}
@@ -68,7 +68,7 @@ func recordingOf(p Process) *recording {
 	switch p := p.(type) {
 	case *cluster:
 		return p.record
-	case *dormant:
+	case *unstarted:
 		return p.record
 	}
 	return nil

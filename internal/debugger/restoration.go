@@ -150,7 +150,7 @@ func (r *Restoration) Continue(ctx context.Context, pool *Pool) {
 			r.runJournal(ctx, pool, &r.Branches[i])
 		case b.Cluster == nil:
 		case other.unread, other.lost == 0 && other.events != nil && other.events.CanContinue():
-			other.process = newDormant(pool, other.events, b, Origin(r.file.Header))
+			other.process = newUnstarted(pool, other.events, b, Origin(r.file.Header))
 		}
 	}
 }
@@ -177,7 +177,7 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 	pool.Drop(c)
 	if !b.Recording {
 		b.Cluster = &save.Cluster{}
-		other.process = &dormant{
+		other.process = &unstarted{
 			pool: pool, events: c.session.Stored(), number: b.Number, stored: c.State(), hasRun: true, record: pool.recording(b.Number),
 		}
 	}

@@ -45,7 +45,7 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 			b.forkFrom(parent, s.Fork)
 			b.undone = s.Undone && parent.mayActAfter(b.shared)
 		}
-		if _, isDormant := other.process.(*dormant); isDormant {
+		if _, isUnstarted := other.process.(*unstarted); isUnstarted {
 			b.unreported = s.Cluster.Unreported
 		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits

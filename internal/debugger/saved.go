@@ -24,12 +24,12 @@ type Check struct {
 
 // checked is a branch at the start of a Check.
 type checked struct {
-	branch     *Branch // only for its identity, because its fields can change meanwhile
-	stored     save.Branch
-	stories    []story
-	recorded   bool       // according to its last report
-	record     *recording // may be nil
-	recordedIn string
+	branch         *Branch // only for its identity, because its fields can change meanwhile
+	stored         save.Branch
+	savedScenarios []savedScenario
+	recorded       bool       // according to its last report
+	record         *recording // may be nil
+	recordedIn     string
 }
 
 // Saved is the result of a Check. Its methods are for the goroutine that owns the Debugger.
@@ -51,7 +51,7 @@ func (d *Debugger) CheckFiles() Check {
 
 	for _, b := range d.branches {
 		c.branches = append(c.branches, checked{
-			branch: b, stored: c.work.Branch(b.number), stories: b.stories,
+			branch: b, stored: c.work.Branch(b.number), savedScenarios: b.savedScenarios,
 			recorded: b.report.Recorded(), record: recordingOf(b.process), recordedIn: b.report.Recording,
 		})
 	}
@@ -115,7 +115,7 @@ func (c Check) Run(ctx context.Context) Saved {
 	for _, b := range c.branches {
 		last, isWanted := found.last[b.stored.Number]
 		s.opened[b.branch] = !isWanted
-		events, hasMarks := b.inStories()
+		events, hasMarks := b.inSavedScenarios()
 		s.events[b.branch] = max(events, b.eventsUpTo(last))
 		s.unmarked[b.branch] = !hasMarks
 
@@ -136,8 +136,8 @@ func (b checked) eventsUpTo(last uint64) int {
 	return b.stored.Run.Timeline().AtSeq(last).Events()
 }
 
-// story is a scenario that a branch was saved as.
-type story struct {
+// savedScenario is a scenario that a branch was saved as.
+type savedScenario struct {
 	path          string
 	sum           [sha256.Size]byte
 	events, marks int // how many it has
@@ -151,10 +151,10 @@ func sumOf(path string) (sum [sha256.Size]byte) {
 	return sum
 }
 
-// inStories returns how many events of a branch its scenarios still have, and whether they have all marks that they had.
-func (b checked) inStories() (events int, hasMarks bool) {
+// inSavedScenarios returns how many events of a branch its scenarios still have, and whether they have all marks that they had.
+func (b checked) inSavedScenarios() (events int, hasMarks bool) {
 	var marks, marksOnce int
-	for _, s := range b.stories {
+	for _, s := range b.savedScenarios {
 		marksOnce = max(marksOnce, s.marks)
 		if sumOf(s.path) == s.sum {
 			events = max(events, s.events)

@@ -300,8 +300,8 @@ func (s *Saver) withJournals(work save.Investigation) save.Investigation {
 	return work
 }
 
-// Story writes a run as a scenario. It returns the marks that it has left out.
-func (p *Pool) Story(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error) {
+// SavedScenario writes a run as a scenario. It returns the marks that it has left out.
+func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
 	err = p.replace(ctx, path, force, func(name string) error {

@@ -20,8 +20,8 @@ import (
 	"raftscope/replay/window"
 )
 
-// StoryEnd ends the name of a file that gets a scenario instead of a recording.
-const StoryEnd = ".txt"
+// ScenarioEnd ends the name of a file that gets a scenario instead of a recording.
+const ScenarioEnd = ".txt"
 
 // SaveRequest is the command save.
 type SaveRequest struct {
@@ -30,8 +30,8 @@ type SaveRequest struct {
 	Force bool   // replace an existing file
 }
 
-// IsStory reports whether the file gets a scenario.
-func (c SaveRequest) IsStory() bool { return strings.HasSuffix(c.File, StoryEnd) }
+// IsScenario reports whether the file gets a scenario.
+func (c SaveRequest) IsScenario() bool { return strings.HasSuffix(c.File, ScenarioEnd) }
 
 // String returns the command as the user would type it.
 func (c SaveRequest) String() string {
@@ -51,9 +51,9 @@ func (c SaveRequest) String() string {
 // Save writes the investigation into one file, or each branch into its own.
 func (d *Debugger) Save(c SaveRequest) (Task, error) {
 	switch {
-	case d.saver == nil, d.pool == nil && c.IsStory():
+	case d.saver == nil, d.pool == nil && c.IsScenario():
 		return nil, fmt.Errorf("%s: this run cannot be saved", c)
-	case d.incomplete() && !c.IsStory():
+	case d.incomplete() && !c.IsScenario():
 		return nil, fmt.Errorf("%s: %w", c, errLoading)
 	}
 	all := d.filesFor(c)
@@ -70,7 +70,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			}
 		}
 		return func(bool) (string, error) {
-			rememberStories(all)
+			rememberSavedScenarios(all)
 			text, incomplete := savedText(all, c)
 			if text != "" {
 				for _, remark := range d.saver.remarks {
@@ -93,14 +93,14 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 	work := d.Snapshot()
 	d.saver.work.take(work)
 	for _, b := range d.branches {
-		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: c.IsStory()}
-		if c.All || s.story || d.saver.Redacts() {
+		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, savedScenario: c.IsScenario()}
+		if c.All || s.savedScenario || d.saver.Redacts() {
 			s.work, s.only = work.Only(b.number), b.number
 		}
 		if b.Unread() && c.All {
 			s.read = d.reader(b)
 		}
-		switch hasFile := b.IsRecording() && len(b.notes) == 0 && !s.story; {
+		switch hasFile := b.IsRecording() && len(b.notes) == 0 && !s.savedScenario; {
 		case c.All && hasFile && len(d.branches) > 1:
 		case c.All:
 			s.path = save.OfBranch(c.File, b.number)
@@ -122,8 +122,8 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 	s.advice = howToOpen(work, d.saver.Redacts())
 
 	force := c.Force || d.saver.owns(s.path, s.only)
-	if s.story {
-		s.left, err = d.pool.Story(ctx, work.Main().Run, s.marks, s.path, force)
+	if s.savedScenario {
+		s.left, err = d.pool.SavedScenario(ctx, work.Main().Run, s.marks, s.path, force)
 		s.sum = sumOf(s.path)
 		if errors.Is(err, window.ErrStale) {
 			d.saver.busy.Lock()
@@ -157,14 +157,14 @@ func (d *Debugger) WithUnusedName(c SaveRequest) SaveRequest {
 
 // saving is a branch on its way into a file.
 type saving struct {
-	branch *Branch
-	work   save.Investigation // its recorded branch is this one; later events are not in the file
-	marks  []Mark
-	path   string
-	only   int               // the number of the branch if the file gets no other, else 0
-	story  bool              // the file gets a scenario
-	left   []Mark            // that the scenario lacks
-	sum    [sha256.Size]byte // of the scenario
+	branch        *Branch
+	work          save.Investigation // its recorded branch is this one; later events are not in the file
+	marks         []Mark
+	path          string
+	only          int               // the number of the branch if the file gets no other, else 0
+	savedScenario bool              // the file gets a scenario
+	left          []Mark            // that the scenario lacks
+	sum           [sha256.Size]byte // of the scenario
 
 	read   reader // nil unless the branch is unread
 	events int    // of the file
@@ -188,16 +188,16 @@ func (s *saving) withRun(ctx context.Context) (save.Investigation, error) {
 	return work, nil
 }
 
-// rememberStories tells the branches of their new scenarios. A Check cannot find a run in a scenario, but it sees any change.
-func rememberStories(all []saving) {
+// rememberSavedScenarios tells the branches of their new scenarios. A Check cannot find a run in a scenario, but it sees any change.
+func rememberSavedScenarios(all []saving) {
 	for _, s := range all {
-		if !s.story {
+		if !s.savedScenario {
 			continue
 		}
 
 		b := s.branch
 		b.newMarks = min(b.newMarks, len(b.marks)-len(s.marks))
-		b.stories = append(b.stories, story{path: s.path, sum: s.sum, events: s.events, marks: len(s.marks)})
+		b.savedScenarios = append(b.savedScenarios, savedScenario{path: s.path, sum: s.sum, events: s.events, marks: len(s.marks)})
 	}
 }
 
@@ -225,11 +225,11 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
 		text = "saved " + human.JoinAnd(paths)
-	case all[0].story && len(all[0].marks) == 0:
+	case all[0].savedScenario && len(all[0].marks) == 0:
 		text = "saved, but it expects nothing. To make it a test, use expect where it matters, and type: " + c.String()
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		text = "saved" // a shell needs quotes, so the command is printed at the end
-	case all[0].story:
+	case all[0].savedScenario:
 		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
 	default:
 		text = "saved. " + all[0].advice + paths[0]

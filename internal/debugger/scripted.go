@@ -129,15 +129,15 @@ func (k *Breakpoints) reclaim(script []scripted) {
 }
 
 // PlayScripted is [Debugger.Play] for what a scenario has just run. Its own breakpoints have had their hits.
-func (d *Debugger) PlayScripted(to Moment) Trip {
+func (d *Debugger) PlayScripted(to Moment) Seek {
 	return d.Cursor().play(d.breakpoints.usersPass(), to)
 }
 
 // SkipScripted is [Debugger.PlayScripted] up to the present, which need not be loaded.
-func (d *Debugger) SkipScripted() Trip {
+func (d *Debugger) SkipScripted() Seek {
 	pass := d.breakpoints.usersPass()
 	if !pass.copies.Active() {
-		return TripTo(Moment{End: true})
+		return SeekTo(Moment{End: true})
 	}
 
 	c := d.Cursor()

@@ -13,10 +13,10 @@ import (
 )
 
 // StepSelected advances until the selected machine changes its state.
-func (c Cursor) StepSelected() Trip {
+func (c Cursor) StepSelected() Seek {
 	w := c.At.Machine(c.Selected)
 	if !w.Known() {
-		return Trip{Say: "no operation is selected"}
+		return Seek{Say: "no operation is selected"}
 	}
 	if c.Present {
 		return stepAtPresent(c.At, w)
@@ -31,15 +31,15 @@ func (c Cursor) StepSelected() Trip {
 	case c.Live:
 		return c.askPresent(w.Machine, stepAtPresent, "this has not changed yet")
 	}
-	return Trip{Say: "this does not change later"}
+	return Seek{Say: "this does not change later"}
 }
 
 // stepAtPresent is StepSelected for a machine in the newest view.
-func stepAtPresent(v replay.View, w replay.MachineView) Trip {
+func stepAtPresent(v replay.View, w replay.MachineView) Seek {
 	if !canMove(w) {
-		return Trip{Say: fmt.Sprintf("%s has finished, so it will not move again", narrate.LabelOf(v, w.Machine).What)}
+		return Seek{Say: fmt.Sprintf("%s has finished, so it will not move again", narrate.LabelOf(v, w.Machine).What)}
 	}
-	return Trip{Command: grammar.Step{Machine: w.Ref()}, Late: "this has not changed for a long time"}
+	return Seek{Command: grammar.Step{Machine: w.Ref()}, Late: "this has not changed for a long time"}
 }
 
 func canMove(w replay.MachineView) bool {
@@ -59,15 +59,15 @@ func (c Cursor) pauseAhead(m *replay.Machine, end int) int {
 
 // Finish advances until the selected machine has finished. If it is a write whose client has an
 // error already, that is when its entry is committed or lost. A committed one finishes when a node has applied it.
-func (c Cursor) Finish() Trip {
+func (c Cursor) Finish() Seek {
 	w := c.At.Machine(c.Selected)
 	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
 		if w = c.At.Machine(c.Subject); !w.Known() || w.Kind().Model() == catalog.Node {
-			return Trip{Say: "a node does not finish", Obstacle: NodeNeverFinishes}
+			return Seek{Say: "a node does not finish", Obstacle: NodeNeverFinishes}
 		}
 	}
 	if !w.Known() {
-		return Trip{Say: "no operation is selected"}
+		return Seek{Say: "no operation is selected"}
 	}
 	if c.Present {
 		return finishAtPresent(c.At, w)
@@ -96,26 +96,26 @@ func (c Cursor) Finish() Trip {
 	case ok:
 		return alreadyFinished()
 	}
-	return Trip{Say: "this does not finish later"}
+	return Seek{Say: "this does not finish later"}
 }
 
 // finishAtPresent is Finish for a machine in the newest view.
-func finishAtPresent(v replay.View, w replay.MachineView) Trip {
+func finishAtPresent(v replay.View, w replay.MachineView) Seek {
 	switch {
 	case w.Open():
-		return Trip{Command: grammar.Finish{Machine: w.Ref()}, Late: "this has not finished for a long time"}
+		return Seek{Command: grammar.Finish{Machine: w.Ref()}, Late: "this has not finished for a long time"}
 	case v.Outcome(w.Machine).Fate == replay.FateUndecided:
-		return Trip{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
+		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
 			Late: "this write is still undecided: neither its entry nor another one in its place is committed yet"}
 	case v.Outcome(w.Machine).Fate == replay.FateCommitted:
-		return Trip{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateCommitted}}, Timeout: fateMax},
+		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateCommitted}}, Timeout: fateMax},
 			Late: "this write is committed, but no node has applied it yet"}
 	}
 	return alreadyFinished()
 }
 
 // replay goes to where step, finish or advance would have stopped the cluster.
-func (c Cursor) replay(cmd grammar.Command) Trip {
+func (c Cursor) replay(cmd grammar.Command) Seek {
 	switch cmd := cmd.(type) {
 	case grammar.Step:
 		if cmd.N == 0 {
@@ -125,7 +125,7 @@ func (c Cursor) replay(cmd grammar.Command) Trip {
 		for ; cmd.N > 0; cmd.N-- {
 			to, ok := c.Part.NextVisible(here, 1)
 			if !ok && !c.hasEnd() {
-				return c.beyond(1, nil, func(c Cursor) Trip { return c.replay(cmd) })
+				return c.beyond(1, nil, func(c Cursor) Seek { return c.replay(cmd) })
 			}
 			if !ok && c.canRun(cmd) {
 				return runAtPresent(cmd)
@@ -149,34 +149,34 @@ func (c Cursor) replay(cmd grammar.Command) Trip {
 		}
 		return c.ToTime(to)
 	}
-	return Trip{}
+	return Seek{}
 }
 
 // toMove is replay for the step or the finish of a machine.
-func (c Cursor) toMove(cmd grammar.Command, which cond.Ref) Trip {
+func (c Cursor) toMove(cmd grammar.Command, which cond.Ref) Seek {
 	w, here := c.At.Find(which), c.At.Events()
 	if !w.Known() {
-		return Trip{Err: fmt.Errorf("%s: there is no such operation at this moment", cmd)}
+		return Seek{Err: fmt.Errorf("%s: there is no such operation at this moment", cmd)}
 	}
 
 	var rest grammar.Command = grammar.Step{Machine: w.Ref()} // at the present, which may mean another machine
 	events, ok := c.Part.NextMove(w.Machine, here)
 	if _, finish := cmd.(grammar.Finish); finish {
 		if !w.Open() {
-			return Trip{}
+			return Seek{}
 		}
 		rest = grammar.Finish{Machine: w.Ref()}
 		events, ok = c.Part.RestOf(w.Machine)
 	}
 
 	if id := w.ID(); !ok && !c.hasEnd() {
-		return c.follow(id, func(c Cursor) Trip { return c.toMove(cmd, c.Part.Machine(id).Ref()) })
+		return c.follow(id, func(c Cursor) Seek { return c.toMove(cmd, c.Part.Machine(id).Ref()) })
 	}
 	if !ok && c.canRun(rest) && canMove(w.Machine.Now()) {
 		return runAtPresent(rest)
 	}
 	if !ok || events <= here {
-		return Trip{Err: fmt.Errorf("%s: this does not happen later", cmd)}
+		return Seek{Err: fmt.Errorf("%s: this does not happen later", cmd)}
 	}
 	return c.Jump(events)
 }
@@ -194,4 +194,4 @@ func (c Cursor) AfterTime(d time.Duration) Moment {
 	return Moment{Events: c.Part.Events()}
 }
 
-func alreadyFinished() Trip { return Trip{Say: "this has already finished", Obstacle: AlreadyFinished} }
+func alreadyFinished() Seek { return Seek{Say: "this has already finished", Obstacle: AlreadyFinished} }

@@ -8,14 +8,14 @@ import (
 )
 
 // Step advances to the next stop. At the present, the cluster runs until there.
-func (c Cursor) Step() Trip {
+func (c Cursor) Step() Seek {
 	if !c.Present {
 		return c.Hop(1)
 	}
 
 	step := grammar.Step{N: 1}
 	finder := c.finder().Clone()
-	return Trip{Command: step, More: func(present replay.View) grammar.Command {
+	return Seek{Command: step, More: func(present replay.View) grammar.Command {
 		if finder.IsSkipped(present) {
 			return step
 		}
@@ -28,7 +28,7 @@ func (c Cursor) Followed() replay.MachineView { return c.finder().Followed(c.At)
 
 // Hop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop. A breakpoint ends a
 // hop that would skip its hit.
-func (c Cursor) Hop(dir int) Trip {
+func (c Cursor) Hop(dir int) Seek {
 	if dir > 0 && c.Moment.End { // even if a running cluster has added events that the views lack
 		return c.Edge(true)
 	}
@@ -55,7 +55,7 @@ func (c Cursor) IsNearEdge(dir int) bool {
 }
 
 // hopForward and hopBack take nil if no breakpoint is enabled.
-func (c Cursor) hopForward(breaks *pass) Trip {
+func (c Cursor) hopForward(breaks *pass) Seek {
 	stop, ok := c.finder().Next(c.At)
 	if breaks == nil || !c.finder().Skims(c.At) {
 		return c.hopTo(stop, ok, breaks)
@@ -71,21 +71,21 @@ func (c Cursor) hopForward(breaks *pass) Trip {
 
 	t := c.hopTo(stop, ok, breaks)
 	if t.Moves { // it may have ignored some hits
-		return breaks.trip(t.To, nil)
+		return breaks.seek(t.To, nil)
 	}
 	return t
 }
 
 // hopTo takes the result of looking for the next stop in the loaded part.
-func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Trip {
+func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Seek {
 	hasTimeLeft := c.Live || !c.Cluster && c.At.Now() < c.End.Now()
 	switch {
 	case ok && c.isEnd(stop):
 		return c.Jump(c.Run.Events())
 	case ok:
-		return TripTo(momentAt(stop.In(c.Part)))
+		return SeekTo(momentAt(stop.In(c.Part)))
 	case !c.hasEnd():
-		return c.beyond(1, nil, func(c Cursor) Trip { return c.hopForward(breaks) })
+		return c.beyond(1, nil, func(c Cursor) Seek { return c.hopForward(breaks) })
 	case c.At.Events() < c.Part.Events() || hasTimeLeft && !c.Moment.End:
 		return c.Jump(c.Run.Events())
 	}
@@ -93,22 +93,22 @@ func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Trip {
 }
 
 // hopBack goes to the last stop before a moment.
-func (c Cursor) hopBack(from Moment, breaks *pass) Trip {
+func (c Cursor) hopBack(from Moment, breaks *pass) Seek {
 	v := from.In(c.Part)
 	border := min(window.Own(c.Part), from.Events)
 	stop, ok := c.finder().Previous(v)
 	if hit := c.lastHit(breaks, max(stop.To, border), v); hit != nil {
-		return breaks.trip(c.momentOf(hit), hit)
+		return breaks.seek(c.momentOf(hit), hit)
 	}
 	if ok {
-		return TripTo(momentAt(stop.In(c.Part)))
+		return SeekTo(momentAt(stop.In(c.Part)))
 	}
 
 	if border == 0 {
 		return c.Edge(false)
 	}
 	rest := Moment{Events: border, Later: v.Now()}
-	return c.via(LoadBeyond(c.whole(), border, -1), func(c Cursor) Trip { return c.hopBack(rest, breaks) })
+	return c.via(LoadBeyond(c.whole(), border, -1), func(c Cursor) Seek { return c.hopBack(rest, breaks) })
 }
 
 // lastHit returns the last hit that steps skip between a position and the time of a view, or nil.

@@ -20,14 +20,14 @@ type tail struct {
 const tailEventsMax = 1 << 15
 
 // waitAt ends the pass at the end of a followed recording, where the search continues.
-func (p *pass) waitAt(rest tail) Trip {
-	t := p.trip(Moment{End: true}, nil)
+func (p *pass) waitAt(rest tail) Seek {
+	t := p.seek(Moment{End: true}, nil)
 	t.tail = &rest
 	return t
 }
 
-// moveTail prepares for a trip. One that jumps to the end passes no breakpoint.
-func (d *Debugger) moveTail(t Trip) {
+// moveTail prepares for a seek. One that jumps to the end passes no breakpoint.
+func (d *Debugger) moveTail(t Seek) {
 	switch {
 	case t.tail != nil:
 		d.tail = *t.tail
@@ -40,18 +40,18 @@ func (d *Debugger) moveTail(t Trip) {
 func (d *Debugger) AwaitsStop() bool { return d.tail.awaited && d.current.IsRecording() }
 
 // CheckTail checks the new events of a followed recording, if the user is at its end. Call it when the recording may have grown, and
-// after [Debugger.FinishReading]. If ok is true, take the trip: it goes to a stop, searches in the background, or ends the wait.
-func (d *Debugger) CheckTail() (t Trip, ok bool) {
+// after [Debugger.FinishReading]. If ok is true, take the seek: it goes to a stop, searches in the background, or ends the wait.
+func (d *Debugger) CheckTail() (t Seek, ok bool) {
 	b := d.current
 	if !d.follow || !b.IsRecording() || !b.moment.End {
-		return Trip{}, false
+		return Seek{}, false
 	}
 
 	b.followRun()
 	end, rest := b.run.View(), d.tail
 	if rest.until == nil && !d.breakpoints.Active() {
 		d.tail = tail{checked: end.Events()}
-		return Trip{}, false
+		return Seek{}, false
 	}
 
 	c, pass := d.Cursor(), d.breakpoints.pass()
@@ -59,7 +59,7 @@ func (d *Debugger) CheckTail() (t Trip, ok bool) {
 	c.End = end
 	switch {
 	case rest.checked < window.Own(b.run):
-		return c.via(LoadBeyond(c.whole(), rest.checked, 1), func(c Cursor) Trip { return c.searchForward(pass, rest) }), true
+		return c.via(LoadBeyond(c.whole(), rest.checked, 1), func(c Cursor) Seek { return c.searchForward(pass, rest) }), true
 	case end.Events()-rest.checked > tailEventsMax:
 		return c.searchForward(pass, rest), true
 	case !d.reading && rest.awaited:
@@ -69,22 +69,22 @@ func (d *Debugger) CheckTail() (t Trip, ok bool) {
 
 	for i := rest.checked; i < end.Events(); i++ {
 		if stop := pass.checkEvent(b.run, i, i == rest.checked, rest.until); stop != nil {
-			return pass.trip(c.momentOf(stop), stop), true
+			return pass.seek(c.momentOf(stop), stop), true
 		}
 	}
 	if rest.until != nil && end.Holds(rest.until) { // time alone has made it true
-		return pass.trip(momentAt(end), nil), true
+		return pass.seek(momentAt(end), nil), true
 	}
 
 	rest.checked = end.Events()
 	d.Travel(pass.waitAt(rest))
-	return Trip{}, false
+	return Seek{}, false
 }
 
 // Stay leaves the end of a growing run for the moment that is shown.
-func (c Cursor) Stay() Trip { return TripTo(momentAt(c.At)) }
+func (c Cursor) Stay() Seek { return SeekTo(momentAt(c.At)) }
 
 // Resume is the opposite of Stay. Unlike a jump to the end, it misses no hit.
-func (c Cursor) Resume() Trip {
-	return Trip{Moves: true, To: Moment{End: true}, tail: &tail{checked: c.At.Events()}}
+func (c Cursor) Resume() Seek {
+	return Seek{Moves: true, To: Moment{End: true}, tail: &tail{checked: c.At.Events()}}
 }

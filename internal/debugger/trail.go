@@ -5,18 +5,18 @@ import (
 	"raftscope/replay"
 )
 
-// Trail keeps an undo quick where there are no checkpoints: see [engine.Trailer]. Call it after each change, and from time to time
+// Trail keeps an undo quick where there are no checkpoints: see [engine.Standby]. Call it after each change, and from time to time
 // while a command runs. It returns at once, and runs nothing for a user who only looks at what a file has.
 func (d *Debugger) Trail() {
 	b := d.current
-	if d.pool == nil || !d.pool.trailer.Needed() || b.OnlyRead() || !b.Live() {
+	if d.pool == nil || !d.pool.standby.Needed() || b.OnlyRead() || !b.Live() {
 		return
 	}
 
 	b.followRun()
 	present := b.run.At(b.run.Events()).Later(b.report.At)
 	if d.CanFork(present) == nil {
-		d.pool.trailer.Follow(present, b.beforeLastAction(present.Events()))
+		d.pool.standby.Follow(present, b.beforeLastAction(present.Events()))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"raftscope/internal/testing/race"
 )
 
-func TestTrailerIsToldWhereAnUndoLeads(t *testing.T) {
+func TestStandbyIsToldWhereAnUndoLeads(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

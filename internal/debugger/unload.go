@@ -12,8 +12,8 @@ import (
 // A branch takes a process, and up to three windows of events. So one that the user has left becomes unread, like one from a file:
 //
 //	           Unload                    Read                     a command
-//	running  ─────────▶  unread        ───────▶  dormant        ───────────▶  running
-//	                     on a shelf              has its run
+//	running  ─────────▶  unread        ───────▶  unstarted        ───────────▶  running
+//	                     on a disk run              has its run
 
 // RecentMax is how many of the branches that were shown last stay as they are.
 const RecentMax = 3
@@ -52,9 +52,9 @@ func (d *Debugger) isSpare(b *Branch) bool {
 func (d *Debugger) Unload(b *Branch) Task {
 	b.followRun()
 	end := b.End()
-	shared := d.longestShelf(b)
+	shared := d.longestDiskRun(b)
 	return func(context.Context) Commit {
-		shelf, err := window.Shelve(end, shared)
+		diskRun, err := window.MoveToDisk(end, shared)
 		if err != nil {
 			return func(bool) (string, error) {
 				d.cannotUnload = true
@@ -64,7 +64,7 @@ func (d *Debugger) Unload(b *Branch) Task {
 
 		journal := journalText(end)
 		return func(canceled bool) (string, error) {
-			b.shelf = shelf
+			b.diskRun = diskRun
 			if !canceled && slices.Contains(d.Spare(), b) && b.End() == end {
 				d.takeRun(b, journal)
 			}
@@ -73,22 +73,22 @@ func (d *Debugger) Unload(b *Branch) Task {
 	}
 }
 
-// longestShelf returns the most events of a branch that are on a shelf already. That may be its own earlier one.
-func (d *Debugger) longestShelf(b *Branch) (longest window.Shared) {
+// longestDiskRun returns the most events of a branch that are on a disk run already. That may be its own earlier one.
+func (d *Debugger) longestDiskRun(b *Branch) (longest window.Shared) {
 	for _, other := range d.branches {
-		if other.shelf == nil {
+		if other.diskRun == nil {
 			continue
 		}
 
-		shared := min(b.sharedWith(other), other.shelf.End().Events)
+		shared := min(b.sharedWith(other), other.diskRun.End().Events)
 		if shared > longest.Events {
-			longest = window.Shared{Shelf: other.shelf, Events: shared}
+			longest = window.Shared{DiskRun: other.diskRun, Events: shared}
 		}
 	}
 	return longest
 }
 
-// takeRun is the opposite of giveRun. The branch's shelf must have all its events.
+// takeRun is the opposite of giveRun. The branch's disk run must have all its events.
 func (d *Debugger) takeRun(b *Branch, journal []byte) {
 	for _, related := range append(d.Children(b), b) {
 		related.beganWith = related.firstDifference()
@@ -100,7 +100,7 @@ func (d *Debugger) takeRun(b *Branch, journal []byte) {
 	}
 
 	b.unread = &unread{
-		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, Shelf: b.shelf, Journal: journal}
+		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, DiskRun: b.diskRun, Journal: journal}
 	b.run = nil
 	b.outline = Branch{}.outline
 

@@ -107,7 +107,7 @@ func TestUnloadedBranchKeepsNoRunAndNoProcess(t *testing.T) {
 
 		u.d.pool.stopping.Wait()
 		runtime.GC()
-		isKept := run.Value() != nil && !u.d.pool.trailer.Needed() // a trailer keeps the one run that it has followed last
+		isKept := run.Value() != nil && !u.d.pool.standby.Needed() // a standby keeps the one run that it has followed last
 		if isKept || len(u.d.pool.all) != RecentMax {
 			t.Errorf("the timeline is kept: %t, and there are %d clusters", isKept, len(u.d.pool.all))
 		}
@@ -204,7 +204,7 @@ func (u *collector) revisit() {
 	b := pickOf(u.user, u.d.branches...)
 	u.goTo(b)
 	u.mustBeAsLeft(u.user, b)
-	u.take(Trip{Moves: true, To: Moment{End: true}})
+	u.take(Seek{Moves: true, To: Moment{End: true}})
 	u.enter("advance 10ms")
 }
 
@@ -261,7 +261,7 @@ func (u *collector) kill() {
 	u.mustBeIn(path)
 	if !u.records {
 		u.must(u.resume(path))
-		u.wake()
+		u.resumeCluster()
 	}
 }
 

@@ -96,9 +96,9 @@ type reader func(context.Context) (*engine.Stored, error)
 
 func (d *Debugger) reader(b *Branch) reader {
 	stored := b.unread.Branch
-	if stored.Shelf != nil {
+	if stored.DiskRun != nil {
 		return func(ctx context.Context) (*engine.Stored, error) {
-			events, err := engine.LoadStored(ctx, fmt.Sprint("reading branch ", stored.Number), stored.Shelf)
+			events, err := engine.LoadStored(ctx, fmt.Sprint("reading branch ", stored.Number), stored.DiskRun)
 			return events, readError(stored, err)
 		}
 	}
@@ -168,12 +168,12 @@ func (d *Debugger) giveRun(b *Branch, events *engine.Stored) {
 	b.run = events.Timeline()
 	shareOldCounts(b.End(), b.report.Rules)
 
-	if p, ok := b.process.(*dormant); ok && events.CanContinue() {
+	if p, ok := b.process.(*unstarted); ok && events.CanContinue() {
 		p.events = events
 	} else {
 		b.becomeRecording()
 	}
-	isFromFile := stored.Shelf == nil
+	isFromFile := stored.DiskRun == nil
 	if isFromFile && d.restoring == nil { // else it has kept its marks and its moment, or Restore does it
 		b.restore(stored.Branch, stored.returns)
 	}

@@ -89,7 +89,7 @@ func TestUnreadBranchIsSavedWhole(t *testing.T) {
 			u := idleUser(t, 1)
 			u.lazy = true
 			u.must(u.resume(ownFile))
-			u.d.Wake()
+			u.d.ResumeCluster()
 
 			c.change(u)
 			u.settle()

@@ -32,7 +32,7 @@ type user struct {
 
 	notes       map[notes.Note]bool
 	breakpoints map[int]string // their labels
-	lazy        bool           // it neither reads unread branches nor waits for a waking cluster
+	lazy        bool           // it neither reads unread branches nor waits for a resuming cluster
 	mayDiverge  bool           // a recording may not repeat
 	stop        *Stop          // the newest one
 
@@ -105,14 +105,14 @@ func (u *user) open(c Config) {
 	u.kept = &kept.Copy{Path: filepath.Join(u.t.TempDir(), "kept.rsc"), From: c.Saver, BytesMax: kept.BytesMax}
 	u.settle()
 	if !u.lazy {
-		u.wake()
+		u.resumeCluster()
 		u.readAll()
 	}
 }
 
-// wake waits for the cluster of a resumed run.
-func (u *user) wake() {
-	if task := u.d.Wake(); task != nil {
+// resumeCluster waits for the cluster of a resumed run.
+func (u *user) resumeCluster() {
+	if task := u.d.ResumeCluster(); task != nil {
 		u.try(task, nil)
 	}
 }
@@ -182,7 +182,7 @@ func (u *user) resume(path string) error {
 	}
 	pool := NewPool(Options{Seed: j.Cluster.Seed})
 	pool.Opened.File = r.file
-	if p := r.saved.Dormant(pool, j); p != nil {
+	if p := r.saved.Unstarted(pool, j); p != nil {
 		r.saved.Continue(ctx, pool)
 		u.open(Config{Timeline: end.Timeline(), Process: p, Pool: pool, Saved: r.saved})
 		return nil
@@ -276,7 +276,7 @@ func (u *user) try(task Task, refusal error) bool {
 	return refusal == nil
 }
 
-func (u *user) take(t Trip) {
+func (u *user) take(t Seek) {
 	for t.Far != nil {
 		t = t.Far(u.t.Context())
 		u.must(u.d.window.Arrive(t, false))

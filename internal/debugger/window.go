@@ -77,7 +77,7 @@ func (w *Window) HasMoment() bool {
 	}
 	has := w.Covers(b.moment)
 	mustFollow := b.moment.End && !b.IsRecording() && w.pinned == 0 // commands are about the newest timeline
-	isOutdated := w.part != b.run && !b.Whole().Long()              // its cluster has woken
+	isOutdated := w.part != b.run && !b.Whole().Long()              // its cluster has resumed
 	if (!has || mustFollow || isOutdated) && covers(b.run, b.run, b.moment) {
 		w.Show(b.run)
 		return true
@@ -128,24 +128,24 @@ func (w *Window) Around(subject sm.ID, playing bool) Leg {
 	if w.HasMoment() && w.Lacks(subject) {
 		has = w.part
 	}
-	return func(ctx context.Context) Trip {
+	return func(ctx context.Context) Seek {
 		t, err := has, error(nil)
 		if t == nil {
 			if t, err = whole.Around(ctx, here, playing); err != nil {
-				return Trip{Err: err}
+				return Seek{Err: err}
 			}
 		}
 		if !lacks(t, subject) {
-			return Trip{in: t}
+			return Seek{in: t}
 		}
 		v, err := WithMachine(ctx, subject)(t.At(here), nil)
-		return Trip{in: v.Timeline(), pinned: subject, Err: err}
+		return Seek{in: v.Timeline(), pinned: subject, Err: err}
 	}
 }
 
 // Arrive takes what a leg has loaded. ahead means that nobody has waited for it, so the moment may be elsewhere by now.
-// After an error, call [Debugger.GiveUp]. Otherwise take the trip.
-func (w *Window) Arrive(t Trip, ahead bool) error {
+// After an error, call [Debugger.GiveUp]. Otherwise take the seek.
+func (w *Window) Arrive(t Seek, ahead bool) error {
 	switch b := w.branch; {
 	case t.Err != nil && !t.Moves:
 		return t.Err
@@ -163,10 +163,10 @@ func (w *Window) Arrive(t Trip, ahead bool) error {
 func (d *Debugger) GiveUp() {
 	w, b := &d.window, d.current
 	if !w.HasMoment() {
-		d.Travel(TripTo(w.shown))
+		d.Travel(SeekTo(w.shown))
 	}
 	if !w.HasMoment() {
-		d.Travel(TripTo(Moment{End: true}))
+		d.Travel(SeekTo(Moment{End: true}))
 		w.Show(b.run)
 	}
 

@@ -106,8 +106,8 @@ func CompareVariables(t *testing.T, run *replay.Timeline, compared map[string]in
 
 // compareNodes calls compare for each running node, at up to limit moments.
 func compareNodes(t *testing.T, run *replay.Timeline, limit int, compared map[string]int, compare func(*comparison)) {
-	looker := engine.NewLooker(engine.SessionOptions{})
-	defer looker.Close()
+	stackReader := engine.NewStackReader(engine.SessionOptions{})
+	defer stackReader.Close()
 	c := comparison{t: t, compared: compared, reported: map[string]bool{}}
 	for _, c.v = range momentsOf(run, limit) {
 		compared["moments"]++
@@ -118,7 +118,7 @@ func compareNodes(t *testing.T, run *replay.Timeline, limit int, compared map[st
 			}
 			write := c.v.Newest(catalog.Meta, name) // NewRaft begins with one
 			starts := !write.Known() || write.Life() != c.ours.Life
-			if c.raft, err = looker.Node(t.Context(), c.v, name); errors.Is(err, source.ErrDown) && (starts || c.ours.Stopping) {
+			if c.raft, err = stackReader.Node(t.Context(), c.v, name); errors.Is(err, source.ErrDown) && (starts || c.ours.Stopping) {
 				continue // the process runs, but before NewRaft or after Shutdown
 			} else if err != nil {
 				t.Fatalf("after event %d: %v", c.v.Seq(), err)

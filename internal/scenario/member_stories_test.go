@@ -27,7 +27,7 @@ var memberOptions = []string{
 // newMemberStory writes a random scenario with membership changes and leadership transfers, under
 // load and with faults. Some of its commands are refused.
 func newMemberStory(seed uint64) (cluster grammar.Cluster, lines []string, err error) {
-	s := &story{rnd: rand.New(rand.NewPCG(seed, 2))}
+	s := &randomScenario{rnd: rand.New(rand.NewPCG(seed, 2))}
 	all, err := grammar.ParseLine(1, fmt.Sprintf("cluster seed=%d %s", seed, memberOptions[int(seed)%len(memberOptions)]))
 	if err != nil {
 		return cluster, nil, err
@@ -58,7 +58,7 @@ func newMemberStory(seed uint64) (cluster grammar.Cluster, lines []string, err e
 }
 
 // ask changes the members or the leader.
-func (s *story) ask() {
+func (s *randomScenario) ask() {
 	n, wait := 1+s.rnd.IntN(s.nodes), s.pick("", "", " wait")
 	switch s.rnd.IntN(9) {
 	case 0, 1:

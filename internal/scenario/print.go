@@ -19,7 +19,7 @@ import (
 // print runs a print command.
 func (r *runner) print(c grammar.Print) error {
 	s := r.session
-	v, whole, err := window.WithStory(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
+	v, whole, err := window.WithLifetime(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
 	if err != nil {
 		return err
 	}
@@ -42,9 +42,9 @@ func (r *runner) print(c grammar.Print) error {
 // target returns what looks into raft.
 func (r *runner) target() source.Target {
 	if r.file.Cluster.Wall {
-		return present{r.looker, r.session}
+		return present{r.stackReader, r.session}
 	}
-	return r.looker
+	return r.stackReader
 }
 
 // present is the target on the wall clock, where only the cluster itself knows its goroutines.

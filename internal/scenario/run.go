@@ -75,8 +75,8 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return Verdict{}, err
 	}
 	files := filesOf(f)
-	r := &runner{ctx: ctx, looker: engine.NewLooker(files), file: f, opt: opt, w: &transcript{w: out}}
-	defer r.looker.Close()
+	r := &runner{ctx: ctx, stackReader: engine.NewStackReader(files), file: f, opt: opt, w: &transcript{w: out}}
+	defer r.stackReader.Close()
 	r.pages.UsesBolt = app.UsesBolt
 	defer r.pages.Close()
 	s, err := engine.Start(f.Cluster, engine.SessionOptions{
@@ -140,24 +140,24 @@ func filesOf(f *grammar.File) engine.SessionOptions {
 }
 
 type runner struct {
-	ctx        context.Context
-	session    *engine.Session
-	looker     *engine.Looker
-	pages      pages.Repeater
-	file       *grammar.File
-	opt        Options
-	paper      paper.Seen // only with Options.Explain
-	w          *transcript
-	verdict    Verdict
-	repeats    repeats
-	totals     totals
-	history    history.Long
-	twoLeaders string   // the bug that let two nodes lead at once, if one did
-	told       int      // events printed so far
-	toldBroken int      // violations printed so far
-	expects    []string // rules that the scenario expects to be broken; "" means any
-	planned    bool     // the command is a plan, whose commands are printed
-	stepping   bool     // the command is a step, whose events are all printed
+	ctx         context.Context
+	session     *engine.Session
+	stackReader *engine.StackReader
+	pages       pages.Repeater
+	file        *grammar.File
+	opt         Options
+	paper       paper.Seen // only with Options.Explain
+	w           *transcript
+	verdict     Verdict
+	repeats     repeats
+	totals      totals
+	history     history.Long
+	twoLeaders  string   // the bug that let two nodes lead at once, if one did
+	told        int      // events printed so far
+	toldBroken  int      // violations printed so far
+	expects     []string // rules that the scenario expects to be broken; "" means any
+	planned     bool     // the command is a plan, whose commands are printed
+	stepping    bool     // the command is a step, whose events are all printed
 }
 
 // retire takes what the transcript needs from a timeline that is about to be forgotten.

@@ -37,9 +37,9 @@ var snapshotOptions = []string{
 	"SnapshotThreshold=2 SnapshotInterval=10ms TrailingLogs=30 MaxAppendEntries=2",
 }
 
-// story writes a random scenario with clients, cuts, stops, crashes and restarts. At the end,
+// randomScenario writes a random scenario with clients, cuts, stops, crashes and restarts. At the end,
 // everything heals.
-type story struct {
+type randomScenario struct {
 	rnd   *rand.Rand
 	nodes int
 	down  []int
@@ -50,7 +50,7 @@ type story struct {
 }
 
 func newStory(seed uint64, clusters []string) string {
-	s := &story{rnd: rand.New(rand.NewPCG(seed, 1)), nodes: []int{3, 1, 2, 3, 5, 3, 9}[seed%7]}
+	s := &randomScenario{rnd: rand.New(rand.NewPCG(seed, 1)), nodes: []int{3, 1, 2, 3, 5, 3, 9}[seed%7]}
 	options := clusters[s.rnd.IntN(len(clusters))]
 	s.say("cluster nodes=%d seed=%d %s", s.nodes, seed, options)
 	s.snapshots = strings.Contains(options, "Snapshot")
@@ -75,11 +75,11 @@ func newStory(seed uint64, clusters []string) string {
 	return strings.Join(s.lines, "\n") + "\n"
 }
 
-func (s *story) say(format string, args ...any) {
+func (s *randomScenario) say(format string, args ...any) {
 	s.lines = append(s.lines, fmt.Sprintf(format, args...))
 }
 
-func (s *story) clients() {
+func (s *randomScenario) clients() {
 	for range 20 {
 		s.calls++
 		node, key := 1+s.rnd.IntN(s.nodes), s.calls%7
@@ -99,21 +99,21 @@ func (s *story) clients() {
 }
 
 // manner returns an option of a write, mostly none.
-func (s *story) manner(times int) string {
+func (s *randomScenario) manner(times int) string {
 	return s.pick("", "", "", " retry", "", "", fmt.Sprintf(" x%d", 2+s.rnd.IntN(times)), fmt.Sprintf(" x%d retry", 2+s.rnd.IntN(times)))
 }
 
-func (s *story) pick(all ...string) string { return all[s.rnd.IntN(len(all))] }
+func (s *randomScenario) pick(all ...string) string { return all[s.rnd.IntN(len(all))] }
 
 // background starts one or two background clients.
-func (s *story) background() {
+func (s *randomScenario) background() {
 	for range s.rnd.IntN(3) {
 		s.say("client rate=%d keys=%d set=%d incr=%d get=%d del=2 cas=5 append=3 retry=%s node=%s calls=%d", 1+s.rnd.IntN(100), 1+s.rnd.IntN(5),
 			1+s.rnd.IntN(50), s.rnd.IntN(20), s.rnd.IntN(30), s.pick("on", "off"), s.pick("leader", "leader", "n1"), 20+s.rnd.IntN(300))
 	}
 }
 
-func (s *story) event() {
+func (s *randomScenario) event() {
 	n := 1 + s.rnd.IntN(s.nodes)
 	isDown := slices.Contains(s.down, n)
 	if s.snapshots && !isDown && s.rnd.IntN(4) == 0 {
@@ -140,7 +140,7 @@ func (s *story) event() {
 	}
 }
 
-func (s *story) cut() {
+func (s *randomScenario) cut() {
 	order := s.rnd.Perm(s.nodes)
 	side := 1 + s.rnd.IntN(max(1, s.nodes/2))
 	if side >= s.nodes {

@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/election"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // Deferred is a command whose standard form depends on the moment at which it runs, like "crash leader". A cluster never
@@ -100,7 +100,7 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 		r := d.reword(roles)
 		able := slices.DeleteFunc(slices.Clone(r.commands), func(c Command) bool { return s.refuses(c) && !(roles.group && is[Restart](c)) })
 		switch {
-		case roles.missing == habit.Leader:
+		case roles.missing == synonym.Leader:
 			return nil, ErrNoLeader
 		case roles.missing != "":
 			return nil, fmt.Errorf("no node is left for %q", roles.missing)
@@ -157,7 +157,7 @@ func (s State) followers() []string {
 	return append(up, down...)
 }
 
-// casting is the habit.Cluster for one command.
+// casting is the synonym.Cluster for one command.
 type casting struct {
 	State
 	script *script
@@ -207,7 +207,7 @@ func (c *casting) HasLoad() bool {
 
 // Nodes returns the nodes of a role. If there are none, it notes that, and returns a stand-in.
 func (c *casting) Nodes(role string) (names []string) {
-	c.asked, c.group = true, c.group || role != habit.Leader && role != habit.Follower
+	c.asked, c.group = true, c.group || role != synonym.Leader && role != synonym.Follower
 	var leader, all []string
 	for _, n := range c.All {
 		if all = append(all, n.Name); n.Leads {
@@ -217,13 +217,13 @@ func (c *casting) Nodes(role string) (names []string) {
 	followers := c.followers()
 	members := slices.Concat(followers, leader)
 	quorum := min(election.Majority(len(members)), len(members))
-	if role == habit.Follower && c.used < len(followers) {
+	if role == synonym.Follower && c.used < len(followers) {
 		c.used++
 		return []string{followers[(c.skip+c.used-1)%len(followers)]}
 	}
 	names = map[string][]string{
-		habit.Leader: leader, habit.Followers: followers, habit.All: all,
-		habit.Majority: members[:quorum], habit.Minority: members[:len(members)-quorum],
+		synonym.Leader: leader, synonym.Followers: followers, synonym.All: all,
+		synonym.Majority: members[:quorum], synonym.Minority: members[:len(members)-quorum],
 	}[role]
 	if len(names) == 0 {
 		c.missing = role

@@ -16,8 +16,8 @@
 //  2. Add its type, with Pos and a String method, as in snapshot.go. Call a field with a node Node, one with several Nodes, and the
 //     option wait Wait.
 //  3. Carry it out: World.do in engine/internal/cluster/do.go.
-//  4. Give it short forms, so that it takes roles like leader: rules in replay/grammar/habit/habit.go. Its other names go into
-//     replay/grammar/habit/synonyms.go.
+//  4. Give it short forms, so that it takes roles like leader: rules in replay/grammar/synonym/synonym.go. Its other names go into
+//     replay/grammar/synonym/synonyms.go.
 //
 // A fault has further steps, which engine/internal/fault/doc.go lists.
 //

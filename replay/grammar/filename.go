@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/plaintext"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // QuotesFileName reports whether a text in quotes is the name of a file. before has the earlier words of its command, and label is
@@ -18,9 +18,9 @@ func QuotesFileName(before iter.Seq[string], label string) bool {
 
 	for word := range before {
 		switch word = tidy(word); {
-		case habit.WritesFile(word):
+		case synonym.WritesFile(word):
 			return true
-		case !habit.IsPreamble(word):
+		case !synonym.IsPreamble(word):
 			return false
 		}
 	}

@@ -19,7 +19,7 @@ import (
 func keywords(t *testing.T) []string {
 	word := regexp.MustCompile(`[a-zA-Z]+(-[a-zA-Z]+)*`)
 	all := map[string]bool{}
-	for _, dir := range []string{".", "habit", "../cond", "../../sm/raftvar"} {
+	for _, dir := range []string{".", "synonym", "../cond", "../../sm/raftvar"} {
 		paths, _ := filepath.Glob(dir + "/*.go")
 		for _, path := range slices.DeleteFunc(paths, func(path string) bool { return strings.HasSuffix(path, "_test.go") }) {
 			source, err := os.ReadFile(path)

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 	"raftscope/sm/catalog"
 )
 
@@ -176,7 +176,7 @@ func (s *script) command(scanner *words.Scanner) ([]Command, error) {
 	}
 	v, _, known := s.verb(first)
 	if !known {
-		v, _, _ = s.verb(words.Word{Text: habit.Verb(first.Text)})
+		v, _, _ = s.verb(words.Word{Text: synonym.Verb(first.Text)})
 	}
 	if v.Lasts {
 		v.Label = untilPrefix
@@ -262,10 +262,10 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 	}
 	known := slices.Clone(names)
 	if !s.strict && !s.only {
-		if slices.ContainsFunc(habit.FirstWords(), func(w string) bool { return first.Typed() != "" && strings.HasPrefix(w, first.Typed()) }) {
+		if slices.ContainsFunc(synonym.FirstWords(), func(w string) bool { return first.Typed() != "" && strings.HasPrefix(w, first.Typed()) }) {
 			c.OfferFree(first, words.AnyText)
 		}
-		for _, w := range habit.FirstWords() {
+		for _, w := range synonym.FirstWords() {
 			if len(w) <= len(first.Text)+2 { // a typing error. A longer synonym that only begins alike means something else.
 				known = append(known, w)
 			}

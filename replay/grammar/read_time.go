@@ -3,7 +3,7 @@ package grammar
 import (
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 const timeoutPrefix = "timeout="
@@ -49,7 +49,7 @@ func (r *Reader) step() Command {
 // breakpoint reads CONDITION [once] [ignore=N].
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
-	for _, e := range habit.Events {
+	for _, e := range synonym.Events {
 		if !r.script.completing || r.script.canHappen(e) {
 			r.suggest(r.Peek(), e.Name, e.Doc)
 		}
@@ -59,7 +59,7 @@ func (r *Reader) breakpoint() Command {
 }
 
 // canHappen reports whether the run has the kinds of operations that an event is about.
-func (s *script) canHappen(e habit.Event) bool {
+func (s *script) canHappen(e synonym.Event) bool {
 	_, err := cond.Parse(1, e.Condition(), s.scope)
 	return err == nil
 }

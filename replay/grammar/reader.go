@@ -9,7 +9,7 @@ import (
 
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // Reader reads the arguments of a command. The same code parses a line, finds completions, and
@@ -122,7 +122,7 @@ func (r *Reader) Node() string { return r.nodeOf(r.script.scope) }
 func (r *Reader) nodeOf(scope cond.Scope) (node string) {
 	switch w, roles := r.Peek(), r.script.completing && r.script.roles; {
 	case r.Err != nil:
-	case roles && (r.Accept(LeaderNode, "the node that leads now") || w.Typed() != "" && r.Accept(habit.Follower, "a node that does not lead")):
+	case roles && (r.Accept(LeaderNode, "the node that leads now") || w.Typed() != "" && r.Accept(synonym.Follower, "a node that does not lead")):
 		return w.Text
 	default:
 		node, r.Err = scope.ReadNode(r.Cursor, r.or())

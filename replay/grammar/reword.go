@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // rewordedMax is how many words a command can have if it is not in its standard form.
@@ -68,7 +68,7 @@ func (d Deferred) asCall() Command {
 		return nil
 	}
 	d.script.strict, d.script.completing, d.script.at = true, false, d.Pos
-	line := slices.Concat([]string{verb, habit.Leader, op}, d.words[1:])
+	line := slices.Concat([]string{verb, synonym.Leader, op}, d.words[1:])
 	if all, _ := d.script.attempt(d.Line, strings.Join(line, " ")); len(all) == 1 {
 		return all[0]
 	}
@@ -77,7 +77,7 @@ func (d Deferred) asCall() Command {
 
 // rewording is an attempt to give a command its standard form.
 type rewording struct {
-	habit.Reading
+	synonym.Reading
 	commands []Command
 	after    script
 	err      *Error // its column is in the standard form
@@ -88,25 +88,25 @@ func (d Deferred) reword(roles *casting) rewording {
 	before := *roles
 	var plain rewording
 	if _, _, known := d.script.verb(words.Word{Text: d.words[0]}); known {
-		if plain = d.parse(habit.Reading{Commands: []string{d.String()}}, roles); plain.err == nil {
+		if plain = d.parse(synonym.Reading{Commands: []string{d.String()}}, roles); plain.err == nil {
 			return plain
 		}
 	}
 	asked := roles.asked
 	*roles = before
-	r := d.parseHabit(roles)
+	r := d.parseSynonym(roles)
 	if len(r.Commands) == 0 && asked {
 		r.err, roles.asked = plain.err, true
 	}
 	return r
 }
 
-// parseHabit returns the first valid reading of a short form. If there is none, it returns the first that takes no node for a keyword.
-func (d Deferred) parseHabit(roles *casting) rewording {
+// parseSynonym returns the first valid reading of a short form. If there is none, it returns the first that takes no node for a keyword.
+func (d Deferred) parseSynonym(roles *casting) rewording {
 	before := *roles
 	read := func(start int) rewording {
 		*roles = before
-		return d.parse(readHabit(d.words, start, roles), roles)
+		return d.parse(readSynonym(d.words, start, roles), roles)
 	}
 
 	starts := conditionStarts(d.words, roles)
@@ -126,7 +126,7 @@ func (d Deferred) parseHabit(roles *casting) rewording {
 }
 
 // parse parses standard commands. Wherever the grammar stumbles over leader or follower, it tries that node's name.
-func (d Deferred) parse(reading habit.Reading, roles *casting) rewording {
+func (d Deferred) parse(reading synonym.Reading, roles *casting) rewording {
 	r := rewording{Reading: reading, after: d.script}
 	r.after.strict, r.after.completing, r.after.at = true, false, d.Pos
 	for _, text := range reading.Commands {
@@ -138,7 +138,7 @@ func (d Deferred) parse(reading habit.Reading, roles *casting) rewording {
 			}
 			head := string([]rune(text)[:min(wrong.Column-1, len([]rune(text)))])
 			tail, found := strings.CutPrefix(text[len(head):], wrong.Word)
-			if !found || wrong.Word != habit.Leader && wrong.Word != habit.Follower || tries == rewordedMax || ClassOf(text) == SetupClass {
+			if !found || wrong.Word != synonym.Leader && wrong.Word != synonym.Follower || tries == rewordedMax || ClassOf(text) == SetupClass {
 				return r
 			}
 			text = head + roles.Nodes(wrong.Word)[0] + tail

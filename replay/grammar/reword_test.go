@@ -10,15 +10,15 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 func TestStandardFormsKeepTheirMeaning(t *testing.T) {
 	tier.Slow(t)
 	m, lines := newMaker(1), golden.Lines(t)
-	for _, line := range slices.Clone(lines) { // with a word that means something as a habit
+	for _, line := range slices.Clone(lines) { // with a word that means something as a synonym
 		if all := strings.Fields(line); len(all) > 1 {
-			all[1+m.Intn(len(all)-1)] = pick(m, pick(m, habit.FirstWords()...), "leader", "follower", "all", "for=1s", "to", "=", "a=b", "k\u3000n2")
+			all[1+m.Intn(len(all)-1)] = pick(m, pick(m, synonym.FirstWords()...), "leader", "follower", "all", "for=1s", "to", "=", "a=b", "k\u3000n2")
 			lines = append(lines, strings.Join(all, " "), Typed(m.command()))
 		}
 	}
@@ -54,7 +54,7 @@ func TestTypingErrorsAreRefused(t *testing.T) {
 }
 
 func TestEveryEventHasACondition(t *testing.T) {
-	for _, e := range habit.Events {
+	for _, e := range synonym.Events {
 		if all, err := ParseLine(1, "break "+e.Name+" on n1 once"); err != nil || !strings.HasSuffix(all[0].String(), "node:n1 once") {
 			t.Errorf("%s: got %v, %v", e.Name, all, err)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // Timed is a fault or a client that ends by itself: after a time or on a condition, whichever comes first. The command does
@@ -143,8 +143,8 @@ const untilWord = "until"
 
 // conditionStarts returns the positions of the words at which the condition of a short form may begin. len(typed) stands for no
 // condition. In "kill until until leader n3", the first until is a node, but only the parser can tell.
-func conditionStarts(typed []string, c habit.Cluster) (starts []int) {
-	lasts := VerbIn(cmp.Or(habit.Verb(typed[0]), typed[0])).Lasts || habit.BeginsPowerCut(typed, c)
+func conditionStarts(typed []string, c synonym.Cluster) (starts []int) {
+	lasts := VerbIn(cmp.Or(synonym.Verb(typed[0]), typed[0])).Lasts || synonym.BeginsPowerCut(typed, c)
 	for i := 1; lasts && i < len(typed); i++ {
 		if strings.HasPrefix(typed[i], untilPrefix) {
 			return append(starts, i)
@@ -156,9 +156,9 @@ func conditionStarts(typed []string, c habit.Cluster) (starts []int) {
 	return append(starts, len(typed))
 }
 
-// readHabit is habit.Read for words whose condition begins at one of their conditionStarts.
-func readHabit(typed []string, at int, c habit.Cluster) habit.Reading {
-	r := habit.Read(typed[:at], c)
+// readSynonym is synonym.Read for words whose condition begins at one of their conditionStarts.
+func readSynonym(typed []string, at int, c synonym.Cluster) synonym.Reading {
+	r := synonym.Read(typed[:at], c)
 	if at == len(typed) {
 		return r
 	}

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/base/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // The language has two readings. What people type is tidied first, and refused if it is ambiguous. What a run has recorded is
@@ -170,7 +170,7 @@ func Resembles(text string) bool {
 	for line := range strings.Lines(text) {
 		if all := strings.Fields(line); len(all) == 0 || all[0][0] == '#' {
 			continue
-		} else if _, _, known := new(script).verb(words.Word{Text: strings.ToLower(all[0])}); known || habit.Verb(all[0]) != "" {
+		} else if _, _, known := new(script).verb(words.Word{Text: strings.ToLower(all[0])}); known || synonym.Verb(all[0]) != "" {
 			commands++
 		} else {
 			others++

@@ -26,7 +26,7 @@ func TestAnAppsBugIsReportedOnce(t *testing.T) {
 		{catalog.AttrBroken, `{"rule": "x"}`, []string{`{"rule": "x"}, at entry 1/1` + newer}},
 		{catalog.AttrBroken, unseen, []string{"it is on disk", plain}},
 	} {
-		s := newStory(t, 3)
+		s := newInventedRun(t, 3)
 		s.forges("cluster app=shop")
 		s.commits(1, "n1", "n2", "n3")
 		s.applies(1, "a", "n1")

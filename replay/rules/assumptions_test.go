@@ -24,7 +24,7 @@ func TestOrderOfMembers(t *testing.T) {
 		`"a b" n2 n4, n5 nonvoter, n1 nonvoter`: all,
 		`"a b" n2 n1, n5 nonvoter`:              all,
 	} {
-		s := newStory(t, 2)
+		s := newInventedRun(t, 2)
 		s.stores(`1/2 configuration n1 n2 "a b", n4 nonvoter, n5 nonvoter`, "n1")
 		s.stores("1/2 configuration "+members, "n2")
 		s.commits(2, "n1", "n2")
@@ -37,7 +37,7 @@ func TestOrderOfMembers(t *testing.T) {
 func TestFollowerInAnOldTerm(t *testing.T) {
 	for _, entry := range []string{"5/2 no-op", "3/2 no-op"} {
 		for term, want := range map[int64]string{4: "", 6: rules.LeaderCompleteness} {
-			s := newStory(t, 3)
+			s := newInventedRun(t, 3)
 			s.term("n2", 3)
 			s.leads("n1", 5)
 			s.stores(entry, "n1", "n2")
@@ -54,7 +54,7 @@ func TestOnlyVotersMustKeepAWrite(t *testing.T) {
 		"n1 n2 n3, n4 nonvoter, n5 nonvoter": "",
 		"n1 n2 n3 n4 n5":                     rules.AcknowledgedWrite,
 	} {
-		s := newStory(t, 5)
+		s := newInventedRun(t, 5)
 		s.nodes["n1"].node.AttrText(catalog.AttrConfigCommitted, "1: "+members)
 		s.leads("n1", 2)
 		x := s.writes("n1", "2/2 set x=1")

@@ -24,7 +24,7 @@ func TestMembersOfSnapshots(t *testing.T) {
 		{"from another log", catalog.WhyInstall, 9, "n2 n3", ""},
 		{"before all known ones", catalog.WhyAsked, 1, "n1 n2 n3", ""},
 	} {
-		s := newStory(t, 1)
+		s := newInventedRun(t, 1)
 		label := func(members string) string {
 			return catalog.Label{Form: catalog.LabelConfiguration, Text: members}.String()
 		}

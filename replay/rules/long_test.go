@@ -98,7 +98,7 @@ func TestSavingChangesNoState(t *testing.T) {
 // chaos returns a run in which the nodes go through the same 60 indexes one after the other, and
 // often disagree. So each one meets what the others have left in packed pages.
 func chaos(t *testing.T, r *rand.Rand) []sm.Event {
-	s := newStory(t, 3)
+	s := newInventedRun(t, 3)
 	mostly := func(usual, rare int) int { return []int{usual, rare}[r.IntN(15)/14] }
 	for turn, name := range []string{"n1", "n2", "n3"} {
 		s.leads(name, int64(3+turn))
@@ -127,14 +127,14 @@ func chaos(t *testing.T, r *rand.Rand) []sm.Event {
 
 // longRun is a story whose events go to a Watcher, and are not kept.
 type longRun struct {
-	*story
+	*inventedRun
 	w           *rules.Watcher
 	first, last uint64 // of the logs of the nodes that are up
 	up          []string
 }
 
 func newLongRun(t testing.TB) *longRun {
-	r := &longRun{story: newStory(t, 3), w: rules.NewWatcher(), first: 1, last: 1, up: []string{"n1", "n2", "n3"}}
+	r := &longRun{inventedRun: newInventedRun(t, 3), w: rules.NewWatcher(), first: 1, last: 1, up: []string{"n1", "n2", "n3"}}
 	r.w.AddKinds(specs())
 	r.leads("n1", 2)
 	r.commits(1, r.up...)

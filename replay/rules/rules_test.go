@@ -36,7 +36,7 @@ func TestRulesAreDocumented(t *testing.T) {
 }
 
 // found returns the rules that a story breaks.
-func found(s *story) (names []string) {
+func found(s *inventedRun) (names []string) {
 	for _, v := range watched(specs(), s.events).Violations() {
 		names = append(names, v.Rule)
 	}
@@ -48,37 +48,37 @@ func TestOtherViolations(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		want string // rules, with blanks between them
-		tell func(s *story)
+		tell func(s *inventedRun)
 	}{
-		{"the entry before is of another term", rules.LogMatching, func(s *story) {
+		{"the entry before is of another term", rules.LogMatching, func(s *inventedRun) {
 			s.stores("1/2 set a=1", "n1")
 			s.stores("2/2 set a=2", "n2")
 			s.stores("3/3 no-op", "n1", "n2")
 		}},
-		{"the entry before is replaced, the one behind it stays", rules.LogMatching, func(s *story) {
+		{"the entry before is replaced, the one behind it stays", rules.LogMatching, func(s *inventedRun) {
 			s.stores("2/2 set a=1", "n1", "n2")
 			s.stores("2/3 set a=2", "n1", "n2")
 			s.stores("3/2 no-op", "n2")
 		}},
-		{"loaded entries are not those stored", rules.DurableLog, func(s *story) {
+		{"loaded entries are not those stored", rules.DurableLog, func(s *inventedRun) {
 			s.stores("2/2 set a=1", "n1")
 			s.crashes("n1")
 			s.start("n1")
 			s.load("n1", "1/1 configuration", "3/2 no-op")
 			s.works("n1", 3)
 		}},
-		{"nothing is left after a restart", rules.DurableLog, func(s *story) {
+		{"nothing is left after a restart", rules.DurableLog, func(s *inventedRun) {
 			s.crashes("n1")
 			s.start("n1")
 			s.works("n1", 1)
 		}},
-		{"a hole", rules.DurableLog, func(s *story) { s.stores("2/4 set a=1", "n1") }},
-		{"a leader stores over its own entry", rules.LeaderAppendOnly, func(s *story) {
+		{"a hole", rules.DurableLog, func(s *inventedRun) { s.stores("2/4 set a=1", "n1") }},
+		{"a leader stores over its own entry", rules.LeaderAppendOnly, func(s *inventedRun) {
 			s.stores("2/2 set a=1", "n1")
 			s.leads("n1", 3)
 			s.stores("3/2 no-op", "n1")
 		}},
-		{"an acknowledged write, unknown to a later leader", rules.LeaderCompleteness + " " + rules.AcknowledgedWrite, func(s *story) {
+		{"an acknowledged write, unknown to a later leader", rules.LeaderCompleteness + " " + rules.AcknowledgedWrite, func(s *inventedRun) {
 			s.leads("n1", 2)
 			x := s.writes("n1", "2/2 set x=1")
 			s.stores("2/2 set x=1", "n2")
@@ -86,13 +86,13 @@ func TestOtherViolations(t *testing.T) {
 			x.ok()
 			s.leads("n3", 3)
 		}},
-		{"a commit known late, of a leader's predecessor", rules.LeaderCompleteness, func(s *story) {
+		{"a commit known late, of a leader's predecessor", rules.LeaderCompleteness, func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 no-op", "n1", "n2")
 			s.leads("n3", 3)
 			s.commits(2, "n1") // n1 has not heard of term 3
 		}},
-		{"a commit known late, in the later term", "", func(s *story) {
+		{"a commit known late, in the later term", "", func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 no-op", "n1", "n2")
 			s.leads("n3", 3)
@@ -100,7 +100,7 @@ func TestOtherViolations(t *testing.T) {
 			s.term("n1", 3)
 			s.commits(2, "n1") // it may have been committed by n3 only
 		}},
-		{"other contents after the same entry", rules.StateMachineSafety, func(s *story) {
+		{"other contents after the same entry", rules.StateMachineSafety, func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.commits(1, "n1", "n2")
 			s.applies(1, "0", "n1", "n2")
@@ -108,25 +108,25 @@ func TestOtherViolations(t *testing.T) {
 			s.applies(2, "aaaa", "n1")
 			s.applies(2, "bbbb", "n2")
 		}},
-		{"contents of a state machine that began in the middle", "", func(s *story) {
+		{"contents of a state machine that began in the middle", "", func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.commits(2, "n1", "n2")
 			s.applies(2, "aaaa", "n1")
 			s.applies(2, "bbbb", "n2")
 		}},
-		{"a vote for itself and one for another", rules.OneVote, func(s *story) {
+		{"a vote for itself and one for another", rules.OneVote, func(s *inventedRun) {
 			s.votesForItself("n3", 2)
 			s.votes("n3", "n1", 2, "")
 		}},
-		{"a vote for another and one for itself", rules.OneVote, func(s *story) {
+		{"a vote for another and one for itself", rules.OneVote, func(s *inventedRun) {
 			s.votes("n3", "n1", 2, "")
 			s.votesForItself("n3", 2)
 		}},
-		{"the same with the candidate stored first", rules.OneVote, func(s *story) {
+		{"the same with the candidate stored first", rules.OneVote, func(s *inventedRun) {
 			s.votes("n3", "n1", 2, "")
 			s.storesCandidateFirst("n3", "n3", 2)
 		}},
-		{"votes in three terms with the candidate stored first", "", func(s *story) {
+		{"votes in three terms with the candidate stored first", "", func(s *inventedRun) {
 			for i, candidate := range []string{"n1", "n3", "n2"} {
 				s.storesCandidateFirst("n3", candidate, 2+i)
 				if candidate != "n3" {
@@ -134,17 +134,17 @@ func TestOtherViolations(t *testing.T) {
 				}
 			}
 		}},
-		{"raft needs an entry that is gone", rules.DurableLog, func(s *story) {
+		{"raft needs an entry that is gone", rules.DurableLog, func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n3")
 			s.nodes["n3"].node.AttrText("reason", "raft would panic here: apply entry 2: log not found")
 			s.crashes("n3")
 		}},
-		{"raft cannot read an entry", "", func(s *story) {
+		{"raft cannot read an entry", "", func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n3")
 			s.nodes["n3"].node.AttrText("reason", "raft would panic here: apply entry 2: input/output error")
 			s.crashes("n3")
 		}},
-		{"raft's last entry is wrong for a moment only", "", func(s *story) {
+		{"raft's last entry is wrong for a moment only", "", func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n3")
 			s.nodes["n3"].node.Attr("raft-last-index", 3)
 			s.nodes["n3"].node.Attr("raft-last-term", 2)
@@ -153,10 +153,10 @@ func TestOtherViolations(t *testing.T) {
 			s.tick()
 			s.stores("2/3 set x=1", "n3")
 		}},
-		{"raft's last entry is wrong when the run ends", rules.CachedLastEntry, func(s *story) {
+		{"raft's last entry is wrong when the run ends", rules.CachedLastEntry, func(s *inventedRun) {
 			s.believes("n3", 3, 2)
 		}},
-		{"raft's last entry is wrong when a user steps in", rules.CachedLastEntry, func(s *story) {
+		{"raft's last entry is wrong when a user steps in", rules.CachedLastEntry, func(s *inventedRun) {
 			n := s.nodes["n3"].node
 			n.Attr("raft-last-index", 3)
 			n.Attr("raft-last-term", 2)
@@ -165,7 +165,7 @@ func TestOtherViolations(t *testing.T) {
 			s.flush()
 			s.crashes("n3")
 		}},
-		{"raft's last entry is wrong twice", rules.CachedLastEntry + " " + rules.CachedLastEntry, func(s *story) {
+		{"raft's last entry is wrong twice", rules.CachedLastEntry + " " + rules.CachedLastEntry, func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n3")
 			s.believes("n3", 3, 2)
 			s.believes("n3", 0, 0)
@@ -174,7 +174,7 @@ func TestOtherViolations(t *testing.T) {
 			s.tick()
 			s.term("n3", 3)
 		}},
-		{"a forged log begins another story", "", func(s *story) {
+		{"a forged log begins another story", "", func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.commits(2, "n1", "n2")
@@ -188,7 +188,7 @@ func TestOtherViolations(t *testing.T) {
 			}
 			s.leads("n2", 3)
 		}},
-		{"a hole after a forged log", rules.DurableLog, func(s *story) {
+		{"a hole after a forged log", rules.DurableLog, func(s *inventedRun) {
 			s.crashes("n1")
 			s.forges("forge n1 terms=1", "n1")
 			s.start("n1")
@@ -196,7 +196,7 @@ func TestOtherViolations(t *testing.T) {
 			s.works("n1", 2)
 			s.stores("2/4 set a=1", "n1")
 		}},
-		{"copied files with a hole stay undecided", "", func(s *story) {
+		{"copied files with a hole stay undecided", "", func(s *inventedRun) {
 			s.crashes("n1")
 			s.forges("forge n1 from=raft.db", "n1")
 			s.start("n1")
@@ -204,7 +204,7 @@ func TestOtherViolations(t *testing.T) {
 			s.works("n1", 2)
 			s.stores("2/7 set a=2", "n1")
 		}},
-		{"a forged vote is that node's affair", rules.ElectionSafety, func(s *story) {
+		{"a forged vote is that node's affair", rules.ElectionSafety, func(s *inventedRun) {
 			s.votes("n1", "n3", 2, "")
 			s.leads("n3", 2)
 			s.crashes("n1")
@@ -215,7 +215,7 @@ func TestOtherViolations(t *testing.T) {
 			s.votes("n1", "n2", 2, "")
 			s.leads("n2", 2)
 		}},
-		{"a node whose vote was forged keeps its log", rules.DurableLog, func(s *story) {
+		{"a node whose vote was forged keeps its log", rules.DurableLog, func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n1")
 			s.crashes("n1")
 			s.forges("forge n1 vote=n2@2", "n1")
@@ -223,7 +223,7 @@ func TestOtherViolations(t *testing.T) {
 			s.load("n1", "1/1 configuration")
 			s.works("n1", 2)
 		}},
-		{"a refused forge changes nothing", rules.OneVote, func(s *story) {
+		{"a refused forge changes nothing", rules.OneVote, func(s *inventedRun) {
 			s.votes("n1", "n3", 2, "")
 			s.crashes("n1")
 			s.forges("forge n1 vote=none")
@@ -232,7 +232,7 @@ func TestOtherViolations(t *testing.T) {
 			s.works("n1", 2)
 			s.votes("n1", "n2", 2, "")
 		}},
-		{"a log forged beside others that know better", rules.LeaderCompleteness, func(s *story) {
+		{"a log forged beside others that know better", rules.LeaderCompleteness, func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.commits(2, "n1")
@@ -242,7 +242,7 @@ func TestOtherViolations(t *testing.T) {
 			s.works("n2", 2)
 			s.leads("n2", 3)
 		}},
-		{"all logs forged: another cluster", "", func(s *story) {
+		{"all logs forged: another cluster", "", func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.commits(2, "n1")
@@ -259,7 +259,7 @@ func TestOtherViolations(t *testing.T) {
 			s.works("n3", 2)
 			s.leads("n2", 2)
 		}},
-		{"an acknowledged write, lost below an entry that all have", rules.LogMatching + " " + rules.LeaderCompleteness + " " + rules.AcknowledgedWrite, func(s *story) {
+		{"an acknowledged write, lost below an entry that all have", rules.LogMatching + " " + rules.LeaderCompleteness + " " + rules.AcknowledgedWrite, func(s *inventedRun) {
 			s.stores("2/2 set x=old", "n3")
 			s.leads("n2", 2)
 			x := s.writes("n2", "2/2 set x=new")
@@ -271,38 +271,38 @@ func TestOtherViolations(t *testing.T) {
 			y.ok()
 			s.leads("n3", 3)
 		}},
-		{"two entries of one term and index committed", rules.LogMatching + " " + rules.StateMachineSafety, func(s *story) {
+		{"two entries of one term and index committed", rules.LogMatching + " " + rules.StateMachineSafety, func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n1")
 			s.stores("2/2 set x=2", "n2")
 			s.commits(2, "n1", "n2")
 		}},
-		{"a leader with another entry of the same term and index", rules.LogMatching + " " + rules.LeaderCompleteness, func(s *story) {
+		{"a leader with another entry of the same term and index", rules.LogMatching + " " + rules.LeaderCompleteness, func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 set x=1", "n1", "n2")
 			s.stores("2/2 set x=2", "n3")
 			s.commits(2, "n1")
 			s.leads("n3", 3)
 		}},
-		{"another entry of the same term over its own", rules.LeaderAppendOnly + " " + rules.LogMatching, func(s *story) {
+		{"another entry of the same term over its own", rules.LeaderAppendOnly + " " + rules.LogMatching, func(s *inventedRun) {
 			s.leads("n1", 2)
 			s.stores("2/2 set x=1", "n1")
 			s.stores("2/2 set x=2", "n1")
 		}},
-		{"a configuration that was overwritten", rules.StoredConfiguration, func(s *story) {
+		{"a configuration that was overwritten", rules.StoredConfiguration, func(s *inventedRun) {
 			s.stores("2/2 configuration n1 n2", "n1")
 			s.usesConfig("n1", "2: n1 n2")
 			s.nodes["n1"].entries[2].Move(catalog.EntryOverwritten)
 			s.stores("3/2 no-op", "n1")
 			s.term("n1", 3)
 		}},
-		{"a configuration that was truncated, and taken back", "", func(s *story) {
+		{"a configuration that was truncated, and taken back", "", func(s *inventedRun) {
 			s.stores("2/2 configuration n1 n2", "n1")
 			s.stores("2/3 configuration n1", "n1")
 			s.usesConfig("n1", "3: n1")
 			s.nodes["n1"].node.AttrText("config", "2: n1 n2") // at the instant of the truncation
 			s.truncates("n1", 3, 3)
 		}},
-		{"a log that began behind a snapshot", "", func(s *story) {
+		{"a log that began behind a snapshot", "", func(s *inventedRun) {
 			s.stores("2/2 set x=1", "n1")
 			s.stores("2/3 set x=2", "n1")
 			s.compacts("n1", 1, 2)
@@ -313,7 +313,7 @@ func TestOtherViolations(t *testing.T) {
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s := newStory(t, 3)
+			s := newInventedRun(t, 3)
 			c.tell(s)
 			if got := strings.Join(found(s), " "); got != c.want {
 				t.Errorf("broken: %q, want %q\n%v", got, c.want, watched(specs(), s.events).Violations())
@@ -324,7 +324,7 @@ func TestOtherViolations(t *testing.T) {
 
 // In old recordings, no event shows an installed snapshot. It may explain a gap in a log.
 func TestHolesOfOldRecordings(t *testing.T) {
-	s := newStory(t, 3)
+	s := newInventedRun(t, 3)
 	s.stores("2/2 set x=1", "n1")
 	s.compacts("n1", 1, 1)
 	s.stores("2/9 set x=3", "n2")
@@ -347,7 +347,7 @@ func TestRestoredSnapshots(t *testing.T) {
 	}{
 		{3, "cccc", ""}, {4, "", ""}, {2, "bbbb", rules.DurableLog}, {3, "dddd", rules.StateMachineSafety},
 	} {
-		s := newStory(t, 3)
+		s := newInventedRun(t, 3)
 		for i, hash := range []string{"aaaa", "bbbb", "cccc", "eeee"} {
 			if i > 0 {
 				s.stores(fmt.Sprintf("2/%d set x=%d", i+1, i), "n1", "n2")
@@ -375,7 +375,7 @@ func TestRestoredSnapshots(t *testing.T) {
 
 // A client may call a node that is still reading its log.
 func TestCallsBeforeTheLogIsRead(t *testing.T) {
-	s := newStory(t, 3)
+	s := newInventedRun(t, 3)
 	s.stores("2/2 set x=1", "n1")
 	s.crashes("n1")
 	s.start("n1")
@@ -467,7 +467,7 @@ func TestLogMatchingNamesEachNodeOnce(t *testing.T) {
 		"n1": "on n1, entry 2/3 used to follow entry 2/2, but now follows entry 3/2",
 		"n2": "n1 and n2 both have entry 2/3, but before it one has entry 2/2 and the other 3/2",
 	} {
-		s := newStory(t, 3)
+		s := newInventedRun(t, 3)
 		s.stores("2/2 set a=1", "n1", "n2")
 		s.stores("2/3 set a=2", "n1", "n2")
 		s.stores("3/2 no-op", node)

@@ -133,8 +133,8 @@ func TestServersLoseAcknowledgedWrites(t *testing.T) {
 }
 
 // joined starts a story of real servers. Only the recorded ones have files.
-func joined(t *testing.T, recorded, mentioned []string) *story {
-	s := newStory(t, 0)
+func joined(t *testing.T, recorded, mentioned []string) *inventedRun {
+	s := newInventedRun(t, 0)
 	b := s.tracker.Buffer("", 0)
 	b.Born(catalog.Join, 0, 0, "", "")
 	for _, name := range recorded {
@@ -149,7 +149,7 @@ func joined(t *testing.T, recorded, mentioned []string) *story {
 }
 
 // resumes begins a stretch of a running server.
-func (s *story) resumes(name string, role sm.State, term int64, untracked, last string) {
+func (s *inventedRun) resumes(name string, role sm.State, term int64, untracked, last string) {
 	n := s.nodes[name]
 	n.buf = s.tracker.Buffer(name, n.life)
 	n.node = n.buf.Born(catalog.Node, role, 0, name, "")
@@ -159,7 +159,7 @@ func (s *story) resumes(name string, role sm.State, term int64, untracked, last 
 	s.load(name, last)
 }
 
-func (s *story) watchJoined() *rules.Watcher {
+func (s *inventedRun) watchJoined() *rules.Watcher {
 	w := rules.NewWatcher()
 	w.AddKinds(catalog.JoinedSpecs())
 	for i := range s.events {
@@ -170,10 +170,10 @@ func (s *story) watchJoined() *rules.Watcher {
 }
 
 func TestResumedServersBreakRules(t *testing.T) {
-	for rule, play := range map[string]func(*story){
-		rules.ElectionSafety: func(s *story) { s.resumes("n2", catalog.NodeLeader, 7, "1..99", "7/100 64 B") },
-		rules.LogMatching:    func(s *story) { s.resumes("n2", catalog.NodeFollower, 7, "1..99", "7/100 128 B") },
-		rules.LeaderCompleteness: func(s *story) {
+	for rule, play := range map[string]func(*inventedRun){
+		rules.ElectionSafety: func(s *inventedRun) { s.resumes("n2", catalog.NodeLeader, 7, "1..99", "7/100 64 B") },
+		rules.LogMatching:    func(s *inventedRun) { s.resumes("n2", catalog.NodeFollower, 7, "1..99", "7/100 128 B") },
+		rules.LeaderCompleteness: func(s *inventedRun) {
 			s.commits(100, "n1")
 			s.resumes("n2", catalog.NodeLeader, 8, "1..89", "7/90 64 B")
 		},

@@ -22,18 +22,18 @@ const folder = "../../testdata/violations"
 // violation has a story that breaks a rule, and one that almost does.
 type violation struct {
 	rule          string
-	broken, close func(t *testing.T) *story
+	broken, close func(t *testing.T) *inventedRun
 	nodes         []string // that the violation names, in its order
 }
 
 var violations = []violation{
-	{rules.ElectionSafety, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.ElectionSafety, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.leads("n2", 2)
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.leads("n2", 3) // n1 has not heard of it, and leads on
 		s.follows("n1")
@@ -41,14 +41,14 @@ var violations = []violation{
 		return s
 	}, []string{"n1", "n2"}},
 
-	{rules.LeaderAppendOnly, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.LeaderAppendOnly, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1")
 		s.truncates("n1", 2, 2)
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1")
 		s.follows("n1")
@@ -58,14 +58,14 @@ var violations = []violation{
 		return s
 	}, []string{"n1"}},
 
-	{rules.LogMatching, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.LogMatching, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 set x=1", "n1", "n2")
 		s.stores("2/2 set x=2", "n3")
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 set x=1", "n1")
 		s.leads("n2", 3)
@@ -77,15 +77,15 @@ var violations = []violation{
 		return s
 	}, []string{"n1", "n3"}},
 
-	{rules.LeaderCompleteness, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.LeaderCompleteness, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.commits(2, "n1")
 		s.leads("n3", 3)
 		return s
-	}, func(t *testing.T) *story { // figure 8 of the paper: what is on a majority is not committed for that
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun { // figure 8 of the paper: what is on a majority is not committed for that
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.leads("n3", 3)
@@ -98,8 +98,8 @@ var violations = []violation{
 		return s
 	}, []string{"n1", "n3"}},
 
-	{rules.StateMachineSafety, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.StateMachineSafety, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.commits(2, "n1")
@@ -107,8 +107,8 @@ var violations = []violation{
 		s.stores("3/2 no-op", "n3")
 		s.commits(2, "n3")
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.stores("2/3 set x=1", "n1", "n2")
@@ -125,8 +125,8 @@ var violations = []violation{
 		return s
 	}, []string{"n1", "n3"}},
 
-	{rules.AcknowledgedWrite, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.AcknowledgedWrite, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		x := s.writes("n1", "2/2 set x=1")
 		s.stores("2/2 set x=1", "n2")
@@ -134,8 +134,8 @@ var violations = []violation{
 		x.ok()
 		s.truncates("n2", 2, 2)
 		return s
-	}, func(t *testing.T) *story { // a write whose client was told nothing yet
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun { // a write whose client was told nothing yet
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.writes("n1", "2/2 set x=1")
 		s.stores("2/2 set x=1", "n2")
@@ -144,8 +144,8 @@ var violations = []violation{
 		return s
 	}, []string{"n2"}},
 
-	{rules.DurableLog, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.DurableLog, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.stores("2/2 no-op", "n3")
 		s.stores("2/3 set x=1", "n3")
 		s.crashes("n3")
@@ -153,8 +153,8 @@ var violations = []violation{
 		s.load("n3", "1/1 configuration", "2/2 no-op")
 		s.works("n3", 2)
 		return s
-	}, func(t *testing.T) *story { // a truncation and a write that a crash cut off
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun { // a truncation and a write that a crash cut off
+		s := newInventedRun(t, 3)
 		s.stores("2/2 no-op", "n3")
 		s.stores("2/3 set x=1", "n3")
 		s.removes("n3", 3, 3)
@@ -170,14 +170,14 @@ var violations = []violation{
 		return s
 	}, []string{"n3"}},
 
-	{rules.CachedLastEntry, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.CachedLastEntry, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.stores("2/2 no-op", "n3")
 		s.truncates("n3", 2, 2)
 		s.believes("n3", 2, 2) // and that is the last thing that happens
 		return s
-	}, func(t *testing.T) *story { // between a truncation and the append behind it
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun { // between a truncation and the append behind it
+		s := newInventedRun(t, 3)
 		s.stores("2/2 no-op", "n3")
 		s.truncates("n3", 2, 2)
 		n := s.nodes["n3"]
@@ -194,14 +194,14 @@ var violations = []violation{
 		return s
 	}, []string{"n3"}},
 
-	{rules.OneConfiguration, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.OneConfiguration, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 configuration n1 n2 n3 n4", "n1", "n2")
 		s.stores("2/2 configuration n1 n2 n3 n5", "n3")
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 configuration n1 n2 n3 n4", "n1")
 		s.leads("n2", 3)
@@ -209,15 +209,15 @@ var violations = []violation{
 		return s
 	}, []string{"n1", "n3"}},
 
-	{rules.StoredConfiguration, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.StoredConfiguration, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1")
 		s.usesConfig("n1", "3: n1 n2") // the append failed
 		s.stores("3/3 no-op", "n1")
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 configuration n1 n2", "n1")
 		s.usesConfig("n1", "2: n1 n2")
@@ -239,8 +239,8 @@ var violations = []violation{
 		return s
 	}, []string{"n1"}},
 
-	{rules.OneVote, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.OneVote, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.votes("n3", "n1", 2, "")
 		s.crashes("n3")
 		s.start("n3")
@@ -248,8 +248,8 @@ var violations = []violation{
 		s.works("n3", 2)
 		s.votes("n3", "n2", 2, "")
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.votes("n3", "n2", 2, "pre-vote ")
 		s.votes("n3", "n1", 2, "")
 		s.votes("n3", "n1", 2, "") // the request came twice
@@ -263,15 +263,15 @@ var violations = []violation{
 		return s
 	}, []string{"n3"}},
 
-	{rules.Catalogue, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	{rules.Catalogue, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.nodes["n2"].entries[2].Move(catalog.EntryApplied)
 		s.tick()
 		return s
-	}, func(t *testing.T) *story {
-		s := newStory(t, 3)
+	}, func(t *testing.T) *inventedRun {
+		s := newInventedRun(t, 3)
 		s.leads("n1", 2)
 		s.stores("2/2 no-op", "n1", "n2")
 		s.commits(2, "n2")

@@ -236,9 +236,9 @@ func (d *digester) read(ctx context.Context, b Branch, others side) error {
 		return nil
 	}
 
-	// The cockpit has written the journal of a shelf from its events. So it has the only digest that longer branches need.
+	// The cockpit has written the journal of a disk run from its events. So it has the only digest that longer branches need.
 	isShorter := func(other Branch) bool { return other.last() < b.End.Seq }
-	if b.Shelf != nil && !slices.ContainsFunc(others.branches, isShorter) {
+	if b.DiskRun != nil && !slices.ContainsFunc(others.branches, isShorter) {
 		d.readJournal(b.Journal)
 		if _, ok := d.found[b.End.Seq]; ok {
 			return nil

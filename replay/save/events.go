@@ -12,7 +12,7 @@ import (
 func (b Branch) HasRun() bool { return b.Run.Timeline() != nil }
 
 // HasEvents reports whether a cockpit or a file has events of the branch. Otherwise only its journal can give them.
-func (b Branch) HasEvents() bool { return b.HasRun() || b.Shelf != nil || b.stored != nil }
+func (b Branch) HasEvents() bool { return b.HasRun() || b.DiskRun != nil || b.stored != nil }
 
 // SameRun reports whether two branches of a cockpit are states of one run. Missing ones are if they have the same number.
 func (b Branch) SameRun(other Branch) bool {
@@ -32,8 +32,8 @@ func (b Branch) Kinds() []sm.KindSpec {
 	switch {
 	case b.HasRun():
 		return KindsOf(b.Run.Timeline())
-	case b.Shelf != nil:
-		return b.Shelf.Kinds()
+	case b.DiskRun != nil:
+		return b.DiskRun.Kinds()
 	case b.stored != nil:
 		return b.stored.kinds
 	}
@@ -61,8 +61,8 @@ func (b Branch) inCockpit() bool { return b.HasRun() || b.Serial != 0 && b.HasEv
 func (b Branch) events(ctx context.Context, in span, do func([]sm.Event) error) error {
 	run := b.Run.Timeline()
 	switch {
-	case b.Shelf != nil:
-		return window.IgnoreEnough(b.Shelf.Events(ctx, in.after, in.last, do))
+	case b.DiskRun != nil:
+		return window.IgnoreEnough(b.DiskRun.Events(ctx, in.after, in.last, do))
 	case run == nil:
 		return b.stored.events(ctx, in, do)
 	}

@@ -55,10 +55,10 @@ type Branch struct {
 	Misfits []Misfit       `json:"misfits,omitempty"`
 	Cluster *Cluster       `json:"cluster,omitempty"` // nil if it had no running one, and in files up to 0.5.0
 
-	Run     replay.View   `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
-	Shelf   *window.Shelf `json:"-"` // its events, if a cockpit has unloaded its run
-	Journal []byte        `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
-	Serial  int64         `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
+	Run     replay.View     `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
+	DiskRun *window.DiskRun `json:"-"` // its events, if a cockpit has unloaded its run
+	Journal []byte          `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
+	Serial  int64           `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
 
 	stored  *stored // its events in a file, or nil
 	written uint64  // the number of its last event in that file, if that is after End
@@ -69,7 +69,7 @@ type Cluster struct {
 	Rules  []grammar.RuleState `json:"rules,omitempty"`
 	Breaks []breaks.State      `json:"breaks,omitempty"`
 
-	// Unreported means that the cluster was still waking. The branch can continue, but the other fields may be outdated.
+	// Unreported means that the cluster was still resuming. The branch can continue, but the other fields may be outdated.
 	Unreported bool `json:"unreported,omitempty"`
 }
 
@@ -155,7 +155,7 @@ func (b Branch) inPlaceOf(other Branch) Branch {
 // WithoutEvents returns the branch with nothing but its journal to give its events.
 func (b Branch) WithoutEvents() Branch {
 	b.Run = replay.View{}
-	b.Shelf = nil
+	b.DiskRun = nil
 	b.stored = nil
 	return b
 }

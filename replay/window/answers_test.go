@@ -269,7 +269,7 @@ stop n2 ; drop append-rpc n3>n1 answers count=3
 write n3 set x 2 ; advance 9s
 expect violation follower-catches-up and count install n1 DONE > 400`)
 
-	story := func(v replay.View) string {
+	lifetime := func(v replay.View) string {
 		var b strings.Builder
 		write := v.LastExec().Machine
 		for _, s := range latency.Path(v, write) {
@@ -281,12 +281,12 @@ expect violation follower-catches-up and count install n1 DONE > 400`)
 		return b.String()
 	}
 
-	want := story(whole.View())
+	want := lifetime(whole.View())
 	if !strings.Contains(want, "backoff for n1 (up to 3 failures)") {
 		t.Fatalf("the write has not waited for three backoffs:\n%s", want)
 	}
 	end := windowtest.Roll(t, whole, 2000, nil).Newest().View()
-	if got := story(end); got != want {
+	if got := lifetime(end); got != want {
 		t.Errorf("the last window differs:%s", golden.Difference(got, want))
 	}
 }

@@ -12,13 +12,13 @@ import (
 
 // BranchOptions are the options of Branch.
 type BranchOptions struct {
-	RollerOptions // it only shares with Branches, and without Retired, which must get every part
+	AppenderOptions // it only shares with Branches, and without Retired, which must get every part
 
 	Kinds   []sm.KindSpec       // those of the new run
 	Reached func(sm.Time) error // is told of the progress, and can end it with an error; may be nil
 }
 
-// Branch returns the roller of a new run that has the events up to a view. It shares the windows before the last savepoint, so it
+// Branch returns the appender of a new run that has the events up to a view. It shares the windows before the last savepoint, so it
 // reads about one window. A short run stays whole, so it reads all of that. The parent may grow meanwhile, and neither run
 // needs the other afterward.
 //
@@ -26,7 +26,7 @@ type BranchOptions struct {
 // ones share the past of that branch.
 //
 // Branch fails like Events, with ErrDisk, or with the error of an option.
-func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Roller, error) {
+func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Appender, error) {
 	run := RunOf(v.Timeline())
 	events := func(ctx context.Context, from, to int, do func([]sm.Event) error) error {
 		return Events(ctx, v.Timeline().At(to), from, do)
@@ -47,8 +47,8 @@ type parentRun struct {
 }
 
 // branchFrom is Branch after a number of events.
-func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptions) (*Roller, error) {
-	b := &brancher{Roller: NewRoller(opt.RollerOptions), parent: parent, fork: fork, reached: opt.Reached}
+func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptions) (*Appender, error) {
+	b := &brancher{Appender: NewAppender(opt.AppenderOptions), parent: parent, fork: fork, reached: opt.Reached}
 	if err := b.AddKinds(opt.Kinds); err != nil {
 		return nil, err
 	}
@@ -65,12 +65,12 @@ func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptio
 	}
 	b.EndInstant()
 	b.publish()
-	return b.Roller, nil
+	return b.Appender, nil
 }
 
-// brancher brings a new roller to a moment of another run.
+// brancher brings a new appender to a moment of another run.
 type brancher struct {
-	*Roller
+	*Appender
 	parent  parentRun
 	fork    int // events
 	reached func(sm.Time) error
@@ -86,7 +86,7 @@ func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) e
 	})
 }
 
-// inherit brings the roller to the last savepoint before the fork, if there is one.
+// inherit brings the appender to the last savepoint before the fork, if there is one.
 func (b *brancher) inherit(ctx context.Context) error {
 	if len(b.savepoints()) == 0 {
 		if err := b.skim(ctx); err != nil {

@@ -42,7 +42,7 @@ func (f family) check(err error) {
 }
 
 // fork returns a branch at a position, and the time of the first events that it had to read.
-func (f family) fork(parent *window.Run, position int) (_ *window.Roller, readFrom sm.Time) {
+func (f family) fork(parent *window.Run, position int) (_ *window.Appender, readFrom sm.Time) {
 	f.Helper()
 	at, err := parent.At(f.Context(), position)
 	f.check(err)
@@ -58,7 +58,7 @@ func (f family) fork(parent *window.Run, position int) (_ *window.Roller, readFr
 }
 
 // finish gives a branch the rest of a run.
-func (f family) finish(r *window.Roller, whole *replay.Timeline) *window.Run {
+func (f family) finish(r *window.Appender, whole *replay.Timeline) *window.Run {
 	f.Helper()
 	for events := range whole.View().BatchesFrom(r.Timeline().Events()) {
 		f.check(r.AppendPart(events))
@@ -70,7 +70,7 @@ func (f family) finish(r *window.Roller, whole *replay.Timeline) *window.Run {
 }
 
 func (f family) root(whole *replay.Timeline) *window.Run {
-	return windowtest.RollWith(f, whole, window.RollerOptions{Size: f.size, Branches: true})
+	return windowtest.RollWith(f, whole, window.AppenderOptions{Size: f.size, Branches: true})
 }
 
 // hashAll reads every event, unlike window.Digest.
@@ -253,7 +253,7 @@ func TestBranchesOutliveTheirRecording(t *testing.T) {
 
 		f.check(file.Close())
 		f.check(os.Truncate(path, 0))
-		for _, r := range []*window.Roller{first, second} {
+		for _, r := range []*window.Appender{first, second} {
 			differences{t, map[string]int{}}.compare("the end", want, f.contents(f.finish(r, b)))
 		}
 	}
@@ -291,10 +291,10 @@ func TestBranchesWhileTheParentGrows(t *testing.T) {
 		events = append(events, e)
 	}
 
-	parent := window.NewRoller(opt.RollerOptions)
+	parent := window.NewAppender(opt.AppenderOptions)
 	f.check(parent.AddKinds(opt.Kinds))
 	parts := slices.Collect(slices.Chunk(events, len(events)/8))
-	branches := make([]*window.Roller, len(parts))
+	branches := make([]*window.Appender, len(parts))
 	errs := make([]error, len(parts))
 	var growing sync.WaitGroup
 	for i, part := range parts {

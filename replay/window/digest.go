@@ -41,7 +41,7 @@ func (s state) digestsUpTo(position int) []sm.Digest {
 }
 
 // Digest returns the digest of a run up to a view. It only reads a few events, except for the first time in a run without
-// RollerOptions.Branches. It fails like Events.
+// AppenderOptions.Branches. It fails like Events.
 func Digest(ctx context.Context, v replay.View) (sm.Digest, error) {
 	r := RunOf(v.Timeline())
 	var h hashed

@@ -12,7 +12,7 @@
 // each node's state. Other events there have no type, and ByKind lacks their machines. Later events can be about forgotten
 // entries, so Timeline.Machine can be nil for any event.
 //
-// A [Roller] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
+// A [Appender] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
 // timeline to the next.
 //
 // A [Branch] shares the windows of its parent, which never change. It builds one timeline from a keyframe. At the last savepoint,
@@ -23,17 +23,17 @@
 //
 // A recording has no savepoints, so its first branch makes some from its windows: see skim.go.
 //
-// A recording can grow again, as the same run: see reopen.go. A [Shelf] keeps a run without any timeline.
+// A recording can grow again, as the same run: see reopen.go. A [DiskRun] keeps a run without any timeline.
 //
-// The cluster's process has a roller too, which is often far behind. With [Roller.Skip], it borrows the past from the main process.
+// The cluster's process has an appender too, which is often far behind. With [Appender.Skip], it borrows the past from the main process.
 //
 // [Open] and [OpenSource] are the only ways in which raftscope opens a run. A recording is held open as a [File], so nothing that
-// happens to its name harms the run. The [Reader] feeds a roller, unless it finds an index: the summaries and keyframes in the
+// happens to its name harms the run. The [Reader] feeds an appender, unless it finds an index: the summaries and keyframes in the
 // recording, or in the cache. Then it reads nothing until somebody asks, and [Retry] handles an index that turns out to be stale.
 //
 //   - [File.Stream] gives all events, and builds no timeline.
 //   - [Run.Load], [Run.At], [Run.AtTime] and [Run.End] give any moment.
-//   - [With] adds old machines to a moment, with their trees. [WithStory] also adds all that happened in their time.
+//   - [With] adds old machines to a moment, with their trees. [WithLifetime] also adds all that happened in their time.
 //   - [Reader.Scan] gives the whole run part by part. With an index, another processor loads the next part meanwhile.
 //   - [Events] and [Commands] give all events or commands up to a view.
 //   - [Loaded] gives only the events that a view has in memory.

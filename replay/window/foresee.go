@@ -15,7 +15,7 @@ type Border struct {
 	Unsure bool    // a keyframe there may be impossible, or so large that it makes the next window longer
 }
 
-// Forecast is what a roller would do with events that it has not got yet.
+// Forecast is what an appender would do with events that it has not got yet.
 type Forecast struct {
 	Skips    int // the position at which it would last replace its timeline
 	Replaced int // how often it would do so before that
@@ -27,8 +27,8 @@ type Forecast struct {
 	due    int
 }
 
-// Foresee follows the rules of turn without building anything. The borders must be all those from the roller's last event on.
-func (r *Roller) Foresee(borders iter.Seq[Border]) Forecast {
+// Foresee follows the rules of turn without building anything. The borders must be all those from the appender's last event on.
+func (r *Appender) Foresee(borders iter.Seq[Border]) Forecast {
 	size := r.run.size
 	first := r.now.FirstEvent()
 	due := r.due

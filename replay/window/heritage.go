@@ -28,7 +28,7 @@ type heritage struct {
 // closing is the end of a window.
 type closing struct {
 	keyframe.Point
-	due int // the next one, see Roller.due
+	due int // the next one, see Appender.due
 }
 
 // savepoint is a moment at which the state of the rules is saved. There is one in the middle of each window. The liveness rules
@@ -41,7 +41,7 @@ type savepoint struct {
 	rules    extent
 }
 
-// bequest is a roller's work on its heritage. See RollerOptions.Branches.
+// bequest is an appender's work on its heritage. See AppenderOptions.Branches.
 type bequest struct {
 	hashed     hashed
 	closes     []closing
@@ -53,11 +53,11 @@ type bequest struct {
 // never is a number of events that no run reaches.
 const never = math.MaxInt
 
-// bequeaths reports whether the roller keeps a heritage. It ends at a damaged event, where no branch can follow.
-func (r *Roller) bequeaths() bool { return r.opt.Branches && r.now.Damage().Events == 0 }
+// bequeaths reports whether the appender keeps a heritage. It ends at a damaged event, where no branch can follow.
+func (r *Appender) bequeaths() bool { return r.opt.Branches && r.now.Damage().Events == 0 }
 
 // planSavepoint is called at the beginning of each window.
-func (r *Roller) planSavepoint() {
+func (r *Appender) planSavepoint() {
 	r.bequest.due = never
 	if r.bequeaths() {
 		r.bequest.due = r.closed.Events + int(r.run.size+1)/2
@@ -65,7 +65,7 @@ func (r *Roller) planSavepoint() {
 }
 
 // noteClosing is called at the end of each window.
-func (r *Roller) noteClosing() {
+func (r *Appender) noteClosing() {
 	if r.bequeaths() {
 		r.bequest.closes = append(r.bequest.closes, closing{r.closed, r.due})
 	}
@@ -73,7 +73,7 @@ func (r *Roller) noteClosing() {
 }
 
 // addSavepoint saves the rules after the newest instant. If the disk fails, branches begin at an earlier savepoint.
-func (r *Roller) addSavepoint() {
+func (r *Appender) addSavepoint() {
 	b := &r.bequest
 	b.due = never
 	if !r.bequeaths() {
@@ -90,7 +90,7 @@ func (r *Roller) addSavepoint() {
 }
 
 // publish updates the heritage of the run.
-func (r *Roller) publish() {
+func (r *Appender) publish() {
 	if !r.bequeaths() {
 		return
 	}

@@ -36,7 +36,7 @@ func (l Lender) ask(about topic, from, to int) ([]byte, error) {
 	return l(binary.BigEndian.AppendUint64(request, uint64(to)))
 }
 
-// lentPast is what a roller knows of the events that it skips.
+// lentPast is what an appender knows of the events that it skips.
 type lentPast struct {
 	Windows  []Summary
 	Findings []keyframe.Finding
@@ -47,7 +47,7 @@ var (
 	errNoKeyframe = errors.New("the run has no keyframe at that event")
 )
 
-// Lend answers a request of Roller.Skip, or a later one of that roller, from the run of a timeline. It costs about as much as
+// Lend answers a request of Appender.Skip, or a later one of that appender, from the run of a timeline. It costs about as much as
 // Branch, and fails like that.
 func Lend(ctx context.Context, t *replay.Timeline, request []byte) ([]byte, error) {
 	if len(request) != requestBytes {
@@ -87,7 +87,7 @@ func lendKeyframe(ctx context.Context, v replay.View) ([]byte, error) {
 }
 
 // branchWithKeyframe returns a branch at a moment, and the payload of a keyframe there.
-func branchWithKeyframe(ctx context.Context, v replay.View) (*Roller, []byte, error) {
+func branchWithKeyframe(ctx context.Context, v replay.View) (*Appender, []byte, error) {
 	b, err := Branch(ctx, v, BranchOptions{Branches: true, Kinds: catalog.Specs()})
 	if err != nil {
 		return nil, nil, err
@@ -125,7 +125,7 @@ func lendStart(ctx context.Context, begins, takesOver replay.View) ([]byte, erro
 }
 
 // bareWindows returns the summaries of all events so far, with only what is needed to find old machines.
-func (r *Roller) bareWindows() []Summary {
+func (r *Appender) bareWindows() []Summary {
 	all := slices.Clone(r.run.Windows())
 	for _, w := range r.waiting {
 		all = append(all, w.summary)

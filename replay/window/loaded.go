@@ -20,7 +20,7 @@ func Loaded(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	}
 }
 
-// LoadedFrom is Loaded, but if the position is in the story of an old operation, it first yields the rest of that.
+// LoadedFrom is Loaded, but if the position is in the lifetime of an old operation, it first yields the rest of that.
 func LoadedFrom(v replay.View, from int) iter.Seq2[int, sm.Event] {
 	return func(yield func(int, sm.Event) bool) {
 		t := v.Timeline()

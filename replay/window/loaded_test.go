@@ -39,7 +39,7 @@ func TestLoadedYieldsOnlyRealEvents(t *testing.T) {
 
 func TestAForgottenPartDoesNotLoad(t *testing.T) {
 	whole := scenariotest.Lines(t, someWrites)
-	run := windowtest.RollWith(t, whole, window.RollerOptions{Size: 500, Forget: true})
+	run := windowtest.RollWith(t, whole, window.AppenderOptions{Size: 500, Forget: true})
 	if v, err := run.At(t.Context(), 100); err == nil {
 		t.Errorf("got a view at %d ns, want an error", v.Now())
 	}

@@ -63,13 +63,13 @@ const VerifiedMax = 64 << 20
 
 // roll makes the loader build the run from all of its events.
 func (r *Reader) roll(opt Options) {
-	r.roller = NewRoller(RollerOptions{Size: opt.Size, Forget: opt.Forget, Garbage: opt.Garbage})
-	r.run = r.roller.run
+	r.appender = NewAppender(AppenderOptions{Size: opt.Size, Forget: opt.Forget, Garbage: opt.Garbage})
+	r.run = r.appender.run
 	if r.file != nil {
-		r.roller.recorded = true
+		r.appender.recorded = true
 		r.run.events = &recording{File: r.file, damage: anyDamage}
 	}
-	r.Loader.Target = storing{r.roller}
+	r.Loader.Target = storing{r.appender}
 }
 
 // useIndex sets r.run if the recording or the cache has a usable index.

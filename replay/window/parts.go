@@ -19,8 +19,8 @@ func SameRun(a, b *replay.Timeline) bool { return RunOf(a) == RunOf(b) }
 // Has reports whether a view answers as the whole run does from a position on.
 func Has(v replay.View, from int) bool { return max(from, 0) >= Own(v.Timeline()) }
 
-// StoryMax is how many events may be loaded for the story of one machine.
-const StoryMax = 2 << 20
+// LifetimeMax is how many events may be loaded for the lifetime of one machine.
+const LifetimeMax = 2 << 20
 
 // LoadBetween returns a view that answers for all moments between two positions up to v. That is v if it does. Load and the next
 // functions fail with ctx's error, or if the disk does.

@@ -25,8 +25,8 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 	return with(ctx, v, false, refs)
 }
 
-// WithStory is With, but each machine also comes with all that happened in its time. Explanations need that: see story.go.
-func WithStory(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
+// WithLifetime is With, but each machine also comes with all that happened in its time. Explanations need that: see lifetime.go.
+func WithLifetime(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
 	refs = withLostRequests(v, refs)
 	v, whole, err = with(ctx, v, true, refs)
 	if err != nil || !whole {
@@ -40,7 +40,7 @@ func WithStory(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.V
 	return v, true, nil
 }
 
-func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
+func with(ctx context.Context, v replay.View, withLifetimes bool, refs []cond.Ref) (_ replay.View, whole bool, err error) {
 	first := v.Timeline().FirstEvent()
 	mayLack := func(ref cond.Ref) bool { // all that a call causes is younger
 		m := v.Find(ref)
@@ -50,7 +50,7 @@ func with(ctx context.Context, v replay.View, withStories bool, refs []cond.Ref)
 		return v, true, nil
 	}
 	p := newPins(ctx, v)
-	p.withStories = withStories
+	p.withLifetimes = withLifetimes
 	for _, ref := range refs { // also those that v has, because the new timeline can begin later
 		id, err := p.find(ref)
 		if err != nil {
@@ -101,7 +101,7 @@ type pins struct {
 	view    replay.View
 	windows []Summary
 
-	withStories bool
+	withLifetimes bool
 
 	roots  []sm.ID
 	links  map[sm.ID]direction
@@ -133,9 +133,9 @@ func newPins(ctx context.Context, v replay.View) *pins {
 	}
 }
 
-// limit returns how many pins there can be. Stories take much memory of their own.
+// limit returns how many pins there can be. Lifetimes take much memory of their own.
 func (p *pins) limit() int {
-	if p.run.frugal && p.withStories {
+	if p.run.frugal && p.withLifetimes {
 		return PinnedMax / 5
 	}
 	return PinnedMax
@@ -374,10 +374,10 @@ func (p *pins) load() (replay.View, error) {
 	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}
-	var stories []span
+	var lifetimes []span
 	err = p.addTo(&k)
-	if err == nil && p.withStories {
-		stories, err = p.storySpans(k)
+	if err == nil && p.withLifetimes {
+		lifetimes, err = p.lifetimeSpans(k)
 	}
 	if err != nil {
 		return v, err
@@ -389,8 +389,8 @@ func (p *pins) load() (replay.View, error) {
 	end := min(t.Events(), events+p.run.reach())
 	p.view = replay.View{}
 	p.graphs = nil
-	for _, of := range stories {
-		if err := p.addStory(&k, of); err != nil {
+	for _, of := range lifetimes {
+		if err := p.addLifetime(&k, of); err != nil {
 			return replay.View{}, err
 		}
 	}

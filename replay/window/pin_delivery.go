@@ -35,7 +35,7 @@ func FindDelivery(ctx context.Context, v replay.View, entry cond.Ref) (Delivery,
 	}
 
 	if d.Install != 0 {
-		d.View, _, err = WithStory(ctx, v, refs...)
+		d.View, _, err = WithLifetime(ctx, v, refs...)
 	}
 	return d, err
 }

@@ -15,16 +15,16 @@ import (
 
 // Options say how to read a run.
 type Options struct {
-	Size   int  // see RollerOptions
+	Size   int  // see AppenderOptions
 	Fresh  bool // ignore any index, and check the rules again
 	Verify bool // look for damage in all of a large recording before trusting its index. Otherwise it shows as ErrStale later
-	Forget bool // see RollerOptions. Only Scan makes sense then
-	Frugal bool // save memory: a scan does not load the next part ahead, and WithStory pins fewer machines
+	Forget bool // see AppenderOptions. Only Scan makes sense then
+	Frugal bool // save memory: a scan does not load the next part ahead, and WithLifetime pins fewer machines
 
 	Follow bool          // see load.Options. A growing recording has no use for an index
 	Kinds  []sm.KindSpec // see load.Options
 
-	Garbage func() // see RollerOptions
+	Garbage func() // see AppenderOptions
 
 	// Growth is told before a large timeline is loaded from an index, and whether that replaces another one. It may be nil.
 	Growth func(bytes int64, replaces bool)
@@ -34,11 +34,11 @@ type Options struct {
 // index. Call Read or Scan instead of the loader's Run.
 type Reader struct {
 	*load.Loader
-	run    *Run
-	file   *File   // nil for a source
-	cached *File   // the index in the cache, or nil
-	roller *Roller // nil if there is an index
-	cache  string  // where a new index belongs, or ""
+	run      *Run
+	file     *File     // nil for a source
+	cached   *File     // the index in the cache, or nil
+	appender *Appender // nil if there is an index
+	cache    string    // where a new index belongs, or ""
 
 	// Keep is called when all of a long source is read, to store it for the next time. It may be nil.
 	Keep func(ctx context.Context, end replay.View)
@@ -61,13 +61,13 @@ func (r *Reader) Close() (err error) {
 }
 
 // Indexed reports whether the run is opened by its index.
-func (r *Reader) Indexed() bool { return r.roller == nil }
+func (r *Reader) Indexed() bool { return r.appender == nil }
 
-// storing is a roller that fails if the disk does. Unlike a cluster, a reader can begin again.
-type storing struct{ *Roller }
+// storing is an appender that fails if the disk does. Unlike a cluster, a reader can begin again.
+type storing struct{ *Appender }
 
 func (s storing) AppendPart(events []sm.Event) error {
-	return cmp.Or(s.Roller.AppendPart(events), s.err)
+	return cmp.Or(s.Appender.AppendPart(events), s.err)
 }
 
 // Run returns the run. It grows while Read or Scan runs, unless there is an index.
@@ -75,7 +75,7 @@ func (r *Reader) Run() *Run { return r.run }
 
 // Read is the loader's Run. With an index, it returns at once. Otherwise it caches the index of a long recording.
 func (r *Reader) Read(ctx context.Context) error {
-	if err := r.Loader.Run(ctx); err != nil || r.roller == nil || !r.run.Long() || r.roller.opt.Forget {
+	if err := r.Loader.Run(ctx); err != nil || r.appender == nil || !r.run.Long() || r.appender.opt.Forget {
 		return err
 	}
 	if r.Keep != nil {
@@ -96,10 +96,10 @@ func (r *Reader) hasOnlyCut() bool {
 
 // Scan is Read, and calls do with the whole run, part by part. A short run has one part.
 func (r *Reader) Scan(ctx context.Context, do func(Part) error) error {
-	if r.roller == nil {
+	if r.appender == nil {
 		return cmp.Or(r.Read(ctx), r.run.Scan(ctx, 0, math.MaxInt, do))
 	}
-	r.roller.opt.Retired = do
+	r.appender.opt.Retired = do
 	if err := r.Read(ctx); err != nil {
 		return err
 	}

@@ -6,18 +6,18 @@ import (
 	"raftscope/replay"
 )
 
-// A file has no state of the rules, so its run can only grow after a roller has checked all events again. Readers need not wait
+// A file has no state of the rules, so its run can only grow after an appender has checked all events again. Readers need not wait
 // for that, and keep the same Run:
 //
 //	                 windows              newest timeline
 //	opened           1 2 3 4 in the file  none
 //	Run.Reopen       1 2 3   in the file  loaded from a keyframe
-//	Roller.TakeOver  1 2 3   in a spool   the roller's
+//	Appender.TakeOver  1 2 3   in a spool   the appender's
 //
 // To them, the last step looks like any other replacement of a timeline.
 
 // Reopen makes the run of a recording look like one that still grows. end must come from End, and nobody else may use the run yet.
-// It reports false, and does nothing, if a roller would cut the run into windows of another size.
+// It reports false, and does nothing, if an appender would cut the run into windows of another size.
 func (r *Run) Reopen(end *replay.Timeline) bool {
 	s := r.now()
 	if s.newest != nil {
@@ -36,8 +36,8 @@ func (r *Run) Reopen(end *replay.Timeline) bool {
 	return true
 }
 
-// TakeOver makes the roller append to a reopened run. The roller must come from Branch, at the end of that run.
-func (r *Roller) TakeOver(run *Run) {
+// TakeOver makes the appender append to a reopened run. The appender must come from Branch, at the end of that run.
+func (r *Appender) TakeOver(run *Run) {
 	place := r.now.Place()
 	place.Run = run
 	r.now.SetPlace(place)

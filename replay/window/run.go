@@ -20,11 +20,11 @@ var ErrStale = errors.New("this part of the recording is damaged, or the file ha
 
 // Run is a whole run. Most of it may be on disk. Any goroutine may use it, even while it grows.
 type Run struct {
-	garbage    func()                           // see RollerOptions
+	garbage    func()                           // see AppenderOptions
 	growth     func(bytes int64, replaces bool) // see Options
 	loadsAhead bool                             // see nextPart. A run that still grows has no memory to spare for that
 	frugal     bool                             // see Options
-	forgets    bool                             // see RollerOptions
+	forgets    bool                             // see AppenderOptions
 	size       size
 	reports    faultlist.Reports
 
@@ -43,7 +43,7 @@ type state struct {
 	digests  []sm.Digest // after each digestEvery events, as far as they are known
 	heritage *heritage   // may be nil
 	cluster  *grammar.Cluster
-	story    *story // the last one that was read, or nil
+	lifetime *lifetime // the last one that was read, or nil
 }
 
 // eventFile has the events of the windows on disk.
@@ -83,7 +83,7 @@ func (r *Run) change(do func(*state)) {
 	do(&r.state)
 }
 
-// Newest returns the timeline that a Roller appends to, or has appended to last. It is nil for a run that is opened by its index.
+// Newest returns the timeline that an Appender appends to, or has appended to last. It is nil for a run that is opened by its index.
 func (r *Run) Newest() *replay.Timeline { return r.now().newest }
 
 // Cluster returns the options of the cluster that adds to the run, or nil for a recording. Unlike those of its first command,

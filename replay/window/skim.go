@@ -20,7 +20,7 @@ import (
 //
 // A finding changes the rules in ways that only a timeline can repeat. So skimming ends before the first one.
 
-// errUnfit means that a roller would not have made a window as the parent has it.
+// errUnfit means that an appender would not have made a window as the parent has it.
 var errUnfit = errors.New("the window does not fit the branch")
 
 // skimmer makes a heritage from the windows of a run.
@@ -30,7 +30,7 @@ type skimmer struct {
 	store   ruleStore
 	hashed  hashed
 	digests Run // only remembers them
-	due     int // see Roller.due
+	due     int // see Appender.due
 }
 
 // skim gives the parent a heritage, as far as its windows allow that. It only changes the brancher's copy of the parent.
@@ -86,7 +86,7 @@ func (b *brancher) skimmable() []Summary {
 
 // add copies the next window, and saves the rules at its end. If it fails, the heritage ends with the window before.
 func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
-	var dueAt sm.Time // the time of the event after which a roller ends the window
+	var dueAt sm.Time // the time of the event after which an appender ends the window
 	checkAndCopy := func(write func([]sm.Event) error) error {
 		return each(func(events []sm.Event) error {
 			if i := s.due - 1 - s.hashed.events; 0 <= i && i < len(events) {

@@ -16,11 +16,11 @@ import (
 
 var errBacklog = errors.New("a backlog has made the windows longer than foreseen")
 
-// Skip brings the roller to the last replacement of a forecast, and continues as if it had got all events before Forecast.Skips.
+// Skip brings the appender to the last replacement of a forecast, and continues as if it had got all events before Forecast.Skips.
 // It only builds the run-up. Its run then reads older events from the lender, and lacks their commands and their overview.
 //
-// The run must have all events of a simulated cluster, and no options besides Size. If Skip fails, the roller is as it was.
-func (r *Roller) Skip(ctx context.Context, f Forecast, lender Lender) error {
+// The run must have all events of a simulated cluster, and no options besides Size. If Skip fails, the appender is as it was.
+func (r *Appender) Skip(ctx context.Context, f Forecast, lender Lender) error {
 	answer, err := lender.ask(aboutStart, f.begins, f.Skips)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (r *Roller) Skip(ctx context.Context, f Forecast, lender Lender) error {
 	}
 
 	files := &borrowed{lender: lender, windows: past.Windows, keyframe: bytes.Clone(payload), own: &scratch{file: new(Spool)}}
-	*r = Roller{run: r.run, opt: r.opt, bequest: r.bequest, taken: f.Skips, at: f.at, due: f.due, closed: k.Point, scratch: files.own}
+	*r = Appender{run: r.run, opt: r.opt, bequest: r.bequest, taken: f.Skips, at: f.at, due: f.due, closed: k.Point, scratch: files.own}
 	r.run.change(func(s *state) {
 		s.windows = past.Windows
 		s.events = files
@@ -91,7 +91,7 @@ func (l Lender) each(ctx context.Context, from, to int, do func([]sm.Event) erro
 	return nil
 }
 
-// borrowed has the windows of a roller that has skipped some. It asks by position, because a copy of this process has another
+// borrowed has the windows of an appender that has skipped some. It asks by position, because a copy of this process has another
 // lender.
 type borrowed struct {
 	lender   Lender

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm"
 )
 
-// Building the timeline is part of a run. It collects garbage each time that the roller replaces its timeline, and it uses the pool
-// of encoding/json for each window: see jsonpool.go. So a skip must leave the pools, and the roller's next turns, as the
+// Building the timeline is part of a run. It collects garbage each time that the appender replaces its timeline, and it uses the pool
+// of encoding/json for each window: see jsonpool.go. So a skip must leave the pools, and the appender's next turns, as the
 // skipped events would have. That is only known in advance while keyframes are small.
 
 const (
@@ -32,7 +32,7 @@ func (p *past) catchUp() error {
 	defer p.endInstant()
 
 	for {
-		first := p.roller.Timeline().FirstEvent()
+		first := p.appender.Timeline().FirstEvent()
 		until := p.skip(waiting)
 		if err := p.build(waiting, first, until); !errors.Is(err, errMaySkip) {
 			return err
@@ -45,11 +45,11 @@ func (p *past) skip(waiting *waiting) (until int) {
 	if p.lender == nil {
 		return math.MaxInt
 	}
-	f := p.roller.Foresee(waiting.outline.from(p.position))
+	f := p.appender.Foresee(waiting.outline.from(p.position))
 	if f.Replaced < replacedMin {
 		return f.Until
 	}
-	if err := p.roller.Skip(p.context(), f, p.lender); err != nil {
+	if err := p.appender.Skip(p.context(), f, p.lender); err != nil {
 		return math.MaxInt // the events are still here
 	}
 	p.position = f.Skips
@@ -68,7 +68,7 @@ func (p *past) build(waiting *waiting, first, until int) error {
 	return waiting.each(p.position, func(events []sm.Event) error {
 		p.alive()
 		err := p.appendPart(events)
-		if now := p.roller.Timeline().FirstEvent(); now != first { // the timeline before is garbage
+		if now := p.appender.Timeline().FirstEvent(); now != first { // the timeline before is garbage
 			first = now
 			p.collect()
 		}

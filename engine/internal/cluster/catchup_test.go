@@ -15,9 +15,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fanOut gives the events of a cluster to a roller like that of a session, and to a past that builds everything.
+// fanOut gives the events of a cluster to an appender like that of a session, and to a past that builds everything.
 type fanOut struct {
-	session *window.Roller
+	session *window.Appender
 	plain   *past
 }
 
@@ -27,9 +27,9 @@ func (f fanOut) Take(events []sm.Event) error {
 
 // withLender lets a new cluster skip. It returns a past with the same events that does not.
 func (w *testWorld) withLender() *past {
-	out := fanOut{window.NewRoller(window.RollerOptions{Branches: true}), newPast(func() {})}
+	out := fanOut{window.NewAppender(window.AppenderOptions{Branches: true}), newPast(func() {})}
 	out.session.AddKinds(catalog.Specs())
-	out.plain.roller.AddKinds(catalog.Specs())
+	out.plain.appender.AddKinds(catalog.Specs())
 	w.past.waiting.each(0, out.Take)
 	out.plain.waiting.enc.Flush() // each has ended a frame, and collections follow frames
 
@@ -56,7 +56,7 @@ func stateOf(t *testing.T, p *past, named cond.Ref) []any {
 	}
 
 	v := pinned.View()
-	newest := p.roller.Timeline()
+	newest := p.appender.Timeline()
 	return []any{
 		collections, last, newest.FirstEvent(), window.Own(newest), newest.Events(), v.CountBroken(""),
 		v.Saw(cond.Violation{}), v.Saw(cond.Fate{Machine: named}), v.Saw(cond.LogsEqual{}), v.LogSpan("n1"), v.LogSpan("n3"),

@@ -19,29 +19,29 @@ const pastWindow = 1 << 16
 // past has the events of a run. Building the timeline costs half as much as all of raft, and most
 // commands never read it. So events wait until somebody needs the timeline.
 type past struct {
-	roller  *window.Roller
-	waiting *waiting // nil if no events wait
-	inUse   bool     // the current command has read the timeline, so its events go there directly
-	events  int
-	alive   func() // see Options.Alive
-	collect func() // collects garbage
+	appender *window.Appender
+	waiting  *waiting // nil if no events wait
+	inUse    bool     // the current command has read the timeline, so its events go there directly
+	events   int
+	alive    func() // see Options.Alive
+	collect  func() // collects garbage
 
 	lender   window.Lender // may be nil
 	border   window.Border // after the newest event
-	position int           // of the roller
+	position int           // of the appender
 	built    int           // how many of the events before it were not skipped
 
 	named   []cond.Ref       // the machines that the command and the breakpoints ask about
-	checked *replay.Timeline // the roller's timeline, if it is known whether that has them
+	checked *replay.Timeline // the appender's timeline, if it is known whether that has them
 	pinned  *replay.Timeline // gets the same events, and has them; nil unless checked lacks some
 }
 
 func newPast(alive func()) *past {
-	opt := window.RollerOptions{Size: pastWindow}
+	opt := window.AppenderOptions{Size: pastWindow}
 	if os.Getenv(window.SizeEnv) != "" {
 		opt.Size = 0
 	}
-	return &past{roller: window.NewRoller(opt), alive: alive}
+	return &past{appender: window.NewAppender(opt), alive: alive}
 }
 
 // begin is called before each command.
@@ -87,8 +87,8 @@ func (p *past) appendPart(events []sm.Event) error {
 	p.position += len(events)
 	p.built += len(events)
 
-	err := p.roller.AppendPart(events)
-	if p.checked != p.roller.Timeline() {
+	err := p.appender.AppendPart(events)
+	if p.checked != p.appender.Timeline() {
 		p.checked, p.pinned = nil, nil
 	}
 	if p.pinned != nil {
@@ -99,7 +99,7 @@ func (p *past) appendPart(events []sm.Event) error {
 }
 
 func (p *past) endInstant() {
-	if p.roller.EndInstant(); p.pinned != nil {
+	if p.appender.EndInstant(); p.pinned != nil {
 		p.shareFindings()
 		p.pinned.EndInstant()
 	}
@@ -107,7 +107,7 @@ func (p *past) endInstant() {
 
 // reach is Timeline.Reach, after read.
 func (p *past) reach(now sm.Time) bool {
-	found := p.roller.Timeline().Reach(now)
+	found := p.appender.Timeline().Reach(now)
 	if p.pinned != nil {
 		p.shareFindings()
 		p.pinned.Reach(now)
@@ -115,14 +115,14 @@ func (p *past) reach(now sm.Time) bool {
 	return found
 }
 
-// shareFindings is needed because only the roller's timeline checks the rules.
+// shareFindings is needed because only the appender's timeline checks the rules.
 func (p *past) shareFindings() { p.pinned.Know(p.checked.Findings()) }
 
 // read returns a timeline with the newest events and the named machines. It may collect garbage, so nothing else must be able to run.
 func (p *past) read() (*replay.Timeline, error) {
 	p.inUse = true
 	err := p.catchUp()
-	t := p.roller.Timeline()
+	t := p.appender.Timeline()
 	if err == nil && p.checked == nil {
 		p.checked = t
 		err = p.pin()

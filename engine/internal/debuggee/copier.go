@@ -158,7 +158,7 @@ func (s *server) park() error {
 
 // follow tells a new copy how far its command runs. The note is a course or a limit.
 func (s *server) follow(note string) error {
-	s.look = looking{} // the checkpoint may be that of a shadow
+	s.look = looking{} // the checkpoint may be that of a rerun
 	if ok, err := s.lookAt(note); ok {
 		return err
 	}

@@ -11,6 +11,6 @@
 //   - report.go sends the status, and pulse.go a sign of life during a long instant.
 //   - wall.go has what differs on the wall clock, and app.go and exit_*.go what a user's app needs.
 //   - copier.go leaves checkpoints.
-//   - look.go answers an engine.Looker, and trap.go waits for Delve.
+//   - look.go answers an engine.StackReader, and trap.go waits for Delve.
 //   - pauses.go pauses at random, to test that real time has no effect.
 package debuggee

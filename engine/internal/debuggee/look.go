@@ -10,14 +10,14 @@ import (
 	"raftscope/internal/source"
 )
 
-// looking is the part of a debuggee that serves a Looker.
+// looking is the part of a debuggee that serves a StackReader.
 type looking struct {
 	course *protocol.Course // nil in an ordinary run
 	tracer *peek.Tracer     // nil until stacks are wanted
 	nodes  []source.Node
 }
 
-// lookAt carries out a line from a Looker. It returns false for any other line.
+// lookAt carries out a line from a StackReader. It returns false for any other line.
 func (s *server) lookAt(line string) (ok bool, err error) {
 	if line == protocol.Peek {
 		s.look.nodes = s.world.Peek()

@@ -5,7 +5,7 @@
 //   - [Labels] say which node a goroutine belongs to.
 //   - A [Crash] has the last stacks of a process, in which the main process looks for the fault of an app.
 //
-// Ordinary runs only set the labels, and read a few fields through [Inside]. The rest runs in a throwaway process: see engine.Looker.
+// Ordinary runs only set the labels, and read a few fields through [Inside]. The rest runs in a throwaway process: see engine.StackReader.
 // Only [Set] and [Expire] change raft, in the run itself, when a user asks for that.
 //
 // Fields of raft and of Go's runtime are found by their names. What a release lacks is left out.

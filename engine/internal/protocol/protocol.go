@@ -82,7 +82,7 @@ func ParseLimit(text string) (limit cluster.Moment, err error) {
 	return limit, nil
 }
 
-// Course tells the debuggee of a Looker or a Trailer how far to go.
+// Course tells the debuggee of a StackReader or a Standby how far to go.
 type Course struct {
 	Limit     cluster.Moment // of the command that is running, if any
 	Goal      cluster.Moment // a command with this limit pauses there, instead of ending

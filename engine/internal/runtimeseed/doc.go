@@ -46,7 +46,7 @@
 //
 //   - Virtual time uses testing/synctest outside of a test (engine/internal/cluster/bubble.go).
 //   - A checkpoint is a raw clone of a process with one processor (engine/internal/forkproc/fork_linux.go). The fallback is
-//     engine/trailer.go.
+//     engine/standby.go.
 //   - An app can block under a mutex because the linkname lastmoduledatap leads to the table of idle waits (idle.go).
 //     Otherwise the run ends, and names the lock.
 //   - The line at which an app exits comes from a seccomp filter on runtime.exit (engine/internal/debuggee/exit_linux.go).

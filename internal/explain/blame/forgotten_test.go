@@ -81,7 +81,7 @@ func TestReasonNamesWhatAPowerCutTook(t *testing.T) {
 			}
 
 			newest := windowtest.Roll(t, v.Timeline(), 100, nil).Newest().View().Later(v.Now())
-			loaded, _, err := window.WithStory(t.Context(), newest, last.Ref())
+			loaded, _, err := window.WithLifetime(t.Context(), newest, last.Ref())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -143,7 +143,7 @@ func TestOldRemovalKeepsItsReason(t *testing.T) {
 		newest := newestWindow(t, whole, truncation.Machine)
 
 		for _, removal := range []replay.MachineView{truncation, facts.RemovedWrites(whole, truncation)[0].Entry} {
-			loaded, _, err := window.WithStory(t.Context(), newest, removal.Ref())
+			loaded, _, err := window.WithLifetime(t.Context(), newest, removal.Ref())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -160,7 +160,7 @@ func TestLongRunGivesTheSameReasons(t *testing.T) {
 	compare := func(t *testing.T, whole replay.View, writes []*replay.Machine) {
 		newest := newestWindow(t, whole, writes[0])
 		for _, write := range writes {
-			loaded, _, err := window.WithStory(t.Context(), newest, write.Ref())
+			loaded, _, err := window.WithLifetime(t.Context(), newest, write.Ref())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -43,7 +43,7 @@ func TestCopyWithoutASync(t *testing.T) {
 	} {
 		whole := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; run until logs equal and idle\n"+c.commands+"advance 900ms").View()
 		write := whole.Exec(1)
-		loaded, _, err := window.WithStory(t.Context(), windowtest.Roll(t, whole.Timeline(), 100, nil).Newest().View(), write.Ref())
+		loaded, _, err := window.WithLifetime(t.Context(), windowtest.Roll(t, whole.Timeline(), 100, nil).Newest().View(), write.Ref())
 		if err != nil {
 			t.Fatal(err)
 		}

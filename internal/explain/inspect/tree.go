@@ -17,7 +17,7 @@ import (
 
 // Tree prints a machine's tree with the headline and the words of the cockpit.
 type Tree struct {
-	View  replay.View // in a long run, it needs the story of the root: see window.WithStory
+	View  replay.View // in a long run, it needs the lifetime of the root: see window.WithLifetime
 	Root  sm.ID
 	Entry sm.ID // if set, Root is the install that has brought this entry to a node without a copy
 	Up    bool  // causes instead of effects

@@ -38,9 +38,9 @@ func TestCulprits(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			looker := engine.NewLooker(engine.SessionOptions{})
-			defer looker.Close()
-			trace, err := c.Trace(t.Context(), looker)
+			stackReader := engine.NewStackReader(engine.SessionOptions{})
+			defer stackReader.Close()
+			trace, err := c.Trace(t.Context(), stackReader)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -58,7 +58,7 @@ func TestCulprits(t *testing.T) {
 				}
 			}
 			c.Function = "renamedInThisRelease"
-			if other, err := c.Trace(t.Context(), looker); err != nil || other.Exact || other.Line != other.Stack[0] {
+			if other, err := c.Trace(t.Context(), stackReader); err != nil || other.Exact || other.Line != other.Stack[0] {
 				t.Errorf("without the faulty code: %+v, %v", other, err)
 			}
 		})

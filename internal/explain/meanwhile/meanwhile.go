@@ -16,8 +16,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Story is what has happened to a request from outside, up to one moment.
-type Story struct {
+// Interference is what has happened to a request from outside, up to one moment.
+type Interference struct {
 	Faults    injected.List
 	Elections []replay.MachineView // those that were won, and then the newest one if the request still waits for a winner
 
@@ -27,7 +27,7 @@ type Story struct {
 }
 
 // IsEmpty reports whether nothing has interfered with the request.
-func (s *Story) IsEmpty() bool { return len(s.Faults)+len(s.Elections) == 0 }
+func (s *Interference) IsEmpty() bool { return len(s.Faults)+len(s.Elections) == 0 }
 
 // Limits, for requests that were stuck for hours.
 const (
@@ -36,8 +36,8 @@ const (
 	electionsRead = 256
 )
 
-// Of returns the story of a request with all its attempts.
-func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Story) {
+// Of returns the interference of a request with all its attempts.
+func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Interference) {
 	if reason.IsZero() {
 		return s
 	}
@@ -92,7 +92,7 @@ func hasLostItsLeader(decided replay.View, call facts.Call) bool {
 }
 
 // findElections adds the elections for later terms than the one in which the request began.
-func (s *Story) findElections(v, decided replay.View, call facts.Call) {
+func (s *Interference) findElections(v, decided replay.View, call facts.Call) {
 	first := call.Attempts[0]
 	term := facts.Before(v, first).Node(first.Node()).Term
 	if entry := v.Outcome(first.Machine).Entry; entry != nil {
@@ -119,7 +119,7 @@ func (s *Story) findElections(v, decided replay.View, call facts.Call) {
 }
 
 // followWinner sets Rival and Message.
-func (s *Story) followWinner(v replay.View, attempts []replay.MachineView) {
+func (s *Interference) followWinner(v replay.View, attempts []replay.MachineView) {
 	if len(s.Elections) == 0 {
 		return
 	}

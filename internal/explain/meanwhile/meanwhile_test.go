@@ -22,7 +22,7 @@ func run(t *testing.T, commands string) replay.View {
 	return scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands).View()
 }
 
-func TestStoryOnlyHasWhatHitTheWrite(t *testing.T) {
+func TestInterferenceOnlyHasWhatHitTheWrite(t *testing.T) {
 	const harmless = "cut n1 | n2 ; heal ; delay snapshot all by=1ms ; write n1 set x 1 ; step 2 ; "
 	const later = " ; advance 6s ; crash leader ; advance 5s"
 	for fault, elections := range map[string]int{
@@ -72,7 +72,7 @@ func TestNeighborsAreInTheOrderOfTheLog(t *testing.T) {
 }
 
 // A power cut has taken the entry, so no request of the new leader conflicts with it.
-func TestStoryHasNoRequestThatRemovedNothing(t *testing.T) {
+func TestInterferenceHasNoRequestThatRemovedNothing(t *testing.T) {
 	v := scenariotest.Breaking(t, "cluster leader=n1 seed=304\nrun until leader ; run until logs equal and idle\n"+
 		"disk n1 nosync ; disk n2 nosync ; cut n3 for=1s ; write n1 set x 1 wait ; crash n1 n2 power for=1s ; advance 5s").View()
 	reason := blame.Explain(v, v.Exec(1), nil)

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // namedEvent returns the prompt's words for a condition that has a name there, like "truncation". For others, it returns "".
@@ -13,7 +13,7 @@ func namedEvent(condition cond.Cond) string { return namedEvents()[condition.Str
 // namedEvents has those words by the condition as it prints itself, which may differ from how the prompt's table spells it.
 var namedEvents = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
-	for _, e := range habit.Events {
+	for _, e := range synonym.Events {
 		c, err := cond.Parse(1, e.Condition(), cond.Scope{})
 		if err == nil {
 			all[c.String()] = e.Doc

@@ -72,7 +72,7 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 	}
 
 	// In a long run, v only has the tree of an old write, and not what it waited for.
-	if w.Events-first.BornEvent() <= window.StoryMax {
+	if w.Events-first.BornEvent() <= window.LifetimeMax {
 		v, err = window.LoadBetween(ctx, v, first.BornEvent(), w.Events)
 	}
 	w.Waits = latency.Waits(v, v.Machine(first.ID()).Machine)
@@ -87,7 +87,7 @@ func causesOfFailure(ctx context.Context, v replay.View, attempt replay.MachineV
 		return nil, nil
 	}
 	end := max(facts.Decision(v, entry).Events(), facts.AfterInstant(v, facts.LastMove(attempt)).Events())
-	if end-attempt.BornEvent() > window.StoryMax {
+	if end-attempt.BornEvent() > window.LifetimeMax {
 		return nil, nil
 	}
 

@@ -42,13 +42,13 @@ func Whole(t testing.TB) { Tiny(t, 1<<28) }
 // Roll returns a whole run as a long one. retired may be nil.
 func Roll(t testing.TB, whole *replay.Timeline, size int, retired func(window.Part) error) *window.Run {
 	t.Helper()
-	return RollWith(t, whole, window.RollerOptions{Size: size, Retired: retired})
+	return RollWith(t, whole, window.AppenderOptions{Size: size, Retired: retired})
 }
 
 // RollWith is Roll with any options.
-func RollWith(t testing.TB, whole *replay.Timeline, opt window.RollerOptions) *window.Run {
+func RollWith(t testing.TB, whole *replay.Timeline, opt window.AppenderOptions) *window.Run {
 	t.Helper()
-	r := window.NewRoller(opt)
+	r := window.NewAppender(opt)
 	var kinds []sm.KindSpec
 	for _, k := range whole.Kinds() {
 		kinds = append(kinds, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})

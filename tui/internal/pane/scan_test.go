@@ -27,7 +27,7 @@ func (s digestSum) With(_ context.Context, p window.Part) (digestSum, error) {
 func TestScanOfABranchBeginsInTheCommonPast(t *testing.T) {
 	tier.Slow(t)
 	endOf := func(story string) replay.View {
-		opt := window.RollerOptions{Size: 2000, Branches: true}
+		opt := window.AppenderOptions{Size: 2000, Branches: true}
 		return windowtest.RollWith(t, savetest.Run(t, story).Timeline(), opt).Newest().View()
 	}
 	finish := func(scan *pane.Scan[digestSum], v replay.View) {

@@ -11,8 +11,8 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/habit"
 	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/grammar/synonym"
 	"raftscope/sm"
 )
 
@@ -97,7 +97,7 @@ func completeEscaped(line []rune, cursor int, s Scope) Completions {
 	span := LastCommand(before)
 	p := &wordPlace{s: s, line: line[:cursor], at: cursor}
 	p.readWords(span)
-	r.Usage = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, habit.Verb(p.verb)))
+	r.Usage = cmp.Or(usage(s.Parser, p.verb), usage(s.Parser, synonym.Verb(p.verb)))
 	switch {
 	case span.Comment >= 0:
 		r.Hint, r.Free = "a comment", true

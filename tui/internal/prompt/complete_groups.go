@@ -6,11 +6,11 @@ import (
 
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/habit"
+	"raftscope/replay/grammar/synonym"
 )
 
 // groups stand for several nodes. They are short forms, like a list of nodes, so the parser offers neither them nor what follows.
-var groups = []string{habit.All, habit.Followers, habit.Majority, habit.Minority}
+var groups = []string{synonym.All, synonym.Followers, synonym.Majority, synonym.Minority}
 
 func isNodeOffer(o words.Offer) bool { return o.Doc == cond.NodeDoc }
 
@@ -100,5 +100,5 @@ func (p *wordPlace) isGroup(word string) bool {
 
 // namesNodes reports whether a word stands for one or more nodes.
 func (p *wordPlace) namesNodes(word string) bool {
-	return word == habit.Leader || word == habit.Follower || p.isGroup(word) || slices.Contains(p.s.Parser.Nodes, word)
+	return word == synonym.Leader || word == synonym.Follower || p.isGroup(word) || slices.Contains(p.s.Parser.Nodes, word)
 }

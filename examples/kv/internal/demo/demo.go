@@ -29,7 +29,7 @@ func Run(ctx context.Context, args []string) error {
 	}
 	dir := flags.String("dir", "", "the `directory` for data and recordings (default: a new temporary one)")
 	details := flags.Bool("details", false, "also record keys, and how long writes wait in raft's queue")
-	var s story
+	var s script
 	tell := len(args) > 0 && args[0] == "demo"
 	if tell {
 		args = args[1:]

@@ -95,7 +95,7 @@ func (q *queue) next(run *window.Run, most int) (some []*candidate) {
 	return some
 }
 
-// fill gives the groups trees, until room bytes are used. It fails like window.WithStory.
+// fill gives the groups trees, until room bytes are used. It fails like window.WithLifetime.
 func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) error {
 	q := queue{all: s.candidates, bytes: room - frameBytes, read: readMax + b.v.Events()}
 	slices.SortStableFunc(q.all, func(x, y *candidate) int { return cmp.Compare(x.round, y.round) })

@@ -34,7 +34,7 @@ type first struct {
 	Picture picture
 }
 
-// first returns nil if there is no pick. It fails like window.WithStory.
+// first returns nil if there is no pick. It fails like window.WithLifetime.
 func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error) {
 	if pick.Operation.ID == 0 {
 		return nil, nil

@@ -125,11 +125,11 @@ func (b *builder) loadNamed(ctx context.Context, n *run) error {
 	return err
 }
 
-// loadStories gives the builder a view that can explain the trees of some machines. It fails and reports like window.WithStory.
+// loadStories gives the builder a view that can explain the trees of some machines. It fails and reports like window.WithLifetime.
 func (b *builder) loadStories(ctx context.Context, roots ...cond.Ref) (whole bool, err error) {
 	load := func(machines []cond.Ref) {
 		var v replay.View
-		v, whole, err = window.WithStory(ctx, b.leave(), machines...)
+		v, whole, err = window.WithLifetime(ctx, b.leave(), machines...)
 		b.lookAt(v)
 	}
 

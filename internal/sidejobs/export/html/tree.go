@@ -45,7 +45,7 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 	if featured {
 		events, t.Picture = b.v.Events(), b.pictureOf(root)
 	}
-	if s := report.StoryOf(b.v, root, events); len(s.Steps) > 1 { // a single step would repeat the headline
+	if s := report.CourseOf(b.v, root, events); len(s.Steps) > 1 { // a single step would repeat the headline
 		for _, step := range s.Steps {
 			step.Text = clean(step.Text)
 			t.Steps = append(t.Steps, step)

@@ -35,7 +35,7 @@ func (w *Writer) flushLate() error {
 	}
 	s := w.newSpan("links", l.at, l.at)
 	s.trace, s.parent = w.idsOf(l.cause)
-	s.id = w.story.nextID()
+	s.id = w.runTrace.nextID()
 	s.links, l.links = append(s.links, l.links...), l.links[:0]
 	return w.batcher.add(l.cause.Node, s)
 }

@@ -35,8 +35,8 @@ type Writer struct {
 	batcher  batcher
 	span     span // a buffer
 
-	story story
-	late  lateLinks
+	runTrace runTrace
+	late     lateLinks
 }
 
 // New returns a Writer that passes each batch to out. There is at least one batch, and none is empty.
@@ -46,7 +46,7 @@ func New(o Options, out func(Batch) error) *Writer {
 	w.runID = hex.EncodeToString(key[:8])
 	word := func(i int) uint64 { return binary.BigEndian.Uint64(key[8*i:]) }
 	w.machines = ids{high: word(0), low: word(1), span: word(2)}
-	w.story.ids = ids{high: word(1), low: word(0), span: word(3)}
+	w.runTrace.ids = ids{high: word(1), low: word(0), span: word(3)}
 	w.batcher = batcher{encoding: protoEncoding{}, resource: w.resource, out: out, byNode: map[string]*group{}}
 	if o.JSON {
 		w.batcher.encoding = jsonLines{}
@@ -105,7 +105,7 @@ func (w *Writer) End(e export.Ending) error {
 	if err := w.flushLate(); err != nil {
 		return err
 	}
-	if err := w.endStory(e); err != nil {
+	if err := w.endRunTrace(e); err != nil {
 		return err
 	}
 	return w.batcher.flush()

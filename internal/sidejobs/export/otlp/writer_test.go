@@ -167,7 +167,7 @@ func TestKeysAreUnique(t *testing.T) {
 	}
 }
 
-func TestStory(t *testing.T) {
+func TestRunTrace(t *testing.T) {
 	var got []string
 	for _, s := range spansOf(t, Options{Start: time.Unix(0, 100)}, []sm.Event{
 		{Type: sm.Command, At: 1}, {Type: sm.Log, At: 2}, {Type: sm.Violation, At: 3}, {Type: sm.Note, At: 4},

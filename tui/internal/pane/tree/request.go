@@ -22,7 +22,7 @@ type request struct {
 	pane.Verdict // without attempts if the root is no request
 
 	waits     []latency.WaitRow
-	story     meanwhile.Story
+	story     meanwhile.Interference
 	neighbors []meanwhile.Neighbor
 	crowded   bool // more writes overlap than those
 	isLoaded  bool // they come and go, so they stand below the request, and only get spare rows

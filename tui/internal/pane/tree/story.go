@@ -29,7 +29,7 @@ func (g *grower) beginsStory(at int) bool {
 }
 
 // linesOfStory returns the heading, the faults and the elections, or nil.
-func linesOfStory(story *meanwhile.Story, roster []string) []line {
+func linesOfStory(story *meanwhile.Interference, roster []string) []line {
 	if story.IsEmpty() {
 		return nil
 	}

@@ -16,8 +16,8 @@ import (
 // stepsMax is the largest number of steps of a page. If there are more, it has the first and the last ones.
 const stepsMax = 14
 
-// Story is what happened to a machine, with a step for each time.
-type Story struct {
+// Course is what happened to a machine, with a step for each time.
+type Course struct {
 	Steps   []Step
 	Notable bool // more happened than what every write does
 	skipped int  // steps that are left out in the middle
@@ -30,7 +30,7 @@ type Step struct {
 	Skipped int // how many steps are left out before this one
 }
 
-func (s *Story) add(at, text string) {
+func (s *Course) add(at, text string) {
 	if last := len(s.Steps) - 1; last >= 0 && s.Steps[last].At == at {
 		if !strings.Contains(s.Steps[last].Text, text) {
 			s.Steps[last].Text += " " + text
@@ -46,7 +46,7 @@ func (s *Story) add(at, text string) {
 
 // happened writes the story of a machine. If nothing happened except what every write does, it writes nothing.
 func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
-	s := StoryOf(v, m, v.Events())
+	s := CourseOf(v, m, v.Events())
 	if !s.Notable || len(s.Steps) < 2 { // a single step would repeat the title
 		return
 	}
@@ -59,9 +59,9 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 	}
 }
 
-// StoryOf returns what happened until it was decided what became of a machine. The story is empty if it would have to read more than
+// CourseOf returns what happened until it was decided what became of a machine. The course is empty if it would have to read more than
 // eventsMax events, or some that the timeline lacks.
-func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
+func CourseOf(v replay.View, m *replay.Machine, eventsMax int) (s Course) {
 	t, clock := v.Timeline(), clockOf(v, m)
 	about, first, last := subjects(v, m)
 	if last-first > eventsMax || !isLoaded(v, first, last) {

@@ -14,31 +14,31 @@ import (
 	"raftscope/sm"
 )
 
-// dormant is the Process of a branch that comes from a file, was unloaded, or has had an accident. It starts a cluster for the
-// first command, unless [Debugger.Wake] has done so.
-type dormant struct {
+// unstarted is the Process of a branch that comes from a file, was unloaded, or has had an accident. It starts a cluster for the
+// first command, unless [Debugger.ResumeCluster] has done so.
+type unstarted struct {
 	pool   *Pool
 	events *engine.Stored // nil while the branch is unread
 	number int
 	origin Origin // of the file
 	stored Report // as the branch's last process has left it
-	eager  bool   // it is for [Debugger.Wake]
+	eager  bool   // it is for [Debugger.ResumeCluster]
 	hasRun bool   // an earlier cluster of this cockpit has run for the branch
 
-	record *recording    // may be nil
-	shelf  *window.Shelf // for closing that
-	end    runEnd        // likewise
+	record  *recording      // may be nil
+	diskRun *window.DiskRun // for closing that
+	end     runEnd          // likewise
 
 	awake atomic.Pointer[cluster] // nil until it has started
 }
 
-func newDormant(pool *Pool, events *engine.Stored, b save.Branch, origin Origin) *dormant {
+func newUnstarted(pool *Pool, events *engine.Stored, b save.Branch, origin Origin) *unstarted {
 	stored := Report{At: b.End.At, Rules: b.Cluster.Rules, Breaks: b.Cluster.Breaks}
-	return &dormant{pool: pool, events: events, number: b.Number, origin: origin, stored: stored, record: pool.recording(b.Number)}
+	return &unstarted{pool: pool, events: events, number: b.Number, origin: origin, stored: stored, record: pool.recording(b.Number)}
 }
 
 // Do implements Process.
-func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
+func (d *unstarted) Do(ctx context.Context, cmd grammar.Command) Report {
 	if r, ok := d.await(ctx); !ok {
 		return r
 	}
@@ -46,8 +46,8 @@ func (d *dormant) Do(ctx context.Context, cmd grammar.Command) Report {
 }
 
 // await returns the report of its cluster, once that runs. Otherwise the report says why it does not.
-func (d *dormant) await(ctx context.Context) (r Report, ok bool) {
-	if err := d.wake(ctx); err != nil {
+func (d *unstarted) await(ctx context.Context) (r Report, ok bool) {
+	if err := d.resumeCluster(ctx); err != nil {
 		r = d.stored
 		r.Err = cmp.Or(accidentError(err), plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.explainBranch(err))))
 		r.Interrupted = ctx.Err() != nil
@@ -56,12 +56,12 @@ func (d *dormant) await(ctx context.Context) (r Report, ok bool) {
 	return d.State(), true
 }
 
-func (d *dormant) wake(ctx context.Context) error {
+func (d *unstarted) resumeCluster(ctx context.Context) error {
 	if d.awake.Load() != nil {
 		return nil
 	}
 
-	w := d.pool.waking.Load()
+	w := d.pool.resuming.Load()
 	if !w.isOf(d) {
 		d.pool.awaitCheckpoints(ctx, d.stored.At)
 		return d.start(ctx)
@@ -74,7 +74,7 @@ func (d *dormant) wake(ctx context.Context) error {
 	return d.start(ctx) // the cause may have passed, like a full disk
 }
 
-func (d *dormant) start(ctx context.Context) error {
+func (d *unstarted) start(ctx context.Context) error {
 	opt := d.pool.SessionOptions()
 	opt.Out = d.record.sink()
 	s, err := d.events.Continue(ctx, d.stored.At, opt)
@@ -91,7 +91,7 @@ func (d *dormant) start(ctx context.Context) error {
 }
 
 // State implements Process.
-func (d *dormant) State() Report {
+func (d *unstarted) State() Report {
 	if c := d.awake.Load(); c != nil {
 		return c.State()
 	}
@@ -99,7 +99,7 @@ func (d *dormant) State() Report {
 }
 
 // Now implements Process.
-func (d *dormant) Now() sm.Time {
+func (d *unstarted) Now() sm.Time {
 	if c := d.awake.Load(); c != nil {
 		return c.Now()
 	}
@@ -111,7 +111,7 @@ func clusterIn(p Process) *cluster {
 	switch p := p.(type) {
 	case *cluster:
 		return p
-	case *dormant:
+	case *unstarted:
 		return p.awake.Load()
 	}
 	return nil
@@ -119,6 +119,6 @@ func clusterIn(p Process) *cluster {
 
 // OnlyRead reports whether its events come from a recording, and no cluster has run for it.
 func (b *Branch) OnlyRead() bool {
-	d, isDormant := b.process.(*dormant)
-	return b.IsRecording() || isDormant && !d.hasRun && d.awake.Load() == nil
+	d, isUnstarted := b.process.(*unstarted)
+	return b.IsRecording() || isUnstarted && !d.hasRun && d.awake.Load() == nil
 }

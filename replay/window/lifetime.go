@@ -14,22 +14,22 @@ import (
 // A tree says what an operation has caused, but not why it took its course. That can be anything: another write on the disk, a
 // follower's backoff, an election, a line of raft's log. No link leads to these, so no list of them would be complete.
 //
-// Instead, an old operation comes with its story: all events of its time, and the keyframe before them. Say that a write began at
+// Instead, an old operation comes with its lifetime: all events of its time, and the keyframe before them. Say that a write began at
 // 3 s, that it was lost at 5 s, and that the user looks at it after an hour:
 //
 //	         3 s        5 s                                      59 min             60 min
-//	. . . . . |- story -| . . its tree, and the ends of the story's machines . . |- loaded -|
+//	. . . . . |- lifetime -| . . its tree, and the ends of the lifetime's machines . . |- loaded -|
 //	       keyframe                                                           keyframe
 
-// Limits of a story, in events. What lies beyond them is not loaded, and explanations say so.
+// Limits of a lifetime, in events. What lies beyond them is not loaded, and explanations say so.
 const (
-	storyLead  = 1 << 11 // before the operation, for the writes that stand next to it
-	storyMax   = 1 << 19 // until it is decided
-	storyTrail = 1 << 17 // after that, for late copies
+	lifetimeLead  = 1 << 11 // before the operation, for the writes that stand next to it
+	lifetimeMax   = 1 << 19 // until it is decided
+	lifetimeTrail = 1 << 17 // after that, for late copies
 )
 
-// story is an excerpt, with what the keyframe must carry for it.
-type story struct {
+// lifetime is an excerpt, with what the keyframe must carry for it.
+type lifetime struct {
 	keyframe.Excerpt
 	start, end keyframe.Point
 	asked      span
@@ -38,8 +38,8 @@ type story struct {
 // span is a range of positions.
 type span struct{ from, to int }
 
-// storySpans returns those of the roots, up to a keyframe that has the pins.
-func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
+// lifetimeSpans returns those of the roots, up to a keyframe that has the pins.
+func (p *pins) lifetimeSpans(k keyframe.Keyframe) (all []span, err error) {
 	s := p.run.now()
 	t, err := begin(s.kinds, p.withoutBacklog(k), s.findings())
 	if err != nil {
@@ -49,7 +49,7 @@ func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 	v := t.View()
 	for _, id := range slices.Compact(slices.Clone(p.roots)) {
 		root := v.Machine(id)
-		if !root.Known() { // its story can still begin before the keyframe
+		if !root.Known() { // its lifetime can still begin before the keyframe
 			root = p.view.Machine(id)
 		}
 		if !root.Known() {
@@ -57,7 +57,7 @@ func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 		}
 
 		from, to := p.spanOf(v, root)
-		isOnlyItsStart := isLongLived(root) && to-from >= storyMax // the start of a node's life explains little of it
+		isOnlyItsStart := isLongLived(root) && to-from >= lifetimeMax // the start of a node's life explains little of it
 		if from < k.Events && !isOnlyItsStart {
 			all = append(all, span{from, to})
 		}
@@ -69,7 +69,7 @@ func (p *pins) storySpans(k keyframe.Keyframe) (all []span, err error) {
 func joined(spans []span) (all []span) {
 	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	for _, s := range spans {
-		if last := len(all) - 1; last >= 0 && s.from <= all[last].to+storyTrail {
+		if last := len(all) - 1; last >= 0 && s.from <= all[last].to+lifetimeTrail {
 			all[last].to = max(all[last].to, s.to)
 		} else {
 			all = append(all, s)
@@ -78,7 +78,7 @@ func joined(spans []span) (all []span) {
 	return all
 }
 
-// AreNear reports whether the stories of machines that are born at two positions are cheaper to load together, and fit into memory then.
+// AreNear reports whether the lifetimes of machines that are born at two positions are cheaper to load together, and fit into memory then.
 func (r *Run) AreNear(a, b int) bool {
 	stretch := max(1, int(r.size)/2)
 	return !r.Long() || a/stretch == b/stretch
@@ -118,11 +118,11 @@ func firstAttempt(v replay.View, id sm.ID) sm.ID {
 	return id
 }
 
-// spanOf returns the positions of a root's story, up to a view with its tree.
+// spanOf returns the positions of a root's lifetime, up to a view with its tree.
 func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	if root.BornEvent() >= v.Events() {
 		from = min(p.view.Machine(firstAttempt(p.view, root.ID())).BornEvent(), oldestRemoved(p.view, root))
-		return from, min(from+storyMax, v.Events())
+		return from, min(from+lifetimeMax, v.Events())
 	}
 
 	first := v.Machine(firstAttempt(v, root.ID()))
@@ -131,11 +131,11 @@ func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	for attempt := first; attempt.Known(); attempt = v.RetriedAs(attempt.Machine) {
 		decided = max(decided, decisionOf(v, attempt))
 	}
-	decided = min(decided, from+storyMax)
-	if removed := oldestRemoved(v, root); decided-removed <= storyMax {
+	decided = min(decided, from+lifetimeMax)
+	if removed := oldestRemoved(v, root); decided-removed <= lifetimeMax {
 		from = min(from, removed)
 	}
-	limit := min(decided+storyTrail, v.Events())
+	limit := min(decided+lifetimeTrail, v.Events())
 
 	to = decided
 	then := v.Timeline().At(limit)
@@ -145,10 +145,10 @@ func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 			to = max(to, afterLastEvent(m), synced)
 		}
 	}
-	return from, min(to+storyLead, limit)
+	return from, min(to+lifetimeLead, limit)
 }
 
-// oldestRemoved returns where the story of a truncation begins: at the birth of the first entry that it removes. For other
+// oldestRemoved returns where the lifetime of a truncation begins: at the birth of the first entry that it removes. For other
 // machines, that is their own birth.
 func oldestRemoved(v replay.View, m replay.MachineView) int {
 	oldest := m.BornEvent()
@@ -189,37 +189,37 @@ func afterLastEvent(m replay.MachineView) int {
 	return int(events[len(events)-1]) + 1
 }
 
-// readStory returns the story of a span, with its lead. The run remembers the last one, because each step of a cluster needs it again.
-func (p *pins) readStory(asked span) (*story, error) {
+// readLifetime returns the lifetime of a span, with its lead. The run remembers the last one, because each step of a cluster needs it again.
+func (p *pins) readLifetime(asked span) (*lifetime, error) {
 	s := p.run.now()
-	if s.story != nil && s.story.asked == asked {
-		return s.story, nil
+	if s.lifetime != nil && s.lifetime.asked == asked {
+		return s.lifetime, nil
 	}
 
 	t, err := p.loadUpTo(asked.from)
 	if err != nil {
 		return nil, err
 	}
-	found := &story{start: t.View().Point(), asked: asked}
+	found := &lifetime{start: t.View().Point(), asked: asked}
 	found.Excerpt, err = t.Excerpt(func() error { return p.run.extend(p.ctx, t, asked.to) })
 	if err != nil {
 		return nil, err
 	}
 
 	found.end = t.View().Point()
-	p.run.change(func(s *state) { s.story = found })
+	p.run.change(func(s *state) { s.lifetime = found })
 	return found, nil
 }
 
-// loadUpTo returns a timeline that ends about storyLead events before a position, between two instants.
+// loadUpTo returns a timeline that ends about lifetimeLead events before a position, between two instants.
 func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
 	s := p.run.now()
-	for end := max(0, position-storyLead); ; {
+	for end := max(0, position-lifetimeLead); ; {
 		k, err := s.keyframeBefore(s.windowAt(end))
 		if err != nil {
 			return nil, err
 		}
-		if end == 0 { // the story has the run's first instant too, in which the nodes start
+		if end == 0 { // the lifetime has the run's first instant too, in which the nodes start
 			return p.run.beginAt(k, 0)
 		}
 
@@ -232,27 +232,27 @@ func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
 	}
 }
 
-// addStory makes a keyframe carry a story. A machine that only the story has also needs its later events, or it would never end.
-func (p *pins) addStory(k *keyframe.Keyframe, of span) error {
-	s, err := p.readStory(of)
+// addLifetime makes a keyframe carry a lifetime. A machine that only the lifetime has also needs its later events, or it would never end.
+func (p *pins) addLifetime(k *keyframe.Keyframe, of span) error {
+	s, err := p.readLifetime(of)
 	if err != nil {
 		return err
 	}
 
 	hasEnd := bornIn(k.Carried)
-	inStory := bornIn(s.Past)
+	inLifetime := bornIn(s.Past)
 	for id := s.start.Machine + 1; id <= s.end.Machine; id++ {
-		inStory[id] = true
+		inLifetime[id] = true
 	}
 
 	var unended []sm.ID
-	for id := range inStory {
+	for id := range inLifetime {
 		if !hasEnd[id] {
 			unended = append(unended, id)
 		}
 	}
 
-	isKnown := func(id sm.ID) bool { return id == 0 || inStory[id] || hasEnd[id] }
+	isKnown := func(id sm.ID) bool { return id == 0 || inLifetime[id] || hasEnd[id] }
 	isWanted := func(e *sm.Event) bool {
 		if e.Seq <= s.start.Seq {
 			return false
@@ -260,10 +260,10 @@ func (p *pins) addStory(k *keyframe.Keyframe, of span) error {
 		if e.Seq <= s.end.Seq {
 			return isKnown(e.Machine) && isKnown(e.Other)
 		}
-		return inStory[e.Machine] && !hasEnd[e.Machine] && isKnown(e.Other)
+		return inLifetime[e.Machine] && !hasEnd[e.Machine] && isKnown(e.Other)
 	}
 
-	p.run.noteGrowth(len(k.Carried)+s.To-s.From, true) // the timeline of readStory is garbage
+	p.run.noteGrowth(len(k.Carried)+s.To-s.From, true) // the timeline of readLifetime is garbage
 	k.Carried = slices.Grow(k.Carried, len(s.Past)+s.To-s.From+len(unended))
 	k.Carried = append(k.Carried, s.Past...)
 	for n := range p.windows {

@@ -23,19 +23,19 @@ const testLag = 300
 // trailed is a user without checkpoints, on a run under load.
 type trailed struct {
 	*testing.T
-	trailer *Trailer
+	standby *Standby
 	branch  *Session
 	action  Moment
 }
 
-func newTestTrailer(opt SessionOptions) *Trailer {
-	trailer := NewTrailer(opt)
-	trailer.lag = testLag
-	trailer.room = func() int64 { return math.MaxInt64 }
-	return trailer
+func newTestStandby(opt SessionOptions) *Standby {
+	standby := NewStandby(opt)
+	standby.lag = testLag
+	standby.room = func() int64 { return math.MaxInt64 }
+	return standby
 }
 
-// startTrailed returns a user whose trailer has not started. At the end, no process may have left its files.
+// startTrailed returns a user whose standby has not started. At the end, no process may have left its files.
 func startTrailed(t *testing.T, seed int) *trailed {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
@@ -46,19 +46,19 @@ func startTrailed(t *testing.T, seed int) *trailed {
 	}
 	t.Setenv(datadir.Env, dir)
 
-	u := &trailed{T: t, trailer: newTestTrailer(SessionOptions{})}
+	u := &trailed{T: t, standby: newTestStandby(SessionOptions{})}
 	t.Cleanup(func() {
-		u.trailer.Close()
+		u.standby.Close()
 		if err := os.Remove(dir); err != nil {
 			t.Error(err)
 		}
 	})
-	u.branch = start(t, fmt.Sprint("cluster leader=n1 seed=", seed), u.trailer.opt)
+	u.branch = start(t, fmt.Sprint("cluster leader=n1 seed=", seed), u.standby.opt)
 	do(t, u.branch, "run until leader ; client rate=20 set=1 ; advance 2s")
 	return u
 }
 
-func (u *trailed) follow() { u.trailer.Follow(presentOf(u.branch), u.beforeAction()) }
+func (u *trailed) follow() { u.standby.Follow(presentOf(u.branch), u.beforeAction()) }
 
 func (u *trailed) beforeAction() replay.View {
 	return u.branch.Timeline().At(u.action.Events).Later(u.action.At)
@@ -71,18 +71,18 @@ func (u *trailed) act(line string) {
 }
 
 // rest returns the follower once it has caught up, or nil if there is none.
-func (u *trailed) rest() *follower {
+func (u *trailed) rest() *standbyProcess {
 	u.follow()
-	return settled(u.trailer)
+	return settled(u.standby)
 }
 
-func settled(t *Trailer) *follower {
+func settled(t *Standby) *standbyProcess {
 	t.awaitTurn(context.Background())
 	defer t.endTurn()
 	for arrived := t.serveRequest(); arrived != nil; arrived = t.serveRequest() {
 		<-arrived
 	}
-	return t.follower
+	return t.process
 }
 
 func (u *trailed) journal(at replay.View) *Journal {
@@ -106,7 +106,7 @@ func (u *trailed) fork(at replay.View) (repeated int) {
 		return s
 	}
 
-	u.branch = resume(u.trailer.opt)
+	u.branch = resume(u.standby.opt)
 	u.action = Moment{}
 	if got, want := outcomeOf(u.branch), outcomeOf(resume(SessionOptions{})); got != want {
 		u.Fatalf("from %+v: got %+v, want %+v", endOf(at), got, want)
@@ -121,7 +121,7 @@ func (u *trailed) forkQuickly(at replay.View) {
 	}
 }
 
-func TestTrailerServesEachUndo(t *testing.T) {
+func TestStandbyServesEachUndo(t *testing.T) {
 	tier.SlowSweep(t)
 	waits := []string{
 		"advance 40ms", "advance 40ms ; advance 40ms", "advance 700ms", "step 40", "write leader set x 1 wait",
@@ -154,7 +154,7 @@ func TestTrailerServesEachUndo(t *testing.T) {
 	}
 }
 
-func TestTrailerPausesInsideAnyCommand(t *testing.T) {
+func TestStandbyPausesInsideAnyCommand(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	from := u.branch.Timeline().Events()
@@ -162,15 +162,15 @@ func TestTrailerPausesInsideAnyCommand(t *testing.T) {
 	do(t, u.branch, "step 200 ; write leader set x 1 wait ; crash n1 ; run until leader ; advance 300ms")
 
 	for run := u.branch.Timeline(); from < run.Events(); from += testLag / 2 {
-		u.trailer.Follow(run.At(from), run.At(0))
-		if settled(u.trailer) != first {
+		u.standby.Follow(run.At(from), run.At(0))
+		if settled(u.standby) != first {
 			t.Fatalf("the process was replaced: %v", first.err)
 		}
 	}
 	u.forkQuickly(presentOf(u.branch))
 }
 
-func TestTrailerLeavesAnOldAction(t *testing.T) {
+func TestStandbyLeavesAnOldAction(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	u.act("cut n2 | n3 ; advance 400ms")
@@ -183,7 +183,7 @@ func TestTrailerLeavesAnOldAction(t *testing.T) {
 	u.forkQuickly(presentOf(u.branch))
 }
 
-func TestTrailerFollowsAnIdleCluster(t *testing.T) {
+func TestStandbyFollowsAnIdleCluster(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	do(t, u.branch, "client stop ; advance 20s")
@@ -193,7 +193,7 @@ func TestTrailerFollowsAnIdleCluster(t *testing.T) {
 	u.forkQuickly(presentOf(u.branch))
 }
 
-func TestTrailerChangesBranches(t *testing.T) {
+func TestStandbyChangesBranches(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	parent := u.branch
@@ -210,11 +210,11 @@ func TestTrailerChangesBranches(t *testing.T) {
 
 	u.branch = parent
 	do(t, parent, "crash n3 ; advance 3s")
-	if u.trailer.serves(t.Context(), presentOf(parent)) {
+	if u.standby.serves(t.Context(), presentOf(parent)) {
 		t.Error("it offers the process of another branch")
 	}
 	u.rest()
-	if alive(first.shadow.session.process.Pid) {
+	if alive(first.rerun.session.process.Pid) {
 		t.Error("there are two trailing processes")
 	}
 
@@ -229,25 +229,25 @@ func TestTrailerChangesBranches(t *testing.T) {
 	}
 }
 
-func TestTrailerIsOnlyUsedUpByABranch(t *testing.T) {
+func TestStandbyIsOnlyUsedUpByABranch(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	parent := u.branch
 	u.rest()
 
-	l := NewLooker(u.trailer.opt)
+	l := NewStackReader(u.standby.opt)
 	defer l.Close()
 	nodeAt(t, l, presentOf(parent), "n1")
 
 	guess := u.journal(presentOf(parent))
 	guess.isGuess = true
-	if u.trailer.take(t.Context(), guess) != nil {
+	if u.standby.take(t.Context(), guess) != nil {
 		t.Fatal("a guess has taken it")
 	}
 
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := Resume(ctx, u.journal(presentOf(parent)), u.trailer.opt); !errors.Is(err, context.Canceled) {
+	if _, err := Resume(ctx, u.journal(presentOf(parent)), u.standby.opt); !errors.Is(err, context.Canceled) {
 		t.Errorf("when canceled: %v", err)
 	}
 
@@ -256,32 +256,32 @@ func TestTrailerIsOnlyUsedUpByABranch(t *testing.T) {
 }
 
 // The brake holds for longer than the test may take, so this hangs if it still affects the process.
-func TestTrailerHurriesForABranch(t *testing.T) {
+func TestStandbyHurriesForABranch(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
 	f := u.rest()
-	u.trailer.brake.until.Store(new(time.Now().Add(24 * time.Hour)))
+	u.standby.brake.until.Store(new(time.Now().Add(24 * time.Hour)))
 
 	do(t, u.branch, "advance 1s")
 	u.follow()
-	u.trailer.awaitTurn(t.Context())
-	u.trailer.serveRequest()
-	u.trailer.endTurn()
+	u.standby.awaitTurn(t.Context())
+	u.standby.serveRequest()
+	u.standby.endTurn()
 
 	u.fork(presentOf(u.branch))
-	if u.branch != f.shadow.session {
+	if u.branch != f.rerun.session {
 		t.Error("the branch has another process")
 	}
 }
 
-func TestTrailerDies(t *testing.T) {
+func TestStandbyDies(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
-	u.rest().shadow.session.Kill()
+	u.rest().rerun.session.Kill()
 	u.fork(presentOf(u.branch))
 
 	for range failuresMax {
-		u.rest().shadow.session.Kill()
+		u.rest().rerun.session.Kill()
 		do(t, u.branch, "advance 200ms")
 	}
 	if u.rest() != nil {
@@ -293,27 +293,27 @@ func TestTrailerDies(t *testing.T) {
 	u.forkQuickly(presentOf(u.branch))
 }
 
-func TestTrailerLeavesMemoryToTheRun(t *testing.T) {
+func TestStandbyLeavesMemoryToTheRun(t *testing.T) {
 	tier.Slow(t)
 	u := startTrailed(t, 1)
-	for _, room := range []int64{trailerRoom, trailerRoom - 1, trailerRoom} {
-		u.trailer.awaitTurn(t.Context())
-		u.trailer.room = func() int64 { return room }
-		u.trailer.endTurn()
+	for _, room := range []int64{standbyRoom, standbyRoom - 1, standbyRoom} {
+		u.standby.awaitTurn(t.Context())
+		u.standby.room = func() int64 { return room }
+		u.standby.endTurn()
 
 		do(t, u.branch, "advance 200ms")
-		if runs := u.rest() != nil; runs != (room == trailerRoom) {
+		if runs := u.rest() != nil; runs != (room == standbyRoom) {
 			t.Errorf("with %d bytes, it runs: %t", room, runs)
 		}
 	}
 }
 
-func TestTrailerOnlyRunsWithoutCheckpoints(t *testing.T) {
+func TestStandbyOnlyRunsWithoutCheckpoints(t *testing.T) {
 	u := startTrailed(t, 1)
 	for setting, want := range map[string]bool{"": !CanCheckpoint, "off": true} {
 		t.Setenv("RAFTSCOPE_CHECKPOINTS", setting)
-		u.trailer.Close()
-		u.trailer = newTestTrailer(SessionOptions{Checkpoints: NewCheckpoints()})
+		u.standby.Close()
+		u.standby = newTestStandby(SessionOptions{Checkpoints: NewCheckpoints()})
 		if runs := u.rest() != nil; runs != want {
 			t.Errorf("with %q, it runs: %t", setting, runs)
 		}

@@ -15,19 +15,19 @@ import (
 	"raftscope/sm"
 )
 
-// A cluster takes about as long to repeat a run as it took to make it. So a resumed run opens with a dormant process, which wakes
+// A cluster takes about as long to repeat a run as it took to make it. So a resumed run opens with an unstarted process, which resumes
 // in the background. Meanwhile:
 //
 //	look, note, break, save, switch   need no cluster
-//	step, write                       wait for it. If the user interrupts them, it keeps waking
+//	step, write                       wait for it. If the user interrupts them, it keeps resuming
 //	undo, act in the past             wait for its checkpoints, if these will help
-//	drop the branch, quit             end the waking
+//	drop the branch, quit             end the resuming
 //
 // If the commands give other events, the branch becomes a recording.
 
-// waking is a dormant process that starts its cluster in the background. A pool has at most one.
-type waking struct {
-	of     *dormant
+// resuming is an unstarted process that starts its cluster in the background. A pool has at most one.
+type resuming struct {
+	of     *unstarted
 	meter  progress.Meter
 	cancel context.CancelFunc
 
@@ -35,14 +35,14 @@ type waking struct {
 	err  error // valid once done is closed
 }
 
-// Dormant returns a process for the recorded branch, whose journal is j, and runs nothing. It returns nil if the cluster should
+// Unstarted returns a process for the recorded branch, whose journal is j, and runs nothing. It returns nil if the cluster should
 // start before the investigation opens:
 //
 //   - The run is so short that repeating it only takes a moment, or the user records it again.
 //   - Its commands set breakpoints, and no live cockpit has saved the file. Only the cluster can list them then.
 //   - The file is damaged, or the cache has no room for a private copy. Without that copy, overwriting the file would lose branches.
 //   - The file has no usable index, windows of another size, or other kinds of machines than this build.
-func (r *Restoration) Dormant(pool *Pool, j *engine.Journal) Process {
+func (r *Restoration) Unstarted(pool *Pool, j *engine.Journal) Process {
 	setsBreakpoints := slices.ContainsFunc(j.Lines, func(l engine.Line) bool { return grammar.AboutBreakpoints(l.Command) })
 	lacksBreakpoints := setsBreakpoints && !listsAllBreakpoints(r.Investigation)
 	if r.file == nil || window.AreFew(r.file.Last()) || lacksBreakpoints || pool.opt.Record.Path != "" {
@@ -60,20 +60,20 @@ func (r *Restoration) Dormant(pool *Pool, j *engine.Journal) Process {
 	}
 
 	pool.opt.Origin = Origin(r.file.Header) // nothing has shown yet that this build repeats the run
-	return &dormant{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}, eager: true}
+	return &unstarted{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}, eager: true}
 }
 
 // HasReport reports whether Report has the rules and breakpoints of the branch's cluster. Those in a file do not count for the
 // recorded branch, because a command may have been running.
 func (b *Branch) HasReport() bool { return !b.IsRecording() && !b.unreported }
 
-// awaitsWaking reports whether it has the process from [Restoration.Dormant], and no report from that.
-func (b *Branch) awaitsWaking() bool {
-	p, isDormant := b.process.(*dormant)
-	return isDormant && p.eager && b.unreported
+// awaitsResuming reports whether it has the process from [Restoration.Unstarted], and no report from that.
+func (b *Branch) awaitsResuming() bool {
+	p, isUnstarted := b.process.(*unstarted)
+	return isUnstarted && p.eager && b.unreported
 }
 
-// takeFirstReport takes the report of a cluster that has woken, if the branch has none yet.
+// takeFirstReport takes the report of a cluster that has resumed, if the branch has none yet.
 func (b *Branch) takeFirstReport() {
 	if c := clusterIn(b.process); b.unreported && c != nil {
 		b.report = c.State()
@@ -81,24 +81,24 @@ func (b *Branch) takeFirstReport() {
 	}
 }
 
-// Wake starts the cluster of the process from [Restoration.Dormant] in the background. Call it once, before any command. The task
+// ResumeCluster starts the cluster of the process from [Restoration.Unstarted] in the background. Call it once, before any command. The task
 // only waits for that, so it may run next to others. It is nil if there is no such process.
-func (d *Debugger) Wake() Task {
-	i := slices.IndexFunc(d.branches, (*Branch).awaitsWaking)
+func (d *Debugger) ResumeCluster() Task {
+	i := slices.IndexFunc(d.branches, (*Branch).awaitsResuming)
 	if i < 0 {
 		return nil
 	}
 
 	b := d.branches[i]
-	w := d.pool.startWaking(b.process.(*dormant))
+	w := d.pool.startResuming(b.process.(*unstarted))
 	return func(ctx context.Context) Commit {
 		err := w.await(ctx)
-		return func(bool) (string, error) { return d.woken(b, w.of.origin, err) }
+		return func(bool) (string, error) { return d.resumed(b, w.of.origin, err) }
 	}
 }
 
-// woken is the commit of Wake.
-func (d *Debugger) woken(b *Branch, from Origin, err error) (said string, _ error) {
+// resumed is the commit of ResumeCluster.
+func (d *Debugger) resumed(b *Branch, from Origin, err error) (said string, _ error) {
 	if errors.Is(err, context.Canceled) || !slices.Contains(d.branches, b) {
 		return "", nil
 	}
@@ -121,23 +121,23 @@ func (d *Debugger) woken(b *Branch, from Origin, err error) (said string, _ erro
 	return from.Repeated(), nil
 }
 
-// Waking returns how far the cluster from Wake is. ok is false if none is waking.
-func (d *Debugger) Waking() (percent int, ok bool) {
+// Resuming returns how far the cluster from ResumeCluster is. ok is false if none is resuming.
+func (d *Debugger) Resuming() (percent int, ok bool) {
 	if d.pool == nil {
 		return 0, false
 	}
 
-	w := d.pool.waking.Load()
+	w := d.pool.resuming.Load()
 	if w == nil || w.isOver() {
 		return 0, false
 	}
 	return w.percent(), true
 }
 
-func (p *Pool) startWaking(d *dormant) *waking {
+func (p *Pool) startResuming(d *unstarted) *resuming {
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &waking{of: d, cancel: cancel, done: make(chan struct{})}
-	p.waking.Store(w)
+	w := &resuming{of: d, cancel: cancel, done: make(chan struct{})}
+	p.resuming.Store(w)
 
 	go crash.Guard(func() {
 		err := d.start(progress.With(ctx, &w.meter))
@@ -153,7 +153,7 @@ func (p *Pool) startWaking(d *dormant) *waking {
 	return w
 }
 
-// putBehind keeps a cluster that has woken by itself from counting as the one that the user has used last. c may be nil.
+// putBehind keeps a cluster that has resumed by itself from counting as the one that the user has used last. c may be nil.
 func (p *Pool) putBehind(c *cluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -162,28 +162,28 @@ func (p *Pool) putBehind(c *cluster) {
 	}
 }
 
-// stopWaking ends the waking, and waits for that.
-func (p *Pool) stopWaking() {
-	if w := p.waking.Load(); w != nil {
+// stopResuming ends the resuming, and waits for that.
+func (p *Pool) stopResuming() {
+	if w := p.resuming.Load(); w != nil {
 		w.cancel()
 		<-w.done
 	}
 }
 
-// WakeError returns why the cluster from Wake has not started. It is nil while that is still waking, and if the user or an
+// ResumeError returns why the cluster from ResumeCluster has not started. It is nil while that is still resuming, and if the user or an
 // accident has ended it.
-func (p *Pool) WakeError() error {
-	w := p.waking.Load()
+func (p *Pool) ResumeError() error {
+	w := p.resuming.Load()
 	if w == nil || !w.isOver() || clusterIn(w.of) != nil || errors.Is(w.err, context.Canceled) || isAccident(w.err) {
 		return nil
 	}
 	return w.of.origin.ExplainResume(w.err, p.opt.Resume)
 }
 
-// awaitCheckpoints waits for the waking, or until ctx ends, unless a second cluster would reach a time sooner.
+// awaitCheckpoints waits for the resuming, or until ctx ends, unless a second cluster would reach a time sooner.
 func (p *Pool) awaitCheckpoints(ctx context.Context, at sm.Time) {
-	w := p.waking.Load()
-	if w == nil || p.trailer.Needed() {
+	w := p.resuming.Load()
+	if w == nil || p.standby.Needed() {
 		return
 	}
 
@@ -192,10 +192,10 @@ func (p *Pool) awaitCheckpoints(ctx context.Context, at sm.Time) {
 	}
 }
 
-// isOf reports whether w wakes a process. w may be nil.
-func (w *waking) isOf(p Process) bool { return w != nil && Process(w.of) == p }
+// isOf reports whether w resumes a process. w may be nil.
+func (w *resuming) isOf(p Process) bool { return w != nil && Process(w.of) == p }
 
-func (w *waking) isOver() bool {
+func (w *resuming) isOver() bool {
 	select {
 	case <-w.done:
 		return true
@@ -204,13 +204,13 @@ func (w *waking) isOver() bool {
 	}
 }
 
-func (w *waking) percent() int {
+func (w *resuming) percent() int {
 	stage, _ := w.meter.Read()
 	return stage.Percent
 }
 
-// await returns the result of the waking, or the error of ctx. It passes the progress on.
-func (w *waking) await(ctx context.Context) error {
+// await returns the result of the resuming, or the error of ctx. It passes the progress on.
+func (w *resuming) await(ctx context.Context) error {
 	defer progress.Show(ctx, "re-executing the branch", func() float64 { return float64(w.percent()) / 100 })()
 	select {
 	case <-w.done:

@@ -15,31 +15,31 @@ import (
 )
 
 const (
-	// shadowsMax is one for the cursor, and one for the older moves of what is selected.
-	shadowsMax = 2
+	// rerunsMax is one for the cursor, and one for the older moves of what is selected.
+	rerunsMax = 2
 	// tracedBefore is how many events before a question get their stacks too, for steps back.
 	tracedBefore = 500
 	// peekedBefore is how many steps back one repetition of the whole run serves.
 	peekedBefore = 50
-	// A Looker forgets its answers when it has more than these.
+	// A StackReader forgets its answers when it has more than these.
 	sitesMax, momentsMax = 100_000, 256
 )
 
-// Looker is the source.Target for runs that can be repeated. It asks throwaway processes, and compares all of their events
+// StackReader is the source.Target for runs that can be repeated. It asks throwaway processes, and compares all of their events
 // with those of the run. So the run itself never changes, and pays nothing.
-type Looker struct {
+type StackReader struct {
 	opt    SessionOptions
 	closed context.Context
 	close  context.CancelFunc
 	turn   chan struct{} // a lock that a context can stop waiting for; guards what follows
 
 	run     *window.Run
-	shadows []*shadow // the one that was used last is at the end
+	reruns  []*rerun // the one that was used last is at the end
 	sites   map[int]site
 	moments map[cluster.Moment][]source.Node
 }
 
-var _ source.Target = (*Looker)(nil)
+var _ source.Target = (*StackReader)(nil)
 
 // site is where an event was recorded.
 type site struct {
@@ -47,15 +47,15 @@ type site struct {
 	point peek.Point
 }
 
-// NewLooker returns a Looker, which starts its first process when it is asked. The caller must close it.
-func NewLooker(opt SessionOptions) *Looker {
-	l := &Looker{opt: opt, turn: make(chan struct{}, 1)}
+// NewStackReader returns a StackReader, which starts its first process when it is asked. The caller must close it.
+func NewStackReader(opt SessionOptions) *StackReader {
+	l := &StackReader{opt: opt, turn: make(chan struct{}, 1)}
 	l.closed, l.close = context.WithCancel(context.Background())
 	return l
 }
 
 // Close ends all questions and processes.
-func (l *Looker) Close() {
+func (l *StackReader) Close() {
 	l.close()
 	l.turn <- struct{}{}
 	l.reset(nil)
@@ -63,13 +63,13 @@ func (l *Looker) Close() {
 }
 
 // Stack implements source.Target.
-func (l *Looker) Stack(ctx context.Context, in replay.View, event int) (source.Stack, error) {
+func (l *StackReader) Stack(ctx context.Context, in replay.View, event int) (source.Stack, error) {
 	s, err := l.site(ctx, in, event)
 	return s.stack, err
 }
 
 // site fails like Stack.
-func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, err error) {
+func (l *StackReader) site(ctx context.Context, in replay.View, event int) (s site, err error) {
 	if event < 0 || event >= in.Events() {
 		return s, fmt.Errorf("there is no event %d, expected 1 to %d", event+1, in.Events())
 	}
@@ -79,7 +79,7 @@ func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, e
 	t := in.Timeline()
 	err = l.ask(ctx, t.At(event+1), func(ctx context.Context) (err error) {
 		if _, known := l.sites[event]; !known && t.Event(event).Node != "" {
-			_, err = l.shadowAt(ctx, momentOf(t.At(event+1)), event)
+			_, err = l.rerunAt(ctx, momentOf(t.At(event+1)), event)
 		}
 		s = l.sites[event]
 		return err
@@ -91,7 +91,7 @@ func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, e
 }
 
 // Node implements source.Target.
-func (l *Looker) Node(ctx context.Context, at replay.View, name string) (n source.Node, err error) {
+func (l *StackReader) Node(ctx context.Context, at replay.View, name string) (n source.Node, err error) {
 	at = momentOf(at)
 	err = l.ask(ctx, at, func(ctx context.Context) error {
 		nodes, err := l.nodes(ctx, at)
@@ -114,7 +114,7 @@ func nodeAmong(running []source.Node, name string) (source.Node, error) {
 	}
 }
 
-func (l *Looker) nodes(ctx context.Context, at replay.View) ([]source.Node, error) {
+func (l *StackReader) nodes(ctx context.Context, at replay.View) ([]source.Node, error) {
 	if nodes, known := l.moments[endOf(at)]; known {
 		return nodes, nil
 	}
@@ -129,16 +129,16 @@ func (l *Looker) nodes(ctx context.Context, at replay.View) ([]source.Node, erro
 	if len(way) > 1 && ctx.Err() == nil {
 		ctx = l.closed
 	}
-	sh, err := l.shadowAt(ctx, way[0], way[0].Events())
+	sh, err := l.rerunAt(ctx, way[0], way[0].Events())
 	for i := 0; i < len(way) && err == nil; i++ {
 		err = l.peekAt(sh, way[i])
 	}
 	return l.moments[endOf(at)], err
 }
 
-// goesBack reports whether a moment is shortly before one that the user has seen, and no shadow can advance to it.
-func (l *Looker) goesBack(to cluster.Moment) bool {
-	if slices.ContainsFunc(l.shadows, func(sh *shadow) bool { return sh.near(to) }) {
+// goesBack reports whether a moment is shortly before one that the user has seen, and no rerun can advance to it.
+func (l *StackReader) goesBack(to cluster.Moment) bool {
+	if slices.ContainsFunc(l.reruns, func(sh *rerun) bool { return sh.near(to) }) {
 		return false
 	}
 	for seen := range l.moments {
@@ -161,11 +161,11 @@ func stepsUpTo(at replay.View) []replay.View {
 	return way
 }
 
-// peekAt advances the shadow that was used last to a moment, and remembers its nodes there.
-func (l *Looker) peekAt(sh *shadow, at replay.View) error {
+// peekAt advances the rerun that was used last to a moment, and remembers its nodes there.
+func (l *StackReader) peekAt(sh *rerun, at replay.View) error {
 	if sh.journal.end != endOf(momentOf(at)) {
 		if err := sh.advance(l.closed, at); err != nil {
-			l.shadows = l.shadows[:len(l.shadows)-1]
+			l.reruns = l.reruns[:len(l.reruns)-1]
 			return err
 		}
 		l.takeSites(sh)
@@ -183,7 +183,7 @@ func (l *Looker) peekAt(sh *shadow, at replay.View) error {
 }
 
 // ask runs a question about a moment when its turn has come.
-func (l *Looker) ask(ctx context.Context, at replay.View, question func(context.Context) error) error {
+func (l *StackReader) ask(ctx context.Context, at replay.View, question func(context.Context) error) error {
 	if err := Resumable(at); err != nil {
 		return fmt.Errorf("cannot look into raft: %w", err)
 	}
@@ -204,34 +204,34 @@ func (l *Looker) ask(ctx context.Context, at replay.View, question func(context.
 	return question(ctx)
 }
 
-func (l *Looker) reset(run *window.Run) {
-	for _, sh := range l.shadows {
+func (l *StackReader) reset(run *window.Run) {
+	for _, sh := range l.reruns {
 		sh.session.Close() // if its folder stays, the next run removes it
 	}
-	l.run, l.shadows, l.sites, l.moments = run, nil, map[int]site{}, map[cluster.Moment][]source.Node{}
+	l.run, l.reruns, l.sites, l.moments = run, nil, map[int]site{}, map[cluster.Moment][]source.Node{}
 }
 
-// shadowAt returns a shadow at a moment. The Looker then has the sites of the events from first up to there.
-func (l *Looker) shadowAt(ctx context.Context, at replay.View, first int) (sh *shadow, err error) {
-	// A short way is not canceled, because the next question is likely to need the shadow.
+// rerunAt returns a rerun at a moment. The StackReader then has the sites of the events from first up to there.
+func (l *StackReader) rerunAt(ctx context.Context, at replay.View, first int) (sh *rerun, err error) {
+	// A short way is not canceled, because the next question is likely to need the rerun.
 	if sh = l.takeNearest(endOf(at), first); sh == nil || sh.advance(l.closed, at) != nil {
-		if len(l.shadows) == shadowsMax {
-			l.shadows[0].session.Close()
-			l.shadows = l.shadows[1:]
+		if len(l.reruns) == rerunsMax {
+			l.reruns[0].session.Close()
+			l.reruns = l.reruns[1:]
 		}
 		t := at.Timeline()
 		before := t.AtTime(t.At(at.Events()).Now() - 1) // the last instant
-		if sh, err = newShadow(ctx, at, before.Events()-tracedBefore, l.opt); err != nil {
+		if sh, err = newRerun(ctx, at, before.Events()-tracedBefore, l.opt); err != nil {
 			return nil, err
 		}
 	}
-	l.shadows = append(l.shadows, sh)
+	l.reruns = append(l.reruns, sh)
 	l.takeSites(sh)
 	return sh, nil
 }
 
-// takeSites keeps the sites that a shadow has passed since the last call.
-func (l *Looker) takeSites(sh *shadow) {
+// takeSites keeps the sites that a rerun has passed since the last call.
+func (l *StackReader) takeSites(sh *rerun) {
 	if len(l.sites) > sitesMax {
 		clear(l.sites)
 	}
@@ -242,13 +242,13 @@ func (l *Looker) takeSites(sh *shadow) {
 	trace.Sites = nil
 }
 
-// takeNearest removes the shadow with the shortest way to a moment that passes the event first. It may return nil.
-func (l *Looker) takeNearest(to cluster.Moment, first int) (best *shadow) {
-	for _, sh := range l.shadows {
+// takeNearest removes the rerun with the shortest way to a moment that passes the event first. It may return nil.
+func (l *StackReader) takeNearest(to cluster.Moment, first int) (best *rerun) {
+	for _, sh := range l.reruns {
 		if at := sh.journal.end; sh.near(to) && at.Events <= first && (best == nil || at.At > best.journal.end.At) {
 			best = sh
 		}
 	}
-	l.shadows = slices.DeleteFunc(l.shadows, func(sh *shadow) bool { return sh == best })
+	l.reruns = slices.DeleteFunc(l.reruns, func(sh *rerun) bool { return sh == best })
 	return best
 }

@@ -1,4 +1,4 @@
-// Package habit rewords what people type from habit into raftscope's standard commands.
+// Package synonym rewords what people type from habit into raftscope's standard commands.
 //
 //	isolate the leader for 2 seconds    cut n2 | n1 n3 for=2s
 //
@@ -9,11 +9,11 @@
 //
 // # Add a synonym
 //
-// Add it to the table: synonyms in synonyms.go. Then add a line that uses it to tui/internal/prompt/testdata/habits.txt, and let
+// Add it to the table: synonyms in synonyms.go. Then add a line that uses it to tui/internal/prompt/testdata/synonyms.txt, and let
 // the test write its meaning there:
 //
-//	go test ./tui -run Habits -update
-package habit
+//	go test ./tui -run Synonyms -update
+package synonym
 
 import (
 	"cmp"

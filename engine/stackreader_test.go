@@ -18,8 +18,8 @@ import (
 	"raftscope/sm"
 )
 
-// lookedAt returns a session in which n1 leads and the lines have run, and a Looker for it.
-func lookedAt(t *testing.T, lines ...string) (*Session, *Looker) {
+// lookedAt returns a session in which n1 leads and the lines have run, and a StackReader for it.
+func lookedAt(t *testing.T, lines ...string) (*Session, *StackReader) {
 	t.Helper()
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
@@ -27,7 +27,7 @@ func lookedAt(t *testing.T, lines ...string) (*Session, *Looker) {
 	opt := SessionOptions{Checkpoints: NewCheckpoints()}
 	opt.Checkpoints.Every, opt.Checkpoints.Patience = 4*time.Millisecond, tier.Patience()
 	t.Cleanup(opt.Checkpoints.Close)
-	s, l := start(t, "cluster seed=1 leader=n1", opt), NewLooker(opt)
+	s, l := start(t, "cluster seed=1 leader=n1", opt), NewStackReader(opt)
 	t.Cleanup(l.Close)
 	do(t, s, "run until leader ; advance 300ms")
 	do(t, s, lines...)
@@ -36,7 +36,7 @@ func lookedAt(t *testing.T, lines ...string) (*Session, *Looker) {
 
 func presentOf(s *Session) replay.View { return s.Timeline().View().Later(s.Now()) }
 
-func nodeAt(t testing.TB, l *Looker, at replay.View, name string) source.Node {
+func nodeAt(t testing.TB, l *StackReader, at replay.View, name string) source.Node {
 	t.Helper()
 	n, err := l.Node(t.Context(), at, name)
 	if err != nil {
@@ -140,7 +140,7 @@ func TestLookingForwardAndBack(t *testing.T) {
 			}
 		}
 	}
-	if len(l.shadows) != 1 || l.shadows[0].peeks != len(l.moments) {
+	if len(l.reruns) != 1 || l.reruns[0].peeks != len(l.moments) {
 		t.Error("more than one process has followed the run")
 	}
 	for i := len(moments) - 1; i >= 0; i -= 5 {
@@ -158,16 +158,16 @@ func TestLookingForwardAndBack(t *testing.T) {
 func TestSteppingBackWithoutCheckpoints(t *testing.T) {
 	tier.Slow(t)
 	s, direct := lookedAt(t, "client rate=100 ; advance 200ms ; write n1 set x 1 wait ; advance 100ms")
-	l := NewLooker(SessionOptions{})
+	l := NewStackReader(SessionOptions{})
 	defer l.Close()
-	run, events, repetitions := s.Timeline(), s.Timeline().Events(), map[*shadow]bool{}
+	run, events, repetitions := s.Timeline(), s.Timeline().Events(), map[*rerun]bool{}
 	for step := range 2 * peekedBefore {
 		events, _ = run.NextVisible(events, -1)
 		if _, err := l.Stack(t.Context(), run.View(), events-1); err != nil && !errors.Is(err, source.ErrNoFrame) {
 			t.Fatal(err)
 		}
 		got := nodeAt(t, l, run.At(events), "n1")
-		for _, sh := range l.shadows {
+		for _, sh := range l.reruns {
 			repetitions[sh] = true
 		}
 		if step%25 == 24 {
@@ -182,7 +182,7 @@ func TestSteppingBackWithoutCheckpoints(t *testing.T) {
 	}
 }
 
-func TestLookerRefuses(t *testing.T) {
+func TestStackReaderRefuses(t *testing.T) {
 	s, l := lookedAt(t, "crash n2")
 	if _, err := l.Node(t.Context(), presentOf(s), "n2"); !errors.Is(err, source.ErrDown) {
 		t.Errorf("a crashed node: got %v", err)
@@ -198,7 +198,7 @@ func TestLookerRefuses(t *testing.T) {
 
 func TestGoroutinesOnTheWallClock(t *testing.T) {
 	tier.FullOnly(t)
-	s, l := start(t, "cluster nodes=1 clock=wall", SessionOptions{}), NewLooker(SessionOptions{})
+	s, l := start(t, "cluster nodes=1 clock=wall", SessionOptions{}), NewStackReader(SessionOptions{})
 	defer l.Close()
 	do(t, s, "run until leader")
 	if n, err := s.Present("n1"); err != nil || n.Goroutines[0].Job != source.JobMain || n.Variables != nil {
@@ -212,7 +212,7 @@ func TestGoroutinesOnTheWallClock(t *testing.T) {
 // BenchmarkLookBack measures a step back in the source view, without checkpoints.
 func BenchmarkLookBack(b *testing.B) {
 	eachRun(b, func(b *testing.B, play func(*testing.B, SessionOptions) *Session) {
-		s, l := play(b, SessionOptions{}), NewLooker(SessionOptions{})
+		s, l := play(b, SessionOptions{}), NewStackReader(SessionOptions{})
 		defer s.Close()
 		defer l.Close()
 		events := s.Timeline().Events()
@@ -228,7 +228,7 @@ func BenchmarkLook(b *testing.B) {
 	eachRun(b, func(b *testing.B, play func(*testing.B, SessionOptions) *Session) {
 		opt := SessionOptions{Checkpoints: NewCheckpoints()}
 		defer opt.Checkpoints.Close()
-		s, l := play(b, opt), NewLooker(opt)
+		s, l := play(b, opt), NewStackReader(opt)
 		defer s.Close()
 		defer l.Close()
 		t, rnd := s.Timeline(), rand.New(rand.NewPCG(1, 2))

@@ -15,21 +15,21 @@ import (
 )
 
 const (
-	// trailerLag is the effort between a trailer and its anchor. It takes about 0.2 s, and leaves room for some steps back.
-	trailerLag = 20_000
+	// standbyLag is the effort between a standby and its anchor. It takes about 0.2 s, and leaves room for some steps back.
+	standbyLag = 20_000
 	// An action stays the anchor while it is in the last of so many parts of the run. Waiting there for longer would make it slow to
 	// undo the next one.
 	anchorParts = 5
-	// trailerRoom is the memory that must be left for the run itself.
-	trailerRoom = 256 << 20
-	// enoughProcessors is one each for the screen, the timeline, the cluster and the trailer.
+	// standbyRoom is the memory that must be left for the run itself.
+	standbyRoom = 256 << 20
+	// enoughProcessors is one each for the screen, the timeline, the cluster and the standby.
 	enoughProcessors = 4
 )
 
-// Trailer takes the place of checkpoints where there are none. It keeps one process shortly before an anchor: the user's last action
+// Standby takes the place of checkpoints where there are none. It keeps one process shortly before an anchor: the user's last action
 // if that is recent, and otherwise the present. Resume and Stored.Continue take that process if their moment is on its way, and a new one
-// then catches up. A Trailer may be used from any goroutine.
-type Trailer struct {
+// then catches up. A Standby may be used from any goroutine.
+type Standby struct {
 	opt     SessionOptions
 	lag     int
 	room    func() int64
@@ -43,8 +43,8 @@ type Trailer struct {
 	anchor replay.View // zero once it is dealt with, because it keeps a timeline in memory
 	last   following
 
-	turn     chan struct{} // a lock that a context can stop waiting for; guards what follows
-	follower *follower     // may be nil
+	turn     chan struct{}   // a lock that a context can stop waiting for; guards what follows
+	process  *standbyProcess // may be nil
 	run      *window.Run
 	failures int // on that run
 }
@@ -61,20 +61,20 @@ func effort(v replay.View) int {
 	return v.Events() + int(v.Now()/perEvent)
 }
 
-// NewTrailer returns a trailer for the sessions with some options, which need it in their field Trailer. The caller must close it.
-func NewTrailer(opt SessionOptions) *Trailer {
-	t := &Trailer{
-		opt: opt, lag: trailerLag, room: func() int64 { return memory.Tightest(0).Room() }, brake: newBrake(),
+// NewStandby returns a standby for the sessions with some options, which need it in their field Standby. The caller must close it.
+func NewStandby(opt SessionOptions) *Standby {
+	t := &Standby{
+		opt: opt, lag: standbyLag, room: func() int64 { return memory.Tightest(0).Room() }, brake: newBrake(),
 		asked: make(chan struct{}, 1), turn: make(chan struct{}, 1),
 	}
-	t.opt.Trailer = t
+	t.opt.Standby = t
 	t.closed, t.close = context.WithCancel(context.Background())
 	t.working.Go(crash.Guard(t.work))
 	return t
 }
 
 // Close ends the process, and removes its files. It may be called more than once.
-func (t *Trailer) Close() {
+func (t *Standby) Close() {
 	t.close()
 	t.working.Wait()
 
@@ -84,11 +84,11 @@ func (t *Trailer) Close() {
 }
 
 // Needed reports whether there are no checkpoints. Otherwise Follow does nothing.
-func (t *Trailer) Needed() bool { return !t.opt.Checkpoints.wanted() }
+func (t *Standby) Needed() bool { return !t.opt.Checkpoints.wanted() }
 
 // Follow says which run the user is on, and returns at once. The time of present must be that of an event, or of a command's end.
 // action is the moment before the last action, or else the run's beginning.
-func (t *Trailer) Follow(present, action replay.View) {
+func (t *Standby) Follow(present, action replay.View) {
 	anchor := present
 	if anchorParts*(effort(present)-effort(action)) <= effort(present) {
 		anchor = action
@@ -109,14 +109,14 @@ func (t *Trailer) Follow(present, action replay.View) {
 }
 
 // Yield says that the user is typing. If processors are scarce, the process then rests for a moment.
-func (t *Trailer) Yield() {
+func (t *Standby) Yield() {
 	if runtime.GOMAXPROCS(0) < enoughProcessors {
 		t.brake.press()
 	}
 }
 
-// work steers after each request, and whenever the follower has arrived.
-func (t *Trailer) work() {
+// work steers after each request, and whenever the process has arrived.
+func (t *Standby) work() {
 	var arrived <-chan struct{}
 	for {
 		select {
@@ -134,7 +134,7 @@ func (t *Trailer) work() {
 }
 
 // serveRequest is steer for the newest anchor.
-func (t *Trailer) serveRequest() (arrived <-chan struct{}) {
+func (t *Standby) serveRequest() (arrived <-chan struct{}) {
 	t.mu.Lock()
 	anchor := t.anchor
 	t.mu.Unlock()
@@ -152,15 +152,15 @@ func (t *Trailer) serveRequest() (arrived <-chan struct{}) {
 	return arrived
 }
 
-// steer brings a follower closer to an anchor. It returns when to call it again, or nil if there is no more to do.
-func (t *Trailer) steer(anchor replay.View) (arrived <-chan struct{}) {
+// steer brings a process closer to an anchor. It returns when to call it again, or nil if there is no more to do.
+func (t *Standby) steer(anchor replay.View) (arrived <-chan struct{}) {
 	if run := window.RunOf(anchor.Timeline()); run != t.run {
 		t.run = run
 		t.failures = 0
 	}
 
-	hasRoom := t.room() >= trailerRoom
-	switch f := t.follower; {
+	hasRoom := t.room() >= standbyRoom
+	switch f := t.process; {
 	case f == nil:
 	case !hasRoom: // it counts, because the next one will probably grow as large
 		t.fail()
@@ -178,25 +178,25 @@ func (t *Trailer) steer(anchor replay.View) (arrived <-chan struct{}) {
 	if isQuickToRepeat || !hasRoom || t.failures >= failuresMax {
 		return nil
 	}
-	if t.follower == nil {
-		t.follower = newFollower(t.closed, t.opt, t.brake)
+	if t.process == nil {
+		t.process = newStandbyProcess(t.closed, t.opt, t.brake)
 	}
 
 	goal, err := t.goalBefore(anchor)
 	if err == nil {
-		err = t.follower.moveTo(goal)
+		err = t.process.moveTo(goal)
 	}
 	if err != nil {
 		t.fail()
 		return nil
 	}
-	t.follower.anchor = endOf(anchor)
-	return t.follower.arrived
+	t.process.anchor = endOf(anchor)
+	return t.process.arrived
 }
 
 // goalBefore returns the earliest moment within the lag at which the run itself has had an instant. A pause at any other time would
 // add one, and that moves the garbage collections, on which raft's random numbers depend.
-func (t *Trailer) goalBefore(anchor replay.View) (_ replay.View, err error) {
+func (t *Standby) goalBefore(anchor replay.View) (_ replay.View, err error) {
 	from := max(0, anchor.Events()-t.lag)
 	if anchor.Events() <= anchor.Timeline().FirstEvent() {
 		anchor, err = window.LoadBetween(t.closed, anchor, from, anchor.Events())
@@ -215,23 +215,23 @@ func (t *Trailer) goalBefore(anchor replay.View) (_ replay.View, err error) {
 }
 
 // serves reports whether the process can continue to a moment. t may be nil.
-func (t *Trailer) serves(ctx context.Context, at replay.View) bool {
+func (t *Standby) serves(ctx context.Context, at replay.View) bool {
 	if t == nil || !t.awaitTurn(ctx) {
 		return false
 	}
 	defer t.endTurn()
-	return t.follower != nil && t.follower.leadsTo(ctx, at)
+	return t.process != nil && t.process.leadsTo(ctx, at)
 }
 
 // take is Journal.reach with the trailing process. It returns nil if there is none on the journal's way, or if that fails. t may be nil.
-func (t *Trailer) take(ctx context.Context, j *Journal) *Session {
+func (t *Standby) take(ctx context.Context, j *Journal) *Session {
 	onlyLooks := j.course != nil || j.isGuess
 	if t == nil || onlyLooks || !t.awaitTurn(ctx) {
 		return nil
 	}
 	defer t.endTurn()
 
-	f := t.follower
+	f := t.process
 	if f == nil || !f.leadsTo(ctx, j.past) {
 		return nil
 	}
@@ -240,7 +240,7 @@ func (t *Trailer) take(ctx context.Context, j *Journal) *Session {
 		return nil
 	}
 
-	t.follower = nil
+	t.process = nil
 	defer t.forgetRequest()
 	s, err := f.handOver(ctx, j)
 	if err != nil {
@@ -251,27 +251,27 @@ func (t *Trailer) take(ctx context.Context, j *Journal) *Session {
 }
 
 // forgetRequest waits with a new process until the next call of Follow, which is probably about another branch.
-func (t *Trailer) forgetRequest() {
+func (t *Standby) forgetRequest() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.anchor = replay.View{}
 	t.last = following{}
 }
 
-func (t *Trailer) fail() {
+func (t *Standby) fail() {
 	t.failures++
 	t.dismiss()
 }
 
-func (t *Trailer) dismiss() {
-	if t.follower != nil {
-		t.follower.end()
-		t.follower = nil
+func (t *Standby) dismiss() {
+	if t.process != nil {
+		t.process.end()
+		t.process = nil
 	}
 }
 
 // awaitTurn returns false if ctx ends first. Otherwise, call endTurn.
-func (t *Trailer) awaitTurn(ctx context.Context) bool {
+func (t *Standby) awaitTurn(ctx context.Context) bool {
 	if ctx.Err() != nil {
 		return false
 	}
@@ -283,7 +283,7 @@ func (t *Trailer) awaitTurn(ctx context.Context) bool {
 	}
 }
 
-func (t *Trailer) endTurn() { <-t.turn }
+func (t *Standby) endTurn() { <-t.turn }
 
 // notify makes a channel with room for one value ready.
 func notify(c chan<- struct{}) {

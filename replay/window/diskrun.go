@@ -11,39 +11,39 @@ import (
 	"raftscope/sm"
 )
 
-// A run that nobody looks at needs no timeline. Its shelf only writes the events that are not on disk yet:
+// A run that nobody looks at needs no timeline. Its disk run only writes the events that are not on disk yet:
 //
-//	|-- its own windows --|-- from the shelf of a relative --|-- written now --|
+//	|-- its own windows --|-- from the disk run of a relative --|-- written now --|
 //
 // So a branch that differs in its last second takes a few kilobytes.
 
-// Shelf is a run whose events are all on disk. It never changes, and any goroutine may use it.
-type Shelf struct {
+// DiskRun is a run whose events are all on disk. It never changes, and any goroutine may use it.
+type DiskRun struct {
 	end    keyframe.Point
 	isLong bool
-	past   state       // without timelines
-	parts  []shelfPart // in order, without gaps
+	past   state         // without timelines
+	parts  []diskRunPart // in order, without gaps
 }
 
-// shelfPart has the events between the previous part and a number.
-type shelfPart struct {
+// diskRunPart has the events between the previous part and a number.
+type diskRunPart struct {
 	events eventFile
 	last   uint64
 }
 
-// Shared is the beginning of a shelf, which another run has too. It may be zero.
+// Shared is the beginning of a disk run, which another run has too. It may be zero.
 type Shared struct {
-	Shelf  *Shelf
-	Events int
+	DiskRun *DiskRun
+	Events  int
 }
 
-// Shelve returns the shelf of a run that lacks no event. end must be its newest moment. It fails with ErrDisk.
-func Shelve(end replay.View, shared Shared) (*Shelf, error) {
+// MoveToDisk returns the disk run of a run that lacks no event. end must be its newest moment. It fails with ErrDisk.
+func MoveToDisk(end replay.View, shared Shared) (*DiskRun, error) {
 	past := RunOf(end.Timeline()).now()
-	s := &Shelf{end: keyframe.Point{Events: end.Events(), Seq: end.Seq(), At: end.Now()}, isLong: past.long()}
+	s := &DiskRun{end: keyframe.Point{Events: end.Events(), Seq: end.Seq(), At: end.Now()}, isLong: past.long()}
 	s.add(past.events, past.stored().Seq)
-	if shared.Shelf != nil {
-		for _, p := range shared.Shelf.parts {
+	if shared.DiskRun != nil {
+		for _, p := range shared.DiskRun.parts {
 			s.add(p.events, min(p.last, uint64(shared.Events), s.end.Seq))
 		}
 	}
@@ -57,13 +57,13 @@ func Shelve(end replay.View, shared Shared) (*Shelf, error) {
 	}
 
 	past.newest = nil
-	past.story = nil
+	past.lifetime = nil
 	s.past = past
 	return s, nil
 }
 
 // covered returns the number of the last event in the parts.
-func (s *Shelf) covered() uint64 {
+func (s *DiskRun) covered() uint64 {
 	if len(s.parts) == 0 {
 		return 0
 	}
@@ -71,23 +71,23 @@ func (s *Shelf) covered() uint64 {
 }
 
 // add adds a part, unless it has nothing new.
-func (s *Shelf) add(events eventFile, last uint64) {
+func (s *DiskRun) add(events eventFile, last uint64) {
 	if last > s.covered() {
-		s.parts = append(s.parts, shelfPart{events, last})
+		s.parts = append(s.parts, diskRunPart{events, last})
 	}
 }
 
 // End returns the newest moment of the run.
-func (s *Shelf) End() keyframe.Point { return s.end }
+func (s *DiskRun) End() keyframe.Point { return s.end }
 
 // Long is Run.Long.
-func (s *Shelf) Long() bool { return s.isLong }
+func (s *DiskRun) Long() bool { return s.isLong }
 
 // Kinds returns the kinds that its events refer to.
-func (s *Shelf) Kinds() []sm.KindSpec { return s.past.kinds }
+func (s *DiskRun) Kinds() []sm.KindSpec { return s.past.kinds }
 
 // Events calls do with the events after one number, up to and including another one. It fails like [Events].
-func (s *Shelf) Events(ctx context.Context, after, last uint64, do func([]sm.Event) error) error {
+func (s *DiskRun) Events(ctx context.Context, after, last uint64, do func([]sm.Event) error) error {
 	for _, p := range s.parts {
 		p.last = min(p.last, last)
 		if p.last <= after {
@@ -103,7 +103,7 @@ func (s *Shelf) Events(ctx context.Context, after, last uint64, do func([]sm.Eve
 }
 
 // each calls do with the part's events after a number. Its file may have later ones, which belong to another run.
-func (p shelfPart) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+func (p diskRunPart) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
 	err := p.events.each(ctx, after, func(events []sm.Event) error {
 		n := sort.Search(len(events), func(i int) bool { return events[i].Seq > p.last })
 		isLast := events[n-1].Seq == p.last
@@ -119,7 +119,7 @@ func (p shelfPart) each(ctx context.Context, after uint64, do func([]sm.Event) e
 }
 
 // Load is Branch at the end of the run.
-func (s *Shelf) Load(ctx context.Context, opt BranchOptions) (*Roller, error) {
+func (s *DiskRun) Load(ctx context.Context, opt BranchOptions) (*Appender, error) {
 	events := func(ctx context.Context, from, to int, do func([]sm.Event) error) error {
 		return s.Events(ctx, uint64(from), uint64(to), do)
 	}

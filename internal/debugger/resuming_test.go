@@ -17,7 +17,7 @@ import (
 	"raftscope/sm"
 )
 
-func TestCommandsWhileTheClusterWakes(t *testing.T) {
+func TestCommandsWhileTheClusterResumes(t *testing.T) {
 	const line = "clear 1 ; set c 1 wait ; advance 1s"
 	u := savedTree(t)
 	u.enter(line)
@@ -28,7 +28,7 @@ func TestCommandsWhileTheClusterWakes(t *testing.T) {
 	if len(u.d.pool.all) > 0 || !u.d.current.AtPresent() || !u.mayQuit() {
 		t.Fatalf("%d clusters have started, and it is at %+v", len(u.d.pool.all), u.d.current.moment)
 	}
-	waking := u.d.Wake()
+	resuming := u.d.ResumeCluster()
 
 	var result Result
 	task, err := u.d.Command(Request{Command: grammar.Step{N: 1}}, &result)
@@ -41,23 +41,23 @@ func TestCommandsWhileTheClusterWakes(t *testing.T) {
 	}
 
 	u.enter(line)
-	u.try(waking, nil)
+	u.try(resuming, nil)
 	if len(u.d.pool.all) != 1 || u.d.current.Whole() != run {
 		t.Errorf("there are %d clusters, or the branch has another run", len(u.d.pool.all))
 	}
 	u.mustHave(want)
 }
 
-func TestDropEndsTheWaking(t *testing.T) {
+func TestDropEndsTheResuming(t *testing.T) {
 	tier.Slow(t)
 	u := savedTree(t)
 	u.must(u.resume(ownFile))
 	u.readAll()
 
-	waking := u.d.Wake()
+	resuming := u.d.ResumeCluster()
 	u.d.Drop(u.d.current)
-	u.try(waking, nil)
-	if err := u.d.pool.WakeError(); err != nil || len(u.d.pool.all) > 0 {
+	u.try(resuming, nil)
+	if err := u.d.pool.ResumeError(); err != nil || len(u.d.pool.all) > 0 {
 		t.Errorf("got %v and %d clusters", err, len(u.d.pool.all))
 	}
 }
@@ -79,7 +79,7 @@ func (u *user) withOtherCommand(run replay.View, was, is string) replay.View {
 	return changed.Timeline().View().Later(run.Now())
 }
 
-func TestRunThatDoesNotWakeLosesNothing(t *testing.T) {
+func TestRunThatDoesNotResumeLosesNothing(t *testing.T) {
 	tier.Slow(t)
 	u := savedTree(t)
 	work := u.d.saver.Options(u.d.Snapshot()).Investigation
@@ -88,11 +88,11 @@ func TestRunThatDoesNotWakeLosesNothing(t *testing.T) {
 	u.must(save.Write(t.Context(), "older.rsc", run, save.Options{Header: older, Investigation: work}))
 
 	u.must(u.resume("older.rsc"))
-	waking := u.d.Wake()
+	resuming := u.d.ResumeCluster()
 	u.note()
 	u.enter("set c 1")
-	_, err := waking(t.Context())(false)
-	if !errors.Is(err, engine.ErrDiverged) || !errors.Is(u.d.pool.WakeError(), engine.ErrDiverged) || !u.d.current.IsRecording() {
+	_, err := resuming(t.Context())(false)
+	if !errors.Is(err, engine.ErrDiverged) || !errors.Is(u.d.pool.ResumeError(), engine.ErrDiverged) || !u.d.current.IsRecording() {
 		t.Fatalf("got %v", err)
 	}
 
@@ -107,7 +107,7 @@ func TestRunThatDoesNotWakeLosesNothing(t *testing.T) {
 }
 
 // A file of raftscope run says nothing about its cluster, and that has not reported yet when the user saves.
-func TestSaveWhileTheClusterWakes(t *testing.T) {
+func TestSaveWhileTheClusterResumes(t *testing.T) {
 	tier.Slow(t)
 	u := savedTree(t)
 	u.d.Switch(u.d.branches[0])
@@ -117,7 +117,7 @@ func TestSaveWhileTheClusterWakes(t *testing.T) {
 	want := u.digest(u.d.current.End())
 
 	u.must(u.resume("plain.rsc"))
-	if !u.d.current.awaitsWaking() {
+	if !u.d.current.awaitsResuming() {
 		t.Fatal("the cluster has started")
 	}
 	u.take(u.d.Cursor().Jump(500))
@@ -125,10 +125,10 @@ func TestSaveWhileTheClusterWakes(t *testing.T) {
 	u.saveAs("forked.rsc")
 
 	u.must(u.resume("forked.rsc"))
-	u.wake()
+	u.resumeCluster()
 	u.goTo(u.d.branches[0])
 	if !u.d.current.AtPresent() {
-		u.take(TripTo(Moment{End: true}))
+		u.take(SeekTo(Moment{End: true}))
 	}
 	u.enter("advance 100ms")
 	if b := u.d.current; !b.HasReport() || u.digest(b.End()) != want {

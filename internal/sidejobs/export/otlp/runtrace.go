@@ -5,8 +5,8 @@ import (
 	"raftscope/sm"
 )
 
-// story is the trace that has commands, notes and violations. Its root covers the run.
-type story struct {
+// runTrace is the trace that has commands, notes and violations. Its root covers the run.
+type runTrace struct {
 	ids         ids
 	spans       uint64 // how many IDs it has given out; the root has number 0
 	begun       bool
@@ -14,22 +14,22 @@ type story struct {
 }
 
 // nextID returns an ID for a span that has no machine.
-func (s *story) nextID() spanID {
+func (s *runTrace) nextID() spanID {
 	s.spans++
 	return s.ids.spanID(s.spans)
 }
 
-// tell adds an event to the story, if it belongs there. Raft's log lines do not: OpenTelemetry has another signal for logs.
+// tell adds an event to the run's trace, if it belongs there. Raft's log lines do not: OpenTelemetry has another signal for logs.
 func (w *Writer) tell(e export.Event) error {
-	if !w.story.begun {
-		w.story.begun, w.story.first, w.story.last = true, e.At, e.At
+	if !w.runTrace.begun {
+		w.runTrace.begun, w.runTrace.first, w.runTrace.last = true, e.At, e.At
 	}
-	w.story.first, w.story.last = min(w.story.first, e.At), max(w.story.last, e.At)
+	w.runTrace.first, w.runTrace.last = min(w.runTrace.first, e.At), max(w.runTrace.last, e.At)
 	if !e.IsRemark() || e.Type == sm.Log {
 		return nil
 	}
 	s := w.newSpan(e.Type.Word(), e.At, e.At)
-	s.trace, s.id, s.parent = w.story.ids.traceID(0), w.story.nextID(), w.story.ids.spanID(0)
+	s.trace, s.id, s.parent = w.runTrace.ids.traceID(0), w.runTrace.nextID(), w.runTrace.ids.spanID(0)
 	s.addText("raftscope.text", e.Text)
 	// No span link is possible. The machine may not have its parent yet, and so its trace is unknown.
 	if e.Of.Known() {
@@ -41,10 +41,10 @@ func (w *Writer) tell(e export.Event) error {
 	return w.batcher.add(e.Node, s)
 }
 
-// endStory writes the root, which says if something is missing from the recording.
-func (w *Writer) endStory(e export.Ending) error {
-	s := w.newSpan("run", w.story.first, max(w.story.last, e.At))
-	s.trace, s.id = w.story.ids.traceID(0), w.story.ids.spanID(0)
+// endRunTrace writes the root, which says if something is missing from the recording.
+func (w *Writer) endRunTrace(e export.Ending) error {
+	s := w.newSpan("run", w.runTrace.first, max(w.runTrace.last, e.At))
+	s.trace, s.id = w.runTrace.ids.traceID(0), w.runTrace.ids.spanID(0)
 	if !e.Complete {
 		s.addText("raftscope.outcome", export.Interrupted.String())
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // Each cluster's process has a directory, so these show which processes there are.
-func TestUndoTakesTheTrailer(t *testing.T) {
+func TestUndoTakesTheStandby(t *testing.T) {
 	tier.Slow(t)
 	dir := t.TempDir()
 	t.Setenv(datadir.Env, dir)
@@ -29,7 +29,7 @@ func TestUndoTakesTheTrailer(t *testing.T) {
 		}
 	}
 
-	// The next trailer only starts once the cockpit has the result.
+	// The next standby only starts once the cockpit has the result.
 	finish := c.undoWithoutResult()
 	if got := processes(); got != 2 {
 		t.Errorf("there are %d processes, want one for each branch", got)

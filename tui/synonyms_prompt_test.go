@@ -2,7 +2,7 @@ package tui
 
 import "testing"
 
-func TestHabitsAtThePrompt(t *testing.T) {
+func TestSynonymsAtThePrompt(t *testing.T) {
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 300ms")
 	c.command("transfer n3 wait ; sleep 100ms ; isolate leader 1s")

@@ -28,8 +28,8 @@ func (p Part) Born(all []*replay.Machine) []*replay.Machine {
 	return all[sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= p.From }):]
 }
 
-// RollerOptions are the options of NewRoller.
-type RollerOptions struct {
+// AppenderOptions are the options of NewAppender.
+type AppenderOptions struct {
 	Size    int              // events in a window; 0 is the default, or the value of SizeEnv
 	Forget  bool             // keep nothing on disk. Then only the newest timeline can be asked
 	Retired func(Part) error // gets each timeline but the last, when it is replaced; may be nil
@@ -40,11 +40,11 @@ type RollerOptions struct {
 	Branches bool
 }
 
-// Roller appends the events of a run to a timeline that it replaces from time to time. It moves older events to a temporary
+// Appender appends the events of a run to a timeline that it replaces from time to time. It moves older events to a temporary
 // file. Only Run and Timeline may be called from other goroutines.
-type Roller struct {
+type Appender struct {
 	run *Run
-	opt RollerOptions
+	opt AppenderOptions
 
 	now   *replay.Timeline
 	next  *replay.Timeline // gets the same events until it has its run-up; may be nil
@@ -68,9 +68,9 @@ type closedWindow struct {
 	keyframe keyframe.Keyframe
 }
 
-// NewRoller returns the roller of a new run.
-func NewRoller(opt RollerOptions) *Roller {
-	r := &Roller{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage, forgets: opt.Forget}}
+// NewAppender returns the appender of a new run.
+func NewAppender(opt AppenderOptions) *Appender {
+	r := &Appender{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage, forgets: opt.Forget}}
 	r.due = int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
 	r.bequest.rules.file = new(Spool)
@@ -78,20 +78,20 @@ func NewRoller(opt RollerOptions) *Roller {
 	return r
 }
 
-func (r *Roller) show(t *replay.Timeline, own int) {
+func (r *Appender) show(t *replay.Timeline, own int) {
 	t.SetPlace(keyframe.Place{Run: r.run, Own: own})
 	r.now = t
 	r.run.change(func(s *state) { s.newest = t })
 }
 
 // Run returns the whole run.
-func (r *Roller) Run() *Run { return r.run }
+func (r *Appender) Run() *Run { return r.run }
 
 // Timeline returns the timeline with the newest events.
-func (r *Roller) Timeline() *replay.Timeline { return r.run.Newest() }
+func (r *Appender) Timeline() *replay.Timeline { return r.run.Newest() }
 
 // AddKinds is that of a timeline.
-func (r *Roller) AddKinds(kinds []sm.KindSpec) error {
+func (r *Appender) AddKinds(kinds []sm.KindSpec) error {
 	if err := r.now.AddKinds(kinds); err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (r *Roller) AddKinds(kinds []sm.KindSpec) error {
 }
 
 // EndInstant is that of a timeline.
-func (r *Roller) EndInstant() {
+func (r *Appender) EndInstant() {
 	r.now.EndInstant()
 	if r.next != nil {
 		r.next.Know(r.now.Findings())
@@ -111,8 +111,8 @@ func (r *Roller) EndInstant() {
 	}
 }
 
-// AppendPart is that of a timeline. It also fails with the error of RollerOptions.Retired, but not if the disk does: see Store.
-func (r *Roller) AppendPart(events []sm.Event) error {
+// AppendPart is that of a timeline. It also fails with the error of AppenderOptions.Retired, but not if the disk does: see Store.
+func (r *Appender) AppendPart(events []sm.Event) error {
 	for len(events) > 0 {
 		n := r.beforeTurn(events)
 		if err := r.now.AppendPart(events[:n]); err != nil {
@@ -136,7 +136,7 @@ func (r *Roller) AppendPart(events []sm.Event) error {
 }
 
 // beforeTurn counts the events before the first instant at which there is something to do.
-func (r *Roller) beforeTurn(events []sm.Event) int {
+func (r *Appender) beforeTurn(events []sm.Event) int {
 	for i := range events {
 		if at := events[i].At; at > r.at {
 			if r.taken >= min(r.due, r.bequest.due) || r.next != nil && r.nextIsReady() {
@@ -149,12 +149,12 @@ func (r *Roller) beforeTurn(events []sm.Event) int {
 	return len(events)
 }
 
-func (r *Roller) nextIsReady() bool {
+func (r *Appender) nextIsReady() bool {
 	return r.run.size.hasRunUp(r.began, r.taken, r.at)
 }
 
 // turn replaces the timeline, saves the rules or ends a window, whichever is due. Foresee follows the same rules.
-func (r *Roller) turn() error {
+func (r *Appender) turn() error {
 	defer r.publish()
 	r.EndInstant()
 	if r.next != nil && r.nextIsReady() {
@@ -197,7 +197,7 @@ func (r *Roller) turn() error {
 	return nil
 }
 
-func (r *Roller) retire() error {
+func (r *Appender) retire() error {
 	old, next := r.now, r.next
 	next.TakeOver(old)
 	r.next = nil
@@ -210,7 +210,7 @@ func (r *Roller) retire() error {
 
 // Store returns nil unless the run is long, and the disk has failed to take its past. Then it tries again first. Nothing is
 // lost meanwhile, but the timeline grows.
-func (r *Roller) Store() error {
+func (r *Appender) Store() error {
 	if r.err != nil {
 		r.err = r.store()
 	}
@@ -218,7 +218,7 @@ func (r *Roller) Store() error {
 }
 
 // store moves the waiting windows to the disk.
-func (r *Roller) store() error {
+func (r *Appender) store() error {
 	if r.scratch == nil && len(r.waiting) > 0 {
 		r.scratch = &scratch{file: new(Spool)}
 	}

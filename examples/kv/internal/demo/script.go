@@ -15,13 +15,13 @@ import (
 // diskDelay is far more than an fsync takes, and far less than raft's timeouts.
 const diskDelay = 100 * time.Millisecond
 
-// story is what "kv demo" does.
-type story struct {
+// script is what "kv demo" does.
+type script struct {
 	killLeader bool
 	raftscope  string // the program, or empty to build it
 }
 
-func (s story) tell(ctx context.Context, c *cluster) error {
+func (s script) tell(ctx context.Context, c *cluster) error {
 	if err := errors.Join(s.record(ctx, c), c.stop()); err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (s story) tell(ctx context.Context, c *cluster) error {
 }
 
 // record causes the trouble. It waits for conditions instead of times, so it also works on a busy computer.
-func (s story) record(ctx context.Context, c *cluster) error {
+func (s script) record(ctx context.Context, c *cluster) error {
 	acks, err := os.OpenFile(filepath.Join(c.dir, "acks.txt"), os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func slowDisk(ctx context.Context, c *cluster, l *load) error {
 	return slowDisk(ctx, c, l)
 }
 
-func (s story) crash(ctx context.Context, c *cluster, l *load) error {
+func (s script) crash(ctx context.Context, c *cluster, l *load) error {
 	victim, err := c.settled(ctx)
 	if err != nil {
 		return err
@@ -118,7 +118,7 @@ const keys = `The cockpit opens on a list of what happened. Then try these keys:
 Press enter to open it. `
 
 // open shows the recordings in the cockpit. Without a terminal, it prints where the time went.
-func (s story) open(ctx context.Context, c *cluster) error {
+func (s script) open(ctx context.Context, c *cluster) error {
 	if s.raftscope == "" {
 		fmt.Printf("Building raftscope. The first time, this takes about a minute.\n\n")
 		var err error

@@ -9,24 +9,24 @@ import (
 
 // A large file opens at once. This file has what follows later: its cluster, and its other branches.
 
-// wakingEvery is the time between two frames that only show how far the cluster is.
-const wakingEvery = 500 * time.Millisecond
+// resumingEvery is the time between two frames that only show how far the cluster is.
+const resumingEvery = 500 * time.Millisecond
 
-// wake starts the cluster of a resumed run, if that has none yet. It is no job, so no key waits for it.
-func (m *Model) wake() {
-	task := m.dbg.Wake()
+// resumeCluster starts the cluster of a resumed run, if that has none yet. It is no job, so no key waits for it.
+func (m *Model) resumeCluster() {
+	task := m.dbg.ResumeCluster()
 	if task == nil {
 		return
 	}
 
 	m.upkeep(offload(func() func() {
 		commit := task(m.ctx)
-		return func() { m.onWoken(commit) }
+		return func() { m.onResumed(commit) }
 	}))
-	m.showWaking()
+	m.showResuming()
 }
 
-func (m *Model) onWoken(commit debugger.Commit) {
+func (m *Model) onResumed(commit debugger.Commit) {
 	said, err := commit(false)
 	if m.message.text == "" { // good news must not cover the answer to a key
 		m.message.say(said)
@@ -37,16 +37,16 @@ func (m *Model) onWoken(commit debugger.Commit) {
 	m.spawn(collect) // the run has a new timeline
 }
 
-// showWaking asks for frames until the cluster has woken.
-func (m *Model) showWaking() {
-	if _, ok := m.dbg.Waking(); ok {
-		m.sendAfter(wakingEvery, resumeMsg(m.showWaking))
+// showResuming asks for frames until the cluster has resumed.
+func (m *Model) showResuming() {
+	if _, ok := m.dbg.Resuming(); ok {
+		m.sendAfter(resumingEvery, resumeMsg(m.showResuming))
 	}
 }
 
-// wakingText says for the header how far the cluster is. It is empty if none is waking.
-func (m *Model) wakingText() string {
-	if percent, ok := m.dbg.Waking(); ok {
+// resumingText says for the header how far the cluster is. It is empty if none is resuming.
+func (m *Model) resumingText() string {
+	if percent, ok := m.dbg.Resuming(); ok {
 		return fmt.Sprintf("re-executing: %d%%", percent)
 	}
 	return ""

@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// story writes the events of a run. They may show things that raft would never do.
-type story struct {
+// inventedRun writes the events of a run. They may show things that raft would never do.
+type inventedRun struct {
 	t       testing.TB
 	tracker *sm.Tracker
 	now     sm.Time
@@ -30,16 +30,16 @@ type told struct {
 	terms   map[uint64]uint64
 }
 
-func (s *story) Now() (sm.Time, int64) { return s.now, 0 }
+func (s *inventedRun) Now() (sm.Time, int64) { return s.now, 0 }
 
-func (s *story) Take(events []sm.Event) error {
+func (s *inventedRun) Take(events []sm.Event) error {
 	s.events = append(s.events, events...)
 	return nil
 }
 
-// newStory starts with nodes that have the same first entry, the configuration, on disk.
-func newStory(t testing.TB, nodes int) *story {
-	s := &story{t: t, nodes: map[string]*told{}}
+// newInventedRun starts with nodes that have the same first entry, the configuration, on disk.
+func newInventedRun(t testing.TB, nodes int) *inventedRun {
+	s := &inventedRun{t: t, nodes: map[string]*told{}}
 	s.tracker = sm.NewTracker(sm.Options{Clock: s, Sink: s})
 	for i := range nodes {
 		n := &told{name: fmt.Sprintf("n%d", i+1), entries: map[uint64]*sm.Machine{}, terms: map[uint64]uint64{}}
@@ -52,19 +52,19 @@ func newStory(t testing.TB, nodes int) *story {
 }
 
 // flush writes the events so far. The instant continues.
-func (s *story) flush() {
+func (s *inventedRun) flush() {
 	if _, err := s.tracker.Flush(); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
 // tick ends an instant.
-func (s *story) tick() {
+func (s *inventedRun) tick() {
 	s.flush()
 	s.now += sm.Time(time.Millisecond)
 }
 
-func (s *story) start(name string) {
+func (s *inventedRun) start(name string) {
 	n := s.nodes[name]
 	n.life++
 	n.buf = s.tracker.Buffer(name, n.life)
@@ -74,7 +74,7 @@ func (s *story) start(name string) {
 }
 
 // entry creates an entry from "TERM/INDEX LABEL".
-func (s *story) entry(n *told, state sm.State, what string) (m *sm.Machine, term, index uint64) {
+func (s *inventedRun) entry(n *told, state sm.State, what string) (m *sm.Machine, term, index uint64) {
 	var subject, label string
 	if _, err := fmt.Sscanf(what, "%d/%d %s", &term, &index, &label); err != nil {
 		s.t.Fatalf("%q: %v", what, err)
@@ -95,7 +95,7 @@ func (s *story) entry(n *told, state sm.State, what string) (m *sm.Machine, term
 }
 
 // load creates entries that a node found on disk.
-func (s *story) load(name string, entries ...string) {
+func (s *inventedRun) load(name string, entries ...string) {
 	n := s.nodes[name]
 	for _, what := range entries {
 		m, term, index := s.entry(n, catalog.EntryStored, what)
@@ -106,16 +106,16 @@ func (s *story) load(name string, entries ...string) {
 }
 
 // works starts raft on a node.
-func (s *story) works(name string, term int64) {
+func (s *inventedRun) works(name string, term int64) {
 	n := s.nodes[name]
 	n.buf.Log(1, "INFO", "entering follower state")
 	n.node.Attr("term", term)
 	s.tick()
 }
 
-func (s *story) term(name string, term int64) { s.nodes[name].node.Attr("term", term); s.tick() }
+func (s *inventedRun) term(name string, term int64) { s.nodes[name].node.Attr("term", term); s.tick() }
 
-func (s *story) leads(name string, term int64) {
+func (s *inventedRun) leads(name string, term int64) {
 	n := s.nodes[name]
 	n.node.Move(catalog.NodeCandidate)
 	n.node.Attr("term", term)
@@ -123,10 +123,10 @@ func (s *story) leads(name string, term int64) {
 	s.tick()
 }
 
-func (s *story) follows(name string) { s.nodes[name].node.Move(catalog.NodeFollower); s.tick() }
+func (s *inventedRun) follows(name string) { s.nodes[name].node.Move(catalog.NodeFollower); s.tick() }
 
 // stores writes an entry on each node, one after the other.
-func (s *story) stores(what string, names ...string) {
+func (s *inventedRun) stores(what string, names ...string) {
 	for _, name := range names {
 		n := s.nodes[name]
 		m, term, index := s.entry(n, catalog.EntryCreated, what)
@@ -141,7 +141,7 @@ func (s *story) stores(what string, names ...string) {
 	}
 }
 
-func (s *story) commits(index uint64, names ...string) {
+func (s *inventedRun) commits(index uint64, names ...string) {
 	for _, name := range names {
 		s.nodes[name].entries[index].Move(catalog.EntryCommitted)
 		s.tick()
@@ -149,7 +149,7 @@ func (s *story) commits(index uint64, names ...string) {
 }
 
 // applies applies an entry. hash is that of the state machine's contents.
-func (s *story) applies(index uint64, hash string, names ...string) {
+func (s *inventedRun) applies(index uint64, hash string, names ...string) {
 	for _, name := range names {
 		m := s.nodes[name].entries[index]
 		m.Move(catalog.EntryApplying)
@@ -161,7 +161,7 @@ func (s *story) applies(index uint64, hash string, names ...string) {
 }
 
 // truncates removes the entries from..to of a node.
-func (s *story) truncates(name string, from, to uint64) {
+func (s *inventedRun) truncates(name string, from, to uint64) {
 	n := s.nodes[name]
 	w := s.removes(name, from, to)
 	s.tick()
@@ -174,7 +174,7 @@ func (s *story) truncates(name string, from, to uint64) {
 }
 
 // removes starts a truncation.
-func (s *story) removes(name string, from, to uint64) *sm.Machine {
+func (s *inventedRun) removes(name string, from, to uint64) *sm.Machine {
 	w := s.nodes[name].buf.Born(catalog.Truncate, catalog.TruncateStart, 1, fmt.Sprintf("%d..%d", from, to), "")
 	w.Move(catalog.TruncateAwaitBarrier)
 	w.Move(catalog.TruncateDeleting)
@@ -182,7 +182,7 @@ func (s *story) removes(name string, from, to uint64) *sm.Machine {
 }
 
 // compacts removes the entries from..to, which are in a snapshot.
-func (s *story) compacts(name string, from, to uint64) {
+func (s *inventedRun) compacts(name string, from, to uint64) {
 	n := s.nodes[name]
 	w := n.buf.Born(catalog.Compact, catalog.CompactStart, 2, fmt.Sprintf("%d..%d", from, to), "")
 	w.Move(catalog.CompactDeleting)
@@ -195,7 +195,7 @@ func (s *story) compacts(name string, from, to uint64) {
 	s.tick()
 }
 
-func (s *story) crashes(name string) {
+func (s *inventedRun) crashes(name string) {
 	n := s.nodes[name]
 	n.node.Move(catalog.NodeCrashed)
 	n.buf.AbandonAll()
@@ -206,11 +206,11 @@ func (s *story) crashes(name string) {
 // writes makes a client's write an entry of its leader. The client is told ok once the leader
 // has applied it.
 type write struct {
-	s           *story
+	s           *inventedRun
 	exec, apply *sm.Machine
 }
 
-func (s *story) writes(name, what string) *write {
+func (s *inventedRun) writes(name, what string) *write {
 	n := s.nodes[name]
 	s.clients++
 	client := s.tracker.Buffer(name, 0)
@@ -238,7 +238,7 @@ func (x *write) ok() {
 }
 
 // votes grants a vote or a pre-vote.
-func (s *story) votes(name, who string, term int, pre string) {
+func (s *inventedRun) votes(name, who string, term int, pre string) {
 	n := s.nodes[name]
 	m := n.buf.Born(catalog.Vote, catalog.VoteReceived, 1, who+">"+name, fmt.Sprintf("%sterm %d", pre, term))
 	m.Move(catalog.VoteProcessing)
@@ -248,7 +248,7 @@ func (s *story) votes(name, who string, term int, pre string) {
 }
 
 // votesForItself writes a candidate's own vote to disk.
-func (s *story) votesForItself(name string, term int) {
+func (s *inventedRun) votesForItself(name string, term int) {
 	n := s.nodes[name]
 	for key, label := range map[string]string{"LastVoteTerm": fmt.Sprintf("vote in term %d", term)} {
 		s.sets(n, key, label)
@@ -257,12 +257,12 @@ func (s *story) votesForItself(name string, term int) {
 }
 
 // storesCandidateFirst writes a vote to disk in the opposite order from raft's.
-func (s *story) storesCandidateFirst(name, candidate string, term int) {
+func (s *inventedRun) storesCandidateFirst(name, candidate string, term int) {
 	s.sets(s.nodes[name], "LastVoteCand", "vote for "+candidate)
 	s.sets(s.nodes[name], "LastVoteTerm", fmt.Sprintf("vote in term %d", term))
 }
 
-func (s *story) sets(n *told, key, label string) {
+func (s *inventedRun) sets(n *told, key, label string) {
 	m := n.buf.Born(catalog.Meta, catalog.MetaStart, 1, key, label)
 	m.Move(catalog.MetaWriting)
 	s.tick()
@@ -271,7 +271,7 @@ func (s *story) sets(n *told, key, label string) {
 }
 
 // believes sets the last entry that raft has in memory.
-func (s *story) believes(name string, index, term int64) {
+func (s *inventedRun) believes(name string, index, term int64) {
 	n := s.nodes[name].node
 	n.Attr("raft-last-index", index)
 	n.Attr("raft-last-term", term)
@@ -279,13 +279,13 @@ func (s *story) believes(name string, index, term int64) {
 }
 
 // usesConfig sets the configuration of a node.
-func (s *story) usesConfig(name, config string) {
+func (s *inventedRun) usesConfig(name, config string) {
 	s.nodes[name].node.AttrText("config", config)
 	s.tick()
 }
 
 // forges writes a forge command, and a note for each forged node.
-func (s *story) forges(line string, names ...string) {
+func (s *inventedRun) forges(line string, names ...string) {
 	b := s.tracker.Buffer("", 0)
 	b.Command(line)
 	for _, name := range names {

@@ -13,8 +13,8 @@ import (
 	"raftscope/sm"
 )
 
-// shadow is a session that repeats a run piece by piece, for a Looker or a Trailer. It only moves forward.
-type shadow struct {
+// rerun is a session that repeats a run piece by piece, for a StackReader or a Standby. It only moves forward.
+type rerun struct {
 	session   *Session
 	journal   *Journal // up to its moment
 	traceFrom int      // see protocol.Course
@@ -22,51 +22,51 @@ type shadow struct {
 }
 
 const (
-	// A shadow follows a run for so many events and so much virtual time at once. A new one is faster beyond that,
+	// A rerun follows a run for so many events and so much virtual time at once. A new one is faster beyond that,
 	// because it starts at a checkpoint and takes fewer stacks.
 	nearEvents = 4000
 	nearTime   = sm.Time(30 * time.Second)
-	// peeksMax bounds a shadow's memory. It only collects garbage where the run did, and each peek leaves some.
+	// peeksMax bounds a rerun's memory. It only collects garbage where the run did, and each peek leaves some.
 	peeksMax = 500
 )
 
-// newShadow returns a shadow at a moment. It has the stacks from the first instant on that begins at traceFrom or later.
-func newShadow(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*shadow, error) {
+// newRerun returns a rerun at a moment. It has the stacks from the first instant on that begins at traceFrom or later.
+func newRerun(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*rerun, error) {
 	j, err := journalAfter(ctx, nil, at)
 	if err != nil {
 		return nil, err
 	}
-	return startShadow(ctx, j, traceFrom, opt)
+	return startRerun(ctx, j, traceFrom, opt)
 }
 
-// startShadow is newShadow for the end of a journal, which it takes over.
-func startShadow(ctx context.Context, j *Journal, traceFrom int, opt SessionOptions) (*shadow, error) {
+// startRerun is newRerun for the end of a journal, which it takes over.
+func startRerun(ctx context.Context, j *Journal, traceFrom int, opt SessionOptions) (*rerun, error) {
 	j.course = &protocol.Course{Goal: j.end, TraceFrom: traceFrom}
 	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
 	j.past = replay.View{}
-	return &shadow{session: s, journal: j, traceFrom: traceFrom}, nil
+	return &rerun{session: s, journal: j, traceFrom: traceFrom}, nil
 }
 
-// near reports whether the shadow should advance to a moment.
-func (sh *shadow) near(to cluster.Moment) bool {
+// near reports whether the rerun should advance to a moment.
+func (sh *rerun) near(to cluster.Moment) bool {
 	at := sh.journal.end
 	events, passed := to.Events-at.Events, to.At-at.At
 	return 0 <= events && events <= nearEvents && 0 <= passed && passed <= nearTime && sh.peeks < peeksMax
 }
 
 // lines returns the lines so far, for journalAfter. sh may be nil.
-func (sh *shadow) lines() []Line {
+func (sh *rerun) lines() []Line {
 	if sh == nil {
 		return nil
 	}
 	return append([]Line{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
 }
 
-// advance continues to a later moment of the same run. If it fails, the shadow is closed.
-func (sh *shadow) advance(ctx context.Context, to replay.View) error {
+// advance continues to a later moment of the same run. If it fails, the rerun is closed.
+func (sh *rerun) advance(ctx context.Context, to replay.View) error {
 	j, err := journalAfter(ctx, sh.lines(), to)
 	if err != nil {
 		return errors.Join(err, sh.session.Close())
@@ -75,19 +75,19 @@ func (sh *shadow) advance(ctx context.Context, to replay.View) error {
 }
 
 // pauseAfter is advance for the end of a journal, which it takes over.
-func (sh *shadow) pauseAfter(ctx context.Context, j *Journal) error {
+func (sh *rerun) pauseAfter(ctx context.Context, j *Journal) error {
 	_, err := sh.run(ctx, j, j.end)
 	j.past = replay.View{}
 	return err
 }
 
-// release is Journal.reach for a shadow on the journal's way that was never looked into. Its last command ends instead of pausing.
-func (sh *shadow) release(ctx context.Context, j *Journal) (*Session, error) {
+// release is Journal.reach for a rerun on the journal's way that was never looked into. Its last command ends instead of pausing.
+func (sh *rerun) release(ctx context.Context, j *Journal) (*Session, error) {
 	return sh.run(ctx, j, cluster.Moment{})
 }
 
 // run runs the rest of a longer journal. goal is that of a protocol.Course.
-func (sh *shadow) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Session, error) {
+func (sh *rerun) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Session, error) {
 	s, begun := sh.session, len(sh.journal.Lines)
 	c := protocol.Course{Goal: goal, TraceFrom: sh.traceFrom}
 	if begun > 0 {
@@ -122,7 +122,7 @@ func (s *Session) peek() ([]source.Node, error) {
 	return s.seen.Nodes, err
 }
 
-// Present returns the goroutines of a node on the wall clock, right now. In virtual time, ask a Looker.
+// Present returns the goroutines of a node on the wall clock, right now. In virtual time, ask a StackReader.
 func (s *Session) Present(name string) (source.Node, error) {
 	if !s.Timeline().WallClock() {
 		return source.Node{}, errors.New("looking into a cluster in virtual time could change its run")
