@@ -62,7 +62,7 @@ func TestLongRecordingIsPreparedWithoutItsOldWindows(t *testing.T) {
 
 	noLoads, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := CommandOf(noLoads, end, window.Commands(end.View(), 0)[0]); err != nil {
+	if _, err := commandOf(noLoads, end, window.Commands(end.View(), 0)[0]); err != nil {
 		t.Errorf("the options of the cluster need old windows: %v", err)
 	}
 }

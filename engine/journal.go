@@ -104,13 +104,13 @@ func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, e
 	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newHeadway(v.Now())}, nil
 }
 
-// commandOnce is CommandOf, but an unknown command is an error. It keeps the waits that it has parsed, by their texts.
+// commandOnce is commandOf, but an unknown command is an error. It keeps the waits that it has parsed, by their texts.
 func commandOnce(ctx context.Context, t *replay.Timeline, e window.Command, waits map[string]grammar.Command) (grammar.Command, error) {
 	if c := waits[e.Text]; c != nil {
 		return c, nil
 	}
 
-	c, err := CommandOf(ctx, t, e)
+	c, err := commandOf(ctx, t, e)
 	switch {
 	case err != nil:
 		return nil, err

@@ -149,7 +149,7 @@ func TestBranchSharesThePastOfALiveRun(t *testing.T) {
 	noLoads, cancel := context.WithCancel(t.Context())
 	cancel()
 	for _, run := range []*replay.Timeline{s.Timeline(), branch.Timeline()} {
-		if _, err := CommandOf(noLoads, run, window.Commands(run.View(), 0)[0]); err != nil {
+		if _, err := commandOf(noLoads, run, window.Commands(run.View(), 0)[0]); err != nil {
 			t.Errorf("the options of the cluster need old windows: %v", err)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// CommandOf returns the command of an event in the run of a timeline, or nil if this version does not know it. The event's text
+// commandOf returns the command of an event in the run of a timeline, or nil if this version does not know it. The event's text
 // leaves out some facts: see grammar.EventText. It fails like window.Events.
-func CommandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ grammar.Command, err error) {
+func commandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ grammar.Command, err error) {
 	switch c := grammar.Recorded(e.Text).(type) {
 	case grammar.Stop:
 		c.Abrupt, err = isAbrupt(ctx, t, e.Event)

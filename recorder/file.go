@@ -118,13 +118,13 @@ func create(path string, force bool) (*os.File, error) {
 	}
 	file, err := os.OpenFile(path, os.O_RDWR|os.O_APPEND|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s: %w", path, WhyNotCreated(path, err))
+		return nil, fmt.Errorf("%s: %w", path, whyNotCreated(path, err))
 	}
 	return file, err
 }
 
-// WhyNotCreated returns the cause of an error from creating a file, without the file's name.
-func WhyNotCreated(path string, err error) error { return fsutil.WhyNotCreated(path, err) }
+// whyNotCreated returns the cause of an error from creating a file, without the file's name.
+func whyNotCreated(path string, err error) error { return fsutil.WhyNotCreated(path, err) }
 
 func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}

@@ -27,7 +27,7 @@ func TestDocsGenerated(t *testing.T) {
 
 func docsPart(marker string) string {
 	if marker == "keys" {
-		return "\n" + keyTables(append(KeyMaps(), mouseActions)) + "\n"
+		return "\n" + keyTables(append(keyMaps(), mouseActions)) + "\n"
 	}
 	var table strings.Builder
 	table.WriteString("\n| command | does |\n|---|---|\n")

@@ -29,7 +29,7 @@ var displaced = map[string][]string{
 	bugMode:        {"f", "L", "X"},
 }
 
-// mouseActions explains the mouse. It is not among the KeyMaps, because no key has these names.
+// mouseActions explains the mouse. It is not among the keyMaps, because no key has these names.
 var mouseActions = keys.Map{Name: "mouse", Bindings: []keys.Binding{
 	{Keys: []string{"click"}, Help: "select a row, a view or a key. Click or drag the timeline"},
 	{Keys: []string{"double click"}, Help: "open a row"},

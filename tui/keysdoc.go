@@ -9,9 +9,9 @@ import (
 	"raftscope/tui/internal/pane/messages"
 )
 
-// KeyMaps returns all key maps of the cockpit: first the global ones, then those of each
+// keyMaps returns all key maps of the cockpit: first the global ones, then those of each
 // pane.
-func KeyMaps() []keys.Map {
+func keyMaps() []keys.Map {
 	return []keys.Map{
 		timeKeys.doc(), actKeys.doc(), lookKeys.doc(), pane.Motion, rareKeys.doc(),
 		messages.Keys, code.Keys, filesKeys.doc(), joinedKeys.doc(), wallKeys, bugKeys.doc(),
@@ -23,6 +23,6 @@ const keysWidth = 100
 
 // KeysText writes all keys and the mouse as plain text. It returns w's error.
 func KeysText(w io.Writer) error {
-	_, err := io.WriteString(w, keys.Text(keysWidth, append(KeyMaps(), mouseActions)...))
+	_, err := io.WriteString(w, keys.Text(keysWidth, append(keyMaps(), mouseActions)...))
 	return err
 }

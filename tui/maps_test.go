@@ -19,7 +19,7 @@ func TestNoKeyTwice(t *testing.T) {
 	if twice := boundTwice(timeKeys.doc(), actKeys.doc(), lookKeys.doc(), rareKeys.doc(), pane.Motion); twice != "" {
 		t.Error(twice)
 	}
-	for _, m := range KeyMaps() {
+	for _, m := range keyMaps() {
 		if twice := boundTwice(m); twice != "" {
 			t.Error(twice)
 		}
@@ -68,7 +68,7 @@ func allPanes() map[paneAt]pane.Pane {
 
 func TestKeysOfPanesAreListed(t *testing.T) {
 	for at, p := range allPanes() {
-		listed := slices.ContainsFunc(KeyMaps(), func(m keys.Map) bool { return m.Name == p.Keys().Name })
+		listed := slices.ContainsFunc(keyMaps(), func(m keys.Map) bool { return m.Name == p.Keys().Name })
 		if len(p.Keys().Bindings) > 0 && !listed {
 			t.Errorf("KeyMaps lacks the keys of the pane %v", at)
 		}
@@ -92,7 +92,7 @@ func TestPanesHideNoKeys(t *testing.T) {
 
 // Every key has a name that Bubble Tea uses.
 func TestKeysHaveNames(t *testing.T) {
-	maps := KeyMaps()
+	maps := keyMaps()
 	for _, c := range dialogCockpits(t, sevenSource(t)) {
 		maps = append(maps, *c.dialog().Keys())
 	}
@@ -103,7 +103,7 @@ func TestKeysHaveNames(t *testing.T) {
 					t.Errorf("%s: %q of %q is pressed as %q", m.Name, k, b.Verb, got)
 				}
 			}
-			if isListed := i < len(KeyMaps()); isListed && b.Help == "" {
+			if isListed := i < len(keyMaps()); isListed && b.Help == "" {
 				t.Errorf("%s: %q has no help", m.Name, b.Verb)
 			}
 		}

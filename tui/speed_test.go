@@ -91,7 +91,7 @@ func BenchmarkKeysMillion(b *testing.B) {
 
 // allKeys returns all keys of the cockpit and its panes.
 func allKeys() (out []string) {
-	for _, m := range KeyMaps() {
+	for _, m := range keyMaps() {
 		for _, b := range m.Bindings {
 			out = append(out, b.Keys...)
 		}

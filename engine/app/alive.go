@@ -23,10 +23,10 @@ const Suspect = "it may fail for a while, although there is no fault and a singl
 const (
 	ActorKey    = "actor"
 	ActorNode   = "node"
-	ActorSingle = "single" // a single server, which lives for one request
+	actorSingle = "single" // a single server, which lives for one request
 )
 
-var singleLabels = pprof.WithLabels(context.Background(), pprof.Labels(ActorKey, ActorSingle))
+var singleLabels = pprof.WithLabels(context.Background(), pprof.Labels(ActorKey, actorSingle))
 
 // OnSingleServer marks the calling goroutine, and all that it starts from now on.
 func OnSingleServer() { pprof.SetGoroutineLabels(singleLabels) }

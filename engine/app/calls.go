@@ -13,8 +13,8 @@ type Call struct {
 	Answer  any
 }
 
-// CallsMax is how many calls App.Next gets. Older tokens have mostly been replaced.
-const CallsMax = 32
+// callsMax is how many calls App.Next gets. Older tokens have mostly been replaced.
+const callsMax = 32
 
 // Calls is the newest answered calls of a cluster. Any goroutine may use it.
 type Calls struct {
@@ -26,7 +26,7 @@ type Calls struct {
 func (c *Calls) Add(call Call) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.newest = append(c.newest[max(0, len(c.newest)+1-CallsMax):], call)
+	c.newest = append(c.newest[max(0, len(c.newest)+1-callsMax):], call)
 }
 
 // list returns copies, so that App.Next may sort them and edit their commands.

@@ -18,7 +18,7 @@ var longValues struct {
 	bytes        int // in newer
 }
 
-// keepLong keeps a copy of text, at least until another BytesMax have followed.
+// keepLong keeps a copy of text, at least until another bytesMax have followed.
 func keepLong(hash []byte, text string) {
 	l := &longValues
 	l.Lock()
@@ -30,7 +30,7 @@ func keepLong(hash []byte, text string) {
 	if !known {
 		kept = strings.Clone(text) // it may point into the app's bytes
 	}
-	if l.newer == nil || l.bytes > BytesMax {
+	if l.newer == nil || l.bytes > bytesMax {
 		l.newer, l.older, l.bytes = map[string]string{}, l.newer, 0
 	}
 	l.newer[string(hash)], l.bytes = kept, l.bytes+len(kept)

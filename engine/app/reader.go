@@ -14,9 +14,9 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// ErrTooLarge means that a state is beyond FieldsMax or BytesMax.
-var ErrTooLarge = fmt.Errorf("the state is too large to compare: it has more than %s fields or %d MiB",
-	human.Thousands(FieldsMax), BytesMax>>20)
+// errTooLarge means that a state is beyond FieldsMax or bytesMax.
+var errTooLarge = fmt.Errorf("the state is too large to compare: it has more than %s fields or %d MiB",
+	human.Thousands(FieldsMax), bytesMax>>20)
 
 // reader reads the states of an app's state machines.
 type reader struct {
@@ -44,7 +44,7 @@ type reading struct {
 	unseen string   // describes a handle
 }
 
-// StateOf returns what must be equal on all nodes. It fails with ErrTooLarge, or a *Panic of App.State.
+// StateOf returns what must be equal on all nodes. It fails with errTooLarge, or a *Panic of App.State.
 func (r *reader) StateOf(fsm raft.FSM) (State, error) {
 	got, err := r.read(fsm)
 	return got.State, err
@@ -64,7 +64,7 @@ func (r *reader) read(fsm raft.FSM) (reading, error) {
 	defer r.mu.Unlock()
 	w := r.walker
 	if w.read(value); w.full() {
-		return reading{}, fmt.Errorf("%w. Draw commands from fewer keys, or return less from %s", ErrTooLarge, r.app.StateFunc())
+		return reading{}, fmt.Errorf("%w. Draw commands from fewer keys, or return less from %s", errTooLarge, r.app.StateFunc())
 	}
 	r.garbage.Add(int64(len(w.text)))
 	if r.app.State != nil {

@@ -153,7 +153,7 @@ func ruleOf(err error, otherwise Rule) Rule {
 	if p, panicked := errors.AsType[*Panic](err); panicked {
 		return p.Rule()
 	}
-	if errors.Is(err, ErrTooLarge) {
+	if errors.Is(err, errTooLarge) {
 		return Unseen
 	}
 	return otherwise

@@ -16,7 +16,7 @@ import (
 // The limits of a state that is compared.
 const (
 	FieldsMax = 50_000
-	BytesMax  = 16 << 20 // of paths and values
+	bytesMax  = 16 << 20 // of paths and values
 
 	stepsMax = 20 * FieldsMax // values visited, with or without fields
 	pathMax  = 16 << 10       // bytes. It bounds the depth of the recursion
@@ -77,7 +77,7 @@ func (w *walker) read(value any) {
 }
 
 func (w *walker) full() bool {
-	return len(w.fields) > FieldsMax || w.bytes+len(w.text) > BytesMax || w.steps > stepsMax
+	return len(w.fields) > FieldsMax || w.bytes+len(w.text) > bytesMax || w.steps > stepsMax
 }
 
 // state returns a copy of what was read.

@@ -186,8 +186,8 @@ func TestLimits(t *testing.T) {
 	type nest []nest
 	endless := nest{nil}
 	endless[0] = endless
-	for _, value := range []any{make([]int, FieldsMax+1), make([]byte, BytesMax+1), make([]struct{}, 1<<30), endless} {
-		if _, err := readValue(value); !errors.Is(err, ErrTooLarge) {
+	for _, value := range []any{make([]int, FieldsMax+1), make([]byte, bytesMax+1), make([]struct{}, 1<<30), endless} {
+		if _, err := readValue(value); !errors.Is(err, errTooLarge) {
 			t.Errorf("%T: got %v", value, err)
 		}
 	}

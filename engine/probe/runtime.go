@@ -15,6 +15,6 @@ type goRuntime struct{}
 
 func (goRuntime) Now() time.Time                      { return time.Now() }
 func (goRuntime) AfterFunc(d time.Duration, f func()) { time.AfterFunc(d, f) }
-func (goRuntime) Goroutine() int64                    { return GoroutineID() }
+func (goRuntime) Goroutine() int64                    { return goroutineID() }
 
 func (p *Probe) since(t time.Time) time.Duration { return p.opt.Runtime.Now().Sub(t) }

@@ -13,13 +13,13 @@ import (
 
 // This file says in words why an entry cannot be truncated. The cluster refuses with these words, and the cockpit's menu shows them.
 
-// ObstacleError returns the refusal to truncate the entry at an index.
-func ObstacleError(o *facts.Obstacle, index uint64) error {
+// obstacleError returns the refusal to truncate the entry at an index.
+func obstacleError(o *facts.Obstacle, index uint64) error {
 	switch o.Kind {
 	case facts.ElectorUnable:
-		return fmt.Errorf("a new leader needs %s, but %w", human.Pick(len(o.Nodes), "another vote", "more votes"), Unable(o.Nodes...))
+		return fmt.Errorf("a new leader needs %s, but %w", human.Pick(len(o.Nodes), "another vote", "more votes"), unable(o.Nodes...))
 	case facts.HolderUnable:
-		return Unable(o.Nodes...)
+		return unable(o.Nodes...)
 	}
 	return errors.New(obstacleText(o, index))
 }
@@ -65,8 +65,8 @@ func obstacleBlockers(s facts.Safety) string {
 	return fmt.Sprintf("%s (that takes %d of %s)", text, election.Majority(s.Voters), human.Plural(s.Voters, "vote"))
 }
 
-// Unable returns the error for nodes that a plan needs. It advises the line that makes them all able again.
-func Unable(nodes ...facts.Unable) error {
+// unable returns the error for nodes that a plan needs. It advises the line that makes them all able again.
+func unable(nodes ...facts.Unable) error {
 	var faults []string
 	var ends []grammar.Command
 	for _, n := range nodes {

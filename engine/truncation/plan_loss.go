@@ -58,7 +58,7 @@ func (p *planner) lose(stake facts.Stake) (pl Plan, err error) {
 	t, blocked := facts.TakeoverOf(p.View, stake.Entry)
 	if blocked != nil {
 		_, index, _ := stake.Entry.Position()
-		return pl, ObstacleError(blocked, index)
+		return pl, obstacleError(blocked, index)
 	}
 
 	pl.takeover = t

@@ -28,12 +28,12 @@ func (p *planner) electable(node string) error {
 	missing := p.missingVoters(node)
 	switch {
 	case !p.isAble(node):
-		return Unable(slices.Insert(missing, 0, p.whyUnable(node))...)
+		return unable(slices.Insert(missing, 0, p.whyUnable(node))...)
 	case len(p.others(node)) >= p.majority():
 		return nil
 	}
 	return fmt.Errorf("the others must elect a leader without %s, which takes %s, but %w",
-		node, human.Plural(p.majority(), "vote"), Unable(missing...))
+		node, human.Plural(p.majority(), "vote"), unable(missing...))
 }
 
 // missingVoters returns as many unable voters as an election without a node still needs.

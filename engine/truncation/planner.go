@@ -86,7 +86,7 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	case p.IsFrozen(leader):
 		return p.replaceLeader(leader), nil
 	case !p.isAble(leader):
-		return Plan{}, Unable(p.whyUnable(leader))
+		return Plan{}, unable(p.whyUnable(leader))
 	}
 	if prepare := p.prepare(node); len(prepare.Commands) > 0 {
 		if leader := p.View.Leader(); leader != "" && !p.canFollow(node, leader) {

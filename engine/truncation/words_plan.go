@@ -159,7 +159,7 @@ func names(labels []string) string {
 // WithOtherFaults adds to the timeout of a plan which faults last at a moment, and how to end them.
 func WithOtherFaults(timeout error, v replay.View) error {
 	if faults := injected.Active(v).Hindrances().Remedies(v); len(faults) > 0 {
-		return human.Advise(timeout, "%s", OtherFaults(faults))
+		return human.Advise(timeout, "%s", otherFaults(faults))
 	}
 	return timeout
 }

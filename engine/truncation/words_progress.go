@@ -159,11 +159,11 @@ func (p Progress) Trouble(finding string) string {
 	if h == nil || len(h.Faults) == 0 {
 		return text
 	}
-	return text + " " + OtherFaults(h.Faults)
+	return text + " " + otherFaults(h.Faults)
 }
 
-// OtherFaults names some faults, and the commands that end them.
-func OtherFaults(all []injected.Remedy) string {
+// otherFaults names some faults, and the commands that end them.
+func otherFaults(all []injected.Remedy) string {
 	faults, line := injected.Summary(all)
 	return "Other faults: " + faults + ". To end them, type: " + line
 }

@@ -38,8 +38,8 @@ type otherBranch struct {
 	why     error          // it is missing; only counts if it has no run
 }
 
-// ErrNotRun means that a file only has the commands of a branch, and that nobody has run them.
-var ErrNotRun = errors.New("the file only has its commands")
+// errNotRun means that a file only has the commands of a branch, and that nobody has run them.
+var errNotRun = errors.New("the file only has its commands")
 
 // Read takes the investigation of a file, and reads the other branches if that is quick or cannot wait. It only fails if ctx ends.
 func (r *Restoration) Read(ctx context.Context, file *save.File) error {
@@ -93,7 +93,7 @@ func (r *Restoration) Others() int {
 }
 
 func readOther(ctx context.Context, b save.Branch) *otherBranch {
-	other := &otherBranch{lost: b.End.Seq, why: ErrNotRun}
+	other := &otherBranch{lost: b.End.Seq, why: errNotRun}
 	if b.HasEvents() {
 		events, err := engine.ReadStored(b.Kinds(), func(take func([]sm.Event) error) error {
 			take, end := progress.Count(ctx, fmt.Sprint("reading branch ", b.Number), int(b.End.Seq), take)
@@ -183,7 +183,7 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 	}
 }
 
-// Problems returns what the client must say about the branches. It leaves out those that are missing with ErrNotRun.
+// Problems returns what the client must say about the branches. It leaves out those that are missing with errNotRun.
 func (r *Restoration) Problems() (all []string) {
 	if r.unreadable != nil {
 		all = append(all, "cannot read the other branches: "+human.OneLine(r.unreadable))
@@ -192,7 +192,7 @@ func (r *Restoration) Problems() (all []string) {
 	for _, b := range r.Branches {
 		switch other := r.others[b.Number]; {
 		case other == nil || other.unread:
-		case !b.HasRun() && !errors.Is(other.why, ErrNotRun):
+		case !b.HasRun() && !errors.Is(other.why, errNotRun):
 			all = append(all, r.missingText(b))
 		case b.HasRun() && other.lost > 0:
 			all = append(all, fmt.Sprintf("branch %d is damaged, and lacks %s", b.Number, human.Plural(other.lost, "event")))
@@ -210,10 +210,10 @@ func (r *Restoration) missingText(b save.Branch) string {
 	return fmt.Sprintf("%s :notes still has %s", human.Sentence(text), save.Inventory{Notes: own}.Brief())
 }
 
-// NotRun returns the numbers of the branches that are missing with ErrNotRun.
+// NotRun returns the numbers of the branches that are missing with errNotRun.
 func (r *Restoration) NotRun() (numbers []int) {
 	for _, b := range r.Branches {
-		if other := r.others[b.Number]; other != nil && !b.HasRun() && errors.Is(other.why, ErrNotRun) {
+		if other := r.others[b.Number]; other != nil && !b.HasRun() && errors.Is(other.why, errNotRun) {
 			numbers = append(numbers, b.Number)
 		}
 	}

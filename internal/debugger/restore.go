@@ -24,7 +24,7 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 	main.number = cmp.Or(saved.Recorded, main.number)
 	for _, s := range saved.Branches {
 		b := main
-		other := cmp.Or(saved.others[s.Number], &otherBranch{why: ErrNotRun})
+		other := cmp.Or(saved.others[s.Number], &otherBranch{why: errNotRun})
 		switch {
 		case s.Number == saved.Recorded:
 		case other.unread:

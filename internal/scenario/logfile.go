@@ -31,18 +31,18 @@ type LogOptions struct {
 	Ahead map[string]time.Duration
 }
 
-// ErrLogLevel means that hclog has no level of that name.
-var ErrLogLevel = errors.New("expected TRACE, DEBUG, INFO, WARN or ERROR")
+// errLogLevel means that hclog has no level of that name.
+var errLogLevel = errors.New("expected TRACE, DEBUG, INFO, WARN or ERROR")
 
 func (o LogOptions) level() (hclog.Level, error) {
 	level := hclog.LevelFromString(cmp.Or(o.Level, "trace"))
 	if level == hclog.NoLevel || level == hclog.Off {
-		return 0, fmt.Errorf("got the level %q, %w", o.Level, ErrLogLevel)
+		return 0, fmt.Errorf("got the level %q, %w", o.Level, errLogLevel)
 	}
 	return level, nil
 }
 
-// WriteLog writes the log of one node, with all its lives. It fails with ErrLogLevel, the error of w, or like window.Events.
+// WriteLog writes the log of one node, with all its lives. It fails with errLogLevel, the error of w, or like window.Events.
 func WriteLog(ctx context.Context, w io.Writer, run replay.View, node string, opt LogOptions) error {
 	level, err := opt.level()
 	if err != nil {

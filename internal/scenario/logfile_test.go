@@ -195,7 +195,7 @@ func TestSave(t *testing.T) {
 		if _, err := SaveLogs(t.Context(), dir, v, opt); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("over the files: %v", err)
 		}
-		if _, err := SaveLogs(t.Context(), dir, v, LogOptions{Level: "loud"}); !errors.Is(err, ErrLogLevel) {
+		if _, err := SaveLogs(t.Context(), dir, v, LogOptions{Level: "loud"}); !errors.Is(err, errLogLevel) {
 			t.Errorf("wrong level: %v", err)
 		}
 	})

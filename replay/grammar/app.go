@@ -19,12 +19,12 @@ const CommandBytesMax = 15 << 10
 
 var appName = regexp.MustCompile(`^[\pL\pN_./-]+$`)
 
-// ValidApp reports whether a cluster command can name an app so.
-func ValidApp(name string) bool {
+// validApp reports whether a cluster command can name an app so.
+func validApp(name string) bool {
 	return len(name) <= 200 && name != noneWord && appName.MatchString(name)
 }
 
-var appNames = orZero(noneWord, verbatim(Values{Unit: "NAME", Range: "the name of a sim.App", letters: words.AnyText}, ValidApp))
+var appNames = orZero(noneWord, verbatim(Values{Unit: "NAME", Range: "the name of a sim.App", letters: words.AnyText}, validApp))
 
 // appConflict returns an option that only the built-in state machine has.
 func (c *Cluster) appConflict() conflict {

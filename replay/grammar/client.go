@@ -12,10 +12,10 @@ import (
 // Limits of background clients.
 const (
 	RateMax        = 10_000
-	ClientKeysMax  = 1_000_000
+	clientKeysMax  = 1_000_000
 	WeightMax      = 1_000
 	ClientCallsMax = 1_000_000
-	ConcurrencyMax = 10_000
+	concurrencyMax = 10_000
 	// ClientsMax is how many clients may run at once.
 	ClientsMax = 16
 )
@@ -63,11 +63,11 @@ func clientOptions(scope cond.Scope) []setting[Client] {
 		return text == LeaderNode || scope.HasNode(words.Word{Text: text})
 	})
 	return []setting[Client]{
-		declare("concurrency", noneWord, zeroAs(noneWord, number(1, ConcurrencyMax)), func(c *Client) *int { return &c.Concurrency },
+		declare("concurrency", noneWord, zeroAs(noneWord, number(1, concurrencyMax)), func(c *Client) *int { return &c.Concurrency },
 			"Number of callers. Each sends its next call after its response, so the rate is a result."),
 		declare(rateOption, "10", number(1, RateMax), func(c *Client) *int { return &c.Rate },
 			"Average number of calls per virtual second, at random intervals. With concurrency, it is a limit, and there is none by default."),
-		declare("keys", "10", number(1, ClientKeysMax), func(c *Client) *int { return &c.Keys },
+		declare("keys", "10", number(1, clientKeysMax), func(c *Client) *int { return &c.Keys },
 			"Number of keys: k1, k2 and so on. incr and add use i1 and so on, appends s1 and so on.", needsKeys),
 		weight("set", func(m *Mix) *int { return &m.Set }, "Weight of writes that set a key. Every value is new, such as c1-17."),
 		weight("del", func(m *Mix) *int { return &m.Del }, "Weight of writes that delete a key."),

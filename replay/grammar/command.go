@@ -35,7 +35,7 @@ const LeaderNode = "leader"
 
 // Limits of commands.
 const (
-	KeyBytesMax    = 1 << 10
+	keyBytesMax    = 1 << 10
 	ValueBytesMax  = 1 << 20 // values can grow beyond the length of a line by append
 	TimesMax       = 10_000
 	StepsMax       = 1_000_000

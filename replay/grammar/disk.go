@@ -89,8 +89,8 @@ type DiskQueue struct {
 	Index uint64 // QueueTruncate: first index to remove; QueueCompact: last index to remove
 }
 
-// QueueEntriesMax is the largest number of entries in one write of DiskQueue.
-const QueueEntriesMax = 1000
+// queueEntriesMax is the largest number of entries in one write of DiskQueue.
+const queueEntriesMax = 1000
 
 const toPrefix = "to="
 

@@ -88,7 +88,7 @@ func TestOptionDefaults(t *testing.T) {
 			t.Errorf("%s: the default %q prints as %q", o.Name, o.Default, got)
 		}
 		for _, wrong := range []string{"", "x", "-1", "0x10", "1e400", "99999999999999999999999", "1,5s"} {
-			if o.Name == AppOption && ValidApp(wrong) {
+			if o.Name == AppOption && validApp(wrong) {
 				continue
 			}
 			if (o.Name != namesOption && o.Name != LeaderOption || !nodename.Valid(wrong)) && o.set(&c, wrong) {

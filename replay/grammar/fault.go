@@ -117,7 +117,7 @@ type Truncate struct {
 	Machine  cond.Ref // the write or the entry to lose. With it, only NoWait and Plan can be set
 	Node     string   // empty: the node with the shortest plan
 	From     uint64   // first index to truncate; 0: the first possible one
-	Entries  int      // the fewest entries to truncate, up to EntriesMax; 0: any number
+	Entries  int      // the fewest entries to truncate, up to entriesMax; 0: any number
 	Distinct bool     // each lost write has another value
 	NoWait   bool     // only inject the faults, which then end by themselves
 	Plan     bool     // only show the plan
@@ -134,7 +134,7 @@ const (
 
 // Limits of faults.
 const (
-	EntriesMax   = 100 // of Truncate.Entries. A leader that is cut off must store them before its lease ends
+	entriesMax   = 100 // of Truncate.Entries. A leader that is cut off must store them before its lease ends
 	CountMax     = 1_000_000
 	faultTimeMax = time.Hour
 	wroteMax     = 10_000 // of Fault.Wrote

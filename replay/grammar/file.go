@@ -52,20 +52,20 @@ type Line struct {
 // problem returns the error for what is wrong with a whole line.
 func (l Line) problem(text string) error { return Pos{l.Number, 1}.problem(text) }
 
-// FileError is an error at a position in a file.
-type FileError struct {
+// fileError is an error at a position in a file.
+type fileError struct {
 	File string
 	Err  *Error // required
 }
 
 // Error returns "FILE:LINE:COLUMN: what is wrong".
-func (e *FileError) Error() string { return e.File + ":" + e.Err.Error() }
+func (e *fileError) Error() string { return e.File + ":" + e.Err.Error() }
 
 // Unwrap returns the error without the file's name.
-func (e *FileError) Unwrap() error { return e.Err }
+func (e *fileError) Unwrap() error { return e.Err }
 
 // ParseFile reads a scenario. Errors use the name. If the text is wrong, the error is a
-// *FileError. Otherwise, it wraps the reader's error.
+// *fileError. Otherwise, it wraps the reader's error.
 func ParseFile(name string, r io.Reader) (*File, error) { return ParseFileFor("", name, r) }
 
 // ParseFileFor is ParseFile in a program with an app. A scenario that sends an apply gets that app, unless it names one.
@@ -87,7 +87,7 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 	}
 	if err := f.parse(text, len(data) > FileBytesMax); err != nil {
 		if at, ok := errors.AsType[*Error](err); ok {
-			return nil, &FileError{File: name, Err: at}
+			return nil, &fileError{File: name, Err: at}
 		}
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}

@@ -82,7 +82,7 @@ func TestParseFileErrors(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			f, err := ParseFile("a.txt", strings.NewReader(tt.text))
-			var fe *FileError
+			var fe *fileError
 			if f != nil || !errors.As(err, &fe) || !strings.HasPrefix(err.Error(), tt.want) {
 				t.Fatalf("ParseFile = %v, %v; want %q", f, err, tt.want)
 			}

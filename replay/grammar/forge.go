@@ -48,13 +48,13 @@ type Start struct {
 type Timeouts struct {
 	Pos
 	Node   string
-	Factor float64 // from FactorMin to FactorMax; 1 is the value of the cluster's options
+	Factor float64 // from factorMin to factorMax; 1 is the value of the cluster's options
 }
 
 // Limits of Timeouts.
 const (
-	FactorMin = 0.01
-	FactorMax = 100
+	factorMin = 0.01
+	factorMax = 100
 )
 
 // runMin is the smallest number of equal terms that print as TERMxN.

@@ -14,7 +14,7 @@ import (
 )
 
 // Error is an error in the text. All functions of this package return it; ParseFile wraps it in
-// a FileError.
+// a fileError.
 type Error = words.Error
 
 // Parser parses single lines. The zero value accepts the nodes n1 to n9, and any kind.

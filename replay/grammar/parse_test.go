@@ -185,7 +185,7 @@ func TestParseLineOfSeveral(t *testing.T) {
 }
 
 func TestParseLineErrors(t *testing.T) {
-	key, value := strings.Repeat("k", KeyBytesMax+1), strings.Repeat("v", 300)
+	key, value := strings.Repeat("k", keyBytesMax+1), strings.Repeat("v", 300)
 	tests := []struct {
 		text    string
 		column  int

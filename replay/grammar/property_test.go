@@ -146,10 +146,10 @@ func (m maker) client() Command {
 	if m.Intn(4) == 0 {
 		return ClientStop{N: pick(m, 0, 1+m.Intn(20))}
 	}
-	c := Client{Rate: 1 + m.Intn(RateMax), Keys: 1 + m.Intn(ClientKeysMax), Mix: defaultMix, Retry: m.yes(),
+	c := Client{Rate: 1 + m.Intn(RateMax), Keys: 1 + m.Intn(clientKeysMax), Mix: defaultMix, Retry: m.yes(),
 		Node: pick(m, LeaderNode, m.node()), Calls: pick(m, 0, 1+m.Intn(ClientCallsMax)), Stale: m.yes(), Timeout: pick(m, 0, timeoutMin+time.Duration(m.Intn(1e9)))}
 	if m.yes() {
-		c.Concurrency, c.Rate = 1+m.Intn(ConcurrencyMax), pick(m, 0, DefaultClient().Rate, c.Rate)
+		c.Concurrency, c.Rate = 1+m.Intn(concurrencyMax), pick(m, 0, DefaultClient().Rate, c.Rate)
 	}
 	if m.yes() {
 		weight := func() int { return pick(m, 0, m.Intn(WeightMax+1)) }
@@ -254,9 +254,9 @@ func (m maker) command() Command {
 		Cut{Left: left, Right: right, OneWay: m.yes()}, Heal{Left: left, Right: right, OneWay: m.yes()}, Heal{},
 		Bandwidth{Left: left, Right: right, OneWay: m.yes(), Rate: pick(m, 0, rateMin, 1e8, rateMax)},
 		m.fault(), m.fault(), Release{Machine: m.ref()}, Release{All: true}, Clear{Rule: 1 + m.Intn(99)}, Clear{All: true},
-		Truncate{}, Truncate{Node: pick(m, "", m.node()), From: pick(m, 0, m.Uint64()>>2), Entries: pick(m, 0, 3, EntriesMax), Plan: m.yes()},
+		Truncate{}, Truncate{Node: pick(m, "", m.node()), From: pick(m, 0, m.Uint64()>>2), Entries: pick(m, 0, 3, entriesMax), Plan: m.yes()},
 		Freeze{Node: m.node()}, Disk{Node: m.node(), State: pick(m, DiskFull, DiskHeal)}, Disk{Node: m.node(), State: DiskFull, OnlyGrowth: true},
-		DiskQueue{Node: m.node(), Op: QueueAppend, N: 1 + m.Intn(QueueEntriesMax)},
+		DiskQueue{Node: m.node(), Op: QueueAppend, N: 1 + m.Intn(queueEntriesMax)},
 		DiskQueue{Node: m.node(), Op: pick(m, QueueTruncate, QueueCompact), Index: 1 + m.Uint64()>>3}, DiskQueue{Node: m.node(), Op: QueueClose}, Disk{Node: m.node(), State: DiskUnreadable, Index: 1 + m.Uint64()>>3}, Thaw{Node: m.node()},
 		Snapshot{Node: pick(m, LeaderNode, m.node()), Wait: m.yes()},
 		Stop{Node: m.node()}, Crash{Node: m.node()}, Restart{Node: m.node()},

@@ -156,7 +156,7 @@ func (r *Reader) key() string {
 	if r.Err == nil {
 		r.OfferName(r.Peek(), words.Key, "")
 	}
-	return r.bytes("a key", KeyBytesMax)
+	return r.bytes("a key", keyBytesMax)
 }
 
 // bytes reads a key, or a command for an app.

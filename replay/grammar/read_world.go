@@ -96,7 +96,7 @@ func (r *Reader) truncate() Command {
 		}
 		const many = "how many entries to truncate"
 		if v, ok := r.prefixed(entriesPrefix, "N", many); ok {
-			c.Entries = int(r.number(v, many+",", 1, EntriesMax))
+			c.Entries = int(r.number(v, many+",", 1, entriesMax))
 		}
 		c.Distinct = c.Entries > 0 && r.Word(distinctWord, "give each write another value")
 		how()
@@ -160,7 +160,7 @@ func (r *Reader) diskQueue() Command {
 	}))
 	switch c.Op {
 	case QueueAppend:
-		c.N = int(r.Uint("how many entries to write,", 1, QueueEntriesMax))
+		c.N = int(r.Uint("how many entries to write,", 1, queueEntriesMax))
 	case QueueTruncate:
 		c.Index = r.prefixedIndex(fromPrefix, "the first index to truncate")
 	case QueueCompact:
@@ -193,8 +193,8 @@ func (r *Reader) timeouts() Command {
 	c.Factor, err = strconv.ParseFloat(text, 64)
 	const decimals = 5 // more would make no difference
 	_, fraction, _ := strings.Cut(text, ".")
-	if !ok || w.Quoted || err != nil || strings.Trim(text, words.Decimals) != "" || len(fraction) > decimals || c.Factor < FactorMin || c.Factor > FactorMax {
-		r.Fail(w, fmt.Sprintf("a factor from x%v to x%v, like x0.5", FactorMin, FactorMax))
+	if !ok || w.Quoted || err != nil || strings.Trim(text, words.Decimals) != "" || len(fraction) > decimals || c.Factor < factorMin || c.Factor > factorMax {
+		r.Fail(w, fmt.Sprintf("a factor from x%v to x%v, like x0.5", factorMin, factorMax))
 	}
 	return c
 }

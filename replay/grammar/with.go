@@ -42,7 +42,7 @@ func (c Cluster) toAdd(options string) string {
 }
 
 // WithCluster returns the scenario with another cluster command. All lines keep their numbers. If a command does not fit that
-// cluster, the error is a *FileError.
+// cluster, the error is a *fileError.
 func (f *File) WithCluster(c Cluster) (*File, error) {
 	if c.String() == f.Cluster.String() {
 		return f, nil

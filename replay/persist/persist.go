@@ -25,8 +25,8 @@ type Image struct {
 	Blobs [][]byte // none is empty; see Codec.Blob
 }
 
-// ErrMismatch means that an image is not one of the value that is loaded.
-var ErrMismatch = errors.New("the saved state does not fit its type")
+// errMismatch means that an image is not one of the value that is loaded.
+var errMismatch = errors.New("the saved state does not fit its type")
 
 // Codec either saves the fields that it gets, or loads them.
 type Codec struct {
@@ -45,12 +45,12 @@ func Save(value Fields) Image {
 	return c.image
 }
 
-// Load overwrites a value with an image. After ErrMismatch, the value is unusable.
+// Load overwrites a value with an image. After errMismatch, the value is unusable.
 func Load(from Image, value Fields) error {
 	c := &Codec{image: from, loads: true}
 	value(c)
 	if c.failed || len(c.image.Data) > 0 || len(c.image.Blobs) > 0 {
-		return ErrMismatch
+		return errMismatch
 	}
 	return nil
 }

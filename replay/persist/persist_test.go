@@ -48,7 +48,7 @@ func TestLoadRefusesAnotherLength(t *testing.T) {
 	}
 
 	for _, image := range wrong {
-		if err := Load(image, new(ring).persist); !errors.Is(err, ErrMismatch) {
+		if err := Load(image, new(ring).persist); !errors.Is(err, errMismatch) {
 			t.Errorf("%v: got %v", image, err)
 		}
 	}

@@ -19,11 +19,11 @@ import (
 // Why a raft cannot be changed.
 var (
 	ErrNoField = errors.New("this raft has no such field")
-	ErrNoPeer  = errors.New("raft has no such peer")
+	errNoPeer  = errors.New("raft has no such peer")
 	ErrBusy    = errors.New("raft's main goroutine is busy")
 )
 
-// Set gives a variable a new value, and returns the old one. It wakes no goroutine. It fails with ErrNoField or ErrNoPeer.
+// Set gives a variable a new value, and returns the old one. It wakes no goroutine. It fails with ErrNoField or errNoPeer.
 func Set(r *raft.Raft, f raftvar.Field, value uint64) (old uint64, err error) {
 	return setIn(reflect.ValueOf(r).Elem(), f, value)
 }
@@ -41,7 +41,7 @@ func setIn(r reflect.Value, f raftvar.Field, value uint64) (old uint64, err erro
 	}
 	element := reflect.Indirect(v.MapIndex(reflect.ValueOf(peer)))
 	if !element.IsValid() {
-		return 0, ErrNoPeer
+		return 0, errNoPeer
 	}
 	if inElement != "" {
 		return setNumber(field(element, strings.TrimPrefix(inElement, ".")), value)

@@ -139,5 +139,5 @@ func checkRegular(path string) error {
 }
 
 func otherFile(path, problem string) error {
-	return fmt.Errorf("%s %s: %w", path, problem, ErrOtherFile)
+	return fmt.Errorf("%s %s: %w", path, problem, errOtherFile)
 }

@@ -105,7 +105,7 @@ func TestOtherFileStays(t *testing.T) {
 		bubble(t, func(t *testing.T, _, path string) {
 			check(t, os.WriteFile(path, []byte(contents), 0o644))
 			s, err := tryStart(t, path, Options{})
-			if !errors.Is(err, ErrOtherFile) {
+			if !errors.Is(err, errOtherFile) {
 				t.Errorf("Open: %v", err)
 			}
 			s.put(2, 100)

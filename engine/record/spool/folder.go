@@ -76,7 +76,7 @@ func (f *folder) takeLock() (err error) {
 	}
 	if f.lock, err = newLock(f.lockPath()); err != nil {
 		var at *fs.PathError
-		if errors.As(err, &at) && !errors.Is(err, ErrOtherFile) {
+		if errors.As(err, &at) && !errors.Is(err, errOtherFile) {
 			err = at.Err
 		}
 		return &fs.PathError{Op: "open", Path: f.path, Err: err}

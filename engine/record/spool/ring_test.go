@@ -46,7 +46,7 @@ func TestRing(t *testing.T) {
 		wantRecent(t, s, cursor, "18-20")
 		wantRecent(t, s, math.MaxUint64, "")
 
-		if _, err := s.Dump(t.Context()); !errors.Is(err, ErrNoPath) {
+		if _, err := s.Dump(t.Context()); !errors.Is(err, errNoPath) {
 			t.Errorf("Dump: %v", err)
 		}
 		s.stop()
@@ -76,7 +76,7 @@ func TestOnlyDumps(t *testing.T) {
 	bubble(t, func(t *testing.T, dir, path string) {
 		check(t, os.WriteFile(filepath.Join(dir, ".n1.tmp"), []byte("half a dump"), 0o600))
 		s := start(t, path, Options{OnlyDumps: true})
-		if _, err := s.Dump(t.Context()); !errors.Is(err, ErrEmpty) {
+		if _, err := s.Dump(t.Context()); !errors.Is(err, errEmpty) {
 			t.Errorf("Dump: %v", err)
 		}
 		s.put(3, 100)
@@ -84,7 +84,7 @@ func TestOnlyDumps(t *testing.T) {
 		wantFolder(t, dir, ".n1.lock")
 		wantFile(t, s.dump(), "1-3")
 		s.stop()
-		if _, err := s.Dump(t.Context()); !errors.Is(err, ErrClosed) {
+		if _, err := s.Dump(t.Context()); !errors.Is(err, errClosed) {
 			t.Errorf("Dump: %v", err)
 		}
 		wantFolder(t, dir, "n1.20000101T000001.000Z.dump.rsc 1-3")

@@ -26,18 +26,18 @@ const (
 )
 
 var (
-	// ErrClosed is the error of Dump after Close.
-	ErrClosed = errors.New("the recording is closed")
-	// ErrNoPath is the error of Dump if Open got no path.
-	ErrNoPath = errors.New("the recording has no path")
-	// ErrEmpty is the error of Dump before the first batch.
-	ErrEmpty = errors.New("nothing has been recorded")
+	// errClosed is the error of Dump after Close.
+	errClosed = errors.New("the recording is closed")
+	// errNoPath is the error of Dump if Open got no path.
+	errNoPath = errors.New("the recording has no path")
+	// errEmpty is the error of Dump before the first batch.
+	errEmpty = errors.New("nothing has been recorded")
 	// ErrHangs means that the disk has not finished a call in time.
 	ErrHangs = errors.New("the disk does not respond")
 	// ErrLocked means that another Spool uses the path, in this process or in another one.
 	ErrLocked = errors.New("another recorder uses this path")
-	// ErrOtherFile means that the path is taken by something that a Spool must not change.
-	ErrOtherFile = errors.New("expected the recording of a server, or no file")
+	// errOtherFile means that the path is taken by something that a Spool must not change.
+	errOtherFile = errors.New("expected the recording of a server, or no file")
 )
 
 // Spool keeps batches. Its methods are safe for concurrent use.

@@ -43,11 +43,11 @@ func TestRefusesWhatIsNoFile(t *testing.T) {
 		check(t, syscall.Mkfifo(in("pipe"), 0o600))
 		for _, path := range []string{in("link"), in("dangling"), in("badlock"), in("pipe"), dir, "/dev/null"} {
 			s, err := tryStart(t, path, Options{})
-			if !errors.Is(err, ErrOtherFile) {
+			if !errors.Is(err, errOtherFile) {
 				t.Errorf("Open(%s): %v", path, err)
 			}
 			s.put(1, 100)
-			if err := s.Close(t.Context()); !errors.Is(err, ErrOtherFile) {
+			if err := s.Close(t.Context()); !errors.Is(err, errOtherFile) {
 				t.Errorf("Close(%s): %v", path, err)
 			}
 		}

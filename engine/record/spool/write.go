@@ -24,11 +24,11 @@ type dumped struct {
 // If ctx ends first, Dump fails with ErrHangs, and the file may still appear.
 func (s *Spool) Dump(ctx context.Context) (path string, err error) {
 	if s.path == "" {
-		return "", ErrNoPath
+		return "", errNoPath
 	}
 	frames, _ := s.Recent(0)
 	if len(frames) == 0 {
-		return "", ErrEmpty
+		return "", errEmpty
 	}
 	done := make(chan dumped, 1)
 	select {
@@ -39,7 +39,7 @@ func (s *Spool) Dump(ctx context.Context) (path string, err error) {
 		case <-ctx.Done():
 		}
 	case <-s.closing:
-		return "", ErrClosed
+		return "", errClosed
 	case <-ctx.Done():
 	}
 	return "", fmt.Errorf("dump %s: %w", s.path, ErrHangs)

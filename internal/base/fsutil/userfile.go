@@ -50,8 +50,8 @@ func inHome(folder string) string {
 	return filepath.Join(home, folder)
 }
 
-// ErrNoFile means that a path is empty, or that something other than a file is there.
-var ErrNoFile = errors.New("not a regular file")
+// errNoFile means that a path is empty, or that something other than a file is there.
+var errNoFile = errors.New("not a regular file")
 
 // ReadUserFile returns all lines of a file, without blanks around them. A file of more than bytesMax is an error, because a
 // caller that wrote back a part of it would lose the rest. So is a plaintext.Flaw.
@@ -75,14 +75,14 @@ func TailUserFile(path string, bytesMax int64) ([]string, error) {
 // tail returns the decoded text of the whole lines in the last bytes of a file.
 func tail(path string, bytesMax int64) ([]byte, error) {
 	if path == "" {
-		return nil, ErrNoFile
+		return nil, errNoFile
 	}
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, err
 	}
 	if !info.Mode().IsRegular() {
-		return nil, &os.PathError{Op: "open", Path: path, Err: ErrNoFile} // opening a FIFO would block
+		return nil, &os.PathError{Op: "open", Path: path, Err: errNoFile} // opening a FIFO would block
 	}
 	f, err := os.Open(path)
 	if err != nil {

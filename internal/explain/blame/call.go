@@ -86,13 +86,13 @@ func Error(v replay.View, call replay.MachineView) Causes {
 	switch e := facts.ErrorOf(beforeNextCommand(v, then.Events()), call); e.Cause {
 	case facts.NotLeader:
 		if e.StepDown.Led {
-			return Join(Causes{e.StepDown.Event}, Leaderless(then))
+			return Join(Causes{e.StepDown.Event}, leaderless(then))
 		}
-		return Leaderless(then)
+		return leaderless(then)
 	case facts.LostLeadership:
 		return Causes{e.StepDown.Event}
 	case facts.NodeDown:
-		return Join(endOf(v, v.Of(e.By.Machine)), Leaderless(then))
+		return Join(endOf(v, v.Of(e.By.Machine)), leaderless(then))
 	case facts.Transferring:
 		if e.By.Known() && call.Since()-e.By.Born() > noticeable { // a transfer without any fault also refuses writes for a moment
 			return Join(Request(v, e.By), stalledTransfer(then, e.By, call.Since()))

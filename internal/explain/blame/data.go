@@ -17,7 +17,7 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 		for _, node := range broken.Nodes {
 			all = Join(all, Follower(v, node), Operation(v, v.Hung(node)))
 		}
-		return Join(all, Leaderless(v))
+		return Join(all, leaderless(v))
 	}
 
 	for _, id := range broken.Machines {

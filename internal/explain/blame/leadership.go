@@ -131,8 +131,8 @@ func endedCampaign(v replay.View, op replay.MachineView) Causes {
 	return forcedCampaign(before, election)
 }
 
-// Leaderless returns the end of the last leadership, and the faults that keep every node from winning. It is nil if a node leads.
-func Leaderless(v replay.View) Causes {
+// leaderless returns the end of the last leadership, and the faults that keep every node from winning. It is nil if a node leads.
+func leaderless(v replay.View) Causes {
 	if !facts.IsLeaderless(v) {
 		return nil
 	}

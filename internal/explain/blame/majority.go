@@ -27,7 +27,7 @@ func Uncommitted(v replay.View) Causes {
 	if next := v.LogBetween(leader.Name, leader.Commit+1, leader.Commit+1); len(next) > 0 {
 		return uncommitted(v, next[0], v.Now(), v.Overdue())
 	}
-	return Leaderless(v)
+	return leaderless(v)
 }
 
 // noMajority returns the faults that leave a node without a majority. Raft tolerates those of a minority, so it returns none then.

@@ -38,7 +38,7 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 	case failure == catalog.FailEnqueueTimeout:
 		return CallError{Cause: QueueTimeout}
 	case failure == catalog.FailTransferring:
-		return CallError{Cause: Transferring, By: TransferDuring(v, m)}
+		return CallError{Cause: Transferring, By: transferDuring(v, m)}
 	case failure == catalog.FailNotLeader && down.Event < m.BornEvent():
 		if then.Node(node).Term > down.Term+1 { // that is old news
 			down = StepDown{}

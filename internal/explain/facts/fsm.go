@@ -120,8 +120,8 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 	return false
 }
 
-// IsAppliedUncommitted reports whether a real server has applied the entry of a write, although raft has only committed another one.
-func IsAppliedUncommitted(v replay.View, o replay.Outcome) bool {
+// isAppliedUncommitted reports whether a real server has applied the entry of a write, although raft has only committed another one.
+func isAppliedUncommitted(v replay.View, o replay.Outcome) bool {
 	if o.Fate != replay.FateApplied || !v.Timeline().Joined() {
 		return false
 	}

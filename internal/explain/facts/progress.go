@@ -103,7 +103,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 		}
 		return
 	}
-	if IsAppliedUncommitted(v, p.Outcome) {
+	if isAppliedUncommitted(v, p.Outcome) {
 		p.Applied.Reached = true
 		return
 	}

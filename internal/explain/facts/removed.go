@@ -42,8 +42,8 @@ func FirstRemoved(v replay.View, truncation replay.MachineView) replay.MachineVi
 	return replay.MachineView{}
 }
 
-// IsRemoved reports whether a copy of an entry has given way to another entry.
-func IsRemoved(entry replay.MachineView) bool { return entry.Removed() || IsTruncatedLater(entry) }
+// hasGivenWay reports whether a copy of an entry has given way to another entry.
+func hasGivenWay(entry replay.MachineView) bool { return entry.Removed() || IsTruncatedLater(entry) }
 
 // IsTruncated reports whether a truncation has removed a copy of an entry. entry may be the zero view.
 func IsTruncated(entry replay.MachineView) bool {
@@ -63,7 +63,7 @@ type RemovedWrite struct {
 // RemovedWrites returns the writes whose entries a truncation has removed so far, by index. truncation may be the zero view.
 func RemovedWrites(v replay.View, truncation replay.MachineView) (all []RemovedWrite) {
 	for _, entry := range v.RemovedEntries(truncation.Machine) {
-		if !IsRemoved(entry) {
+		if !hasGivenWay(entry) {
 			continue
 		}
 		if write := Requester(v, entry.Machine); write.Known() {

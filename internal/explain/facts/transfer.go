@@ -39,8 +39,8 @@ func TransferOf(v replay.View, transfer replay.MachineView) (x Transfer) {
 	return x
 }
 
-// TransferDuring returns the transfer that made a leader refuse a call, or the zero view.
-func TransferDuring(v replay.View, call replay.MachineView) replay.MachineView {
+// transferDuring returns the transfer that made a leader refuse a call, or the zero view.
+func transferDuring(v replay.View, call replay.MachineView) replay.MachineView {
 	const back = 16
 	for m := range AtEnd(v, call).Recent(catalog.Transfer, call.Node(), back) {
 		if _, _, began := m.Entered(catalog.TransferCatchingUp); began && m.Machine != call.Machine {

@@ -54,7 +54,7 @@ func verdictOfAttempts(v replay.View, call Call, p *Progress) Verdict {
 	mayBeTakenBack := p.Told == catalog.ToldOK && len(v.PowerCuts()) > 0 && len(call.Applied) <= 1
 
 	switch {
-	case p.Fate == "", IsAppliedUncommitted(v, p.Outcome):
+	case p.Fate == "", isAppliedUncommitted(v, p.Outcome):
 		return NoVerdict
 	case p.Fate == replay.FateNeverStored:
 		return VerdictNeverStored

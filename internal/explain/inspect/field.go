@@ -96,15 +96,15 @@ func (w Window) String() string {
 	return unit.Text(w.Lo) + "–" + unit.Text(w.Hi) + " " + unit.Name
 }
 
-// Ago is a Window that has passed since something happened.
-type Ago Window
+// ago is a Window that has passed since something happened.
+type ago Window
 
-func (a Ago) String() string { return Window(a).String() + " ago" }
+func (a ago) String() string { return Window(a).String() + " ago" }
 
-// Silence is a Window that begins when the messages stop.
-type Silence Window
+// silence is a Window that begins when the messages stop.
+type silence Window
 
-func (s Silence) String() string { return Window(s).String() + " of silence" }
+func (s silence) String() string { return Window(s).String() + " of silence" }
 
 // String returns the field as print shows it.
 func (f Field) String() string {

@@ -76,7 +76,7 @@ func (in *inspector) heartbeatTimer(n replay.NodeState) {
 	if n.Leader == "" {
 		in.addText("leader", "none")
 	} else {
-		in.add(textField("leader", n.Leader), Field{"heard", Ago{now - to, now - from}})
+		in.add(textField("leader", n.Leader), Field{"heard", ago{now - to, now - from}})
 	}
 	switch first := facts.YieldsTo(in.v, n); {
 	case !in.v.Quorum(n.Name).HasVote():
@@ -84,7 +84,7 @@ func (in *inspector) heartbeatTimer(n replay.NodeState) {
 	case first != "":
 		in.addText("campaigns", "not before "+first+" has led")
 	case from < to && to == now:
-		in.add(Field{"campaigns after", Silence{t.Timeout, 3 * t.Timeout}})
+		in.add(Field{"campaigns after", silence{t.Timeout, 3 * t.Timeout}})
 	default:
 		in.deadline("campaigns", t.Campaigns)
 	}

@@ -15,10 +15,10 @@ const (
 	HistoryRule = cond.Linearizability
 	// PanicRule says that raft only panics if a disk operation fails.
 	PanicRule = "raft-does-not-panic"
-	// HealthyRule says that a healthy cluster does what it is asked for.
-	HealthyRule = "healthy-cluster-serves"
-	// StoredRule says that a node only accepts a peer's request if the disk operations for it have succeeded.
-	StoredRule = "stored-before-answer"
+	// healthyRule says that a healthy cluster does what it is asked for.
+	healthyRule = "healthy-cluster-serves"
+	// storedRule says that a node only accepts a peer's request if the disk operations for it have succeeded.
+	storedRule = "stored-before-answer"
 	// ProcessRule says that the cluster's process neither dies nor gets stuck. The events cannot show
 	// that, so Diagnose never reports it.
 	ProcessRule = "process"

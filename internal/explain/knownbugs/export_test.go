@@ -24,7 +24,7 @@ func Claims(v replay.View) (names []string) {
 	return names
 }
 
-// JudgeLast returns whether HealthyRule applies to the last command of a run, and its flaw if it had been another command.
+// JudgeLast returns whether healthyRule applies to the last command of a run, and its flaw if it had been another command.
 func JudgeLast(v replay.View, as grammar.Command) (applies bool, flaw string) {
 	turns := turnsOf(v)
 	last := turns[len(turns)-1]

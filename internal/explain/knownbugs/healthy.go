@@ -11,7 +11,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Any request may fail during a fault, so no rule of the paper notices a raft in which it always fails. HealthyRule judges the
+// Any request may fail during a fault, so no rule of the paper notices a raft in which it always fails. healthyRule judges the
 // requests that have no excuse: a write has just reached all members, and nothing else happens until the answer.
 
 // turn is the time from one command or fault to the next. Commands that only wait or look do not count.
@@ -40,7 +40,7 @@ func turnsOf(v replay.View) (all []turn) {
 	return all
 }
 
-// unserved returns the first violation of HealthyRule, unless another rule breaks before it.
+// unserved returns the first violation of healthyRule, unless another rule breaks before it.
 func unserved(v replay.View) []rules.Violation {
 	turns := turnsOf(v)
 	for i := 1; i < len(turns) && turns[i].after.CountBroken("") == 0; i++ {
@@ -51,7 +51,7 @@ func unserved(v replay.View) []rules.Violation {
 		}
 		if flaw := t.flaw(request); flaw != "" {
 			sentence := fmt.Sprintf("the cluster is healthy, but %q %s", grammar.Typed(t.command), flaw)
-			return []rules.Violation{violationBy(request, HealthyRule, sentence, t.after)}
+			return []rules.Violation{violationBy(request, healthyRule, sentence, t.after)}
 		}
 	}
 	return nil

@@ -15,7 +15,7 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Raft as released breaks HealthyRule in none of these runs. To see a flaw, a case judges its result as that of another request.
+// Raft as released breaks healthyRule in none of these runs. To see a flaw, a case judges its result as that of another request.
 func TestHealthyRule(t *testing.T) {
 	tier.OneShard(t)
 	const excused = "excused"

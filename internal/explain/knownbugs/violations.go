@@ -52,7 +52,7 @@ func panics(v replay.View) (all []rules.Violation) {
 	return all
 }
 
-// unstored returns a violation of StoredRule, if there is any. It would take a crash and a second fault to turn that into damage.
+// unstored returns a violation of storedRule, if there is any. It would take a crash and a second fault to turn that into damage.
 // A truncation may run in the background, and a compaction is optional, so they do not count.
 func unstored(v replay.View) []rules.Violation {
 	for _, kind := range []*sm.Kind{catalog.Meta, catalog.Append, catalog.Snapshot, catalog.Restore} {
@@ -64,7 +64,7 @@ func unstored(v replay.View) []rules.Violation {
 				request := v.Of(cause.Machine)
 				if facts.IsHandling(request) && request.StateName() == catalog.Done {
 					sentence := fmt.Sprintf("%s accepts %s, although %s has failed", op.Node(), request.Name(), op.Name())
-					return []rules.Violation{violationBy(request, StoredRule, sentence, v.Timeline().At(facts.LastMove(request)+1))}
+					return []rules.Violation{violationBy(request, storedRule, sentence, v.Timeline().At(facts.LastMove(request)+1))}
 				}
 			}
 		}

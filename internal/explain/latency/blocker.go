@@ -143,17 +143,17 @@ func frozenIn(chain []Blocker) (node string, ok bool) {
 // Halted is a node whose process does not run.
 type Halted struct {
 	Node string
-	How  Halt
+	How  haltCause
 }
 
-// Halt is why a process does not run.
-type Halt uint8
+// haltCause is why a process does not run.
+type haltCause uint8
 
 // The halts.
 const (
-	HaltPaused Halt = iota // by freeze NODE fully
-	HaltStopped
-	HaltCrashed
+	haltPaused haltCause = iota // by freeze NODE fully
+	haltStopped
+	haltCrashed
 )
 
 // Noun implements Blocker.
@@ -162,14 +162,14 @@ func (h Halted) Noun() string {
 }
 
 func (h Halted) cause() Cause {
-	if h.How == HaltPaused {
+	if h.How == haltPaused {
 		return OnFreeze.at(h.Node)
 	}
 	return OnDown.at(h.Node)
 }
 
 func (h Halted) after(before Blocker, is string) string {
-	if g, ok := before.(MainGoroutine); ok && g.Node == h.Node && h.How == HaltPaused {
+	if g, ok := before.(MainGoroutine); ok && g.Node == h.Node && h.How == haltPaused {
 		return ", which " + is + " paused with the whole process"
 	}
 	return ", behind " + h.Noun()

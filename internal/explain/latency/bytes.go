@@ -70,7 +70,7 @@ func (t *tracer) dueAfterWire(r request, due sm.Time) sm.Time {
 
 // behindWrite adds the part of a time in which a pipeline with room still writes its last request. It returns like onWire.
 func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Time, all bool) {
-	if paced && t.payloadOf(u.last).Time() < 2*t.timer(CommitTimer, u.peer).Set { // that timer is the longer wait
+	if paced && t.payloadOf(u.last).Time() < 2*t.timer(commitTimer, u.peer).Set { // that timer is the longer wait
 		return from, false
 	}
 	return t.onWire(t.request(u.last), false, from, to, t.then(nil, Connection{u.peer}))

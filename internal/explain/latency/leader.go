@@ -1,8 +1,6 @@
 package latency
 
-import (
-	"raftscope/sm"
-)
+import "raftscope/sm"
 
 // leader explains a part in which a write only depends on its own node.
 func (t *tracer) leader(p Part) {
@@ -25,7 +23,7 @@ func (t *tracer) leader(p Part) {
 	default:
 		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 			if paused {
-				t.wait(OnFreeze.at(node), from, to, Halted{node, HaltPaused})
+				t.wait(OnFreeze.at(node), from, to, Halted{node, haltPaused})
 			} else {
 				t.add(OnApplication.at(node), true, from, to, nil)
 			}

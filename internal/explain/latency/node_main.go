@@ -36,7 +36,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest func(from, to sm.Time)) {
 	t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 		if paused {
-			t.wait(OnFreeze.at(node), from, to, t.then(via, Halted{node, HaltPaused})...)
+			t.wait(OnFreeze.at(node), from, to, t.then(via, Halted{node, haltPaused})...)
 			return
 		}
 		facts.MainWork(t.v, node, from, to, func(m *replay.Machine, from, to sm.Time) {

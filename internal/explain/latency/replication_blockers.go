@@ -124,33 +124,33 @@ func (e EmptyRequest) after(before Blocker, _ string) string {
 
 // Timer is a timer of the replication to a peer.
 type Timer struct {
-	Kind TimerKind
+	Kind timerKind
 	Peer string
 	Set  time.Duration // the value of its option; 0 if that is not recorded
 }
 
-// TimerKind says which timer it is.
-type TimerKind uint8
+// timerKind says which timer it is.
+type timerKind uint8
 
 // The timers.
 const (
-	CommitTimer     TimerKind = iota // wakes a replication that no new entry wakes, after one to two times its option
-	RPCTimer                         // ends the wait for an answer
-	RetransmitTimer                  // lets TCP send a lost message again
+	commitTimer     timerKind = iota // wakes a replication that no new entry wakes, after one to two times its option
+	rpcTimer                         // ends the wait for an answer
+	retransmitTimer                  // lets TCP send a lost message again
 )
 
-var timerOptions = [...]string{CommitTimer: "CommitTimeout", RPCTimer: "rpc-timeout"}
+var timerOptions = [...]string{commitTimer: "CommitTimeout", rpcTimer: "rpc-timeout"}
 
 // Noun implements Blocker.
 func (t Timer) Noun() string {
-	if t.Kind == RetransmitTimer {
+	if t.Kind == retransmitTimer {
 		return "TCP's retransmission"
 	}
 	option := timerOptions[t.Kind]
 	if t.Set > 0 {
 		option += "=" + t.Set.String()
 	}
-	if t.Kind == RPCTimer {
+	if t.Kind == rpcTimer {
 		return "the timeout (" + option + ")"
 	}
 	return "the timer that wakes the replication to " + t.Peer + " (" + option + ")"
@@ -158,9 +158,9 @@ func (t Timer) Noun() string {
 
 func (t Timer) introduce(request string) string {
 	switch t.Kind {
-	case RPCTimer:
+	case rpcTimer:
 		return " of " + request
-	case RetransmitTimer:
+	case retransmitTimer:
 		return " for " + request
 	}
 	return ", after " + request

@@ -147,7 +147,7 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		}
 		due := t.arrival(r, back, from)
 		if loss, lost := t.loss(r, back, from, due); lost {
-			t.wait(OnRPCTimeout.at(r.peer), from, to, t.then(nil, t.timer(RPCTimer, r.peer), r.operation(to-from), loss)...)
+			t.wait(OnRPCTimeout.at(r.peer), from, to, t.then(nil, t.timer(rpcTimer, r.peer), r.operation(to-from), loss)...)
 			return
 		}
 		t.retransmissions(r, from, to, func(from, to sm.Time, waits bool) {

@@ -28,7 +28,7 @@ func (t *tracer) retransmissions(r request, from, to sm.Time, do func(from, to s
 
 // awaitsRetransmission adds a time in which a request, or its answer if back is set, waits for TCP's timer.
 func (t *tracer) awaitsRetransmission(r request, back bool, from, to sm.Time) {
-	chain := t.then(nil, Timer{Kind: RetransmitTimer, Peer: r.peer}, r.operation(to-from), Loss{Answer: back})
+	chain := t.then(nil, Timer{Kind: retransmitTimer, Peer: r.peer}, r.operation(to-from), Loss{Answer: back})
 	t.wait(OnRetransmission.at(r.peer), from, to, chain...)
 }
 

@@ -231,18 +231,18 @@ func (t *tracer) inFlight() int {
 }
 
 // timer returns a timer with the value of its option. Real servers do not record that.
-func (t *tracer) timer(kind TimerKind, peer string) Timer {
+func (t *tracer) timer(kind timerKind, peer string) Timer {
 	timer := Timer{Kind: kind, Peer: peer}
 	if !t.v.Timeline().Joined() {
 		options := facts.OptionsOf(t.v)
-		timer.Set = [...]time.Duration{CommitTimer: options.CommitTimeout, RPCTimer: options.RPCTimeout}[kind]
+		timer.Set = [...]time.Duration{commitTimer: options.CommitTimeout, rpcTimer: options.RPCTimeout}[kind]
 	}
 	return timer
 }
 
 // paced adds a wait for the next wake-up of a pipeline, which sends one batch each time.
 func (t *tracer) paced(u round, from, to sm.Time) {
-	chain := t.then(nil, t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
+	chain := t.then(nil, t.timer(commitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
 	t.wait(OnCommitTimeout.at(u.leader), from, to, chain...)
 }
 
@@ -270,7 +270,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
-		t.beforeRetry(u, OnCommitTimeout.at(u.leader), t.timer(CommitTimer, u.peer), from, to)
+		t.beforeRetry(u, OnCommitTimeout.at(u.leader), t.timer(commitTimer, u.peer), from, to)
 	default:
 		t.preparing(u, from, to)
 	}
@@ -309,7 +309,7 @@ func (t *tracer) woken(u round, at sm.Time) bool {
 // unrecorded adds a wait behind something that has no machine. In virtual time, that is a request without news if the events
 // show what keeps one: a cut link, the peer's work, or the time of a round trip.
 func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
-	timeout := t.timer(RPCTimer, l.peer)
+	timeout := t.timer(rpcTimer, l.peer)
 	sent := from - sm.Time(timeout.Set)
 	if n := facts.BornBy(l.requests, from); n > 0 && t.v.Of(l.requests[n-1]).StateName() == catalog.Done {
 		sent = max(sent, l.requests[n-1].Born()) // so no earlier one is lost

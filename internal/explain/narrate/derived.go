@@ -13,7 +13,7 @@ import (
 func derivedLine(m replay.MachineView, e *sm.Event) string {
 	switch m.Kind().Model() {
 	case catalog.LoggedLine:
-		return human.Clip(m.Label(), ClauseMax) + Around(", ", Repeats(m), "") + " (" + Source(m) + ")"
+		return human.Clip(m.Label(), clauseMax) + Around(", ", Repeats(m), "") + " (" + Source(m) + ")"
 	case catalog.LoggedServer:
 		if e.Type != sm.Born {
 			return serverWords(m)

@@ -90,7 +90,7 @@ func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
-	if w, ok := v.Waits(n.Name); ok && CannotSend(v, w.Leader, n.Name) != "" { // the end of the backoff will not help
+	if w, ok := v.Waits(n.Name); ok && cannotSend(v, w.Leader, n.Name) != "" { // the end of the backoff will not help
 		return Activity{"gets no entries from " + w.Leader, w.Replication}
 	}
 	if lacks, w := leftBehind(v, n); lacks > 0 {

@@ -47,7 +47,7 @@ func (c *coming) done(m replay.MachineView) result {
 	case catalog.Entry:
 		return result{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, ""}
 	}
-	return result{what: Named(m) + " continues"}
+	return result{what: nameWithLabel(m) + " continues"}
 }
 
 // stored returns the result of a write of the term or the vote.

@@ -39,7 +39,7 @@ func Violation(b rules.Violation) string {
 
 // stateDoc is the first sentence about the machine's state in the run's own list of kinds.
 func stateDoc(m replay.MachineView) string {
-	return human.Sentence(firstClause(StateMeaning(m, m.State())))
+	return human.Sentence(firstClause(stateMeaning(m, m.State())))
 }
 
 const sentenceMax = 300 // characters of a text from elsewhere, within a sentence

@@ -86,8 +86,8 @@ func whyUntold(v replay.View, node string) string {
 	switch {
 	case node == v.NewestLeader():
 		return "A new leader learns the commit index by committing an entry of its own term."
-	case v.Node(n.Leader).Role == catalog.Leader && CannotSend(v, n.Leader, node) != "":
-		return human.Sentence(CannotSend(v, n.Leader, node))
+	case v.Node(n.Leader).Role == catalog.Leader && cannotSend(v, n.Leader, node) != "":
+		return human.Sentence(cannotSend(v, n.Leader, node))
 	case !waits && !n.Frozen && n.Leader != node && facts.HearsLeader(v, n.Leader, node):
 		return "The commit index comes with the next entries, or after one to two CommitTimeouts. Heartbeats do not carry it."
 	case n.Life > 1 && n.Commit <= n.Snapshot:

@@ -266,7 +266,7 @@ func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.O
 	node, to := m.Node(), m.Text(catalog.AttrForwarded)
 	switch barrier := newestEffect(v, m, catalog.Apply, catalog.WaitsFor); {
 	case o.Told == catalog.ToldOK:
-		return found(what + " " + Answers(m) + " after " + timeOf(m))
+		return found(what + " " + answerWords(m) + " after " + timeOf(m))
 	case o.Answered:
 		return refused(v, m, what, o)
 	case facts.IsOpen(barrier):

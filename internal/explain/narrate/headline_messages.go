@@ -213,7 +213,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 		return found(wentDown(m) + " while it replicated its log to " + to)
 	}
 	isActive := m.Open() && m.State() != catalog.ReplicationEnding && m.StateName() != catalog.Stuck
-	if why := CannotSend(v, from, to); isActive && why != "" {
+	if why := cannotSend(v, from, to); isActive && why != "" {
 		return found(why)
 	}
 	switch m.StateName() {

@@ -68,8 +68,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	full, _ := facts.BadDisk(v, node)
 	lacks, wait := leftBehind(v, n)
 	switch disk, entry := facts.BlockerOf(v, node).Root, slowApply(v, node); {
-	case lacks > 0 && CannotSend(v, wait.Leader, node) != "":
-		f.More = "It is " + itoa(lacks) + " behind, and " + CannotSend(v, wait.Leader, node) + "."
+	case lacks > 0 && cannotSend(v, wait.Leader, node) != "":
+		f.More = "It is " + itoa(lacks) + " behind, and " + cannotSend(v, wait.Leader, node) + "."
 	case lacks > 0:
 		f.More = "It is " + itoa(lacks) + " behind, and " + wait.Leader + " waits before it retries."
 		f.Why = wait.Leader + " backs off after " + human.Plural(wait.Failures, "failed request") + ". The wait doubles with each failure, up to 10 s. A restart of " + node + " does not shorten it."

@@ -9,13 +9,13 @@ import (
 )
 
 func derivedFinding(m replay.MachineView) finding {
-	label := human.Clip(m.Label(), ClauseMax)
+	label := human.Clip(m.Label(), clauseMax)
 	switch m.Kind().Model() {
 	case catalog.LoggedServer:
 		return found(serverWords(m), Clock(m.Machine))
 	case catalog.LoggedLine:
 		level, text := m.Logged()
-		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, ClauseMax)))
+		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, clauseMax)))
 	case catalog.LoggedFinding:
 		return found(label, m.Now().Text(catalog.AttrDetail))
 	case catalog.LoggedElection:

@@ -13,7 +13,7 @@ import (
 const (
 	lesserMax    = 220 // bytes of a sentence after which only important clauses are added
 	importantMax = 420 // bytes after which none are added
-	ClauseMax    = 480 // bytes of a single clause
+	clauseMax    = 480 // bytes of a single clause
 )
 
 // eventsMax limits the events of one instant. A real run has a few hundred at most, but a
@@ -180,7 +180,7 @@ func (s *scene) sentence() string {
 		default:
 			b.WriteString("; ")
 		}
-		b.WriteString(human.Clip(c.text, ClauseMax))
+		b.WriteString(human.Clip(c.text, clauseMax))
 	}
 	return b.String()
 }

@@ -22,7 +22,7 @@ func (s *scene) describeAnswers() {
 func (s *scene) describeWriteOK(c *change) {
 	if facts.ProposesNothing(s.after, c.m) {
 		s.markApply(c, catalog.WaitsFor)
-		s.say(rankAnswer, c.node, "'s handler ", Answers(c.m), " to ", called(c.m))
+		s.say(rankAnswer, c.node, "'s handler ", answerWords(c.m), " to ", called(c.m))
 		return
 	}
 	o := s.after.Outcome(c.m.Machine)
@@ -320,7 +320,7 @@ func (s *scene) describeRest() {
 }
 
 func genericMove(c *change) string {
-	name := Named(c.m) + Around(" on ", c.node, "")
+	name := nameWithLabel(c.m) + Around(" on ", c.node, "")
 	if len(c.moves) == 0 {
 		return name + " ends with its node"
 	}

@@ -11,7 +11,7 @@ import (
 func (s *scene) describeLeader(c *change) {
 	e := s.first(catalog.Election, c.node, catalog.Won)
 	if e == nil {
-		s.say(rankRole, Leads(s.after, c.node))
+		s.say(rankRole, leaderWords(s.after, c.node))
 		return
 	}
 	e.described = true
@@ -22,7 +22,7 @@ func (s *scene) describeLeader(c *change) {
 	if len(b.Votes) == 1 {
 		why = "its own vote, which alone is a majority"
 	}
-	s.say(rankRole, Leads(s.after, c.node), ", with ", why,
+	s.say(rankRole, leaderWords(s.after, c.node), ", with ", why,
 		". It first stores a no-op, because older entries only commit together with a new one")
 }
 

@@ -18,8 +18,8 @@ var servedDocs = map[string]string{
 	catalog.Failed:   "The handler has returned an error, or the connection broke. The client cannot know whether its request has taken effect.",
 }
 
-// StateMeaning returns what a state of a machine means, or "".
-func StateMeaning(m replay.MachineView, state sm.State) string {
+// stateMeaning returns what a state of a machine means, or "".
+func stateMeaning(m replay.MachineView, state sm.State) string {
 	states := m.Kind().States()
 	switch {
 	case int(state) >= len(states):
@@ -30,8 +30,8 @@ func StateMeaning(m replay.MachineView, state sm.State) string {
 	return states[state].Doc
 }
 
-// Answers says what a handler has returned: `answers "50"`.
-func Answers(call replay.MachineView) string {
+// answerWords says what a handler has returned: `answers "50"`.
+func answerWords(call replay.MachineView) string {
 	return "answers " + cmp.Or(clipLabel(call.Text(catalog.AttrResult)), "ok")
 }
 

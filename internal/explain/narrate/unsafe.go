@@ -85,14 +85,14 @@ func confirmedIn(v replay.View, leader, follower string, index uint64) string {
 	return entryMedium(v, follower, index).inIts()
 }
 
-// MeaningAt is StateMeaning, but without the promises that only hold for disks that sync.
+// MeaningAt is stateMeaning, but without the promises that only hold for disks that sync.
 func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 	name := m.Kind().StateName(state)
 	if name == catalog.Done && writeMedium(v, m) == cacheMedium {
 		return "The store returned without an error, and without a sync. Until the next flush, that survives a crash, but no power cut."
 	}
 	if v.TrustsCommits() {
-		return StateMeaning(m, state)
+		return stateMeaning(m, state)
 	}
 
 	_, hasLostPower := facts.LastPowerCut(v, m.Node())
@@ -110,7 +110,7 @@ func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 	case name == catalog.Done && mayLackSync && facts.Is(m, catalog.AppendFollower):
 		return "The node answered yes: its log equals the leader's up to the last entry sent. It does not say whether that is synced."
 	}
-	return StateMeaning(m, state)
+	return stateMeaning(m, state)
 }
 
 // isUnsynced reports whether a copy of an entry has never got past its node's cache.

@@ -119,8 +119,8 @@ func isSet(m replay.MachineView) bool {
 	return m.App() == "" && catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet
 }
 
-// Named is "exec#30 (set x 1)".
-func Named(m replay.MachineView) string {
+// nameWithLabel is "exec#30 (set x 1)".
+func nameWithLabel(m replay.MachineView) string {
 	return m.Name() + Around(" (", clipLabel(m.Label()), ")")
 }
 

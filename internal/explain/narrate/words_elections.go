@@ -34,7 +34,7 @@ func possessive(names []string) string {
 	return List(out)
 }
 
-func Leads(v replay.View, node string) string {
+func leaderWords(v replay.View, node string) string {
 	return node + " leads in term " + itoa(v.Node(node).Term)
 }
 

@@ -123,7 +123,7 @@ func lossRemark(v replay.View, l facts.Lack) string {
 	}
 }
 
-// CannotSend says why a leader cannot build its next request to a peer, or returns "".
-func CannotSend(v replay.View, leader, peer string) string {
+// cannotSend says why a leader cannot build its next request to a peer, or returns "".
+func cannotSend(v replay.View, leader, peer string) string {
 	return WhyLacks(v, facts.SendLack(v, leader, peer))
 }

@@ -145,7 +145,7 @@ func (n *newEntry) describe(e *sm.Event) {
 }
 
 // plausible keeps a size from a file within bounds, so that no sum overflows. One that is too large stays so.
-func plausible(bytes int64) int64 { return min(max(bytes, 0), BytesMax+1) }
+func plausible(bytes int64) int64 { return min(max(bytes, 0), bytesMax+1) }
 
 func (l *ledger) takeBirth(e *sm.Event) {
 	if e.Kind == catalog.Entry.Name() {
@@ -271,9 +271,9 @@ func (l *ledger) add(calls ...*Call) {
 
 func pastLimit(calls int, bytes int64) Obstacle {
 	switch {
-	case calls > CallsMax:
+	case calls > callsMax:
 		return TooManyCalls
-	case bytes > BytesMax:
+	case bytes > bytesMax:
 		return TooManyBytes
 	}
 	return 0

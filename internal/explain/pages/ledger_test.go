@@ -36,12 +36,12 @@ func TestLedgerStops(t *testing.T) {
 		then func(*ledger)
 	}{
 		{"just within the limits", 0, func(l *ledger) {
-			for index := 2; index < CallsMax; index++ {
+			for index := 2; index < callsMax; index++ {
 				l.feed(1, appended(index, 1000))
 			}
 		}},
 		{"one call more", TooManyCalls, func(l *ledger) {
-			for index := 2; index <= CallsMax; index++ {
+			for index := 2; index <= callsMax; index++ {
 				l.feed(1, appended(index, 1))
 			}
 		}},

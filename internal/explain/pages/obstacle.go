@@ -8,8 +8,8 @@ import (
 
 // Limits of what is repeated for one node. At either, that takes some seconds.
 const (
-	CallsMax = 100_000
-	BytesMax = 128 << 20 // of all entries that it has stored. bbolt fills half of a page, so the file gets twice as large
+	callsMax = 100_000
+	bytesMax = 128 << 20 // of all entries that it has stored. bbolt fills half of a page, so the file gets twice as large
 )
 
 // Obstacle is why an operation has no pages.

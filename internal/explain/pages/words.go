@@ -159,9 +159,9 @@ func obstacleSentence(r Result, node string) string {
 	case AppExtensions:
 		return "No event has the size of the app's Log.Extensions."
 	case TooManyCalls:
-		return "This is past the limit of " + human.Thousands(CallsMax) + " store calls on one node."
+		return "This is past the limit of " + human.Thousands(callsMax) + " store calls on one node."
 	case TooManyBytes:
-		return "This is past the limit of " + human.Bytes(BytesMax) + " of entries on one node."
+		return "This is past the limit of " + human.Bytes(bytesMax) + " of entries on one node."
 	case ScratchFailed:
 		return human.Clean(fmt.Sprintf("The scratch file in %s failed: %v.", os.TempDir(), fsutil.Reason(r.Err)))
 	case ReadFailed:

@@ -12,7 +12,7 @@ const (
 	LengthMin = time.Second
 	LengthMax = 200 * 365 * 24 * time.Hour // a little less than a time.Duration holds
 	JobsMax   = 1024
-	ShardsMax = 10_000
+	shardsMax = 10_000
 )
 
 // Options of a search.
@@ -42,8 +42,8 @@ func ParseShard(text string) (Shard, error) {
 	index, badIndex := strconv.Atoi(i)
 	count, badCount := strconv.Atoi(n)
 	switch {
-	case badIndex != nil || badCount != nil || count < 1 || count > ShardsMax:
-		return Shard{}, fmt.Errorf("got %q, expected I/N like 0/4, with N from 1 to %d", text, ShardsMax)
+	case badIndex != nil || badCount != nil || count < 1 || count > shardsMax:
+		return Shard{}, fmt.Errorf("got %q, expected I/N like 0/4, with N from 1 to %d", text, shardsMax)
 	case index < 0 || index >= count:
 		return Shard{}, fmt.Errorf("got %q, expected 0/%d to %d/%[2]d: shards count from 0", text, count, count-1)
 	case count == 1:

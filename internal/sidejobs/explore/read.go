@@ -85,7 +85,7 @@ func (st *state) check() error {
 		return errors.New("its versions are invalid")
 	case st.Length < 0 || st.Length > LengthMax || st.SeedLength < LengthMin || st.SeedLength > seedLengthMax:
 		return errors.New("its length is invalid")
-	case st.Shards < 1 || st.Shards > ShardsMax || len(st.Parts) != 1 && len(st.Parts) != st.Shards:
+	case st.Shards < 1 || st.Shards > shardsMax || len(st.Parts) != 1 && len(st.Parts) != st.Shards:
 		return errors.New("its shards are invalid")
 	case len(st.Growth) > searchstate.GrowthMax:
 		return errors.New("its growth has too many points")

@@ -119,9 +119,9 @@ func TestUnpack(t *testing.T) {
 		"checksum":     {data: flipped, want: "gzip: invalid checksum"},
 		"concatenated": {data: bytes.Repeat(gzipped(plain), 2), want: "it has more data after its end"},
 		"password":     {data: zipOf(zip.FileHeader{Name: "a", Flags: 1}), want: "it needs a password"},
-		"huge member":  {data: tarOf(h{Name: "a", Size: BytesMax + 1}), want: ErrTooLarge.Error()},
-		"long pipe":    {used: Copies{bytes: BytesMax - 10}, data: plain, want: ErrTooLarge.Error()},
-		"many members": {used: Copies{members: MembersMax - 2}, data: plain, want: ErrTooMany.Error()},
+		"huge member":  {data: tarOf(h{Name: "a", Size: bytesMax + 1}), want: errTooLarge.Error()},
+		"long pipe":    {used: Copies{bytes: bytesMax - 10}, data: plain, want: errTooLarge.Error()},
+		"many members": {used: Copies{members: membersMax - 2}, data: plain, want: errTooMany.Error()},
 	} {
 		if got := unpacked(t, &c.used, c.data); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
@@ -135,11 +135,11 @@ func TestUnpack(t *testing.T) {
 func TestTooManyMembers(t *testing.T) {
 	many := tarOf(tar.Header{Name: "a"}, tar.Header{Name: "b"}, tar.Header{Name: "c"})
 	for _, data := range [][]byte{many, gzipped(many), zipOf(make([]zip.FileHeader, 3)...)} {
-		c := &Copies{members: MembersMax - 2}
+		c := &Copies{members: membersMax - 2}
 		if got := unpacked(t, c, data); got != "archives may hold at most 20,000 files in all" {
 			t.Errorf("got %q", got)
 		}
-		if got := unpacked(t, &Copies{members: MembersMax - 3}, data); got == ErrTooMany.Error() {
+		if got := unpacked(t, &Copies{members: membersMax - 3}, data); got == errTooMany.Error() {
 			t.Errorf("exactly the limit: %s", got)
 		}
 	}
@@ -181,7 +181,7 @@ func FuzzUnpack(f *testing.F) {
 	f.Add(gzipped(tarOf(tar.Header{Name: "a"})), "a/b")
 	f.Add(zipOf(zip.FileHeader{Name: "a/b", Method: zip.Deflate}), `a\..`)
 	f.Fuzz(func(t *testing.T, data []byte, name string) {
-		unpacked(t, &Copies{bytes: BytesMax - 1<<20}, data)
+		unpacked(t, &Copies{bytes: bytesMax - 1<<20}, data)
 		unpacked(t, &Copies{}, tarOf(tar.Header{Name: "a"}, tar.Header{Name: name})) // random bytes rarely have tar's checksum
 	})
 }

@@ -19,14 +19,14 @@ import (
 
 // Limits for all archives and pipes of one Copies together.
 const (
-	BytesMax   = 8 << 30
-	MembersMax = 20_000
+	bytesMax   = 8 << 30
+	membersMax = 20_000
 )
 
 // The errors for these limits.
 var (
-	ErrTooLarge = fmt.Errorf("archives and pipes may hold at most %d GiB in all", BytesMax>>30)
-	ErrTooMany  = fmt.Errorf("archives may hold at most %d,000 files in all", MembersMax/1000)
+	errTooLarge = fmt.Errorf("archives and pipes may hold at most %d GiB in all", bytesMax>>30)
+	errTooMany  = fmt.Errorf("archives may hold at most %d,000 files in all", membersMax/1000)
 )
 
 // Copies owns a private folder, which it creates when it is first needed. If the process is killed, the next one that needs such a
@@ -151,7 +151,7 @@ func (c *Copies) writeError(err error) error {
 	return fmt.Errorf("copy it to %s: %w. Set %s to use another directory", filepath.Dir(c.dir), fsutil.Reason(err), datadir.Env)
 }
 
-// meter stops a copy at BytesMax, or when its context ends.
+// meter stops a copy at bytesMax, or when its context ends.
 type meter struct {
 	ctx    context.Context
 	copies *Copies
@@ -163,7 +163,7 @@ func (m meter) Write(p []byte) (int, error) {
 		return 0, err
 	}
 	if !m.copies.fits(uint64(len(p))) {
-		return 0, ErrTooLarge
+		return 0, errTooLarge
 	}
 	n, err := m.to.Write(p)
 	if m.copies.bytes += int64(n); err != nil {
@@ -172,4 +172,4 @@ func (m meter) Write(p []byte) (int, error) {
 	return n, nil
 }
 
-func (c *Copies) fits(size uint64) bool { return size <= uint64(BytesMax-c.bytes) }
+func (c *Copies) fits(size uint64) bool { return size <= uint64(bytesMax-c.bytes) }

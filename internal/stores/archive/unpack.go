@@ -161,7 +161,7 @@ func (u *unpacker) readTar(in *endWatcher) error {
 		case err != nil && !errors.Is(err, tar.ErrInsecurePath):
 			return err
 		case !u.fits(uint64(h.Size)):
-			return ErrTooLarge
+			return errTooLarge
 		}
 		m := member{name: h.Name, mode: h.FileInfo().Mode(), data: r}
 		switch h.Typeflag {
@@ -199,13 +199,13 @@ func (u *unpacker) readZip(file io.ReaderAt, size int64) error {
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
 		return err
 	}
-	if u.members+len(r.File) > MembersMax {
-		return ErrTooMany
+	if u.members+len(r.File) > membersMax {
+		return errTooMany
 	}
 	var total uint64
 	for _, f := range r.File {
 		if total += f.UncompressedSize64; !u.fits(f.UncompressedSize64) || !u.fits(total) {
-			return ErrTooLarge
+			return errTooLarge
 		}
 		if f.Flags&1 != 0 {
 			return errors.New("it needs a password")
@@ -231,8 +231,8 @@ var litter = regexp.MustCompile(`(?i)^(\._.*|\.DS_Store|Thumbs\.db|desktop\.ini|
 const levelsMax = 32
 
 func (u *unpacker) take(m member) error {
-	if u.members++; u.members > MembersMax {
-		return ErrTooMany
+	if u.members++; u.members > membersMax {
+		return errTooMany
 	}
 	name := inside(m.name)
 	skip := func(what string) { u.skipped = append(u.skipped, Skipped{filepath.Join(u.archive, name), what}) }

@@ -15,14 +15,14 @@ import (
 
 // Errors that say what is wrong with a file. None names its path.
 var (
-	// ErrNoDatabase: bbolt did not write this file, or both meta pages are lost.
-	ErrNoDatabase = errors.New("not a bbolt database")
+	// errNoDatabase: bbolt did not write this file, or both meta pages are lost.
+	errNoDatabase = errors.New("not a bbolt database")
 	// ErrDamaged: bbolt cannot have left the file like this.
 	ErrDamaged = errors.New("damaged")
 	// ErrLeak comes with ErrDamaged if everything else is valid. bbolt itself works with such a file.
 	ErrLeak = errors.New("some of its pages are neither in use nor free")
-	// ErrTooLarge: the file exceeds a limit of this package.
-	ErrTooLarge = errors.New("too large")
+	// errTooLarge: the file exceeds a limit of this package.
+	errTooLarge = errors.New("too large")
 )
 
 // The layout of a meta page (bbolt's internal/common/meta.go). Numbers are little-endian, so a file
@@ -38,12 +38,12 @@ const (
 
 var le = binary.LittleEndian
 
-// BeginMax is how many bytes IsDatabase needs.
-const BeginMax = pageHeader + 4
+// beginMax is how many bytes IsDatabase needs.
+const beginMax = pageHeader + 4
 
 // IsDatabase reports whether a file with this beginning is a bbolt database.
 func IsDatabase(begin []byte) bool {
-	return len(begin) >= BeginMax && le.Uint32(begin[pageHeader:]) == metaMagic
+	return len(begin) >= beginMax && le.Uint32(begin[pageHeader:]) == metaMagic
 }
 
 // File is an open database. It holds no lock.
@@ -62,7 +62,7 @@ func Open(path string) (*File, error) {
 	f := &File{file: file, states: readStates(file)}
 	// A growing file gets its pages before its meta page, so the size is taken second.
 	if f.info, err = file.Stat(); err == nil && len(f.states) == 0 {
-		err = fmt.Errorf("%w: it has no valid meta page", ErrNoDatabase)
+		err = fmt.Errorf("%w: it has no valid meta page", errNoDatabase)
 	}
 	if err != nil {
 		file.Close()

@@ -113,7 +113,7 @@ func (w *walk) part(p *page, from, to int64, buffer *[]byte) ([]byte, error) {
 		return p.head[from:to:to], nil
 	}
 	if to-from > valueMax {
-		return nil, fmt.Errorf("%w: a value in page %d has more than %d MiB", ErrTooLarge, p.id, valueMax>>20)
+		return nil, fmt.Errorf("%w: a value in page %d has more than %d MiB", errTooLarge, p.id, valueMax>>20)
 	}
 	*buffer = slices.Grow((*buffer)[:0], int(to-from))[:to-from]
 	return *buffer, w.read(*buffer, p.id, from)

@@ -20,7 +20,7 @@ type walk struct {
 func (s *State) newWalk(ctx context.Context) (*walk, error) {
 	present := min(s.pages, uint64(s.size/s.pageSize))
 	if present > pageCountMax {
-		return nil, fmt.Errorf("%w: it has more than %d pages", ErrTooLarge, pageCountMax)
+		return nil, fmt.Errorf("%w: it has more than %d pages", errTooLarge, pageCountMax)
 	}
 	return &walk{State: s, ctx: ctx, present: present, used: make(pageSet, present/64+1)}, nil
 }

@@ -58,11 +58,11 @@ func (in Input) Do(t Terminal) error {
 	return t.Resize(in.Cols, in.Rows)
 }
 
-// Sizes are the sizes that chance takes: impossible, tiny, usual and large ones.
-var Sizes = [][2]int{{1, 1}, {7, 2}, {20, 5}, {59, 16}, {60, 15}, {60, 16}, {80, 24}, {80, 24}, {100, 30}, {120, 36}, {120, 36}, {200, 60}, {300, 20}, {40, 90}}
+// sizes are the sizes that chance takes: impossible, tiny, usual and large ones.
+var sizes = [][2]int{{1, 1}, {7, 2}, {20, 5}, {59, 16}, {60, 15}, {60, 16}, {80, 24}, {80, 24}, {100, 30}, {120, 36}, {120, 36}, {200, 60}, {300, 20}, {40, 90}}
 
-// Hostile are texts that nobody should paste.
-var Hostile = []string{
+// hostile are texts that nobody should paste.
+var hostile = []string{
 	"\x1b[2J\x1b[H\x1b]0;taken\x07", "\x1b[201~q\x1b[201~", "\x1b]52;c;aGFja2Vk\x07", "\u009b31m",
 	"a\nb\r\nc\n", "\t\t\t", "\x00\x07\x08\x7f", "\u202egnihtyreve\u2066\u200f", "e" + strings.Repeat("\u0301", 200),
 	"日本語テキスト", "👩\u200d👩\u200d👧🇩🇪\ufe0f", "\uFFFD\uFEFF\u2028", strings.Repeat("x", 70_000), strings.Repeat("long words ", 500),
@@ -104,9 +104,9 @@ type Chance struct {
 	cols, rows int
 }
 
-// NewChance returns a source of inputs at a terminal of a size; nil keys are
+// newChance returns a source of inputs at a terminal of a size; nil keys are
 // [DefaultKeys].
-func NewChance(seed uint64, keys map[Key]int, cols, rows int) *Chance {
+func newChance(seed uint64, keys map[Key]int, cols, rows int) *Chance {
 	if keys == nil {
 		keys = DefaultKeys()
 	}
@@ -127,7 +127,7 @@ func (c *Chance) Next() Input {
 	case n < 12:
 		return c.Resize()
 	case n < 30:
-		return Input{Paste: Hostile[c.rng.IntN(len(Hostile))]}
+		return Input{Paste: hostile[c.rng.IntN(len(hostile))]}
 	case n < 130 || len(c.keys) == 0:
 		return c.gesture()
 	}
@@ -138,7 +138,7 @@ func (c *Chance) Next() Input {
 // Resize returns a size other than the last.
 func (c *Chance) Resize() Input {
 	for {
-		size := Sizes[c.rng.IntN(len(Sizes))]
+		size := sizes[c.rng.IntN(len(sizes))]
 		if size != [2]int{c.cols, c.rows} {
 			c.cols, c.rows = size[0], size[1]
 			return Input{Cols: c.cols, Rows: c.rows}

@@ -160,7 +160,7 @@ func (p *player) start(_ bool, args []word) error {
 	}
 	var err error
 	if p.options.Tmux {
-		p.term, err = open(StartTmux(c))
+		p.term, err = open(startTmux(c))
 	} else {
 		p.term, err = open(StartPty(c))
 	}

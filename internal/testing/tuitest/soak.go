@@ -47,7 +47,7 @@ func (s Soak) Run() (done Soaked, err error) {
 		s.Check = notEmpty
 	}
 	const cols, rows = 120, 36
-	chance := NewChance(s.Seed, s.Keys, cols, rows)
+	chance := newChance(s.Seed, s.Keys, cols, rows)
 	var term Terminal
 	var told []string
 	defer func() {

@@ -119,7 +119,7 @@ func TestSoakFails(t *testing.T) {
 }
 
 func TestChanceIsEqual(t *testing.T) {
-	a, b, other := NewChance(7, nil, 80, 24), NewChance(7, nil, 80, 24), NewChance(8, nil, 80, 24)
+	a, b, other := newChance(7, nil, 80, 24), newChance(7, nil, 80, 24), newChance(8, nil, 80, 24)
 	same, kinds := true, map[string]int{}
 	for range 2000 {
 		in := a.Next().String()

@@ -40,8 +40,8 @@ type Tmux struct {
 	closed  bool
 }
 
-// StartTmux starts a program in tmux.
-func StartTmux(c Command) (*Tmux, error) {
+// startTmux starts a program in tmux.
+func startTmux(c Command) (*Tmux, error) {
 	dir, err := os.MkdirTemp("", "tuitest-")
 	if err != nil {
 		return nil, fmt.Errorf("make a folder for tmux: %w", err)

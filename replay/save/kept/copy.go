@@ -190,7 +190,7 @@ func (c *Copy) replace(ctx context.Context, work save.Investigation) error {
 	}
 	if err != nil {
 		c.marks = nil
-		RestoreBackup(c.Path)
+		restoreBackup(c.Path)
 		return err
 	}
 	fsutil.Remove(c.Path + previous)
@@ -256,8 +256,8 @@ func (c *Copy) checkSize() error {
 	return nil
 }
 
-// RestoreBackup puts the last complete copy back at path, if a Copy was interrupted while it wrote another one.
-func RestoreBackup(path string) {
+// restoreBackup puts the last complete copy back at path, if a Copy was interrupted while it wrote another one.
+func restoreBackup(path string) {
 	fsutil.Rename(path+previous, path)
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() == 0 { // see standIn
 		fsutil.Remove(path)

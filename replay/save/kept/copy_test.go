@@ -98,7 +98,7 @@ func TestCopyWhileTheBranchChanges(t *testing.T) {
 		return context.Canceled
 	})
 
-	RestoreBackup(filepath.Join(crashed, "run.rsc"))
+	restoreBackup(filepath.Join(crashed, "run.rsc"))
 	for after, dir := range map[string]string{"canceling": dir, "a crash": crashed} {
 		if files, _ := os.ReadDir(dir); len(files) != 1 || !has(t, filepath.Join(dir, "run.rsc"), "a") {
 			t.Errorf("after %s: got %v, want only the first branch", after, files)
@@ -131,7 +131,7 @@ func TestKillLeavesNoFirstCopyWithoutItsBranches(t *testing.T) {
 		t.Fatalf("nothing was interrupted: %v", err)
 	}
 
-	RestoreBackup(path)
+	restoreBackup(path)
 	if exists(path) {
 		t.Error("a part of the run counts as kept")
 	}

@@ -15,7 +15,7 @@ import (
 const (
 	AgeMax     = 30 * 24 * time.Hour
 	BytesMax   = 512 << 20
-	SmallBytes = 1 << 20 // a smaller run does not count against BytesMax
+	smallBytes = 1 << 20 // a smaller run does not count against BytesMax
 )
 
 // The files of a slot differ in their ends.
@@ -96,7 +96,7 @@ type Run struct {
 func (k Dir) Runs() (runs []Run, open int) {
 	for _, old := range k.files(unsavedEnd + previous) {
 		if !isOpen(old) {
-			RestoreBackup(strings.TrimSuffix(old, previous))
+			restoreBackup(strings.TrimSuffix(old, previous))
 		}
 	}
 	for _, path := range k.files(unsavedEnd) {

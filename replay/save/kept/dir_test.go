@@ -46,7 +46,7 @@ func TestKeptRuns(t *testing.T) {
 	if runs, _ := k.Runs(); runs[0].Announce() || !runs[1].Announce() || runs[1].Announce() {
 		t.Error("want one announcement, and only of an unsaved run")
 	}
-	begin(SmallBytes).Release(Interrupted)
+	begin(smallBytes).Release(Interrupted)
 	begin(BytesMax - 7).Release(Interrupted)
 	if expect("after large runs", BytesMax-7, 7, 6, 5, 4, 3, 2, 1); !exists(own) {
 		t.Error("the user's own file is gone")

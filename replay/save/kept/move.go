@@ -45,13 +45,13 @@ func (k Dir) otherPlace(path string) string {
 // Recover returns the copy of a cockpit that was killed, from the path that its slot had at any time. It may have ended in the
 // middle of a write or a move.
 func (k Dir) Recover(path string) string {
-	RestoreBackup(path)
+	restoreBackup(path)
 	other := k.otherPlace(path)
 	if other == "" || isOfAnotherUser(stem(other)+lockEnd) {
 		return path
 	}
 
-	RestoreBackup(other)
+	restoreBackup(other)
 	if exists(other) && StateOf(path) != Current {
 		return other
 	}

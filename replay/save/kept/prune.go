@@ -53,7 +53,7 @@ func (k Dir) surplus() (beyond []Inspected) {
 	room := int64(BytesMax)
 	runs, _ := k.Runs()
 	for i, r := range runs {
-		switch isLarge := r.size >= SmallBytes; {
+		switch isLarge := r.size >= smallBytes; {
 		case i == 0:
 			if isLarge && !r.isSaved() && r.size < BytesMax { // a saved run or a failed copy displaces nothing
 				room -= r.size

@@ -137,7 +137,7 @@ func TestOldWorkOnlyGoesAfterAWarning(t *testing.T) {
 func TestLargeRunsWithMoreWorkGetRoomFirst(t *testing.T) {
 	var noise []string // it does not compress
 	random := rand.New(rand.NewPCG(1, 2))
-	for range SmallBytes / 400 {
+	for range smallBytes / 400 {
 		value := make([]byte, 450)
 		for i := range value {
 			value[i] = byte(random.Uint32())
@@ -158,7 +158,7 @@ func TestLargeRunsWithMoreWorkGetRoomFirst(t *testing.T) {
 
 func TestFailedCopyDisplacesNothing(t *testing.T) {
 	k := Dir(t.TempDir())
-	oldest := keepRun(t, k, ofSize(SmallBytes))
+	oldest := keepRun(t, k, ofSize(smallBytes))
 	failed := keepRun(t, k, ofSize(BytesMax+1))
 	if keepRun(t, k, ofSize(1)); !exists(oldest) || exists(failed) {
 		t.Errorf("the older run exists: %t, and the oversized one: %t", exists(oldest), exists(failed))

@@ -21,11 +21,11 @@ const (
 	Marks = Selected | Underline | Strong | Struck | Shaded
 )
 
-// StylesMax is the number of styles, including marks.
-const StylesMax = int(marksEnd)
+// stylesMax is the number of styles, including marks.
+const stylesMax = int(marksEnd)
 
 // Palette has the escape sequence for the start of each style. It is empty for plain text.
-type Palette [StylesMax]string
+type Palette [stylesMax]string
 
 // reset ends every style.
 const reset = "\x1b[m"
@@ -98,7 +98,7 @@ func appendLine(b []byte, line []cell, p *Palette, ascii map[rune]byte) []byte {
 		if c.r == 0 {
 			continue
 		}
-		if want := p[int(c.style)%StylesMax]; want != open {
+		if want := p[int(c.style)%stylesMax]; want != open {
 			if open != "" {
 				b = append(b, reset...)
 			}

@@ -16,8 +16,8 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// ErrChanged replaces the error of a page that the learner has caused.
-var ErrChanged = errors.New("you changed the cluster, so this slide no longer fits. Press r to start it again")
+// errChanged replaces the error of a page that the learner has caused.
+var errChanged = errors.New("you changed the cluster, so this slide no longer fits. Press r to start it again")
 
 // Start runs a lesson up to the page at which the learner left it, or its first page. Other walks wait for the user.
 func (w *Walk) Start() []Action {
@@ -188,7 +188,7 @@ var printedOnPage = []grammar.What{grammar.PrintOutcomes, grammar.PrintHistory, 
 func (w *Walk) Explain(err error) error {
 	switch {
 	case w.changed:
-		return ErrChanged
+		return errChanged
 	case w.checkpoint.pages > 0: // the page only works after the author's solution
 		w.checkpoint = checkpoint{}
 		return errors.New("this slide does not fit your solution of the task. Press r to continue from the author's")

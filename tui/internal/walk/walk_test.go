@@ -142,7 +142,7 @@ func TestChangedCluster(t *testing.T) {
 	if d.Begin(0); d.Explain(failure) != failure {
 		t.Error("it blames a learner who did nothing")
 	}
-	if d.Begin(5); d.Explain(failure) != ErrChanged {
+	if d.Begin(5); d.Explain(failure) != errChanged {
 		t.Error("it does not blame the learner")
 	}
 }

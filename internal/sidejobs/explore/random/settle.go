@@ -35,7 +35,7 @@ func (t *trial) limp() {
 	}
 }
 
-// checkUp gives a healed cluster some chores. The write before each shows that it has no excuse: see knownbugs.HealthyRule.
+// checkUp gives a healed cluster some chores. The write before each shows that it has no excuse: see knownbugs.healthyRule.
 func (t *trial) checkUp() {
 	t.actions = nil // so chores set no traps
 	for range min(3, len(t.chores)) {

@@ -21,8 +21,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// LineMax is the length of the longest line in bytes. That is enough for the largest event of a recording, with every byte escaped.
-const LineMax = 33 << 20
+// lineMax is the length of the longest line in bytes. That is enough for the largest event of a recording, with every byte escaped.
+const lineMax = 33 << 20
 
 // Error is a mistake in a line, or the failure to read it.
 type Error struct {
@@ -97,7 +97,7 @@ func NewReader(in io.Reader) (*Reader, error) {
 
 func newReader(in io.Reader) *Reader {
 	r := &Reader{in: bufio.NewScanner(plaintext.NewReader(in))}
-	r.in.Buffer(make([]byte, 256<<10), LineMax)
+	r.in.Buffer(make([]byte, 256<<10), lineMax)
 	return r
 }
 
@@ -132,7 +132,7 @@ func (r *Reader) Summary() Summary { return r.summary }
 func (r *Reader) failed(err error) error {
 	switch unread := r.in.Err(); {
 	case errors.Is(unread, bufio.ErrTooLong):
-		return &Error{r.number + 1, fmt.Errorf("the line is too long, expected at most %d MiB", LineMax>>20)}
+		return &Error{r.number + 1, fmt.Errorf("the line is too long, expected at most %d MiB", lineMax>>20)}
 	case unread != nil: // then the last line is only a part
 		err = unread
 	}

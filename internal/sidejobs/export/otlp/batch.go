@@ -2,9 +2,9 @@ package otlp
 
 import "strings"
 
-// BatchMax is the size of the largest batch, in bytes. It is below these default limits: 1 MiB for a line in
+// batchMax is the size of the largest batch, in bytes. It is below these default limits: 1 MiB for a line in
 // the collector's file receiver and for a request through nginx, 4 MiB for gRPC, and 20 MiB for the collector's HTTP receiver.
-const BatchMax = 1_000_000
+const batchMax = 1_000_000
 
 // Batch is one encoded message with spans. Batches in a row make a file.
 type Batch struct {
@@ -24,7 +24,7 @@ type group struct {
 	spans    []byte // encoded
 }
 
-// batcher collects spans by node, and passes them on before they exceed BatchMax.
+// batcher collects spans by node, and passes them on before they exceed batchMax.
 type batcher struct {
 	encoding encoding
 	resource func(node string) []attribute
@@ -41,7 +41,7 @@ const groupMax = 2048
 
 func (b *batcher) add(node string, s *span) error {
 	b.span = b.encoding.appendSpan(b.span[:0], s)
-	if b.size+groupMax+len(b.span) > BatchMax {
+	if b.size+groupMax+len(b.span) > batchMax {
 		if err := b.flush(); err != nil {
 			return err
 		}

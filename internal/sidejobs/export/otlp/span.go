@@ -9,7 +9,7 @@ import (
 	"raftscope/replay"
 )
 
-// These limits and export.ListMax keep the largest span below [BatchMax], even in JSON with every character escaped.
+// These limits and export.ListMax keep the largest span below batchMax, even in JSON with every character escaped.
 const (
 	nameMax       = 64   // bytes of a name, key or role
 	nodeMax       = 256  // bytes of the name of a node or a recording

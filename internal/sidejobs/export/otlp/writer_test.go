@@ -41,7 +41,7 @@ func spansOf(t *testing.T, o Options, events []sm.Event) (spans []jsonSpan) {
 		var batch struct {
 			ResourceSpans []struct{ ScopeSpans []struct{ Spans []jsonSpan } }
 		}
-		if len(b.Body) > BatchMax || !utf8.Valid(b.Body) || bytes.IndexByte(b.Body, '\n') != len(b.Body)-1 {
+		if len(b.Body) > batchMax || !utf8.Valid(b.Body) || bytes.IndexByte(b.Body, '\n') != len(b.Body)-1 {
 			t.Errorf("a batch of %d bytes is too long, or not one line of UTF-8", len(b.Body))
 		}
 		before, err := len(spans), json.Unmarshal(b.Body, &batch)

@@ -104,7 +104,7 @@ func (l *Line) describe(f field, near bool) {
 		}
 		return
 	case loggerRole:
-		if near && !IsRafts(l.Logger) {
+		if near && !isRafts(l.Logger) {
 			l.Logger = value
 		}
 	case programRole:

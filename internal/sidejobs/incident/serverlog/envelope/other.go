@@ -187,7 +187,7 @@ func (p *prefix) knownWord(word []byte, unknown int) bool {
 		return true
 	}
 	enclosed := p.at < len(p.text) && bytes.IndexByte([]byte("])>"), p.text[p.at]) >= 0
-	return unknown == 0 && (enclosed || !isName(word) && !IsRafts(word))
+	return unknown == 0 && (enclosed || !isName(word) && !isRafts(word))
 }
 
 // isLandmark tells a level from the first word of a sentence, like "Panic after the upgrade".

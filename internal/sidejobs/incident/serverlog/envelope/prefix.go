@@ -64,7 +64,7 @@ func (p *prefix) landmark(word, after []byte) bool {
 	switch level := levelOf(word); {
 	case level != "" && (bracketed || !p.leveled && !p.due && !hasPrefix(after, "=") && (p.prose == 0 || word[1] < 'a')):
 		p.Level, p.leveled, p.due, p.prose = level, true, p.rafts, 0
-	case IsRafts(word) && (hasPrefix(after, ":") || bracketed || p.leveled && hasPrefix(after, "\t")),
+	case isRafts(word) && (hasPrefix(after, ":") || bracketed || p.leveled && hasPrefix(after, "\t")),
 		p.isSnapshotError(word) && p.prose == 0 && !p.due && hasPrefix(after, ":"):
 		p.Logger, p.rafts, p.due = word, true, p.leveled || !bracketed
 	case hasPrefix(after, ":") && bytes.HasSuffix(word, []byte(".go")):

@@ -43,7 +43,7 @@ func (s *Scanner) openText(l Line, text []byte) bool {
 			}
 			s.finish(&p)
 			return true
-		case IsRafts(word) && s.Vocabulary.begins(bytes.TrimLeft(after, " \t,;|->")):
+		case isRafts(word) && s.Vocabulary.begins(bytes.TrimLeft(after, " \t,;|->")):
 			p.Logger, p.rafts, p.at = word, true, p.at+n
 		case hasPrefix(after, "="):
 			p.label(word, after)

@@ -96,14 +96,14 @@ func (v *Vocabulary) beginsBare(text []byte) bool {
 const snapshotLogger = "snapshot"
 
 // FromRaft reports whether the line's logger is one of raft.
-func (l *Line) FromRaft() bool { return IsRafts(l.Logger) || l.isSnapshotError(l.Logger) }
+func (l *Line) FromRaft() bool { return isRafts(l.Logger) || l.isSnapshotError(l.Logger) }
 
 func (l *Line) isSnapshotError(logger []byte) bool {
 	return string(logger) == snapshotLogger && (l.Level == "ERROR" || l.Level == "WARN")
 }
 
-// IsRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.
-func IsRafts(logger []byte) bool {
+// isRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.
+func isRafts(logger []byte) bool {
 	logger = bytes.TrimSuffix(bytes.TrimSuffix(logger, []byte(".snapshot")), []byte("-net"))
 	n := len(logger) - len("raft")
 	return n >= 0 && string(logger[n:]) == "raft" && (n == 0 || logger[n-1] == '.')
