@@ -266,7 +266,7 @@ func synonymCases() (all []hintCase) {
 
 // hintsInSource returns the file of each string with a hint, in the packages whose messages the cockpit shows.
 func hintsInSource(t *testing.T) map[string]string {
-	all := repo.Strings(t, "tui", "engine", "internal/debugger", "replay/grammar", "replay")
+	all := repo.Strings(t, "tui", "engine", "internal/debugger", "replay")
 	maps.DeleteFunc(all, func(text, _ string) bool { return linesIn(text, hintPattern) == nil })
 	return all
 }

@@ -26,7 +26,7 @@ func checkCommandLine(words []string) error {
 // Each line that the cockpit names for a shell is valid. Those that need no terminal run.
 func TestCockpitsHintsForAShell(t *testing.T) {
 	tier.Slow(t)
-	texts := repo.Strings(t, "tui", "engine", "internal/debugger", "replay/grammar", "replay")
+	texts := repo.Strings(t, "tui", "engine", "internal/debugger", "replay")
 	t.Chdir(t.TempDir())
 	succeeds(t, "run", "--record", "run.rsc", "truncation")
 	for text, path := range texts {

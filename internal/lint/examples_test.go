@@ -1,5 +1,3 @@
-//go:build slow
-
 package lint
 
 import (
@@ -18,12 +16,12 @@ import (
 )
 
 // These packages are only offered because others expose their types. No user starts with them.
-var onlyExposed = []string{"replay/cond/words", "replay/evidence", "replay/frames"}
+var onlyExposed = []string{"replay/cond/words", "replay/frames"}
 
 // An offered package has hundreds of names. Its comment and its example show the few that a user needs.
 func TestOfferedPackagesShowAWayIn(t *testing.T) {
-	tier.OneShard(t)
-	names, dirs := offeredNames(t), map[string]bool{}
+	tier.Slow(t)
+	declared, dirs := declarations(t), map[string]bool{}
 	for _, dir := range offered {
 		dirs[dir] = true
 	}
@@ -39,10 +37,11 @@ func TestOfferedPackagesShowAWayIn(t *testing.T) {
 			}
 			for _, link := range links {
 				target, qualified := strings.CutPrefix(link[1], "raftscope/")
-				if !qualified {
-					target = dir + "." + target
+				pkg, name := dir, target
+				if qualified {
+					pkg, name, _ = strings.Cut(target, ".")
 				}
-				if !names[target] && !dirs[target] {
+				if !dirs[pkg] || name != "" && !slices.Contains(declared[pkg], name) {
 					t.Errorf("[%s] is no name of this package, and no full path of an offered name", link[1])
 				}
 			}

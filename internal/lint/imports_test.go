@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/testing/tier"
 )
 
-// rule says which folders may import what, beyond the order of the layers.
+// rule says which folders may import what, beyond the order of the layout.
 type rule struct {
 	imports string   // a path, or the beginning of one that ends at a slash
 	allowed []string // folders whose files may import it; their subfolders too
@@ -16,8 +16,8 @@ type rule struct {
 }
 
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "sim", "engine/kv", "engine/app", "internal/sidejobs/join", "engine/record/hook", "internal/scenario", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings work from events alone"},
-	{"go.etcd.io/bbolt", []string{"engine", "engine/app/nodedir", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
+	{"github.com/hashicorp/", []string{"engine", "sim", "internal/sidejobs/join", "internal/scenario", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings work from events alone"},
+	{"go.etcd.io/bbolt", []string{"engine", "internal/explain/pages", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
 	{"charm.land/", []string{"tui", "internal/testing/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"internal/cli"}, "the command line belongs to cli"},
 	{"github.com/anishathalye/porcupine", []string{"internal/explain/history"}, "one package checks linearizability"},

@@ -68,11 +68,9 @@ func TestOtherLookups(t *testing.T) {
 // Code in an unlisted directory would be blamed as the user's app.
 func TestOurDirectoriesAreNoApp(t *testing.T) {
 	listed := stringsIn(goFiles(t)["internal/source/app.go"])
-	for _, l := range layers {
-		for _, dir := range l.dirs {
-			if top, _, _ := strings.Cut(dir, "/"); !slices.Contains(listed, top+"/") {
-				t.Errorf("add %s/ to ownFolders in internal/source/app.go", top)
-			}
+	for _, dir := range layout(t)[1:] {
+		if top, _, _ := strings.Cut(dir, "/"); !slices.Contains(listed, top+"/") {
+			t.Errorf("add %s/ to ownFolders in internal/source/app.go", top)
 		}
 	}
 }

@@ -70,7 +70,7 @@ func eachReader(t *testing.T, visit func(*token.FileSet, *ast.File)) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "testdata" || path == "bench" || path == filepath.Join("sm", "catalog") || path == filepath.Join("internal", "grammar")):
+		case d.IsDir() && (d.Name() == "testdata" || path == "bench" || path == filepath.Join("sm", "catalog") || path == filepath.Join("replay", "grammar")):
 			return filepath.SkipDir
 		case path == filepath.Join("internal", "testing", "oracle"): // it must share nothing with the product
 			return filepath.SkipDir

@@ -40,7 +40,7 @@ var parseModule = sync.OnceValues(func() (map[string]*ast.File, error) {
 
 // isProduct reports whether a Go file is neither a test nor a helper of tests.
 func isProduct(file string) bool {
-	return !strings.HasSuffix(file, "_test.go") && !under(file, "internal/testing") && !under(file, "releases")
+	return !strings.HasSuffix(file, "_test.go") && !under(file, "internal/testing")
 }
 
 // exists reports whether a path or a pattern matches a file or a directory.
@@ -105,8 +105,8 @@ func stringsIn(f *ast.File) (all []string) {
 	return all
 }
 
-// offered are the packages that docs/reference/compatibility.md offers to other programs, and those whose types they expose.
+// offered are the packages whose import paths docs/reference/compatibility.md promises.
 var offered = []string{
 	"engine/probe", "engine/record", "engine/store", "recorder", "replay", "replay/cond", "replay/cond/words",
-	"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog",
+	"replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog",
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/engine"
 	"raftscope/internal/explain/facts"
@@ -14,6 +15,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/faultlist"
 	"raftscope/replay/grammar"
+	"raftscope/sm"
 )
 
 func TestMain(m *testing.M) {
@@ -93,6 +95,9 @@ func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
 				if describe(part) != describe(v) {
 					t.Fatalf("after %d events, a window has\n%s\nbut the whole run has\n%s", events, describe(part), describe(v))
 				}
+				if later := v.Later(v.Now() + sm.Time(time.Hour)); describe(later) != describe(v) {
+					t.Fatalf("after %d events, an hour without events gives\n%s\ninstead of\n%s", events, describe(later), describe(v))
+				}
 				hasForgotten = hasForgotten || part.Timeline().FirstEvent() > whole.Events()/2
 			}
 			if !hasForgotten {
@@ -104,7 +109,7 @@ func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
 				if end.Hits(rule) == 0 {
 					t.Errorf("%s has never fired", rule.Command)
 				}
-				if rule.Ops.From == "" && end.IsSpent(rule) && whole.At(whole.Events()).LastEffect(rule) == faultlist.Forever {
+				if rule.Ops.From == "" && end.IsSpent(rule) && whole.View().LastEffect(rule) == faultlist.Forever {
 					t.Errorf("%s is spent, but still acts", rule.Command)
 				}
 			}
