@@ -1,12 +1,16 @@
-package replay
+package replay_test
 
-import "testing"
+import (
+	"testing"
 
-func TestWritten(t *testing.T) {
+	"raftscope/replay"
+)
+
+func TestWrittenKey(t *testing.T) {
 	for args, want := range map[string]string{
 		"x 1": "x", "x": "x", `"a b" 1`: "a b", "'a' 1": "'a'", `a "b c"`: "a", "": "",
 	} {
-		if got := WrittenKey(args); got != want {
+		if got := replay.WrittenKey(args); got != want {
 			t.Errorf("%q has the key %q, want %q", args, got, want)
 		}
 	}

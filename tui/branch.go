@@ -2,8 +2,8 @@ package tui
 
 import (
 	"raftscope/internal/debugger"
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/health"
-	"raftscope/internal/explain/stops"
 	"raftscope/replay"
 	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/walk"

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/stops"
+	"raftscope/internal/debugger/stops"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/sm"

@@ -11,8 +11,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/engine/truncation"
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/stops"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

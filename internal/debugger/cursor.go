@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"raftscope/internal/explain/stops"
+	"raftscope/internal/debugger/stops"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"

@@ -1,7 +1,7 @@
 package debugger
 
 import (
-	"raftscope/internal/explain/stops"
+	"raftscope/internal/debugger/stops"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/replay/window"

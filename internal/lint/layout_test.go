@@ -57,7 +57,7 @@ func TestFoldersOnlyImportThoseAbove(t *testing.T) {
 
 func TestRankIn(t *testing.T) {
 	folders := []string{".", "sm", "sim", "internal/cli", "sim/cli"}
-	for pkg, want := range map[string]int{".": 0, "sm/catalog": 1, "sim": 2, "sim/cli": 4, "internal/cli/input": 3, "internal/new": -1, "new": -1} {
+	for pkg, want := range map[string]int{".": 0, "sm/catalog": 1, "sim": 2, "sim/cli": 4, "internal/cli/input": 3, "internal/lint": -1, "new": -1} {
 		if got := rankIn(folders, pkg); got != want {
 			t.Errorf("%s has the rank %d, want %d", pkg, got, want)
 		}

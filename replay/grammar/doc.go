@@ -24,7 +24,7 @@
 // Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
 //
 //	RAFTSCOPE_TESTS=full go test -run EveryVerb/NAME \
-//		./internal/{grammar,strip,scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
+//		./replay/grammar ./recorder/strip ./internal/{scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
 //
 // They ask for these things:
 //

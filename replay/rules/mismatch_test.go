@@ -1,10 +1,11 @@
-package rules
+package rules_test
 
 import (
 	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -25,7 +26,7 @@ func TestMismatchFollowsTheDefinition(t *testing.T) {
 		for i := range min(len(a), len(b)) {
 			want = want || a[i] == b[i] && !slices.Equal(a[:i], b[:i])
 		}
-		got := MismatchOf(map[string]catalog.ForgedLog{"n1": {First: 1, Terms: a}, "n2": {}, "n3": {First: 1, Terms: b}})
+		got := rules.MismatchOf(map[string]catalog.ForgedLog{"n1": {First: 1, Terms: a}, "n2": {}, "n3": {First: 1, Terms: b}})
 		if got.Exists() != want {
 			t.Fatalf("%v and %v: %#v", a, b, got)
 		}

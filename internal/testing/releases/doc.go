@@ -8,7 +8,7 @@
 //
 // Runs depend on raft's code, so a new version in the main go.mod can keep released runs from repeating. Add a build next to it:
 //
-//  1. Copy a subdirectory to internal/testing/releases/VERSION. Change the first and the last line of its go.mod, and run "go mod tidy" there.
+//  1. Copy a subdirectory to VERSION. Change the first and the last line of its go.mod, and run "go mod tidy" there.
 //  2. Run "go test ./internal/testing/releases -build VERSION -update".
 //  3. Read raft's diff for what raftscope depends on. Private fields and function names are in engine/internal/peek and
 //     engine/internal/tap. Log lines are in engine/probe, engine/record and internal/sidejobs/incident/serverlog. Raft's transport is

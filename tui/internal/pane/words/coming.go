@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stops"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/stops"
+	"raftscope/internal/debugger/stops"
 	"raftscope/replay"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

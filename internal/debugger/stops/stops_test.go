@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/stops"
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"

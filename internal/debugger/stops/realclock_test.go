@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stops"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/timelinetest"
