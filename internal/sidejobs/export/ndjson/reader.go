@@ -98,6 +98,7 @@ func NewReader(in io.Reader) (*Reader, error) {
 func newReader(in io.Reader) *Reader {
 	r := &Reader{in: bufio.NewScanner(plaintext.NewReader(in))}
 	r.in.Buffer(make([]byte, 256<<10), lineMax)
+	r.in.Split(scanLinesOnce())
 	return r
 }
 
@@ -300,4 +301,20 @@ func (l *line) digest(name string) (d sm.Digest, ok bool) {
 		l.fail("%s: got %.40q, expected 16 hexadecimal digits", name, text)
 	}
 	return sm.Digest(n), err == nil
+}
+
+// scanLinesOnce is bufio.ScanLines, but does not search the start of a long line again after each read. Decoded text comes in
+// pieces of 4 KiB, so that would take seconds.
+func scanLinesOnce() bufio.SplitFunc {
+	searched := 0
+	return func(data []byte, atEOF bool) (advance int, line []byte, err error) {
+		if searched == 0 || atEOF || bytes.IndexByte(data[searched:], '\n') >= 0 {
+			advance, line, err = bufio.ScanLines(data, atEOF)
+		}
+		searched = len(data)
+		if advance > 0 {
+			searched = 0
+		}
+		return advance, line, err
+	}
 }
