@@ -31,7 +31,7 @@ var (
 		disk-full drift-ppb due entries exec failures fast file-size forged-entries forged-snapshot free-pages frozen
 		heartbeat-interval held index inferred last-index last-term loaded lost margin modeled moment new-entries new_entries_nr no-year
 		outlives paused pipelined prev-index prev-term process raft-last-index raft-last-term rank rate read reading real received
-		repeats resumed retransmit retry seconds sent-before served size sm_id stopping term thread timeout timeout-now transfer unlinked until
+		repeats resumed retransmit retry seconds sent-before served size sm_id stopping term thread timeout timeout-now transfer uncompared unlinked until
 		test test-ended test-since timed-out wire wrote`)
 	snapshotKeys = clip.SetOf("size reading arrived") // numbers that are always bytes of a snapshot
 	byteKeys     = clip.SetOf("bytes modeled")        // and those that can be
