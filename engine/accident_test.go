@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/base/awake"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 )
 
@@ -31,6 +32,7 @@ func killedWith(t *testing.T, s *Session, signal syscall.Signal) (err error) {
 func TestKilledRunContinues(t *testing.T) {
 	for _, signal := range signalsFromOutside {
 		t.Run(signal.String(), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := beforeDeath(t, SessionOptions{Restarts: true})
 			err := killedWith(t, s, signal)
 			if a, ok := errors.AsType[*Accident](err); !ok || a.Kind != ErrDied || s.Death().Stacks != "" {
@@ -52,6 +54,7 @@ func TestKilledRunContinues(t *testing.T) {
 func TestJournalLeavesOutAKill(t *testing.T) {
 	for _, signal := range signalsFromOutside {
 		t.Run(signal.String(), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := beforeDeath(t, SessionOptions{})
 			killedWith(t, s, signal)
 			end := s.Timeline().View()
@@ -76,6 +79,7 @@ func TestJournalLeavesOutAKill(t *testing.T) {
 }
 
 func TestOwnDeathsAreNoAccidents(t *testing.T) {
+	tier.Slow(t)
 	for name, die := range map[string]func(*testing.T, *Session){
 		"a hang": func(_ *testing.T, s *Session) {
 			s.opt.stuck = 2 * lookEvery

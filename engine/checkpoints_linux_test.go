@@ -169,6 +169,7 @@ func TestCopyHasCurrentFiles(t *testing.T) {
 }
 
 func TestCopyIsOrdinary(t *testing.T) {
+	tier.Slow(t)
 	// Cases share no checkpoints, because some damage their files.
 	newCopy := func(t *testing.T) *Session {
 		opt := withCheckpoints(t)
@@ -291,6 +292,7 @@ func TestCheckpointsResumeAfterAPeak(t *testing.T) {
 }
 
 func TestUndoRepeatsNothing(t *testing.T) {
+	tier.Slow(t)
 	opt := withCheckpoints(t)
 	s := start(t, "cluster", opt)
 	do(t, s, "run until leader ; client rate=50 ; advance 2s")

@@ -39,6 +39,7 @@ func TestDeathBySignal(t *testing.T) {
 }
 
 func TestDeathWhileRunning(t *testing.T) {
+	tier.Slow(t)
 	s := beforeDeath(t, SessionOptions{})
 	duringNextCommand(s, func() { s.process.Kill() })
 	dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
@@ -46,6 +47,7 @@ func TestDeathWhileRunning(t *testing.T) {
 
 // An interrupt ends a command even if somebody has stopped the debuggee, and the run can continue.
 func TestInterruptWhileStopped(t *testing.T) {
+	tier.Slow(t)
 	s := beforeDeath(t, SessionOptions{stuck: tier.Patience()})
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
@@ -72,6 +74,7 @@ func TestInterruptWhileStopped(t *testing.T) {
 }
 
 func TestStopped(t *testing.T) {
+	tier.Slow(t)
 	s := beforeDeath(t, SessionOptions{})
 	s.opt.stuck = 300 * time.Millisecond // only now, because a busy machine can take longer to start it
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {

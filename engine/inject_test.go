@@ -36,6 +36,7 @@ func (s *stepper) resume() {
 }
 
 func TestInjectedTruncationEndsHoweverTimePasses(t *testing.T) {
+	tier.Slow(t)
 	eachLossSeed(t, func(t *testing.T, seed int) {
 		last := randomStepper(t, seed).stepUntilSafe() - 1
 		runtest.Sized(t, seed%3 == 1, func(t *testing.T) {

@@ -42,6 +42,7 @@ func TestBorrowingDrawsEqually(t *testing.T) {
 
 // The write is acknowledged before the events that the cluster skips, and lost after them.
 func TestBorrowedRulesKnowThePast(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 500)
 	s := start(t, "cluster leader=n1", SessionOptions{})
 	do(t, s,

@@ -302,7 +302,7 @@ func (p *powerRun) checkWindows() {
 }
 
 func TestPowerCutsAgainstFiles(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -36,6 +36,7 @@ func nothingLeft(t *testing.T, p *parent) {
 
 // However a parent ends, its debuggee ends as well and removes its folder.
 func TestParentEnds(t *testing.T) {
+	tier.Slow(t)
 	for _, does := range []string{parentIdle, parentRunning} {
 		t.Run("killed while "+does, func(t *testing.T) {
 			p := startParent(t, does)

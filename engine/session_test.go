@@ -122,6 +122,7 @@ type sink func([]sm.Event) error
 func (f sink) Take(events []sm.Event) error { return f(events) }
 
 func TestInterrupt(t *testing.T) {
+	tier.Slow(t)
 	var s *Session
 	const line = "advance 24h"
 	s = start(t, "cluster nodes=3", SessionOptions{Out: sink(func(events []sm.Event) error {
@@ -164,6 +165,7 @@ func duringNextCommand(s *Session, act func()) {
 
 // A context only interrupts its own command.
 func TestDoContext(t *testing.T) {
+	tier.Slow(t)
 	s := start(t, "cluster nodes=3", SessionOptions{})
 	do(t, s, "run until leader")
 	advance := func(d time.Duration) grammar.Command { return grammar.Advance{Duration: d} }

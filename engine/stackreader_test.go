@@ -46,6 +46,7 @@ func nodeAt(t testing.TB, l *StackReader, at replay.View, name string) source.No
 }
 
 func TestStacksOfEvents(t *testing.T) {
+	tier.Slow(t)
 	s, l := lookedAt(t, "crash n3 ; write n1 set x 1 wait ; transfer n2 ; run until leader n2 ; advance 1ms ; restart n3 ; advance 2s")
 	v, got := presentOf(s), map[string]string{}
 	for i := range v.Events() {
@@ -128,6 +129,7 @@ func TestTimerIsTheRealOne(t *testing.T) {
 
 // One process follows a live run. Its answers equal those for jumps into the past, which start at checkpoints.
 func TestLookingForwardAndBack(t *testing.T) {
+	tier.Slow(t)
 	s, l := lookedAt(t, "client rate=100")
 	var moments []replay.View
 	var seen []source.Node

@@ -35,6 +35,7 @@ func TestTruncateBesideFaults(t *testing.T) {
 		for _, form := range []string{" wait=off ; advance 15s", ""} {
 			t.Run(c.name+form, func(t *testing.T) {
 				tier.SlowIf(t, form == "")
+				tier.SlowAfterFirst(t)
 				s := startStepper(t, "cluster leader=n1 seed=4 "+c.cluster)
 				s.must("run until leader ; advance 200ms ; " + c.before)
 				if got := truncation.Warning(s.view()); !strings.Contains(got, c.warns) || c.warns == "" && got != "" {

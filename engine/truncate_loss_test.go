@@ -152,6 +152,7 @@ func eachLossSeed(t *testing.T, test func(t *testing.T, seed int)) {
 }
 
 func TestWriteIsTruncatedBeforeItsPointOfNoReturn(t *testing.T) {
+	tier.Slow(t)
 	eachLossSeed(t, func(t *testing.T, seed int) {
 		last := randomStepper(t, seed).stepUntilSafe() - 1
 		runtest.Compare(t, func(session *runtest.Session) {
@@ -185,6 +186,7 @@ func TestWriteIsTruncatedBeforeItsPointOfNoReturn(t *testing.T) {
 }
 
 func TestWriteSurvivesAfterItsPointOfNoReturn(t *testing.T) {
+	tier.Slow(t)
 	eachLossSeed(t, func(t *testing.T, seed int) {
 		runtest.Sized(t, seed%3 == 0, func(t *testing.T) {
 			s := randomStepper(t, seed)

@@ -197,6 +197,7 @@ func TestTruncatePlans(t *testing.T) {
 		{"cuts in the way", 3, settled + " ; cut n1 > n2", "truncate n3", 6},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if race.Enabled {
 				t.Skip("names nodes that lead only without the race detector")
 			}

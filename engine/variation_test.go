@@ -117,6 +117,7 @@ func TestVariationMisfits(t *testing.T) {
 }
 
 func TestVariationStops(t *testing.T) {
+	tier.Slow(t)
 	v, _ := vary(t, "inflight=3", "cluster; run until leader")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 )
 
 // fullDisk is a file on a disk with little room left.
@@ -29,6 +30,7 @@ func (d *fullDisk) Write(b []byte) (int, error) {
 // TestFullDisk checks that a full disk stops the recording, but not the run. The
 // error is reported once, and the file ends with a whole frame.
 func TestFullDisk(t *testing.T) {
+	tier.Slow(t)
 	events := recordertest.Workload(100)
 	for room := 60; room < 6000; room += 97 {
 		file, err := os.Create(filepath.Join(t.TempDir(), "a.rsc"))

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 )
 
 // disturbedOnce returns an app whose first node gets its state machine from disturbed. Real neighbors would depend on timing.
@@ -51,6 +52,7 @@ func TestFailureThatPassesAlone(t *testing.T) {
 		"in Apply":     func() (raft.FSM, error) { return panicking("file in use"), nil },
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s, said := confirmed(t, disturbedOnce(t, correct(), disturbed), time.Second)
 			if s.failure != nil || s.jobs != nil || s.virtual < time.Second {
 				t.Errorf("got %+v after %s, want a whole search, one at a time", s.failure, s)

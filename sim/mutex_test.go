@@ -87,6 +87,7 @@ var flusherApp = App{
 }
 
 func TestSleepUnderAMutexPasses(t *testing.T) {
+	tier.Slow(t)
 	needRepeatableRuns(t)
 	t.Parallel()
 	Test(t, flusherApp, *length)

@@ -108,6 +108,7 @@ func TestKnownBugIsRecognizedWhoeverVerifies(t *testing.T) {
 }
 
 func TestVerdictFitsTheService(t *testing.T) {
+	tier.Slow(t)
 	const overlap = `write n1 apply "add k0 1"; advance 500us; write n1 apply "get k0"; advance 11s`
 	const lagging = "delay fsm n2 by=2s\n" + add + `transfer n2 wait; run until leader n2; write n2 apply "add k0 1" wait`
 	const deaf = `cut n1 > n2; write n2 apply "add k0 1"; advance 100ms; heal; advance 15s`

@@ -323,6 +323,7 @@ func TestCommandsStayOnTheirBranch(t *testing.T) {
 
 // Whatever a user presses, and however fast, the branches stay a tree.
 func TestImpatientTraveler(t *testing.T) {
+	tier.SlowSweep(t)
 	keys := strings.Fields("u u U U | enter esc esc d D D 1 2 up [ [ { end s f w x c D H m enter space <")
 	lines := []string{"crash n1", "restart n1", "write leader set x 1 wait", "branch 2 drop", "undo 2 ; heal", "break kind:append", "diff ; step"}
 	seeds := 3

@@ -34,6 +34,7 @@ func TestTableAtEveryStep(t *testing.T) {
 	for i, setup := range setups {
 		for k, lines := range faults {
 			t.Run(fmt.Sprint(setup.Nodes, " nodes at ", setup.Width, " ", lines), func(t *testing.T) {
+				tier.SlowAfterFirst(t)
 				if i+k > 1 {
 					tier.Slow(t)
 				}
@@ -72,6 +73,7 @@ func (c *cockpit) tableColumn() int {
 }
 
 func TestTableStaysWhileAWriteIsSteppedAndLost(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][3]int{{3, 80, 24}, {3, 100, 30}, {3, 120, 36}, {7, 120, 36}, {7, 200, 50}} {
 		c := liveCockpit(t, fmt.Sprint("cluster nodes=", size[0]), size[1], size[2], "run until leader", "advance 200ms")

@@ -64,6 +64,7 @@ func TestCursorIsOnTheSelectionAfterEveryKey(t *testing.T) {
 	for seed := range 24 {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed >= 3)
+			tier.SlowAfterFirst(t)
 			random := rand.New(rand.NewPCG(uint64(seed), 0))
 			c := liveCockpit(t, fmt.Sprint("cluster nodes=", 7-2*(seed/4%3)), 80, 24, "run until leader", "advance 200ms")
 			if seed%5 == 4 {

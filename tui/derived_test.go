@@ -159,7 +159,7 @@ func TestDerivedKeys(t *testing.T) {
 
 // Random keys at random sizes, on logs with hostile texts, long names, large terms, and weeks between their lines.
 func TestDerivedHostile(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	var paths []string
 	for i := range 9 {
 		text := ""

@@ -23,6 +23,7 @@ const detourStride = 53
 //
 //	go test ./tui -v -run TestDetours/truncate-f/8-esc
 func TestDetours(t *testing.T) {
+	tier.SlowSweep(t)
 	for _, p := range keyPaths {
 		t.Run(p.name, func(t *testing.T) {
 			straight := followPath(t, p, detour{})

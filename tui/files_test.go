@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -97,6 +98,7 @@ func TestKeysWaitForASmallRecording(t *testing.T) {
 }
 
 func TestSavingTwice(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	c := seven(t, 120, 36)
 	for range 2 {

@@ -42,6 +42,7 @@ func (c *cockpit) stepsToAnswer(key string) (steps int) {
 }
 
 func TestLoadAddsFewSteps(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	idle := loadedCockpit(t, "seed=7", "advance 1ms").stepsToAnswer("s")
 	for _, load := range []string{"load 200", "load 2000", "load 200 ; delay disk leader 30ms"} {
@@ -65,6 +66,7 @@ func namesEntry(text string, index uint64) bool {
 }
 
 func TestNowIsAboutTheWriteInABatch(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 2000")
 	for c.subject().Open() {
@@ -81,6 +83,7 @@ func TestNowIsAboutTheWriteInABatch(t *testing.T) {
 }
 
 func TestConfirmationsCountTheWritesOwnEntry(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=1 nodes=7", "load 2000")
 	told := strings.Join(c.stepUntilSettled(), "\n")
@@ -91,6 +94,7 @@ func TestConfirmationsCountTheWritesOwnEntry(t *testing.T) {
 }
 
 func TestStepsTellTheErrorAndTheLoss(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader")
 	c.command("load 100 ; advance 300ms ; set mine 1 ; cut n1 for=4s")
@@ -114,6 +118,7 @@ func TestAStepOfAHeldWriteEnds(t *testing.T) {
 }
 
 func TestBackspaceBringsAllStepsBack(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 2000").keys("backspace")
 	c.hides("steps stay on")
@@ -127,6 +132,7 @@ func TestBackspaceBringsAllStepsBack(t *testing.T) {
 }
 
 func TestNoStepJumpsOverABreakpoint(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const breakpoint = "break kind:exec type:born"
 	for _, key := range []string{"s", "]", "["} {
@@ -149,6 +155,7 @@ func TestNoStepJumpsOverABreakpoint(t *testing.T) {
 }
 
 func TestStepsBackReturnToAnEarlierWrite(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 2000")
 	began := c.at().Now()
@@ -238,6 +245,7 @@ func (c *cockpit) retracesWrite(stops []string) {
 }
 
 func TestStepsStayOnAWrite(t *testing.T) {
+	tier.SlowSweep(t)
 	const seeds = 4
 	for i := range seeds * len(followedCases) {
 		k := followedCases[i%len(followedCases)]
@@ -289,6 +297,7 @@ func (c *cockpit) stepUntilSettled() (stops []string) {
 }
 
 func TestPlayingAWriteTakesItsSteps(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 2000")
 	want := c.stepUntilSettled()

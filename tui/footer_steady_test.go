@@ -39,6 +39,7 @@ func TestFooterKeysKeepTheirColumns(t *testing.T) {
 		{120, replay, "s f [ ] space R / O H"},
 	} {
 		t.Run(fmt.Sprint(one.width, " ", one.steady), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			var c *cockpit
 			if one.keys == live {
@@ -131,6 +132,7 @@ func TestLastPlaceOfTheFooter(t *testing.T) {
 		{200, "backspace enter enter", "backspace voters"},
 	} {
 		t.Run(fmt.Sprint(one.width, " ", one.keys), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := liveCockpit(t, "cluster", one.width, 36, "run until leader", "advance 200ms")
 			keys := c.keys(strings.Fields(one.keys)...).offered()
@@ -161,6 +163,7 @@ func TestKeysThatWouldRefuseAreDim(t *testing.T) {
 		{"w enter s H", "] next", "H release"},
 	} {
 		t.Run(one.keys+", "+one.dim, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := plain(t).keys(strings.Fields(one.keys)...)
 			if !c.isDim(one.dim) || c.isDim(one.bright) {
@@ -225,6 +228,7 @@ func TestDimKeysRefuseAndBrightOnesAct(t *testing.T) {
 	for seed := range 24 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed >= 3)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			random := rand.New(rand.NewPCG(uint64(seed), 0))
 			size := [][2]int{{120, 36}, {80, 24}, {200, 50}, {60, 16}}[seed%4]

@@ -56,6 +56,7 @@ func TestDoubleClickPressesNoKeyOfADialog(t *testing.T) {
 
 // Each key that moves time is clicked again and again, past the end of a write or a truncation.
 func TestKeysStayUnderThePointer(t *testing.T) {
+	tier.SlowSweep(t)
 	starts := []string{"", "j j", "X enter", "X enter s s s [ [", "X enter f", "f x c"}
 	for i, size := range [][2]int{{80, 24}, {60, 16}, {120, 36}, {200, 50}} {
 		for j, start := range starts {

@@ -72,6 +72,7 @@ func TestEveryStepShowsOnAStillFrame(t *testing.T) {
 			}
 			t.Run(fmt.Sprint(story.name, "-", nodes), func(t *testing.T) {
 				tier.SlowIf(t, nodes != 3 && nodes != 7)
+				tier.SlowAfterFirst(t)
 				t.Parallel()
 				c := liveCockpit(t, fmt.Sprint("cluster nodes=", nodes), 120, 36, "run until leader", "advance 200ms")
 				story.begin(c.keys("w", "enter"))
@@ -215,6 +216,7 @@ func TestOnlyDifferentEntriesDisplaceTheTable(t *testing.T) {
 }
 
 func TestEveryVerdict(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const write = "write n1 set x 1 ; "
 	for _, k := range []struct{ commands, verdict, client, below string }{

@@ -33,6 +33,7 @@ func TestEveryKindOfRun(t *testing.T) {
 			t.Run(kind.Name(seed), func(t *testing.T) {
 				tier.Sample(t, seed)
 				tier.SlowIf(t, seed > 0)
+				tier.SlowAfterFirst(t)
 				runtest.Compare(t, func(s *runtest.Session) {
 					c := newCockpit(s.T, sourceOf(s.T, kind, input, seed), 140, 40)
 					if long := window.RunOf(c.run()).Long(); long != (s.InWindows && kind.Splits()) {
@@ -54,6 +55,7 @@ func TestEveryKindOfRun(t *testing.T) {
 
 // These are the places where branches, windows and files meet, which few random sessions all reach.
 func TestForkSwitchAndSaveOverALongRecording(t *testing.T) {
+	tier.Slow(t)
 	inputs := []string{
 		":goto 0s ; note before all", ":goto 3s", ":crash follower", ":branch 1", "|",
 		":save run.rsc force", ":note x", ":save other.rsc force", renameInput,

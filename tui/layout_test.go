@@ -3,11 +3,13 @@ package tui
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
 )
 
 // At every size and in every view, no region lies over another one, and each has room.
 func TestLayout(t *testing.T) {
+	tier.Slow(t)
 	for w := widthMin; w <= 220; w += 11 {
 		for h := heightMin; h <= 80; h++ {
 			for view := viewTree; view < viewsEnd; view++ {

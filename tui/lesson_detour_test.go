@@ -130,6 +130,7 @@ write n1 set x 1 wait
 		"harmless":            {"n4", map[int]bool{1: false}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := newLearner(t, lesson.Of(mustParse(t, text)), 1)
 			c.command("crash " + test.crashed)

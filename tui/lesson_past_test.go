@@ -165,6 +165,7 @@ func TestTaskStaysOpenInThePast(t *testing.T) {
 }
 
 func TestGoBackAndSaveTheWrite(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := lessonAt(t, "second-chance", 3)
 	c.graded("not solved")

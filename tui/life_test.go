@@ -115,6 +115,7 @@ func TestPlaybackStaysOnTheLostWrite(t *testing.T) {
 }
 
 func TestOverlappingWritesShareTheScreen(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, nodes := range []string{"3", "5", "7"} {
 		c := liveCockpit(t, "cluster seed=1 nodes="+nodes, 120, 36, "run until leader", "advance 200ms").keys("w", "enter", "w", "enter", "w", "enter", "f")

@@ -333,6 +333,7 @@ func TestLastChangeOfAForgottenEntry(t *testing.T) {
 }
 
 func TestKeysWaitForALoadUnlessItIsCanceled(t *testing.T) {
+	tier.Slow(t)
 	c := slowCockpit(t).keys(":", "goto 9s", "enter")
 	before := c.where()
 	c.press("home")

@@ -51,6 +51,7 @@ func TestLoseTheWriteAtEveryStep(t *testing.T) {
 }
 
 func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
+	tier.SlowSweep(t)
 	for _, kind := range []runtest.Kind{runtest.Replayed, runtest.Live, runtest.Resumed} {
 		t.Run(string(kind), func(t *testing.T) {
 			tier.SlowIf(t, kind != runtest.Replayed)

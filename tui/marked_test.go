@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -38,6 +39,7 @@ func TestSearchUnderLoadOpensEachHit(t *testing.T) {
 }
 
 func TestLogsOpenAtTheSelectedTruncation(t *testing.T) {
+	tier.Slow(t)
 	for _, viewAtHit := range []string{"1", "2"} {
 		c := afterLoad(t, 80, 24).keys(viewAtHit).types("break truncation").types("isolate leader").types("advance 2s")
 		c.types("heal").types("advance 5s")
@@ -84,6 +86,7 @@ func TestCheckMarkFollowsTheCursorUntilSpace(t *testing.T) {
 }
 
 func TestUndoAtAForkNamesTheBranchThatWasLeft(t *testing.T) {
+	tier.Slow(t)
 	c := afterLoad(t, 80, 24).keys("/", "k7", "enter").types("crash n1").types("advance 10ms").types("crash n2")
 	c.keys("u").hides("to return to branch")
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/oracle"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
@@ -157,6 +158,7 @@ func formOfFault(line string) string { return faultDetails.ReplaceAllString(line
 func kindOfFault(line string) string { return faultKind.FindString(formOfFault(line)) }
 
 func TestMatrixHasEveryFault(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	steps := baseSetup.readSteps(t)
 	covered := map[string]bool{}

@@ -45,6 +45,7 @@ var (
 //	go test ./tui -v -run 'TestMatrix$' -matrix-failed /tmp/all.jsonl   # the cells that failed
 //	go test ./tui -v -run 'TestMatrix$/pairs' -matrix-seed 2 -matrix-pairs 300
 func TestMatrix(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	if *matrixFailed != "" || *matrixMaterial != "" {
 		rerunMatrix(t)
@@ -128,6 +129,7 @@ func runCell(t *testing.T, report *matrixReport, cell matrixCell) {
 
 // These are the controls on real screens. They also fail if the oracle can no longer read the layout.
 func TestMatrixOracleRejects(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	play := func(steps int, fault string) *oracle.Trial {
 		cell := matrixCell{matrixSetup: baseSetup, Steps: steps, Faults: []string{fault}}

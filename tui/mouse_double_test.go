@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 )
@@ -27,6 +28,7 @@ func (c *cockpit) placeOf(text string, from int) (x, y int) {
 }
 
 func TestDoubleClickOpensTheCellUnderTheMouse(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types("write leader incr a x60 wait").keys("/", "entry 10", "enter", "end")
 	x, y := c.placeOf(" 13 ", c.layout().cluster.Y)

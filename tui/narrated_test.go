@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar/synonym"
 )
 
@@ -20,6 +21,7 @@ func TestNamedBreakpointsReadLikeThePrompt(t *testing.T) {
 }
 
 func TestHitsAreNarratedAtThePresentAndInThePast(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const (
 		write = "write leader set x 1 ; continue"

@@ -119,6 +119,7 @@ func (r reader) replay(w, h int) {
 }
 
 func TestReadmePathHasNoPrivateNotation(t *testing.T) {
+	tier.SlowSweep(t)
 	paths := map[string]func(r reader){
 		"truncation": func(r reader) {
 			r.walk("w", "enter")

@@ -59,6 +59,7 @@ func TestOpenedDiskWrite(t *testing.T) {
 }
 
 func TestQueueComesBeforePages(t *testing.T) {
+	tier.Slow(t)
 	c := heldDisk(t, 80, 24)
 	c.keys("j", "j", "j", "enter").shows("bbolt will write 12 KiB and sync twice. … 5 steps")
 	c.hides("fdatasync")

@@ -3,6 +3,7 @@ package tui
 import (
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/prompt"
 )
 
@@ -56,6 +57,7 @@ func TestEachPurposeKeepsItsSpeed(t *testing.T) {
 }
 
 func TestLoadContinuesInRealTimeAfterAHit(t *testing.T) {
+	tier.Slow(t)
 	for _, line := range []string{"break kind:append state:writing", "watch n1 commit"} {
 		c := underLoad(t, 80, 24)
 		c.command(line)

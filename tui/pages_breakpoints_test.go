@@ -26,6 +26,7 @@ func TestBreakpointsLeaveScenariosAlone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tier.QuickIf(t, slices.Contains(quick, name) || slices.Contains(slow, name))
 			tier.SlowIf(t, !slices.Contains(quick, name))
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 
 			c := newCockpit(t, lookingIntoRaft(t, scenarioSource(t, name)), 120, 36)

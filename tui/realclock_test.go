@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -26,6 +27,7 @@ func TestSearchAndStepsOnTheWallClock(t *testing.T) {
 }
 
 func TestStepsStayOnAWriteOnARealClock(t *testing.T) {
+	tier.Slow(t)
 	const stored = "../testdata/recordings/steps/"
 	servers, err := filepath.Glob(stored + "servers-load/*.rsc")
 	must(t, err)

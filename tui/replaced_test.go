@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -38,6 +39,7 @@ func TestBackspaceReturnsFromAReplacement(t *testing.T) {
 		"after a return":  ":snapshot leader,[,]",
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := seven(t, 80, 24).keys("w", "enter", "f")
 			write := c.subject().ID()

@@ -27,6 +27,7 @@ func TestScreenStaysOnAnOpenWrite(t *testing.T) {
 	const stored = "hold message n1>all ; advance 10ms ; "
 	for _, fault := range []string{"cut n1 | n2 n3", "freeze n1", stored + "crash n1", "crash n2 ; crash n3"} {
 		t.Run(fault, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := atRisk(t)
 			write := c.scene().Subject
@@ -87,6 +88,7 @@ func TestBackspaceReturnsToTheSamePlace(t *testing.T) {
 		{"j j", "O"},
 	} {
 		t.Run(way.to+", "+way.away, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			c := atRisk(t).keys("f").keys(strings.Fields(way.to)...)
 			want := c.screen()

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/scenario"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 )
 
@@ -80,6 +81,7 @@ func TestScreens(t *testing.T) {
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			cockpit := c.make(t).lookIntoRaft()
 			for _, size := range []struct {

@@ -59,6 +59,7 @@ func TestSoakRecording(t *testing.T) {
 
 // TestSoakEveryKindOfRun does not wait for loads, so it also draws frames while a moment is missing.
 func TestSoakEveryKindOfRun(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("resuming needs equal runs")
 	}

@@ -45,6 +45,7 @@ func TestAStallHidesNoViolation(t *testing.T) {
 }
 
 func TestAStallHidesNoVerdict(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "s", "H", "f")
 	c.says("set x 1 can still be lost.")
@@ -56,6 +57,7 @@ func TestAStallHidesNoVerdict(t *testing.T) {
 }
 
 func TestTheOutcomeListsAStallOnce(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).keys("w", "enter", "s", "H", "f", "H", "f", "X", "enter", "f", "O")
 	if got := strings.Count(c.screen(), "✗ n2 stalled"); got != 1 {

@@ -156,6 +156,7 @@ func (c *cockpit) retraces(frames []stopFrame) {
 }
 
 func TestAllWaysShareTheirStops(t *testing.T) {
+	tier.SlowSweep(t)
 	for i, k := range stopCases {
 		for _, nodes := range []int{3, 4 + i%4} {
 			t.Run(fmt.Sprint(k.name, " ", nodes), func(t *testing.T) {

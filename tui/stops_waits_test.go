@@ -20,6 +20,7 @@ func countStops(stops []string, words string) (n int) {
 }
 
 func TestStepsFollowWhatTheWriteWaitsFor(t *testing.T) {
+	tier.SlowSweep(t)
 	const behind = "advance 200ms ; cut n3 ; client rate=200 set=100 ; advance 1300ms ; "
 	for name, k := range map[string]struct {
 		options, line string

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -75,6 +76,7 @@ func TestOtherTreesLackTheResultOfATruncation(t *testing.T) {
 }
 
 func TestFollowedWriteCanBeLeftAtItsMoment(t *testing.T) {
+	tier.Slow(t)
 	c := newCockpit(t, runSource(incidents(t)), 140, 40).keys("/", "k7", "enter", "s", "s")
 	c.shows("For all steps, press p")
 	before := c.position()

@@ -39,6 +39,7 @@ func TestWaitsContinueBeyondThePresent(t *testing.T) {
 		{"isolate leader ; set x 1 ; finish exec@1", "f"},
 	} {
 		t.Run(test.before+", "+test.wait, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if i > 2 {
 				tier.Slow(t)
 			}

@@ -3,10 +3,13 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // You can read the whole explanation without a mouse, whether it is next to the tree or in its place.
 func TestExplanationScrolls(t *testing.T) {
+	tier.Slow(t)
 	for _, screen := range []struct {
 		w, h int
 		keys []string

@@ -25,6 +25,7 @@ func TestInterruptedTruncation(t *testing.T) {
 		} {
 			t.Run(cluster+" "+k.key, func(t *testing.T) {
 				tier.SlowIf(t, i > 0)
+				tier.SlowAfterFirst(t)
 				c := liveCockpit(t, "cluster leader=n1 "+cluster, 80, 24, "run until leader", "advance 200ms")
 				c.keys("x", "%", k.key, "w", "enter", "s", "s", "X", "enter")
 				injected := c.at().Events()

@@ -153,6 +153,7 @@ func TestTruncationKeepsThePaceAndTheView(t *testing.T) {
 }
 
 func TestProgressNamesTheCrashes(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, width := range []int{80, 120} {
 		c := liveCockpit(t, "cluster leader=n1", width, 24, "run until leader", "advance 200ms").keys("w", "enter", "ssssss", "X", "enter")

@@ -34,6 +34,7 @@ var (
 //   - A plan that does not wait leaves no cut behind.
 //   - After the advice of a refusal, there is a plan.
 func TestTruncateAnywhere(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("it needs equal runs")
 	}

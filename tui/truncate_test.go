@@ -22,6 +22,7 @@ func (c *cockpit) stepThrough() *cockpit {
 }
 
 func TestTruncationsEndOnOneScreen(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, cluster := range []string{"cluster seed=7", "cluster seed=7 disk-mode=pipelined"} {
 		begin := func() *cockpit { return liveCockpit(t, cluster, 80, 24, "run until leader").keys("w", "enter", "f") }

@@ -29,6 +29,7 @@ func triedWrites(t *testing.T, writes int) (c *cockpit, left []weak.Pointer[repl
 }
 
 func TestLeftBranchesLeaveTheMemory(t *testing.T) {
+	tier.SlowSweep(t)
 	for name, size := range map[string]int{"short": 0, "long": 1000} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, size > 0)
@@ -85,6 +86,7 @@ func (c *cockpit) writesInList() (all []string) {
 }
 
 func TestListCountsFromEachFork(t *testing.T) {
+	tier.SlowSweep(t)
 	for name, size := range map[string]int{"short": 0, "long": 300} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, size > 0)

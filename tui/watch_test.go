@@ -279,6 +279,7 @@ func TestLiveViewShowsItsAge(t *testing.T) {
 }
 
 func TestListsFollowAgainFromAnotherRegion(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
 		c := underLoad(t, size[0], size[1]).keys("k")

@@ -60,6 +60,7 @@ var ways = []way{
 //
 //	go test ./tui -v -run TestEveryWay/seed-7/second-read
 func TestEveryWay(t *testing.T) {
+	tier.SlowSweep(t)
 	forms := wayForms(t)
 	for i := range cmp.Or(*waySeeds, len(forms)) {
 		seed := *waySeed + i

@@ -192,6 +192,7 @@ func TestClusterOverTCP(t *testing.T) {
 }
 
 func TestClusterOverTLS(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	config := selfSigned(t)
 	growCluster(t, func(s *server) {

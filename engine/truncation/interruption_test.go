@@ -43,6 +43,7 @@ func TestInterruptionStopsTheClock(t *testing.T) {
 			for key, move := range map[string]func(*cluster){"f": func(c *cluster) { c.finish() }, "s": (*cluster).stepToFault} {
 				t.Run(fmt.Sprint(setup.options, " ", k.fault, " ", key), func(t *testing.T) {
 					tier.SlowIf(t, i > 1)
+					tier.SlowAfterFirst(t)
 					c := start(t, setup.options)
 					c.must(setup.load + " ; " + k.fault + " ; truncate n1 wait=off")
 					from := c.view()

@@ -16,6 +16,7 @@ func TestLastChanceOnlyNeedsACut(t *testing.T) {
 	for seed := range 48 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 5)
+			tier.SlowAfterFirst(t)
 			random := rand.New(rand.NewPCG(uint64(seed), 0))
 			mode := []string{"", "", "", "inflight=8", "MaxAppendEntries=1"}[random.IntN(5)]
 			options := fmt.Sprintf("seed=%d nodes=%d %s", seed, 3+2*(seed%3), mode)

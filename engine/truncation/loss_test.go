@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/engine/truncation"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/sm/catalog"
 )
@@ -16,6 +17,7 @@ func TestResultCountsTheFates(t *testing.T) {
 		"crash n1 ; advance 4s ; snapshot n2 wait ; snapshot n3 wait ; restart n1",
 	} {
 		t.Run(then, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			c := start(t, "TrailingLogs=0")
 			c.must("client rate=100 set=1 ; advance 100ms ; truncate wait=off ; advance 300ms")
 			c.must(then + " ; advance 5s")

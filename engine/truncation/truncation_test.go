@@ -89,6 +89,7 @@ func (c *cluster) finish() truncation.Progress {
 }
 
 func TestStepsPassEachStage(t *testing.T) {
+	tier.Slow(t)
 	for _, k := range []struct {
 		options, first string
 		most           int
@@ -155,6 +156,7 @@ func TestProgressHasTheRealFate(t *testing.T) {
 		"hold append@n1":         {truncation.Removing, replay.FateLost, truncation.ByCondition, true},
 	} {
 		t.Run(then, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			c := start(t, "")
 			c.must("write n1 set x 1 ; step ; truncate exec@1 wait=off ; " + then)
 
@@ -190,6 +192,7 @@ func TestPlanNamesItsCasualties(t *testing.T) {
 	for seed := range 120 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 5)
+			tier.SlowAfterFirst(t)
 			random := rand.New(rand.NewPCG(uint64(seed), 104))
 			mode := []string{"", "", "disk-mode=pipelined", "inflight=8", "MaxAppendEntries=1"}[random.IntN(5)]
 			c := start(t, fmt.Sprintf("seed=%d nodes=%d %s", seed, 3+seed%3, mode))

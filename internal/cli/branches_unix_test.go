@@ -109,6 +109,7 @@ func TestNoRoomForABranch(t *testing.T) {
 }
 
 func TestResume(t *testing.T) {
+	tier.Slow(t)
 	needsEqualRuns(t)
 	kept, _ := filepath.Abs(keptRecording)
 	transcript, _ := filepath.Abs("testdata/resume.golden")

@@ -80,6 +80,7 @@ func TestCrash(t *testing.T) {
 func TestCrashWithoutPayload(t *testing.T) {
 	for _, line := range []string{"panic", "panic elsewhere"} {
 		t.Run(line, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			p := startProgram(t, "ready", "--record", t.TempDir()+"/run.rsc", "--payload", "off")
 			p.typed(line)

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 var delveFlag = flag.String("delve", "", "require dlv, and debug this `binary` of raftscope")
@@ -40,6 +42,7 @@ const (
 )
 
 func TestDebugRefuses(t *testing.T) {
+	tier.Slow(t)
 	run, appends := debuggedRun(t, debuggedWrites, debuggedAppend)
 	dir := t.TempDir()
 	t.Setenv("PATH", dir)

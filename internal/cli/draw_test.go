@@ -9,10 +9,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 )
 
 // The same picture goes to standard output and to files. The extension decides the format.
 func TestDraw(t *testing.T) {
+	tier.Slow(t)
 	for _, view := range []string{"tree", "messages", "logs"} {
 		dir := t.TempDir()
 		svg, large := filepath.Join(dir, "a.svg"), filepath.Join(dir, "b.PNG")

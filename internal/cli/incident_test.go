@@ -12,10 +12,12 @@ import (
 	"raftscope/internal/stores/evidence"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // TestAfterAnIncident runs the commands of docs/your-system/incident.md and recover.md, which quote their output.
 func TestAfterAnIncident(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
 	}

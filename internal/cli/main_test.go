@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/cli/input"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -97,6 +98,7 @@ func TestWrongUsageAndInput(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			status, _, stderr := call(context.Background(), tt.in, tt.args...)
 			line, rest, _ := strings.Cut(stderr, "\n")
 			if status != statusInput || !strings.HasPrefix(line, tt.want) {
@@ -128,6 +130,7 @@ func TestRun(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if race.Enabled && tt.name == "verify" {
 				t.Skip("runs are not equal under the race detector")
 			}

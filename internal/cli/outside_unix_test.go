@@ -13,6 +13,7 @@ import (
 
 	"github.com/creack/pty"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/tui"
 )
@@ -91,6 +92,7 @@ func TestHeadlessNamesOutsideFiles(t *testing.T) {
 }
 
 func TestCockpitAsksForOutsideFiles(t *testing.T) {
+	tier.Slow(t)
 	strangersFolder(t)
 	t.Setenv("TERM", "xterm")
 	command(t, "run", "--record", "theirs/a.rsc", "theirs/s.txt")

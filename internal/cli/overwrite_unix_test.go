@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/tui"
 )
 
@@ -65,6 +66,7 @@ func (cancel cancelOnWrite) Write(b []byte) (int, error) {
 }
 
 func TestInterruptedShrinkKeepsOldFile(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	os.WriteFile("a.txt", []byte("old"), 0o600)
 	ctx, cancel := context.WithCancel(t.Context())

@@ -29,6 +29,7 @@ func tableOf(t *testing.T, wantStatus int, text string, args ...string) (table t
 }
 
 func TestRunTable(t *testing.T) {
+	tier.Slow(t)
 	status, out, errs := call(t.Context(), shortLoad, "run", "-", "--with", "", "--with", "net=20ms..21ms")
 	for _, want := range []string{"seeds 5 to 10", "add --seeds N", "1  as written", "Row 1 is better than row 2 in p50 and p99.", "real raft"} {
 		if status != statusOK || !strings.Contains(out, want) {

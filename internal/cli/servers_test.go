@@ -153,6 +153,7 @@ func TestServersCut(t *testing.T) {
 
 // A hint works if you paste it.
 func TestServersHint(t *testing.T) {
+	tier.Slow(t)
 	recordServers(t)
 	_, _, errs := command(t, "tree", "n1.rsc", "n2.rsc", "n3.rsc", "exec@7", "--from", "-4s")
 	hint := regexp.MustCompile(`type: raftscope events --filter "(.*)" (.*)`).FindStringSubmatch(errs)

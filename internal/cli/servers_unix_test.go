@@ -67,6 +67,7 @@ func TestServersChosenFromAList(t *testing.T) {
 
 // The cockpit waits for servers, lists the two that appear, and opens them once their files show that they talk.
 func TestListOfFollowedClustersUpdates(t *testing.T) {
+	tier.Slow(t)
 	alone := servertest.Options{IDs: []string{"a", "b"}, Bootstrap: map[string][]string{"a": {"a"}, "b": {"b"}}}
 	apart := servertest.Record(t, alone, func(c *servertest.Cluster) { c.Sleep(2 * time.Second) })
 	joined := servertest.Record(t, alone, func(c *servertest.Cluster) {

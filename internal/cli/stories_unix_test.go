@@ -71,6 +71,7 @@ func hostileEvents() []sm.Event {
 
 // TestStories plays stories of users, from the first key until the program has ended.
 func TestStories(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("its screens follow from the seed, and under the race detector runs are not equal")
 	}

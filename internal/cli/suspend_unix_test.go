@@ -82,6 +82,7 @@ func TestSignalsSuspendAJob(t *testing.T) {
 	const script = `set -m; sh -c 'echo $$ > pid; exec "$0"' "$0"; stty sane; echo in the shell; read line; fg`
 	for name, stop := range map[string]syscall.Signal{"TSTP": syscall.SIGTSTP, "STOP": syscall.SIGSTOP} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			cmd := exec.Command("sh", "-c", script, os.Args[0])
 			cmd.Dir = t.TempDir()
 			p := startCommand(t, realCockpit, cmd)

@@ -5,10 +5,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // TestTreeAll: a tree leaves out other writes' entries and the past of removed ones, and says so if --all shows more.
 func TestTreeAll(t *testing.T) {
+	tier.Slow(t)
 	const (
 		others = "Not shown: other entries in the same messages. --all shows them.\n"
 		past   = "Not shown: the past of older entries. --all shows them.\n"

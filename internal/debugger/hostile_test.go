@@ -32,6 +32,7 @@ import (
 var hostileSeeds = flag.Int("hostile-seeds", 16, "how many directories TestHostileWorld tries")
 
 func TestHostileWorld(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled || runtime.GOOS == "windows" {
 		t.Skip("it needs equal runs, and an enemy who can replace open files")
 	}

@@ -29,6 +29,7 @@ import (
 var modelSeeds = flag.Int("model-seeds", 9, "how many investigations TestModel tries on each kind of run")
 
 func TestModel(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("going back needs equal runs")
 	}

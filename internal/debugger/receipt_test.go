@@ -3,6 +3,8 @@ package debugger
 import (
 	"os"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // flipByte changes a byte among the events of a file, but neither its size nor its time.
@@ -18,6 +20,7 @@ func (u *user) flipByte(path string) {
 }
 
 func TestCheckNoticesOneChangedByte(t *testing.T) {
+	tier.Slow(t)
 	u := savedTree(t)
 	check := func(after string) {
 		if !u.d.saver.receipts.cover(ownFile, u.d.Snapshot()) || !u.mayQuit() {

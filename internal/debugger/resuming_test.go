@@ -18,6 +18,7 @@ import (
 )
 
 func TestCommandsWhileTheClusterResumes(t *testing.T) {
+	tier.Slow(t)
 	const line = "clear 1 ; set c 1 wait ; advance 1s"
 	u := savedTree(t)
 	u.enter(line)

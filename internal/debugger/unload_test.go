@@ -69,6 +69,7 @@ func inBothSizes(t *testing.T, test func(*testing.T)) {
 const pastOfBranches = "client rate=20 set=1 ; advance 3s ; hold append n3 ; advance 100ms"
 
 func TestUnloadedBranchContinuesAsIfItHadStayed(t *testing.T) {
+	tier.Slow(t)
 	inBothSizes(t, func(t *testing.T) {
 		var results []string
 		for _, unloads := range []bool{false, true} {
@@ -98,6 +99,7 @@ func TestUnloadedBranchContinuesAsIfItHadStayed(t *testing.T) {
 }
 
 func TestUnloadedBranchKeepsNoRunAndNoProcess(t *testing.T) {
+	tier.Slow(t)
 	inBothSizes(t, func(t *testing.T) {
 		u := newUser(t, 7)
 		u.enter(pastOfBranches)
@@ -129,6 +131,7 @@ func TestBranchThatIsShownAgainStaysRead(t *testing.T) {
 }
 
 func TestEachUnreadBranchGetsItsOwnFile(t *testing.T) {
+	tier.Slow(t)
 	inBothSizes(t, func(t *testing.T) {
 		u := newUser(t, 7)
 		u.enter(pastOfBranches)
@@ -326,6 +329,7 @@ func (u *collector) finish() {
 }
 
 func TestFileHasAnUnloadedBranchOnlyIfItsEventsAreEqual(t *testing.T) {
+	tier.Slow(t)
 	inBothSizes(t, func(t *testing.T) {
 		u := newUser(t, 7)
 		u.enter(pastOfBranches)

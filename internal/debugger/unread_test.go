@@ -64,6 +64,7 @@ func (u *user) goTo(b *Branch) {
 
 // Each change gives the same investigation as in the cockpit that has made the branches.
 func TestUnreadBranchIsSavedWhole(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		change func(*user)
 		unread []int

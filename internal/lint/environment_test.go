@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // privateVariables are the environment variables that users do not set.
@@ -24,6 +26,7 @@ var (
 )
 
 func TestEnvironmentIsListed(t *testing.T) {
+	tier.Slow(t)
 	known := slices.Concat(listedVariables(t), privateVariables)
 	readers := map[string]string{}
 	for file, f := range goFiles(t) {

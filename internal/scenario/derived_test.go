@@ -45,6 +45,7 @@ var comparedMin = map[string]int{
 
 // TestDerivedState compares what raftscope derives from events with raft's own fields and stacks.
 func TestDerivedState(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestTranscriptNamesTheLineThatRetransmits(t *testing.T) {
+	tier.Slow(t)
 	const (
 		long   = "rpc-timeout=10s"
 		misses = " leader=n1\nrun until leader; run until logs equal and idle\ncut n1 | n3; write n1 set x 1 wait\n"

@@ -133,6 +133,7 @@ func (c *cancelAt) Take(events []sm.Event) error {
 }
 
 func TestCancelled(t *testing.T) {
+	tier.Slow(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	var out bytes.Buffer

@@ -105,9 +105,9 @@ func runWithRandomSchedule(t *testing.T, f *grammar.File) {
 
 // TestScenarios compares the transcript of each scenario with its golden file.
 func TestScenarios(t *testing.T) {
-	for _, path := range golden.Scenarios(t) {
+	for i, path := range golden.Scenarios(t) {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			tier.SlowIf(t, slices.Contains(longScenarios, filepath.Base(path)))
+			tier.SlowIf(t, i%8 != 0 || slices.Contains(longScenarios, filepath.Base(path)))
 			if race.Enabled && isLesson(path) {
 				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
 			}

@@ -3,6 +3,8 @@ package scenario
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // A transcript has one line about a TimeoutNow that starts no election, and none about one that does.
@@ -29,6 +31,7 @@ func TestTranscriptSaysWhyNoElectionBegins(t *testing.T) {
 		{"cut n2>n1 ; elect n2 ; advance 1s", ""},
 	} {
 		t.Run(c.commands, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			out, _, err := runText(t, start+c.commands, Options{})
 			if err != nil {
 				t.Fatal(err)

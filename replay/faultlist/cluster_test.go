@@ -11,6 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/replay/faultlist"
@@ -78,6 +79,7 @@ func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
 	later := strings.Repeat(" ; advance 200ms", 6) + strings.Repeat(" ; advance 2s", 5)
 	for _, run := range ruleRuns {
 		t.Run(run.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			whole, reported := reports(t, run.options, "client rate=30 set=1 ; "+run.commands+later, run.name == "refusals")
 			long := windowtest.Roll(t, whole, 1000, nil)
 

@@ -50,6 +50,7 @@ func TestEventsProveAResponseToACrashedSender(t *testing.T) {
 		{"dropped before", "quiet=off", "drop append-rpc n1>n2 answers ; delay append-rpc n1>n2 answers by=1ms ; crash n1 ; clear 1", grammar.RuleState{MayLack: true}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run, reported := reports(t, c.options, heldOnN2+c.line+" ; advance 100ms", false)
 			for events, cluster := range reported {
 				wantNoFalseClaim(t, run.At(events), cluster)

@@ -50,6 +50,7 @@ func TestFollowOddChunks(t *testing.T) {
 
 // TestFollowRecorder follows the file of a recorder from before its first event.
 func TestFollowRecorder(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "live.rsc")
 	w, err := recorder.Create(path, recorder.FileOptions{})

@@ -63,6 +63,7 @@ func eventsOf(v replay.View) (all []sm.Event) {
 
 // Whichever branch is the recorded one, all come back with their events. A reader of the run only sees that one.
 func TestEveryBranchHasItsEvents(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(30) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		stories := savetest.Stories(random)

@@ -280,6 +280,7 @@ func TestFirstBranchTakesTheWindowsOfItsRecording(t *testing.T) {
 
 // This is for the race detector, so it runs no cluster.
 func TestBranchesWhileTheParentGrows(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	whole := timelinetest.Recorded(t, filepath.Join(repo.Root, "testdata/released/b9ca0549/recordings/truncation.rsc"))
 	f := family{t, 20}

@@ -16,6 +16,7 @@ import (
 )
 
 func TestRunOutlivesTheNamesOfItsFiles(t *testing.T) {
+	tier.Slow(t)
 	const size = 500
 	whole := scenariotest.Lines(t, "cluster\nrun until leader\nclient rate=5\nadvance 12s")
 	windowtest.Tiny(t, size)

@@ -86,6 +86,7 @@ func TestAStartingNodeHasTheLogOnItsDisk(t *testing.T) {
 
 // Digests depend on where a wait ends.
 func TestAWaitForLogsAlsoWaitsForAStart(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	end := scenariotest.Lines(t, "run until leader\nadvance 1s\nkill n1\nstart n1\nrun until logs equal").View()
 	if entry := end.Of(end.Log("n1")[0]); entry.Life() != 2 {

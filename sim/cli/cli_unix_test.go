@@ -98,6 +98,7 @@ func (s snapshot) Persist(sink raft.SnapshotSink) error {
 }
 
 func TestStories(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("its screens follow from the seed, and under the race detector runs are not equal")
 	}

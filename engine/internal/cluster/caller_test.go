@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -25,6 +26,7 @@ func (w *testWorld) mostOpen() (most int) {
 }
 
 func TestCallersWaitForTheirAnswers(t *testing.T) {
+	tier.Slow(t)
 	inWorld(t, "cluster leader=n1 nodes=1 disk=10ms", func(w *testWorld) {
 		w.do("run until leader", "advance 100ms", "client concurrency=4 set=1 calls=40", "advance 1s")
 		w.expect("count exec DONE = 40")
@@ -68,6 +70,7 @@ func TestClientPassesItsOptionsToItsCalls(t *testing.T) {
 }
 
 func TestCallersThatFailTogetherRepeat(t *testing.T) {
+	tier.Slow(t)
 	if !withoutPreemption(t) {
 		return
 	}

@@ -92,6 +92,7 @@ func TestSkippingEqualsBuilding(t *testing.T) {
 }
 
 func TestFailedLenderOnlyCostsTime(t *testing.T) {
+	tier.Slow(t)
 	windowtest.Tiny(t, 500)
 	inWorld(t, "cluster", func(w *testWorld) {
 		asked := 0

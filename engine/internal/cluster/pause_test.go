@@ -41,6 +41,7 @@ func TestPausedNodeDoesNothing(t *testing.T) {
 
 // The order of a leader's overdue lease and a waiting write depends on the seed.
 func TestPauseEndsInARace(t *testing.T) {
+	tier.Slow(t)
 	told := map[string]bool{}
 	for _, seed := range "12345678" {
 		inWorld(t, "cluster seed="+string(seed), func(w *testWorld) {

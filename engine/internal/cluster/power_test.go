@@ -65,6 +65,7 @@ func TestWhatAPowerCutLeaves(t *testing.T) {
 		{"disk-mode=pipelined", "crash n2 ; disk-queue n2 append 1", 3},
 	} {
 		t.Run(c.options+" "+c.before, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			inWorld(t, "cluster leader=n1 "+c.options, func(w *testWorld) {
 				w.do(cacheAnEntry, c.before, "crash n2 power")
 				w.isLeftWith("n2", c.last)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -114,6 +115,7 @@ func TestFinish(t *testing.T) {
 }
 
 func TestAdvance(t *testing.T) {
+	tier.Slow(t)
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		for _, d := range []time.Duration{time.Microsecond, 777 * time.Microsecond, 3 * time.Second, time.Minute} {
 			before := w.Now()

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
@@ -91,6 +92,7 @@ func TestConditionsComposeWithOtherEndings(t *testing.T) {
 }
 
 func TestProbesAndTimelineAgreeOnTheCommitTerm(t *testing.T) {
+	tier.Slow(t)
 	inWorld(t, "cluster leader=n1 TrailingLogs=0", func(w *testWorld) {
 		w.do("run until leader", "client rate=10")
 		for _, line := range []string{"crash n1", "snapshot leader", "restart n1", "crash n1 ; crash n2 ; crash n3", "start all"} {

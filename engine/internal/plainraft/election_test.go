@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"raftscope/internal/testing/tier"
 )
 
 // rounds is how many elections must fail. Nothing changes between them, so all later ones fail too.
@@ -12,6 +14,7 @@ const rounds = 5
 
 // Two of three voters are healthy, but elect nobody, because one has never heard of the other.
 func TestUnknownCandidate(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t)
 	nodes := c.bootstrap("n1", "n2", "n3")
 	n1, n2, n3, n4 := nodes[0], nodes[1], nodes[2], c.add("n4")
@@ -64,6 +67,7 @@ func TestStuckRemoval(t *testing.T) {
 // Two of three voters are healthy, but elect nobody, because one is a candidate that remembers the dead leader.
 // With -defaults, that outlasts its campaigns.
 func TestRememberedLeader(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t)
 	nodes := c.bootstrap("n1", "n2", "n3")
 	n1, n2, n3 := nodes[0], nodes[1], nodes[2]

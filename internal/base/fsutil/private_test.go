@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 )
 
 // forOthers matches a call that creates a file or a folder with rights for other users.
 var forOthers = regexp.MustCompile(`os\.Create\(|\b(WriteFile|OpenFile|Open|Mkdir|MkdirAll)\(.*\b0o?[0-7]([1-7][0-7]|0[1-7])\b`)
 
 func TestNoCodeCreatesFilesForOthers(t *testing.T) {
+	tier.Slow(t)
 	for line, want := range map[string]bool{"os.WriteFile(name, text, 0o666)": true, "os.MkdirAll(dir, 0750)": true, "os.Mkdir(dir, 0o700)": false} {
 		if forOthers.MatchString(line) != want {
 			t.Errorf("the pattern is wrong about %s", line)

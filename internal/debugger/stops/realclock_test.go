@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -49,6 +50,7 @@ func toldFromFirstWrite(run *replay.Timeline) (sentences []string) {
 }
 
 func TestRealClockStepsBackAsForward(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range append(healthyRecordings, "wall-truncation.rsc") {
 		run := onRealClock(t, name)
 		all := everyStop(run)
@@ -93,6 +95,7 @@ func TestRealClockStepsIgnoreTheFuture(t *testing.T) {
 }
 
 func TestRealClockNeedsFewSteps(t *testing.T) {
+	tier.Slow(t)
 	const most = 14 // virtual time has 10 steps from request to answer
 	for _, name := range healthyRecordings {
 		run := onRealClock(t, name)
@@ -115,6 +118,7 @@ func TestRealClockNeedsFewSteps(t *testing.T) {
 }
 
 func TestRealClockSentencesFollowLinks(t *testing.T) {
+	tier.Slow(t)
 	// No request of these runs is a duplicate.
 	wrong := regexp.MustCompile(`^$|already, and says|^n\d's FSM continues|#\d+ .*on n\d: |from n\d to disk`)
 	for _, name := range healthyRecordings {

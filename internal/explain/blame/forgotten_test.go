@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/window"
 )
@@ -58,6 +59,7 @@ func TestReasonNamesWhatAPowerCutTook(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := scenariotest.Breaking(t, "cluster leader=n1 "+c.story+" ; advance 500ms").View()
 			last := v.LastExec()
 			r := blame.Explain(v, last, nil)

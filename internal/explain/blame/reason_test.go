@@ -103,6 +103,7 @@ func faultsOf(v replay.View, r blame.Reason) (commands []string) {
 func TestReasonHasExactlyTheFaultsBehindAWrite(t *testing.T) {
 	for _, c := range courses {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := run(t, c.options, harmless+c.commands)
 			r := blame.Explain(v, v.LastExec(), nil)
 			t.Log(narrate.ReasonOf(v, &r).Full)
@@ -137,6 +138,7 @@ func newestWindow(t *testing.T, whole replay.View, old *replay.Machine) replay.V
 }
 
 func TestOldRemovalKeepsItsReason(t *testing.T) {
+	tier.Slow(t)
 	for name, request := range map[string]string{"write": "write n1 set x 1", "membership change": "demote n3"} {
 		whole := run(t, "", "cut n1 | n2 n3 ; "+request+" ; advance 4s ; heal ; advance 3s"+muchLater)
 		truncation := whole.Newest(catalog.Truncate, "n1")
@@ -176,6 +178,7 @@ func TestLongRunGivesTheSameReasons(t *testing.T) {
 	for i, c := range courses {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 6)
+			tier.SlowAfterFirst(t)
 			v := run(t, c.options, harmless+c.commands+muchLater)
 			compare(t, v, v.ByKind(catalog.Exec)[:2])
 		})

@@ -19,6 +19,7 @@ import (
 var copyOnN2 = regexp.MustCompile(`entry#\d+ .* n2 +(\w+)`)
 
 func TestCopyWithoutASync(t *testing.T) {
+	tier.Slow(t)
 	const (
 		written = "write n1 set x 1 ; advance 200ms ; "
 		cached  = "disk n2 nosync flush=2s ; " + written
@@ -73,7 +74,7 @@ func TestCopyWithoutASync(t *testing.T) {
 
 // A row follows one copy through its life. The log and the cache of its node say what is there now.
 func TestCachedRowsAgreeWithTheNodes(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	faults := []string{"crash NODE power for=200ms", "crash NODE for=200ms", "cut NODE for=2500ms", "crash all power for=100ms", "advance 1s"}
 	for seed := range uint64(tier.Size(40)) {
 		r := rand.New(rand.NewPCG(seed, 0))

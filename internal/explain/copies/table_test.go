@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -37,6 +38,7 @@ func (t *Table) text(node string) string {
 }
 
 func TestFurthestCell(t *testing.T) {
+	tier.Slow(t)
 	const (
 		sent = " ; write n1 set x 1 ; advance 200ms"
 		lost = " ; cut n1 for=4s ; write n1 set x 1 ; advance 9s"
@@ -119,6 +121,7 @@ func TestOtherSources(t *testing.T) {
 
 // With snapshots, restarts and changes of members, each row agrees with the log and the FSM of its node.
 func TestRowsAgreeWithTheNodes(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(4) {
 		for _, story := range []string{scenariotest.Lives(seed), scenariotest.Troubled(seed)} {
 			run := scenariotest.Breaking(t, story)

@@ -7,9 +7,11 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestAccountHasTheCourseOfEachCopy(t *testing.T) {
+	tier.Slow(t)
 	type kinds = []facts.SetbackKind
 	const write = " ; write n1 set x 1 ; advance 200ms"
 	for _, c := range []struct {

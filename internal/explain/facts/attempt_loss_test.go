@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -24,6 +25,7 @@ func courseOf(end replay.View, write *replay.Machine) (verdicts []facts.Verdict,
 }
 
 func TestAnAttemptIsNotTheWrite(t *testing.T) {
+	tier.Slow(t)
 	succeeds := []facts.Verdict{facts.VerdictAtRisk, facts.VerdictSafe, facts.VerdictCommitted}
 	isLost := []facts.Verdict{facts.VerdictAtRisk, facts.VerdictNoEffect, facts.VerdictLost}
 	const other = "client rate=1 set=0 get=1 calls=1 retry="

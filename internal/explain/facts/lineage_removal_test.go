@@ -22,6 +22,7 @@ import (
 
 // Every truncated entry has its truncation in its request's tree, whole and in windows.
 func TestTruncationIsInTheTree(t *testing.T) {
+	tier.SlowSweep(t)
 	const cut = " leader=n1\nrun until leader\nadvance 100ms\ncut n1 n2 | n3 n4 n5\n"
 	const lose = cut + "write n1 set x 1 x3\nadvance 5s\n"
 	const heal = "write leader set y 1 x4\nadvance 2s\nheal\nadvance 20s"

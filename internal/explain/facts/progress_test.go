@@ -35,6 +35,7 @@ func TestProgress(t *testing.T) {
 	for seed := range 20 {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.Sample(t, seed)
+			tier.SlowAfterFirst(t)
 			tl := scenariotest.Lines(t, scenariotest.Troubled(uint64(seed)))
 			decided := 0
 			for _, write := range tl.View().ByKind(catalog.Exec) {

@@ -31,6 +31,7 @@ func TestSafeEntriesSurviveFaults(t *testing.T) {
 	for seed := range *safeSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed%16 != 15)
+			tier.SlowAfterFirst(t)
 			if claims := checkSafeEntries(t, hostileRun(t, seed)); claims == 0 {
 				t.Error("no entry was safe before its commit, not even the first no-op")
 			}

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
 )
@@ -37,6 +38,7 @@ func TestRiskOfTwoCopies(t *testing.T) {
 		"a removal was never stored":         {strings.Replace(oldRemoval, "remove n2", "fail append n1 count=1 ; remove n2", 1) + "expect violation stored-configuration", facts.Safe, "n2 n3"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := scenariotest.Lines(t, c.scenario).View()
 			got := facts.SafetyOf(v, v.Outcome(v.Nth(catalog.Exec, 1).Machine).Entry)
 

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,6 +21,7 @@ func hasEntryOfAWrite(run *replay.Timeline) bool {
 
 // In each run, the winner of term 3 rules out the entries of n1. It crashes later, so the run ends with another leader.
 func TestFirstRivalDecides(t *testing.T) {
+	tier.Slow(t)
 	const writes = " ; write n1 set x 1 x20 ; "
 	for name, commands := range map[string]string{
 		"born lost":             "freeze n1 fully for=4s" + writes + "advance 6s ; crash leader for=4s ; advance 8s",

@@ -10,6 +10,7 @@ import (
 )
 
 func TestTripHasTheFateOfEachLeg(t *testing.T) {
+	tier.Slow(t)
 	const send = "write n1 set x 1 ; run until kind:append-rpc state:sent ; advance 100us"
 	for _, c := range []struct {
 		commands        string

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
@@ -61,6 +62,7 @@ write leader add c 1 wait ; advance 200ms
 `
 
 func TestTwinsHaveTheirOwnFates(t *testing.T) {
+	tier.Slow(t)
 	for name, sequel := range map[string]string{
 		"at once":        "",
 		"after restarts": "disk all heal ; write leader set z 1 x80 wait ; crash all ; restart all ; advance 4s",
@@ -123,6 +125,7 @@ func TestCachedVoteLeavesAnEntryUnsafe(t *testing.T) {
 		"rival lacks one": {noSync + "cut n4 | n5 ; ", write, true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Breaking(t, strings.Replace(splitVote, "BEFORE", c.before+"advance 1ms", 1)+c.after+load)
 			inEachReading(t, run, 1, func(t *testing.T, v replay.View, write *replay.Machine) {
 				p, _ := facts.ProgressOf(v, v.Of(write))
@@ -153,6 +156,7 @@ func TestProspectFollowsTheRival(t *testing.T) {
 		"in a cache":   {"disk n3 nosync ; " + unconfirmed, facts.MayTakeEffect},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Lines(t, deposed+c.sequel)
 			for write := 1; write <= 2; write++ {
 				inEachReading(t, run, write, func(t *testing.T, v replay.View, write *replay.Machine) {

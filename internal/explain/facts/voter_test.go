@@ -26,6 +26,7 @@ var troubles = []string{
 }
 
 func TestAWriteNeverWaitsForASpareFollower(t *testing.T) {
+	tier.SlowSweep(t)
 	for seed := range 6 * len(troubles) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.QuickIf(t, seed < len(troubles))

@@ -58,6 +58,7 @@ func TestLostWriteStaysLost(t *testing.T) {
 		"rolling install":    {compact + " ; " + rolling, false, replay.LeftByForge},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			cluster, write := "cluster leader=n1 TrailingLogs=0", 1
 			switch name {
 			case "disk-queue":
@@ -118,6 +119,7 @@ func TestCountsAreThoseOfTheFates(t *testing.T) {
 	for i, fault := range faults {
 		t.Run(fault, func(t *testing.T) {
 			tier.SlowIf(t, i%4 != 3)
+			tier.SlowAfterFirst(t)
 			random := rand.New(rand.NewPCG(uint64(i), 0))
 			writes := func() (lines string) {
 				for range 6 {

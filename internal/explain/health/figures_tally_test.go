@@ -54,6 +54,7 @@ func TestFailoverInOneAndManyParts(t *testing.T) {
 }
 
 func TestHangingWritesLowerTheRate(t *testing.T) {
+	tier.Slow(t)
 	healthy, hung := of(t, lightLoad), of(t, lightLoad+"hold fsm n1\nadvance 9s")
 	if rate, _ := healthy.Rate(); math.Abs(rate-20) > 8 || healthy.Unanswered != 0 || healthy.Cause.Stuck {
 		t.Errorf("healthy: %v a second, %+v", rate, healthy)

@@ -39,6 +39,7 @@ func TestKinds(t *testing.T) {
 		{"disk hangs", loaded + "hold append n1; advance 2s", "stall"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := scenariotest.Lines(t, "cluster"+c.scenario).View()
 			s := surveyOfView(t, v)
 			table := s.Table(health.PeriodsMax)

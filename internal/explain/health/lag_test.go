@@ -34,6 +34,7 @@ func lagsAt(v replay.View) (text string) {
 }
 
 func TestLagIsStuck(t *testing.T) {
+	tier.SlowSweep(t)
 	for i, c := range []struct{ name, scenario, why string }{
 		{"slow disk", slowDisk + "advance 1s", `its disk takes 20\d ms for 2 entries \(delayed by rule 1\), and MaxAppendEntries=2 allows no more`},
 		{"backlog older than a window", "cluster MaxAppendEntries=4" + leads + "delay append n3 by=120ms; client rate=100 set=1; advance 12s", `its disk .*`},
@@ -68,6 +69,7 @@ func TestLagIsStuck(t *testing.T) {
 }
 
 func TestFollowerThatKeepsUpNeverLags(t *testing.T) {
+	tier.SlowSweep(t)
 	for i, c := range []struct{ name, scenario string }{
 		{"restart", smallBatches + "advance 500ms; crash n3 for=1500ms; advance 3500ms"},
 		{"healed cut", smallBatches + "advance 1s; cut n1 > n3 for=1200ms; advance 4s"},

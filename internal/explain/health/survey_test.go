@@ -63,6 +63,7 @@ func TestCauseIsWhatWritesMet(t *testing.T) {
 
 // Each line of a case is a pattern that the text must match.
 func TestTable(t *testing.T) {
+	tier.Slow(t)
 	const anyTime = `[\d.]+`
 	for commands, lines := range map[string][]string{
 		// The stall has begun before the leader steps down. One write was past the disk by then.

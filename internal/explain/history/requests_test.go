@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/engine/kv"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -37,6 +38,7 @@ func (s *script) answer(id sm.ID, value string) {
 }
 
 func TestLongTexts(t *testing.T) {
+	tier.Slow(t)
 	rnd := rand.New(rand.NewPCG(5, 6))
 	for range 100 {
 		prefix := randomText(rnd) + strings.Repeat("é", 30) + randomText(rnd)

@@ -10,10 +10,12 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/injected"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/faultlist"
 )
 
 func TestFaultHasItsScopeSpanAndEnd(t *testing.T) {
+	tier.Slow(t)
 	const later = " ; advance 100ms ; "
 	for commands, want := range map[string]string{
 		"cut n1 > n2": "[{n1 n2}] active, heal n1 > n2",
@@ -68,6 +70,7 @@ func TestRemediesEndAllFaults(t *testing.T) {
 }
 
 func TestListAgreesWithTheStateOfTheNodes(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(6) {
 		timeline := scenariotest.Elections(t, seed)
 		for _, command := range slices.Backward(timeline.View().Commands()) {

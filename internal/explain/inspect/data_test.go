@@ -109,6 +109,7 @@ func TestData(t *testing.T) {
 		{"forged snapshot", "cluster seed=1 start=off\nforge n1 n2 n3 terms=1x4 snapshot=3\nrestart n2", "forged", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			got := printedData(scenariotest.Lines(t, c.lines+"\nadvance 500ms\n").View(), "n2")
 			if title, pairs, _ := strings.Cut(got, "\n"); !strings.Contains(title, c.title) || pairs != c.pairs {
 				t.Errorf("got\n%s\nexpected %q and\n%s", got, c.title, c.pairs)

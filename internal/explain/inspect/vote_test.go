@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/stores/store"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -37,6 +38,7 @@ func TestVoteEqualsTheFile(t *testing.T) {
 		"fail last-vote-cand n3 after":   given,
 	} {
 		t.Run(fault, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			story := votedForN1 + fault + " ; elect n2 ; advance 50ms ; restart n3 ; advance 100ms ; print n3"
 			if got := facts.StoredVoteOf(scenariotest.Lines(t, story).View(), "n3"); got != want {
 				t.Errorf("got %+v, want %+v", got, want)
@@ -58,6 +60,7 @@ func TestVoteEqualsTheFile(t *testing.T) {
 }
 
 func TestVoteAfterPowerCut(t *testing.T) {
+	tier.Slow(t)
 	const (
 		voting = votedForN1 + "disk n3 nosync flush=1s\n"
 		elect  = "elect n2 ; advance 50ms\n"
@@ -107,6 +110,7 @@ func runWithFiles(t *testing.T, story string) (text, dir string) {
 }
 
 func TestVoteInALongRun(t *testing.T) {
+	tier.Slow(t)
 	const torn = votedForN1 + "fail last-vote-cand n3 ; elect n2 ; advance 50ms\n"
 	for _, c := range []struct {
 		restarts int // each one writes the term again

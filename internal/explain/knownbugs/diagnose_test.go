@@ -140,6 +140,7 @@ cut n3 | n1 n2 ; elect n1 ; run until violation leader-completeness ; expect vio
 	for i, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			tier.SlowIf(t, !tier.Has(i))
+			tier.SlowAfterFirst(t)
 			var got []string
 			for _, d := range knownbugs.Diagnose(scenariotest.Lines(t, test.scenario).View()) {
 				got = append(got, d.Class.String())

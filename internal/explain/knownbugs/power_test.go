@@ -45,6 +45,7 @@ func TestViolationsNameTheirPowerCuts(t *testing.T) {
 
 	for name, text := range scenariotest.PowerCuts {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Breaking(t, text)
 			for _, v := range []replay.View{run.View(), windowtest.Roll(t, run, 200, nil).Newest().View()} {
 				if got := blamedNodes(v); got != broken[name] {
@@ -101,7 +102,7 @@ func outageStory(seed int) string {
 }
 
 func TestPowerCutsExplainAllTheirDamage(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	seeds := 3
 	if tier.Full() {
 		seeds = 60

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/window"
 	"raftscope/sm"
@@ -44,6 +45,7 @@ func TestNamesTheCause(t *testing.T) {
 		{"a follower that is not needed", true, 3, func(c *servertest.Cluster) { c.Servers[2].SlowDisk(slow) }, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			paths := servertest.Record(t, servertest.Options{Tell: test.tell}, func(c *servertest.Cluster) {
 				c.Write(16, 20)
 				c.Sleep(time.Second)

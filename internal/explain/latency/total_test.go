@@ -80,6 +80,7 @@ func TestAFaultThatHasJustEndedIsPast(t *testing.T) {
 }
 
 func TestDiskKeepsItsTimeBesideAlternatives(t *testing.T) {
+	tier.Slow(t)
 	v := scenariotest.Lines(t, "cluster leader=n2 nodes=5 disk-mode=pipelined seed=3027\nrun until leader; client rate=40 set=1; "+
 		"isolate n4 n5; advance 800ms; delay append n3 by=180ms..260ms; advance 1500ms").View()
 	for _, exec := range v.ByKind(catalog.Exec) {

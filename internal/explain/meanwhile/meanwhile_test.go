@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/meanwhile"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -34,6 +35,7 @@ func TestInterferenceOnlyHasWhatHitTheWrite(t *testing.T) {
 		"delay append all by=20ms": 0,
 	} {
 		t.Run(fault, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := run(t, harmless+fault+" for=6s ; advance 6s"+later)
 			reason := blame.Explain(v, v.Exec(1), nil)
 			s := meanwhile.Of(v, facts.CallOf(v, v.Exec(1).Machine), &reason)

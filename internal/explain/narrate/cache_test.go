@@ -101,6 +101,7 @@ func TestCachesAreToldTruly(t *testing.T) {
 	for name, story := range powerStories {
 		t.Run(name, func(t *testing.T) {
 			tier.QuickIf(t, name != "all lose power" && name != "a snapshot survives") // the longest
+			tier.SlowAfterFirst(t)
 			all := checkedRun(t, scenariotest.Breaking(t, story[0]))
 			for _, want := range story[1:] {
 				if !strings.Contains(all, want) {

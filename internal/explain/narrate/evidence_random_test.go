@@ -29,6 +29,7 @@ func TestSentencesHaveEvidence(t *testing.T) {
 	for seed := range uint64(*evidenceSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.QuickIf(t, seed < 12)
+			tier.SlowAfterFirst(t)
 			story := tamperedStory(seed)
 			run := scenariotest.Breaking(t, story)
 

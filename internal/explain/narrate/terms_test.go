@@ -120,6 +120,7 @@ func checkTerms(t *testing.T, run *replay.Timeline, all map[sm.ID]*rawOperation,
 }
 
 func TestTermsAreThoseOfTheOperation(t *testing.T) {
+	tier.SlowSweep(t)
 	for seed := range uint64(16) {
 		for _, mode := range []string{"sync", "pipelined"} {
 			t.Run(fmt.Sprint(mode, seed), func(t *testing.T) {

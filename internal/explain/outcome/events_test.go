@@ -49,6 +49,7 @@ func TestOutcomeHasItsEvents(t *testing.T) {
 	for seed := range tier.Size(4 * len(seededFaults)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 1)
+			tier.SlowAfterFirst(t)
 			text := seededRun(seed)
 			t.Log(text)
 			v := scenariotest.Breaking(t, text).View()

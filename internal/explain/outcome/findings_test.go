@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 )
@@ -19,6 +20,7 @@ const (
 )
 
 func TestLeadSaysEachFactOnce(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct{ options, commands, want string }{
 		{"", "corrupt raft n1 startIndex=100" + written, "startIndex|a majority has entry 100"},
 		{"", "corrupt raft n2 commitIndex=100" + written, "commitIndex|n2's FSM is 1 entry behind|entry 101"},

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
 )
@@ -26,6 +27,7 @@ func TestOutcomeNamesPowerCuts(t *testing.T) {
 		"snapshot":    {"set y 2" + lost + `"nosync" on n1, n2 and n3, the power cut of`, "forgets terms 2–3 and its vote in term 3"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Breaking(t, scenariotest.PowerCuts[name])
 			for _, end := range []replay.View{run.View(), windowtest.Roll(t, run, 200, nil).Newest().View()} {
 				o := outcomeOf(t, end)

@@ -56,6 +56,7 @@ func TestWorstItemQuotesItsCauses(t *testing.T) {
 	for i, c := range harms {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 3)
+			tier.SlowAfterFirst(t)
 			run := runOf(t, c.options, c.commands)
 			for name, end := range map[string]replay.View{"whole": run.View(), "in windows": windowtest.Roll(t, run, 2000, nil).Newest().View().Later(run.View().Now())} {
 				worst, ok := outcomeOf(t, end).Worst()
@@ -88,6 +89,7 @@ func TestIdleRuleChangesNothing(t *testing.T) {
 	for seed := range tier.Size(48) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 1)
+			tier.SlowAfterFirst(t)
 			r := rand.New(rand.NewPCG(uint64(seed), 5))
 			var lines []string
 			for _, node := range []string{"n1", "n2"}[:1+r.IntN(2)] {

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/outcome"
+	"raftscope/internal/testing/tier"
 )
 
 func TestOrderOfKinds(t *testing.T) {
@@ -26,6 +27,7 @@ func TestOrderOfKinds(t *testing.T) {
 		"end in a truncation":         {"cut n1; write n1 set x 1; advance 5s; heal; run until logs equal", kinds{outcome.Failed}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			o := outcomeOf(t, runOf(t, "", c.commands).View())
 			var got kinds
 			for _, x := range o.Items {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -30,6 +31,7 @@ func (l *ledger) feed(life uint32, events []sm.Event) {
 }
 
 func TestLedgerStops(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		name string
 		want Obstacle

@@ -52,6 +52,7 @@ fdatasync     durable from here on                  entries 1–3
 }
 
 func TestWords(t *testing.T) {
+	tier.Slow(t)
 	const lose = "cut n1 ; write n1 set x 1 ; run until leader n2 or leader n3 ; heal ; advance 2s"
 	for _, c := range []struct {
 		options, commands string
@@ -81,6 +82,7 @@ func TestWords(t *testing.T) {
 }
 
 func TestObstacles(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		options, commands string
 		first, last       pages.Obstacle
@@ -122,7 +124,7 @@ func TestReleasedRecording(t *testing.T) {
 
 // With file-size=on, the events have figures of the node's own file. The repeater does not read them.
 func TestEqualsTheNodesFile(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(8)) {
 		v := scenariotest.Breaking(t, diskTrouble(seed)).View()
 		r := repeater(t)
@@ -147,7 +149,7 @@ func TestEqualsTheNodesFile(t *testing.T) {
 
 // A user jumps between moments and branches of a long run. Some operations are in flight, and will fail.
 func TestAnswersDoNotDependOnEarlierOnes(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	const common = "client rate=50 ; advance 1s ; "
 	var runs []replay.View
 	var long []*window.Run
@@ -195,6 +197,7 @@ func TestForecastComesTrue(t *testing.T) {
 }
 
 func TestWorkIsSlicedAndKept(t *testing.T) {
+	tier.Slow(t)
 	v := run(t, "nodes=1", "client concurrency=1 set=1 calls=1000 ; advance 10s")
 	all := storeCalls(v, "n1")
 	r := repeater(t)

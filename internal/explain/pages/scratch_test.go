@@ -156,7 +156,7 @@ func readWithBolt(t *testing.T, path string) (c Contents) {
 }
 
 func TestPowerCuts(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	type finding struct{ said, found Outcome }
 	files := map[finding]int{}
 	r := rand.New(rand.NewPCG(1, 1))
@@ -198,7 +198,7 @@ func TestPowerCuts(t *testing.T) {
 
 // bbolt rebalances the pages of a removal in the order of a map.
 func TestRemovalsRepeat(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	for seed := range uint64(tier.Size(12)) {
 		results := map[string]bool{}
 		for range 3 {

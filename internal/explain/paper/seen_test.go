@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/paper"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func notes(t *testing.T, lines string) []string {
@@ -20,6 +21,7 @@ func notes(t *testing.T, lines string) []string {
 }
 
 func TestNotes(t *testing.T) {
+	tier.Slow(t)
 	const (
 		led   = " leader=n1\nrun until leader ; advance 1s\n"
 		plain = "cluster PreVoteDisabled=true"

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/window"
 	"raftscope/sm"
@@ -21,6 +22,7 @@ func pick(t *testing.T, v replay.View) (_ *replay.Machine, why string) {
 }
 
 func TestPageIsAboutTheWorstHarm(t *testing.T) {
+	tier.Slow(t)
 	const (
 		start = "cluster leader=n2 seed=27\nrun until leader; run until logs equal and idle; "
 		load  = "client rate=10 set=1; advance 500ms; "

@@ -43,6 +43,7 @@ func TestPages(t *testing.T) {
 		{"election", "truncation", func(v replay.View) *replay.Machine { return v.Newest(catalog.Election, "n2").Machine }},
 	} {
 		t.Run(p.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := scenariotest.Run(t, p.scenario).View()
 			src := Source{File: "run.rsc", Picture: "run.png", Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
 			m, _ := pick(t, v)

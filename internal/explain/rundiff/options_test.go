@@ -121,6 +121,7 @@ func TestRunsThatDifferInOneOption(t *testing.T) {
 
 // These runs part where one has an attribute, and the other the birth of a snapshot.
 func TestRunsThatPartAtASnapshot(t *testing.T) {
+	tier.Slow(t)
 	const (
 		cluster  = "cluster leader=n1 SnapshotInterval=1s SnapshotThreshold=5 "
 		option   = "fsm-snapshot=200ms"

@@ -37,6 +37,7 @@ func (x branches) diff(t *testing.T) *Diff {
 func flatText(d *Diff) string { return strings.Join(strings.Fields(d.Text(200, seeAll)), " ") }
 
 func TestWhatIfHasNeitherThePastNorTheFuture(t *testing.T) {
+	tier.Slow(t)
 	const past = `cluster leader=n1 TrailingLogs=15 SnapshotInterval=300ms SnapshotThreshold=5
 run until leader; client rate=40 set=1; crash n3 for=1500ms; delay disk leader 80ms for=600ms; advance 4s`
 	x := forked(t, past, "advance 1200ms; cut n1; advance 1500ms", "set a 1; advance 1s")
@@ -62,6 +63,7 @@ run until leader; client rate=40 set=1; crash n3 for=1500ms; delay disk leader 8
 }
 
 func TestHarmNamesItsFaultFromBeforeTheFork(t *testing.T) {
+	tier.Slow(t)
 	const past = `cluster leader=n1
 run until leader; client rate=40 set=1; advance 1s; delay append n3 by=1ms; delay message n1>all by=80ms; advance 300ms`
 	text := flatText(forked(t, past, "advance 2s", "clear all; advance 2s").diff(t))
@@ -114,6 +116,7 @@ func TestTimeWithoutALeaderBeginsAtTheFork(t *testing.T) {
 }
 
 func TestOnlyDamageAfterTheForkCounts(t *testing.T) {
+	tier.Slow(t)
 	const (
 		written = "cluster leader=n1\nrun until leader; cut n3; write n1 set x 1 wait; advance 100ms\n"
 		damage  = "crash n1; crash n2; wipe n2; restart n2; heal; elect n3; advance 3s\n"

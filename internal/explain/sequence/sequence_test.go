@@ -27,6 +27,7 @@ func TestMain(m *testing.M) {
 func TestScenarios(t *testing.T) {
 	for _, name := range []string{"truncation", "election", "split-vote", "message-faults", "late-duplicate", "one-way"} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			tl := scenariotest.Run(t, name)
 			s := sequence.Of(tl.View(), 0, tl.Events())
 			checkTimes(t, s)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/states"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -25,6 +26,7 @@ func eachMoment(t *testing.T, check func(sm.KindSpec, []timelinetest.Step, repla
 }
 
 func TestVisitsAreTheWalk(t *testing.T) {
+	tier.Slow(t)
 	eachMoment(t, func(kind sm.KindSpec, walk []timelinetest.Step, v replay.View) {
 		var want []states.Visit
 		for i, step := range walk {
@@ -49,6 +51,7 @@ func TestVisitsAreTheWalk(t *testing.T) {
 }
 
 func TestOnwardHasOnlyAllowedMoves(t *testing.T) {
+	tier.Slow(t)
 	eachMoment(t, func(kind sm.KindSpec, walk []timelinetest.Step, v replay.View) {
 		from := kind.States[walk[len(walk)-1].State]
 		for _, state := range states.Onward(v.Machine(timelinetest.Walker)) {

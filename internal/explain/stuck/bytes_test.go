@@ -149,6 +149,7 @@ func contains(t *testing.T, got string, want ...string) {
 }
 
 func TestViewsShowBytes(t *testing.T) {
+	tier.Slow(t)
 	describe := func(v replay.View, m replay.MachineView) string {
 		var b strings.Builder
 		for _, line := range inspect.Machine(v, m) {

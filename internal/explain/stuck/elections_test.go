@@ -7,9 +7,11 @@ import (
 	"raftscope/engine/record/calls"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestNonvotersWithoutALeader(t *testing.T) {
+	tier.Slow(t)
 	const (
 		start    = "cluster nodes=4 voters=2 nonvoters=2 leader=n1\nrun until leader; advance 500ms; crash n1; "
 		noLeader = "elections: the cluster has had no leader for 6 s: no voter is running, and "

@@ -147,6 +147,7 @@ func TestAt(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, !tier.Has(i))
+			tier.SlowAfterFirst(t)
 			expect(t, stuck.At(end(t, n2Leads+c.text)), c.want)
 		})
 	}

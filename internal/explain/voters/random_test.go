@@ -29,6 +29,7 @@ func TestRandomElections(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.QuickIf(t, seed < 5)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			run := scenariotest.Elections(t, uint64(seed))
 			for events := 0; events < run.Events() && !t.Failed(); {

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/winners"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 )
 
@@ -17,6 +18,7 @@ const (
 )
 
 func TestPowerCutsChangeTheWinners(t *testing.T) {
+	tier.Slow(t)
 	const byOneCut = "If n2 loses power, n2 or n3 can win without entries 3–4."
 	for name, c := range map[string]struct{ lines, want string }{
 		"one cache":         {oneCache, byOneCut},
@@ -38,6 +40,7 @@ func TestPowerCutsChangeTheWinners(t *testing.T) {
 }
 
 func TestPowerRiskInLongRun(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, oneCache+"client rate=200/s ; advance 5s")
 	v := windowtest.Roll(t, whole, 300, nil).Newest().View()
 	got, want := winners.At(v).PowerText(), winners.At(whole.View()).PowerText()

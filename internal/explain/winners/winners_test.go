@@ -105,6 +105,7 @@ func TestAnswers(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			got := answer(t, scenariotest.Lines(t, c.lines+"\nwhy who can win?\nexpect "+c.holds).View())
 			for want := range strings.SplitSeq(c.says, "|") {
 				if !strings.Contains(got, want) {

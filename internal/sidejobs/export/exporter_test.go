@@ -47,6 +47,7 @@ func must(t *testing.T, err error) {
 
 // An export says the same about each machine as the cockpit.
 func TestMachinesAreThoseOfTheTimeline(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"truncation", "stress"} {
 		timeline := scenariotest.Run(t, name)
 		v, got := timeline.View(), map[sm.ID]export.Machine{}

@@ -85,7 +85,7 @@ func (f *busyFile) tear(random *rand.Rand) (torn []byte, began int) {
 // write earlier. With a free list, it also has the term of that same moment. Without one, a copy
 // can very rarely pass with a part of its log: if both meta pages lead to the same reused page.
 func TestTornCopies(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	for _, noFreeList := range []bool{false, true} {
 		random := rand.New(rand.NewPCG(1, 2))
 		f := newBusyFile(t, random, noFreeList)

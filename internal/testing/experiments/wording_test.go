@@ -30,6 +30,7 @@ func TestSaysNoMoreThanHappened(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			text := allSaid(t, runScenario(t, "cluster leader=n1 "+c.options+"\nrun until leader\n"+c.commands))
 			if !regexp.MustCompile(c.want).MatchString(text) {
 				t.Errorf("want %s in:\n%s", c.want, text)

@@ -4,6 +4,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -59,4 +60,16 @@ func Rounds(n int) int {
 		return (n + stride - 1) / stride
 	}
 	return n
+}
+
+// sampled has the names of the sweeps that have run a case.
+var sampled sync.Map
+
+// SlowAfterFirst keeps only the first case of a sweep in the quick tier. Call it in each subtest, before t.Parallel.
+func SlowAfterFirst(t testing.TB) {
+	t.Helper()
+	sweep, _, _ := strings.Cut(t.Name(), "/")
+	if first, _ := sampled.LoadOrStore(sweep, t.Name()); first != t.Name() {
+		SlowSweep(t)
+	}
 }

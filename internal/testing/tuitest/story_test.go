@@ -17,6 +17,7 @@ import (
 var inTmux = flag.Bool("tmux", false, "play the stories in tmux")
 
 func TestStories(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	Run(t, "testdata/stories/*.txtar", Options{Programs: programs(), Update: golden.Update(), Tmux: *inTmux})
 }
@@ -32,6 +33,7 @@ func play(t *testing.T, story string, tmux bool) error {
 
 // A key after settle must not reach a program that is still working silently.
 func TestSettleWaitsForWork(t *testing.T) {
+	tier.Slow(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("it needs /proc")
 	}

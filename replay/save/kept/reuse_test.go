@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay/frames"
 	"raftscope/replay/save"
@@ -20,6 +21,7 @@ func storyOf(t *testing.T, events int) string {
 }
 
 func TestNewBranchTakesOnlyIntactFramesOfItsPast(t *testing.T) {
+	tier.Slow(t)
 	past := storyOf(t, 5*markEvery/2)
 	parent := savetest.Run(t, past+past)
 	branch := savetest.Run(t, past+"b"+storyOf(t, markEvery))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 )
 
 // flip changes one byte of a file, and moves its modification time.
@@ -23,6 +24,7 @@ func flip(t *testing.T, path string, offset int64, later time.Duration) {
 }
 
 func TestChangedCopyIsWrittenAgain(t *testing.T) {
+	tier.Slow(t)
 	work := savetest.Investigation(t, 2, "ab", "ac")
 	for _, keepsTime := range []bool{false, true} {
 		for tenth := range int64(11) {

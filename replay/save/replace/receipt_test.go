@@ -146,6 +146,7 @@ func (d *directory) forceAsEarlierRelease() {
 func TestForceOnlyReplacesItsOwnBackup(t *testing.T) {
 	for seed := range 20 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if seed > 1 {
 				tier.Slow(t)
 			}
@@ -172,6 +173,7 @@ func TestForceOnlyReplacesItsOwnBackup(t *testing.T) {
 }
 
 func TestAFileWithTheNameOfAReceiptStays(t *testing.T) {
+	tier.Slow(t)
 	const name = ".run.rsc.raftscope"
 	for _, mine := range []string{"mine", "{}", `{"name":"run.old.rsc"}`} {
 		t.Chdir(t.TempDir())

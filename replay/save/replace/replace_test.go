@@ -320,6 +320,7 @@ func TestOtherOldFilesAllStay(t *testing.T) {
 		"an input":     {write: simulated(t, "x"), reads: []string{"run.old.rsc"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			t.Chdir(t.TempDir())
 			must(t, c.write("run.old.rsc"), simulated(t, "a")("run.rsc"))
 			before, _ := os.ReadFile("run.old.rsc")

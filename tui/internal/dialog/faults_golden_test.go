@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -37,6 +38,7 @@ func TestGolden(t *testing.T) {
 		{"answer", "cluster seed=7", writing + " ; run until kind:append-rpc state:answered", onNewest(catalog.AppendRPC), "T"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := startCluster(t, c.cluster)
 			carryOut(t, s, c.lines)
 			scene := c.on(s.Timeline().View())

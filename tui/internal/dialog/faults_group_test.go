@@ -146,6 +146,7 @@ func TestEffectsOfGroups(t *testing.T) {
 
 // Every choice of every group parses, can be undone at once, and only hits chosen nodes.
 func TestEveryGroup(t *testing.T) {
+	tier.Slow(t)
 	for size := 1; size <= grammar.NodesMax; size++ {
 		s := startCluster(t, fmt.Sprintf("cluster nodes=%d leader=n1", size))
 		roster := s.Timeline().View().Roster()

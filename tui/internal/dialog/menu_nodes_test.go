@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
 func TestKeysChooseNodes(t *testing.T) {
+	tier.Slow(t)
 	s := startCluster(t, "cluster nodes=5 leader=n1")
 	carryOut(t, s, settled, "freeze n5")
 	scene := pane.Scene{View: s.Timeline().View()}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
@@ -48,6 +49,7 @@ func eachPage(menu Menu, visit func(Menu)) {
 }
 
 func TestMotionKeysOnlyMove(t *testing.T) {
+	tier.Slow(t)
 	check := func(menu Menu) {
 		title := menu.pages[menu.page].Title
 		for _, b := range pane.Motion.Bindings {
@@ -91,6 +93,7 @@ func meaningOf(it Item) string {
 }
 
 func TestLetterHasOneMeaning(t *testing.T) {
+	tier.Slow(t)
 	meanings := map[string]string{}
 	eachRow(t, func(s *pane.Scene) {
 		eachPage(*FaultMenu(s), func(menu Menu) {
@@ -112,6 +115,7 @@ func TestLetterHasOneMeaning(t *testing.T) {
 }
 
 func TestCrashHitsTheNodeOfTheRow(t *testing.T) {
+	tier.Slow(t)
 	eachRow(t, func(s *pane.Scene) {
 		node := s.Node
 		if node == "" {

@@ -66,6 +66,7 @@ advance 40ms
 		{"down", "figure8-committed", []string{"last n5 >= 2", "", "state n1 CRASHED"}, 80, 14},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			var b strings.Builder
 			for _, when := range test.moments {
 				fmt.Fprintf(&b, "== %s\n%s", when, drawn(sceneAt(t, run(t, test.run), when), test.w, test.h))

@@ -82,6 +82,7 @@ func wantSame(t *testing.T, got, want *List) {
 }
 
 func TestMeanings(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, twoTruncations)
 	end := windowtest.Roll(t, whole, 3000, nil).Newest().View()
 	for _, want := range []struct {

@@ -75,7 +75,7 @@ func selections(t *testing.T, whole *replay.Timeline) (all []Selection) {
 }
 
 func TestSieveListsWhatTheFilterSelects(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, slowDisks)
 	end := whole.View().Later(whole.Now() + 50e6)
 	long := windowtest.Roll(t, whole, 1500, nil).Newest().View().Later(end.Now())
@@ -111,7 +111,7 @@ func firstDifference(got, want []string) string {
 }
 
 func TestSieveFollowsAGrowingRun(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, slowDisks)
 	for i, q := range selections(t, whole) {
 		if !tier.Has(i) {
@@ -130,6 +130,7 @@ func TestSieveFollowsAGrowingRun(t *testing.T) {
 }
 
 func TestSieveHasRowsBeforeItIsComplete(t *testing.T) {
+	tier.Slow(t)
 	end := scenariotest.Lines(t, slowDisks).View()
 	s := NewSieve(Selection{Kinds: []*sm.Kind{catalog.Exec}}, stateOf)
 	first := s.Plan(end, end.Timeline())

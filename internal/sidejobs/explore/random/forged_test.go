@@ -77,6 +77,7 @@ func TestLogsOfExercisesWork(t *testing.T) {
 }
 
 func TestRepairOfForgedTerms(t *testing.T) {
+	tier.Slow(t)
 	const ahead = "cluster start=off\nforge n1 terms=1,2 ; "
 	for lines, want := range map[string]string{
 		ahead + "forge n2 terms=1":                                          "forge n2 term=2 ; forge n3 terms=1 term=2",

@@ -171,6 +171,7 @@ func TestFindsConsequence(t *testing.T) {
 
 // A loop of snapshots is expensive, so a trial must notice it in the middle of a wait.
 func TestLeavesLoopEarly(t *testing.T) {
+	tier.Slow(t)
 	needsSameSchedule(t)
 	tr, r := scripted(t, "TrailingLogs=2", func(tr *trial) {
 		leader, node := tr.leader(), tr.follower()

@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 // The tree of a lost write ends with its truncation, however many messages have failed. Its bars have room for their states.
 func TestTreeShowsALoss(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, `cluster nodes=9 leader=n1 HeartbeatTimeout=5s ElectionTimeout=5s LeaderLeaseTimeout=5s
 run until leader
 advance 100ms

@@ -105,6 +105,7 @@ func TestNoAlarms(t *testing.T) {
 
 // TestDeathsInEveryForm wraps a panic with its stack, and a kill, in each form that has whole lines.
 func TestDeathsInEveryForm(t *testing.T) {
+	tier.Slow(t)
 	for _, f := range forms(t) {
 		if !strings.Contains(f.Tree.Root.String(), ".Line") {
 			continue

@@ -200,6 +200,7 @@ func TestLongLogsWithOddTimes(t *testing.T) {
 		"no time":       {"", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			w := newWriter(0)
 			w.routine("transfers", 100)
 			troubles["no leader"](w, 100)

@@ -3,6 +3,8 @@ package serverlog
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // TestRestraint has lines that suggest more than they prove, each followed by its control.
@@ -133,6 +135,7 @@ func TestRestraint(t *testing.T) {
 		"the old leader has rejoined":         {misses + bWins + "; 12.5 b pipes a" + aCallsC, "10:00:16.000 ◆ 1 request from a to c", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := sketch(t, c.lines)
 			text := s.Overview(TextOptions{Width: 120}) + s.FindingsText(TextOptions{Width: 120})
 			words := strings.Join(strings.Fields(text), " ")

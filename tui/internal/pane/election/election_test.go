@@ -30,6 +30,7 @@ func TestEveryReasonCanBeRead(t *testing.T) {
 	for seed := range 20 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.QuickIf(t, seed < 4)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			run := scenariotest.Elections(t, uint64(seed))
 			seen := map[string]bool{}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -104,6 +105,7 @@ func statesAfter(kind sm.KindSpec, walk []timelinetest.Step) []shownState {
 
 // In each layout, the table has exactly the states and moves of the kind, and the latest visit of each state.
 func TestStatesOfAllKinds(t *testing.T) {
+	tier.Slow(t)
 	for _, kind := range timelinetest.AllKinds() {
 		for seed := range uint64(6) {
 			walk := timelinetest.RandomWalk(kind, seed)

@@ -53,6 +53,7 @@ var moments = []struct {
 }
 
 func TestDrawings(t *testing.T) {
+	tier.Slow(t)
 	for _, m := range moments {
 		tl := scenariotest.Run(t, m.scenario)
 		for _, w := range []int{80, 120, 200} {

@@ -138,6 +138,7 @@ func TestPeriodShowsErrorsAndWaits(t *testing.T) {
 }
 
 func TestLongListSaysThatItIsBounded(t *testing.T) {
+	tier.Slow(t)
 	p, s := &times.Pane{}, scene(timelinetest.Large(t, 10_000).View())
 	work(p, s)
 	p.Do(pane.Open, s)

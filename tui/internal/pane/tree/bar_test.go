@@ -167,6 +167,7 @@ func TestBarsTellTheTruth(t *testing.T) {
 	for seed := range 4 * len(scenariotest.Mishaps) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 2)
+			tier.SlowAfterFirst(t)
 			if seed >= len(scenariotest.Mishaps) {
 				tier.Sample(t, seed)
 			}
@@ -198,6 +199,7 @@ func checkBars(t *testing.T, d drawing) {
 }
 
 func TestEachFateHasItsBar(t *testing.T) {
+	tier.Slow(t)
 	const send = "write n1 set x 1 ; run until kind:append-rpc state:sent ; advance 600us"
 	for commands, want := range map[string]string{
 		send:                     `─+│▁+`,

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -59,6 +60,7 @@ func TestLinesGiveWayInOrder(t *testing.T) {
 }
 
 func TestPinnedRowsInALowPane(t *testing.T) {
+	tier.Slow(t)
 	const write = " ; write n1 set x 1 ; advance "
 	for _, c := range []struct {
 		commands string

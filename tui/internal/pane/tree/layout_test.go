@@ -262,6 +262,7 @@ func TestAxisOnlyHasTime(t *testing.T) {
 
 // A row has its whole name and its present state. Exactly the rows that have just moved have an arrow.
 func TestRowsHaveNamesAndStates(t *testing.T) {
+	tier.Slow(t)
 	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
 		size := sizes[step%len(sizes)]
 		d := drawingOf(s, size[0], size[1])

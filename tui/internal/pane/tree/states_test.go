@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -112,6 +113,7 @@ func TestEveryKindShowsOnlyItsMoves(t *testing.T) {
 }
 
 func TestStripHasTheMovesOfTheSelectedRow(t *testing.T) {
+	tier.Slow(t)
 	eachStep(t, func(t *testing.T, s *pane.Scene, step int) {
 		if step%8 != 7 {
 			return

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,6 +33,7 @@ func withPages(t *testing.T, v replay.View, op replay.MachineView) (*tree.Tree, 
 }
 
 func TestEveryStepCanBeSeen(t *testing.T) {
+	tier.Slow(t)
 	large := " set big " + strings.Repeat("v", 900) + " x40"
 	v := scenariotest.Lines(t, `cluster leader=n1 TrailingLogs=5
 		run until leader ; advance 100ms

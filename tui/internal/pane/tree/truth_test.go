@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -40,6 +41,7 @@ var (
 // The tree, the headline and the explanation give a duration the same digits. A disk write is a row of the tree and a part of the
 // explanation, and both must mean the same time by it.
 func TestOneThingHasOneNumber(t *testing.T) {
+	tier.Slow(t)
 	ms, disks := human.UnitOf(1e6), 0
 	eachMoment(t, func(v replay.View, write *replay.Machine) {
 		s, p, g := scene(v, write), tree.New(), grid.New(44, 80)
@@ -82,6 +84,7 @@ func TestOneThingHasOneNumber(t *testing.T) {
 }
 
 func TestReasonsAreNotCut(t *testing.T) {
+	tier.Slow(t)
 	cut, failed := regexp.MustCompile(`✗.*…|[:◆]( \w+)+ ?…`), 0
 	eachMoment(t, func(v replay.View, write *replay.Machine) {
 		for _, w := range []int{80, 137} {

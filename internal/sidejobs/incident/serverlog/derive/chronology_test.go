@@ -85,7 +85,7 @@ func (x *excerpt) judgeRows(ch *serverlog.Chronology, verdict verdictFunc) {
 
 // TestChronologiesTellTheTruth reads the whole logs of random runs. As a control, it judges each chronology by the next run too.
 func TestChronologiesTellTheTruth(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
