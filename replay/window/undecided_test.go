@@ -1,3 +1,5 @@
+//go:build slow
+
 package window_test
 
 import (

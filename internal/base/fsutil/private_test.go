@@ -1,3 +1,5 @@
+//go:build slow
+
 package fsutil_test
 
 import (

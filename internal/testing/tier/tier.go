@@ -1,6 +1,6 @@
 // Package tier selects how much the tests try. Each tier includes the one before it:
 //
-//   - The quick tier is the default. It skips slow tests, and long sweeps run a fixed sample of their cases.
+//   - The quick tier is the default. It skips slow tests, and costly sweeps run one case or a few.
 //   - The slow tier, with -tags slow, adds the tests that call [Slow], and the files with that build tag. CI runs it.
 //   - The full tier, with RAFTSCOPE_TESTS=full as well, runs every case.
 //
