@@ -28,7 +28,7 @@ func ParseStrings(payload []byte, h FrameHeader, into []string) ([]string, int, 
 // ParseRows parses the rows, which begin at start, and appends the events to
 // into. If it fails with a *Bad, it also returns the events before the error.
 func ParseRows(payload []byte, start int, h FrameHeader, table []string, into []sm.Event) ([]sm.Event, error) {
-	r := rowReader{b: payload, i: start, strings: table, head: h, prev: previous{at: h.From}}
+	r := rowReader{cursor: cursor{b: payload, i: start}, strings: table, head: h, prev: previous{at: h.From}}
 	for i := range uint64(h.Count) {
 		into = append(into, sm.Event{Seq: h.First + i})
 		r.row(&into[len(into)-1])
