@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -31,7 +32,7 @@ func TestCockpitsHintsForAShell(t *testing.T) {
 	succeeds(t, "run", "--record", "run.rsc", "truncation")
 	for text, path := range texts {
 		_, line, found := strings.Cut(text, "ype: raftscope ")
-		if !found {
+		if isOfGoTest := strings.Contains(filepath.ToSlash(path), "engine/record/hook/"); !found || isOfGoTest {
 			continue
 		}
 		if strings.HasSuffix(line, " ") { // the code appends a file
