@@ -270,6 +270,7 @@ func TestCheckpointMemoryIsBounded(t *testing.T) {
 }
 
 func TestCheckpointsResumeAfterAPeak(t *testing.T) {
+	tier.Slow(t)
 	opt := withCheckpoints(t)
 	var room int64
 	opt.Checkpoints.room = func() int64 { return room }

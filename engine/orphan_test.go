@@ -15,6 +15,7 @@ import (
 
 // The test runs itself again, as the parent of an app that never returns.
 func TestLoopingAppEndsWithItsParent(t *testing.T) {
+	tier.Slow(t)
 	const inner = "RAFTSCOPE_TEST_LOOP"
 	for _, process := range []string{"original", "copy"} {
 		t.Run(process, func(t *testing.T) {

@@ -98,6 +98,7 @@ func TestDebuggeeEnds(t *testing.T) {
 		{syscall.SIGKILL, parentRunning}, {syscall.SIGKILL, parentIdle},
 	} {
 		t.Run(c.sig.String()+" while "+c.does, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			p := startParent(t, c.does)
 			if err := syscall.Kill(p.child, c.sig); err != nil {
 				t.Fatal(err)

@@ -195,6 +195,7 @@ func TestDoContext(t *testing.T) {
 
 // The same seed and the same commands give the same events.
 func TestSessionsAreEqual(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("runs are not equal under the race detector")
 	}

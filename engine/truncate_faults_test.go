@@ -53,6 +53,7 @@ func TestTruncateBesideFaults(t *testing.T) {
 }
 
 func TestStuckPlanNamesTheFaults(t *testing.T) {
+	tier.Slow(t)
 	for _, goal := range []string{"n3 wait=off", "n3"} {
 		s := startStepper(t, "cluster leader=n1")
 		err := s.try("run until leader ; advance 200ms ; hold message n1>all ; drop vote-rpc all>all ; truncate " + goal)

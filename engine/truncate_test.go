@@ -268,6 +268,7 @@ func TestTruncateStops(t *testing.T) {
 
 // TestTruncateEntries: each kind of plan removes as many entries as asked for. Under load, it removes at least as many.
 func TestTruncateEntries(t *testing.T) {
+	tier.Slow(t)
 	const quiet, busy = memberSettled, memberSettled + " ; client rate=1000 ; advance 30ms"
 	for _, c := range []struct{ cluster, before, node string }{
 		{"nodes=3", quiet, "n1"}, {"nodes=3", quiet, "n2"}, {"nodes=5", quiet, "n2"}, {"nodes=3", busy, "n2"},

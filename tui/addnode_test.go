@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestAddNodeInThePast(t *testing.T) {
@@ -20,6 +22,7 @@ func TestAddNodeInThePast(t *testing.T) {
 }
 
 func TestNewNodeAndSnapshots(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types("set a 1 wait ; add n4 wait")
 	c.hides("TrailingLogs")

@@ -83,6 +83,7 @@ func TestLookingStartsNoBranch(t *testing.T) {
 }
 
 func TestUndoAndRedo(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("start n1") // a refused command is nothing to undo
@@ -128,6 +129,7 @@ func TestPrintInThePast(t *testing.T) {
 }
 
 func TestMenuWarnsOfNoSpentRule(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for rule, isSpent := range map[string]bool{"fail append n2 count=1": true, "fail truncate n2 count=1": false} {
 		c := written(t, 120, 36)
@@ -161,6 +163,7 @@ func TestUndoSkipsEarlierRefusals(t *testing.T) {
 
 // Keys that are typed while a branch starts are for that branch.
 func TestTypingAhead(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.press("u", "u", ":", "h", "e", "a", "l", "enter")
@@ -169,6 +172,7 @@ func TestTypingAhead(t *testing.T) {
 }
 
 func TestBranchDoesNotStart(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	work := c.pressWithoutWork("u")
@@ -190,6 +194,7 @@ func TestBranchDoesNotStart(t *testing.T) {
 
 // A run in real time only draws after each slice, but the first one may have to start the branch's cluster.
 func TestSlowStageShowsItsProgress(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for key, want := range map[string]string{"u": "going back: 50%", "s": "re-executing the run: 50%", "space": "re-executing the run: 50%"} {
 		c := written(t, 120, 36)
@@ -272,6 +277,7 @@ func TestRecordingContinuesLive(t *testing.T) {
 }
 
 func TestUndoAfterDeath(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := sevenSource(t)
 	c := writtenOn(t, src, 120, 36)
@@ -281,6 +287,7 @@ func TestUndoAfterDeath(t *testing.T) {
 }
 
 func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.keys("{", "]", "]").command("select append#52")
@@ -352,6 +359,7 @@ func TestImpatientTraveler(t *testing.T) {
 }
 
 func TestActWhileNothingHappens(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("advance 10s ; goto 5s")

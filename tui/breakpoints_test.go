@@ -32,6 +32,7 @@ func TestGoBackBreakAndContinue(t *testing.T) {
 }
 
 func TestBreakInThePastAnswersAtOnce(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).withLoad().types("goto -1s")
 	if c.submit("break election"); c.busy() {
@@ -42,6 +43,7 @@ func TestBreakInThePastAnswersAtOnce(t *testing.T) {
 }
 
 func TestUndoKeepsBreakpoints(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types("add n4").types("sleep 2s").types("break truncate")
 	c.keys("u").shows("undid add n4")
@@ -64,6 +66,7 @@ func TestTypedWordsComeBack(t *testing.T) {
 }
 
 func TestPageAgainNamesTheBreakpointsThatItDeletes(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCockpit(t, scenarioSource(t, "breakpoints"), 120, 36).page().page()
 	c.types("break election ; break truncate").keys("r").says(`Deleted the breakpoints "election" and "truncate"`)
@@ -75,6 +78,7 @@ func TestPageAgainNamesTheBreakpointsThatItDeletes(t *testing.T) {
 
 // The screen plays a page after the cluster has run it. That must not use up the breakpoints for the next page.
 func TestPlayingAPageCountsNoHits(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, option := range []string{"", "once", "ignore=2"} {
 		const write = "write leader set x 1 wait\n"

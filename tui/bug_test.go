@@ -112,6 +112,7 @@ func TestBugScreens(t *testing.T) {
 
 // A stale read is answered with ok, so the words must say what is wrong with it.
 func TestBugStaleRead(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"late-answer", "nonvoter-read"} {
 		c := bugCockpit(t, name, 120, 36).keys("s", "1")
 		c.says(`A stale read: get x returned "1"`)
@@ -157,6 +158,7 @@ func TestActBeforeTheBug(t *testing.T) {
 
 // Keys must not reach the cluster while the scenario is on its way to the damage.
 func TestEarlyKeysMissTheBug(t *testing.T) {
+	tier.Slow(t)
 	c := bugCockpit(t, "leader-overwrites", 80, 24)
 	eager := startingCockpit(t, bugSource(t, "leader-overwrites"), 80, 24)
 	eager.press("s", "w", "space", "!")

@@ -1,6 +1,10 @@
 package tui
 
-import "testing"
+import (
+	"testing"
+
+	"raftscope/internal/testing/tier"
+)
 
 func TestCachedWriteIsSafeAtTheFlush(t *testing.T) {
 	t.Parallel()
@@ -29,6 +33,7 @@ func TestPowerCutOnASyncedDiskIsExplained(t *testing.T) {
 }
 
 func TestFigureNamesWhatEachPageDid(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "fsync")), 160, 40)
 	c.command("pace max")
@@ -40,6 +45,7 @@ func TestFigureNamesWhatEachPageDid(t *testing.T) {
 }
 
 func TestLiveViewCountsWhatAPowerCutLost(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 200ms")
 	c.command("disk all nosync ; client rate=10 set=1 ; advance 2s")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/tui/internal/prompt"
 )
@@ -44,6 +45,7 @@ func TestChangesOfAMachine(t *testing.T) {
 }
 
 func TestChangesOfANode(t *testing.T) {
+	tier.Slow(t)
 	c := lostWrites(t).keys("tab")
 	c.changes("n1's applied index went from 1 to 3", "applied index went from 0 to 1", "n1's commit index went from 0 to 4",
 		"n1 restarted", "n1's role went from follower to crashed")

@@ -13,6 +13,7 @@ import (
 
 // The matrix looks at three moments. These runs judge the table at each step, and at each of its widths.
 func TestTableAtEveryStep(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	setups := []matrixSetup{
 		{Nodes: 3, Width: 120, Height: 36, Writes: 1},
@@ -104,6 +105,7 @@ func TestEntriesThatDifferWinOverTheTable(t *testing.T) {
 }
 
 func TestRemovedRowsAreAllOrNone(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for height, want := range map[int]int{24: 0, 36: 0, 50: 2} {
 		c := liveCockpit(t, "cluster nodes=5", 120, height, "run until leader", "advance 200ms")
@@ -127,6 +129,7 @@ func TestTableFollowsTheAttemptAtTheCursor(t *testing.T) {
 }
 
 func TestSevenCopiesFitASmallScreen(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster nodes=7", 80, 24, "run until leader", "advance 200ms")
 	c.keys("w", "enter", "X", "down", "enter", "enter", "f")

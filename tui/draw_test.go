@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/draw"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -25,6 +26,7 @@ func TestDrawBegun(t *testing.T) {
 
 // TestDraw: a picture shows the moment of the screen, and is the same as that of the command line.
 func TestDraw(t *testing.T) {
+	tier.Slow(t)
 	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	t.Chdir(t.TempDir())
 	run := c.run()

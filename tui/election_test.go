@@ -78,6 +78,7 @@ func TestLostElectionsLeaveTheSelection(t *testing.T) {
 
 // A recording has no command that awaits the election, and a loser can begin last.
 func TestElectionOfARecordingEndsOnTheWinner(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, line := range []string{"elect n1 ; advance 300us ; elect n2", "elect n3 ; advance 300us ; elect n1"} {
 		s := startSession(t, "cluster seed=7", "advance 100ms", line, "run until leader", "advance 2s")

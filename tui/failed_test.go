@@ -38,6 +38,7 @@ func TestStoryFailedWrites(t *testing.T) {
 }
 
 func TestTruncationShowsAnswers(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
 		c := seven(t, size[0], size[1]).keys("X", "3", "f", "enter")

@@ -63,7 +63,7 @@ func TestTabGoesFromTopToBottom(t *testing.T) {
 }
 
 func TestStraightToTheTruncation(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	t.Parallel()
 	starts := []string{"advance 200ms", "write leader set x 1 ; step", "client rate=200 ; advance 100ms"}
 	for _, first := range starts[:tier.Size(len(starts))] {

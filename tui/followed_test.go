@@ -109,6 +109,7 @@ func TestStepsTellTheErrorAndTheLoss(t *testing.T) {
 }
 
 func TestAStepOfAHeldWriteEnds(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := loadedCockpit(t, "seed=7", "load 200 ; advance 100ms ; hold append n1")
 	now, _, _ := c.keys("s", "s").band()

@@ -84,6 +84,7 @@ func TestKeysStayUnderThePointer(t *testing.T) {
 }
 
 func TestKeysOfATruncation(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := atRisk(t).keys("X", "enter", "j", "enter", "j")
 	for c.truncation().InProgress() {

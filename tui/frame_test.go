@@ -115,6 +115,7 @@ func (c *cockpit) stepsOnStillFrames() {
 
 // One frame serves all subjects, live and replayed.
 func TestAllTreesShareAFrame(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	live := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader")
 	live.keys("w", "enter", "s", "s", "X", "enter", "f")
@@ -204,6 +205,7 @@ func TestSelectedAppendEntriesShowsItsFields(t *testing.T) {
 }
 
 func TestOnlyDifferentEntriesDisplaceTheTable(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 200, 36, "run until leader")
 	c.command("client rate=20 set=1 ; advance 500ms ; cut n1 for=3s ; write n1 set x 1")
@@ -247,6 +249,7 @@ func TestEveryVerdict(t *testing.T) {
 }
 
 func TestLessonsShowOnlyWhatTheyTeach(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "election")), 80, 24).played("space", "space", "1")
 	c.matches(`(?m)^── election  [^\n]*slide 4 of`)
@@ -270,6 +273,7 @@ func TestOpenQuestionHasNoForecast(t *testing.T) {
 }
 
 func TestReadBelowFigureShowsItsResult(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCockpit(t, lookingIntoRaft(t, lessonSource(t, shippedLesson(t, "torn-vote"))), 80, 24)
 	playLesson(c, true)

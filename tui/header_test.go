@@ -11,12 +11,14 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/memory"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder/wire"
 )
 
 // TestHeaderLeavesRoom checks that the header always shows the moment and the state, even with
 // long names and many errors. Errors have priority over names.
 func TestHeaderLeavesRoom(t *testing.T) {
+	tier.Slow(t)
 	whole, err := os.ReadFile(recordedTruncation(t))
 	if err != nil {
 		t.Fatal(err)

@@ -100,6 +100,7 @@ func answerAfterDetour(t *testing.T, l *lesson.Lesson, asks int, r *rand.Rand) {
 }
 
 func TestQuestionAboutAMomentThatHasPassed(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newLearner(t, shippedLesson(t, "one-write"), 2)
 	c.played("f", "space", "2").shows("Not graded")

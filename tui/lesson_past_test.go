@@ -33,6 +33,7 @@ func lessonAt(t *testing.T, name string, page int) *cockpit {
 }
 
 func TestUndoAnAnswer(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := smallSource(t, 1)
 	var result lesson.Result
@@ -51,6 +52,7 @@ func TestUndoAnAnswer(t *testing.T) {
 }
 
 func TestUndoAtAQuestion(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 1)
 	c.command("cut n3 | n1 n2")
@@ -81,6 +83,7 @@ func TestActInTheMiddleOfAPage(t *testing.T) {
 }
 
 func TestUndoInsideATask(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 7)
 	c.command("crash n3")
@@ -109,6 +112,7 @@ func TestUndoASolution(t *testing.T) {
 }
 
 func TestUndoKeepsEarlierSolutions(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 7)
 	c.command("crash n2")

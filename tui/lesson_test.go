@@ -95,6 +95,7 @@ func withoutCode(screens string) string {
 // it prints all pages. The slides of the first learner at 80x24 are golden: if one changes, check that its picture still
 // shows what its text says.
 func TestEveryLesson(t *testing.T) {
+	tier.SlowSweep(t)
 	files, _ := fs.Glob(scenario.ShippedLessons, "*.txt")
 	for i, file := range files {
 		name := strings.TrimSuffix(file, ".txt")
@@ -247,6 +248,7 @@ func TestLearnerChangesTheAnswer(t *testing.T) {
 }
 
 func TestQuestionAfterFreePlay(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 2)
 	c.command("crash n1")
@@ -305,6 +307,7 @@ func TestTwoTasks(t *testing.T) {
 
 // If the author's commands do not work after the learner's solution, the lesson can continue from the author's.
 func TestSolutionThatDoesNotFit(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := smallCockpit(t, 7)
 	c.command("crash n2")

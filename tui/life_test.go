@@ -125,6 +125,7 @@ func TestOverlappingWritesShareTheScreen(t *testing.T) {
 }
 
 func TestBackspaceRestoresFoldsAndScrolling(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, keys := range []string{"j j h", "j j l j j l G l G k"} {
 		c := liveCockpit(t, "cluster seed=1 nodes=7", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "f")

@@ -23,6 +23,7 @@ func (c *cockpit) hasTruncated(write sm.ID) {
 }
 
 func TestLoseTheWriteAtEveryStep(t *testing.T) {
+	tier.SlowSweep(t)
 	t.Parallel()
 	for steps := range 14 {
 		t.Run(fmt.Sprint(steps), func(t *testing.T) {

@@ -31,6 +31,7 @@ func (c *cockpit) rowWith(text string) int {
 }
 
 func TestSearchUnderLoadOpensEachHit(t *testing.T) {
+	tier.Slow(t)
 	c := afterLoad(t, 80, 24).keys("/", "k7", "enter")
 	for _, key := range []string{"n", "n", "N", "N", "n"} {
 		c.keys(key).shows("1 tree")

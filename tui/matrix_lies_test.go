@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/oracle"
+	"raftscope/internal/testing/tier"
 )
 
 // The lies change the last screen of a lost write. Its reason is:
@@ -29,6 +30,7 @@ var plantedLies = []struct{ name, truth, lie string }{
 }
 
 func TestMatrixOracleRejectsLies(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	cell := matrixCell{matrixSetup: baseSetup, Steps: 2, Faults: []string{"cut n2 | n1 n3"}}
 	trial := trialOf(t, cell, playCell(t, cell).seen)

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestDragEndsAtRelease(t *testing.T) {
@@ -45,6 +47,7 @@ func TestDrag(t *testing.T) {
 }
 
 func TestClickOnATabOpensItsList(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, c := range []*cockpit{underLoad(t, 80, 24), written(t, 120, 36)} {
 		c.keys("d").shows("h l other lists")

@@ -107,6 +107,7 @@ func TestKeysWaitForAQueuedRequest(t *testing.T) {
 }
 
 func TestKeysWaitForANewBranch(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36).types("write leader set x 1 wait")
 	work := c.pressWithoutWork("u")

@@ -64,6 +64,7 @@ func (c *cockpit) openRow(text string) *cockpit {
 }
 
 func TestRecapOfALostWrite(t *testing.T) {
+	tier.Slow(t)
 	runtest.Compare(t, func(s *runtest.Session) {
 		c := newCockpit(s.T, lostWriteSource(s.T), 80, 24)
 		opened := c.screen()

@@ -9,6 +9,7 @@ import (
 )
 
 func TestCommittedWriteStaysUntilItIsApplied(t *testing.T) {
+	tier.Slow(t)
 	for _, key := range []string{"f", "e"} {
 		c := seven(t, 80, 24).keys("w", "enter")
 		write := c.subject().Machine

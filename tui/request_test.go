@@ -24,6 +24,7 @@ func (c *cockpit) isOn(subject sm.ID) {
 }
 
 func TestScreenStaysOnAnOpenWrite(t *testing.T) {
+	tier.Slow(t)
 	const stored = "hold message n1>all ; advance 10ms ; "
 	for _, fault := range []string{"cut n1 | n2 n3", "freeze n1", stored + "crash n1", "crash n2 ; crash n3"} {
 		t.Run(fault, func(t *testing.T) {
@@ -68,6 +69,7 @@ func TestNotableKeysStayUntilTheRemoval(t *testing.T) {
 }
 
 func TestUndoKeepsTheSubject(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=1", 120, 36, "run until leader", "advance 100ms")
 	c.keys(strings.Fields("w enter w enter w enter s s s s backspace down enter X enter f")...)

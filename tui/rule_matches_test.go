@@ -55,6 +55,7 @@ func replayOf(t *testing.T, of *cockpit) *cockpit { return longCockpit(t, of.run
 
 // Only the cluster knows what p= has decided.
 func TestCockpitTakesTheClustersCount(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := crashBeforeResponse(t, "p=0.999")
 	spent := func() {

@@ -98,6 +98,7 @@ func TestScreens(t *testing.T) {
 
 // TestColors compares the output to the terminal, including its colors.
 func TestColors(t *testing.T) {
+	tier.Slow(t)
 	for _, theme := range []string{"dark", "light"} {
 		c := newCockpit(t, sevenSource(t), 120, 36, withTheme(theme))
 		c.keys("w", "x 1", "enter", "s", "s", "s", "s", "x")

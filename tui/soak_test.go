@@ -53,6 +53,7 @@ func TestSoakLive(t *testing.T) {
 
 // TestSoakRecording presses random keys on a recording.
 func TestSoakRecording(t *testing.T) {
+	tier.Slow(t)
 	path := recordedTruncation(t)
 	soak(t, soakLength(), *soakSeed+1, func(t testing.TB) Source { return recordingSource(t, path) })
 }

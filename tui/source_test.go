@@ -76,6 +76,7 @@ func TestSourceOfAWatchedField(t *testing.T) {
 }
 
 func TestSourceOpensOnTheCommit(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 80, 24).lookIntoRaft().keys("w", "enter")
 	for _, node := range []string{"n1", "n2"} {
@@ -87,6 +88,7 @@ func TestSourceOpensOnTheCommit(t *testing.T) {
 }
 
 func TestSourceOfNodes(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36).lookIntoRaft().keys(":", "advance 30ms", "enter", "6", "l")
 	c.shows("n1's main goroutine is in leaderLoop", "heartbeat n3")
@@ -151,6 +153,7 @@ func BenchmarkSource200x60(b *testing.B) {
 }
 
 func TestPagesShowTheSource(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	src := lookingIntoRaft(t, liveSource(t, "cluster seed=7"))
 	src.Lesson = lesson.Of(mustParse(t, `# One.
@@ -213,6 +216,7 @@ func TestPrintReadsTheNodeOfTheSourceView(t *testing.T) {
 }
 
 func TestFooterOfTheSourceNamesALineThatParses(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).lookIntoRaft().keys("w", "enter", "f", "6")
 	line := c.matches(`:debug \w+`)

@@ -9,6 +9,7 @@ import (
 )
 
 func TestAHeldDiskIsAStall(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).keys("w", "enter", "s", "H", "f")
 	c.says("n2 has been stalled for 30.0 s, because you hold its disk.")

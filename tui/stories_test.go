@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -141,6 +142,7 @@ func TestStoryReplay(t *testing.T) {
 
 // After the cluster's process was killed, you can still look at the run and save it.
 func TestStoryDeath(t *testing.T) {
+	tier.Slow(t)
 	for _, running := range []bool{false, true} {
 		src := sevenSource(t)
 		c := newCockpit(t, src, 120, 36)

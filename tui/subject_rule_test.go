@@ -38,6 +38,7 @@ func TestHitOpensWhatItFound(t *testing.T) {
 }
 
 func TestEveryCopyOpensTheTreeOfItsEntry(t *testing.T) {
+	tier.Slow(t)
 	for _, size := range [][2]int{{60, 16}, {80, 24}, {200, 50}} {
 		c := liveCockpit(t, "cluster seed=2 nodes=7", size[0], size[1], "run until leader", "write leader set x 1 wait", "advance 200ms")
 		original := c.at().Outcome(c.at().LastExec().Machine).Entry

@@ -1,8 +1,13 @@
 package tui
 
-import "testing"
+import (
+	"testing"
+
+	"raftscope/internal/testing/tier"
+)
 
 func TestSynonymsAtThePrompt(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n1", 120, 36, "run until leader", "advance 300ms")
 	c.command("transfer n3 wait ; sleep 100ms ; isolate leader 1s")

@@ -85,6 +85,7 @@ func TestStoryReadARejectedMessage(t *testing.T) {
 
 // A new leader wins between the crash and the delivery.
 func TestStoryDeliverAMessageOfADeadLeader(t *testing.T) {
+	tier.Slow(t)
 	atBothSizes(t, func(c *cockpit) {
 		c.keys("w", "enter", "s", "s", "s", "s", "j", "j", "j", "j", "j").shows("›        └ AppendEntries to n3")
 		request := c.keys("H").selected().Name()

@@ -27,6 +27,7 @@ func (c *cockpit) hasLostItsWrite() {
 }
 
 func TestTruncationContinuesAfterDetours(t *testing.T) {
+	tier.SlowSweep(t)
 	t.Parallel()
 	for name, detour := range map[string]func(*cockpit){
 		"step":    func(c *cockpit) { c.keys("s", "f") },
@@ -103,6 +104,7 @@ func TestTruncationSaysWhatIsInItsWay(t *testing.T) {
 }
 
 func TestSurvivorCanBeLostAgain(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := losing(t).types("heal").keys("f")
 	c.says("set x 1 survived, and is committed: you healed the partition")
@@ -164,6 +166,7 @@ func TestProgressNamesTheCrashes(t *testing.T) {
 }
 
 func TestLossIsSaidOnce(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	beforeElection := losing(t).types("advance 1s ; crash n1").keys("f")
 	inRemoval := losing(t)
@@ -195,6 +198,7 @@ func TestLateTruncationOnlyCuts(t *testing.T) {
 }
 
 func TestTruncationQuotesWhatIsStuck(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "advance 200ms", "corrupt raft n1 lastLogIndex=4")
 	c.keys("w", "enter", "sss", "X", "enter", "f", "2")
@@ -210,6 +214,7 @@ func TestHoldAndThenTruncate(t *testing.T) {
 }
 
 func TestMenuWarnsOfOtherFaults(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 80, 24, "run until leader", "advance 200ms", "fail snapshot n3").keys("w", "enter", "ssss")
 	c.keys("X").says("n2 then removes entry 3. Other faults may prevent this: rule 1 (fail snapshot n3")
@@ -220,6 +225,7 @@ func TestMenuWarnsOfOtherFaults(t *testing.T) {
 }
 
 func TestRewindWheneverThereIsNoPlan(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, k := range []struct{ before, after, says string }{
 		{"disk all nosync", "advance 20ms", "too late here"},

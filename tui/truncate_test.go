@@ -94,6 +94,7 @@ func TestNotableSubjects(t *testing.T) {
 }
 
 func TestOnlyEntriesThatLeftTheLogAreASnapshot(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for cluster, left := range map[string]bool{"cluster seed=7": false, "cluster seed=7 TrailingLogs=0": true} {
 		c := liveCockpit(t, cluster, 120, 36, "run until leader", "write leader set x 1 x20 wait", "snapshot leader wait", "advance 100ms")
@@ -169,12 +170,14 @@ func TestUndoAtEveryStepOfATruncation(t *testing.T) {
 }
 
 func TestUndoCountsATruncationOnce(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := plain(t).types("set a 1 wait").types("set b 2 wait").keys("X", "1")
 	c.types("undo 2").says("undid set b 2 wait and 1 later command")
 }
 
 func TestTruncationMenuOpensOnAPossibleChoice(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, load := range []string{"advance 1ms", "client rate=40 set=1"} {
 		c := liveCockpit(t, "cluster nodes=5 leader=n1", 80, 24, "run until leader ; advance 200ms")

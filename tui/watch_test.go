@@ -36,6 +36,7 @@ func (c *cockpit) figuresAsWords() string {
 }
 
 func TestStoryWatchLoad(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 80, 24)
 	c.shows("In the last 2 s, ", "0 failed in 30 s", "disk busy", "in flight", "◆ The cluster gets a load of 40 writes a second", "space run")
 	c.hides("Nothing new.")
@@ -99,6 +100,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.
 func TestPaceSuitsLoad(t *testing.T) {
+	tier.Slow(t)
 	run := startSession(t, "cluster seed=1", "run until leader", "advance 1s", "client rate=20 set=1", "advance 2s").Timeline()
 	c := newCockpit(t, runSource(run), 120, 36)
 	c.keys("home", "space").shows("playing 1x")
@@ -252,6 +254,7 @@ func TestOutageLeadsTheLiveView(t *testing.T) {
 }
 
 func TestFrozenCursorStaysOnItsWrite(t *testing.T) {
+	tier.Slow(t)
 	c := underLoad(t, 120, 36)
 	write := c.keys("g").matches(markedWrite)
 	c.types("cut n1 ; advance 1200ms").shows("undecided")
@@ -296,6 +299,7 @@ func TestListsFollowAgainFromAnotherRegion(t *testing.T) {
 }
 
 func TestExampleNamesWhatFailedTheWrite(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for fault, want := range map[string]string{"crash n1": "n1 crashed", "stop n1": "n1 (shut|was)", "cut n1": "n1 was cut off"} {
 		c := liveCockpit(t, "cluster nodes=5 leader=n1", 80, 24, "run until leader ; advance 200ms")

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
@@ -40,6 +41,7 @@ func TestPastOfRetriedWrites(t *testing.T) {
 			"run until commit n2 >= 3 or commit n3 >= 3 ; disk all nosync ; advance 5s",
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			end := scenariotest.Lines(t, "cluster leader=n1 seed=3\nrun until leader ; advance 200ms\n"+lines).View()
 			if call := facts.CallOf(end, end.Exec(1).Machine); len(call.Attempts) < 2 {
 				t.Fatal("the client has not retried")

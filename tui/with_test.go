@@ -31,6 +31,7 @@ func TestWithRepeatsAndCompares(t *testing.T) {
 }
 
 func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := liveCockpit(t, "cluster leader=n2", 120, 36, "run until leader", "advance 100ms")
 	c.keys("x", "c").command("with leader=n1")
@@ -39,6 +40,7 @@ func TestWithRepeatsAFaultFromTheMenu(t *testing.T) {
 }
 
 func TestWithRepeatsTheRolesOfAPage(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const text = "cluster leader=n2\n# The leader restarts.\nrun until leader\nrestart leader\nadvance 10ms"
 	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, text))), 120, 36)
@@ -49,6 +51,7 @@ func TestWithRepeatsTheRolesOfAPage(t *testing.T) {
 }
 
 func TestWithCanBeCanceled(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36)
 	work := c.submitWithoutWork("with inflight=3")

@@ -52,6 +52,7 @@ func surveyOf(t *testing.T, whole *replay.Timeline, r pane.Range) *health.Survey
 }
 
 func TestRangeLimitsTheOutcomeTheTableAndTheLists(t *testing.T) {
+	tier.Slow(t)
 	onIncidents(t, func(t *testing.T, c *cockpit) {
 		for _, r := range []pane.Range{{From: 1.5e9, To: 2.5e9}, {From: 4.9e9, To: 6.2e9}, {From: 7.5e9, To: 8e9}, {From: 2e9, To: 10.5e9}} {
 			want := surveyOf(t, incidents(t), r)
@@ -79,6 +80,7 @@ func TestRangeLimitsTheOutcomeTheTableAndTheLists(t *testing.T) {
 }
 
 func TestZoomOnARowAndBack(t *testing.T) {
+	tier.Slow(t)
 	onIncidents(t, func(t *testing.T, c *cockpit) {
 		first := c.screen()
 		c.matches(`›.*No write succeeded`)
@@ -149,6 +151,7 @@ func TestBadRanges(t *testing.T) {
 }
 
 func TestFlagsOpenInARange(t *testing.T) {
+	tier.Slow(t)
 	src := runSource(incidents(t))
 	src.OpenAt = new(sm.Time(4e9))
 	src.OpenTo = 6e9

@@ -169,6 +169,7 @@ func TestTwinOfHabits(t *testing.T) {
 }
 
 func TestSnapshotTestsAreAmortized(t *testing.T) {
+	tier.Slow(t)
 	made := 0
 	report := feed(t, customApp(func(c *custom, _, _ string) { c.extra = make([]int, 1000); made++ }), 1000)
 	if report != "" || made < 80 || made > 130 {

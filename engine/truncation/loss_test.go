@@ -12,6 +12,7 @@ import (
 )
 
 func TestResultCountsTheFates(t *testing.T) {
+	tier.Slow(t)
 	for _, then := range []string{
 		"step", "crash n1", "freeze n1", "crash n1 ; forge n1 empty",
 		"crash n1 ; advance 4s ; snapshot n2 wait ; snapshot n3 wait ; restart n1",

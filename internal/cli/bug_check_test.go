@@ -15,6 +15,7 @@ import (
 )
 
 func TestBugCheck(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

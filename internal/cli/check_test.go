@@ -28,6 +28,7 @@ const violations = "../../testdata/violations"
 func TestCheckNamesTheRule(t *testing.T) {
 	for _, rule := range slices.DeleteFunc(rules.Names(), rules.IsLiveness) {
 		t.Run(rule, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			broken, near := filepath.Join(violations, rule+".rsc"), filepath.Join(violations, rule+"-close.rsc")
 			status, out, errs := command(t, "check", broken)
 			if lines := strings.Split(out, "\n"); status != statusFailed || errs != "" || len(lines) != 3 ||
@@ -55,6 +56,7 @@ func TestCheckNamesTheRule(t *testing.T) {
 
 // TestCheckFindsLiveness checks the recording of a run that ends in silence, long after its last operation.
 func TestCheckFindsLiveness(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
@@ -171,6 +173,7 @@ func TestCheckCutRecording(t *testing.T) {
 
 // TestCockpitRecordsLastViolation: in an idle cluster, a liveness rule breaks after the last event.
 func TestCockpitRecordsLastViolation(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -131,6 +131,7 @@ func TestNoLeader(t *testing.T) {
 
 // The cockpit opens a scenario before its first command.
 func TestOpen(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	path := filepath.Join(dir, "truncation.txt")
 	if err := os.WriteFile(path, []byte("cluster nodes=1 seed=9\nrun until leader\n"), 0o600); err != nil {
@@ -171,6 +172,7 @@ func TestOpen(t *testing.T) {
 }
 
 func TestOpenLists(t *testing.T) {
+	tier.Slow(t)
 	for _, width := range []int{80, docWidth} {
 		var b strings.Builder
 		if err := listScenarios(&b, width); err != nil {

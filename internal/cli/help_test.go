@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/paper"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/tui"
 )
 
 // The help lists the keys of the cockpit, and there is a completion script for every shell.
 func TestKeysAndCompletion(t *testing.T) {
+	tier.Slow(t)
 	var keys strings.Builder
 	if err := tui.KeysText(&keys); err != nil {
 		t.Fatal(err)

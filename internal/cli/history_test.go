@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -205,6 +206,7 @@ func TestHistoryWithoutPayload(t *testing.T) {
 // TestFateOfLostWrites checks that the tree, the outcomes and the history agree on writes
 // that a later leader removed.
 func TestFateOfLostWrites(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("who wins an election follows from the seed, and under the race detector runs are not equal")
 	}

@@ -244,6 +244,7 @@ func TestHelp(t *testing.T) {
 // TestScenarioByName checks that run and kinds accept the names of scenarios, and that a
 // file with the same name wins.
 func TestScenarioByName(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"election.txt", "freeze"} {
 		if err := os.WriteFile(name, []byte("# mine\n"), 0o600); err != nil {

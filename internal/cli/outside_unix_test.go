@@ -78,6 +78,7 @@ func TestReachOfMissingFilesBelowALink(t *testing.T) {
 }
 
 func TestHeadlessNamesOutsideFiles(t *testing.T) {
+	tier.Slow(t)
 	root := strangersFolder(t)
 	for _, args := range []string{"run theirs/s.txt", "shrink theirs/s.txt", "kinds --coverage theirs/s.txt", "learn --handout theirs/s.txt",
 		"learn --check theirs/s.txt a.rsc", "learn theirs/course", "learn theirs/nosy"} {

@@ -120,6 +120,7 @@ func TestForceKeepsAnInputArchive(t *testing.T) {
 }
 
 func TestForceFollowsALink(t *testing.T) {
+	tier.Slow(t)
 	withRunAndExport(t)
 	os.Symlink("target.svg", "link.svg")
 

@@ -38,6 +38,7 @@ func TestRemovedWordsAreRefused(t *testing.T) {
 }
 
 func TestFileWithRemovedWordsOpensWhole(t *testing.T) {
+	tier.Slow(t)
 	file, err := save.Open(removedWords + "switches.rsc")
 	if err != nil {
 		t.Fatal(err)

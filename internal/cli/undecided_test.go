@@ -237,6 +237,7 @@ func TestOnlyDamageOfServersIsNotDecided(t *testing.T) {
 }
 
 func TestEmptyScenarioIsNotDecided(t *testing.T) {
+	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, text := range []string{"", "\n \n", "# later\n"} {
 		for _, flags := range []string{"", "--seeds 2", "--schedules 2", "--with nodes=5", "--with nodes=5 --seed 2", "--verify 2", "--reseed", "--record a.rsc"} {

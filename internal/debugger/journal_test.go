@@ -10,6 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/replay/save"
@@ -32,6 +33,7 @@ func eventful(t *testing.T) replay.View {
 }
 
 func TestRestore(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector runs are not equal")
 	}
@@ -50,6 +52,7 @@ func TestRestore(t *testing.T) {
 }
 
 func TestAutosaveReportsItsLimitOnce(t *testing.T) {
+	tier.Slow(t)
 	s := &Saver{}
 	c := &kept.Copy{Path: filepath.Join(t.TempDir(), "run.rsc"), From: s, BytesMax: 100}
 	work := save.InvestigationOf(eventful(t))

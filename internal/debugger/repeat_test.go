@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/replay/save"
@@ -14,6 +15,7 @@ import (
 
 // A repeated run has its own cluster line, which its recording and its journal must keep.
 func TestRepeatIsRecordedAndRestored(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("under the race detector runs are not equal")
 	}

@@ -58,6 +58,7 @@ func TestCostOfASavedBranch(t *testing.T) {
 
 // A branch of a file needs no cluster until its first command, and then runs as it would have without the file.
 func TestSavedBranchContinues(t *testing.T) {
+	tier.Slow(t)
 	const before, after = "hold append n3 ; break kind:truncate ; set x 2 wait", "clear 1 ; set x 3 wait ; advance 1s"
 	want := forkedUser(t, before)
 	want.d.Switch(want.d.branches[0])

@@ -118,6 +118,7 @@ func TestUnloadedBranchKeepsNoRunAndNoProcess(t *testing.T) {
 
 // A task takes a while, and the user can return meanwhile.
 func TestBranchThatIsShownAgainStaysRead(t *testing.T) {
+	tier.Slow(t)
 	inBothSizes(t, func(t *testing.T) {
 		u := newUser(t, 7)
 		first := u.d.current

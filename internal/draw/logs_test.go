@@ -37,6 +37,7 @@ func TestLogs(t *testing.T) {
 		}},
 	} {
 		t.Run(test.scenario, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Run(t, test.scenario)
 			var moments []replay.View
 			for _, at := range test.moments(run) {

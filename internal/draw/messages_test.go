@@ -75,6 +75,7 @@ func TestMessagesLong(t *testing.T) {
 
 // TestMessagesHostile draws runs that make no sense. Their texts must still stay apart.
 func TestMessagesHostile(t *testing.T) {
+	tier.Slow(t)
 	for seed := range uint64(5) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		run := timelinetest.Hostile(t, r, 1+r.IntN(replay.NodesMax))

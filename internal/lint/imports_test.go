@@ -49,6 +49,7 @@ func TestImports(t *testing.T) {
 // Real time decides when this code runs in the cluster's process. These encoders have pools and caches that an app may share,
 // and filling them draws random numbers.
 func TestControllerSharesNoEncoder(t *testing.T) {
+	tier.Slow(t)
 	controller := []string{"engine/internal/debuggee", "engine/internal/forkproc", "engine/internal/protocol", "engine/internal/rawio"}
 	encoders := []string{"encoding/gob", "encoding/json", "encoding/xml"}
 	for file, imports := range importsByFile(t) {

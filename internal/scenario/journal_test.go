@@ -35,6 +35,7 @@ func again(t *testing.T, kept *replay.Timeline) *engine.Session {
 // TestJournalsRunAgain: the journal of a run gives the same run again. After that, all databases
 // contain what the machines show.
 func TestJournalsRunAgain(t *testing.T) {
+	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}

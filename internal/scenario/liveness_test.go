@@ -155,6 +155,7 @@ func TestEnding(t *testing.T) {
 
 // TestBreakInSilence: a breakpoint stops at a violation although no event comes with it.
 func TestBreakInSilence(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

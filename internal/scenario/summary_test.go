@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 )
 
 func TestCallsBeyondTheirCallersTimeout(t *testing.T) {
+	tier.Slow(t)
 	const text = `cluster leader=n1
 run until leader; hold fsm n1
 client concurrency=2 calls=2 set=1 timeout=200ms

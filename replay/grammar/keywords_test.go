@@ -89,6 +89,7 @@ func TestEveryKeywordCanNameANode(t *testing.T) {
 	for i, line := range lines {
 		t.Run(line, func(t *testing.T) {
 			tier.SlowIf(t, i > 2)
+			tier.SlowAfterFirst(t)
 			usual := meaningWith("NODE-X", line)
 			if strings.HasPrefix(usual, "error") {
 				t.Fatal(usual)

@@ -225,6 +225,7 @@ func TestReplaced(t *testing.T) {
 
 // TestReadToTheEndBeforeReplaced: Run reads everything that was written before the file was removed.
 func TestReadToTheEndBeforeReplaced(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	events := recordertest.Workload(300)[:300]
 	whole, starts := recording(t, events, 100)

@@ -13,7 +13,7 @@ import (
 
 // TestAnythingIsSurvived loads and follows recordings with wrong, missing, repeated and inserted bytes.
 func TestAnythingIsSurvived(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	t.Parallel()
 	events := recordertest.Workload(600)
 	whole, starts := recording(t, events, 50)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay/window"
 	"raftscope/sm"
@@ -13,6 +14,7 @@ import (
 const someWrites = "run until leader; client rate=5 set=1; advance 8s"
 
 func TestLoadedYieldsOnlyRealEvents(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, someWrites)
 	end := windowtest.Roll(t, whole, 500, nil).Newest().View()
 	first := end.Timeline().FirstEvent()
@@ -38,6 +40,7 @@ func TestLoadedYieldsOnlyRealEvents(t *testing.T) {
 }
 
 func TestAForgottenPartDoesNotLoad(t *testing.T) {
+	tier.Slow(t)
 	whole := scenariotest.Lines(t, someWrites)
 	run := windowtest.RollWith(t, whole, window.AppenderOptions{Size: 500, Forget: true})
 	if v, err := run.At(t.Context(), 100); err == nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/recorder"
 	"raftscope/replay/save"
@@ -18,6 +19,7 @@ import (
 
 // Without an index, the loader may still be reading when the file is overwritten.
 func TestSecuredFileLoadsAfterItIsOverwritten(t *testing.T) {
+	tier.Slow(t)
 	run := savetest.Run(t, strings.Repeat("a", 400))
 	want, _ := window.Digest(t.Context(), run)
 	path := windowtest.Save(t, run.Timeline())

@@ -5,12 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
 // TestCrashDuringSnapshots crashes a node at many moments while it writes and takes snapshots. Its
 // life must end each time, or it could not start again.
 func TestCrashDuringSnapshots(t *testing.T) {
+	tier.Slow(t)
 	const cluster = "cluster nodes=1 disk=3ms HeartbeatTimeout=10ms ElectionTimeout=10ms LeaderLeaseTimeout=10ms " +
 		"SnapshotThreshold=1 SnapshotInterval=5ms TrailingLogs=5"
 	inWorld(t, cluster, func(w *testWorld) {

@@ -5,10 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
 func TestChosenLeaderWins(t *testing.T) {
+	tier.Slow(t)
 	for i, options := range []string{
 		"", "nodes=2", "nodes=9", "nodes=5 voters=2 nonvoters=2", "PreVoteDisabled=true", "ProtocolVersion=1", "disk-mode=pipelined",
 		"net=1ms..900ms rpc-timeout=3s", "HeartbeatTimeout=20ms ElectionTimeout=20ms LeaderLeaseTimeout=20ms", "LogLevel=OFF",

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -94,6 +95,7 @@ func TestShutdownWaits(t *testing.T) {
 		})
 	}
 	t.Run("heartbeat", func(t *testing.T) {
+		tier.SlowAfterFirst(t)
 		inTrio(t, "cluster rpc-timeout=5s", func(w trio) {
 			w.do("run until idle", "cut n3 | n1", "advance 300ms", "stop n3", "advance 4s")
 			w.expect("not state n3 STOPPED")

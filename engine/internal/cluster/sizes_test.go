@@ -184,6 +184,7 @@ func TestWaitWarnsIfItMayEndSooner(t *testing.T) {
 
 // A single node with slow timers has almost nothing to do in a day.
 func TestWaitEndsAfterADay(t *testing.T) {
+	tier.Slow(t)
 	const timers = "HeartbeatTimeout=10m ElectionTimeout=10m LeaderLeaseTimeout=10m SnapshotInterval=24h"
 	inWorld(t, "cluster nodes=1 disk-rate=1MB/s snapshot-size=10TB "+timers, func(w *testWorld) {
 		w.do("run until leader timeout=1h", "hold disk n1")

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -78,6 +79,7 @@ func TestEndsDuringSnapshots(t *testing.T) {
 		}
 	}
 	t.Run("stop", func(t *testing.T) {
+		tier.SlowAfterFirst(t)
 		inTrio(t, snapshotCluster, func(w trio) {
 			w.do("write leader set x 1 x4 wait", "run until states equal", "snapshot n1 wait", "crash n1", "delay restore n1 by=1s", "restart n1",
 				"run until restore@n1 writing", "stop n1", "run until state n1 STOPPED")

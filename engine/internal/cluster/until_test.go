@@ -23,6 +23,7 @@ func TestFaultEndsWhenItsConditionHolds(t *testing.T) {
 		"disk n3 full":          "leader", // it holds already
 	} {
 		t.Run(fault, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			var want sm.Time
 			start := []string{"run until leader", "advance 200ms", "write n1 set x 1"}
 			inWorld(t, "cluster leader=n1", func(w *testWorld) {
@@ -73,6 +74,7 @@ func (w *testWorld) endings(mark string) (times []sm.Time) {
 }
 
 func TestConditionsComposeWithOtherEndings(t *testing.T) {
+	tier.Slow(t)
 	for lines, staysCut := range map[string]bool{
 		"cut n1 | n2 until=leader n3":                           true,
 		"cut n1 | n2 for=1s until=leader n3":                    false,

@@ -201,6 +201,7 @@ func TestTheAppGetsItsCommands(t *testing.T) {
 }
 
 func TestNodesAreCompared(t *testing.T) {
+	tier.Slow(t)
 	const write, restart = "write n1 apply x wait", "crash n2 ; restart n2"
 	state := func(c *counter) any { c.N += 10; return nil }
 	answer := func(*counter) any { return 7 }

@@ -45,6 +45,7 @@ func TestUnknownCandidate(t *testing.T) {
 
 // Both voters are healthy, but elect nobody, because only one has the entry that removes it.
 func TestStuckRemoval(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t)
 	nodes := c.bootstrap("n1", "n2")
 	n1, n2 := nodes[0], nodes[1]

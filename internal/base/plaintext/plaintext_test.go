@@ -13,6 +13,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
+
+	"raftscope/internal/testing/tier"
 )
 
 func saveAs(e encoding.Encoding, text string) string {
@@ -21,6 +23,7 @@ func saveAs(e encoding.Encoding, text string) string {
 }
 
 func TestBOMAndCRLFChangeNothing(t *testing.T) {
+	tier.Slow(t)
 	want := strings.Repeat("# Übung 名前 😀 12µs\n\nrun until leader\n", 2000)
 	for _, end := range []string{"\n", "\r\n"} {
 		for _, e := range []encoding.Encoding{unicode.UTF8, unicode.UTF8BOM,

@@ -74,6 +74,7 @@ func TestViewsAgreeOnALack(t *testing.T) {
 	for i, c := range lackCases {
 		t.Run(c.commands, func(t *testing.T) {
 			tier.SlowIf(t, !tier.Has(i))
+			tier.SlowAfterFirst(t)
 			c.check(t, scenariotest.Lines(t, "cluster leader=n1 TrailingLogs=2\nrun until leader ; advance 200ms\n"+c.commands).View())
 		})
 	}
@@ -134,6 +135,7 @@ func storedWords(v replay.View, node string) string {
 }
 
 func TestSetbackEndsWithItsTerm(t *testing.T) {
+	tier.Slow(t)
 	const write = " ; write n1 set x 1 wait ; advance 200ms ; "
 	const toN2 = " ; transfer n2 wait ; run until leader n2 ; advance 20ms"
 	const toN1 = " ; transfer n1 wait ; run until leader n1 ; advance 20ms"

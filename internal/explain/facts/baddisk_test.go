@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestBadDiskOfANodeThatIsDown(t *testing.T) {
@@ -26,6 +27,7 @@ func TestBadDiskOfANodeThatIsDown(t *testing.T) {
 }
 
 func TestFailsOnlyGrowth(t *testing.T) {
+	tier.Slow(t)
 	for lines, want := range map[string]bool{
 		"disk n1 full":                                              false,
 		"disk n1 full only=growth":                                  true,

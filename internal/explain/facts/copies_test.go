@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestOnlyTheStoredEntryIsACopy(t *testing.T) {
@@ -21,6 +22,7 @@ func TestOnlyTheStoredEntryIsACopy(t *testing.T) {
 }
 
 func TestSnapshotCarriesWhatWasCommitted(t *testing.T) {
+	tier.Slow(t)
 	// n1 loses its first write to a snapshot, which ends with the second one. Then it leads again, and sends that snapshot to n5.
 	v := scenariotest.Lines(t, "cluster nodes=5 TrailingLogs=0"+settled+"crash n5 ; cut n1 ; write n1 set x 1 ; advance 4s\n"+
 		"write leader set y 2 wait ; snapshot leader wait ; advance 1s ; heal ; advance 12s ; transfer n1 ; advance 2s ; restart n5 ; advance 12s").View()

@@ -6,10 +6,12 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
 func TestTheFirstOfManyInstallsRemovesAnEntry(t *testing.T) {
+	tier.Slow(t)
 	const install = "cut n1 ; write leader set y 2 x20 wait ; snapshot leader wait ; heal ; advance 3s\n"
 	const lost = "cluster leader=n1 TrailingLogs=5\nrun until leader ; advance 200ms\ncut n1 ; write n1 set x 1 ; advance 3s\n"
 	v := scenariotest.Lines(t, lost+strings.Repeat(install, 10)).View()

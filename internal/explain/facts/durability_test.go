@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -15,6 +16,7 @@ const cachedOnN2 = "cluster leader=n1\nrun until leader ; run until logs equal a
 	"disk n2 nosync flush=2s ; hold append n3 ; write n1 set x 1 wait ; advance 100ms\n"
 
 func TestCachedWriteIsSafeOnceSynced(t *testing.T) {
+	tier.Slow(t)
 	for then, want := range map[string]struct {
 		write   facts.Durability // n2's
 		synced  []string

@@ -57,6 +57,7 @@ func TestLagIgnoresLostCommits(t *testing.T) {
 
 // Phases names one message, and a Majority all voters that are as close as that one.
 func TestMajorityAgreesWithPhases(t *testing.T) {
+	tier.Slow(t)
 	for _, fault := range []string{"advance 1ms", "crash n2", "delay append n2 by=30ms; delay append n3 by=40ms; crash n4", "cut n1 | n4 n5", "hold append n3",
 		"crash n2; crash n4; delay append n3 by=200ms"} {
 		end := after(t, "nodes=5", fault+"; advance 10ms; write n1 set a 1 wait")

@@ -62,6 +62,7 @@ func TestDiskHasItsOwnConfiguration(t *testing.T) {
 }
 
 func TestTruncateLosesTwoCopiesAtRisk(t *testing.T) {
+	tier.Slow(t)
 	for _, scenario := range []string{onlyOnDisk, oldRemoval + "restart n1 ; advance 20ms\n", ownRemoval} {
 		v := scenariotest.Lines(t, scenario+"truncate exec@1").View()
 		if o := v.Outcome(v.Nth(catalog.Exec, 1).Machine); !o.IsGone() {

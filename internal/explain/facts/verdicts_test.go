@@ -102,6 +102,7 @@ run until leader n1 ; advance 50ms
 `
 
 func TestCachedVoteLeavesAnEntryUnsafe(t *testing.T) {
+	tier.Slow(t)
 	const (
 		noSync   = "disk n3 nosync ; "
 		write    = "write n1 set x 1 wait ; "
@@ -146,6 +147,7 @@ crash n3 ; restart n3 ; advance 10ms ; timeout n2 ; run until leader n2
 `
 
 func TestProspectFollowsTheRival(t *testing.T) {
+	tier.Slow(t)
 	const unconfirmed = "run until last n3 = 3 ; freeze n2 fully ; advance 3s"
 	for name, c := range map[string]struct {
 		sequel string

@@ -21,6 +21,7 @@ import (
 const powerCut = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 2s; disk all nosync; advance 1s; crash all power for=1s; advance 6s"
 
 func TestTableKeepsTheLostWrites(t *testing.T) {
+	tier.Slow(t)
 	s := surveyOfView(t, scenariotest.Breaking(t, powerCut).View())
 	lost, _ := s.Outcome.Worst(outcome.Lost)
 	short, between := s.Fitted(4)
@@ -82,6 +83,7 @@ func TestOutcomeSaysThatDataDiffers(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, c.want == nil)
+			tier.SlowAfterFirst(t)
 			s := surveyOfView(t, scenariotest.Breaking(t, loss+c.commands).View())
 			saysSo := strings.Contains(s.Outcome.Lead(), "The data on n1 differs from that on n")
 			if !slices.Equal(s.Split.Nodes, c.want) || saysSo != (c.want != nil) {

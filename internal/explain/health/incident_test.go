@@ -88,6 +88,7 @@ func TestTriggerIsNoCause(t *testing.T) {
 
 // The writes before and after the command wait for the same links.
 func TestStallBeginsAtItsCommand(t *testing.T) {
+	tier.Slow(t)
 	v := scenariotest.Lines(t, "cluster bandwidth=100Mbit rpc-timeout=10s"+leads+
 		"write n1 set dump x size=15MB wait; client concurrency=12 set=1 size=15MB; advance 1m").View()
 	s := surveyOfView(t, v)

@@ -91,6 +91,7 @@ func TestFollowerThatKeepsUpNeverLags(t *testing.T) {
 }
 
 func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
+	tier.Slow(t)
 	v := scenariotest.Lines(t, slowDisk+"clear 1; advance 1s").View()
 	s := surveyOfView(t, v)
 	if s.IsWrong() || s.Undecided {
@@ -105,6 +106,7 @@ func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
 }
 
 func TestLagBeginsWithTheOldestMissingEntry(t *testing.T) {
+	tier.Slow(t)
 	v := scenariotest.Lines(t, slowDisk+"advance 1s").View()
 	missing := facts.Stored(v, "n3") + 1
 	want := facts.Entered(v, v.LogBetween("n1", missing, missing)[0], catalog.Stored)

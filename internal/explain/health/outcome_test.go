@@ -55,6 +55,7 @@ func TestOutcomeBeginsWithTheHarm(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 3)
+			tier.SlowAfterFirst(t)
 			s := surveyOf(t, c.commands)
 			if got := s.Outcome.Lines(1)[0]; !regexp.MustCompile(c.want).MatchString(got) {
 				t.Errorf("want %s at the start of\n%s", c.want, s.FullText())

@@ -130,6 +130,7 @@ func TestLoadLeavesOutIdleTimes(t *testing.T) {
 }
 
 func TestDetachKeepsTheTable(t *testing.T) {
+	tier.Slow(t)
 	s := surveyOf(t, load+"crash n1; advance 5s; start n1; advance 1s")
 	before := s.Table(health.PeriodsMax)
 	s.Detach()

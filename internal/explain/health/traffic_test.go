@@ -49,6 +49,7 @@ func TestSentenceOfThePresent(t *testing.T) {
 
 // After the leader has removed itself, a commit needs the follower that is far away.
 func TestPresentRightAfterAChangeOfMembers(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, `cluster leader=n1
 run until leader; client rate=30 set=100; advance 1s; delay message n1>n3 by=90ms; advance 2s; remove n1; advance 85ms`)
 	got := new(health.TrafficWindow).At(run.View()).Sentence

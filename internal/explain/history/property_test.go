@@ -223,7 +223,7 @@ func mutate(rnd *rand.Rand, all []*simulated) bool {
 // TestAgainstTryingAllOrders compares the check with one that tries all orders, on small
 // histories. About a fifth of them are not linearizable.
 func TestAgainstTryingAllOrders(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	histories := tier.Size(1000)
 	if *long {
 		histories = 20_000
@@ -300,6 +300,7 @@ func blamed(t *testing.T, h *History, k KeyVerdict) {
 // TestLargeHistories: large linearizable histories are decided, even with many writes that have no
 // answer.
 func TestLargeHistories(t *testing.T) {
+	tier.Slow(t)
 	for n, c := range []struct {
 		calls, clients int
 		ops            string

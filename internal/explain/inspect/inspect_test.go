@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
@@ -69,6 +70,7 @@ func transcript(t *testing.T, text string) (string, scenario.Verdict) {
 }
 
 func TestPrintDoesNotChangeTheRun(t *testing.T) {
+	tier.Slow(t)
 	text, with := transcript(t, prints)
 	lines := slices.DeleteFunc(strings.Split(prints, "\n"), func(line string) bool { return strings.HasPrefix(line, "print") })
 	if _, without := transcript(t, strings.Join(lines, "\n")); with.Digest != without.Digest {

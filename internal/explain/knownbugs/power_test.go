@@ -65,6 +65,7 @@ func TestViolationsNameTheirPowerCuts(t *testing.T) {
 }
 
 func TestHarmlessPowerCutExcusesNoBug(t *testing.T) {
+	tier.Slow(t)
 	for bug, lines := range map[string]string{
 		"hung-disk": "hold append n1 ; write n1 set y 1 ; run until violation write-commits",
 		"late-answer": `delay message all>n1 by=300ms ; delay message n1>all answers by=300ms ; run until kind:heartbeat state:answered

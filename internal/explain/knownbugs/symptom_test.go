@@ -119,6 +119,7 @@ func TestStallWithoutMechanism(t *testing.T) {
 }
 
 func TestLeaseThatNeverEndsIsNotLongLease(t *testing.T) {
+	tier.Slow(t)
 	const lease = 500 * time.Millisecond
 	run := scenariotest.Run(t, "long-lease")
 	for delay, want := range map[time.Duration]bool{0: true, 5 * time.Second: false} {

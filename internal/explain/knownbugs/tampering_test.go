@@ -119,6 +119,7 @@ func checkLostWrite(t *testing.T, end replay.View, story string) (acknowledged i
 }
 
 func TestWordsForCorruptions(t *testing.T) {
+	tier.Slow(t)
 	for lines, want := range map[string]string{
 		"corrupt raft n1 nextIndex[n2]=1":                                "from 3 to 1, but the running pipeline ignores it",
 		"cut n1 ; corrupt raft n1 matchIndex[n2]=3 ; write n1 set x 1":   "although only 1 of 3 voters has entry 3",

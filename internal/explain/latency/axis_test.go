@@ -18,7 +18,7 @@ import (
 
 // An axis has no gaps, and shows the first disk write and the last truncation of a lost write. That of a quick write is linear.
 func TestAxisShowsALoss(t *testing.T) {
-	tier.OneShard(t)
+	tier.Slow(t)
 	runs := []*replay.Timeline{scenariotest.Run(t, "truncation")}
 	for seed := range tier.Rounds(tier.Size(32)) {
 		runs = append(runs, scenariotest.Lines(t, scenariotest.Troubled(uint64(seed))))

@@ -132,6 +132,7 @@ func checkPresent(t *testing.T, v replay.View, want []latency.Cause) {
 }
 
 func TestOnlyFollowersThatWouldHelpAreNamed(t *testing.T) {
+	tier.Slow(t)
 	for faults, want := range map[string]string{
 		"crash n2; disk n3 full":                      "the offline node n2 or n3's disk",
 		"hold append n2; hold append n3":              "n2's or n3's disk",

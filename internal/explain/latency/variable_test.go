@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 // pendingAfter returns what the last write waits for after some commands.
@@ -17,6 +18,7 @@ func pendingAfter(t *testing.T, options, commands string) latency.Stretch {
 }
 
 func TestWaitNamesTheVariable(t *testing.T) {
+	tier.Slow(t)
 	const write = "write n1 set x 1 ; advance 100ms ; "
 	for _, c := range []struct {
 		options, commands string

@@ -42,6 +42,7 @@ func TestWhoWaitsForAHeldDisk(t *testing.T) {
 		{"two spare followers", 5, "hold append n1\nhold append n3", map[string]reasons{"n1": nil, "n3": nil}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			const story = "cluster nodes=%d seed=1\nrun until leader n2\nadvance 200ms\n%s\nwrite n2 set x 1\nadvance 10ms\nwrite n2 set y 2\nadvance 50ms"
 			v := scenariotest.Lines(t, fmt.Sprintf(story, c.nodes, c.faults)).View()
 

@@ -6,9 +6,11 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestHeadlinesKnowAllCopies(t *testing.T) {
+	tier.Slow(t)
 	const both = "Entry 3 is on n1's and n2's disks."
 	for _, c := range []struct{ options, commands, want string }{
 		{"nodes=5", "cut n1 n2 | n3 n4 n5; write n1 set x 1 wait", both},

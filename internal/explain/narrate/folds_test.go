@@ -6,10 +6,12 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
 func TestDeposedLeaderHasNoTitle(t *testing.T) {
+	tier.Slow(t)
 	const scenario = `cluster nodes=4 voters=3 leader=n1 seed=7018 disk-mode=pipelined SnapshotInterval=700ms SnapshotThreshold=20 TrailingLogs=30 snapshot-size=100KB
 run until leader ; run until logs equal and idle ; client rate=20 add=1 retry=on ; advance 1s
 cut n2 for=3500ms ; advance 20ms ; freeze n3 for=1500ms ; advance 900ms

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -33,6 +34,7 @@ func TestSizeEndsTheFirstSentence(t *testing.T) {
 }
 
 func TestSnapshotSteps(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		fault, heading string
 		steps          int

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func reasonAfter(t *testing.T, commands string) narrate.Reason {
@@ -16,6 +17,7 @@ func reasonAfter(t *testing.T, commands string) narrate.Reason {
 }
 
 func TestReasonIsInTheOrderOfTheEvents(t *testing.T) {
+	tier.Slow(t)
 	for commands, want := range map[string]string{
 		// The old leader only learns of the new one when it continues.
 		"write n1 set x 1 ; step 2 ; freeze n1 fully for=5s ; advance 8s": "Only n1 stored entry 3. n1 was frozen. " +

@@ -41,6 +41,7 @@ func TestOrderOfKinds(t *testing.T) {
 }
 
 func TestLongestStallIsFirst(t *testing.T) {
+	tier.Slow(t)
 	o := outcomeOf(t, runOf(t, "", load+"hold fsm n1 for=1s; advance 2s; hold fsm n1 for=3s; advance 4s; hold fsm n1 for=2s; advance 3s").View())
 	var got []time.Duration
 	for _, x := range o.Items {

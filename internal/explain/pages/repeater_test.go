@@ -180,6 +180,7 @@ func TestAnswersDoNotDependOnEarlierOnes(t *testing.T) {
 }
 
 func TestForecastComesTrue(t *testing.T) {
+	tier.Slow(t)
 	end := run(t, "TrailingLogs=3 disk=20ms", "client rate=100 calls=200 ; advance 1s ; snapshot n1 ; advance 3s")
 	early, late := repeater(t), repeater(t)
 	queued := 0

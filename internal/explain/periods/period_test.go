@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -119,6 +120,7 @@ func withoutZeros(figures map[string]int) map[string]int {
 }
 
 func TestRowsEqualANaiveCount(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		writes   int
 		within   sm.Time

@@ -36,6 +36,7 @@ func keptServers(t *testing.T, numbers string) *replay.Timeline {
 
 // TestServers has all texts about real servers: with all files, with the leader's, and with those of the followers.
 func TestServers(t *testing.T) {
+	tier.Slow(t)
 	for _, numbers := range []string{"123", "1", "23"} {
 		run := keptServers(t, numbers)
 		v := run.View()

@@ -182,6 +182,7 @@ func TestParting(t *testing.T) {
 }
 
 func TestWrites(t *testing.T) {
+	tier.Slow(t)
 	b := run(t, truncates+"write n1 set a 1\nstep")
 	failed := b.Exec(2).Since()
 	for want, v := range map[string]replay.View{

@@ -73,6 +73,7 @@ run until leader; client rate=40 set=1; advance 1s; delay append n3 by=1ms; dela
 }
 
 func TestWritesInFlightShowBothFates(t *testing.T) {
+	tier.Slow(t)
 	const (
 		heals = "heal; run until exec@2 DONE"
 		loses = "run until exec@2 FAILED; run until leader; heal; run until logs equal"
@@ -91,6 +92,7 @@ func TestWritesInFlightShowBothFates(t *testing.T) {
 }
 
 func TestFailedWriteGetsItsFateAfterTheFork(t *testing.T) {
+	tier.Slow(t)
 	x := forked(t, oneFollower+"crash n2", "heal; elect n1; advance 4s", "advance 2s; run until leader; heal; advance 2s")
 	for want, v := range map[string]replay.View{
 		"1 failed earlier (1 applied anyway)": x.a,
@@ -166,6 +168,7 @@ func TestNamesOfSpans(t *testing.T) {
 }
 
 func TestOnlyTheShorterBranchEnds(t *testing.T) {
+	tier.Slow(t)
 	for _, last := range []string{"heal", "heal; advance 10ms"} {
 		if text := flatText(forked(t, leads, "advance 1s", "advance 1ms; "+last).diff(t)); strings.Contains(text, "branch 1 ends") {
 			t.Errorf("after %q: %s", last, text)
@@ -174,6 +177,7 @@ func TestOnlyTheShorterBranchEnds(t *testing.T) {
 }
 
 func TestOneMoreWriteIsNotSlower(t *testing.T) {
+	tier.Slow(t)
 	const slowDisks = "delay append all by=50ms\n"
 	x := forked(t, leads, sets("a")+"advance 1s", sets("a")+slowDisks+sets("b")+"advance 1s")
 	if d := x.diff(t); d.growth() != nil || d.growthSentence() != "" {

@@ -8,12 +8,14 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 
 // The run has lost, refused, retrying and abandoned writes.
 func TestAllCountersAgree(t *testing.T) {
+	tier.Slow(t)
 	v := scenariotest.Lines(t, `cluster leader=n1
 run until leader; client rate=8 set=1; client rate=4 set=1 retry=on; advance 500ms
 cut n1; advance 3500ms; heal; advance 500ms
@@ -60,6 +62,7 @@ hold fsm leader; advance 1500ms; stop leader; advance 100ms; clear 1; advance 60
 }
 
 func TestAWriteHasOneRow(t *testing.T) {
+	tier.Slow(t)
 	const sent = "cluster leader=n2 seed=25\nrun until leader; run until logs equal and idle; write leader add n 1 retry; run until last n1 >= 3; "
 	healthy := run(t, sent+"advance 1s")
 	for commands, want := range map[string]string{

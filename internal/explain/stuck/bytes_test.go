@@ -70,6 +70,7 @@ func TestRatesHideNoViolation(t *testing.T) {
 }
 
 func TestOversizedBatch(t *testing.T) {
+	tier.Slow(t)
 	const why = "a batch that can never meet its deadline: 4 entries with 6 MB take 4.8 s at 10Mbit, but rpc-timeout is 2 s"
 	burst := "write n1 set a 1 size=1.5MB x9; advance 25s"
 	v := end(t, sized("bandwidth=10Mbit rpc-timeout=2s MaxAppendEntries=4")+burst)
@@ -129,6 +130,7 @@ func TestLoopOfLargeSnapshots(t *testing.T) {
 
 // The pipeline has room for the next batch, but its sender is still writing the last one.
 func TestFullBatchesWaitForTheBandwidth(t *testing.T) {
+	tier.Slow(t)
 	v := end(t, sized("bandwidth=100Mbit rpc-timeout=10s MaxAppendEntries=4")+"client concurrency=12 set=1 size=15MB for=20s; advance 40s")
 	for _, write := range v.ByKind(catalog.Exec) {
 		for _, c := range latency.CulpritsOf(v, write, latency.Path(v, write)).Causes {

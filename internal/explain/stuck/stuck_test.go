@@ -203,6 +203,7 @@ func TestSlowDisksAreNotStuck(t *testing.T) {
 }
 
 func TestUselessSnapshots(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Run(t, "findings/snapshot-loop")
 	broken := run.BrokenRules()
 	at := slices.IndexFunc(broken, func(b rules.Violation) bool { return strings.Contains(b.Sentence, "snapshots") })
@@ -246,6 +247,7 @@ func TestRealServers(t *testing.T) {
 			"state-machine: n3's FSM is 5 entries behind: entry # has been in FSM.Apply for # s"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			paths := servertest.Record(t, servertest.Options{}, func(cluster *servertest.Cluster) {
 				cluster.Write(1, 2)
 				cluster.Sleep(200 * time.Millisecond)

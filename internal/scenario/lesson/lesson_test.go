@@ -229,6 +229,7 @@ func expectProgressUnder(t *testing.T, key, text string) {
 }
 
 func TestWhatIsMissingToLoseAWrite(t *testing.T) {
+	tier.Slow(t)
 	const start = "cluster leader=n1\nrun until commit all = 2\nwrite n1 set x 1\n"
 	task := parse(t, start+"#! Lose it.\nexpect fate exec@last truncated").Tasks[0]
 	for _, c := range []struct {

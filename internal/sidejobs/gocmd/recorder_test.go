@@ -15,6 +15,7 @@ import (
 )
 
 func TestRecorderHasTheDirectoriesThatItNeeds(t *testing.T) {
+	tier.Slow(t)
 	out, err := exec.Command("go", "list", "-deps", "raftscope/"+hookDir).Output()
 	if err != nil {
 		t.Fatal(err)

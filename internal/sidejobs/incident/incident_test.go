@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/sidejobs/incident"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 )
 
@@ -65,6 +66,7 @@ func fingerprint(t *testing.T) (sum string) {
 
 // TestOpen prints the beginning of the report, or the error, for each way to collect files.
 func TestOpen(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
 	}

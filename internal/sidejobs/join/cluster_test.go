@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/record/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // rerun returns a run of a program that begins at a time. All have the same election, and similar requests.
@@ -98,6 +99,7 @@ func TestRepeatedEntriesAreOneCluster(t *testing.T) {
 
 // Equal runs have equal IDs, addresses and requests, and share their files.
 func TestEachClusterOpens(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct{ every, ahead time.Duration }{
 		"at once":                  {every: 7 * ms},
 		"in turn":                  {every: time.Minute},

@@ -106,6 +106,7 @@ func TestAgainstBolt(t *testing.T) {
 
 // Values that do not fit into the buffer are read one by one. A long free list has its count in front.
 func TestLargePages(t *testing.T) {
+	tier.Slow(t)
 	db := openBolt(t, bbolt.Options{PageSize: 512})
 	large := append(make([]byte, bufferMax), "end"...)
 	put := func(bucket string, values ...[]byte) error {

@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/testing/tier"
 )
 
 // Nothing waits for a pipe, follows a loop, or reads all of a sparse file.
 func TestSpecialFiles(t *testing.T) {
+	tier.Slow(t)
 	pipe := func(t *testing.T, paths ...string) {
 		for _, path := range paths {
 			os.Remove(path)

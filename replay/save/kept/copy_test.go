@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/save"
 )
 
@@ -153,6 +154,7 @@ func TestCopyComesBack(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			c := newCopy(t, filepath.Join(t.TempDir(), "state", "runs"))
 			work := savetest.Investigation(t, 2, "ab", "ac")
 			for round := range 3 {

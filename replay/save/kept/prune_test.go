@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/savetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar/notes"
 	"raftscope/replay/save"
@@ -135,6 +136,7 @@ func TestOldWorkOnlyGoesAfterAWarning(t *testing.T) {
 }
 
 func TestLargeRunsWithMoreWorkGetRoomFirst(t *testing.T) {
+	tier.Slow(t)
 	var noise []string // it does not compress
 	random := rand.New(rand.NewPCG(1, 2))
 	for range smallBytes / 400 {

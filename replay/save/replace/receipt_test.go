@@ -144,6 +144,7 @@ func (d *directory) forceAsEarlierRelease() {
 }
 
 func TestForceOnlyReplacesItsOwnBackup(t *testing.T) {
+	tier.Slow(t)
 	for seed := range 20 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowAfterFirst(t)

@@ -99,6 +99,7 @@ func TestOldFileStaysIfABranchWouldBeGone(t *testing.T) {
 }
 
 func TestReasons(t *testing.T) {
+	tier.Slow(t)
 	note := notes.List{{Text: "keep me"}}
 	edited := func(change func(*save.Branch)) func(string) error {
 		v := savetest.Investigation(t, 1, "a")

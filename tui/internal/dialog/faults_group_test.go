@@ -117,6 +117,7 @@ func TestCommandsOfGroups(t *testing.T) {
 }
 
 func TestEffectsOfGroups(t *testing.T) {
+	tier.Slow(t)
 	s := startCluster(t, "cluster nodes=5 leader=n1")
 	for _, c := range []struct{ before, nodes, key, want string }{
 		{settled, "n1 n2", "p", "n1 and n2 are cut off from the others. n3, n4 and n5 can elect a new leader."},

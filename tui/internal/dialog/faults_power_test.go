@@ -6,6 +6,7 @@ import (
 
 	"raftscope/engine/truncation"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -20,6 +21,7 @@ func choice(v replay.View, node, key string) Item {
 }
 
 func TestMenuSaysWhatAPowerCutLoses(t *testing.T) {
+	tier.Slow(t)
 	s := startCluster(t, "cluster leader=n1")
 	for _, c := range []struct{ line, want string }{
 		{"run until leader ; run until logs equal and idle", ""},
@@ -60,6 +62,7 @@ func TestMenuStopsAndResumesSyncs(t *testing.T) {
 }
 
 func TestTruncationPointsToThePowerCut(t *testing.T) {
+	tier.Slow(t)
 	s := startCluster(t, "cluster leader=n1")
 	carryOut(t, s, "run until leader ; run until logs equal and idle ; disk n2 nosync ; cut n3 | n1 n2 ; write n1 set x 1")
 

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // In this scenario, another violation comes before the one by leader-overwrites.
@@ -26,6 +27,7 @@ expect violation leader-append-only
 `
 
 func TestKeepsTheNamedBug(t *testing.T) {
+	tier.Slow(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -138,6 +138,7 @@ func TestInterrupted(t *testing.T) {
 }
 
 func TestNothingToShrink(t *testing.T) {
+	tier.Slow(t)
 	other := knownbugs.Class{Rule: rules.OneVote}
 	for _, c := range []struct {
 		text  string

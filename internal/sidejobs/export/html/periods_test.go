@@ -56,6 +56,7 @@ func TestTableIsThatOfTheSurvey(t *testing.T) {
 
 // A fault from before the part is no event of its table, but the page still says what its rule is.
 func TestTableOfAPart(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, heldDisk)
 	const from, to = 2_600_000_000, 3_200_000_000
 	src := Source{From: run.AtTime(from - 1).Events(), Since: from, Cut: true}
@@ -74,6 +75,7 @@ func TestTableOfAPart(t *testing.T) {
 }
 
 func TestHeadlineHasLostWritesOnce(t *testing.T) {
+	tier.Slow(t)
 	const lost = "3 calls of set b 1 were acknowledged and then lost."
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; write n1 set a 1 wait; snapshot n1 wait; write n1 set b 1 x3 wait; restore from=n1 wait")
 	p, _ := written(t, run, Budget/10)
@@ -88,6 +90,7 @@ func TestHeadlineHasLostWritesOnce(t *testing.T) {
 
 // However often a rule hits, it is one change. A table that is too long still has all faults, and the overview links to them.
 func TestPageHasEachChangeOnce(t *testing.T) {
+	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; client rate=10 set=1; delay fsm n2 by=100us; "+
 		strings.Repeat("cut n3 for=50ms; advance 100ms; ", tableLines)+"crash n3; forge n3 empty")
 	p, _ := written(t, run, Budget/10)

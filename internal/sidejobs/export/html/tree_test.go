@@ -36,6 +36,7 @@ run until fate exec@1 truncated`)
 }
 
 func TestOnlyAMessageThatArrivedHasAHead(t *testing.T) {
+	tier.Slow(t)
 	for commands, want := range map[string]string{
 		"advance 500us":              "flying",
 		"advance 20ms":               "network network",

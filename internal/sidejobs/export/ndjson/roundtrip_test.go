@@ -122,6 +122,7 @@ func TestRoundTrip(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, c.name == "the largest event")
+			tier.SlowAfterFirst(t)
 			path := filepath.Join(t.TempDir(), "run.rsc")
 			must(t, os.WriteFile(path, c.data, 0o600))
 			want := contentsOf(t, path)

@@ -177,6 +177,7 @@ func TestCrowded(t *testing.T) {
 
 // Every election has a winner, and the term in the middle has two.
 func TestTwoWinnersAmongElections(t *testing.T) {
+	tier.Slow(t)
 	w := newWriter(0)
 	troubles["lease"](w, 200)
 	troubles["two winners"](w, 1)

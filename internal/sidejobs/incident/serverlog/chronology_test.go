@@ -107,6 +107,7 @@ func TestIncidents(t *testing.T) {
 		"an entry is compacted": {`; 10 b WARN failed to get log entry: index=7 error="log not found"; 10 a snapshots`, nil, nil, "no outage|as after a compaction"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := sketch(t, formed+c.lines)
 			for second, want := range c.states {
 				if got := statesAt(s, second); got != want {

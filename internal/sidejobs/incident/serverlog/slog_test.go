@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/testing/tier"
 )
 
 // slogText writes a log with the real handler. Values have the types that raft gives them.
@@ -81,6 +82,7 @@ func TestSlogTextMeansWhatHclogDoes(t *testing.T) {
 }
 
 func TestSlogTextKeepsAnyError(t *testing.T) {
+	tier.Slow(t)
 	pieces := []string{"a", " b", "=", `"`, `\`, "\x01", "\a", "\n", "é", "\U000e0001", " msg=x", " # c"}
 	for seed := range uint64(40) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -3,9 +3,12 @@ package serverlog
 import (
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestLabelsChangeNothing(t *testing.T) {
+	tier.Slow(t)
 	const calls = "\nexample.com/db/store.(*fsm).Apply(0xc0, {0x1, 0x2})\n\t/src/fsm.go:12 +0x2f\n"
 	for _, end := range []string{
 		`]:`, `] {job: flush}:`, ` labels:{"job": "flush"}]:`, `] {"a b": "x] {y} \"z\" [running]:", c: }:`, `] {k: "[select]"}:`,

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/tui/internal/pane/inspector"
 )
@@ -12,6 +13,7 @@ import (
 func withoutSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
 
 func TestEachStateIsExplained(t *testing.T) {
+	tier.Slow(t)
 	for _, kind := range timelinetest.AllKinds() {
 		if kind.Name == timelinetest.OwnKind.Name { // a program's own kind need not explain its states
 			continue

@@ -116,6 +116,7 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 }
 
 func TestPeriodShowsErrorsAndWaits(t *testing.T) {
+	tier.Slow(t)
 	p, s := &times.Pane{}, scene(scenariotest.Lines(t, troubled).View())
 	work(p, s)
 	for _, c := range []struct{ row, list string }{

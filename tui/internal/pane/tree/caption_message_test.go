@@ -4,9 +4,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 func TestRowSaysWhatBecameOfAMessage(t *testing.T) {
+	tier.Slow(t)
 	const write = "write n1 set x 1 ; "
 	for _, c := range []struct{ commands, want string }{
 		{"cut n1 ; " + write + "advance 20ms", "AppendEntries to n2, n3: dropped sent"},

@@ -84,6 +84,7 @@ func TestPinnedRowsInALowPane(t *testing.T) {
 }
 
 func TestAnyPartOfTheStoryCanBeSelected(t *testing.T) {
+	tier.Slow(t)
 	s := afterCommands(t, "nodes=5", "fail truncate n2 count=2 ; "+lostOnTwo)
 	walk := replay.TreeWalk{Place: func(int, replay.MachineView, int) replay.Placement { return replay.PlaceRow }}
 	walk.Walk(s.Machine())
@@ -120,6 +121,7 @@ func TestNoHeadingIsTheLastLine(t *testing.T) {
 }
 
 func TestLikeFaultsShareALine(t *testing.T) {
+	tier.Slow(t)
 	for commands, want := range map[string]string{
 		"crash n2 ; crash n3":                 "n2 and n3 crash active",
 		"disk n2 full ; disk n3 full":         "disks of n2 and n3 are full active",

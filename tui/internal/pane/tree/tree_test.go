@@ -134,6 +134,7 @@ func TestMove(t *testing.T) {
 // One row is marked, and it is the selected machine's. Whatever is folded, a selected machine has a row
 // once it is born.
 func TestCursor(t *testing.T) {
+	tier.Slow(t)
 	tl := timelinetest.Recorded(t, "../testdata/truncation.rsc")
 	write := tl.View().Exec(5).Machine
 	entry := write.Now().Effects()[0].Machine.Now().Effects()[0].Machine
