@@ -1,3 +1,5 @@
+//go:build slow
+
 package narrate_test
 
 import (
