@@ -1,6 +1,8 @@
 package grammar
 
 import (
+	"slices"
+
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar/synonym"
@@ -49,10 +51,17 @@ func (r *Reader) step() Command {
 // breakpoint reads CONDITION [once] [ignore=N].
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
-	for _, e := range synonym.Events {
+	for _, e := range slices.Concat(synonym.Events, synonym.Operations) {
 		if !r.script.completing || r.script.canHappen(e) {
 			r.suggest(r.Peek(), e.Name, e.Doc)
 		}
+	}
+
+	isNamed := func(e synonym.Event) bool { return r.Peek().Is(e.Name) && r.script.canHappen(e) }
+	if r.Completes(r.PeekSecond()) && slices.ContainsFunc(synonym.Operations, isNamed) { // the short form, which is only completed here
+		r.Take()
+		r.nodeOrAll()
+		return b
 	}
 	b.Cond = r.conditionAndOptions(r.breakOptions(&b))
 	return b

@@ -17,7 +17,7 @@ func Condition(v replay.View, condition cond.Cond) string {
 
 // conditionWords words a condition as a clause that can follow "until".
 func conditionWords(v replay.View, condition cond.Cond) string {
-	if words := cmp.Or(namedEvent(condition), operationCondition(condition)); words != "" {
+	if words := cmp.Or(namedEvent(condition), operationCondition(condition), namedEventOfNodes(condition)); words != "" {
 		return words
 	}
 

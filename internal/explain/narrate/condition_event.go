@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"slices"
+	"strings"
 	"sync"
 
 	"raftscope/replay/cond"
@@ -13,7 +15,7 @@ func namedEvent(condition cond.Cond) string { return namedEvents()[condition.Str
 // namedEvents has those words by the condition as it prints itself, which may differ from how the prompt's table spells it.
 var namedEvents = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
-	for _, e := range synonym.Events {
+	for _, e := range slices.Concat(synonym.Events, synonym.Operations) {
 		c, err := cond.Parse(1, e.Condition(), cond.Scope{})
 		if err == nil {
 			all[c.String()] = e.Doc
@@ -21,6 +23,38 @@ var namedEvents = sync.OnceValue(func() map[string]string {
 	}
 	return all
 })
+
+// namedEventOfNodes is namedEvent for a name with a node or a link, like "AppendEntries n1>n2".
+func namedEventOfNodes(condition cond.Cond) string {
+	both, ok := condition.(cond.And)
+	if !ok {
+		return namedEvent(condition)
+	}
+	if words := namedEvent(condition); words != "" {
+		return words
+	}
+
+	words := namedEventOfNodes(both.A)
+	switch c := both.B.(type) {
+	case cond.NodeIs:
+		for _, subject := range []string{"a node ", "a leader ", "a candidate "} {
+			if rest, ok := strings.CutPrefix(words, subject); ok {
+				return c.Node + " " + rest
+			}
+		}
+	case cond.Says:
+		if node, ok := synonym.Receiver(c.Text); ok && words != "" {
+			return words + " to " + node
+		}
+	case cond.Or:
+		from, _ := c.A.(cond.NodeIs)
+		to, _ := c.B.(cond.Says)
+		if node, ok := synonym.Receiver(to.Text); ok && node == from.Node && words != "" {
+			return words + ", from or to " + node
+		}
+	}
+	return ""
+}
 
 // operationCondition words a kind and a state, and perhaps a node, as one clause: they are all about the same operation.
 // For other conditions, it returns "".

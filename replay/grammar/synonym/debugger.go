@@ -101,10 +101,15 @@ func conditional(s sentence) Reading {
 	}
 	event, rest, isEvent := events.find(all, s)
 	node := nodeWord(join(rest...), s)
+	isOneNode := s.IsNode(node) || node != "" && !slices.Contains([]string{All, Followers, Minority, Majority}, node)
 	switch isEvent = isEvent && s.verb != "expect"; {
 	case isEvent && len(rest) == 0:
 		return means(s.verb, event, join(options...))
-	case isEvent && node != "":
+	case isEvent && isOneNode:
+		return means(s.verb, event, "node:"+node, join(options...))
+	case s.verb != "expect" && s.operation(all) != "":
+		return means(s.verb, s.operation(all), join(options...))
+	case isEvent && node != "": // the grammar says which nodes there are
 		return means(s.verb, event, "node:"+node, join(options...))
 	case s.verb == "break" && len(all) > 1 && strings.TrimRight(all[len(all)-1], "sd") == "change":
 		return watch(sentence{Cluster: s.Cluster, verb: "watch", typed: slices.Concat(all[:len(all)-1], options)})

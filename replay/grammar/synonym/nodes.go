@@ -156,7 +156,7 @@ func faultRule(s sentence) (r Reading) {
 	if s.verb == "delay" || s.verb == "duplicate" {
 		durationOption = "by="
 	}
-	p := s.parts(durationOption)
+	p := s.withKind().parts(durationOption)
 	for _, w := range s.implied {
 		if name, _, isOption := strings.Cut(w, "="); !isOption {
 			p.kind = cmp.Or(p.kind, w)

@@ -212,7 +212,7 @@ var Events = []Event{
 	{"committed", "a node commits an entry", "kind:entry state:committed", "commit|commits"},
 	{"apply", "a node has applied an entry", "kind:entry state:APPLIED", "applied|applies"},
 	{"write", "a client sends a write", "kind:exec type:born", "writes"},
-	{"vote", "a candidate asks for a vote", "kind:vote-rpc type:born", "votes|requestvote"},
+	{"vote", "a candidate sends a vote request", "kind:vote-rpc type:born", "votes|requestvote"},
 	{"append-entries", "a leader sends an AppendEntries", "kind:append-rpc type:born", "appendentries|append-rpc|append"},
 	{"fsync", "a node has written entries to its disk", "kind:append state:DONE", "disk write"},
 }
