@@ -54,7 +54,7 @@ func TestSavedPositionsOutsideTheRun(t *testing.T) {
 	}}
 	saved.Branches[1].Breaks = src.Process.State().Breaks
 	c := newCockpit(t, returningTo(saved, src), 120, 36)
-	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops at")
+	c.keys(")", "U", "|", "esc", "B").shows("branch 2 of 2", "stops  condition")
 }
 
 func TestDeletingANoteAsksFirst(t *testing.T) {

@@ -103,7 +103,7 @@ func (k *Breakpoints) adopt(stored []breaks.State, run *replay.Timeline) (err er
 		if bad != nil { // it can name a node that only another branch has added
 			c, bad = cond.Parse(1, s.Cond, cond.Scope{Kinds: run.Scope().Kinds})
 		}
-		b := breaks.Break{N: s.N, Cond: c, Once: s.Once, Ignore: s.Ignore, Disabled: s.Disabled, Hits: s.Hits, Typed: human.Clean(s.Typed)}
+		b := breaks.Break{N: s.N, Cond: c, Once: s.Once, Ignore: s.Ignore, Disabled: s.Disabled, Hits: s.Hits, Stops: s.Stops, Typed: human.Clean(s.Typed)}
 		switch all := k.List(); {
 		case bad != nil:
 		case len(had) == 0 && s.N > 0 && !slices.ContainsFunc(all, func(b breaks.Break) bool { return b.N >= s.N }):
@@ -186,13 +186,14 @@ func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
 	return originals
 }
 
-// spend deletes the breakpoints with Once that a stop names. stop may be nil. A command that cannot stop halfway can hit more of
-// them, and these stay, because the user does not hear of it.
+// spend counts a stop for the breakpoints that it names, and deletes those with Once. stop may be nil. A command that cannot stop
+// halfway can hit more of them, and these stay, because the user does not hear of it.
 func (k *Breakpoints) spend(stop *Stop) {
 	if stop == nil {
 		return
 	}
 	for _, b := range stop.Met {
+		k.CountStop(b.N)
 		if b.Once {
 			k.Delete(b.N) // the user may have been quicker
 		}

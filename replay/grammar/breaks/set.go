@@ -35,6 +35,7 @@ type Break struct {
 	Ignore   int  // how many of the next hits are ignored
 	Disabled bool
 	Hits     int    // number of hits, including ignored ones
+	Stops    int    // how often it has stopped the user's clock. One stop can have several hits
 	Typed    string // the condition as the user has typed it; may be empty
 }
 
@@ -103,6 +104,13 @@ func (s *Set) set(n int, disabled bool) error {
 		s.all[i].Disabled, s.all[i].at = disabled, -1
 	}
 	return nil
+}
+
+// CountStop notes that a breakpoint has stopped the clock, unless it is deleted.
+func (s *Set) CountStop(n int) {
+	if i, err := s.find(n); err == nil {
+		s.all[i].Stops++
+	}
 }
 
 // Delete deletes a breakpoint. Its number is never used again. It fails with ErrNone.

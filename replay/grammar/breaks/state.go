@@ -18,6 +18,7 @@ type State struct {
 	Ignore   int    `json:"ignore,omitempty"` // how many more matches it ignores
 	Disabled bool   `json:"disabled,omitempty"`
 	Hits     int    `json:"hits"` // including ignored ones
+	Stops    int    `json:"stops,omitempty"`
 	Typed    string `json:"typed,omitempty"`
 }
 
@@ -25,7 +26,7 @@ type State struct {
 func (s *Set) States() []State {
 	var out []State
 	for _, b := range s.all {
-		out = append(out, State{N: b.N, Cond: b.Cond.String(), Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits, Typed: b.Typed})
+		out = append(out, State{N: b.N, Cond: b.Cond.String(), Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits, Stops: b.Stops, Typed: b.Typed})
 	}
 	return out
 }

@@ -35,7 +35,7 @@ func NewBreaks(all []breaks.Break) *Breaks {
 	d := &Breaks{}
 	d.list = list{
 		// The blanks keep the columns in place while you switch breakpoints.
-		columns: []column{{right: true}, {head: "   "}, {head: "  hits", right: true}, {head: "stops at"}},
+		columns: []column{{right: true}, {head: "   "}, {head: " stops", right: true}, {head: "condition"}},
 		wide:    3,
 		gap:     2,
 		open:    func() Result { return d.Key("space", "") },
@@ -59,7 +59,7 @@ func (d *Breaks) Set(all []breaks.Break) {
 			style, state = theme.Soft, "off"
 		}
 		rows = append(rows, []cell{
-			{strconv.Itoa(b.N), theme.Strong}, {state, style}, {human.Thousands(b.Hits), style}, {stopsAt(&b), style},
+			{strconv.Itoa(b.N), theme.Strong}, {state, style}, {human.Thousands(b.Stops), style}, {stopsAt(&b), style},
 		})
 	}
 	d.set(rows)

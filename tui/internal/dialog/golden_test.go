@@ -37,7 +37,7 @@ func someBreaks(t *testing.T) []breaks.Break {
 	all := []breaks.Break{
 		mustBreak(t, 1, "kind:append node:n2 state:writing"), mustBreak(t, 2, "commit n2 >= 5"), mustBreak(t, 12, "kind:vote state:DONE"),
 	}
-	all[0].Hits = 1204
+	all[0].Stops = 1204
 	all[1].Once, all[1].Disabled = true, true
 	all[2].Ignore = 3
 	return all

@@ -25,7 +25,7 @@ func hostileDialogs(text string) []Dialog {
 	clean := grid.Clean(text)
 	items := []Item{{Key: "x", Label: clean, Command: clean, Effect: clean}, {Key: "y", Label: "x", Command: clean, Refused: clean}}
 	m := NewMenu(Page{Title: clean, About: clean, Columns: []Column{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
-	b := breaks.Break{N: 1 << 40, Cond: cond.Says{Text: text[:min(len(text), breaks.CondBytesMax)]}, Ignore: 1 << 40, Hits: 1 << 40}
+	b := breaks.Break{N: 1 << 40, Cond: cond.Says{Text: text[:min(len(text), breaks.CondBytesMax)]}, Ignore: 1 << 40, Stops: 1 << 40}
 	p := promptWith(text, PromptOptions{})
 	p.Paste(text)
 	bad := promptWith("step "+text, PromptOptions{})
