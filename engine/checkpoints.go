@@ -55,6 +55,7 @@ type checkpoint struct {
 	// Guarded by Checkpoints.mu.
 	before  *checkpoint // the one before it in its run, or nil
 	used    int         // Checkpoints.clock when it was added or last used
+	pinned  bool        // a trial may return to it
 	dropped bool
 }
 
@@ -153,7 +154,7 @@ func leastUseful(all []*checkpoint, now int) *checkpoint {
 	}
 
 	use := func(c *checkpoint) float64 {
-		if c == forUndo {
+		if c == forUndo || c.pinned {
 			return math.Inf(1)
 		}
 		for c.before != nil && c.before.dropped {
@@ -174,6 +175,28 @@ func (cs *Checkpoints) touch(c *checkpoint) {
 	defer cs.mu.Unlock()
 	cs.clock++
 	c.used = cs.clock
+}
+
+// pin makes a checkpoint go last when they are thinned out, or ends that. c may be nil.
+func (cs *Checkpoints) pin(c *checkpoint, pinned bool) {
+	if c == nil {
+		return
+	}
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	c.pinned = pinned
+}
+
+// dropAfter drops the checkpoints of a run that have more than a number of events. last is its newest one, and may be nil.
+func (cs *Checkpoints) dropAfter(last *checkpoint, events int) {
+	if last == nil {
+		return
+	}
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	for c := last; c != nil && c.at.Events > events; c = c.before {
+		cs.drop(c, 0)
+	}
 }
 
 // fail drops a checkpoint whose copy did not do what a new process did.

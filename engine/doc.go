@@ -25,6 +25,8 @@
 //
 // Without checkpoints, a [Standby] keeps one ordinary process shortly behind the user, and Resume takes that.
 //
+// A [Trial] runs commands whose events only count if the caller keeps them. Otherwise a new process resumes from before them.
+//
 // # Looking into raft
 //
 // Stacks and variables are not recorded. A [StackReader] repeats the run in a throwaway process, where package peek reads them.

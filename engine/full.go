@@ -19,7 +19,7 @@ func (e fullError) Unwrap() []error { return []error{e.error, ErrFull} }
 
 // checkRoom fails if the run must not grow any more. A cluster on the wall clock cannot pause, so it ends then.
 func (s *Session) checkRoom() error {
-	err := cmp.Or(s.events.Store(), s.guard.Check(s.process.Pid))
+	err := cmp.Or(s.events.Store(), s.trial.store(), s.guard.Check(s.process.Pid))
 	if err == nil {
 		return nil
 	}

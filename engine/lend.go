@@ -11,11 +11,7 @@ import (
 
 // answer answers a protocol.Question. If the debuggee is gone, wait notices that.
 func (s *Session) answer(request []byte) {
-	run := s.Timeline()
-	if s.again != nil {
-		run = s.again.journal.past.Timeline()
-	}
-	answer, err := window.Lend(context.Background(), run, request)
+	answer, err := s.lend(request)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -25,4 +21,17 @@ func (s *Session) answer(request []byte) {
 	}
 	s.write(strconv.Itoa(len(answer)))
 	s.in.Write(answer)
+}
+
+func (s *Session) lend(request []byte) (_ []byte, err error) {
+	run := s.Timeline()
+	switch {
+	case s.again != nil:
+		run = s.again.journal.past.Timeline()
+	case s.trial != nil:
+		if run, err = s.trial.timeline(); err != nil {
+			return nil, err
+		}
+	}
+	return window.Lend(context.Background(), run, request)
 }
