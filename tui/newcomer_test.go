@@ -66,7 +66,7 @@ func TestQuietBecauseOfAFault(t *testing.T) {
 }
 
 func TestIdleStepsAreOneEvent(t *testing.T) {
-	c := settled(t).keys("s", "s", "s", "s", "5")
+	c := settled(t).types("step").types("step").types("step").keys("5")
 	if n := strings.Count(c.screen(), "command: step 1"); n != 1 {
 		t.Errorf("%d steps are listed, expected 1:\n%s", n, c.screen())
 	}

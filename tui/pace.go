@@ -296,6 +296,7 @@ func (m *Model) runStep(msg paceMsg) {
 		}
 		step := jobOf(m.cursor().Step())
 		step.pace = true
+		step.Wait = debugger.Wait{} // a running clock also passes the time in which nothing happens
 		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
 			step.Request = debugger.Request{Command: grammar.Advance{Duration: slice}}
 			wait = sliceEvery

@@ -92,7 +92,7 @@ func TestIdleRunGoesOn(t *testing.T) {
 	}
 	c.press("space")
 	c.settle()
-	c.keys("s").shows("nothing happened for a while")
+	c.keys("s").shows("the clock stays: only heartbeats follow")
 }
 
 // + and - go through steps or slow motion, real time and faster, also from a speed that was typed.

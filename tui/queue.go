@@ -24,8 +24,8 @@ type job struct {
 	debugger.Request
 	after func(debugger.Result) // called after success; may be nil
 	pace  bool                  // part of a run
-	quiet bool                  // a step that only lets time pass has succeeded too
-	late  string                // message if the command waits too long; empty: its error
+	quiet bool                  // a step that only lets time pass, or a wait that misses, has succeeded too
+	late  string                // message if a command without a Wait takes too long; empty: its error
 
 	task  debugger.Task
 	label string  // names the task
@@ -64,7 +64,6 @@ type queue struct {
 	since   time.Time
 	meter   progress.Meter
 	waiting []job
-	seeking bool   // the jobs run until something matters
 	later   []*key // keys that are about the request that the job starts
 }
 
@@ -150,7 +149,7 @@ func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
 // settle returns the keys that have waited for the command, unless another one has followed it.
 func (q *queue) settle() (later []*key) {
 	if !q.busy {
-		later, q.later, q.seeking = q.later, nil, false
+		later, q.later = q.later, nil
 	}
 	return later
 }
@@ -179,9 +178,6 @@ func (q *queue) doing() string {
 		return fmt.Sprintf("%s: %d%%, esc stops", stage.Doing, stage.Percent)
 	case !q.job.pace:
 		return human.Clip(q.job.name(), commandMax) + runningFor(took) + ", esc stops"
-	}
-	if q.seeking {
-		return "running until something matters, esc stops"
 	}
 	return ""
 }

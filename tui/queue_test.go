@@ -54,7 +54,7 @@ func TestOutcomesOfACommand(t *testing.T) {
 		"death":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure, Dead: &debugger.Death{Reason: "no"}}, commands: 1, says: "the cluster's process died: no"},
 		"interrupted": {line: "step 2 ; step 3", report: debugger.Report{Interrupted: true}, commands: 1, says: "interrupted"},
 		"idle step":   {line: "step ; step 3", report: late, commands: 2, says: "nothing happened for a while, except heartbeats and timers"},
-		"late":        {key: "f", report: late, commands: 2, says: "this has not finished for a long time"},
+		"late":        {key: "f", report: late, commands: 2, says: "this does not finish within 0 ms"},
 		"idle run":    {key: "space", report: late, commands: 2},
 	} {
 		cluster := &scripted{first: test.report}
@@ -74,12 +74,6 @@ func TestBreakpointDropsOnlyLaterLines(t *testing.T) {
 	c.submit("advance 1s ; heal")
 	c.command("crash n1")
 	wantDone(t, g, "advance 1s", "heal")
-}
-
-func TestSeekingOutlastsIdleSteps(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	plain(t).keys("e").shows("nothing that matters has happened for")
 }
 
 // A key that is about a request waits for the whole line that starts it.

@@ -2,17 +2,12 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/voters"
-	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 )
@@ -56,7 +51,7 @@ func (m *Model) take(t debugger.Seek) {
 
 // jobOf returns the job for a seek that has a command.
 func jobOf(t debugger.Seek) job {
-	return job{Command: t.Command, More: t.More, late: t.Late}
+	return job{Command: t.Command, More: t.More, Wait: t.Wait}
 }
 
 // travel takes a seek that needs no cluster. If that succeeds, it calls then at its end.
@@ -93,43 +88,30 @@ func (m *Model) turn(dir int) {
 	m.take(m.cursor().ToWrite(dir))
 }
 
-// quietMax is the virtual time after which runToNotable gives up.
-const quietMax = sm.Time(30 * time.Second)
-
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() {
-	began, since := m.current().Run().Events(), m.scene.End.Now()
+	began := m.current().Run().Events()
 	if _, ok := facts.StalemateOf(m.scene.End); ok && voters.IsStalled(m.scene.End) && !facts.AwaitsExpiry(m.scene.End) {
 		m.showStall()
 		m.message.say("nobody can win until a fault ends. To run anyway, press space")
 		return
 	}
-	wasStalled := voters.IsStalled(m.scene.End)
-	m.queue.seeking = true
 	keep := m.keepRequest()
-	step := job{quiet: true}
+	step := jobOf(m.cursor().RunToNotable())
+	step.quiet = true
 	step.after = func(r debugger.Result) {
 		run := m.current().Run()
-		switch stop, quiet := debugger.NextStop(run, began-1, 1), m.scene.End.Now()-since; {
+		switch stop := debugger.NextStop(run, began-1, 1); {
 		case r.Hit != nil:
 		case stop >= 0:
 			m.display.pick(debugger.SubjectAt(run, stop))
 			keep()
 		case m.queue.stopped:
-		case !wasStalled && voters.IsStalled(run.View()):
-			m.showStall()
-		case quiet < quietMax:
-			m.command(grammar.Step{N: 1}, step)
-			return
 		case voters.IsStalled(run.View()):
 			m.showStall()
-			m.message.say("nobody has won an election for another " + human.Duration(quiet))
-		default:
-			m.message.say(quietText(run.View(), quiet))
 		}
-		m.queue.seeking = false
 	}
-	m.command(grammar.Step{N: 1}, step)
+	m.do(step)
 }
 
 // showStall shows why nobody leads, unless the screen stays on a request.
@@ -143,15 +125,6 @@ func (m *Model) showStall() {
 
 // toNotable goes to the next recorded event that matters, or to the previous one.
 func (m *Model) toNotable(dir int) { m.travel(m.cursor().ToNotable(dir), m.keepRequest()) }
-
-// quietText says that nothing has happened for a time, and that faults may be the reason.
-func quietText(v replay.View, quiet sm.Time) string {
-	text := "nothing that matters has happened for " + human.Duration(quiet)
-	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
-		text += ". To see the faults, press x"
-	}
-	return text
-}
 
 // goToEvent moves the cursor after the event at position i, which must be loaded, and selects its machine.
 func (m *Model) goToEvent(i int) {

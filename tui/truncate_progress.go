@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/engine/truncation"
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +42,7 @@ func (m *Model) followTruncation() {
 	if p, ok := tracker.At(v); ok {
 		hasScrolledOut := p.Loaded && v.Now()-p.EndAt > resultShown
 		shown.Progress = p
-		shown.finding = findingFor(v, p)
+		shown.finding = debugger.StuckOnWay(v, p)
 		shown.isNews = p.InProgress() || !(hasScrolledOut || tracker.ActedSince(p.End, v))
 	}
 
@@ -55,19 +55,6 @@ func (m *Model) followTruncation() {
 	case was.Removal.Operation == m.scene.Selected && m.scene.Selected != 0 && !m.scene.Machine().Known(): // the user has gone back
 		m.scene.Choose(pane.Select{Machine: m.scene.Subject})
 	}
-}
-
-// findingFor returns the worst thing that is stuck on a node that a hindered truncation waits for, or "".
-func findingFor(v replay.View, p truncation.Progress) string {
-	if !p.InProgress() || p.Hindrance == nil || p.Hindrance.Stalemate { // a stalemate has its own sentence
-		return ""
-	}
-	for _, x := range stuck.At(v) {
-		if p.Awaits(x.Node) {
-			return x.Line
-		}
-	}
-	return ""
 }
 
 // subjectIsRemoved reports whether the truncation has removed the entry of the subject.

@@ -115,7 +115,7 @@ func (m *Model) onDone(j job, r debugger.Result) {
 	if m.current().Moment().End && !m.scene.Range.Has(m.scene.View.Now()) { // the run has left it
 		m.display.setRange(pane.Range{})
 	}
-	if r.Err == nil {
+	if r.Err == nil && r.Miss == nil {
 		m.finished(grammar.Plain(j.Command), r.From)
 		if m.display.size.H < heightTall && !grammar.AboutBreakpoints(j.Command) { // else the words confirm it
 			m.message.say(m.stage().Confirm(j.Command))
@@ -151,6 +151,9 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 	case r.Interrupted:
 		m.halt()
 		m.message.say("interrupted")
+	case r.Miss != nil:
+		m.message.say(missText(m.scene.End, j.Late, *r.Miss))
+		return j.quiet
 	case r.TimedOut && isStep(j.Command): // time has passed, but raft was only waiting
 		if !j.quiet && !j.pace {
 			m.message.say("nothing happened for a while, except heartbeats and timers")

@@ -54,6 +54,7 @@ type Branch struct {
 	outline        overview.Outline
 
 	lastAction lastAction
+	misses     misses
 
 	passive   int  // how many of its first events are known to have no action
 	hasAction bool // the event after those is one

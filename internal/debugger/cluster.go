@@ -17,13 +17,16 @@ import (
 
 // cluster runs the commands of one branch in its session. It implements Process.
 type cluster struct {
-	session *engine.Session
-	record  *recording     // nil: the run is not recorded
-	using   func(*cluster) // called before each command
+	session *engine.Session // a trial can replace it, under both locks
+	record  *recording      // nil: the run is not recorded
+	using   func(*cluster)  // called before each command
 
 	mu    sync.Mutex // held while a command runs, and by end
 	dead  *Death
 	ended bool
+
+	ending    context.Context // done once end is called
+	beginsEnd context.CancelFunc
 
 	unfollow func() // see follow; guarded by mu
 
@@ -33,6 +36,7 @@ type cluster struct {
 
 func newCluster(s *engine.Session, record *recording) *cluster {
 	c := &cluster{session: s, record: record, using: func(*cluster) {}, unfollow: func() {}}
+	c.ending, c.beginsEnd = context.WithCancel(context.Background())
 	c.report(nil)
 	c.last.Stop = nil // of a command that the user has not run here
 	c.follow()
@@ -47,10 +51,7 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 	c.unfollow()
 	defer c.follow()
 	if c.ended {
-		r := c.State()
-		r.Err, r.Interrupted = fmt.Errorf("this branch cannot continue: %w", context.Canceled), ctx.Err() != nil
-		r.Refused, r.TimedOut, r.Stop = false, false, nil
-		return r
+		return c.afterEnd(ctx)
 	}
 	s := c.session
 	if grammar.Waits(cmd) {
@@ -61,6 +62,14 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 		c.record.start(ctx, s)
 	}
 	return c.report(err)
+}
+
+// afterEnd returns the report for a command that comes too late.
+func (c *cluster) afterEnd(ctx context.Context) Report {
+	r := c.State()
+	r.Err, r.Interrupted = fmt.Errorf("this branch cannot continue: %w", context.Canceled), ctx.Err() != nil
+	r.Refused, r.TimedOut, r.Stop = false, false, nil
+	return r
 }
 
 // follow keeps the timeline and the report of a cluster on the wall clock up to date between commands.
@@ -95,15 +104,23 @@ func (c *cluster) State() Report {
 }
 
 // Now implements Process.
-func (c *cluster) Now() sm.Time { return c.session.Now() }
+func (c *cluster) Now() sm.Time { return c.currentSession().Now() }
+
+// currentSession returns the session while a command may be running.
+func (c *cluster) currentSession() *engine.Session {
+	c.state.Lock()
+	defer c.state.Unlock()
+	return c.session
+}
 
 // endAfter is how long end waits for an interrupted command before it kills the cluster.
 const endAfter = 2 * time.Second
 
 // end interrupts the running command and closes the session.
 func (c *cluster) end() error {
-	c.session.Interrupt()
-	spare := awake.AfterFunc(endAfter, c.session.Kill)
+	c.beginsEnd()
+	c.currentSession().Interrupt()
+	spare := awake.AfterFunc(endAfter, func() { c.currentSession().Kill() })
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.unfollow()

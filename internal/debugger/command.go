@@ -23,6 +23,7 @@ type Request struct {
 	Picked    bool            // see save.Typed
 	By        Author
 	More      Script // what follows Command; may be nil
+	Wait             // zero unless a key asks for the command
 }
 
 // Script chooses the next command that lets time pass, from the end of the run. It returns nil when it has reached its goal. It
@@ -31,13 +32,7 @@ type Script func(replay.View) grammar.Command
 
 // run continues after a command, also after a timeout. A breakpoint or an error ends it.
 func (next Script) run(ctx context.Context, p Process, whole *window.Run, last Report) Report {
-	for next != nil && ctx.Err() == nil {
-		hasFailed := last.Err != nil && !last.TimedOut
-		atBreak := last.Stop != nil && (last.Stop.Break > 0 || len(last.Stop.Also) > 0)
-		if hasFailed || atBreak || last.Interrupted {
-			break
-		}
-
+	for next != nil && ctx.Err() == nil && !last.endsWait() {
 		c := next(whole.Newest().View().Later(last.At))
 		if c == nil {
 			break
@@ -68,6 +63,7 @@ type Result struct {
 	Report
 	From int   // the position of its first event
 	Hit  *Stop // nil unless it has succeeded, and met a breakpoint
+	Miss *Miss // nil unless the request has a Wait that has missed
 }
 
 // Command runs a standard command at the end of the current branch, whatever the moment is. Its commit fills in the result, and
@@ -84,6 +80,16 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 	commands, said, err := d.commandsFor(r)
 	p, whole, report := b.process, b.Whole(), b.report
 	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
+	if miss, ok := d.knownMiss(r); ok {
+		return func(context.Context) Commit {
+			return func(bool) (string, error) {
+				*result = Result{Report: report, From: eventsBefore, Miss: &miss}
+				b.stay(r)
+				return "", nil
+			}
+		}, nil
+	}
+
 	unreported := b.unreported
 	var first firstCommand
 	if unreported && len(commands) > 0 {
@@ -97,16 +103,27 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 		}
 
 		from, copies := whole.Newest().Events(), report.Breaks
-		for _, c := range commands {
-			from, copies = whole.Newest().Events(), report.Breaks
-			if report = p.Do(ctx, c); report.Err != nil || report.Interrupted {
-				break
+		var miss *Miss
+		if r.Late != "" && len(commands) > 0 {
+			end := r.Wait.run(ctx, p, whole, commands, r.More)
+			report, copies, miss = end.Report, end.copies, end.miss
+		} else {
+			for _, c := range commands {
+				from, copies = whole.Newest().Events(), report.Breaks
+				if report = p.Do(ctx, c); report.Err != nil || report.Interrupted {
+					break
+				}
 			}
+			report = r.More.run(ctx, p, whole, report)
 		}
-		report = r.More.run(ctx, p, whole, report)
+
 		return func(bool) (string, error) {
 			b.ran(r, report, from)
-			*result = Result{Report: report, From: from}
+			*result = Result{Report: report, From: from, Miss: miss}
+			if miss != nil && miss.Stays {
+				b.misses.all[missKeyOf(r)] = *miss
+				b.stay(r)
+			}
 			result.Err = d.withOtherVerb(r.Command, report.Err)
 			if !grammar.AboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies, r.By)

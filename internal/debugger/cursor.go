@@ -47,7 +47,7 @@ type Seek struct {
 
 	Command grammar.Command // the future is not recorded yet, so the cluster must run this, after the move
 	More    Script          // and then this; may be nil
-	Late    string          // what it means if that times out; empty: its error says so
+	Wait                    // what these wait for; may be zero
 
 	Far      Leg     // works out the seek in the background
 	Near     sm.Time // how far that has come

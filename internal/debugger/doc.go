@@ -25,6 +25,8 @@
 // moment in a new process, from a checkpoint or a standby. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
 //
+// A key that waits for something has a [Wait]. If that does not come, the run stays as it was: see wait.go.
+//
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
 // recorded events, and at the present the process stops at them. A note belongs to a moment, and so to each branch that has it.
 //

@@ -56,5 +56,6 @@ func (c Cursor) askPresent(m *replay.Machine, wish func(replay.View, replay.Mach
 
 	t.Moves = true
 	t.To = Moment{End: true}
+	t.back = &c.Moment
 	return t
 }

@@ -64,7 +64,7 @@ func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, c := range p.all {
-		if c.session.Run() == window.RunOf(run) {
+		if c.currentSession().Run() == window.RunOf(run) {
 			return c
 		}
 	}

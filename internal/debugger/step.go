@@ -39,7 +39,7 @@ func stepAtPresent(v replay.View, w replay.MachineView) Seek {
 	if !canMove(w) {
 		return Seek{Say: fmt.Sprintf("%s has finished, so it will not move again", narrate.LabelOf(v, w.Machine).What)}
 	}
-	return Seek{Command: grammar.Step{Machine: w.Ref()}, Late: "this has not changed for a long time"}
+	return Seek{Command: grammar.Step{Machine: w.Ref()}, Late: "this does not change"}
 }
 
 func canMove(w replay.MachineView) bool {
@@ -103,13 +103,13 @@ func (c Cursor) Finish() Seek {
 func finishAtPresent(v replay.View, w replay.MachineView) Seek {
 	switch {
 	case w.Open():
-		return Seek{Command: grammar.Finish{Machine: w.Ref()}, Late: "this has not finished for a long time"}
+		return Seek{Command: grammar.Finish{Machine: w.Ref()}, Late: "this does not finish"}
 	case v.Outcome(w.Machine).Fate == replay.FateUndecided:
 		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
-			Late: "this write is still undecided: neither its entry nor another one in its place is committed yet"}
+			Late: "this write is neither committed nor lost"}
 	case v.Outcome(w.Machine).Fate == replay.FateCommitted:
 		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateCommitted}}, Timeout: fateMax},
-			Late: "this write is committed, but no node has applied it yet"}
+			Late: "no node applies this write"}
 	}
 	return alreadyFinished()
 }

@@ -15,7 +15,7 @@ func (c Cursor) Step() Seek {
 
 	step := grammar.Step{N: 1}
 	finder := c.finder().Clone()
-	return Seek{Command: step, More: func(present replay.View) grammar.Command {
+	return Seek{Command: step, Late: "only heartbeats follow", limit: stepMax, More: func(present replay.View) grammar.Command {
 		if finder.IsSkipped(present) {
 			return step
 		}

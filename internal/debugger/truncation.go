@@ -4,11 +4,12 @@ import (
 	"raftscope/engine/truncation"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 )
 
-// LateTruncation is what it means if the wait for a truncation times out.
+// LateTruncation is what it means if the command truncate times out.
 const LateTruncation = "the truncation has not finished for a long time"
 
 // FinishTruncation advances to the end of a truncation, or to the next fault that interrupts it.
@@ -24,7 +25,14 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Seek {
 	}
 
 	script := in.Finish(c.End)
-	rest := Seek{Command: script(c.End), More: script, Late: LateTruncation}
+	rest := Seek{Command: script(c.End), More: script, Late: "the truncation does not finish"}
+	rest.single = true // the script gives up before the truncation's own cut ends, which would save the write
+	rest.why = func(v replay.View) string {
+		if later := troubleAt(in, v); later != troubleAt(in, c.End) { // the screen has that one
+			return later
+		}
+		return ""
+	}
 	if held := in.Progress(c.End).Held(c.End); held.Known() {
 		rest = Seek{Say: held.Name() + " is held. To continue, type: " + grammar.Release{Machine: held.Ref()}.String()}
 	}
@@ -34,6 +42,24 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Seek {
 	return c.fromEnd(rest)
 }
 
+func troubleAt(in truncation.Injection, v replay.View) string {
+	p := in.Progress(v)
+	return p.Trouble(StuckOnWay(v, p))
+}
+
+// StuckOnWay returns the worst thing that is stuck on a node that a hindered truncation waits for, or "".
+func StuckOnWay(v replay.View, p truncation.Progress) string {
+	if !p.InProgress() || p.Hindrance == nil || p.Hindrance.Stalemate { // a stalemate has its own sentence
+		return ""
+	}
+	for _, x := range stuck.At(v) {
+		if p.Awaits(x.Node) {
+			return x.Line
+		}
+	}
+	return ""
+}
+
 // fromEnd goes to the end of the run, and takes a seek of the cluster from there if that can be stepped.
 func (c Cursor) fromEnd(t Seek) Seek {
 	if !c.Live || c.Wall {
@@ -41,5 +67,6 @@ func (c Cursor) fromEnd(t Seek) Seek {
 	}
 	t.Moves = true
 	t.To = c.MomentAfter(c.Run.Events())
+	t.back = &c.Moment
 	return t
 }

@@ -128,18 +128,23 @@ func (s Stalemate) Obstacle(v replay.View, candidate, voter string) VoteReason {
 }
 
 // AwaitsExpiry reports whether a fault with for=DURATION has not run out yet.
-func AwaitsExpiry(v replay.View) bool {
+func AwaitsExpiry(v replay.View) bool { return len(Expiries(v)) > 0 }
+
+// Expiries returns the times from a moment on at which the option for= ends a fault.
+func Expiries(v replay.View) (all []sm.Time) {
 	run := v.Timeline()
-	return slices.ContainsFunc(v.Commands(), func(event uint32) bool {
+	for _, event := range v.Commands() {
 		if c := run.CommandAt(int(event)); c.Refused || c.Class.Passive() {
-			return false
+			continue
 		}
 		e := run.Event(int(event))
 		typed, _ := grammar.ParseRecorded(e.Text) // a grammar.Recorded has no duration
 		if len(typed) != 1 {
-			return false
+			continue
 		}
-		timed, ok := typed[0].(grammar.Timed)
-		return ok && e.At+sm.Time(timed.For) >= v.Now()
-	})
+		if timed, ok := typed[0].(grammar.Timed); ok && e.At+sm.Time(timed.For) >= v.Now() {
+			all = append(all, e.At+sm.Time(timed.For))
+		}
+	}
+	return all
 }

@@ -1,0 +1,236 @@
+package debugger
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/voters"
+	"raftscope/replay"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/window"
+	"raftscope/sm"
+)
+
+// A key that waits for something must not spend the user's time if that never comes. No rule can tell an idle cluster from one
+// that is about to act, so the key tries: see [engine.Trial]. A typed command has no Wait, and its time always passes.
+
+const (
+	// notableMax is how long a search for a notable event waits.
+	notableMax = 30 * time.Second
+	// stepMax is how long a step waits. That outlasts raft's longest backoff, of about 10 s.
+	stepMax = 20 * time.Second
+	// roundsMin is how many rounds of elections any wait outlasts. It only matters if raft's timeouts are long.
+	roundsMin = 4
+	// expiryMax is how far away the end of a fault with for= can be, so that a wait still outlasts it.
+	expiryMax = sm.Time(5 * time.Minute)
+)
+
+// Wait is what a key waits for. The zero value waits for nothing.
+type Wait struct {
+	Late string // what it means if that does not come, as a clause that "within 30 s" can follow
+
+	limit  time.Duration            // the command repeats for at least so long
+	single bool                     // it does not repeat, because its own timeout matters
+	found  func(replay.View) bool   // nil: it has come unless the command times out
+	why    func(replay.View) string // gives Miss.Why for the end of the wait; may be nil
+	back   *Moment                  // where the user has pressed the key; nil at the present
+}
+
+// Miss says that what a key has waited for has not come.
+type Miss struct {
+	Within time.Duration // how far the cluster has run for it
+	Stays  bool          // the run is as if the key had not been pressed. On the wall clock, it never is
+	Why    string        // what only shows after that time, as sentences; may be empty
+}
+
+// RunToNotable runs the cluster from the present to the next notable event, or until its elections begin to fail.
+func (c Cursor) RunToNotable() Seek {
+	began, wasStalled := c.End.Events(), voters.IsStalled(c.End)
+	t := Seek{Command: grammar.Step{N: 1}, Late: "nothing that matters happens", limit: notableMax}
+	if wasStalled {
+		t.Late = "nobody wins an election"
+	}
+	t.found = func(v replay.View) bool {
+		return NextStop(v.Timeline(), began-1, 1) >= 0 || !wasStalled && voters.IsStalled(v)
+	}
+	return t
+}
+
+// deadline returns when a wait that begins at a moment gives up.
+func (w Wait) deadline(from replay.View) sm.Time {
+	takesRealTime := from.Timeline().WallClock() && w.found == nil
+	if w.single || takesRealTime {
+		return from.Now()
+	}
+
+	patience := sm.Time(w.limit)
+	for _, node := range from.Roster() {
+		t := facts.TimeoutsOf(from, node)
+		patience = max(patience, roundsMin*sm.Time(t.Heartbeat+t.Election))
+	}
+
+	settled := from.Now()
+	for _, at := range facts.Expiries(from) {
+		if at <= from.Now()+expiryMax {
+			settled = max(settled, at)
+		}
+	}
+	return settled + patience
+}
+
+// runner runs the commands of a wait.
+type runner interface {
+	Do(context.Context, grammar.Command) Report
+	// end returns the run after a command that has ended at a time.
+	end(at sm.Time) (replay.View, error)
+}
+
+// forReal is the runner for a process that cannot take anything back.
+type forReal struct {
+	Process
+	run *window.Run
+}
+
+func (p forReal) end(at sm.Time) (replay.View, error) { return p.run.Newest().View().Later(at), nil }
+
+// waited is how a wait has ended.
+type waited struct {
+	Report
+	copies []breaks.State // the breakpoints in the process before it, for counting their hits
+	miss   *Miss          // may be nil
+}
+
+// after runs the commands of a request from a moment on. Those before the last one insert breakpoints, next to some copies.
+func (w Wait) after(ctx context.Context, in runner, from replay.View, copies []breaks.State, commands []grammar.Command) waited {
+	last := len(commands) - 1
+	for _, c := range commands[:last] {
+		r := in.Do(ctx, c)
+		if r.Err != nil || r.Interrupted {
+			return waited{Report: r, copies: copies}
+		}
+		copies = r.Breaks
+	}
+
+	r, miss := w.repeat(ctx, in, from, commands[last])
+	return waited{r, copies, miss}
+}
+
+// repeat runs a command from a moment on, until the wait is over.
+func (w Wait) repeat(ctx context.Context, in runner, from replay.View, cmd grammar.Command) (Report, *Miss) {
+	var deadline sm.Time // most waits end before they need it
+	for reached := from.Now(); ; {
+		r := in.Do(ctx, cmd)
+		if r.endsWait() || w.found == nil && !r.TimedOut {
+			return r, nil
+		}
+		if w.found != nil {
+			if v, err := in.end(r.At); err != nil || w.found(v) {
+				return r, nil
+			}
+		}
+
+		if deadline == 0 {
+			deadline = w.deadline(from)
+		}
+		if isStuck := r.TimedOut && r.At <= reached; isStuck || r.At >= deadline {
+			return r, w.miss(in, from.Now(), r.At)
+		}
+		reached = r.At
+	}
+}
+
+// miss describes a wait between two times.
+func (w Wait) miss(in runner, from, to sm.Time) *Miss {
+	miss := &Miss{Within: time.Duration(max(0, to-from))}
+	if miss.Within > time.Second { // the last step runs a little too far
+		miss.Within = miss.Within.Truncate(time.Second)
+	}
+	if w.why == nil {
+		return miss
+	}
+
+	if end, err := in.end(to); err == nil { // without room for that, the miss is still true
+		miss.Why = w.why(end)
+	}
+	return miss
+}
+
+// endsWait reports whether a breakpoint, the user or an error other than a timeout has ended a command.
+func (r Report) endsWait() bool {
+	hasFailed := r.Err != nil && !r.TimedOut
+	atBreak := r.Stop != nil && (r.Stop.Break > 0 || len(r.Stop.Also) > 0)
+	return hasFailed || atBreak || r.Interrupted
+}
+
+// run runs the commands of a key, and then those of its script, which may be nil. If a wait misses, only that one is taken back.
+func (w Wait) run(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command, next Script) waited {
+	if resting, ok := p.(*unstarted); ok {
+		if r, ok := resting.await(ctx); !ok {
+			return waited{Report: r, copies: r.Breaks}
+		}
+	}
+
+	began := whole.Newest().Events()
+	end := w.once(ctx, p, whole, commands)
+	copies := end.copies
+	for next != nil && end.miss == nil && !end.endsWait() && ctx.Err() == nil {
+		c := next(whole.Newest().View().Later(end.At))
+		if c == nil {
+			break
+		}
+		end = w.once(ctx, p, whole, []grammar.Command{c})
+	}
+
+	end.copies = copies
+	if end.miss != nil {
+		end.miss.Stays = whole.Newest().Events() == began && end.Err == nil
+	}
+	return end
+}
+
+// once is after at the end of a run, on trial where that is possible.
+func (w Wait) once(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command) waited {
+	state, from := p.State(), whole.Newest().View()
+	from = from.Later(max(from.Now(), state.At))
+	if c := clusterIn(p); c != nil && !from.Timeline().WallClock() {
+		return c.try(ctx, w, from, commands)
+	}
+	return w.after(ctx, forReal{p, whole}, from, state.Breaks, commands)
+}
+
+// misses has the waits that have missed at the end of a branch. The same commands give the same events, so they would miss again,
+// and a key that is held down gets its answer at once.
+type misses struct {
+	events int
+	breaks []breaks.State
+	all    map[missKey]Miss
+}
+
+type missKey struct{ command, late string }
+
+func missKeyOf(r Request) missKey { return missKey{r.Command.String(), r.Late} }
+
+// knownMiss returns how a request has missed before at the end of the current branch. It forgets the misses that no longer hold.
+func (d *Debugger) knownMiss(r Request) (miss Miss, ok bool) {
+	if r.Late == "" {
+		return Miss{}, false
+	}
+
+	m := &d.current.misses
+	events, list := d.current.Whole().Newest().Events(), d.breakpoints.States()
+	if m.events != events || !slices.EqualFunc(m.breaks, list, isCopy) {
+		*m = misses{events, list, map[missKey]Miss{}}
+	}
+	miss, ok = m.all[missKeyOf(r)]
+	return miss, ok
+}
+
+// stay ends a request whose wait has left the run as it was.
+func (b *Branch) stay(r Request) {
+	if r.back != nil && b.moment.End {
+		b.moveTo(*r.back)
+	}
+}
