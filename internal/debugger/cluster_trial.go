@@ -12,14 +12,14 @@ import (
 	"raftscope/sm"
 )
 
-// onTrial is the runner for a trial. Its reports only have what a wait needs, and the cockpit never sees them.
-type onTrial struct {
+// tentative is the runner for a trial. Its reports only have what a wait needs, and the cockpit never sees them.
+type tentative struct {
 	session *engine.Session
 	trial   *engine.Trial
 	err     error // of the last call
 }
 
-func (t *onTrial) Do(ctx context.Context, cmd grammar.Command) Report {
+func (t *tentative) Do(ctx context.Context, cmd grammar.Command) Report {
 	t.err = t.session.DoContext(ctx, cmd)
 	refused, _ := errors.AsType[*engine.CommandError](t.err)
 	return Report{
@@ -28,7 +28,7 @@ func (t *onTrial) Do(ctx context.Context, cmd grammar.Command) Report {
 	}
 }
 
-func (t *onTrial) end(sm.Time) (replay.View, error) {
+func (t *tentative) end(sm.Time) (replay.View, error) {
 	v, err := t.trial.View()
 	t.err = cmp.Or(err, t.err)
 	return v, err
@@ -44,7 +44,7 @@ func (c *cluster) try(ctx context.Context, w Wait, from replay.View, commands []
 		return waited{Report: c.afterEnd(ctx)}
 	}
 
-	t := &onTrial{session: c.session, trial: c.session.Try()}
+	t := &tentative{session: c.session, trial: c.session.Try()}
 	hide := progress.Show(ctx, "looking ahead", func() float64 {
 		return min(1, float64(t.trial.Now()-from.Now())/float64(cmp.Or(w.limit, fateMax)))
 	})
