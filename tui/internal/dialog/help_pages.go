@@ -175,7 +175,8 @@ var placeholders = helpBlock{head: "placeholders", entries: []helpEntry{
 	{"NODE", theme.Strong, "a node by its name: n1"},
 	{"OPERATION", theme.Ink, "an operation by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
 	{"CONDITION", theme.Ink, "about a moment: leader, answered, idle, commit n2 >= 5, append@n2 writing, logs equal. About an event: " +
-		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses"},
+		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses. " +
+		"break and run until also take the name of an event or an operation: election, disk n1, AppendEntries to n2"},
 	{"DURATION", theme.Soft, "a duration: 500ms, 1.5s, 100us"},
 	{"TIME", theme.Soft, "time since the start of the run: 1.318s"},
 	{"KIND", theme.Ink, "a kind of operation, see the page operations. message, disk and fsm mean several kinds"},
