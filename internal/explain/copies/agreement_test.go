@@ -59,14 +59,14 @@ var lackCases = []lackCase{
 		"needs a snapshot", "still reading the snapshot", "", "still reading the snapshot", latency.OnDisk, "hold restore",
 	},
 
-	// The second fault takes over from the first.
+	// The second fault takes over from the first. The table still says what became of the requests.
 	{
 		"disk n3 full" + lastWrite + " ; disk n3 heal ; cut n3 ; advance 2s", facts.LackCut,
 		"cut link", "n1 is cut off from n3", "n3 is not answering", "cut off from n1", latency.OnCut, "cut",
 	},
 	{
 		"drop append-rpc n1>n3" + lastWrite + " ; crash n3 ; advance 10ms", facts.LackDown,
-		"it was down", "n3 is down", "n3 is down", "", latency.OnDown, "crash n3",
+		"dropped", "n3 is down", "n3 is down", "", latency.OnDown, "crash n3",
 	},
 }
 

@@ -11,7 +11,7 @@ import (
 
 // missing says why a node has not stored the entry, and is not writing it.
 //
-// What would stop the leader's next request counts first, and then the furthest setback. If a node crashed while writing an entry
+// The furthest setback counts, unless it would hide what stops the leader's next request. If a node crashed while writing an entry
 // that is lost now, then the crash is the news, even if a cut has swallowed ten resends since.
 // Among requests that have not arrived, a held one comes first, because one key lets it go on.
 func (r *reader) missing() Cell {
@@ -19,9 +19,10 @@ func (r *reader) missing() Cell {
 	isOnlyRequest := isUnderWay && len(r.Requests) == 0 && len(r.Tries) == 1 // only its sender has given up
 	setback, hasSetback := r.furthestSetback()
 	hasGotFurther := hasSetback && setback.Detail != NotArrived
+	isFrozenSince := hasSetback && underWay.Cause != facts.LackHeld && underWay.Cause != setback.Cause // it has only stopped a retry
 
 	switch {
-	case !hasGotFurther && (underWay.Status == Held || isOnlyRequest):
+	case !hasGotFurther && (underWay.Status == Held && !isFrozenSince || isOnlyRequest):
 		return underWay
 	case hasSetback:
 		return r.unlessOutdated(setback)
@@ -145,7 +146,8 @@ func (r *reader) sender() string {
 	return ""
 }
 
-// unlessOutdated returns the cell of a setback, unless something else would stop the leader's next request.
+// unlessOutdated returns the cell of a setback, unless it would hide what stops the leader's next request. It never gives that as the
+// fate of an earlier request: one that was dropped stays dropped when its receiver crashes.
 func (r *reader) unlessOutdated(setback Cell) Cell {
 	sender := r.sender()
 	if sender == "" || setback.Status != Stopped {
@@ -153,26 +155,62 @@ func (r *reader) unlessOutdated(setback Cell) Cell {
 	}
 
 	lack := facts.LackOf(r.v, sender, r.Node)
-	tellsOfCrash := setback.Detail == CrashedWriting || setback.Cause == facts.LackDown
+	isLoss := setback.Detail == NotArrived
+	isInNodesRow := lack.Cause == facts.LackDown || lack.Cause == facts.LackFrozen
+	isLaterFault := lack.Cause.Separates() && lack.Cause != facts.LackAddress // an earlier one would be the cause of the loss
 	switch {
-	case !lack.Cause.Lasts(), lack.Cause == facts.LackDown && tellsOfCrash:
+	case !lack.Cause.Lasts(), isLoss && setback.Cause == lack.Cause:
 		return setback
-	case setback.Detail == NotArrived:
+	case isLoss && (setback.Cause == facts.NoLack || isSymptom(setback.Cause) && !isLaterFault):
 		setback.Cause = lack.Cause
+		return setback
+	case isInNodesRow, isLoss && isLaterFault:
 		return setback
 	}
 	return lacking(Blocked, lack)
 }
 
-// causeOfLosses prefers the newest loss. But the end of a sender, or of its pipeline, says less than what began the series.
+// isSymptom reports whether a cause of a loss only says how the sender noticed it.
+func isSymptom(c facts.LackCause) bool {
+	return slices.Contains([]facts.LackCause{facts.NoLack, facts.LackTimeout, facts.LackLeaderDown, facts.LackConnection}, c)
+}
+
+// causeOfLosses returns what began a series of losses, so a retry that meets another fault does not change it. If that is only a
+// symptom, the newest loss may say more.
 func (r *reader) causeOfLosses(s facts.Setback) facts.LackCause {
+	began := r.firstOfSeries(s)
+	first := facts.CauseOfLoss(r.v, began)
+	if !isSymptom(first) || began.Fault().Over() {
+		return first
+	}
+
 	last := facts.CauseOfLoss(r.v, s.Last.Op)
-	isSymptom := slices.Contains([]facts.LackCause{facts.NoLack, facts.LackTimeout, facts.LackLeaderDown, facts.LackConnection}, last)
-	isOneSeries := s.First.HasEnded(r.v) == s.Last.HasEnded(r.v)
-	if isSymptom && isOneSeries {
-		return cmp.Or(facts.CauseOfLoss(r.v, s.First.Op), last)
+	if isSymptom(last) || last.Separates() && !r.wasSeparated(began) {
+		return cmp.Or(first, last)
 	}
 	return last
+}
+
+// wasSeparated reports whether the ends of a request could not reach each other when it was lost.
+func (r *reader) wasSeparated(request replay.MachineView) bool {
+	then := facts.At(r.v, facts.TripOf(r.v, request).Request.To)
+	return facts.LinkLack(then, request.Node(), r.Node).Cause.Separates()
+}
+
+// firstOfSeries returns the oldest lost request of a setback. A new leader begins a new series.
+func (r *reader) firstOfSeries(s facts.Setback) replay.MachineView {
+	if s.First.HasEnded(r.v) == s.Last.HasEnded(r.v) {
+		return s.First.Op
+	}
+
+	first := s.Last.Op
+	for _, try := range r.Tries {
+		isOfSeries := !facts.Evidence{Op: try}.HasEnded(r.v) && !facts.HandlerOf(r.v, try).Known()
+		if isOfSeries && try.ID() < first.ID() {
+			first = try
+		}
+	}
+	return first
 }
 
 // unsent returns the cell of a node to which no request with the entry is on its way, or has failed in this term.

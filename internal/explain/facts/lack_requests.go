@@ -78,10 +78,10 @@ func CauseOfLoss(v replay.View, request replay.MachineView) LackCause {
 		return LackCut
 	case isAstray, disconnect == catalog.PeerUnknown, leg.Refusal == catalog.PeerUnknown:
 		return LackAddress
+	case leg.Fate == LegDropped: // even if its call only fails later, when the receiver goes down
+		return LackConnection
 	case leg.Fate == ReceiverDown, disconnect == catalog.PeerWentDown:
 		return LackDown
-	case leg.Fate == LegDropped:
-		return LackConnection
 	case len(request.Holds()) > 0:
 		return HolderOf(then, request)
 	case fault == catalog.FaultDelayed:
