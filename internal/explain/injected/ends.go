@@ -52,6 +52,7 @@ func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault, matches
 	if c.Verb == grammar.Hold || c.Verb == grammar.Reorder {
 		f.Held = f.held(v)
 	}
+	f.IsArmed = f.isArmed(v, listed)
 	if f.Kind == faultlist.Rule && c.Count == 0 {
 		return
 	}

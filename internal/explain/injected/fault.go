@@ -22,6 +22,7 @@ type Fault struct {
 	State faultlist.State
 
 	MayBeSpent bool // it lasts, unless matches without an event have reached its count
+	IsArmed    bool // it is a rule that waits for an operation. See isArmed
 }
 
 // Lasts reports whether the fault still acts.

@@ -16,6 +16,8 @@ type Mark struct {
 
 	To             []string // the receivers, if it is about some links
 	ToAll, FromAll bool     // it is about all links in this direction
+
+	IsArmed bool // all of its faults are, on this node
 }
 
 // Effect is what a fault does. One of Verb, Rate, Factor and Variable is set.
@@ -37,6 +39,7 @@ type Effect struct {
 func (l List) Marks(nodes []string) []Mark {
 	all := marks{nodes: nodes}
 	for i := range l {
+		all.fault = &l[i]
 		switch f := &l[i]; c := f.Command.(type) {
 		case grammar.Fault:
 			all.addOps(Effect{Verb: c.Verb, Kind: f.Ops.Kind, Answers: f.Ops.Answers, MayBeSpent: f.MayBeSpent}, f.Ops)
@@ -59,6 +62,7 @@ func (l List) Marks(nodes []string) []Mark {
 type marks struct {
 	nodes []string
 	found []Mark
+	fault *Fault // that is being added
 }
 
 // of returns the mark with an effect on a node. It adds one if there is none.
@@ -66,9 +70,12 @@ func (l *marks) of(node string, e Effect) *Mark {
 	at := slices.IndexFunc(l.found, func(f Mark) bool { return f.Node == node && f.Effect == e })
 	if at < 0 {
 		at = len(l.found)
-		l.found = append(l.found, Mark{Node: node, Effect: e})
+		l.found = append(l.found, Mark{Node: node, Effect: e, IsArmed: true})
 	}
-	return &l.found[at]
+
+	mark := &l.found[at]
+	mark.IsArmed = mark.IsArmed && l.fault.isArmedOn(node)
+	return mark
 }
 
 func (l *marks) addLink(e Effect, from, to string) {

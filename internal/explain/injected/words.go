@@ -7,7 +7,11 @@ import (
 )
 
 // DiskHeld are the Words for a hold of a node's writes to its log, or of its whole disk.
-const DiskHeld = "disk held"
+// DiskArmed are those while it holds nothing.
+const (
+	DiskHeld  = "disk held"
+	DiskArmed = "will hold disk"
+)
 
 // Words returns a fault in a few words, to stand next to its node: "slow network", "drops heartbeat to n2". name returns
 // what to call another node.
@@ -24,6 +28,10 @@ func (f Mark) Words(name func(node string) string) string {
 		return f.Rate.String() + f.links(name)
 	}
 	what := f.noun() + f.links(name)
+	if f.IsArmed {
+		return armedWords(f.Verb, what)
+	}
+
 	switch f.Verb {
 	case grammar.Hold:
 		return what + " held"

@@ -29,7 +29,11 @@ func (l *Logs) readFaults(short func(node string) string) {
 	}
 	for _, mark := range active.Marks(l.View.Roster()) {
 		n := l.Find(mark.Node)
-		if words := mark.Words(short); n != nil && !slices.Contains(n.Faults, words) {
+		words := mark.Words(short)
+		if words == injected.DiskArmed && facts.InLesson(l.View) { // a slide has no room for that next to its table
+			words = "will hang"
+		}
+		if n != nil && !slices.Contains(n.Faults, words) {
 			n.Faults = append(n.Faults, words)
 		}
 	}
