@@ -239,7 +239,7 @@ func holdKey(m *Model) intent {
 		s = &pane.Scene{View: t.At(narrate.EndOfStep(t, last))} // a branch can only begin after the step
 	}
 
-	target := holdTarget(s, s.View.Of(selected.Machine))
+	target := dialog.HoldTarget(s, s.View.Of(selected.Machine))
 	if !target.Known() {
 		return m.declines("there is nothing to hold on the selected row. Select a message, disk write or truncation in flight")
 	}
@@ -254,14 +254,6 @@ func holdKey(m *Model) intent {
 			m.line(verb + " " + target.Name())
 		}
 	}}
-}
-
-// holdTarget returns what H holds or releases if a machine is selected, or the zero view.
-func holdTarget(s *pane.Scene, selected replay.MachineView) replay.MachineView {
-	if target := dialog.FaultTarget(s, selected); target.Known() || !selected.IsHeld() {
-		return target
-	}
-	return selected
 }
 
 func earlierKey(m *Model) intent {

@@ -97,6 +97,9 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 	}
 	if _, canFire := f.End.(grammar.Clear); canFire {
 		label, _ = injected.List{f}.Label(b.View.Roster())
+		if f.IsArmed {
+			label = f.ArmedLabel(b.View.Roster())
+		}
 		label = grid.Clean(b.alias.In(human.Clip(label, ruleMax)))
 		if f.MayBeSpent {
 			label += injected.SpentDoubt

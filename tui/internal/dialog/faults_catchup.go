@@ -62,7 +62,7 @@ func (b *builder) reachedVoters(leader string, voters []string, except string) i
 // needSnapshotKey is the key of needSnapshot.
 const needSnapshotKey = "Z"
 
-// needSnapshot offers to leave a follower so far behind that it needs a snapshot. For the leader, it picks a follower.
+// needSnapshot offers to leave a follower so far behind that it needs a snapshot.
 func (b *builder) needSnapshot(g group) Item {
 	it := Item{Key: needSnapshotKey, Label: "make it need a snapshot"}
 	if !g.isOne() {
@@ -71,10 +71,6 @@ func (b *builder) needSnapshot(g group) Item {
 
 	name := g.first()
 	leader, _ := b.leader()
-	if i := slices.IndexFunc(b.Roster(), func(n string) bool { return b.whyNoSnapshot(n) == "" }); name == leader && i >= 0 {
-		name = b.Roster()[i]
-		it.Label = "make " + b.name(name) + " need a snapshot"
-	}
 	if it.Refused = b.whyNoSnapshot(name); it.Refused != "" {
 		return it
 	}
@@ -89,7 +85,7 @@ func (b *builder) whyNoSnapshot(name string) string {
 	case leader == "":
 		return "Nobody leads, and only a leader sends snapshots."
 	case name == leader:
-		return n + " leads, and has no follower that it can do without."
+		return n + " leads. Press tab to choose a follower."
 	case members.Of(name) == replay.Outside:
 		return n + " is not a member."
 	case b.IsCut(leader, name) || b.IsCut(name, leader):

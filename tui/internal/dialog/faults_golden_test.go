@@ -31,9 +31,9 @@ func TestGolden(t *testing.T) {
 		{"all", "cluster seed=7", writing + " ; disk n1 nosync ; disk n2 nosync ; write leader set x 2 wait", onNode("n2"), "* g down"},
 		{"membership", "cluster seed=7", writing, onNode("n2"), "m down"},
 		{"more", "cluster seed=7", writing, onNode("n2"), "M down"},
-		{"entry", "cluster seed=7", writing, onNewest(catalog.Entry), ""},
-		{"write", "cluster seed=7", writing, onNewest(catalog.Exec), ""},
-		{"write-every", "cluster seed=7", writing, onNewest(catalog.Exec), "tab tab down"},
+		{"arrived", "cluster seed=7", writing + " ; run until count append-rpc n1 delivered = 2", onNewest(catalog.AppendRPC), ""},
+		{"write", "cluster seed=7", writing, onNewest(catalog.Append), ""},
+		{"write-every", "cluster seed=7", writing, onNewest(catalog.Append), "tab tab down"},
 		{"request", "cluster seed=7", writing + " ; run until kind:append-rpc state:sent", onNewest(catalog.AppendRPC), "down"},
 		{"answer", "cluster seed=7", writing + " ; run until kind:append-rpc state:answered", onNewest(catalog.AppendRPC), "T"},
 	} {

@@ -1,10 +1,10 @@
 package dialog
 
 import (
-	"cmp"
+	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
@@ -12,28 +12,16 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// operation returns the faults of an operation in flight, of the next one like it, and of all
-// like it. selected is the machine under the cursor: the operation itself, or one that waits for
-// it.
-func (b *builder) operation(m, selected replay.MachineView) []Page {
-	title, about := b.called(m)
-	if catalog.IsCall(selected.Kind().Model()) {
-		call := grid.Clean(human.Clip(selected.Label(), 40))
-		about = call + " is waiting for it"
-		if facts.Is(m, catalog.Truncate) && m.Machine == removalInFlight(b.View, selected).Machine {
-			about = "it removes " + call
-		}
+// operation returns the faults of an operation, of the next one like it, and of all like it.
+func (b *builder) operation(m replay.MachineView) []Page {
+	own := b.nodeOf(m)
+	node := b.nodeColumn(m, own)
+	if own != m.Node() {
+		node.Items = append(node.Items, b.allFaults("", m.Node(), b.nodeMenu(m.Node(), 0)))
 	}
-	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
-		about = "the message has arrived, and is waiting for this"
-	}
-
-	own := cmp.Or(selected.Node(), m.Node())
-	node := b.nodeColumn(selected, own)
-	node.Items = append(node.Items, b.otherNodes(m, own)...)
 	page := func(scope string, items []Item) Page {
 		return b.withActive(Page{
-			Title: "faults on " + title, About: about, Scope: scope, First: "H",
+			Title: "faults on " + b.called(m), About: grid.Clean(m.Name()), Scope: scope, First: "H",
 			Columns: []Column{{Items: items}, node},
 		})
 	}
@@ -42,6 +30,14 @@ func (b *builder) operation(m, selected replay.MachineView) []Page {
 		pages = append(pages, page("the next one", b.onFuture(ops, 1)), page("every one "+scope, b.onFuture(ops, 0)))
 	}
 	return pages
+}
+
+// nodeOf returns the node that the letters of an operation's menu hit. That of a message is its receiver, if the cluster has it.
+func (b *builder) nodeOf(m replay.MachineView) string {
+	if _, to, _ := m.Ends(); facts.IsMessage(m) && slices.Contains(b.Roster(), to) {
+		return to
+	}
+	return m.Node()
 }
 
 // nodeColumn returns the common faults of the selected row's node, and the way to the others. They are those of the node's own menu, so
@@ -62,36 +58,25 @@ func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column
 	return c
 }
 
-// otherNodes returns the way to the faults of each node in an operation's title, except the one that has the letters.
-func (b *builder) otherNodes(m replay.MachineView, own string) (items []Item) {
-	from, to, _ := m.Ends()
-	for _, node := range b.Roster() {
-		isInTitle := node == m.Node() || node == from || node == to
-		if isInTitle && node != own {
-			items = append(items, b.allFaults("", node, b.nodeMenu(node, 0)))
-		}
-	}
-	return items
-}
-
 // allFaults returns the choice that opens the menu of a node.
 func (b *builder) allFaults(key, node string, menu *Menu) Item {
 	return Item{Key: key, Label: "all faults on " + b.name(node) + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: menu}
 }
 
-// called returns what an operation is called, and its name with what it is about.
-func (b *builder) called(m replay.MachineView) (title, about string) {
-	about = grid.Clean(m.Name())
-	from, to := b.ends(m)
-	switch operationOf(b.View, m) {
-	case diskOperation:
-		return from + "'s disk " + diskwork.Of(m.Kind().Model()).Noun, about
-	case apply:
-		return from + "'s FSM, applying", about
-	case answer:
-		return to + "'s response to " + from, about
+// called returns what an operation is called. That names the result of nodeOf, and no other node.
+func (b *builder) called(m replay.MachineView) string {
+	node, kind := b.name(b.nodeOf(m)), m.Kind().Model()
+	switch op := sortOfRow(b.View, m); {
+	case op == diskOperation:
+		return node + "'s disk " + diskwork.Of(kind).Noun
+	case op == apply:
+		return node + "'s FSM, applying"
+	case b.nodeOf(m) == m.Node():
+		return node + "'s request"
+	case op == answer:
+		return node + "'s response"
 	}
-	return from + "'s request to " + to, about
+	return injected.NounOf(grammar.Ops{Kind: kind.Name()}) + " to " + node
 }
 
 // ends returns the sender and the receiver of a message, or the node of another operation.
@@ -107,7 +92,7 @@ func (b *builder) ends(m replay.MachineView) (from, to string) {
 func (b *builder) like(m replay.MachineView) (ops grammar.Ops, where string, ok bool) {
 	ops = grammar.Ops{Kind: m.Kind().Name(), Node: m.Node()}
 	where = "on " + b.name(m.Node())
-	switch op := operationOf(b.View, m); op {
+	switch op := sortOfRow(b.View, m); op {
 	case apply:
 		ops.Kind = grammar.FSM
 	case request, requestCopy, answer:
@@ -133,7 +118,14 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 	from, to := b.ends(m)
 	all := faultsOn(kind, "It", from, to, func(f grammar.Fault) grammar.Fault { f.Machine = m.Ref(); return f })
 	for i := range all {
-		switch it := &all[i]; it.Key {
+		it := &all[i]
+		if op == noOperation && !(it.Key == "H" && m.IsHeld()) {
+			*it = refuse(*it, true, b.whyOver(m))
+			it.Command = "" // the cluster would refuse it, so it is nothing to edit
+			continue
+		}
+
+		switch it.Key {
 		case "D", "b":
 			if !m.Open() {
 				it.Effect = "It never arrives. " + from + " has already given up waiting for a response."
@@ -157,6 +149,24 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 		}
 	}
 	return b.forApp(all)
+}
+
+// whyOver says why no fault can hit a message or a disk operation now.
+func (b *builder) whyOver(m replay.MachineView) string {
+	why := "It has ended."
+	if facts.IsMessage(m) {
+		switch trip := facts.TripOf(b.View, m); {
+		case trip.IsLost():
+			why = "It is lost."
+		case m.Open() && trip.Request.Fate == facts.LegArrived:
+			why = "It has arrived, and there is no response yet."
+		}
+	}
+
+	if _, _, hasRules := b.like(m); hasRules {
+		return why + " Press tab for the next one."
+	}
+	return why
 }
 
 // onFuture returns the faults of future operations: of the next one, or of all if count is 0.

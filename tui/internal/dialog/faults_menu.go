@@ -13,19 +13,21 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// FaultMenu returns the menu for what the cursor is on: a node, an operation in flight, an entry,
-// or a client's call. For a call, it is about what the call is waiting for.
+// FaultMenu returns the menu for the selected row. A message and a disk operation have their own, also once they have ended, and so
+// has an entry while the FSM applies it. Any other row has the menu of its node. What a row waits for does not count, because that
+// changes with each step, and letters act at once.
 func FaultMenu(s *pane.Scene) *Menu {
 	b := &builder{View: s.View, alias: s.Alias}
-	name, entry := s.Node, uint64(0)
-	if m := s.Machine(); name == "" && m.Known() {
-		if o := FaultTarget(s, m); o.Known() {
-			return NewMenu(b.operation(o, m)...)
-		}
-		name = m.Node()
-		_, entry, _ = m.Position()
+	m := s.Machine()
+	switch {
+	case s.Node != "" || !m.Known():
+		return b.nodeMenu(b.orLeader(s.Node), 0)
+	case sortOfRow(b.View, m) != noOperation:
+		return NewMenu(b.operation(m)...)
 	}
-	return b.nodeMenu(b.orLeader(name), entry)
+
+	_, entry, _ := m.Position()
+	return b.nodeMenu(b.orLeader(m.Node()), entry)
 }
 
 // orLeader returns a name unless it is empty. Then it returns the leader, or else the first node.

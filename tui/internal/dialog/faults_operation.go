@@ -3,6 +3,7 @@ package dialog
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -46,6 +47,19 @@ func operationOf(v replay.View, m replay.MachineView) operation {
 		return request
 	case state == catalog.Answered:
 		return answer
+	}
+	return noOperation
+}
+
+// sortOfRow is operationOf, but a message and a disk operation keep their sort when nothing is pending.
+func sortOfRow(v replay.View, m replay.MachineView) operation {
+	switch op := operationOf(v, m); {
+	case op != noOperation:
+		return op
+	case facts.IsMessage(m):
+		return request
+	case facts.IsDisk(m):
+		return diskOperation
 	}
 	return noOperation
 }

@@ -63,8 +63,8 @@ func everything(v replay.View) (all []Item) {
 		}
 	}
 	for _, p := range v.Pending() {
-		if m := FaultTarget(&pane.Scene{View: v}, v.Of(p.Machine)); m.Known() {
-			add(b.operation(m, m)...)
+		if m := standsFor(&pane.Scene{View: v}, v.Of(p.Machine)); m.Known() {
+			add(b.operation(m)...)
 		}
 	}
 	for _, n := range v.Roster() {

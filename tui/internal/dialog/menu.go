@@ -64,7 +64,7 @@ type Menu struct {
 
 // menuKeys are the keys of Menu, besides pane.Motion. Its items have their own.
 var menuKeys = keyMap("menu", nil,
-	bind("choose", "choose", "letter"),
+	bind("choose", "do it", "letter"),
 	bind("do", "do the marked one", "enter"),
 	bind("close", "close", "esc", "q", "ctrl+c"),
 	bind("edit", "edit the command", ":"),
@@ -238,13 +238,13 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 
 // digitKeys are onePageKeys for a menu whose choices are all digits.
 var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
-	bind("choose", "choose", "digit"),
+	bind("choose", "do it", "digit"),
 }, onePageKeys.Bindings[1:])}
 
 // countKeys are onePageKeys for the menu of truncations.
 var countKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
 	bind("do", "do it", "enter"),
-	bind("choose", "how many new entries", "1-9"),
+	bind("choose", "lose that many new entries", "1-9"),
 }, onePageKeys.Bindings[2:])}
 
 // refusedKeys are countKeys for a truncation that is not possible.

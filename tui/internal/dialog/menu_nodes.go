@@ -32,8 +32,8 @@ var boxKeys = keyMap(menuKeys.Name, nil,
 // boxMenuKeys are the keys of a menu with nodeBoxes. Those that a narrow screen needs most come first.
 var boxMenuKeys = keyMap(menuKeys.Name, boxKeys.Bindings,
 	bind("close", "close", "esc"),
-	bind("choose", "choose", "letter"),
-	bind("do", "do it", "enter"),
+	bind("choose", "do it", "letter"),
+	bind("do", "do the marked one", "enter"),
 	bind("edit", "edit the command", ":"),
 )
 

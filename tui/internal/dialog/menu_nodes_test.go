@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -57,7 +58,7 @@ func TestOperationLeadsToTheNodes(t *testing.T) {
 	v := s.Timeline().View()
 
 	for keys, want := range map[string]string{"N * c": "crash all", "N * esc c": "crash n1", "N * esc N c": "crash n1"} {
-		menu := FaultMenu(&pane.Scene{View: v, Selected: v.Exec(1).ID()})
+		menu := FaultMenu(&pane.Scene{View: v, Selected: v.Newest(catalog.Append, "n1").ID()})
 		if got, _ := press(t, menu, strings.Fields(keys)...).Action.(pane.Command); got.Line != want {
 			t.Errorf("%s runs %q, want %q", keys, got.Line, want)
 		}

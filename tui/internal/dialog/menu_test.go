@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -121,6 +122,9 @@ func TestCrashHitsTheNodeOfTheRow(t *testing.T) {
 		if node == "" {
 			node = s.Machine().Node()
 		}
+		if m := s.Machine(); facts.IsMessage(m) {
+			_, node, _ = m.Ends()
+		}
 		want := Result{Close: true, Action: pane.Command{Line: "crash " + node, Picked: true}}
 		if got := FaultMenu(s).Key("c", "c"); s.View.Node(node).Up && got != want {
 			t.Fatalf("c on machine %d of %s: %+v", s.Selected, node, got)
@@ -139,7 +143,7 @@ func TestWriteStandsForItsTruncation(t *testing.T) {
 		row  replay.MachineView
 		node string
 	}{{v.Exec(1), "n2"}, {v.Newest(catalog.Apply, "n1"), "n2"}, {v.Entry("n1", term, index), "n1"}, {v.Entry("n2", term, index), "n2"}} {
-		if got := FaultTarget(&pane.Scene{View: v}, c.row); !got.Known() || got.Machine != v.Newest(catalog.Truncate, c.node).Machine {
+		if got := HoldTarget(&pane.Scene{View: v}, c.row); !got.Known() || got.Machine != v.Newest(catalog.Truncate, c.node).Machine {
 			t.Errorf("%s does not stand for the truncation on %s", c.row.Name(), c.node)
 		}
 	}

@@ -1,25 +1,59 @@
 package dialog
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
 
-// FaultTarget returns the operation in flight that a machine stands for: the machine itself, a truncation of its entry, or the first one
+// HoldTarget returns what H holds or releases on the row of a machine, or the zero view.
+func HoldTarget(s *pane.Scene, m replay.MachineView) replay.MachineView {
+	if m.IsHeld() {
+		return m
+	}
+
+	target := standsFor(s, m)
+	if target.Known() && target.IsHeld() {
+		return target
+	}
+	return cmp.Or(heldFrom(s.View, m), target)
+}
+
+// heldFrom returns an operation that a row stood for when the user held it, and that is still held. Otherwise it returns the zero view.
+//
+// Say that a write waits for n1's disk, and the user holds that from the write's row. The write then commits with n3, and waits for
+// nothing. Its row must still release n1's disk.
+func heldFrom(v replay.View, row replay.MachineView) replay.MachineView {
+	for _, fault := range slices.Backward(v.Injected().Singles()) {
+		op := v.Machine(fault.Op)
+		if !op.Known() || !op.IsHeld() || fault.Command.(grammar.Fault).Verb != grammar.Hold {
+			continue
+		}
+
+		then := v.Timeline().At(fault.Event + 1)
+		if standsFor(&pane.Scene{View: then}, then.Of(row.Machine)).Machine == op.Machine {
+			return op
+		}
+	}
+	return replay.MachineView{}
+}
+
+// standsFor returns the operation in flight that a machine stands for: the machine itself, a truncation of its entry, or the first one
 // that it is waiting for. It is the zero view if there is none.
-func FaultTarget(s *pane.Scene, m replay.MachineView) replay.MachineView {
+func standsFor(s *pane.Scene, m replay.MachineView) replay.MachineView {
 	v := s.View
-	if operationOf(v, m) != noOperation {
+	if !m.Known() || operationOf(v, m) != noOperation {
 		return m
 	}
 
 	awaited := awaitedBy(s, m)
-	if awaited.Known() && awaited.IsHeld() { // the key that has held it must release it
+	if awaited.Known() && awaited.IsHeld() {
 		return awaited
 	}
 	if removal := removalInFlight(v, m); removal.Known() {
