@@ -31,7 +31,7 @@ var displaced = map[string][]string{
 
 // mouseActions explains the mouse. It is not among the keyMaps, because no key has these names.
 var mouseActions = keys.Map{Name: "mouse", Bindings: []keys.Binding{
-	{Keys: []string{"click"}, Help: "select a row, a view or a key. Click or drag the timeline"},
+	{Keys: []string{"click"}, Help: "select a row, a view, a key or a moment. A row's ├ folds it"},
 	{Keys: []string{"double click"}, Help: "open a row"},
 	{Keys: []string{"right click"}, Help: "show the faults for a row"},
 	{Keys: []string{"wheel"}, Help: "scroll. On the timeline, go back or forward one step"},

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/sm/catalog"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/logs"
 )
 
@@ -94,8 +93,6 @@ func (d *display) cursorKeys(st *status) []hint {
 	switch {
 	case isInTree && d.panes.tree.IsOnFold():
 		all = []hint{{"enter", "unfold"}}
-	case isInTree && selected.Known() && d.panes.tree.IsOnRemoval():
-		all = []hint{{"enter", "how " + s.NodeName(selected.Node(), pane.NameMax) + " replaced it"}, {"enter", "see how"}, openHint}
 	case isOnNode && d.page() != pageVoters:
 		all = append(st.momentKeys(), hintFor("d")) // a node stays selected for long
 	case isInList, isInLogs, isInTree && s.Selected != s.Subject && !d.panes.tree.IsOnOwnEntry(s):

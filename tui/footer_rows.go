@@ -207,11 +207,14 @@ type rowRoom struct {
 	last int // the least width of the last place
 }
 
+// wideLast is the least width of the last place on a wide screen, where its longest hints fit.
+const wideLast = 24
+
 // roomFor returns the room for keys that end before a column.
 func roomFor(width, end int) rowRoom {
 	switch {
 	case width >= 160:
-		return rowRoom{end: end, gap: 3, last: len("enter how n2 replaced it")}
+		return rowRoom{end: end, gap: 3, last: wideLast}
 	case width >= 120:
 		return rowRoom{end: end, gap: 2, last: len("backspace live")}
 	}

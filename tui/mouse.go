@@ -106,8 +106,9 @@ func (m *Model) clickPane(at tea.Mouse, r region) {
 		m.display.enter(r)
 	}
 
+	_, hasMovedClock := action.(pane.GoToTime)
 	switch {
-	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap:
+	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap && !hasMovedClock:
 		m.press(runKey("x"))
 	case at.Button == tea.MouseLeft && canOpen:
 		m.clicked.second = func() { m.openClicked(hit, action) }

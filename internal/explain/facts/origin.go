@@ -14,7 +14,7 @@ const originMax = replay.DepthMax
 // Origin returns the chain of causes that ends with a machine. It begins with a client's request if one has led to it.
 //
 // A batch has many requests. The chain leads to preferred if that is one of them, and else to the first.
-// A snapshot only leads to preferred. So does a request that has removed its entry, in one step.
+// A snapshot only leads to preferred. So does a removal of its entry, or the request for that, in one step.
 func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*replay.Machine) {
 	var about catalog.Range // the entries that the chain follows through a batch
 	for m.Known() && len(chain) < originMax && !slices.Contains(chain, m.Machine) {
@@ -27,7 +27,7 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 			about = catalog.Range{First: index, Last: index}
 		}
 		isAboutNewEntry := about != catalog.Range{} // that belongs to the rival, whatever it has replaced
-		if Is(m, catalog.AppendFollower) && !isAboutNewEntry && hasRemoved(v, m, preferred) {
+		if !isAboutNewEntry && removes(v, removalOf(v, m), preferred) {
 			m = v.Machine(preferred)
 		} else {
 			m = mainCause(v, m, about, preferred)
@@ -38,18 +38,50 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 	return chain
 }
 
-// hasRemoved reports whether a follower's request has removed the entry of a write.
-func hasRemoved(v replay.View, request replay.MachineView, write sm.ID) bool {
-	removal := Truncation(v, request)
+// removalOf returns the disk operation with which a machine may remove entries, or the zero view. A follower's request stands for its
+// truncation, so that the chain has both.
+func removalOf(v replay.View, m replay.MachineView) replay.MachineView {
+	switch {
+	case Is(m, catalog.AppendFollower):
+		return Truncation(v, m)
+	case (Is(m, catalog.Truncate) || Is(m, catalog.Compact)) && !Is(CauseAs(v, m, catalog.TruncatesBy), catalog.AppendFollower):
+		return m
+	}
+	return replay.MachineView{}
+}
+
+// removes reports whether a removal is about the entry of any attempt of a write. It may still be in flight, or have failed.
+func removes(v replay.View, removal replay.MachineView, write sm.ID) bool {
 	if !removal.Known() {
 		return false
 	}
 	stake, ok := StakeOf(v, v.Machine(write))
-	if !ok || stake.Entry == nil {
+	if !ok {
 		return false
 	}
+	if removesEntry(v, removal, stake.Entry) {
+		return true
+	}
+	return stake.Call.Known() && slices.ContainsFunc(CallOf(v, stake.Call.Machine).Attempts, func(attempt replay.MachineView) bool {
+		return removesEntry(v, removal, v.Outcome(attempt.Machine).Entry)
+	})
+}
 
-	return v.CopyOn(request.Node(), stake.Entry).RemovedBy().Machine == removal.Machine
+// removesEntry is removes for an entry, which may be nil.
+func removesEntry(v replay.View, removal replay.MachineView, entry *replay.Machine) bool {
+	if entry == nil {
+		return false
+	}
+	if v.CopyOn(removal.Node(), entry).RemovedBy().Machine == removal.Machine {
+		return true
+	}
+
+	first, last, ok := removal.Range()
+	if !ok || !Is(removal, catalog.Truncate) || !(catalog.Range{First: first, Last: last}).Has(IndexOf(entry)) {
+		return false
+	}
+	stored := Before(v, removal).CopyOn(removal.Node(), entry)
+	return stored.Known() && !stored.Removed()
 }
 
 // mainCause returns the cause through which an Origin continues, or the zero view.

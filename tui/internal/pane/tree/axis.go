@@ -142,3 +142,16 @@ func (a *axis) column(at sm.Time) int {
 	}
 	return int(float64(at-a.from) / float64(a.to-a.from) * float64(a.w))
 }
+
+// timeAt returns the first time in a column, or the end of the axis if there is none.
+func (a *axis) timeAt(column int) sm.Time {
+	from, to := a.from, a.to
+	for from < to {
+		if middle := from + (to-from)/2; a.column(middle) < column {
+			from = middle + 1
+		} else {
+			to = middle
+		}
+	}
+	return from
+}

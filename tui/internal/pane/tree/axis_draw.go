@@ -95,10 +95,21 @@ func (a *axis) shade(c grid.Canvas, x, y int) {
 	}
 }
 
-// took returns a duration for the last column. A disk write next to a wait of many seconds must not look like no time at all.
+// hasOneUnit reports whether the last column has its unit in the heading. Next to many seconds, no unit also suits a disk write.
+func (a *axis) hasOneUnit() bool { return a.one < 1e9 }
+
+// tookHeading returns the heading of the last column.
+func (a *axis) tookHeading() string {
+	if a.hasOneUnit() {
+		return a.unit.Name
+	}
+	return "took"
+}
+
+// took returns a duration for the last column. It has a unit if that of the heading would hide it.
 func (a *axis) took(d sm.Time) string {
-	if least := a.one / 100; 0 < d && d < least {
-		return "<" + a.unit.Text(least)
+	if isHidden := d < a.one/100; d > 0 && (isHidden || !a.hasOneUnit()) {
+		return human.Duration(d)
 	}
 	return a.unit.Text(d)
 }

@@ -303,6 +303,8 @@ func (c *caption) move() string {
 // span is the columns from one up to another.
 type span struct{ from, to int }
 
+func (s span) has(x int) bool { return s.from <= x && x < s.to }
+
 // draw draws a caption on a canvas of one row, and returns where its fold sign is.
 func (c *caption) draw(in grid.Canvas) (fold span) {
 	end, _ := in.Size()

@@ -95,7 +95,7 @@ func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
 	c.Text(cols.label+cols.labelW-stateWidth, y, theme.Soft, "state")
 	t.axis.draw(c.Rows(y, 1), cols.bar)
 	t.axis.shade(c, cols.bar, y)
-	c.Right(cols.took, y, theme.Soft, t.axis.unit.Name)
+	c.Right(cols.took, y, theme.Soft, t.axis.tookHeading())
 	if t.showsNode() {
 		t.drawLane(c, cols, &t.axis, y+1)
 	}
@@ -309,7 +309,7 @@ func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) 
 	if t.axis.has(f.From) {
 		b.c.Rune(t.axis.column(f.From), 0, theme.Spike, theme.Fault)
 	}
-	if text := t.axis.took(end - f.From); end > f.From && len(text) < tookWidth {
+	if text := t.axis.took(end - f.From); end > f.From && grid.Fits(text, tookWidth) {
 		c.Right(cols.took, y, theme.Ink, text)
 	}
 }

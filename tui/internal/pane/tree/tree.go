@@ -11,12 +11,9 @@
 package tree
 
 import (
-	"cmp"
-
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -166,24 +163,19 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	}
 	at := t.list.At
 	if t.IsOnFold() && (v == pane.Open || v == pane.Unfold) {
-		t.disk.unfolded = append(t.disk.unfolded, t.foldAt(at))
-		t.grow(s, t.size.H)
+		t.unfoldList(s, at)
 		return t.selected()
 	}
 	r, isRow := &t.rows[t.rowAt(at)], t.isRow(at)
 	switch v {
 	case pane.Open:
-		return pane.Subject{Machine: t.opens(at).ID()}
+		return pane.Subject{Machine: t.machineAt(at).ID()}
 	case pane.Unfold:
-		if l := t.lineAt(at); l != nil && len(l.alike) > 0 {
-			t.apart = true
+		if t.canUnfold(at) {
+			t.unfold(s, at)
 			return nil
 		}
 		if !isRow {
-			return nil
-		}
-		if hidden(r) > 0 {
-			t.unfold(r)
 			return nil
 		}
 		if r.Shown > 0 {
@@ -213,25 +205,10 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	return t.selected()
 }
 
-func (t *Tree) unfold(r *row) { t.folds[r.Machine] = r.Shown + childrenAdd }
-
-// opens returns what enter opens in a line. For the removal of the root's entry, that is the request that has replaced the entry.
-func (t *Tree) opens(line int) *replay.Machine {
-	if r := &t.rows[t.rowAt(line)]; t.isRow(line) && t.isRemoval(r) {
-		return cmp.Or(facts.CauseAs(t.v, r.MachineView, catalog.TruncatesBy).Machine, r.Machine)
-	}
-	return t.machineAt(line)
-}
-
 // IsOnOwnEntry reports whether the cursor is on a copy of the entry that is open. It has no other tree.
 func (t *Tree) IsOnOwnEntry(s *pane.Scene) bool {
 	root := facts.RootOf(s.View, s.Machine())
 	return root.Known() && root.ID() == s.Subject
-}
-
-// IsOnRemoval reports whether the cursor is on a truncation that hangs below its entry.
-func (t *Tree) IsOnRemoval() bool {
-	return t.isRow(t.list.At) && t.isRemoval(&t.rows[t.rowAt(t.list.At)])
 }
 
 // cause makes the cause of the root the subject.
@@ -245,29 +222,6 @@ func (t *Tree) cause(s *pane.Scene) pane.Action {
 		}
 	}
 	return nil
-}
-
-// Click implements pane.Pane. A click on the sign of folded rows also unfolds them.
-func (t *Tree) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
-	t.Touch()
-	if s.Subject == 0 {
-		return t.roots.click(x, y, s)
-	}
-	t.sync(s)
-	at := t.list.Top + y - t.head(t.size.H)
-	if at < t.list.Top || at >= min(t.lines(), t.list.Top+t.window()) {
-		return nil, false
-	}
-	if isStep := t.treeLines() <= at && at < t.tableStart(); isStep && t.isHeading(at) {
-		at = t.lineOf(0)
-	}
-	t.list.At = at
-
-	isOnSign := at < len(t.foldSigns) && t.foldSigns[at].from <= x && x < t.foldSigns[at].to
-	if isOnSign && t.isRow(at) {
-		t.unfold(&t.rows[t.rowAt(at)])
-	}
-	return t.selected(), true
 }
 
 // Wheel implements pane.Pane.
