@@ -67,6 +67,9 @@ func (p *View) Enter(s *pane.Scene) pane.Action {
 	}
 
 	p.ballot.asked = false
+	if lost := p.chosenLost(s); lost != nil {
+		return p.pickLost(lost)
+	}
 	_, p.moved = p.chosen(s)
 	return p.pick(p.at(s))
 }
@@ -79,6 +82,9 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		at = p.at(s)
 	}
 	if a, ok := p.doInBallot(v, s, at); ok {
+		return a
+	}
+	if a, ok := p.doOnLost(v, s, at); ok {
 		return a
 	}
 
@@ -138,6 +144,12 @@ func (p *View) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 		return p.pickRow(s, lay.ballot.first+row), true
 	}
 
+	for _, spot := range p.lostSpots {
+		if entry := s.View.Machine(spot.entry); spot.Contains(x, y) && entry.Known() {
+			return p.pickLost(entry.Machine), true
+		}
+	}
+
 	at := p.at(s)
 	if i := lay.first + (x-lay.cells)/max(1, lay.cellW); x >= lay.cells && i < min(lay.more, len(p.logs.Nodes)) {
 		at.node = p.logs.Nodes[i].Name
@@ -162,6 +174,9 @@ func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
 func (p *View) Copy(s *pane.Scene) string {
 	if row := p.ballot.row(); row >= 0 {
 		return grid.Clean(p.ballot.outlook.Explain(p.ballot.rows[row]))
+	}
+	if lost := p.chosenLost(s); lost != nil {
+		return pane.EntryText(s.View.Of(lost))
 	}
 	if e := s.View.Machine(p.logs.Select(p.Cell(s)).Machine); e.Known() {
 		return pane.EntryText(e)

@@ -3,6 +3,7 @@ package logs
 import (
 	"strconv"
 
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -61,22 +62,25 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 	showsKeepers := p.showsKeepers(s)
 	for index := lay.from; index <= lay.to; index++ {
 		y, style := lay.y(index), theme.Soft
-		if focused && index == at.index {
+		var lost *replay.Machine // that the cursor is on
+		isPicked := focused && index == at.index
+		if isPicked {
+			lost = p.chosenLost(s)
 			style = theme.Strong
 			c.Rune(0, y, style, theme.Cursor)
 		}
 		c.Number(lay.cells-2-grid.Digits(index), y, style, index)
 		for i := lay.first; i < lay.more; i++ {
 			n := &p.logs.Nodes[i]
-			p.logs.Draw(c, lay.x(i), y, lay.cellW, n, index, focused && index == at.index && n.Name == at.node, &signs)
+			p.logs.Draw(c, lay.x(i), y, lay.cellW, n, index, isPicked && lost == nil && n.Name == at.node, &signs)
 			if p.ballot.removes(n.Name, index) {
 				c.Rune(lay.x(i), y, theme.Bad, theme.Conflict)
 			}
 		}
-		if showsKeepers {
+		if showsKeepers && lost == nil {
 			p.drawKeepers(c, y, index)
-		} else {
-			anyTold = p.drawTold(c, s, y, index) || anyTold
+		} else if p.drawTold(c, s, y, index, lost) {
+			anyTold = !showsKeepers
 		}
 	}
 	if showsKeepers {

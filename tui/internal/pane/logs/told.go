@@ -20,8 +20,8 @@ const (
 
 // drawTold draws what the clients were told whose writes are at an index. If there are several
 // writes, the one in the best log comes first. The others conflict with it, or were removed. It reports
-// whether there are such clients.
-func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyTold bool) {
+// whether there are such clients. picked is the removed entry whose write the cursor is on, or nil.
+func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64, picked *replay.Machine) (anyTold bool) {
 	w, _ := c.Size()
 	x := p.lay.words
 	width := toldMax
@@ -29,6 +29,11 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		width = max(toldMin, min(w-x-toldLeast, toldGood))
 	}
 	all := p.different(index)
+	if at := indexOfCopy(all[:], picked); picked != nil && (at < 0 || w-x-at*width < toldLeast) { // the cursor must be visible
+		all = [len(all)]replay.MachineView{s.View.Of(picked)}
+		x = max(0, min(x, w-toldLeast))
+		c.Fill(x, y, w-x, theme.Ink, ' ')
+	}
 	if !all[1].Known() {
 		width = w - x
 	}
@@ -56,7 +61,13 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		if !grid.Fits(told, end-at) { // an answer is never cut; the explanation of the write has all of it
 			told = brief
 		}
-		c.Cut(at, y, end-at, theme.Soft, told)
+		at = c.Cut(at, y, end-at, theme.Soft, told)
+		if indexOfCopy(all[i:i+1], picked) == 0 {
+			c.Mark(x, y, at-x, grid.Selected|grid.Underline)
+		}
+		if facts.IsTruncated(e) && s.View.Writer(e.Machine).Known() {
+			p.lostSpots = append(p.lostSpots, lostSpot{grid.Rect{X: x, Y: y, W: at - x, H: 1}, e.ID()})
+		}
 		x += width
 	}
 

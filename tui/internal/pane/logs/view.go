@@ -25,6 +25,8 @@ type View struct {
 	facts   []fact
 	peers   map[string]replay.Progress // what the leader knows of the others
 	lay     layout
+
+	lostSpots []lostSpot
 }
 
 // New returns the view. It shows the newest entries until one is chosen.
@@ -63,6 +65,7 @@ func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		return
 	}
 	p.focused = focused
+	p.lostSpots = p.lostSpots[:0]
 	p.read(s)
 	p.readFacts(s)
 	at := p.at(s)
