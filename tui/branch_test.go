@@ -48,7 +48,7 @@ func TestKeysActInThePast(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for keys, want := range map[string]string{
-		"w enter": "write leader set x 3", "H": "hold append#52", "x H": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
+		"w enter": "write leader set x 3", "H": "hold append#52", "G x H": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
 		": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)
@@ -109,8 +109,8 @@ func TestRulesInThePast(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
-	c.keys("{", "{", "]", "x", "N").shows("disk writes on n2 held")
-	c.hides("disk writes on n3 held")
+	c.keys("{", "{", "]", "x").shows("will hold disk writes on n2")
+	c.hides("disk writes on n3")
 }
 
 func TestPrintInThePast(t *testing.T) {

@@ -67,7 +67,8 @@ func TestErrorsOfThePromptHelp(t *testing.T) {
 	}
 	c.keys(":", "crash ").says("n1 leader n2 follower n3 follower")
 
-	c.keys("esc", "w", "enter", "s", "s", "s", "3", "x", "H")
+	c.keys("esc", "w", "enter", "s", "s", "s", "3").frame()
+	c.keys("x", "H")
 	c.keys(":", "release app", "enter").says("something that is held, like " + c.at().Held()[0].Machine.Name())
 }
 

@@ -41,7 +41,7 @@ func TestTruncationShowsAnswers(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
-		c := seven(t, size[0], size[1]).keys("X", "3", "f", "enter")
+		c := seven(t, size[0], size[1]).keys("X", "3", "f", "enter", "p")
 		for _, view := range []string{"1", "2"} {
 			for _, value := range []string{"2", "3", "4"} {
 				c.keys(view).matches(`demo[= ]` + value + `.* leadership lost`)

@@ -19,18 +19,18 @@ func sending(t *testing.T) *cockpit {
 func TestSelectedMessageStaysSelected(t *testing.T) {
 	t.Parallel()
 	c := sending(t)
-	c.keys("x", "H", "x").shows("faults on n2's request to n3", "H  release")
+	c.keys("x", "H", "x").shows("faults on AppendEntries to n3", "H  release")
 	if c.keys("H"); len(c.at().Held()) > 0 {
 		t.Errorf("the second x H has not released the message:\n%s", c.screen())
 	}
 	c.keys("x", "H", "left").shows("›entry 3─║─entry 3─")
-	c.keys("x", "H", "x").shows("faults on n2's request to n1", "H  release")
-	c.keys("esc", "right", "x").shows("faults on n2's request to n3")
+	c.keys("x", "H", "x").shows("faults on AppendEntries to n1", "H  release")
+	c.keys("esc", "right", "x").shows("faults on AppendEntries to n3")
 }
 
 func TestMenuOffersTheLateMessage(t *testing.T) {
 	t.Parallel()
-	c := sending(t).keys("x", "H", "x", "N", "c")
+	c := sending(t).keys("x", "H", "x", "N", "shift+tab", "c")
 	c.command("advance 3s")
 	c.keys("x").says("› 1 release AppendEntries from n2 to n3")
 	c.shows("release append-rpc#49", "It continues to n3")
@@ -85,7 +85,7 @@ func TestStraightToTheTruncation(t *testing.T) {
 func TestMenusNameTheirKeys(t *testing.T) {
 	t.Parallel()
 	c := settled(t)
-	for key, want := range map[string]string{"L": "digit choose", "X": "1-9 how many new entries", "x": "letter choose"} {
+	for key, want := range map[string]string{"L": "digit do it", "X": "1-9 lose that many new entries", "x": "letter do it"} {
 		c.keys(key).shows(want)
 		c.keys("esc")
 	}
@@ -111,9 +111,11 @@ func TestMenuOffersTheNodeInItsTitle(t *testing.T) {
 	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader ; advance 200ms")
 	c.command("cut n2 ; delay append n3 by=50ms")
 	c.keys("w", "enter").command("advance 10ms")
-	c.keys("x").shows("faults on n3's disk write", "c  crash n1", "N  all faults on n1…")
+	c.keys("x").shows("faults on n1  leader")
 
-	c.clicksAt(c.placeOf("all faults on n3…", 0)).keys("c")
+	c.keys("esc").selectRow("AppendEntries to n3").keys("x").shows("faults on AppendEntries to n3", "c  crash n3", "all faults on n1…")
+	c.keys("D").shows("It has arrived, and there is no response yet. Press tab for the next one.")
+	c.keys("c")
 	if c.at().Node("n3").Up || !c.at().Node("n1").Up {
 		t.Errorf("want only n3 to be down:\n%s", c.screen())
 	}

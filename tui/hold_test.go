@@ -12,8 +12,7 @@ func TestHoldTruncationFromTheRowOfItsWrite(t *testing.T) {
 		c.keys("s")
 	}
 
-	c.keys("g", "x").shows("it removes set x 1")
-	c.keys("esc", "H").types("advance 50ms")
+	c.keys("g", "H").types("advance 50ms")
 	if removal := c.at().Newest(catalog.Truncate, ""); !removal.IsHeld() || !removal.Open() {
 		t.Fatalf("H has not held it:\n%s", c.screen())
 	}

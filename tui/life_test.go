@@ -40,7 +40,7 @@ func TestLostWriteHasItsWholeLife(t *testing.T) {
 			t.Fatalf("the cursor is not on the write's removal:\n%s", c.screen())
 		}
 
-		c.keys("enter").shows("all › set x 1 › stores entry 3", "its client was told")
+		c.keys("enter").shows("all › set x 1 › stores entry 3 › removes entry 3", "its client was told")
 		if c.keys("backspace"); c.subject().ID() != write || c.selected().ID() != removal.ID() {
 			t.Errorf("backspace has not returned:\n%s", c.screen())
 		}

@@ -21,13 +21,11 @@ func TestBackgroundWritesLeaveTheSubject(t *testing.T) {
 	}
 }
 
-// The fault menu of a write is about the operation that the write is waiting for.
-func TestFaultsOfAWrite(t *testing.T) {
+// H on a write holds the operation that the write is waiting for.
+func TestHoldOfAWrite(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 120, 36, "run until leader", "run until idle")
 	c.command("write leader set mine 1")
-	c.keys("s", "s", "s", "x")
-	c.shows("set mine 1 is waiting for it", "hold append#")
-	c.keys("H")
+	c.keys("s", "s", "s", "H")
 	if held := c.at().Held(); len(held) != 1 || held[0].Machine.Kind().Model() != catalog.Append {
 		t.Errorf("held is %v", held)
 	}
@@ -40,7 +38,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 func TestRulesInTheMenu(t *testing.T) {
 	c := liveCockpit(t, "cluster", 200, 60, "run until leader", "crash append n1 after count=1", "hold append n3", "drop message all>all p=0.1", "clear 3")
 	c.keys("x")
-	for _, want := range []string{"1  crash after disk write on n1", "2  disk writes on n3 held", "0  end all these"} {
+	for _, want := range []string{"1  will crash after disk write on n1", "2  will hold disk writes on n3", "0  end all these"} {
 		if n := strings.Count(c.screen(), want); n != 1 {
 			t.Errorf("%q is there %d times:\n%s", want, n, c.screen())
 		}

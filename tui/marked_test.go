@@ -81,7 +81,7 @@ func TestHoldOnFinishedWriteSaysWhatToSelect(t *testing.T) {
 
 func TestCheckMarkFollowsTheCursorUntilSpace(t *testing.T) {
 	c := liveCockpit(t, "cluster leader=n1", 80, 24, "run until leader ; advance 200ms")
-	c.keys("x", "tab").shows("[ ] n1", "›[x] n2", "tab move", "space keep, add more", "letter choose")
+	c.keys("x", "tab").shows("[ ] n1", "›[x] n2", "tab move", "space keep, add more", "letter do it")
 	c.keys("space", "tab").shows("[ ] n1", "[x] n2", "›[ ] n3", "tab move cursor", "space add/remove")
 	c.keys("space").shows("[ ] n1", "[x] n2", "›[x] n3")
 }

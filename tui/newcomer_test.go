@@ -24,8 +24,9 @@ func TestEachWriteHasItsOwnValue(t *testing.T) {
 func TestHeldMessageAndItsSender(t *testing.T) {
 	tier.Slow(t)
 	holding := func() *cockpit {
-		c := settled(t).keys("w", "enter", "s", "s", "s", "3", "x")
-		c.shows("faults on n1's request to")
+		c := settled(t).keys("w", "enter", "s", "s", "s", "3")
+		c.frame()
+		c.keys("x").shows("faults on AppendEntries to")
 		return c.keys("H", "tab")
 	}
 	c := holding().keys("x", "left")

@@ -44,7 +44,7 @@ func TestScreens(t *testing.T) {
 		}},
 		{"faults", func(t *testing.T) *cockpit {
 			c := seven(t, w, h)
-			c.keys("w", "x 1", "enter", "s", "s", "x")
+			c.keys("w", "x 1", "enter", "s", "s", "s", "s", "G", "x")
 			return c
 		}},
 		{"losing", func(t *testing.T) *cockpit {
@@ -101,7 +101,7 @@ func TestColors(t *testing.T) {
 	tier.Slow(t)
 	for _, theme := range []string{"dark", "light"} {
 		c := newCockpit(t, sevenSource(t), 120, 36, withTheme(theme))
-		c.keys("w", "x 1", "enter", "s", "s", "s", "s", "x")
+		c.keys("w", "x 1", "enter", "s", "s", "s", "s", "G", "x")
 		golden.Same(t, "testdata/screens/colors-"+theme+".txt", c.frame().Content+"\n")
 		c.wholeFrame()
 	}

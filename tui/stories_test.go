@@ -31,7 +31,7 @@ func TestStoryTruncate(t *testing.T) {
 	if !w.Known() || w.Kind().Model() != catalog.Truncate {
 		t.Fatalf("N has found %v:\n%s", w, c.screen())
 	}
-	c.keys("enter", "f", "j", "i").shows("truncate#")
+	c.keys("enter", "f", "i").shows("truncate#")
 	if v := c.scene().Last; len(v.ByKind(catalog.Truncate)) == 0 {
 		t.Error("there was no truncation")
 	}

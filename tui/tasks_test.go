@@ -70,7 +70,7 @@ func TestStoryNameTheCauseOfTheSlowestWrite(t *testing.T) {
 
 func TestStorySayWhatTheDiskDidInATruncation(t *testing.T) {
 	atBothSizes(t, func(c *cockpit) {
-		c.keys("X", "3", "f", "enter").shows("n1 removed its entries 3–5")
+		c.keys("X", "3", "f", "enter", "p").shows("n1 removed its entries 3–5")
 		c.matches(`(?s)removes entries 3–5 [^\n]*▆+✓.*disk write [^\n]*▆+✓.* 3 \(t2\).* 4 \(t2\).* 5 \(t2\)`)
 	})
 }

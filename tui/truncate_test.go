@@ -28,7 +28,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 		begin := func() *cockpit { return liveCockpit(t, cluster, 80, 24, "run until leader").keys("w", "enter", "f") }
 		typed := begin()
 		before := typed.run().Events()
-		typed.keys(":", "truncate entries=3", "enter", "enter")
+		typed.keys(":", "truncate entries=3", "enter", "enter", "p")
 		typed.shows("n1 removed its entries 4–6 and stored", "set demo 4   5 (t2)", "removes entries 4–6", "t3 no-op", "disk write")
 		if write := typed.at().Newest(catalog.Append, "n1"); write.Open() {
 			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
@@ -36,7 +36,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 		aboveKeys := func(c *cockpit) string { return strings.Replace(c.screen(), c.line(-1), "", 1) }
 		want := aboveKeys(typed)
 		for _, c := range []*cockpit{begin().keys("X", "3"), begin().keys("x", "X", "3")} {
-			if got := aboveKeys(c.keys("f", "enter")); got != want {
+			if got := aboveKeys(c.keys("f", "enter", "p")); got != want {
 				t.Errorf("%s: f ends on\n%s\nand the command on\n%s", cluster, got, want)
 			}
 			events := c.run().Events()
