@@ -59,8 +59,9 @@ func (m *Model) walk() *walk.Walk { return m.branch().walk }
 // inherit gives a new branch what the user had on the screen in the one that it comes from.
 func (b *branch) inherit(from *branch) {
 	b.subjects = subjects{opened: min(from.subjects.opened, b.of.Run().Events())}
-	if from.subjects.wantsOverview() {
-		b.subjects.asked = from.subjects.asked
+	u := &from.subjects
+	if hasVoters := u.asked == pageVoters && u.since <= b.of.Run().Events(); hasVoters || u.wantsOverview() {
+		b.subjects.asked, b.subjects.since = u.asked, u.since
 	}
 	if from.walk != nil {
 		b.walk = from.walk.Until(b.of.End())

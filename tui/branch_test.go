@@ -53,7 +53,7 @@ func TestKeysActInThePast(t *testing.T) {
 	} {
 		c := written(t, 120, 36)
 		old, events := c.run(), c.run().Events()
-		c.keys("{", "]", "]").shows("PAST", "set y 2")
+		c.keys("{", "}", "]", "]").shows("PAST", "set y 2")
 		at := c.at().Now()
 		c.keys(strings.Fields(keys)...).shows("branch 2 of 2")
 		want = "write leader set x 1 wait ; write leader set y 2 wait ; " + want
@@ -74,7 +74,7 @@ func TestKeysActInThePast(t *testing.T) {
 func TestLookingStartsNoBranch(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "b", "enter", "m").hides("starts branch")
+	c.keys("{", "}", "s", "S", "f", "[", "x", "esc", "w", "esc", "b", "enter", "m").hides("starts branch")
 	c.keys("enter")
 	c.command("step 2 ; advance 1ms ; print nodes")
 	c.keys("esc").command("start n1") // it is refused
@@ -109,7 +109,7 @@ func TestRulesInThePast(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
-	c.keys("{", "{", "]", "x").shows("will hold disk writes on n2")
+	c.keys("{", "]", "x").shows("will hold disk writes on n2")
 	c.hides("disk writes on n3")
 }
 
@@ -117,7 +117,7 @@ func TestPrintInThePast(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
-	c.keys("{", "{", "]").command("print rules")
+	c.keys("{", "]").command("print rules")
 	c.shows("rule 1: hold append n2; never matched")
 	c.hides("rule 2:", "cleared")
 	c.keys("esc").command("print breaks")
@@ -185,7 +185,7 @@ func TestBranchDoesNotStart(t *testing.T) {
 	c.hasJournal(bothWrites)
 	src, fail := failingBranches(t, sevenSource(t))
 	c = writtenOn(t, src, 120, 36)
-	c.keys("{", "H").shows("PAST")
+	c.keys("{", "}", "H").shows("PAST")
 	work = c.submitWithoutWork("heal")
 	fail(errors.New("the disk is full"))
 	c.resume(work).shows("the disk is full", "PAST")
@@ -221,7 +221,7 @@ func TestSlowStageShowsItsProgress(t *testing.T) {
 // threeBranches returns a cockpit on the third branch.
 func threeBranches(t *testing.T, w, h int) *cockpit {
 	c := written(t, w, h)
-	c.keys("{", "]", "]").command("crash n1 ; run until leader ; write leader set z 3 wait")
+	c.keys("{", "}", "]", "]").command("crash n1 ; run until leader ; write leader set z 3 wait")
 	c.command("undo ; cut n2 | n3 ; advance 2s")
 	return c
 }
@@ -290,7 +290,7 @@ func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.keys("{", "]", "]").command("select append#52")
+	c.keys("{", "}", "]", "]").command("select append#52")
 	if c.keys("H"); c.selected().Name() != "append#52" {
 		t.Errorf("%s is selected", c.selected().Name())
 	}

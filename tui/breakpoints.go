@@ -24,8 +24,14 @@ func (m *Model) showBreaks() {
 
 // showStop shows why time has stopped at the moment on the screen. For a watch, it also shows what caused the change.
 func (m *Model) showStop(stop debugger.Stop) {
+	u := m.subjects()
+	wasOpen, wasHit := u.wanted(), u.isHit
+	m.opens(func() { m.openHitOf(stop) })
+	u.isHit = wasHit || u.wanted() != wasOpen
+}
+
+func (m *Model) openHitOf(stop debugger.Stop) {
 	t, d := m.dbg.Window().Part(), &m.display
-	opened := m.subjects().openedByUser()
 	switch loaded := t.FirstEvent() <= stop.Event && stop.Event < t.Events(); {
 	case !loaded:
 	case !stop.Selects:
@@ -40,7 +46,6 @@ func (m *Model) showStop(stop debugger.Stop) {
 		return
 	}
 
-	defer m.subjects().offerUnless(&m.scene, opened) // a watch may still replace the subject
 	if watch, ok := stop.Met[0].Cond.(cond.Changed); ok {
 		m.changed = lastChange{} // else it would skip this change if it has shown it before
 		if m.goToChange(target{node: watch.Node, field: replay.Field(watch.Field)}) {
@@ -56,8 +61,7 @@ func (m *Model) showStop(stop debugger.Stop) {
 func (m *Model) showHit(i int) {
 	subject, selected := debugger.FocusOfHit(m.dbg.Window().Part(), i)
 	was := *m.subjects()
-	m.scene.Request = 0 // the path to the hit must not depend on the write that was open before
-	m.display.pick(subject)
+	m.display.openStop(subject)
 	if subject == was.chosen { // if this election fails, the next one still takes its place
 		m.subjects().awaited = was.awaited
 	}

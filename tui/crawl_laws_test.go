@@ -178,7 +178,7 @@ func (c *cockpit) hasDone(key, words string, from whereabouts, screen string) bo
 func (k *crawler) checkWaysBack(row crawlRow, isFirst bool) {
 	moves := []string{"enter"}
 	if isFirst {
-		moves = append(moves, "p", "d", "O", "i", "tab", "3", "E", "{", "home", "/election", ":zoom 1.1s 1.3s")
+		moves = append(moves, "p", "d", "O", "i", "tab", "3", "E", "{", "/election", ":zoom 1.1s 1.3s")
 	}
 
 	from := k.at(row.path).sight()

@@ -104,6 +104,18 @@ var (
 		},
 	}
 
+	wentUp = excuse{
+		name:  "went up",
+		holds: func(f *follower) bool { return f.detour.key == "esc" && f.saw(`h l other lists`) },
+		cure:  func(f *follower) { f.command("root " + f.write().Name()) },
+	}
+
+	wentHome = excuse{
+		name:  "went home",
+		holds: func(f *follower) bool { return f.detour.key == "space" && f.seesLoad() },
+		cure:  func(*follower) {},
+	}
+
 	ownFault = excuse{name: "own fault", holds: func(f *follower) bool {
 		hasFailed := f.outcome().Answered && f.outcome().Told != "ok"
 		return hasFailed && len(f.at().CutCommands()) > 0 && f.sees(`error: `) && f.sees(`◆ cut off|is lost`)

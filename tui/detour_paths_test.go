@@ -47,7 +47,7 @@ var keyPaths = []keyPath{
 	},
 	{
 		name: "browse", keys: "w enter s j…disk enter i i", goal: seesDiskWrite,
-		again: "j…disk enter", excuses: []excuse{tooEarly},
+		again: "j…disk enter", excuses: []excuse{tooEarly, wentUp},
 	},
 	{
 		name: "browse-back", keys: "w enter s j…disk enter backspace", goal: seesTreeOfWrite,
@@ -71,7 +71,7 @@ var keyPaths = []keyPath{
 	},
 	{
 		name: "load-open", keys: "L 2 watch space g enter", goal: seesWriteOfLoad,
-		again: "g enter", shared: 3, excuses: []excuse{otherPane},
+		again: "g enter", shared: 3, excuses: []excuse{otherPane, wentHome},
 	},
 	{
 		name: "load-truncate", keys: "L 1 blink X enter watch…verdict", goal: seesTruncationUnderLoad,

@@ -28,7 +28,7 @@
 //   - The header and the last row: status in status.go. The keys of that row: footer_rows.go and footer_last.go.
 //   - What view 1 shows: viewPage in viewpage.go. What the user has asked for: wish.go.
 //   - Moving to a place, and back: place.go. Package place has the history. The time range: zoom.go.
-//     The way back from a subject that came by itself: replaced.go.
+//     What a command opens: created.go. What f finishes: finish.go.
 //   - Running the clock: pace.go. Which speed a run gets: pace_purpose.go.
 //   - The outcome on which a recording opens: recap.go.
 //   - Going from hit to hit: hits.go. Package search finds them.

@@ -14,7 +14,7 @@ import (
 func TestDrawBegun(t *testing.T) {
 	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	t.Chdir(t.TempDir())
-	c.keys("end", "{")
+	c.keys("end", "{", "}")
 	c.command("draw a.svg")
 	c.shows("is in a.svg")
 	run := c.run()

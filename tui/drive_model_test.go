@@ -164,9 +164,6 @@ func (c *cockpit) position() position {
 // chosenSubject returns the subject that the user has picked, even if it does not exist at this moment.
 func (c *cockpit) chosenSubject() sm.ID { return c.m.subjects().chosen }
 
-// awaited returns the kind of the machine that will become the subject, or nil.
-func (c *cockpit) awaited() *sm.Kind { return c.m.subjects().awaited.kind }
-
 // actions returns the commands that have changed the cluster, oldest first.
 func (c *cockpit) actions() (all []string) {
 	for _, at := range c.run().View().Commands() {

@@ -69,6 +69,5 @@ func (c *cockpit) abandon() {
 
 // escapeEndsSomething reports whether esc has one of its own meanings.
 func (c *cockpit) escapeEndsSomething() bool {
-	isInPast := !c.m.current().IsRecording() && !c.position().atEnd
-	return c.running() || c.m.hits.list != nil || isInPast && c.m.display.page() != pageRecap && c.focus() != regionExplain
+	return c.running() || c.m.hits.list != nil
 }

@@ -38,7 +38,10 @@ func TestElectionEndsOnTheWinner(t *testing.T) {
 						}
 					}
 					c.showsWinner()
-					c.keys("esc").types("advance 5s").showsWinner()
+					if c.running() {
+						c.keys("esc")
+					}
+					c.types("advance 5s").showsWinner()
 				})
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane/logs"
+	"raftscope/tui/internal/pane/tree"
 )
 
 // The last place of the row has the one key that is needed most. Each function here returns candidates, the most needed one first.
@@ -85,7 +86,8 @@ func (d *display) cursorKeys(st *status) []hint {
 	s := d.scene
 	selected := s.Machine()
 	isInTree := d.page() == pageTree && d.focus == regionSubject
-	isInList := d.page() == pageLists && d.subjects.wantsOverview() // the first screen names its keys itself
+	isFirstScreen := d.subjects.asked == pageLive && s.View.Calls() == 0 && d.panes.tree.Listing() == tree.MainList() // it names its keys itself
+	isInList := d.page() == pageLists && d.subjects.wantsOverview() && !isFirstScreen
 	isInLogs := d.view == viewLogs && selected.Known()
 	isOnNode := s.Node != "" || isInTree && s.Selected == s.Subject && facts.Is(selected, catalog.Node)
 

@@ -155,7 +155,7 @@ func TestKeysThatWouldRefuseAreDim(t *testing.T) {
 		{"", "] next", "[ back"},
 		{"home", "[ back", "] next"},
 		{"backspace right", "enter open", "s step"},
-		{"backspace", "f finish", "enter open"},
+		{"p", "f finish", "enter open"},
 		{"w enter f", "f finish", "u undo"},
 		{"w enter f", "H hold", "X truncate"},
 		{"w enter s s X enter", "X truncate", "f finish"},

@@ -91,14 +91,6 @@ func (m *Model) leaveHits(h *hits) {
 	}
 }
 
-// forgetHits forgets the subjects of the hits that the user has passed while typing.
-func (m *Model) forgetHits(h *hits) {
-	if began, ok := m.history().Left(); ok && h.line != nil {
-		m.subjects().wish = wishOf(began.Place)
-		m.scene.Touch()
-	}
-}
-
 // search goes to the next hit of a query. It calls then there, which may be nil.
 func (m *Model) search(q search.Query, then sequel) {
 	m.seek(&hits{list: search.NewList(q, m.scene.End), from: m.spotIn(q), dir: 1, then: then})
@@ -308,8 +300,7 @@ func (m *Model) isFinal() bool { return m.current().IsRecording() && !m.src.Foll
 
 // showRow goes to the place of a row of the outcome.
 func (m *Model) showRow(h *hits, row search.Row) {
-	m.forgetHits(h)
-	m.display.pick(0)
+	m.display.openStop(0)
 	m.travel(m.cursor().ToPlace(row.Place), func() { m.reachHit(h, m.scene.Shown(row.Words())) })
 }
 
@@ -331,7 +322,7 @@ func (m *Model) loadEvent(h *hits) {
 // showEvent goes to an event that is loaded.
 func (m *Model) showEvent(h *hits) {
 	t, i := m.dbg.Window().Part(), h.hit.Event
-	m.forgetHits(h)
+	m.display.openStop(0) // the page of a hit only depends on its moment
 	m.goToEvent(i)
 	if m.display.view != viewEvents { // the others show what an event has caused at once
 		m.jump(narrate.EndOfStep(t, i))
@@ -344,6 +335,9 @@ func (m *Model) showEvent(h *hits) {
 // reachHit ends a move at its hit.
 func (m *Model) reachHit(h *hits, what string) {
 	m.look()
+	if m.scene.Subject != 0 {
+		m.keepPage()
+	}
 	h.moment = m.current().Moment()
 	h.what = what
 	h.hasText = h.list.HasTextAt(m.scene.View)

@@ -75,25 +75,15 @@ func stepKey(m *Model) intent {
 	return seekIntent(!c.Present && c.IsNearEdge(1), c.Step, m.take)
 }
 
-func finishKey(m *Model) intent {
-	c := m.cursor()
-	if m.finishesTruncation() {
-		finish := func() { m.finish(c.FinishTruncation(m.display.truncation.Injection)) }
-		again := func(m *Model) { finishKey(m).do() }
-		return intent{do: func() { m.afterCommands(again, finish) }}
-	}
-
-	// In the past, the seek looks for the stop at which the selection has ended. Under load, that can take long.
-	selected := m.scene.Machine()
-	endsLater := selected.Known() && c.Part.At(debugger.Ended(c.Part, selected.Machine)).Now() > c.At.Now()
-	isCheap := c.Present || !endsLater
-	return seekIntent(isCheap, c.Finish, m.finish)
-}
-
 // spaceKey runs or stops the clock, or continues a scenario.
 func spaceKey(m *Model) intent {
 	s, w := m.stage(), m.walk()
-	in := intent{do: m.goOn}
+	in := intent{do: func() {
+		if !m.pace.on {
+			m.leaveEndedPage()
+		}
+		m.goOn()
+	}}
 	switch {
 	case s.Answering() && (m.pace.on || !m.display.hasMoreToRead(m.status())):
 		return intent{refuses: true, do: func() { m.play(w, s.HowToAnswer()) }}
@@ -117,31 +107,13 @@ func spaceKey(m *Model) intent {
 	return in
 }
 
-// finish takes a seek to the end of what the user follows. A request that has begun meanwhile does not take its place.
-func (m *Model) finish(t debugger.Seek) {
-	subject, selection := m.scene.Subject, m.scene.Selection()
-	if m.current().AtPresent() || !pane.IsWrite(m.scene.View.Machine(subject)) {
-		m.take(t)
-		return
-	}
-
-	m.travel(t, func() {
-		m.look()
-		if m.scene.Subject != subject {
-			m.display.pick(subject)
-			m.subjects().cameWithJump = true
-			m.scene.Choose(selection)
-		}
-	})
-}
-
 func notableKey(m *Model) intent {
 	if m.current().AtPresent() {
 		return intent{do: func() { m.whenIdle(m.runToNotable) }} // else what an earlier command does would stop it
 	}
 
 	t := m.cursor().ToNotable(1)
-	return intent{refuses: t.Stays(), do: func() { m.travel(t, m.keepRequest()) }}
+	return intent{refuses: t.Stays(), do: func() { m.take(t) }}
 }
 
 // undoKey waits for running commands, which can give it something to undo. So a press always tries.
@@ -192,25 +164,18 @@ func writeKey(m *Model) {
 	}
 }
 
-// closeKey ends the first of these that is active: a running command, a search, the inspector, the
-// recap, a zoom, a look at the past. Otherwise it is like backspace.
+// closeKey ends the first of these that is active: a running command, a search, the inspector, a zoom. Otherwise it is like backspace.
 func closeKey(m *Model) {
-	hasWayBack := m.history().Len() > 0 && !m.display.derived()
+	isOnSlide := m.isGuided() && m.history().Len() == 0 // a second esc must not take its picture away
 	switch {
 	case m.interrupt():
 	case m.hits.list != nil || !m.scene.Found.Empty() || !m.scene.Filter.Empty():
 		m.setFilter(replay.Filter{})
 	case m.display.focus == regionExplain:
 		m.display.inspect()
-	case m.display.page() == pageRecap && hasWayBack:
-		m.back()
-	case m.display.page() == pageRecap:
-		m.subjects().uncover(&m.scene)
 	case m.display.zoom:
 		m.display.zoom = false
-	case !m.current().IsRecording() && !m.current().Moment().End:
-		m.dbg.Travel(debugger.SeekTo(debugger.Moment{End: true}))
-	case hasWayBack:
+	case !isOnSlide && !m.display.derived():
 		m.back()
 	}
 }

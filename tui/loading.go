@@ -21,7 +21,7 @@ func mayNeedRows(msg tea.Msg) bool {
 		return true
 	}
 	k := runKey(press.String())
-	return k == nil || k.has(onSelected)
+	return k == nil || k.needsMoment() || k.looksAtMoment() || k == runKey("p")
 }
 
 // load starts to read the recording.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/tier"
+	"raftscope/internal/testing/windowtest"
 	"raftscope/tui/internal/pane"
 )
 
@@ -40,8 +41,11 @@ func TestMainListOfALongRunSaysWhichTimeItCovers(t *testing.T) {
 	tier.Slow(t)
 	whole := startSession(t, "cluster leader=n1", "run until leader", "write n1 incr c x300 wait", "advance 5s", "write n1 incr c x300 wait",
 		"advance 5s", "write n1 incr c x300 wait", "advance 40s").Timeline()
-	c := longCockpit(t, whole).keys("end", "1")
-	c.leaveTree().says("The list is only complete from")
+	src := runSource(windowtest.Roll(t, whole, tinyWindow, nil).Newest())
+	src.OpenAt = new(whole.Now())
+	c := newCockpit(t, src, 140, 40)
+	c.keys("end", "backspace").says("The list is only complete from")
+	c.keys("p").says("The list covers the whole recording.")
 }
 
 func TestCutTreeSaysSo(t *testing.T) {

@@ -264,8 +264,8 @@ func TestOneSlowWriteIsOnTheTimeBar(t *testing.T) {
 			t.Errorf("after a click on column %d, the time bar is %s", x, c.line(y))
 		}
 	}
-	c = slowCockpit(t)
-	for range 3 { // the first stops are the hits of the rules
+	c = slowCockpit(t).keys("home")
+	for range 5 { // the first stops are the election and the hits of the rules
 		if c.keys("e"); strings.Contains(c.message(), "took") {
 			break
 		}

@@ -115,7 +115,7 @@ func seekText(t debugger.Seek) string { return t.Say + obstacleHints[t.Obstacle]
 var obstacleHints = map[debugger.Obstacle]string{
 	debugger.AtPresent:         ": s steps",
 	debugger.NodeNeverFinishes: ". Press S to run until it changes",
-	debugger.AlreadyFinished:   ". Select another row, or press s to see what follows",
+	debugger.AlreadyFinished:   ". Press s to see what follows",
 }
 
 // errorText is seekText for an error.

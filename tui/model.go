@@ -195,6 +195,7 @@ func (m *Model) look() {
 	if m.display.derived() {
 		m.display.followStory()
 	}
+	m.coverLists()
 	m.follow()
 	m.followTruncation()
 	m.foldLessonPages()

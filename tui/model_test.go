@@ -26,9 +26,9 @@ func TestStepAWrite(t *testing.T) {
 	c.shows("PAST", "end returns to")
 	c.keys("w")
 	c.shows("acting starts branch 2; branch 1 stays")
-	c.keys("esc", "esc")
+	c.keys("esc", "end")
 	if c.line(0) != before {
-		t.Errorf("after [ and esc the header is %q, expected %q", c.line(0), before)
+		t.Errorf("after [ and end the header is %q, expected %q", c.line(0), before)
 	}
 	c.keys("f")
 	if w := c.selected(); w.StateName() != catalog.Done {

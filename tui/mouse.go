@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"strconv"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -62,7 +63,7 @@ func (m *Model) clickFirst(at tea.Mouse) {
 	case l.header.Contains(at.X, at.Y):
 		for v := viewsEnd - 1; v >= viewTree; v-- {
 			if at.X >= m.display.frame.views[v] {
-				m.show(v)
+				m.press(runKey(strconv.Itoa(int(v))))
 				break
 			}
 		}
@@ -178,8 +179,8 @@ func (m *Model) drags() bool {
 
 func (m *Model) dragTo(column int) {
 	m.clicked.column = column
+	m.history().Step()
 	m.act(m.display.panes.timeline.Click(column))
-	m.whenLoaded(m.dropOldSubject)
 }
 
 // wheelLines is the number of lines per turn of the wheel.

@@ -128,6 +128,7 @@ func (m *Model) act(a pane.Action) {
 	switch a := a.(type) {
 	case pane.Select:
 		m.scene.Choose(a)
+		m.subjects().parked = 0
 		m.display.blame(false)
 	case pane.Blame:
 		m.display.blame(true)
@@ -136,9 +137,6 @@ func (m *Model) act(a pane.Action) {
 		m.openRow(a.Machine)
 	case pane.Visit:
 		m.message.clear()
-		if m.display.page() == pageLive {
-			m.watch.resumes, m.subjects().chosen = m.pace.on, a.Machine // else the live view would follow to the write's moment
-		}
 		m.visit(a)
 	case pane.ListFailed:
 		to := m.display.here().Overview(place.Page(pageLists), tree.FailedList())

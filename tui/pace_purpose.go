@@ -40,12 +40,12 @@ func (s paceSituation) purpose() purpose {
 
 // situation returns that of the moment on the screen.
 func (m *Model) situation(replays bool) paceSituation {
-	s := &m.scene
+	s, u := &m.scene, m.subjects()
 	watched := playable(s)
 	return paceSituation{
 		hasLoad:  s.Loaded || m.current().IsRecording() && health.Steady(s.Last),
 		replays:  replays,
-		isOpened: s.Subject != 0 && m.subjects().openedByUser() != 0,
+		isOpened: s.Subject != 0 && u.wanted() != 0 && !u.isCovered && !u.isHit,
 		goesOn:   watched.Known() && !isOver(s.View, watched),
 	}
 }
@@ -92,5 +92,9 @@ func (m *Model) returnToLoad() {
 	if p.purpose == forSteps && !p.hurries() && m.situation(p.plays != 0).purpose() == forLoad {
 		p.suit(forLoad)
 		p.slices = timeSlices{}
+		m.leaveEndedPage()
+	}
+	if m.subjects().isHit {
+		m.leaveEndedPage()
 	}
 }

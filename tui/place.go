@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"raftscope/internal/explain/voters"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/place"
 )
@@ -16,13 +15,13 @@ func (d *display) here() place.Place {
 		Tree: p.tree.Arrangement(), Times: p.times.Bookmark(), Outcome: p.recap.Bookmark(), Event: p.events.Bookmark(),
 	}
 	return place.Place{
-		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Copy: u.copy, Page: place.Page(u.asked), IsCovered: u.isCovered},
+		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Copy: u.copy, Page: place.Page(u.asked), Since: u.since, IsCovered: u.isCovered},
 		Via: d.scene.Request, List: p.tree.Listing(), Range: d.scene.Range, Cursor: cursor,
 	}
 }
 
 func wishOf(p place.Place) wish {
-	return wish{chosen: p.Wish.Chosen, copy: p.Wish.Copy, asked: viewPage(p.Wish.Page), isCovered: p.Wish.IsCovered}
+	return wish{chosen: p.Wish.Chosen, copy: p.Wish.Copy, asked: viewPage(p.Wish.Page), since: p.Wish.Since, isCovered: p.Wish.IsCovered}
 }
 
 func (r region) depth() place.Depth {
@@ -40,11 +39,9 @@ func (m *Model) goTo(to place.Place) {
 	d, u, s := &m.display, m.subjects(), &m.scene
 	if w := wishOf(to); w != u.wish || to.Cursor.Is == place.Given {
 		u.want(s, w)
-		u.stall.lasts = voters.IsStalled(s.View) // one that began behind another page must not replace this choice
 	}
 	if u.isCovered { // nothing may change behind the user's back
 		m.pace.on = false
-		m.watch.resumes = false
 	}
 
 	d.view = view(to.View)
@@ -109,7 +106,22 @@ func (m *Model) arrive() {
 		m.leaveRange(from)
 		m.history().Arrive(m.waypoint())
 	}
-	m.noteReplacement()
+}
+
+// opens calls a function that may open another page, for a command or a hit. Backspace then returns, but leaves the clock.
+func (m *Model) opens(open func()) {
+	h, was := m.history(), m.waypoint()
+	open()
+	m.look()
+
+	_, isInMove := h.Left()                                          // that keeps its own waypoint
+	wasAtHome := h.Len() == 0 && viewPage(was.Wish.Page) == pageLive // backspace leads there anyway
+	if isInMove || wasAtHome || m.isGuided() || m.display.presents || m.display.derived() {
+		return
+	}
+	if now := m.waypoint(); now.Wish != was.Wish && now.Shown.Subject != was.Shown.Subject || now.Shown.Page != was.Shown.Page {
+		h.Replace(was)
+	}
 }
 
 // isOnItsWay reports whether the last input still leads somewhere.
@@ -124,7 +136,8 @@ func (m *Model) browse(move func()) {
 	m.arrive()
 }
 
-// back returns to the previous waypoint. From the first one, it goes home: to the live view, or without load to the lists.
+// back returns to the previous waypoint. From the first one, it goes home: to the outcome of a recording that has opened
+// there, or else to the live view, or without load to the lists.
 func (m *Model) back() {
 	m.message.clear() // it was about the subject
 
@@ -141,10 +154,14 @@ func (m *Model) back() {
 			m.showMatches()
 		}
 		m.returnTo(to)
+	case m.hasOutcomeAsHome():
+		m.goTo(d.here().Outcome())
 	case d.page() != pageLive:
 		m.showOverview(pageLive)
 	}
 }
+
+func (m *Model) hasOutcomeAsHome() bool { return m.current().IsRecording() && m.src.opensOnRecap() }
 
 // showOverview shows a page without a subject.
 func (m *Model) showOverview(p viewPage) {
@@ -161,8 +178,8 @@ func (m *Model) returnTo(to place.Waypoint) {
 	m.goTo(to.Place)
 
 	m.whenLoaded(func() {
-		isReplaced := m.scene.Subject != to.Shown.Subject && !to.Wish.IsCovered // by the rule, because time has passed since
-		if isReplaced && to.Wish.Page != place.Page(pageVoters) {
+		followedRun := to.Wish == place.Wish{} // so time may have replaced its subject
+		if followedRun && m.scene.Subject != to.Shown.Subject {
 			m.goTo(insistingOn(to))
 		}
 	})
@@ -191,13 +208,16 @@ func (m *Model) show(v view) {
 	m.goTo(d.here().Showing(int(v), m.history().Chosen(m.scene.Selection())))
 }
 
-// returnsTo reports whether backspace shows a page.
+// returnsTo reports whether backspace retraces the way to a page.
 func (d *display) returnsTo(p viewPage) bool {
 	to, ok := d.subjects.history.Last()
-	if !ok {
-		return p == pageLive && d.scene.Loaded
-	}
-	return viewPage(to.Shown.Page) == p && (p != pageLive || d.scene.Loaded)
+	return ok && viewPage(to.Shown.Page) == p
+}
+
+// returnsToLive reports whether backspace shows the live view.
+func (m *Model) returnsToLive() bool {
+	goesHome := m.history().Len() == 0 && !m.hasOutcomeAsHome()
+	return m.scene.Loaded && (goesHome || m.display.returnsTo(pageLive))
 }
 
 // leavingKey returns the key that leaves the subject for a page without one, and keeps the moment.

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -108,7 +109,8 @@ func TestFollowedWriteOfRecording(t *testing.T) {
 	if got := c.onRow("cut ").keys("enter", "f").stopFrame(); got != lost {
 		t.Errorf("f ends at %+v, want %+v", got, lost)
 	}
-	c.keys("]").shows("set x 3 can still be lost", "is executing it")
+	c.keys("]").shows("set x 2 is lost")
+	c.keys("}").shows("set x 3 can still be lost", "is executing it")
 
 	c.keys("O").onRow("set x 1").keys("R").shows("playing 4/s")
 	if !c.subject().Open() {
@@ -147,7 +149,8 @@ func TestPlayTruncationOfLongRun(t *testing.T) {
 	}
 
 	c.keys("t", "+10ms", "enter").shows("1 tree")
-	c.keys("t", "+3s", "enter").shows("1 live")
+	c.keys("t", "+3s", "enter").shows("1 tree")
+	c.keys("1").shows("1 live")
 }
 
 func TestReplayHasTheLiveSubjects(t *testing.T) {
@@ -165,14 +168,15 @@ func TestReplayHasTheLiveSubjects(t *testing.T) {
 		"truncate entries=3", "write leader set x 3",
 	} {
 		live.command(line)
-		frames = append(frames, frame{line, live.at().Events(), live.scene().Subject})
+		subject := cmp.Or(live.scene().Subject, idOf(live.at().LastExec())) // a replay has no voters until an election begins
+		frames = append(frames, frame{line, live.at().Events(), subject})
 	}
 
 	c := live.replayed(120, 50).keys("esc")
 	for _, want := range frames {
 		c.jump(want.events)
 		if c.scene().Subject != want.subject {
-			t.Errorf("after %q, the subject is %s, want %s", want.line, c.subject().Name(), c.at().Machine(want.subject).Name())
+			t.Errorf("after %q, the subject is %d, want %d", want.line, c.scene().Subject, want.subject)
 		}
 	}
 }

@@ -3,10 +3,12 @@ package tui
 import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/recap"
 )
 
 // The recap is the outcome of a run, with the list of what happened. It covers view 1 until the user goes to a moment or picks a
 // subject. Behind it, the cockpit has a moment and a subject as always, so the other views and the commands need not know of it.
+// In a recording, a key that needs a moment first goes to that of the selected row.
 
 // opensOnRecap reports whether nothing says where a recording should open.
 func (s *Source) opensOnRecap() bool {
@@ -56,7 +58,7 @@ func (m *Model) goToRow(then sequel) {
 	to := m.display.panes.recap.Choose()
 	m.depart() // a click has only just chosen the row to return to
 
-	m.display.pick(0)
+	m.display.openStop(0)
 	m.travel(m.cursor().ToPlace(to), func() {
 		m.placed = m.current().Moment()
 		m.look()
@@ -64,9 +66,32 @@ func (m *Model) goToRow(then sequel) {
 	})
 }
 
+// behindRow is goToRow, but the recap stays in view 1.
+func (m *Model) behindRow(then sequel) {
+	m.goToRow(func() {
+		m.subjects().isCovered = true
+		m.look()
+		then()
+	})
+}
+
+// isOnRecordedOutcome reports whether the screen has the recap of a recording. That has no present, so only its rows have a moment.
+func (m *Model) isOnRecordedOutcome() bool { return m.display.page() == pageRecap && m.isFinal() }
+
+// needsMoment reports whether a key leaves the recap for what is at the moment behind it.
+func (k *key) needsMoment() bool {
+	return k.has(onSelected|moves|acts|onRequest) && k != runKey("home") && k != runKey("end") || hasWord("d tab shift+tab", k.keys)
+}
+
+// looksAtMoment reports whether a key shows the moment behind the recap, and leaves the recap in view 1.
+func (k *key) looksAtMoment() bool { return hasWord("2 3 4 5 6 : t", k.keys) }
+
 // intentOnRecap returns what a key of the cockpit would do there. One that needs a selection acts on the row. One that needs a moment
-// uncovers it.
+// takes the row's in a recording, and otherwise uncovers the recap.
 func (m *Model) intentOnRecap(k *key) intent {
+	isRecorded := m.isOnRecordedOutcome()
+	hasChosenRow := m.display.panes.recap.Bookmark() != recap.Bookmark{}
+	startsTour := k == runKey(")") && !hasChosenRow // at the first note, wherever the cursor has begun
 	switch {
 	case k == runKey("space"):
 		return intent{do: func() {
@@ -77,8 +102,13 @@ func (m *Model) intentOnRecap(k *key) intent {
 		return intent{do: m.playRow}
 	case k == runKey("s") && m.display.panes.recap.IsOnWrite():
 		return intent{do: m.stepRow}
-	case k.has(onSelected):
+	case k == runKey("p") && isRecorded:
+		return intent{do: func() { m.goToRow(func() { m.openCrumb(0) }) }}
+	case isRecorded && k.looksAtMoment():
+		return intent{do: func() { m.behindRow(func() { m.intentOf(k).do() }) }}
+	case k.has(onSelected), isRecorded && k.needsMoment() && !startsTour:
 		return intent{do: func() { m.goToRow(func() { m.press(k) }) }}
+	case k == runKey("L"): // new load shows the live view by itself
 	case k.has(moves | acts | onRequest):
 		return intent{do: func() {
 			m.subjects().uncover(&m.scene)

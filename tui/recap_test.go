@@ -67,9 +67,9 @@ func TestRecapOfALostWrite(t *testing.T) {
 	tier.Slow(t)
 	runtest.Compare(t, func(s *runtest.Session) {
 		c := newCockpit(s.T, lostWriteSource(s.T), 80, 24)
-		opened := c.screen()
 		c.matches(`(?s)★ n2.*✓ set x 1.*✓ set x 2.*◆ n2 is cut off from n1 and n3, for 3 s.*› +[\d.]+  ✗ set y 7.*↓ n2.*★ n[13].*◆ n2 is no longer cut off from n1 and n3, because the time is up[^#]*× n2.*✓ set x 3`)
 		c.saysOutcome()
+		opened := c.screen()
 
 		c.keys("enter").shows("set y 7 is lost")
 		c.hides("x=3") // this is where the loss is decided, not the end
@@ -127,13 +127,13 @@ func TestRecapAndOtherKeys(t *testing.T) {
 	tier.Slow(t)
 	runtest.Compare(t, func(s *runtest.Session) {
 		c := newCockpit(s.T, lostWriteSource(s.T), 80, 24)
-		for _, input := range []string{"s", "f", "e", "i", "d", "p", "2", "tab", "esc", "end", "/ x enter", "t 2s enter"} {
+		for _, input := range []string{"s", "f", "e", "i", "d", "p", "2", "tab", "end", "/ x enter", "t 2s enter"} {
 			s.Log(input)
 			c.keys(strings.Fields(input)...).hides(onRecap)
 			c.isFine()
 			c.keys("backspace").matches(`(?s)›[^\n]*set y 7.*` + onRecap)
 		}
-		c.keys("/", "leads", "esc").shows(onRecap)
+		c.keys("/", "leads", "esc", "esc", "backspace").shows(onRecap)
 
 		c.command("goto 1.5s ; note look here")
 		c.keys("O").shows("1.500  ¶ look here")
@@ -214,7 +214,7 @@ func TestKeysDoNotWaitForTheRecap(t *testing.T) {
 		return c
 	}
 
-	for keys, waits := range map[string]bool{"|": false, ":": false, "5": false, "enter": true, "R": true, "j 5": true} {
+	for keys, waits := range map[string]bool{"|": false, "home": false, ":": true, "5": true, "enter": true, "R": true, "j 5": true} {
 		c := addingUp(whole)
 		c.press(strings.Fields(keys)...)
 		if got := strings.Contains(c.screen(), "play all"); got != waits {

@@ -10,7 +10,7 @@ import (
 
 func TestCommittedWriteStaysUntilItIsApplied(t *testing.T) {
 	tier.Slow(t)
-	for _, key := range []string{"f", "e"} {
+	for _, key := range []string{"f", "s"} {
 		c := seven(t, 80, 24).keys("w", "enter")
 		write := c.subject().Machine
 		for c.at().Outcome(write).Fate != replay.FateCommitted {
@@ -31,7 +31,7 @@ func TestCommittedWriteStaysUntilItIsApplied(t *testing.T) {
 func TestBackspaceReturnsFromAReplacement(t *testing.T) {
 	for name, keys := range map[string]string{
 		"an election":     ":crash leader,:advance 5s",
-		"two elections":   ":crash leader for=4s,:advance 6s,:crash leader,:advance 5s",
+		"two elections":   ":crash leader for=4s,:advance 6s,:crash leader,:advance 5s,backspace",
 		"e":               ":crash leader,e",
 		"a stall":         ":crash majority,:advance 8s",
 		"a snapshot":      ":snapshot leader",
@@ -61,9 +61,8 @@ func TestBackspaceReturnsFromAReplacement(t *testing.T) {
 	}
 }
 
-func TestNextWriteIsNoReplacement(t *testing.T) {
-	c := seven(t, 80, 24).keys("w", "enter", "f", "w", "enter", "f", "backspace")
-	if got := c.whereabouts(); got.page != pageLists {
-		t.Errorf("backspace leads to %+v", got)
-	}
+func TestBackspaceReturnsFromTheNextWrite(t *testing.T) {
+	c := seven(t, 80, 24).keys("w", "enter", "f", "w", "enter", "f")
+	c.keys("backspace").shows("set x 1 is committed")
+	c.keys("backspace").isOnPage(pageLists)
 }

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -32,7 +31,7 @@ func TestScreenStaysOnAnOpenWrite(t *testing.T) {
 			t.Parallel()
 			c := atRisk(t)
 			write := c.scene().Subject
-			c.types(fault).keys("e").isOn(write)
+			c.types(fault).keys("s").isOn(write)
 
 			for range 8 {
 				if !isUnsettled(c.at(), c.subject()) {
@@ -49,23 +48,13 @@ func TestScreenStaysOnAnOpenWrite(t *testing.T) {
 	}
 }
 
-func TestNotableKeysStayUntilTheRemoval(t *testing.T) {
+func TestNotableKeysLeaveAnOpenWrite(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	c := atRisk(t)
 	write := c.scene().Subject
-	c.types("cut n1 | n2 n3")
-	for key := range strings.FieldsSeq("e e E e end") {
-		c.keys(key).isOn(write)
-	}
-
-	c.types("advance 3s ; heal")
-	for i := 0; c.at().Outcome(c.subject().Machine).Fate != replay.FateTruncated; i++ {
-		if i == 10 {
-			t.Fatalf("nothing removes the entry:\n%s", c.screen())
-		}
-		c.keys("e").isOn(write)
-	}
+	c.types("cut n1 | n2 n3").keys("e", "e").shows("won the election")
+	c.keys("backspace", "backspace").isOn(write)
 }
 
 func TestUndoKeepsTheSubject(t *testing.T) {

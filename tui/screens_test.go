@@ -59,13 +59,13 @@ func TestScreens(t *testing.T) {
 		}},
 		{"scenario", func(t *testing.T) *cockpit { return openAt(t, "truncation", 2, w, h) }},
 		{"replay", func(t *testing.T) *cockpit {
-			return replayCockpit(t, recordedTruncation(t), w, h).keys("e", "e", "e", "e", "}")
+			return replayCockpit(t, recordedTruncation(t), w, h).keys("home", "e", "e", "e", "e", "e", "}")
 		}},
 		{"trace", func(t *testing.T) *cockpit { // of dqlite
-			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("backspace", "down", "enter", "left")
+			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("end", "p", "down", "enter", "left")
 		}},
 		{"trace-logs", func(t *testing.T) *cockpit {
-			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("2", ":", "draw", "enter")
+			return replayCockpit(t, "../testdata/traces/dqlite.trace", w, h).keys("end", "2", ":", "draw", "enter")
 		}},
 		{"members", func(t *testing.T) *cockpit { return newCockpit(t, memberSource(t), w, h) }},
 		{"members-logs", func(t *testing.T) *cockpit {

@@ -56,7 +56,7 @@ func (m *Model) status() *status {
 		busy: m.queue.busy, doing: m.queue.doing(),
 		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
 		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
-		toLive: m.display.returnsTo(pageLive), truncates: m.display.truncation.InProgress(), awaitsStop: m.dbg.AwaitsStop(), outdated: m.tail.outdated,
+		toLive: m.returnsToLive(), truncates: m.display.truncation.InProgress(), awaitsStop: m.dbg.AwaitsStop(), outdated: m.tail.outdated,
 	}
 	if st.waits = m.paging.waiting(); st.waits {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)

@@ -20,15 +20,12 @@ type subjects struct {
 	wish
 	history place.History
 
-	replacement sm.ID // the last subject that came by itself
-
-	offered offered
-	stall   stall
 	awaited awaited
-	opened  int // number of events when the cockpit opened the cluster
+	opened  int   // number of events when the cockpit opened the cluster
+	parked  sm.ID // see parkRow
+	isHit   bool  // a breakpoint has opened the subject, so a load does not slow down for it
 
-	lastCause    lastCause
-	cameWithJump bool // the user has chosen a moment, and only got the chosen one with it
+	lastCause lastCause
 
 	unloaded sm.ID // the chosen one, if its load has been put off while the run grows; else 0
 }
@@ -41,7 +38,7 @@ func (u *subjects) wanted() sm.ID {
 	return u.chosen
 }
 
-// awaited is what a command will cause soon, such as an election. It becomes the subject.
+// awaited is what the command of a slide, or a recorded one, will cause soon, such as an election. It becomes the subject.
 type awaited struct {
 	kind   *sm.Kind // nil: nothing
 	events int      // of the run before the command
@@ -138,10 +135,12 @@ func (u *subjects) follow(s *pane.Scene, logs *story.Story, caused func() sm.ID)
 	id := sm.ID(0)
 	switch chosen := u.shownChoice(s); {
 	case u.wantsOverview():
+	case u.showsVoters(s.View):
+		id = u.followElections(s)
 	case chosen != 0:
 		id = chosen
 	default:
-		id = cmp.Or(caused(), u.newest(s, logs))
+		id = cmp.Or(stalledCampaign(s), caused(), u.newest(s, logs))
 	}
 	showSubject(s, id)
 }
@@ -226,7 +225,8 @@ func (u *subjects) showCopy(s *pane.Scene) {
 func (m *Model) follow() {
 	m.subjects().liftCopy(&m.scene) // it may only just have been loaded
 	m.subjects().showCopy(&m.scene)
-	if m.dbg.Window().Lacks(m.neededSubject()) && m.subjects().asked != pageVoters {
+	m.parkRow()
+	if m.dbg.Window().Lacks(m.neededSubject()) {
 		m.followAwaited() // it replaces the subject, so it need not wait for that one's tree
 	}
 	if m.dbg.Window().Lacks(m.neededSubject()) { // no other one may take its place meanwhile
@@ -238,9 +238,6 @@ func (m *Model) follow() {
 		m.subjects().unloaded = id
 	}
 
-	if m.src.Follow && m.current().IsRecording() && m.current().Moment().End {
-		m.subjects().yieldToNewCall(&m.scene)
-	}
 	guided := m.isGuided()
 	m.scene.Guided = guided
 	m.scene.Loaded = !guided && m.hasLoad()
@@ -251,11 +248,33 @@ func (m *Model) follow() {
 	}
 	defer m.display.placePage()
 	m.display.panes.voters.Offer(!guided && facts.Simulated(m.scene.View) && m.dbg.CanAct() == nil)
-	if m.subjects().followStall(&m.scene, func() bool { return !guided && !m.staysOnRequest() }) {
-		return
-	}
 	m.followAwaited()
 	m.subjects().follow(&m.scene, m.display.logged.story, m.causedSubject)
+	m.subjects().returnToRow(&m.scene)
+}
+
+// parkRow remembers the selected row of view 1 if a step back has led to before that row or its page. The cursor returns with them.
+func (m *Model) parkRow() {
+	u, s, d := m.subjects(), &m.scene, &m.display
+	switch {
+	case d.view != viewTree || d.focus != regionSubject || s.Node != "" || s.Guided:
+		u.parked = 0
+	case u.parked == 0 && (isYetToBegin(s.View, s.Selected) || isYetToBegin(s.View, u.wanted())):
+		u.parked = s.Selected
+	}
+}
+
+// returnToRow selects the parked row once it exists again.
+func (u *subjects) returnToRow(s *pane.Scene) {
+	if u.parked != 0 && !isYetToBegin(s.View, u.parked) && !isYetToBegin(s.View, u.wanted()) {
+		s.Choose(pane.Select{Machine: u.parked})
+		u.parked = 0
+	}
+}
+
+// isYetToBegin reports whether a machine is born after a moment. It need not be loaded.
+func isYetToBegin(v replay.View, id sm.ID) bool {
+	return id != 0 && !v.Machine(id).Known() && !debugger.IsOlder(id, v.Timeline())
 }
 
 // followCursor selects what the cursor of view 1 is on. The tree gives any part of its story a row. But the user can go back to before
@@ -353,10 +372,23 @@ func (m *Model) openRow(id sm.ID) {
 	m.openSubject(id)
 }
 
-// visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
+// visit opens the machine of a row of a summary. If that row is a moment, it goes to where the machine ended. Summaries that
+// covered the whole recording then still do.
 func (m *Model) visit(a pane.Visit) {
+	isOnLive := m.display.page() == pageLive
+	if isOnLive { // a long run only loads an old write while it rests
+		m.pace.on = false
+	}
+	isMoment := m.current().IsRecording() && !isOnLive || isYetToBegin(m.scene.View, a.Machine)
+	cannotRest := m.timePasses() && !m.pace.on // as on the wall clock, so the screen leaves the present
+	if !isMoment && !cannotRest {
+		m.goTo(m.display.here().Opening(a.Machine, place.Page(noPage)))
+		return
+	}
+
 	whole := m.scene.Unmoved || m.current().Moment().End
 	open := func() {
+		m.subjects().want(&m.scene, wish{chosen: a.Machine}) // else the live view would follow to that moment
 		t := m.dbg.Window().Part()
 		op := t.View().Machine(a.Machine)
 		if op.Known() && (!op.Open() || op.BornEvent() >= m.scene.View.Events()) {

@@ -2,17 +2,13 @@ package tui
 
 import (
 	"slices"
-	"time"
 
-	"raftscope/internal/debugger"
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Each command can change the subject. Where the user has chosen none, the same rules apply to the commands so far, live, in the past
-// and in a replay:
+// Where nothing is open, or the open operation has not begun, the recorded commands decide the subject:
 //
 //	write leader set x 1    the write
 //	crash n1                still the write. If that had succeeded, the election takes over once it begins
@@ -62,8 +58,7 @@ func (c *lastCause) add(t *replay.Timeline, event int) {
 		return
 	}
 
-	request := after.Machine(c.request)
-	keepsRequest := len(c.all) == 0 && holdsScreen(after, request) && outranks(request, cmd.Done(), t.At(event))
+	keepsRequest := len(c.all) == 0 && kind == catalog.Election && isAtRisk(t.At(event), after, c.request)
 	if !keepsRequest {
 		c.all = append(c.all, awaited{kind, event})
 	}
@@ -98,28 +93,4 @@ func (m *Model) causedSubject() sm.ID {
 		return first.ID()
 	}
 	return idOf(v.Machine(p.Call))
-}
-
-// subjectLingers is how long after its end a subject still says something about the moment.
-const subjectLingers = sm.Time(time.Second)
-
-// dropOldSubject follows a move to a time that the user has named. A subject that only came with an earlier jump stays behind, if
-// it is long over.
-func (m *Model) dropOldSubject() {
-	m.look()
-	u, v := m.subjects(), m.scene.View
-	w := v.Machine(u.chosen)
-	if !u.cameWithJump || !w.Known() || u.wantsOverview() {
-		return
-	}
-
-	ended := v.Timeline().At(debugger.Ended(v.Timeline(), w.Machine)).Now()
-	if facts.Is(w, catalog.Node) {
-		ended = w.Since()
-	} else if !isOver(v, w) {
-		return
-	}
-	if v.Now()-ended > subjectLingers {
-		m.display.pick(0)
-	}
 }

@@ -2,11 +2,9 @@ package tui
 
 import (
 	"testing"
-
-	"raftscope/sm/catalog"
 )
 
-// A new cluster offers what to do first. After that, the subject is what the last command causes.
+// A new cluster offers what to do first. After that, a command opens what it creates.
 func TestNewestSubject(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.shows("n1 is the leader. Nothing has been written yet.", "›n1  election of term 2", "w enter  write x = 1")
@@ -15,23 +13,18 @@ func TestNewestSubject(t *testing.T) {
 	c.keys("w", "enter").shows("›n1  set x 1")
 	c.keys("f")
 	c.command("crash n3")
-	if c.awaited() != nil {
-		t.Error("n1 still leads, but an election is expected")
-	}
+	c.shows("set x 1 is committed")
 	c.command("restart n3")
 	for _, step := range []struct{ command, shows string }{
 		{"add nonvoter n2", "›n1  "},
 		{"transfer n2", "›n1  leadership transfer to n2"},
-		{"crash n1", "›n1  leadership transfer to n2"}, // nothing happens before the others notice
 	} {
 		c.command(step.command)
 		c.shows(step.shows)
 	}
-	if c.awaited() != catalog.Election {
-		t.Error("nobody leads anymore, but no election is expected")
-	}
-	c.keys("s", "s")
-	c.shows("election of term")
+	c.command("crash n1")
+	c.shows("voter  log ends")
+	c.keys("f").shows("won the election of term")
 }
 
 // The explanation is about the selected node as it is at the moment on the screen.
@@ -74,8 +67,8 @@ func TestSlowWriteOfRecording(t *testing.T) {
 		"write leader set b 2 wait", "clear all", "write leader set c 3 wait", "advance 1s")
 	run := s.Timeline()
 	c := newCockpit(t, runSource(run), 120, 36)
-	opened := c.at().Events()
 	c.keys("4").shows("3 writes: ", "the whole recording", "enter list writes")
+	opened := c.at().Events()
 	c.keys("enter").shows("›set b 2", "backspace periods")
 	c.keys("enter").shows("set b 2 is committed", "It took ")
 	c.keys("backspace").shows("›set b 2", "backspace periods")

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
-	"raftscope/tui/internal/pane"
 )
 
 // This file has what is different at the end of a recording that another process still writes.
@@ -108,41 +107,6 @@ func (m *Model) reopenAtPresent() {
 	if m.tail.outdated && m.current().Moment().End && !isAtWork && !m.quits {
 		m.src.Servers.Reopen(m.dbg.Breakpoints())
 		m.quits = true
-	}
-}
-
-// offered is a subject that the cockpit has chosen, and not the user: a hit, or the election that has ended a stall.
-type offered struct {
-	subject sm.ID
-	calls   uint64 // how many the run had then
-}
-
-// offer notes that the cockpit has chosen the subject.
-func (u *subjects) offer(s *pane.Scene) { u.offered = offered{u.chosen, s.View.Calls()} }
-
-// isOffered reports whether the cockpit has chosen the subject.
-func (u *subjects) isOffered() bool { return u.chosen != 0 && u.chosen == u.offered.subject }
-
-// openedByUser returns the subject that the user has asked for, or 0.
-func (u *subjects) openedByUser() sm.ID {
-	followsStall := u.asked == pageVoters
-	if u.isOffered() || u.isCovered || followsStall {
-		return 0
-	}
-	return u.wanted()
-}
-
-// offerUnless is offer, unless the subject is still the one that the user has opened.
-func (u *subjects) offerUnless(s *pane.Scene, opened sm.ID) {
-	if u.chosen != opened {
-		u.offer(s)
-	}
-}
-
-// yieldToNewCall lets the next call replace an offered subject. In a simulation, the key that makes the call does that.
-func (u *subjects) yieldToNewCall(s *pane.Scene) {
-	if u.chosen == u.offered.subject && s.View.Calls() > u.offered.calls {
-		u.chosen = 0
 	}
 }
 

@@ -113,7 +113,7 @@ func TestWaitAtThePresentEnds(t *testing.T) {
 	f.hides("PAST", "until a hit")
 }
 
-func TestNewWriteReplacesAHit(t *testing.T) {
+func TestHitStaysOpenWhileFollowing(t *testing.T) {
 	f := followServers(t)
 	f.submit("break " + onWrite + " once")
 	f.growTo(f.written(2) - 1)
@@ -121,7 +121,7 @@ func TestNewWriteReplacesAHit(t *testing.T) {
 
 	f.submit("c")
 	f.growTo(f.whole.Now())
-	f.shows("write 3 is committed", "It took ")
+	f.shows("following", "write 1 is committed")
 }
 
 func TestSilentServerIsNamed(t *testing.T) {

@@ -8,6 +8,9 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
 	"raftscope/replay/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 )
@@ -35,8 +38,7 @@ func (m *Model) take(t debugger.Seek) {
 	}
 	if t.Pick != 0 {
 		m.look()
-		m.display.pick(t.Pick)
-		m.subjects().cameWithJump = true
+		m.display.openStop(t.Pick)
 	}
 	if t.Stop != nil {
 		m.look()
@@ -47,6 +49,12 @@ func (m *Model) take(t debugger.Seek) {
 		return
 	}
 	m.do(jobOf(t))
+}
+
+// openStop opens what a jump has stopped at. The path to it must not depend on the write that was open before.
+func (d *display) openStop(id sm.ID) {
+	d.scene.Request = 0
+	d.pick(id)
 }
 
 // jobOf returns the job for a seek that has a command.
@@ -68,9 +76,18 @@ func (m *Model) jump(events int) { m.take(m.cursor().Jump(events)) }
 // moveTo moves the cursor and stops a run.
 func (m *Model) moveTo(to debugger.Moment) { m.move(debugger.SeekTo(to)) }
 
+// stepTo is moveTo for a move that backspace does not take back.
+func (m *Model) stepTo(to debugger.Moment) {
+	m.history().Step()
+	m.moveTo(to)
+}
+
 // move is moveTo for a seek, which may count hits on its way.
 func (m *Model) move(t debugger.Seek) {
 	m.opening = false
+	if m.isOnRecordedOutcome() { // the user has not seen the subject behind it
+		m.display.pick(0)
+	}
 	m.subjects().uncover(&m.scene)
 	m.walk().Moved()
 	if m.current().Moment() != t.To {
@@ -85,18 +102,28 @@ func (m *Model) turn(dir int) {
 		m.play(w, w.Turn(m.scene.View.Events(), dir)...)
 		return
 	}
-	m.take(m.cursor().ToWrite(dir))
+
+	// On real servers, ToWrite itself continues from the open write.
+	c, path := m.cursor(), m.scene.Origin()
+	if len(path) > 0 && isRequest(c.At.Of(path[0])) && !c.Part.Joined() {
+		m.take(c.ToNeighbor(path[0].BornEvent(), dir))
+		return
+	}
+	m.take(c.ToWrite(dir))
+}
+
+func isRequest(m replay.MachineView) bool {
+	return facts.Is(m, catalog.Exec) || facts.Is(m, catalog.Read)
 }
 
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() {
 	began := m.current().Run().Events()
-	if _, ok := facts.StalemateOf(m.scene.End); ok && voters.IsStalled(m.scene.End) && !facts.AwaitsExpiry(m.scene.End) {
+	if isHopeless(m.scene.End) {
 		m.showStall()
-		m.message.say("nobody can win until a fault ends. To run anyway, press space")
+		m.message.say(nobodyCanWin)
 		return
 	}
-	keep := m.keepRequest()
 	step := jobOf(m.cursor().RunToNotable())
 	step.quiet = true
 	step.after = func(r debugger.Result) {
@@ -104,8 +131,7 @@ func (m *Model) runToNotable() {
 		switch stop := debugger.NextStop(run, began-1, 1); {
 		case r.Hit != nil:
 		case stop >= 0:
-			m.display.pick(debugger.SubjectAt(run, stop))
-			keep()
+			m.opens(func() { m.display.openStop(debugger.SubjectAt(run, stop)) })
 		case m.queue.stopped:
 		case voters.IsStalled(run.View()):
 			m.showStall()
@@ -114,17 +140,11 @@ func (m *Model) runToNotable() {
 	m.do(step)
 }
 
-// showStall shows why nobody leads, unless the screen stays on a request.
-func (m *Model) showStall() {
-	if m.staysOnRequest() {
-		m.message.say("nobody wins an election. :why leader shows the votes")
-		return
-	}
-	m.openVoters(0)
-}
+// showStall shows why nobody leads.
+func (m *Model) showStall() { m.opens(func() { m.openVoters(0) }) }
 
 // toNotable goes to the next recorded event that matters, or to the previous one.
-func (m *Model) toNotable(dir int) { m.travel(m.cursor().ToNotable(dir), m.keepRequest()) }
+func (m *Model) toNotable(dir int) { m.take(m.cursor().ToNotable(dir)) }
 
 // goToEvent moves the cursor after the event at position i, which must be loaded, and selects its machine.
 func (m *Model) goToEvent(i int) {
@@ -180,6 +200,5 @@ func gotoCommand(m *Model, p prompt.Place, then sequel) {
 	case prompt.AtEnd:
 		m.moveTo(debugger.Moment{End: true})
 	}
-	m.whenLoaded(m.dropOldSubject)
 	then()
 }

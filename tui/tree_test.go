@@ -31,11 +31,11 @@ func TestExplanationScrolls(t *testing.T) {
 func TestListOfSubjects(t *testing.T) {
 	c := newCockpit(t, recordingSource(t, "internal/pane/testdata/truncation.rsc"), 120, 36)
 	c.keys("end", "p")
-	c.shows("n1 is the leader.", "The last call was set x 20.", "›n1  set x 20")
+	c.shows("What happened, newest first.", "›n1  set x 20")
 	c.keys("g")
 	c.shows("›n3  removes entries 4–6")
 	c.keys("enter")
 	c.shows("n3 removed its entries 4–6.", "›n3  removes entries 4–6")
 	c.keys("backspace")
-	c.shows("n1 is the leader.", "The last call was set x 20.", "›n3  removes entries 4–6")
+	c.shows("What happened, newest first.", "›n3  removes entries 4–6")
 }

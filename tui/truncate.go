@@ -108,7 +108,7 @@ func (m *Model) inject(goal grammar.Truncate, then func(debugger.Result)) {
 		m.subjects().awaited = awaited{} // the election is only a means
 		p := m.display.truncation
 		if write := m.current().Run().NextWrite(p.Event, 1); write != nil && p.InProgress() && !p.Loaded && r.Hit == nil {
-			m.display.pick(write.ID())
+			m.openCreated(write.ID())
 		}
 		then(r)
 	}})
@@ -173,10 +173,11 @@ func (m *Model) awaitTruncation(then sequel) {
 		switch p := m.display.truncation; {
 		case r.Hit != nil || !m.current().Moment().End:
 		case m.display.subjectIsRemoved():
+			m.selectRemoval()
 		case p.Call == 0 || p.Loaded: // no single write has the story
-			m.showRemoval(m.scene.View.Machine(p.Removal.Request))
+			m.opens(func() { m.showRemoval(m.scene.View.Machine(p.Removal.Request)) })
 		default:
-			m.openSubject(p.Call)
+			m.opens(func() { m.openSubject(p.Call) })
 			m.selectRemoval()
 		}
 		then()

@@ -12,7 +12,6 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -48,12 +47,9 @@ func (m *Model) followTruncation() {
 
 	was := m.display.truncation
 	m.display.truncation = shown
-	m.scene.Truncating = shown.InProgress() // it only changes with the view
-	switch {
-	case was.InProgress() && shown.Event == was.Event:
+	m.scene.Truncating = shown.InProgress()                           // it only changes with the view
+	if m.isGuided() && was.InProgress() && shown.Event == was.Event { // the text of a slide is about the removal
 		m.selectRemoval()
-	case was.Removal.Operation == m.scene.Selected && m.scene.Selected != 0 && !m.scene.Machine().Known(): // the user has gone back
-		m.scene.Choose(pane.Select{Machine: m.scene.Subject})
 	}
 }
 

@@ -33,6 +33,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg, tea.MouseMsg:
 		m.src.Pool.Yield()
 		m.work.Input()
+		m.keepPresentPage()
 	}
 	switch msg.(type) {
 	case tea.KeyPressMsg, tea.MouseClickMsg:
@@ -107,7 +108,6 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.checkGoal()
 	}
 	m.readFiles()
-	m.resumeLive()
 	m.askSource()
 	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
 		m.upkeep(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))

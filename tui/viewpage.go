@@ -95,7 +95,7 @@ func (d *display) fittingPage() viewPage {
 		return pageStory
 	case s.Traffic != nil:
 		return pageLive
-	case u.asked == pageVoters:
+	case u.showsVoters(s.View):
 		return pageVoters
 	case s.Subject == 0:
 		return pageLists

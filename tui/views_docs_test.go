@@ -32,8 +32,8 @@ func TestViewsDocs(t *testing.T) {
 
 	c = start()
 	c.command("kill leader")
-	same("election", c.keys("e"))
-	for _, line := range []string{"kill leader", "advance 10s", "why"} {
+	same("election", c.keys("f"))
+	for _, line := range []string{"kill leader", "advance 10s"} {
 		c.command(line)
 	}
 	same("no-winner", c)

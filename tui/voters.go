@@ -9,47 +9,77 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// stall remembers whether the cluster is stalled without a leader, see voters.IsStalled. When that begins, the running election
-// becomes the subject, until a node wins or the user picks something else.
-type stall struct {
-	lasts  bool
-	events int // of the last moment at which it was shown
-}
-
-// followStall keeps the stall up to date, and reports whether it decides the subject. takesOver says whether it may replace that.
-func (u *subjects) followStall(s *pane.Scene, takesOver func() bool) bool {
-	if u.isCovered { // the clock is paused meanwhile
-		return u.asked == pageVoters
-	}
-
-	was := u.stall
-	wasShown := u.asked == pageVoters
-	u.stall.lasts = voters.IsStalled(s.View)
-	hasBegun := u.stall.lasts && !was.lasts
-	stays := wasShown && facts.IsLeaderless(s.View)
-	opens := hasBegun && takesOver() && !u.wantsOverview()
-
-	if stays || opens {
-		u.ask(s, pageVoters)
-		u.stall.events = s.View.Events()
-		if s.Node != "" {
-			s.Choose(pane.SelectNode(s.View, s.Node))
-		}
-		showSubject(s, idOf(voters.Campaign(s.View)))
-		return true
-	}
-
-	if !wasShown {
+// hasWorkingLeader reports whether a node leads, and reaches a majority.
+func hasWorkingLeader(v replay.View) bool {
+	leader := v.NewestLeader()
+	if leader == "" {
 		return false
 	}
+	q := v.Quorum(leader)
+	return q.Majority(q.Reaches)
+}
 
-	u.ask(s, noPage)
-	hasWinner := s.View.Events() > was.events // a step back also leads to a leader
-	if won := s.View.Newest(catalog.Election, s.View.NewestLeader()); hasWinner && won.Known() {
-		u.chosen, u.awaited = won.ID(), awaited{}
-		u.offer(s)
+// showsVoters reports whether the user follows the elections, and their page exists at a moment.
+func (u *subjects) showsVoters(v replay.View) bool {
+	return u.asked == pageVoters && (v.Events() >= u.since || facts.IsLeaderless(v) && voters.Campaign(v).Known())
+}
+
+// followElections returns the subject of that page: the election that was won, and until then the one that says most. It may be 0.
+func (u *subjects) followElections(s *pane.Scene) sm.ID {
+	v := s.View
+	if u.chosen == 0 {
+		u.chosen = firstWon(v, u.since)
 	}
-	return false
+	if facts.IsIn(v.Machine(u.chosen), catalog.Won) {
+		return u.chosen
+	}
+
+	campaign := idOf(voters.Campaign(v))
+	if s.Node == "" { // no voter is selected yet
+		s.Choose(pane.Select{Machine: campaign})
+	}
+	return campaign
+}
+
+// firstWon returns the first election that was won after a number of events, or 0.
+func firstWon(v replay.View, events int) (first sm.ID) {
+	for election := range v.Recent(catalog.Election, "", searchedMax) {
+		if !facts.IsIn(election, catalog.Won) {
+			continue
+		}
+		if facts.LastMove(election) < events {
+			break
+		}
+		first = election.ID()
+	}
+	return first
+}
+
+// stalledCampaign returns the running election if the lack of a leader matters more than anything else, or else 0.
+func stalledCampaign(s *pane.Scene) sm.ID {
+	if s.Guided || !voters.IsStalled(s.View) {
+		return 0
+	}
+	return idOf(voters.Campaign(s.View))
+}
+
+// awaitsWinner reports whether view 1 has the voters, and an election is still to be won.
+func (d *display) awaitsWinner() bool {
+	v := d.scene.View
+	election := v.Machine(d.scene.Subject)
+	if d.panes.pages[viewTree] != pageVoters || facts.IsIn(election, catalog.Won) {
+		return false
+	}
+	return facts.IsOpen(election) || !hasWorkingLeader(v)
+}
+
+// nobodyCanWin is the message for a key that would wait for an election in vain.
+const nobodyCanWin = "nobody can win until a fault ends. To run anyway, press space"
+
+// isHopeless reports whether nobody can win an election until the user ends a fault.
+func isHopeless(v replay.View) bool {
+	_, isStalemate := facts.StalemateOf(v)
+	return isStalemate && voters.IsStalled(v) && !facts.AwaitsExpiry(v)
 }
 
 func idOf(m replay.MachineView) sm.ID {
@@ -69,7 +99,7 @@ func (d *display) voterKeys() []hint {
 	case d.page() != pageVoters:
 	case d.panes.voters.OnRemedy(s):
 		return []hint{{"enter", "do it"}}
-	case d.subjects.stall.lasts && d.panes.voters.HasRemedies(s):
+	case voters.IsStalled(s.View) && d.panes.voters.HasRemedies(s):
 		return []hint{{"j k", "pick a fix"}, {"j k", "fixes"}}
 	case s.Subject != 0:
 		return []hint{{"enter", "tree"}}

@@ -32,8 +32,6 @@ type watch struct {
 	next   *replay.Timeline // to which the window moves after that; may be nil
 	moved  bool             // the pane still has writes of an earlier timeline
 	pane   live.Pane
-
-	resumes bool // opening a write has stopped the clock
 }
 
 // move is that of a pane.Mover. It does not wait for a busy window, and the pane keeps its writes as long as their figures are shown.
@@ -57,8 +55,9 @@ func (w *watch) movePane(to *replay.Timeline) {
 // time passes, and races that it passes too fast for words. With staysOnWrite, the words leave out the load.
 func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 	u, s := d.subjects, d.scene
-	lacksSubject := !u.wantsOverview() && u.shownChoice(s) == 0
-	on := s.Loaded && (u.asked == pageLive || lacksSubject)
+	lacksSubject := !u.wantsOverview() && !u.showsVoters(s.View) && u.shownChoice(s) == 0
+	outlastsLoad := u.asked == pageLive && u.since > 0 && s.View.Events() >= u.since
+	on := s.Loaded && (u.asked == pageLive || lacksSubject) || outlastsLoad
 	showsCharts := on && d.view == viewTree
 	isFlooded := s.Loaded && runs && !staysOnWrite
 	hurried := showsCharts || isFlooded || races
@@ -77,8 +76,8 @@ func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 		}
 		return false
 	}
-	if u.asked == pageLive && !u.isCovered {
-		u.wish = wish{}
+	if u.asked == pageLive && !outlastsLoad {
+		u.chosen, u.since = 0, s.View.Events()
 	}
 	u.awaited = awaited{} // the charts show what a fault does
 	if s.Node != "" {
@@ -181,22 +180,29 @@ func (w *watch) release() {
 	}
 }
 
-// show returns to the live view, because new load has begun.
-func (w *watch) show(d *display) {
-	d.subjects.history = place.History{}
-	w.pane.Follow()
-	d.pick(0)
+// showLive gives view 1 the live view. That is home, so there is no way back from it.
+func (m *Model) showLive() {
+	m.subjects().history = place.History{}
+	m.watch.pane.Follow()
+	m.display.pickOn(pageLive, 0)
+	m.follow()
 }
 
-// resumeLive starts the clock again when the user is back from a visit.
-func (m *Model) resumeLive() {
-	if !m.watch.resumes || m.display.page() != pageLive {
-		return
+// leaveEndedPage shows the live view if the cluster runs under load, and nothing more will happen on the open page.
+func (m *Model) leaveEndedPage() {
+	d, s := &m.display, &m.scene
+	isOpen := d.page() == pageTree || d.page() == pageVoters
+	if isOpen && s.Loaded && m.current().AtPresent() && !m.situation(false).goesOn && !d.awaitsWinner() {
+		m.showLive()
 	}
-	if m.watch.resumes = false; m.pace.on {
-		return
+}
+
+// treeKey shows view 1. From there, it leads to the live view under load.
+func treeKey(m *Model) {
+	if d := &m.display; m.scene.Loaded && d.view == viewTree && d.page() != pageLive && !m.isOnRecordedOutcome() {
+		m.showLive()
 	}
-	m.runOrStop()
+	m.show(viewTree)
 }
 
 // showsFrozenListsElsewhere reports whether the live view is on the screen with frozen lists, while the cursor is in another region.
@@ -215,6 +221,8 @@ func (d *display) liveKeys(st *status) []hint {
 		return []hint{openHint}
 	case st.toLive && d.view == viewTree:
 		return []hint{{"backspace", "live view"}, {"backspace", "live"}, hintFor("backspace")}
+	case d.scene.Loaded && st.Present && d.view == viewTree:
+		return []hint{{"1", "live view"}}
 	}
 	return nil
 }

@@ -60,11 +60,13 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.keys("w", "enter").shows("›n1  set x", "backspace up")
 	c.keys("backspace").shows(liveTitle)
 	c.command("client stop")
-	c.hides(liveTitle)
+	c.shows(liveTitle)
+	c.keys("p").hides(liveTitle)
 	c.command("client rate=40 calls=5")
 	c.shows(liveTitle)
 	c.command("advance 1s")
-	c.hides(liveTitle, "sends its next request")
+	c.shows(liveTitle)
+	c.hides("sends its next request")
 	if n := c.at().RunningClients(); n != 0 {
 		t.Errorf("%d clients are running after the last call", n)
 	}
@@ -105,7 +107,7 @@ func TestPaceSuitsLoad(t *testing.T) {
 	c := newCockpit(t, runSource(run), 120, 36)
 	c.keys("home", "space").shows("playing 1x")
 	c.keys("space", "end").shows(liveTitle)
-	c.keys("g", "enter", "space").shows("playing 1x") // the write has ended
+	c.keys("t", "-1s", "enter", "g", "enter", "space").shows("playing 1x") // the write has ended
 	c.keys("+", "space", "R").shows("playing 4/s")
 	c.keys("+").shows("playing 16/s")
 	c.keys("space", "home", "space").shows("playing 2x")
@@ -136,9 +138,9 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	took := c.matches(liveTitle + ` +(\d\d\.\d ms)`)
 	write := c.keys("g").matches(`›.* ` + took + ` +(set k\d+ c1-\d+) .*n1's disk`)
 	present := c.at().Now()
-	c.keys("enter").shows("PAST", write+" is committed", "It took "+took, "n1's disk, delayed by rule 1", "backspace live")
-	if w := c.selected(); w.Since() != c.at().Now() {
-		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.at().Now())
+	c.keys("enter").shows("paused", write+" is committed", "It took "+took, "n1's disk, delayed by rule 1", "backspace live")
+	if now := c.at().Now(); now != present {
+		t.Errorf("enter has moved the clock from %v to %v", present, now)
 	}
 	c.keys("backspace").shows("1 live")
 	c.matches(`›.* ` + write)
@@ -146,8 +148,8 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 		t.Errorf("backspace returned to %v instead of %v", now, present)
 	}
 
-	c.keys("space", "enter").shows("PAST")
-	c.keys("backspace").shows("1 live", "running 1x")
+	c.keys("space", "enter").shows("paused", "1 tree")
+	c.keys("space").shows("1 live", "running 1x")
 	c.keys("space")
 }
 

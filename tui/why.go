@@ -130,12 +130,12 @@ const searchedMax = 10_000
 
 // openVoters shows the table of an election. For 0, it shows the voters of a cluster without a leader.
 func (m *Model) openVoters(election sm.ID) {
-	page := noPage
-	if election == 0 {
-		page = pageVoters
-		election = idOf(voters.Campaign(m.scene.View))
+	to := m.display.here().Opening(election, place.Page(noPage))
+	if v := m.scene.View; election == 0 {
+		to.Wish = place.Wish{Page: place.Page(pageVoters), Since: v.Events()}
+		to.Cursor.Selected.Machine = idOf(voters.Campaign(v))
 	}
-	m.goTo(m.display.here().Opening(election, place.Page(page)))
+	m.goTo(to)
 }
 
 // explainFailure explains what is selected if that has failed, or else the newest call that has. node is empty for that of any node.

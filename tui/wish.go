@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 )
@@ -12,12 +13,16 @@ type wish struct {
 
 	// asked is noPage if the subject decides. Three pages mean more than their names say:
 	//   - pageTree is the tree of the chosen election, in place of its voters.
-	//   - pageVoters follows the elections of a stall, whatever is chosen.
+	//   - pageVoters follows the elections until one is won. That one is then chosen.
 	//   - pageLive gives the lists as long as there is no load.
 	asked viewPage
+	since int // see place.Wish
 
 	isCovered bool // by the recap
 }
+
+// isEmpty reports whether nothing is open. View 1 then follows the run: see subjects.follow.
+func (w wish) isEmpty() bool { return w.chosen == 0 && w.asked == noPage }
 
 // wantsOverview reports whether the user has asked for a page without a subject.
 func (u *subjects) wantsOverview() bool { return u.asked == pageLists || u.asked == pageLive }
@@ -38,9 +43,9 @@ func (u *subjects) ask(s *pane.Scene, p viewPage) {
 // want replaces the wish, and forgets how the last one came about.
 func (u *subjects) want(s *pane.Scene, w wish) {
 	u.wish = w
-	u.cameWithJump = false
+	u.parked = 0
+	u.isHit = false
 	u.awaited = awaited{}
-	u.offered = offered{}
 	s.Touch()
 }
 
@@ -52,10 +57,35 @@ func (u *subjects) uncover(s *pane.Scene) {
 	}
 }
 
+// keepPage makes what view 1 shows the user's wish, unless something is open. Then time can no longer replace it.
+func (m *Model) keepPage() {
+	u, s := m.subjects(), &m.scene
+	if !u.isEmpty() || m.isGuided() || m.display.derived() {
+		return
+	}
+
+	switch {
+	case m.display.panes.pages[viewTree] == pageVoters && facts.IsLeaderless(s.View):
+		u.asked, u.since = pageVoters, s.View.Events()
+	case s.Subject != 0:
+		u.chosen = s.Subject
+	default:
+		u.asked = pageLive
+	}
+}
+
+// keepPresentPage is keepPage at the present of a cluster. Only recorded events can be followed with nothing open.
+func (m *Model) keepPresentPage() {
+	if m.scene.Mode == pane.Live && m.shown == m.branch() {
+		m.keepPage()
+	}
+}
+
 // recoverSubject follows an undo on a branch with some subjects. If the chosen one is undone too, it returns to the last one that
 // the user had during the undone time, and that still exists.
 func (m *Model) recoverSubject(old *subjects) {
-	isUndone := old.chosen != 0 && m.subjects().chosen == 0
+	hadPage := old.chosen != 0 || old.asked == pageVoters
+	isUndone := hadPage && m.subjects().isEmpty()
 	if !isUndone || old.wantsOverview() || m.isGuided() {
 		return
 	}

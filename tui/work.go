@@ -44,6 +44,7 @@ func (m *Model) command(c grammar.Command, j job) {
 // do runs a job, after the waiting ones.
 func (m *Model) do(j job) {
 	m.arrive() // what a job changes is no move of the user
+	m.keepPresentPage()
 	m.queue.asked++
 
 	task := j.task
@@ -189,33 +190,6 @@ func (m *Model) nextJob() {
 	for j, ok := m.queue.next(); ok; j, ok = m.queue.next() {
 		m.look()
 		m.do(j)
-	}
-}
-
-// finished makes the request that a command has started the subject, or what it will cause. A node
-// that could not start comes first.
-func (m *Model) finished(cmd grammar.Command, from int) {
-	b := m.current()
-	if _, isLoad := cmd.(grammar.Client); isLoad && m.scene.Loaded && b.Moment().End {
-		m.watch.show(&m.display)
-		m.follow()
-	}
-	isAside := grammar.Waits(cmd) && m.staysOnRequest() // a crash with for= has run out
-	if life := failedStart(b.Run(), from); life != 0 && b.Moment().End && !isAside {
-		m.display.pick(life)
-		return
-	}
-	if kind := causes(cmd, m.scene.End); kind != nil {
-		if m.outranks(cmd, from) {
-			return
-		}
-		m.subjects().awaited = awaited{kind, from}
-		m.follow()
-		return
-	}
-	if w := m.scene.View.LastExec(); isCall(cmd) && b.Moment().End && w.Known() {
-		m.leaveFigureFor(cmd)
-		m.display.pick(w.ID())
 	}
 }
 

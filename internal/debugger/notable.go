@@ -7,12 +7,14 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/window/overview"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// notable returns the position of the next notable event, or -1. Going back, it skips the event that is already on the screen.
+// notable returns the position of the next notable event, or -1. Going back, it skips the step that is on the screen.
 func (c Cursor) notable(dir int) int {
 	t, here := c.Part, c.At.Events()
 	if dir > 0 {
@@ -20,7 +22,7 @@ func (c Cursor) notable(dir int) int {
 	}
 	i := NextStop(t, here, -1)
 	isInThisStep := i >= 0 && t.EndOfInstant(i) <= here && here <= narrate.EndOfStep(t, i)
-	if isInThisStep && SubjectAt(t, i) == c.Subject {
+	if isInThisStep {
 		from, _ := narrate.Bounds(t, i)
 		return NextStop(t, from, -1)
 	}
@@ -48,7 +50,7 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Seek {
 	case slow != nil && (dir > 0 && slow.Event < reached || dir < 0 && slow.Event >= reached):
 		return c.ToIncident(*slow)
 	case found:
-		return c.ToIncident(overview.Incident{Event: i})
+		return c.ToIncident(overview.Incident{Event: firstOfStep(c.Part, i)})
 	case !c.goesOn(reached, dir):
 		return c.noneYet(dir, "event that matters")
 	}
@@ -77,6 +79,47 @@ func NextStop(t *replay.Timeline, i, dir int) int {
 		i = t.NextNotable(i, dir)
 	}
 	return i
+}
+
+// firstOfStep returns the first notable event in the step of the one at position i. That stands for the step, from either direction.
+func firstOfStep(t *replay.Timeline, i int) int {
+	from, _ := narrate.Bounds(t, i)
+	if first := NextStop(t, max(from, t.FirstEvent())-1, 1); first >= 0 {
+		return min(first, i)
+	}
+	return i
+}
+
+// FinishElection advances until the next node wins an election.
+func (c Cursor) FinishElection() Seek {
+	isWon := cond.And{A: cond.KindIs{Kind: catalog.Election.Name()}, B: cond.StateIs{State: catalog.Won}}
+	wait := Seek{Command: grammar.RunUntil{Cond: isWon, Timeout: fateMax}, Late: "nobody has won an election for a long time"}
+	if c.Present {
+		return wait
+	}
+
+	t := c.Part
+	for i := t.NextNotable(c.At.Events()-1, 1); i >= 0; i = t.NextNotable(i, 1) {
+		if wonAt(t, i).Known() {
+			return c.Jump(narrate.EndOfStep(t, i))
+		}
+	}
+	switch {
+	case !c.hasEnd():
+		return c.beyond(1, hasNotable, Cursor.FinishElection)
+	case c.Live && !c.Wall:
+		return c.fromEnd(wait)
+	}
+	return c.noneYet(1, "election with a winner")
+}
+
+// ToNeighbor is ToWrite from the request that was born at a position, wherever the cursor is.
+func (c Cursor) ToNeighbor(born, dir int) Seek {
+	if !c.Has(born + 1) {
+		return c.via(LoadAt(c.whole().At, born+1), func(c Cursor) Seek { return c.ToNeighbor(born, dir) })
+	}
+	c.At = c.Part.At(born + 1)
+	return c.ToWrite(dir)
 }
 
 // isProgress reports whether the event at position i is only a step of an administrator's request.

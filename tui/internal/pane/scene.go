@@ -52,8 +52,9 @@ type Scene struct {
 	HasVoters  bool // the screen has the table of voters
 	Truncating bool // a truncation is in progress
 
-	Range   Range // that the user has chosen, or the zero value
-	Unmoved bool  // the cockpit chose this moment of a recording, so summaries cover all of it
+	Range    Range // that the user has chosen, or the zero value
+	ListsAll bool  // the lists cover the whole recording, whatever the moment is
+	Unmoved  bool  // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
 	Lag     sm.Time         // how much older, once a person would notice; else 0. It does not change Version

@@ -21,8 +21,6 @@ type Waypoint struct {
 	// These are set once the user has left it.
 	Way     Way
 	arrival pane.Select // what the cursor was on at the next place
-
-	isReplaced bool // the user has not left it
 }
 
 // Shown is what the screen has made of a wish.
@@ -49,6 +47,8 @@ func wayBetween(from, to *Waypoint) Way {
 	hasOtherRows := from.List != to.List || from.Range != to.Range || !from.Cursor.Times.IsOnPageOf(to.Cursor.Times)
 
 	switch {
+	case from.isOnOutcome() && to.isOnOutcome() && !hasOtherRows: // it hides the moment and the subject
+		return Stay
 	case from.Moment != to.Moment:
 		return Jump
 	case hasOtherSubject, hasOtherRows, from.Wish.IsCovered != to.Wish.IsCovered:
@@ -68,7 +68,7 @@ const waypointsMax = 100
 type History struct {
 	waypoints []Waypoint // the newest one last
 	left      *Waypoint  // where the current input began; nil once that has arrived
-	rest      *Waypoint  // where the screen has been since then; nil if that is not known
+	steps     bool       // that input is a step
 }
 
 // Leave begins an input. If the last one has not arrived yet, it ends here.
@@ -76,7 +76,11 @@ func (h *History) Leave(here Waypoint) {
 	h.Arrive(here)
 	h.dropAsides(here.Cursor.Depth)
 	h.left = &here
+	h.steps = false
 }
+
+// Step says that the current input is a step in time. It only leaves a waypoint if it also opens something, or ends the range.
+func (h *History) Step() { h.steps = true }
 
 // Left returns the waypoint of an input that has not arrived yet.
 func (h *History) Left() (_ Waypoint, ok bool) {
@@ -93,9 +97,11 @@ func (h *History) Arrive(here Waypoint) {
 		return
 	}
 	h.left = nil
-	h.rest = &here
 
 	from.Way = wayBetween(from, &here)
+	if h.steps && from.Range == here.Range && from.Wish.Chosen == here.Wish.Chosen {
+		from.Way = Stay
+	}
 	from.arrival = here.Cursor.Selected
 	if from.Way == Stay {
 		h.dropAsides(here.Cursor.Depth)
@@ -113,10 +119,7 @@ func (h *History) insert(at int, w Waypoint) {
 }
 
 // Stay ends an input that is no move, wherever it leads.
-func (h *History) Stay() {
-	h.left = nil
-	h.rest = nil
-}
+func (h *History) Stay() { h.left = nil }
 
 // dropAsides forgets the ways back into a pane, if the cursor has returned there by itself.
 func (h *History) dropAsides(now Depth) {

@@ -9,8 +9,8 @@
 //	tab           only the pane        Aside   the same
 //	down          only the row         Stay    there is no waypoint
 //
-// Steps and commands change the moment and the subject too, but they are no moves. The cockpit arrives before it begins them.
-// If the subject is replaced between two inputs, [History.Replace] keeps the old one, as if the user had opened the new one.
+// Steps and commands change the moment too, but they are no moves. The cockpit arrives before it begins them, or calls [History.Step].
+// If a command or a hit opens a subject between two inputs, [History.Replace] keeps the old one.
 package place
 
 import (
@@ -21,7 +21,8 @@ import (
 	"raftscope/tui/internal/pane/tree"
 )
 
-// Place is the view, the subject, the time range and the cursor. It has no timeline, so it outlasts the windows of a long run.
+// Place is the view, the subject, the time range and the cursor. The cursor has the selected row, the folds and the scrolling.
+// A place has no timeline and no moment, so it outlasts the windows of a long run, and can be restored at any time.
 type Place struct {
 	View   int // its number
 	Wish   Wish
@@ -42,6 +43,7 @@ type Wish struct {
 	Chosen    sm.ID // 0: a rule chooses the subject
 	Copy      sm.ID // of the chosen entry, that the user has opened; 0: that entry itself
 	Page      Page
+	Since     int  // for the voters and the live view: the number of events from which on the page exists
 	IsCovered bool // by the outcome
 }
 
@@ -108,6 +110,8 @@ func (p Place) Outcome() Place {
 	p.Wish.IsCovered = true
 	return p.entering(Free, p.Cursor.Selected)
 }
+
+func (p Place) isOnOutcome() bool { return p.View == treeView && p.Wish.IsCovered }
 
 // Showing returns the place in another view, whose cursor starts from a selection.
 func (p Place) Showing(view int, selected pane.Select) Place {

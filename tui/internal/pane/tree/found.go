@@ -10,7 +10,7 @@ import (
 	"raftscope/tui/internal/search"
 )
 
-// foundList takes the place of a list while there is a filter or a range. It covers the whole run or that range, whatever is loaded,
+// foundList takes the place of a list while there is a filter or a range, and in a recording. It covers the whole run or that range, whatever is loaded,
 // and fills in from the newest operation on.
 type foundList struct {
 	sieve *search.Sieve[rootRow]
@@ -74,6 +74,8 @@ func (l *foundList) scope(s *pane.Scene) string {
 		return "Not decided for old entries: the list lacks their late events, such as a compaction."
 	case s.Range.IsSet():
 		return "They began " + s.Range.Words() + "."
+	case s.Filter.Empty():
+		return "The list covers the whole recording."
 	}
 	return "The filter covers the whole run."
 }

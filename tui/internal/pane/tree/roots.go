@@ -66,7 +66,7 @@ func (r *roots) sync(s *pane.Scene) {
 	if r.group != diskGroup {
 		r.diskOf = ""
 	}
-	r.sifts = r.group != failedGroup && (!s.Filter.Empty() || s.Range.IsSet())
+	r.sifts = r.group != failedGroup && (!s.Filter.Empty() || s.Range.IsSet() || s.ListsAll)
 	r.fresh = r.group == 0 && !r.sifts && !s.View.LastExec().Known() && !isTrace(s.View)
 
 	r.list.At = 0
