@@ -93,7 +93,7 @@ func firstOfStep(t *replay.Timeline, i int) int {
 // FinishElection advances until the next node wins an election.
 func (c Cursor) FinishElection() Seek {
 	isWon := cond.And{A: cond.KindIs{Kind: catalog.Election.Name()}, B: cond.StateIs{State: catalog.Won}}
-	wait := Seek{Command: grammar.RunUntil{Cond: isWon, Timeout: fateMax}, Late: "nobody has won an election for a long time"}
+	wait := Seek{Command: grammar.RunUntil{Cond: isWon, Timeout: fateMax}, Late: "nobody wins an election"}
 	if c.Present {
 		return wait
 	}
