@@ -65,6 +65,14 @@ func startSession(t testing.TB, cluster string, first ...string) *engine.Session
 	return s
 }
 
+// endedRun returns a run that tests can share. Closing a session gives its timeline an end, so that must not wait for a cleanup.
+func endedRun(t testing.TB, cluster string, lines ...string) *replay.Timeline {
+	t.Helper()
+	s := startSession(t, cluster, lines...)
+	must(t, s.Close())
+	return s.Timeline()
+}
+
 // liveSource returns a cluster after its first commands.
 func liveSource(t testing.TB, cluster string, first ...string) Source {
 	t.Helper()
@@ -161,7 +169,7 @@ func recordedTruncation(t testing.TB) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "truncation.rsc")
 	run := truncatedRun.get(func() *replay.Timeline {
-		return startSession(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle").Timeline()
+		return endedRun(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
 	})
 	if err := newSaver().Save(t.Context(), save.InvestigationOf(run.View()), path, false); err != nil {
 		t.Fatal(err)

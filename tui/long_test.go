@@ -48,8 +48,8 @@ func slowCockpit(t testing.TB) *cockpit {
 var slowWhole, slowInParts fixture[*replay.Timeline]
 
 func newSlowRun(t testing.TB) *replay.Timeline {
-	return startSession(t, "cluster seed=3", "run until leader", "client rate=30 set=1", "advance 8s",
-		"delay disk n1 by=300ms count=1", "delay disk n2 by=300ms count=1", "advance 8s").Timeline()
+	return endedRun(t, "cluster seed=3", "run until leader", "client rate=30 set=1", "advance 8s",
+		"delay disk n1 by=300ms count=1", "delay disk n2 by=300ms count=1", "advance 8s")
 }
 
 // longCockpit shows a whole run as a long one.

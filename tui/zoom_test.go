@@ -20,9 +20,9 @@ var incidentsWhole fixture[*replay.Timeline]
 // incidents returns a run with a slow follower at 3 s, slow writes at 5 s, and an outage at 7 s.
 func incidents(t testing.TB) *replay.Timeline {
 	return incidentsWhole.get(func() *replay.Timeline {
-		return startSession(t, "cluster seed=1", "run until leader", "client rate=30 set=1", "advance 2s",
+		return endedRun(t, "cluster seed=1", "run until leader", "client rate=30 set=1", "advance 2s",
 			"delay disk n1 by=80ms for=500ms", "advance 2s", "delay disk n2 by=60ms for=800ms", "advance 2s",
-			"crash n2 for=2s", "advance 4s").Timeline()
+			"crash n2 for=2s", "advance 4s")
 	})
 }
 
