@@ -267,7 +267,10 @@ func synonymCases() (all []hintCase) {
 // hintsInSource returns the file of each string with a hint, in the packages whose messages the cockpit shows.
 func hintsInSource(t *testing.T) map[string]string {
 	all := repo.Strings(t, "tui", "engine", "internal/debugger", "replay")
-	maps.DeleteFunc(all, func(text, _ string) bool { return linesIn(text, hintPattern) == nil })
+	maps.DeleteFunc(all, func(text, path string) bool {
+		isOfPlanner := filepath.Base(filepath.Dir(path)) == "truncation" // its progress line is no message
+		return isOfPlanner || linesIn(text, hintPattern) == nil
+	})
 	return all
 }
 
