@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/window"
 	"raftscope/sm"
@@ -42,8 +43,8 @@ func TestWaitThatMissesLeavesNothing(t *testing.T) {
 		{"no sync", "disk all nosync ; " + written, "s e", noEvent},
 		{"frozen follower", "freeze n2 ; " + written, "e", noEvent},
 		{"cut-off follower", "cut n2 ; " + written + " ; advance 3s", "e", noEvent},
-		{"held disk", held, "f", "the clock stays: this does not finish within 30 s. To see the faults, press x"},
-		{"held disk, one move", held, "S", "the clock stays: this does not change within 30 s"},
+		{"held disk", held, "f", "the clock stays: set x 1 does not finish within 30 s. To see the faults, press x"},
+		{"held disk, one move", held, "S", "the clock stays: set x 1 does not change within 30 s"},
 		{"load", "client rate=50 ; advance 300ms", "e", noEvent},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -62,6 +63,27 @@ func TestWaitThatMissesLeavesNothing(t *testing.T) {
 				t.Errorf("the run continues to %v, want %v", got, want)
 			}
 		})
+	}
+}
+
+func TestMissNamesTheRowAndTheWayToTheWrite(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := plain(t).presses("w enter s s s s s j j j j j j j")
+	row := c.selected()
+	if !facts.IsDisk(row) || !row.Open() || row.Node() == c.subject().Node() {
+		t.Fatalf("expected a follower's disk write in flight:\n%s", c.screen())
+	}
+
+	want := `the clock stays: the row "disk write" of ` + row.Node() + " does not finish within 30 s, because it is held. " +
+		"To finish set x 1 instead, select the top row: press g, then f"
+	if c.keys("H", "f"); c.message() != want {
+		t.Errorf("got %q, want %q", c.message(), want)
+	}
+	c.keys("g", "f").matches(`set x 1 is committed.*client +ok`)
+
+	if c.presses("j j j j j j j f"); c.selected().Machine != row.Machine || !strings.HasSuffix(c.message(), "it is held. To see the faults, press x") {
+		t.Errorf("after the write has finished:\n%s", c.screen())
 	}
 }
 
@@ -103,7 +125,7 @@ func TestMissReturnsToThePast(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 120, 36).types("hold append n1 ; write leader set x 1 ; advance 300ms ; goto -100ms")
 	before := c.at().Now()
-	c.keys("f").says("the clock stays: this does not finish")
+	c.keys("f").says("the clock stays: set x 1 does not finish")
 	if now := c.at().Now(); now != before {
 		t.Errorf("the clock shows %v, want %v", now, before)
 	}

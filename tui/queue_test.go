@@ -54,7 +54,7 @@ func TestOutcomesOfACommand(t *testing.T) {
 		"death":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure, Dead: &debugger.Death{Reason: "no"}}, commands: 1, says: "the cluster's process died: no"},
 		"interrupted": {line: "step 2 ; step 3", report: debugger.Report{Interrupted: true}, commands: 1, says: "interrupted"},
 		"idle step":   {line: "step ; step 3", report: late, commands: 2, says: "nothing happened for a while, except heartbeats and timers"},
-		"late":        {key: "f", report: late, commands: 2, says: "this does not finish within 0 ms"},
+		"late":        {key: "f", report: late, commands: 2, says: "set x 1 does not finish within 0 ms"},
 		"idle run":    {key: "space", report: late, commands: 2},
 	} {
 		cluster := &scripted{first: test.report}

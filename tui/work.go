@@ -153,7 +153,7 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 		m.halt()
 		m.message.say("interrupted")
 	case r.Miss != nil:
-		m.message.say(missText(m.scene.End, j.Late, *r.Miss))
+		m.message.say(m.missText(j.Wait, *r.Miss))
 		return j.quiet
 	case r.TimedOut && isStep(j.Command): // time has passed, but raft was only waiting
 		if !j.quiet && !j.pace {

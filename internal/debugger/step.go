@@ -31,7 +31,7 @@ func (c Cursor) StepSelected() Seek {
 	case c.Live:
 		return c.askPresent(w.Machine, stepAtPresent, "this has not changed yet")
 	}
-	return Seek{Say: "this does not change later"}
+	return Seek{Say: nameOf(c.At, w) + " does not change later"}
 }
 
 // stepAtPresent is StepSelected for a machine in the newest view.
@@ -39,7 +39,16 @@ func stepAtPresent(v replay.View, w replay.MachineView) Seek {
 	if !canMove(w) {
 		return Seek{Say: fmt.Sprintf("%s has finished, so it will not move again", narrate.LabelOf(v, w.Machine).What)}
 	}
-	return Seek{Command: grammar.Step{Machine: w.Ref()}, Late: "this does not change"}
+	return Seek{Command: grammar.Step{Machine: w.Ref()}, Late: nameOf(v, w) + " does not change", Of: w.ID()}
+}
+
+// nameOf names a machine as its row does. Each node has rows with the same words, except for a request.
+func nameOf(v replay.View, w replay.MachineView) string {
+	what := narrate.LabelOf(v, w.Machine).What
+	if model := w.Kind().Model(); catalog.IsCall(model) || model == catalog.Node {
+		return what
+	}
+	return `the row "` + what + `" of ` + w.Node()
 }
 
 func canMove(w replay.MachineView) bool {
@@ -96,20 +105,20 @@ func (c Cursor) Finish() Seek {
 	case ok:
 		return alreadyFinished()
 	}
-	return Seek{Say: "this does not finish later"}
+	return Seek{Say: nameOf(c.At, w) + " does not finish later"}
 }
 
 // finishAtPresent is Finish for a machine in the newest view.
 func finishAtPresent(v replay.View, w replay.MachineView) Seek {
 	switch {
 	case w.Open():
-		return Seek{Command: grammar.Finish{Machine: w.Ref()}, Late: "this does not finish"}
+		return Seek{Command: grammar.Finish{Machine: w.Ref()}, Late: nameOf(v, w) + " does not finish", Of: w.ID()}
 	case v.Outcome(w.Machine).Fate == replay.FateUndecided:
 		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateUndecided}}, Timeout: fateMax},
-			Late: "this write is neither committed nor lost"}
+			Late: nameOf(v, w) + " is neither committed nor lost", Of: w.ID()}
 	case v.Outcome(w.Machine).Fate == replay.FateCommitted:
 		return Seek{Command: grammar.RunUntil{Cond: cond.Not{C: cond.Fate{Machine: w.Ref(), Fate: replay.FateCommitted}}, Timeout: fateMax},
-			Late: "no node applies this write"}
+			Late: "no node applies " + nameOf(v, w), Of: w.ID()}
 	}
 	return alreadyFinished()
 }

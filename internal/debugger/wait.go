@@ -31,6 +31,7 @@ const (
 // Wait is what a key waits for. The zero value waits for nothing.
 type Wait struct {
 	Late string // what it means if that does not come, as a clause that "within 30 s" can follow
+	Of   sm.ID  // the machine that it waits for; may be 0
 
 	limit  time.Duration            // the command repeats for at least so long
 	single bool                     // it does not repeat, because its own timeout matters
