@@ -15,7 +15,7 @@ const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
 func (st *status) joinedParts(state headerPart) (parts []headerPart) {
-	switch c, now := st.Run.Calendar(), st.scene.View.Now(); {
+	switch c, now := st.Run.Calendar(), st.now(); {
 	case st.width >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
 	case st.width >= widthTimed:

@@ -80,9 +80,9 @@ var (
 	}
 
 	recapRow = keyRow{
-		choices: []string{"enter R space", "enter R space /", "enter R space / z", "enter R space / z q"},
+		choices: []string{"enter R space", "enter R space /", "enter R space / z", "enter R space / z p", "enter R space / z p q"},
 		widths:  map[string]int{"z": len("z " + wholeRunWords)},
-		words:   map[string]string{"enter": "go there", "R": "play it", "space": "play all"},
+		words:   map[string]string{"enter": "go there", "R": "play it", "space": "play all", "p": "lists"},
 	}
 
 	scenarioRow = keyRow{

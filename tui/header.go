@@ -102,7 +102,15 @@ func (st *status) time() string {
 	if fast || watchesLoad && neverPauses { // more digits would be a blur
 		return pane.TimelineEnd(st.scene.View)
 	}
-	return seconds(st.scene.View.Now())
+	return seconds(st.now())
+}
+
+// now returns the time from which the next key continues.
+func (st *status) now() sm.Time {
+	if st.rowTime != nil {
+		return *st.rowTime
+	}
+	return st.scene.View.Now()
 }
 
 func (st *status) loadText() string { return "load " + st.load.String() }

@@ -1,12 +1,17 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/periods"
+	"raftscope/internal/testing/runtest"
 	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/theme"
 )
 
 func (c *cockpit) presses(keys string) *cockpit { return c.walks(strings.Fields(keys)...) }
@@ -123,17 +128,54 @@ func TestEndOfTheLoadKeepsThePage(t *testing.T) {
 	c.presses("backspace s s").isOnPage(pageLive)
 }
 
-func TestOutcomeOfARecordingLendsTheMomentOfItsRow(t *testing.T) {
+// The rows of a write and of an outage show when those began, and enter goes to where they end.
+func TestOutcomeOfARecordingLendsTheTimeOfItsRow(t *testing.T) {
 	tier.Slow(t)
-	path := recordedTruncation(t)
-	for _, up := range []string{"", "k k"} {
-		want := replayCockpit(t, path, 120, 36).presses(up + " enter").position()
-		for _, key := range strings.Fields("2 3 4 5 p d tab : M") {
-			if c := replayCockpit(t, path, 120, 36).presses(up).keys(key); c.position() != want {
-				t.Errorf("%s %s is at %+v, and the row at %+v", up, key, c.position(), want)
+	runtest.Compare(t, func(s *runtest.Session) {
+		c := newCockpit(s.T, lostWriteSource(s.T), 120, 36).keys("g")
+		clock := func() string { return strings.Fields(c.line(0))[0] }
+		mark := func() int { return slices.Index([]rune(c.line(1)), theme.Now) }
+
+		endsLater := 0
+		for row := ""; !strings.HasSuffix(row, "the end of the run"); c.keys("j") {
+			row = c.underCursor()
+			at, _ := c.m.display.panes.recap.RowTime()
+			shown, column := clock(), mark()
+			if shown != human.Micros(at) || !strings.Contains(row, periods.Seconds(at)) || column < 0 {
+				s.Fatalf("the clock or the timeline is not at the selected row:\n%s", c.screen())
 			}
+
+			for _, key := range strings.Fields("2 4 5 p d tab") {
+				if c.keys(key); clock() != shown || mark() != column {
+					s.Fatalf("%s leads from %s in column %d to\n%s", key, shown, column, c.screen())
+				}
+				c.keys("backspace").shows(onRecap)
+			}
+			if c.keys("enter").at().Now() > at {
+				endsLater++
+			}
+			c.keys("backspace")
 		}
+		if endsLater < 4 {
+			s.Errorf("enter goes beyond the time of %d rows, but there are 4 writes", endsLater)
+		}
+	})
+}
+
+func TestPromptOnTheOutcomeKeepsTheWayBack(t *testing.T) {
+	tier.Slow(t)
+	c := newCockpit(t, lostWriteSource(t), 120, 36).presses("enter s")
+	want := c.position()
+	if got := c.presses("O g : esc backspace").position(); got != want {
+		t.Errorf("backspace leads to %+v, want %+v", got, want)
 	}
+}
+
+func TestNextEventFromTheOutcomeSkipsNothing(t *testing.T) {
+	tier.Slow(t)
+	c := newCockpit(t, lostWriteSource(t), 120, 36)
+	c.matches(`(?s)›[^\n]*set y 7.*p lists`)
+	c.keys("e").shows("n2 steps down")
 }
 
 func TestListsCoverAWholeRecording(t *testing.T) {

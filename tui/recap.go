@@ -1,14 +1,16 @@
 package tui
 
 import (
+	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/recap"
 )
 
 // The recap is the outcome of a run, with the list of what happened. It covers view 1 until the user goes to a moment or picks a
 // subject. Behind it, the cockpit has a moment and a subject as always, so the other views and the commands need not know of it.
-// In a recording, a key that needs a moment first goes to that of the selected row.
+// In a recording, a key that needs a moment first goes to the time of the selected row. So the header shows that time.
 
 // opensOnRecap reports whether nothing says where a recording should open.
 func (s *Source) opensOnRecap() bool {
@@ -52,23 +54,32 @@ func recapKey(m *Model) {
 	}
 }
 
-// goToRow leaves the recap for the moment of its selected row, and calls then there. Summaries still cover the whole recording.
-func (m *Model) goToRow(then sequel) {
+// goToRow leaves the recap for where the story of its selected row ends, and calls then there.
+func (m *Model) goToRow(then sequel) { m.leaveRecap(debugger.Cursor.ToPlace, then) }
+
+// goToRowTime is goToRow for the time that the row shows.
+func (m *Model) goToRowTime(then sequel) {
+	at, _ := m.display.panes.recap.RowTime()
+	m.leaveRecap(func(c debugger.Cursor, p debugger.Place) debugger.Seek { return c.ToStart(p, at) }, then)
+}
+
+// leaveRecap takes a seek for the place of the selected row. Summaries still cover the whole recording.
+func (m *Model) leaveRecap(seek func(debugger.Cursor, debugger.Place) debugger.Seek, then sequel) {
 	m.message.clear()
 	to := m.display.panes.recap.Choose()
 	m.depart() // a click has only just chosen the row to return to
 
 	m.display.openStop(0)
-	m.travel(m.cursor().ToPlace(to), func() {
+	m.travel(seek(m.cursor(), to), func() {
 		m.placed = m.current().Moment()
 		m.look()
 		then()
 	})
 }
 
-// behindRow is goToRow, but the recap stays in view 1.
+// behindRow is goToRowTime, but the recap stays in view 1.
 func (m *Model) behindRow(then sequel) {
-	m.goToRow(func() {
+	m.goToRowTime(func() {
 		m.subjects().isCovered = true
 		m.look()
 		then()
@@ -78,16 +89,24 @@ func (m *Model) behindRow(then sequel) {
 // isOnRecordedOutcome reports whether the screen has the recap of a recording. That has no present, so only its rows have a moment.
 func (m *Model) isOnRecordedOutcome() bool { return m.display.page() == pageRecap && m.isFinal() }
 
+// rowTime returns the time of the selected row, if that stands in for the clock.
+func (m *Model) rowTime() *sm.Time {
+	if at, ok := m.display.panes.recap.RowTime(); ok && m.isOnRecordedOutcome() {
+		return &at
+	}
+	return nil
+}
+
 // needsMoment reports whether a key leaves the recap for what is at the moment behind it.
 func (k *key) needsMoment() bool {
-	return k.has(onSelected|moves|acts|onRequest) && k != runKey("home") && k != runKey("end") || hasWord("d tab shift+tab", k.keys)
+	return k.has(moves|acts|onRequest) && k != runKey("home") && k != runKey("end") || hasWord("d tab shift+tab", k.keys)
 }
 
 // looksAtMoment reports whether a key shows the moment behind the recap, and leaves the recap in view 1.
 func (k *key) looksAtMoment() bool { return hasWord("2 3 4 5 6 : t", k.keys) }
 
 // intentOnRecap returns what a key of the cockpit would do there. One that needs a selection acts on the row. One that needs a moment
-// takes the row's in a recording, and otherwise uncovers the recap.
+// takes the row's time in a recording, and otherwise uncovers the recap.
 func (m *Model) intentOnRecap(k *key) intent {
 	isRecorded := m.isOnRecordedOutcome()
 	hasChosenRow := m.display.panes.recap.Bookmark() != recap.Bookmark{}
@@ -103,11 +122,15 @@ func (m *Model) intentOnRecap(k *key) intent {
 	case k == runKey("s") && m.display.panes.recap.IsOnWrite():
 		return intent{do: m.stepRow}
 	case k == runKey("p") && isRecorded:
-		return intent{do: func() { m.goToRow(func() { m.openCrumb(0) }) }}
+		return intent{do: func() { m.goToRowTime(func() { m.openCrumb(0) }) }}
+	case k == runKey("p"): // the path of the subject behind the recap is not on the screen
+		return intent{do: func() { m.openCrumb(0) }}
 	case isRecorded && k.looksAtMoment():
 		return intent{do: func() { m.behindRow(func() { m.intentOf(k).do() }) }}
-	case k.has(onSelected), isRecorded && k.needsMoment() && !startsTour:
+	case k.has(onSelected):
 		return intent{do: func() { m.goToRow(func() { m.press(k) }) }}
+	case isRecorded && k.needsMoment() && !startsTour:
+		return intent{do: func() { m.goToRowTime(func() { m.press(k) }) }}
 	case k == runKey("L"): // new load shows the live view by itself
 	case k.has(moves | acts | onRequest):
 		return intent{do: func() {
@@ -129,5 +152,5 @@ func (d *display) recapKeys(st *status) (all []hint) {
 	if st.Part.Joined() {
 		all = append(all, hintFor("c"))
 	}
-	return append(all, hintFor("q"))
+	return append(all, recapRow.hintFor("p"), hintFor("q"))
 }

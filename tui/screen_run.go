@@ -22,6 +22,7 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 	} else {
 		d.panes.timeline.Outcome = d.panes.times.Marks(d.scene)
 		d.panes.timeline.IsTimeless = d.page().has(timeless)
+		d.panes.timeline.RowTime = st.rowTime
 		d.panes.timeline.Draw(c.Sub(d.layout.timeline), d.scene)
 		d.drawRun(c, st)
 	}

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/health"
 	"raftscope/replay/load"
+	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
@@ -21,6 +22,8 @@ type status struct {
 	width int // of the screen
 	name  string
 	seed  uint64
+
+	rowTime *sm.Time // see Model.rowTime
 
 	ask func(key string) intent // see Model.ask. The answer can depend on what the frame has drawn so far
 
@@ -64,6 +67,7 @@ func (m *Model) status() *status {
 	if st.message.text == "" {
 		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
+	st.rowTime = m.rowTime()
 	st.resuming = m.resumingText()
 	st.warning = m.src.Warning
 	st.unkept = m.dbg.AutosaveFails()

@@ -34,6 +34,29 @@ func (c Cursor) ToPlace(p Place) Seek {
 	return c.toLoadedPlace(p)
 }
 
+// ToStart goes to the time at which a summary lists a place, and opens the same operation there. The place itself is often later,
+// where that operation ends.
+func (c Cursor) ToStart(p Place, at sm.Time) Seek {
+	switch {
+	case p.IsEnd, p.IsNote, p.At > 0:
+		return c.ToPlace(p)
+	case !c.hasTime(at):
+		return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedStart(p, at) })
+	}
+	return c.toLoadedStart(p, at)
+}
+
+func (c Cursor) toLoadedStart(p Place, at sm.Time) Seek {
+	if c.Has(p.Events) && c.Part.At(p.Events).Now() == at { // several instants can share that time
+		p.IsExact = false
+		return c.toLoadedPlace(p)
+	}
+
+	t := c.toLoadedTime(at)
+	t.Pick = p.Operation
+	return t
+}
+
 func (c Cursor) toLoadedPlace(p Place) Seek {
 	t := c.Jump(p.Events)
 	if !p.IsExact && p.Events > 0 {

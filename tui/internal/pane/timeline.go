@@ -15,8 +15,9 @@ import (
 
 // Timeline shows who led when, what failed, and what the user did. The zero value is ready.
 type Timeline struct {
-	Outcome    *Marks // replaces the marks of the outline, as far as it reaches; may be nil
-	IsTimeless bool   // the screen is about no moment, so no part of the run is still to come
+	Outcome    *Marks   // replaces the marks of the outline, as far as it reaches; may be nil
+	IsTimeless bool     // the screen is about no moment, so no part of the run is still to come
+	RowTime    *sm.Time // what a timeless screen marks in place of the moment; may be nil
 
 	run   *replay.Timeline
 	short *overview.Outline // of run
@@ -70,7 +71,12 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 		bright = width
 	}
 
-	outlined := p.spreadOutcome(s)
+	rowColumn := -1
+	if p.RowTime != nil {
+		rowColumn = p.columnAt(*p.RowTime)
+	}
+
+	outlined := p.spreadOutcome(s, rowColumn)
 	for x, cell := range cells {
 		if x < outlined {
 			cell.Mark = 0
@@ -97,18 +103,20 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	}
 	if !p.IsTimeless {
 		line.Rune(now, 0, theme.Strong, signOfMoment(s))
+	} else if rowColumn >= 0 {
+		line.Rune(rowColumn, 0, theme.Strong, theme.Now)
 	}
 	drawNames(line, cells, bright, s.Alias)
 }
 
-// spreadOutcome sets the marks, and returns the column from which on the outcome knows nothing.
-func (p *Timeline) spreadOutcome(s *Scene) (unknown int) {
+// spreadOutcome sets the marks beside a taken column, which may be -1. It returns the column from which on the outcome knows nothing.
+func (p *Timeline) spreadOutcome(s *Scene, taken int) (unknown int) {
 	p.marks = nil
 	if p.Outcome == nil {
 		return 0
 	}
 
-	p.marks = p.Outcome.spread(s.Range, p.IsTimeless, p.scale.Width, p.columnAt)
+	p.marks = p.Outcome.spread(s.Range, p.IsTimeless, p.scale.Width, taken, p.columnAt)
 	if p.Outcome.Until >= cmp.Or(s.Range.To, s.End.Now()) {
 		return p.scale.Width
 	}

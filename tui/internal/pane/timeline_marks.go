@@ -28,7 +28,8 @@ type Mark struct {
 var asides = [...]int{0, -1, 1, -2, 2}
 
 // spread returns the mark of each column, or nil. Every row gets a column before any gets a second one for its duration.
-func (m *Marks) spread(within Range, withRoutine bool, width int, columnOf func(sm.Time) int) []*Mark {
+// No row's sign goes into the taken column.
+func (m *Marks) spread(within Range, withRoutine bool, width, taken int, columnOf func(sm.Time) int) []*Mark {
 	var shown []*Mark
 	for i := range m.All {
 		x := &m.All[i]
@@ -43,7 +44,7 @@ func (m *Marks) spread(within Range, withRoutine bool, width int, columnOf func(
 		own := columnOf(x.From)
 		for _, aside := range asides {
 			at := own + aside
-			if at < 0 || at >= width {
+			if at < 0 || at >= width || at == taken {
 				continue
 			}
 			if columns[at] == nil {

@@ -104,6 +104,10 @@ func (h *History) Arrive(here Waypoint) {
 	}
 	from.arrival = here.Cursor.Selected
 	if from.Way == Stay {
+		movedBehindOutcome := from.isOnOutcome() && here.isOnOutcome() && from.Moment != here.Moment
+		if last := len(h.waypoints) - 1; movedBehindOutcome && last >= 0 { // the way back must take that back too
+			h.waypoints[last].Way = Jump
+		}
 		h.dropAsides(here.Cursor.Depth)
 		return
 	}

@@ -119,6 +119,9 @@ func (p *Pane) Choose() debugger.Place {
 	return p.selected().place
 }
 
+// RowTime returns the time that the selected row shows. It is false before the list has rows.
+func (p *Pane) RowTime() (sm.Time, bool) { return p.selected().at, len(p.rows) > 0 }
+
 // aroundInstant is how much a row without a duration shows on each side.
 const aroundInstant = sm.Time(500 * time.Millisecond)
 
