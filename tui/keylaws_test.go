@@ -29,8 +29,8 @@ var strolledRun fixture[*replay.Timeline]
 
 func strollRecording(t testing.TB) *replay.Timeline {
 	return strolledRun.get(func() *replay.Timeline {
-		return startSession(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "client rate=30 set=1",
-			"advance 1s", "crash n1 for=2s", "cut n2 | n1 n3 for=2s", "advance 4s", "client stop", "advance 1s", "write leader set y 2 wait").Timeline()
+		return endedRun(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "client rate=30 set=1",
+			"advance 1s", "crash n1 for=2s", "cut n2 | n1 n3 for=2s", "advance 4s", "client stop", "advance 1s", "write leader set y 2 wait")
 	})
 }
 
@@ -52,6 +52,11 @@ func TestKeysObeyTheirRules(t *testing.T) {
 				t.Parallel()
 				s := stroll{cockpit: kind.open(t), random: rand.New(rand.NewPCG(seed, 1)), pages: map[string]whereabouts{}}
 				s.commands = strings.FieldsFunc(kind.commands, func(r rune) bool { return r == ',' })
+				if s.whereabouts().page == pageLive {
+					s.openFromLiveView("g")
+					hasEnded := s.subject().Known() && !s.subject().Open()
+					s.require(hasEnded, "the first row of the live view is a write that has ended", s.whereabouts())
+				}
 				s.noteOpen()
 				for range 70 {
 					s.next()
@@ -67,6 +72,8 @@ func (s *stroll) next() {
 	case n < 8:
 		s.step(s.oneOf("s s f [ [ ] home end end space timeline"))
 		return
+	case n == 8 && s.scene().Loaded:
+		s.openFromLiveView(s.oneOf("g k G"))
 	case n < 15:
 		s.moveAround(s.oneOf("j j j k h l enter enter backspace esc p d tab 1 1 1 2 4"))
 	case n < 18:
@@ -159,6 +166,13 @@ func (s *stroll) moveAround(key string) {
 	now := s.input(key)
 	hasStayed := now.events == was.events && now.now == was.now
 	s.require(hasStayed || takesBackJump || isMoment || runsRemedy, "moving around keeps the clock", was)
+}
+
+// openFromLiveView opens the row to which a key leads there. Single random keys hardly ever do that.
+func (s *stroll) openFromLiveView(cursorKey string) {
+	for _, key := range []string{"1", "1", cursorKey, "enter"} {
+		s.moveAround(key)
+	}
 }
 
 // jumpBy checks that a stop has one page.
