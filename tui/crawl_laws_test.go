@@ -76,6 +76,14 @@ func (c *cockpit) cursorAt() (y int, text string) {
 	return -1, ""
 }
 
+// labelColumn returns a column in the label of a row. That is after its branch, on which a click folds.
+func labelColumn(row string) int {
+	if branch := strings.IndexAny(row, "├└"); branch >= 0 {
+		return grid.Width(row[:branch]) + 2
+	}
+	return 6
+}
+
 func (c *cockpit) clicksAt(x, y int) *cockpit {
 	c.tell(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
 	c.frame()
@@ -223,7 +231,7 @@ func (k *crawler) checkClicks(row crawlRow, isFirst bool) {
 	if isFirst || y < 0 || row.view != viewTree || row.page == pageRecap || k.at(above).line(y) != " "+strings.TrimPrefix(text, "›") {
 		return
 	}
-	const inLabel = 6
+	inLabel := labelColumn(text)
 	opened := k.at(row.then("enter")).whereabouts()
 	c = k.at(above).clicksAt(inLabel, y)
 	k.check(clickIsKey, above.then("click"), difference(c.whereabouts(), row.whereabouts))

@@ -15,14 +15,13 @@ func (k *crawler) checkOpened(row crawlRow, isFirst bool) {
 }
 
 func (k *crawler) checkDoubleClick(row crawlRow) {
-	const inLabel = 6
-	y, _ := k.at(row.path).cursorAt()
+	y, text := k.at(row.path).cursorAt()
 	if y < 0 || row.view == viewSource { // there, enter moves between the places and their stack
 		return
 	}
 
 	want := k.at(row.then("enter")).whereabouts()
-	got := k.at(row.path).doubleClicksAt(inLabel, y).whereabouts()
+	got := k.at(row.path).doubleClicksAt(labelColumn(text), y).whereabouts()
 	k.check(doubleClickIsEnter, row.then("double click"), difference(got, want))
 }
 

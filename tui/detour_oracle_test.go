@@ -93,12 +93,15 @@ var (
 	otherPane = excuse{
 		name: "other pane",
 		holds: func(f *follower) bool {
-			hasOpenedRow := f.subject().Known() || f.sees(`client was told|Adding up the writes`) // a count of failed writes opens their list
-			return hasOpenedRow && f.sees(`backspace live`) || f.focus() == regionExplain && f.sees(`i close`)
+			// A count of failed writes opens their list, and a fault that removes the leader opens the voters.
+			hasOpened := f.subject().Known() || f.sees(`client was told|Adding up the writes|voter +log ends`)
+			return hasOpened && f.sees(`backspace live|1 live view`) || f.focus() == regionExplain && f.sees(`i close`)
 		},
 		cure: func(f *follower) {
 			if f.sees(`backspace live`) {
 				f.tap("backspace")
+			} else if f.sees(`1 live view`) {
+				f.tap("1")
 			}
 			f.enter(viewTree, regionSubject)
 		},
@@ -120,6 +123,15 @@ var (
 		hasFailed := f.outcome().Answered && f.outcome().Told != "ok"
 		return hasFailed && len(f.at().CutCommands()) > 0 && f.sees(`error: `) && f.sees(`◆ cut off|is lost`)
 	}}
+
+	// A fault in the past begins a branch, whose present is before the answer.
+	branched = excuse{
+		name: "branched",
+		holds: func(f *follower) bool {
+			return f.detour.key == "x" && !f.outcome().Answered && f.sees(`branch 2 of 2`) && f.sees(`client +no response yet`)
+		},
+		cure: func(*follower) {},
+	}
 
 	tooEarly = excuse{
 		name:  "too early",

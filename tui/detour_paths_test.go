@@ -31,7 +31,7 @@ var keyPaths = []keyPath{
 	},
 	{
 		name: "finish", keys: "w enter s f [ end", goal: seesWriteSucceed,
-		again: "f", excuses: []excuse{ownFault},
+		again: "f", excuses: []excuse{ownFault, branched},
 	},
 	{
 		name: "truncate-f", keys: "w enter s s s s X enter f", goal: seesWriteTruncated,

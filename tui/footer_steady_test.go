@@ -192,8 +192,8 @@ func (c *cockpit) standpoint() standpoint {
 	}
 }
 
-// pressOffered presses a key of the last row, and checks that it does what its look has promised.
-func (c *cockpit) pressOffered(k keySpan) {
+// pressOffered presses a key of the last row. It fails unless that does what its look has promised.
+func (c *cockpit) pressOffered(k keySpan) error {
 	c.t.Helper()
 	name := k.keyAt(k.from)
 	before, screen := c.standpoint(), c.screen()
@@ -212,11 +212,29 @@ func (c *cockpit) pressOffered(k keySpan) {
 	// Some keys only change a pane, so a bright one may also change the screen without a message.
 	hasActed := c.standpoint() != before
 	hasChangedPane := c.message() == "" && c.screen() != screen
+
+	// Only running the cluster shows that a wait is in vain, so the last row cannot know it.
+	hasWaitedInVain := hasWord("s f", name) && strings.HasPrefix(c.message(), "the clock stays: ")
 	switch {
-	case k.isDim && hasActed:
-		c.t.Fatalf("%s is dim, but leads from\n%s\nto\n%s", name, screen, c.screen())
-	case !k.isDim && !hasActed && !hasChangedPane:
-		c.t.Fatalf("%s is bright, but refuses with %q on\n%s", name, c.message(), screen)
+	case k.isDim && (hasActed || hasWaitedInVain):
+		return fmt.Errorf("%s is dim, but leads from\n%s\nto\n%s", name, screen, c.screen())
+	case !k.isDim && !hasActed && !hasChangedPane && !hasWaitedInVain:
+		return fmt.Errorf("%s is bright, but refuses with %q on\n%s", name, c.message(), screen)
+	}
+	return nil
+}
+
+// This is the control. After a write, s waits in vain, and f refuses without trying.
+func TestWrongLookOfAKeyIsFound(t *testing.T) {
+	tier.Slow(t)
+	c := plain(t).presses("w enter f").types("advance 300ms")
+	for _, name := range []string{"s", "f"} {
+		keys := c.offered()
+		k := keys[slices.IndexFunc(keys, func(k keySpan) bool { return k.key == name })]
+		must(t, c.pressOffered(k))
+		if k.isDim = !k.isDim; c.pressOffered(k) == nil {
+			t.Errorf("%s passes with the wrong look:\n%s", name, c.screen())
+		}
 	}
 }
 
@@ -252,7 +270,7 @@ func TestDimKeysRefuseAndBrightOnesAct(t *testing.T) {
 					return isSeveral || k.key == "q"
 				})
 				c.hasDistinctWords()
-				c.pressOffered(keys[random.IntN(len(keys))])
+				must(t, c.pressOffered(keys[random.IntN(len(keys))]))
 				c.rest()
 			}
 		})

@@ -119,6 +119,9 @@ func (s *matrixStep) add(form string, isSevere bool, nodes ...string) {
 // readMenu notes the choices that x offers, and returns the possible ones.
 func (s *matrixStep) readMenu(scene pane.Scene) (possible []string) {
 	visitChoices(reflect.ValueOf(dialog.FaultMenu(&scene)), func(line string, isPossible bool) {
+		if isOver := line == "" && !isPossible; isOver { // a fault on an operation that has ended has no command
+			return
+		}
 		s.choices = append(s.choices, line)
 		if isPossible {
 			possible = append(possible, line)

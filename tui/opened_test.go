@@ -129,7 +129,7 @@ func TestOpenedDiskWriteUnderLoad(t *testing.T) {
 	c.shows("At least 64 writes wait for it.", "more writes in flight, not checked", "it carries 1 entry")
 
 	c.keys("G", "k").matches(`› +… \d+ more`)
-	c.keys("enter").shows("rows 1–")
+	c.keys("enter").matches(`rows 7–15 of 70.*\n›n2  set z 3 .*\n n2  set k9 c1-1 `) // what has unfolded is in view
 	if c.selected().Kind().Model() != catalog.Exec || c.subject().Kind().Model() != catalog.Append {
 		t.Errorf("%s is selected below %s", c.selected().Name(), c.subject().Name())
 	}

@@ -51,7 +51,7 @@ func TestSourceFollowsAWrite(t *testing.T) {
 func TestSourceOfATruncation(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := seven(t, 80, 24).lookIntoRaft().keys("X", "1", "f", "enter", "6")
+	c := seven(t, 80, 24).lookIntoRaft().keys("X", "1", "f", "enter", "p", "6")
 	for _, size := range [][2]int{{60, 16}, {200, 60}, {80, 24}, {120, 36}} {
 		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		c.pointsAt("DeleteRange")

@@ -10,10 +10,15 @@ import (
 	"raftscope/replay/rules"
 )
 
+// stallsOnItsDisk holds the leader's disk write, and lets time pass. f would keep the clock.
+func (c *cockpit) stallsOnItsDisk() *cockpit {
+	return c.keys("w", "enter", "s", "H").types("advance 30s")
+}
+
 func TestAHeldDiskIsAStall(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := plain(t).keys("w", "enter", "s", "H", "f")
+	c := plain(t).stallsOnItsDisk()
 	c.says("n2 has been stalled for 30.0 s, because you hold its disk.")
 	c.types("advance 10s").says("n2 has been stalled for 40.0 s")
 	if got := c.at().CountBroken(rules.WriteCommits); got != 1 {
@@ -43,14 +48,14 @@ func TestNoHoldIsCalledABrokenInvariant(t *testing.T) {
 func TestAStallHidesNoViolation(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := plain(t).keys("w", "enter", "s", "H", "f")
+	c := plain(t).stallsOnItsDisk()
 	c.types("release all ; advance 1s ; stop n1 ; forge n1 terms=1,2,2 ; start n1 ; advance 1s").keys("O").says("An invariant is broken")
 }
 
 func TestAStallHidesNoVerdict(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := liveCockpit(t, "cluster", 80, 24, "run until leader", "advance 200ms").keys("w", "enter", "s", "H", "f")
+	c := liveCockpit(t, "cluster", 80, 24, "run until leader", "advance 200ms").stallsOnItsDisk()
 	c.says("set x 1 can still be lost.")
 	c.says("because you hold its disk.")
 
@@ -62,7 +67,7 @@ func TestAStallHidesNoVerdict(t *testing.T) {
 func TestTheOutcomeListsAStallOnce(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	c := plain(t).keys("w", "enter", "s", "H", "f", "H", "f", "X", "enter", "f", "O")
+	c := plain(t).stallsOnItsDisk().keys("H", "f", "X", "enter", "f", "O")
 	if got := strings.Count(c.screen(), "✗ n2 stalled"); got != 1 {
 		t.Errorf("the stall has %d rows, want 1:\n%s", got, c.screen())
 	}

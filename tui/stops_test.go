@@ -81,7 +81,12 @@ func (c *cockpit) stepAsAnnounced() stopFrame {
 	c.t.Helper()
 	from := c.at().Now()
 	_, when, next := c.band()
-	to := c.keys("s").stopFrame()
+	before, to := c.stopFrame(), c.keys("s").stopFrame()
+	if to == before { // only a typed step spends time on heartbeats
+		c.says("the clock stays: only heartbeats follow")
+		c.command("step")
+		to = c.stopFrame()
+	}
 
 	announced, err := time.ParseDuration(strings.ReplaceAll(when, " ", ""))
 	if took := time.Duration(to.at - from); err == nil && took > announced+announced/100 {
