@@ -15,9 +15,6 @@ const AutoTheme = theme.Auto
 // Themes returns the values of Options.Theme.
 func Themes() []string { return theme.Names() }
 
-// courseList lists the lessons of a course. Use it as a Source's Cover, or print it.
-type courseList = dialog.Course
-
 // NewCourseList returns the list, with the cursor on the first lesson from position at on that is not
 // done. problem says why there is no progress, or is nil.
 var NewCourseList = dialog.NewCourse

@@ -37,9 +37,6 @@ func (w *Walk) Start() []Action {
 // Hurry makes the next page run without being played.
 func (w *Walk) Hurry(e Errand) { w.ahead, w.errand = w.at+1, e }
 
-// Hurrying reports whether pages run without waiting for the user.
-func (w *Walk) Hurrying() bool { return w.ahead > 0 }
-
 // Begin shows the next page, in a run that has some events so far, and starts its commands.
 func (w *Walk) Begin(events int) (all []Action) {
 	p := &w.pages[w.at]

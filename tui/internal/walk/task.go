@@ -83,9 +83,6 @@ func (w *Walk) Solve(e Errand) []Action {
 	return []Action{ToEnd{}, Next{}}
 }
 
-// Stepwise reports whether a solution runs one command at a time.
-func (w *Walk) Stepwise() bool { return w.stepwise }
-
 // spoils says why a task that appeared after some events can no longer be solved at a moment. It is empty if it can.
 func spoils(task *lesson.Task, v replay.View, shown int) string {
 	began, ok := task.Began(v.Timeline(), shown)
